@@ -26,6 +26,7 @@ import { isCustom, type Lab, type LabRoute, openingLab } from './open-lab.ts';
 import { LabHeader } from './LabHeader.tsx';
 import { useLabAddress } from './useLabAddress.ts';
 import { useLabPanels } from './useLabPanels.ts';
+import './lab.css';
 
 const CheckerPane = lazyPart(async () => (await import('../checker/CheckerColumn.tsx')).CheckerColumn);
 const SetupDialog = lazyPart(async () => (await import('./setup/SetupDialog.tsx')).SetupDialog);

@@ -8,6 +8,7 @@ import { Button, IconButton } from '../../ui/Button.tsx';
 import { Notice } from './lazy-parts.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
 import { Select } from '../../ui/Select.tsx';
+import './playback-controls.css';
 
 export interface PlaybackControlsProps {
   readonly player: Player;

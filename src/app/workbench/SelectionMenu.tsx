@@ -13,6 +13,7 @@ import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { InspectorView } from '../../views/inspector/lazy.ts';
 import { displayName } from '../../engine/view-model.ts';
+import './selection-menu.css';
 
 const LABELS = {
   whatWith: (id: string) => `Actions for ${id}`,
