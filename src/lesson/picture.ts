@@ -1,6 +1,7 @@
-/** The views that can be a stop's main picture: the network (`stage`), or one of the panels below it. */
+/** The views that can be a stop's main picture: the network (`stage`), the sequence diagram, or one of the panels. */
 export const pictures = [
   'stage',
+  'sequence',
   'places',
   'operations',
   'logs',

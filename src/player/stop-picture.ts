@@ -14,9 +14,11 @@ export interface PictureEvidence {
 }
 
 export interface StopPicture {
-  /** The main picture is a panel if the figure offers one of these, and otherwise the network. */
+  /** The main picture, if the author named one. Otherwise the network is drawn above the step's panels. */
+  readonly focus: Picture | undefined;
+  /** Where only one picture fits, a panel is shown instead of the network if it is one of these. */
   readonly mainPanels: readonly Picture[];
-  /** The step's panels, with the one that the author named first. */
+  /** The step's panels. */
   readonly show: readonly Panel[];
 }
 
@@ -26,7 +28,5 @@ export function pictureOf({ step, stop, question, topics }: PictureEvidence): St
     .slice(...stop.blocks)
     .flatMap((block) => (block.kind === 'prose' ? block.prose : []));
   const focus = question?.focus ?? passages.find((passage) => passage.focus)?.focus ?? step.focus;
-  if (focus === undefined) return { mainPanels: topics, show: step.show };
-  if (focus === 'stage') return { mainPanels: [], show: step.show };
-  return { mainPanels: [focus], show: [focus, ...step.show.filter((panel) => panel !== focus)] };
+  return { focus, mainPanels: focus ? [] : topics, show: step.show };
 }

@@ -143,8 +143,10 @@ ${question('Which entry?', LOGS, 'focus=messages')}
 
 => settle
 `);
-    expect(main(lesson)).toEqual(['machine', '', 'messages', 'messages']);
-    expect(main(lesson, { isMoving: true })).toEqual(['machine', '', 'logs', 'messages']);
-    expect(views(lesson)[0]!.show).toEqual(['machine', 'stage', 'logs', 'messages']);
+    const named = (position = {}) => views(lesson, position).map(({ focus }) => focus);
+    expect(named()).toEqual(['machine', 'stage', 'messages', 'messages']);
+    expect(named({ isMoving: true })).toEqual(['machine', 'stage', 'logs', 'messages']);
+    // The words no longer count.
+    expect(main(lesson)).toEqual(['', '', '', '']);
   });
 });

@@ -84,6 +84,7 @@ const shapes = {
       <path d="m13.2 13.2 4.3 4.3M9.8 4.4 7.2 8.2h3L7.6 12.6" />
     </>
   ),
+  more: <path d="M4 10h.01M10 10h.01M16 10h.01" strokeWidth="3.2" />,
   'chevron-down': <path d="m4 7.5 6 6 6-6" />,
 } as const satisfies Record<string, ReactElement>;
 

@@ -15,7 +15,8 @@ import {
 import type { RunEvent, ViewModel } from '../engine/view-model.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import type { NodeId, World } from '../engine/world.ts';
-import type { Moment } from '../timeline/timeline.ts';
+import type { Branch, Moment } from '../timeline/timeline.ts';
+import type { Pickable } from './network-input.ts';
 import type { Selection } from './selection.ts';
 import { useStableCallback } from './memo.ts';
 import './panel.css';
@@ -26,12 +27,18 @@ export interface PanelProps {
   /** The previous moment and the event since, for animating changes. */
   readonly before: Moment | undefined;
   readonly event: RunEvent | undefined;
+  /** The run's moments, for looking back. */
+  readonly branch: Branch;
   readonly protocol: Protocol;
   readonly viewModel: ViewModel;
   /** What an epoch is called. */
   readonly epoch: string;
   readonly selection: Selection | undefined;
   readonly onSelect: (selection: Selection | undefined) => void;
+  /** Pressing a node answers a question instead of selecting it. */
+  readonly pickable?: Pickable | undefined;
+  /** It is the main picture, and fills the room that the network would have. */
+  readonly isMain?: boolean | undefined;
   /** Identifies the figure if there are several. */
   readonly of?: string | undefined;
   /** The run that is shown beside this one, for panels that line up with it. */

@@ -2,6 +2,12 @@
 import { createContext, useContext } from 'react';
 import type { NodeId } from '../engine/world.ts';
 
+/** Two indexes of moments in a branch. */
+export interface MomentSpan {
+  readonly from: number;
+  readonly to: number;
+}
+
 /** The nodes that are named, and the entries that are quoted. */
 export interface Marks {
   readonly nodes: ReadonlySet<NodeId>;
@@ -14,6 +20,16 @@ export interface Marks {
   readonly subject?: string;
   /** The ids of the panels that are a better main picture than the network. */
   readonly mainPanels?: readonly string[];
+  /** The moments at which the step begins and ends. */
+  readonly step?: MomentSpan;
+  /** The same for the stop. */
+  readonly stop?: MomentSpan;
+  /** The index of the event that the stop's sentence describes. Absent if the stop has no events. */
+  readonly point?: number | undefined;
+  /** `step` and `stop` in the second run, if there is one. */
+  readonly beside?: Pick<Marks, 'step' | 'stop'> | undefined;
+  /** A question is open, so nothing may be drawn that answers it. */
+  readonly hidesHints?: boolean;
 }
 
 /** No highlights. */

@@ -33,7 +33,7 @@ function figures(path: string, side: 'player' | 'beside' = 'player') {
     );
     return {
       ...network,
-      ...stopMarks(currentStopView(lessonPlayer), world.setup.cluster.ids),
+      ...stopMarks(currentStopView(lessonPlayer), lessonPlayer, lessonPlayer.store.getState().stopIndex),
       protocol,
       viewModel,
       moment,

@@ -71,7 +71,9 @@ it.each([
   ['pbft-forgetting/away', 2, 'machine'],
 ])('keeps the evidence for the question of %s in view on a phone', (path, stopNumber, panel) => {
   const { show, mainPanels } = currentStopView(at(path, stopNumber), { hasOnePicture: true });
-  const pinned = panels.find(({ id }) => mainPanels.some((one) => one === id && show.includes(one)));
+  const pinned = panels.find(({ id }) =>
+    mainPanels.some((one) => one === id && show.some((shown) => shown === id)),
+  );
   expect(pinned?.id).toBe(panel);
 });
 

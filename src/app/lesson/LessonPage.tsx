@@ -52,7 +52,7 @@ export function LessonPage({
   const page = usePage(player, route.also);
   const { selection, onSelect, dialog, setDialog } = page;
   const here = lessonPlayer.playback.stops[stopIndex]!;
-  const { step, show, hidden, marks, pickable, isWhatIf: isOff } = useStopView(lessonPlayer);
+  const { step, show, focus, hidden, marks, pickable, isWhatIf: isOff } = useStopView(lessonPlayer);
   const isLast = stopIndex === lessonPlayer.playback.stops.length - 1;
   useTitle(`${step.title} · ${lesson.title}`);
 
@@ -99,6 +99,8 @@ export function LessonPage({
           onToggle={() => lessonPlayer.toggle()}
           onPartition={page.handlers.onPartition}
           show={show}
+          focus={focus}
+          switchScope={step.id}
           viewpoint={step.viewpoint}
           asking={hidden.hints}
           narrated={!isOff}

@@ -2,6 +2,8 @@
 import type { ReactElement, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { IconButton } from '../../ui/Button.tsx';
+import { Menu, MenuItem, MenuSeparator } from '../../ui/Menu.tsx';
+import { Navigation, NavigationItems, type SiteSection } from './Navigation.tsx';
 import { searchStore } from './search-store.ts';
 import { themeStore, toggleTheme } from './theme.ts';
 
@@ -12,11 +14,16 @@ export interface HeaderProps {
   readonly middle?: ReactNode;
   /** Buttons of the page itself. */
   readonly actions?: ReactNode;
+  /** The page's items in the More menu. */
+  readonly more?: ReactNode;
+  /** The part of the site that the page belongs to. */
+  readonly section?: SiteSection;
   readonly onHelp?: () => void;
 }
 
 /** The header of every page. */
-export function Header({ crumbs = [], middle, actions, onHelp }: HeaderProps): ReactElement {
+export function Header({ crumbs = [], middle, actions, more, section, onHelp }: HeaderProps): ReactElement {
+  const { theme } = useStore(themeStore);
   return (
     <header className="header">
       <a className="skip" href="#main" onClick={skipToMain}>
@@ -33,7 +40,8 @@ export function Header({ crumbs = [], middle, actions, onHelp }: HeaderProps): R
         ))}
       </nav>
       <span className="header-middle">{middle}</span>
-      <span className="header-actions abreast">
+      {actions === undefined && <Navigation current={section} />}
+      <div className="header-actions abreast">
         {actions}
         <IconButton
           name="Search the course"
@@ -41,9 +49,21 @@ export function Header({ crumbs = [], middle, actions, onHelp }: HeaderProps): R
           icon="search"
           onClick={() => searchStore.setState(true)}
         />
-        <ThemeButton />
-        {onHelp && <IconButton name="Keyboard shortcuts" kbd="?" icon="keyboard" onClick={onHelp} />}
-      </span>
+        <Menu label="More" icon="more">
+          {more}
+          {Boolean(more) && <MenuSeparator />}
+          <NavigationItems />
+          <MenuSeparator />
+          <MenuItem onClick={toggleTheme} kbd={onHelp && 'D'}>
+            {theme === 'paper' ? 'Dark theme' : 'Light theme'}
+          </MenuItem>
+          {onHelp && (
+            <MenuItem onClick={onHelp} kbd="?">
+              Keyboard shortcuts
+            </MenuItem>
+          )}
+        </Menu>
+      </div>
     </header>
   );
 }

@@ -24,13 +24,13 @@ export function useStopView(
   const { stopIndex: index, moving: isMoving } = useStore(lessonPlayer.store);
   const isOffScript = useStore(lessonPlayer.player.store, isWhatIf);
   return useMemo(() => {
-    const { lesson, playback, player } = lessonPlayer;
+    const { lesson, playback } = lessonPlayer;
     const position = { index, isMoving, isWhatIf: isOffScript };
     const view = stopView(lesson, playback.stops, position, { isProjected, hasOnePicture });
     const open = view.question?.state === 'open' && !isOffScript ? view.question.prediction : undefined;
     return {
       ...view,
-      marks: stopMarks(view, player.moment().world.setup.cluster.ids),
+      marks: stopMarks(view, lessonPlayer, index),
       pickable:
         open?.pick === 'node' ? pickableOf(open.options, (option) => lessonPlayer.pick(option)) : undefined,
     };

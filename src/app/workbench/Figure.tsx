@@ -1,15 +1,24 @@
-/** A player's figure: the network view with caption and narration, and the panels below it. */
-import { type CSSProperties, type ReactElement, useMemo, useState } from 'react';
+/** A player's figure: the main picture with its narration, and the supporting picture below it. */
+import { type CSSProperties, type ReactElement, type ReactNode, useMemo, useState } from 'react';
 import type { Action } from '../../engine/action.ts';
 import type { RunEvent } from '../../engine/view-model.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { Pickable } from '../../views/network-input.ts';
 import type { Panel } from '../../lesson/lesson.ts';
+import type { Picture } from '../../lesson/picture.ts';
 import type { Player } from '../../player/player.ts';
 import { heardOf } from '../../views/received/table-cache.ts';
 import type { Selection } from '../../views/selection.ts';
 import { usePlayer, useQuorums, useStory } from './hooks.ts';
-import { ViewpointMenu, PropertyStatus } from './lazy-figure-parts.ts';
+import {
+  MainPanel,
+  PanelMenu,
+  PictureSwitch,
+  PropertyStatus,
+  SequenceFigure,
+  ViewpointMenu,
+} from './lazy-figure-parts.ts';
+import { usePictureChoice } from './picture-choice.ts';
 import { NetworkFigure } from './NetworkFigure.tsx';
 import './figure.css';
 import { partitionAction } from './partition.ts';
@@ -38,6 +47,12 @@ export interface FigureProps {
   readonly caption: string;
   /** The panels to show, in order. Empty: the usual one. Absent: all there are. */
   readonly show?: readonly Panel[] | undefined;
+  /** The main picture. By default, the network. */
+  readonly focus?: Picture | undefined;
+  /** Lets the reader choose the pictures. The choice lasts until this value or `focus` changes. */
+  readonly switchScope?: string | undefined;
+  /** A line below the main picture, which says what can be done with it. */
+  readonly hint?: ReactNode;
   /** A heading, where several figures stand side by side. */
   readonly title?: string | undefined;
   /** The accessible name, if another figure has the same heading. */
@@ -105,6 +120,8 @@ export function Figure(props: FigureProps): ReactElement {
   } = props;
   const { moment, event } = usePlayer(player);
   const quorums = useQuorums(player);
+  const choice = usePictureChoice(props.focus, props.switchScope);
+  const [chosenPanels, setChosenPanels] = useState<readonly Panel[]>([]);
   const story = useStory(player);
   const act = (action: Action): void => {
     player.act(action);
@@ -125,18 +142,57 @@ export function Figure(props: FigureProps): ReactElement {
   const setViewpoint = (next: NodeId | undefined): void =>
     setChosen({ requested: viewpoint, viewpoint: next });
   const quorumSystem = show?.find((panel) => panel.includes(':'));
+  const main = quorumSystem ? 'stage' : choice.main;
+  const canSwitch = props.switchScope !== undefined && !quorumSystem;
   const names = ['figure'];
-  if (player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
+  if (main === 'stage' && player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
   if (quorumSystem) names.push('figure-static');
   if (compact) names.push('figure-compact');
   if (isPresented) names.push('figure-presentation');
+
+  const picture = { player, selection, pickable, viewpoint: through, isPresented };
+  const panel = { ...picture, main, other: props.other, of: name };
+  const network = quorumSystem ? (
+    <QuorumSystem system={quorumSystem} />
+  ) : (
+    <NetworkFigure
+      moment={moment}
+      event={event}
+      viewModel={player.protocol.viewModel}
+      playhead={player.head}
+      selection={selection}
+      quorums={quorums}
+      onSelect={select}
+      onAct={act}
+      onSeek={(index) => player.seekIndex(index)}
+      onPartition={wired ? undefined : (groups) => act(partitionAction(moment.world, groups))}
+      pickable={pickable}
+      compact={isPresented === true || (compact === true && player.protocol.viewModel.scenery === 'camp')}
+      viewpoint={through}
+      isPresented={isPresented}
+    />
+  );
+  const viewpointMenu = viewers.length > 0 && (
+    <ViewpointMenu viewers={viewers} value={through} onChoose={setViewpoint} />
+  );
 
   return (
     <section
       className={names.join(' ')}
       aria-label={name ?? 'The figure'}
+      data-main={main}
       style={{ '--title': JSON.stringify(title) } as CSSProperties}
     >
+      {(canSwitch || caption !== '') && (
+        <div className="figure-bar">
+          {canSwitch && <PictureSwitch player={player} {...choice} />}
+          <p className="figure-caption aside">{caption}</p>
+          {canSwitch && viewpointMenu}
+          {canSwitch && !show && (
+            <PanelMenu player={player} main={main} show={chosenPanels} onChoose={setChosenPanels} />
+          )}
+        </div>
+      )}
       {title !== undefined && (
         <header className="figure-head">
           <h2 className="figure-title">{title}</h2>
@@ -149,46 +205,22 @@ export function Figure(props: FigureProps): ReactElement {
         </header>
       )}
       <div className="figure-stage">
-        {quorumSystem ? (
-          <QuorumSystem system={quorumSystem} />
+        {main === 'stage' ? (
+          network
+        ) : main === 'sequence' ? (
+          <SequenceFigure {...picture} onSelect={select} />
         ) : (
-          <NetworkFigure
-            moment={moment}
-            event={event}
-            viewModel={player.protocol.viewModel}
-            playhead={player.head}
-            selection={selection}
-            quorums={quorums}
-            onSelect={select}
-            onAct={act}
-            onSeek={(index) => player.seekIndex(index)}
-            onPartition={wired ? undefined : (groups) => act(partitionAction(moment.world, groups))}
-            pickable={pickable}
-            compact={
-              isPresented === true || (compact === true && player.protocol.viewModel.scenery === 'camp')
-            }
-            viewpoint={through}
-            isPresented={isPresented}
-          />
+          <MainPanel {...panel} onSelect={select} instead={network} />
         )}
-        {viewers.length > 0 && <ViewpointMenu viewers={viewers} value={through} onChoose={setViewpoint} />}
-        {caption !== '' && <p className="figure-caption aside">{caption}</p>}
+        {!canSwitch && viewpointMenu}
         <p className="figure-sentence" data-testid="sentence" hidden={quiet || isPresented}>
           {through !== undefined && event && isElsewhere(event, through)
             ? `${through} cannot observe this event.`
             : (story?.happened ?? 'Nothing has happened yet.')}
         </p>
+        {Boolean(props.hint) && <div className="figure-hint aside">{props.hint}</div>}
       </div>
-      <Panels
-        player={player}
-        other={props.other}
-        isPresented={isPresented}
-        show={show}
-        selection={selection}
-        onSelect={onSelect}
-        of={name}
-        viewpoint={through}
-      />
+      <Panels {...panel} onSelect={onSelect} show={show ?? (canSwitch ? chosenPanels : undefined)} />
     </section>
   );
 }

@@ -1,6 +1,7 @@
 /** The figure of a run and, if there is a second run, its figure to the right. The caller supplies the grid. */
-import type { ReactElement } from 'react';
+import { type ReactElement, useMemo } from 'react';
 import type { Player } from '../../player/player.ts';
+import { MarksContext, useMarks } from '../../views/marks.ts';
 import { Figure, type FigureProps } from './Figure.tsx';
 
 export interface FigurePairProps extends Omit<FigureProps, 'other' | 'title' | 'name'> {
@@ -15,19 +16,28 @@ export interface FigurePairProps extends Omit<FigureProps, 'other' | 'title' | '
 
 const NO_SELECTION = { selection: undefined, onSelect: (): void => undefined };
 
-/** `caption` applies to a single figure, and `showProperties` to a pair, where each run has its own. */
+/** The marks count moments in the first run, and the second has its own. */
+function SecondRunMarks({ children }: { readonly children: ReactElement }): ReactElement {
+  const marks = useMarks();
+  const own = useMemo(() => ({ ...marks, ...marks.beside, point: undefined }), [marks]);
+  return <MarksContext value={own}>{children}</MarksContext>;
+}
+
+/** `caption`, `hint` and the switch apply to a single figure, and `showProperties` to a pair, where each run has its own. */
 export function FigurePair(props: FigurePairProps): ReactElement {
   const { player, beside, titles, right = NO_SELECTION, isDivided, showProperties, ...shared } = props;
   if (!beside) return <Figure {...shared} player={player} />;
-  const half = { ...shared, showProperties, caption: '', compact: true };
+  const half = { ...shared, showProperties, caption: '', compact: true, switchScope: undefined, hint: '' };
   const second = (
-    <Figure
-      {...half}
-      {...right}
-      player={beside}
-      other={player}
-      title={titles?.[1] ?? beside.protocol.title}
-    />
+    <SecondRunMarks>
+      <Figure
+        {...half}
+        {...right}
+        player={beside}
+        other={player}
+        title={titles?.[1] ?? beside.protocol.title}
+      />
+    </SecondRunMarks>
   );
   return (
     <>

@@ -5,6 +5,7 @@ import { type ReactElement, type ReactNode, useState } from 'react';
 import type { NodeId } from '../../engine/world.ts';
 import type { Pickable } from '../../views/network-input.ts';
 import type { Panel } from '../../lesson/lesson.ts';
+import type { Picture } from '../../lesson/picture.ts';
 import type { Player } from '../../player/player.ts';
 import { type Marks, MarksContext, NO_MARKS } from '../../views/marks.ts';
 import type { Selection } from '../../views/selection.ts';
@@ -16,6 +17,8 @@ import './workbench.css';
 import './phone-lesson.css';
 import { SelectionMenu } from './lazy-parts.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
+import { PictureSwitch } from './lazy-figure-parts.ts';
+import { usePictureChoice } from './picture-choice.ts';
 import { FigurePair } from './FigurePair.tsx';
 
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
@@ -42,6 +45,12 @@ export interface WorkbenchProps {
   readonly viewpoint?: NodeId | undefined;
   /** The panels to show, in order. Empty: the usual ones. Absent: all there are. */
   readonly show?: readonly Panel[] | undefined;
+  /** The main picture, until the reader chooses another. By default, the network. */
+  readonly focus?: Picture | undefined;
+  /** When this changes, the reader's choice of picture ends. */
+  readonly switchScope?: string | undefined;
+  /** A line below the main picture. */
+  readonly hint?: ReactNode;
   readonly kind: 'lab' | 'lesson';
   /** A question is open, so hide anything that reveals its answer. */
   readonly asking?: boolean | undefined;
@@ -92,12 +101,16 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     onPartition,
     onToggle,
     manual,
+    hint,
+    switchScope = '',
   } = props;
+  const pairChoice = usePictureChoice(props.focus, switchScope);
   const [besideSelection, setBesideSelection] = useState<Selection>();
   const rightTitle = beside && (titles?.[1] ?? titleBeside(player, beside));
   const figures = (
     <FigurePair
-      {...{ player, beside, selection, onSelect, pickable, show, viewpoint, caption }}
+      {...{ player, beside, selection, onSelect, pickable, show, viewpoint, caption, hint, switchScope }}
+      focus={beside ? pairChoice.main : props.focus}
       titles={[titles?.[0], rightTitle]}
       right={{ selection: besideSelection, onSelect: setBesideSelection }}
       quiet={narrated}
@@ -117,8 +130,11 @@ export function Workbench(props: WorkbenchProps): ReactElement {
         <MarksContext value={marks ?? NO_MARKS}>
           {beside ? (
             <div className="figures">
+              <div className="figure-bar">
+                <PictureSwitch player={player} {...pairChoice} />
+                <p className="figure-caption aside">{caption}</p>
+              </div>
               <div className="figures-both">{figures}</div>
-              {caption !== '' && <p className="figures-caption aside">{caption}</p>}
             </div>
           ) : (
             figures

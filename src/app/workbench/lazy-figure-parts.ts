@@ -4,3 +4,11 @@ import { lazyPart } from '../../ui/lazy.tsx';
 export const PropertyStatus = lazyPart(async () => (await import('./PropertyStatus.tsx')).PropertyStatus);
 
 export const ViewpointMenu = lazyPart(async () => (await import('./ViewpointMenu.tsx')).ViewpointMenu);
+
+export const PictureSwitch = lazyPart(async () => (await import('./PictureSwitch.tsx')).PictureSwitch);
+
+export const PanelMenu = lazyPart(async () => (await import('./PanelMenu.tsx')).PanelMenu);
+
+export const SequenceFigure = lazyPart(async () => (await import('./SequenceFigure.tsx')).SequenceFigure);
+
+export const MainPanel = lazyPart(async () => (await import('./Panels.tsx')).MainPanel);

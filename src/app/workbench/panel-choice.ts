@@ -2,23 +2,27 @@
 import type { ViewModel } from '../../engine/view-model.ts';
 import type { World } from '../../engine/world.ts';
 import type { Panel } from '../../lesson/lesson.ts';
+import type { Picture } from '../../lesson/picture.ts';
 import type { PanelKind } from '../../views/Panel.tsx';
 import { panels } from '../../views/panels.ts';
 
-/** The available panels among those in `show`. If it is empty, the usual one; if it is absent, all. */
+/** The available panels among those in `show`, except the main picture. If it is empty, the usual one; if it is absent, all. */
 export function panelsOffered(
   viewModel: ViewModel,
   world: World,
   show: readonly Panel[] | undefined,
+  main: Picture = 'stage',
 ): readonly PanelKind[] {
   const available = panels.filter(({ isThere }) => isThere(viewModel, world));
   const usual = available.filter(({ isFallback }) => !isFallback);
   const there = show?.length && !usual.some(({ id }) => show.includes(id as Panel)) ? available : usual;
   if (!show?.length && there.every(({ isExtra }) => isExtra)) return [];
-  if (!show) return there;
-  return show.length === 0
-    ? there.slice(0, 1)
-    : show.flatMap((wanted) => there.filter(({ id }) => id === wanted));
+  const asked = !show
+    ? there
+    : show.length === 0
+      ? there.slice(0, 1)
+      : show.flatMap((wanted) => there.filter(({ id }) => id === wanted));
+  return asked.filter(({ id }) => id !== main);
 }
 
 /** Whether one of the offered panels is the stop's main picture. */

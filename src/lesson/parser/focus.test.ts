@@ -45,7 +45,8 @@ it('shows the named panels if the step lists none', () => {
     'logs',
     'rules',
   ]);
-  expect(read('## One {focus=stage}\n\nText.\n').steps[0]!.show).toEqual([]);
+  expect(read('## One {focus=sequence}\n\nText.\n').steps[0]!.show).toEqual(['stage', 'rules']);
+  expect(read('## One {focus=network}\n\nText.\n').steps[0]!.show).toEqual([]);
 });
 
 it('leaves the script hash alone, and survives the addition of ids', () => {
@@ -57,7 +58,12 @@ it('leaves the script hash alone, and survives the addition of ids', () => {
 
 it.each([
   ['## One {focus=lgos}\n\nText.', 1, 'unknown picture "lgos"', 'logs'],
-  ['## One\n\nText. {focus=rules}', 3, '"rules" cannot be the main picture', 'use one of: stage slots'],
+  [
+    '## One\n\nText. {focus=rules}',
+    3,
+    '"rules" cannot be the main picture',
+    'use one of: network sequence slots',
+  ],
   [
     '## One {show=stage,logs}\n\nText. {focus=slots}',
     3,

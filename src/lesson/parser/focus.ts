@@ -37,11 +37,12 @@ const namedIn = (block: Block): readonly Named[] =>
 
 /** The step's panels. Without `show=` they are the ones that it focuses on; with it, a missing one is reported. */
 export function panelsWithFocus(step: Step, report: Report): readonly Panel[] {
-  const named = [step, ...step.blocks.flatMap(namedIn)].flatMap(({ focus, line }) =>
-    focus && focus !== 'stage' ? [{ focus, line }] : [],
+  const all = [step, ...step.blocks.flatMap(namedIn)];
+  const named = all.flatMap(({ focus, line }) =>
+    focus && focus !== 'stage' && focus !== 'sequence' ? [{ focus, line }] : [],
   );
   // An empty list would have shown the fired rules as well.
-  if (step.show.length === 0 && named.length > 0)
+  if (step.show.length === 0 && all.some(({ focus = 'stage' }) => focus !== 'stage'))
     return ['stage', ...new Set(named.map(({ focus }) => focus)), 'rules'];
   for (const { focus, line } of named) {
     const name = pictureSpellings.names[pictures.indexOf(focus)]!;

@@ -24,7 +24,11 @@ const PANEL_NAMES = { places: 'slots', notebook: 'progress', heard: 'received' }
 
 export const panelSpellings: Spellings<Panel> = spellings(panels, PANEL_NAMES, { 'space-time': 'score' });
 
-export const pictureSpellings: Spellings<Picture> = spellings(pictures, PANEL_NAMES);
+export const pictureSpellings: Spellings<Picture> = spellings(
+  pictures,
+  { ...PANEL_NAMES, stage: 'network' },
+  { sequence: 'space-time' },
+);
 
 export const moveSpellings: Spellings<MoveKind> = spellings(moveKinds, {
   ask: 'request',
