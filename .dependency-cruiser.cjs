@@ -118,7 +118,7 @@ const layers = [
   {
     name: 'lab',
     from: layer('lab'),
-    to: [layer('(lab|engine|timeline|drivers|protocols|compat|player)')],
+    to: [layer('(lab|engine|timeline|drivers|protocols|lesson|compat|player)'), npm('fflate'), npm('valibot')],
   },
   {
     name: 'links',

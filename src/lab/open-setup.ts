@@ -6,9 +6,10 @@ import { type OpenScenario, openScenario, readProtocolOptions } from '../player/
 import { stateModelOf } from '../protocols/state-models.ts';
 import { decodeGrid } from './grid.ts';
 import { networkActions } from './network-options.ts';
+import { openRecordedRun, RECORDED_RUN } from './recorded-run.ts';
 import { type StateOrigin, type ReachedState, reachState, verdictOf } from './reach-state.ts';
 
-const LAB_OPTION = /^(lab\.(?:state|latency|loss|duplication|cut)):(.*)$/;
+const LAB_OPTION = /^(lab\.(?:state|run|latency|loss|duplication|cut)):(.*)$/;
 
 export interface OpenSetup extends OpenScenario {
   /** How the entered starting state arises, if there is one. */
@@ -37,6 +38,13 @@ export function openStart(
 ): Partial<ReachedState> {
   const choice = { seed, options: withoutLabOptions(options) };
   const state = options['lab.state'];
+  const recorded = options[RECORDED_RUN];
+  if (recorded !== undefined && state === undefined) {
+    const run = openRecordedRun(protocol, String(recorded));
+    // Lessons pause the timers, and without them nothing would react to a fault.
+    if (latest(run).world.held && !scenario.held) act(run, { kind: 'hold', held: false });
+    return { run };
+  }
   if (state === undefined) return { run: openScenario(protocol, scenario, choice).run };
   const model = stateModelOf(protocol);
   if (!model) throw new Error(`a starting state cannot be entered for ${protocol.title}`);

@@ -92,9 +92,9 @@ const MAX_USER_ACTIONS = 2_000;
 
 /**
  * Parses user actions from an untrusted link, validating every node and number. Throws a user-facing error
- * that identifies the invalid action.
+ * that identifies the invalid action. Only a lesson's script may set a state with `given`.
  */
-export function readUserActions(cluster: Cluster, text: string): readonly UserAction[] {
+export function readUserActions(cluster: Cluster, text: string, isScript = false): readonly UserAction[] {
   if (text === '') return [];
   const parts = text.split('~');
   if (parts.length > MAX_USER_ACTIONS)
@@ -102,7 +102,9 @@ export function readUserActions(cluster: Cluster, text: string): readonly UserAc
   return parts.map((part, i) => {
     try {
       const [after, at, kind, ...words] = part.split('.').map((word) => decodeURIComponent(word));
-      return { after: count(after), at: time(at), action: actionFrom(cluster, kind ?? '', words) };
+      const action =
+        isScript && kind === 'given' ? givenFrom(cluster, words) : actionFrom(cluster, kind ?? '', words);
+      return { after: count(after), at: time(at), action };
     } catch (error) {
       throw new Error(`action ${i + 1} cannot be read: ${messageOf(error)}`, { cause: error });
     }
@@ -148,6 +150,12 @@ function text(word: string | undefined, most = 80): string {
     throw new Error(`a command has 1 to ${most} characters`);
   return word;
 }
+
+const givenFrom = (cluster: Cluster, [node, state]: readonly string[]): Action => ({
+  kind: 'given',
+  node: nodeFrom(cluster, node),
+  text: text(state, MAX_STRATEGY_LENGTH),
+});
 
 function actionFrom(cluster: Cluster, kind: string, words: readonly string[]): Action {
   const [a, b, c] = words;
