@@ -28,6 +28,8 @@ export interface Marks {
   readonly point?: number | undefined;
   /** `step` and `stop` in the second run, if there is one. */
   readonly beside?: Pick<Marks, 'step' | 'stop'> | undefined;
+  /** Properties appear only if they are violated or `stepText` names them. */
+  readonly hidesOtherProperties?: boolean;
   /** A question is open, so nothing may be drawn that answers it. */
   readonly hidesHints?: boolean;
 }

@@ -1,7 +1,7 @@
 /** No lesson shows a property as violated before its text has named that property. */
 import { expect, it } from 'vitest';
 import { type Block, plain, plainProse, type Step } from '../../src/lesson/lesson.ts';
-import { propertyItemsOf, visibleProperties } from '../../src/views/properties/scene.ts';
+import { mentionOf, propertyItemsOf, visibleProperties } from '../../src/views/properties/scene.ts';
 import { course } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
 import { currentStopView, wordsOf } from '../../src/player/stop-view.ts';
@@ -14,10 +14,6 @@ const NAMED_AFTER_QUESTION = [
   'paxos-one-acceptor/winners',
   'raft-membership/stride',
 ];
-
-/** “Invariant P2c” and “IC1 agreement” go by their labels, and “No stale reads” by “stale read”. */
-const mentionOf = (name: string): string =>
-  (/\b[A-Z]+\d\w?/.exec(name)?.[0] ?? name.replace(/^No (.*)s$/, '$1')).toLowerCase();
 
 function verdictOf(block: Block, withOption: boolean): readonly string[] {
   if (block.kind !== 'predict') return [];

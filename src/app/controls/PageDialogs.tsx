@@ -9,6 +9,7 @@ import { lazyPart } from '../../ui/lazy.tsx';
 import { Overview } from '../stop/lazy-overview.ts';
 
 const ShareDialog = lazyPart(async () => (await import('../share/ShareDialog.tsx')).ShareDialog);
+const PropertiesDialog = lazyPart(async () => (await import('./PropertiesDialog.tsx')).PropertiesDialog);
 
 export interface PageDialogsProps {
   readonly page: PageState;
@@ -38,6 +39,9 @@ export function PageDialogs({ page, ...shown }: PageDialogsProps): ReactElement 
         <Dialog title={`The rules of ${player.protocol.title}`} onClose={onClose} wide>
           <RuleCard player={player} actor={undefined} />
         </Dialog>
+      )}
+      {dialog === 'properties' && (
+        <PropertiesDialog player={player} beside={shown.beside} onClose={onClose} />
       )}
       {dialog === 'overview' && lesson && <Overview lessonPlayer={lesson} onClose={onClose} />}
     </>

@@ -6,6 +6,9 @@ import { isArchived } from '../../lesson/ids/id.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { SecondRun } from '../../player/lesson-player.ts';
 import { Button } from '../../ui/Button.tsx';
+import { MenuItem } from '../../ui/Menu.tsx';
+import { writeRoute } from '../../links/route.ts';
+import { LessonMenuItems } from '../controls/LessonMenuItems.tsx';
 import { Header } from '../shell/Header.tsx';
 import { LessonColumn } from '../stop/LessonColumn.tsx';
 import { PropertyStatus } from '../workbench/lazy-figure-parts.ts';
@@ -114,12 +117,20 @@ export function LessonPage({
               }
               actions={
                 <>
-                  <Button variant="default" icon="present" onClick={() => present(true, true)}>
+                  <Button variant="quiet" icon="present" onClick={() => present(true, true)}>
                     Present
                   </Button>
-                  <Button variant="default" icon="link" onClick={page.handlers.onShare}>
+                  <Button variant="quiet" icon="link" onClick={page.handlers.onShare}>
                     Share
                   </Button>
+                </>
+              }
+              more={
+                <>
+                  <LessonMenuItems lessonPlayer={lessonPlayer} page={page} />
+                  <MenuItem href={writeRoute({ page: 'article', lesson: lesson.id, step: step.id })}>
+                    Read as article
+                  </MenuItem>
                 </>
               }
               onHelp={page.handlers.onHelp}

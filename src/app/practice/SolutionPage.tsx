@@ -9,6 +9,7 @@ import { useShortcuts } from '../shell/keyboard.ts';
 import { lessonShortcuts } from '../controls/shortcuts.ts';
 import { useTitle } from '../workbench/hooks.ts';
 import { PageDialogs } from '../controls/PageDialogs.tsx';
+import { LessonMenuItems } from '../controls/LessonMenuItems.tsx';
 import { usePage } from '../controls/usePage.ts';
 import { Workbench } from '../workbench/Workbench.tsx';
 import type { LoadedProblem } from './load-problem.ts';
@@ -58,6 +59,7 @@ export function SolutionPage({
           <Header
             crumbs={['Solution', problem.title]}
             actions={<Button onClick={onClose}>Back to the problem</Button>}
+            more={<LessonMenuItems lessonPlayer={lessonPlayer} page={page} />}
             onHelp={page.handlers.onHelp}
           />
         }

@@ -4,7 +4,6 @@ import { useStore } from 'zustand';
 import { isReasoned } from '../../lesson/lesson.ts';
 import { type LessonPlayer, pickKey } from '../../player/lesson-player.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
-import { Kbd } from '../../ui/Kbd.tsx';
 import { LinkedTerms } from './LinkedTerms.tsx';
 import { ProseView } from './ProseView.tsx';
 import { Question } from './Question.tsx';
@@ -49,7 +48,6 @@ export function LessonColumn({
   onFinish,
   lectureProgress,
   onOverview,
-  onRules,
 }: LessonColumnProps): ReactElement {
   const { lesson, player, playback } = lessonPlayer;
   const { stopIndex, moving } = useStore(lessonPlayer.store);
@@ -68,11 +66,6 @@ export function LessonColumn({
   return (
     <div className="lesson-column">
       <div className="lesson-scroll">
-        {!withClaims && !lectureProgress && !onFinish && (
-          <a className="lesson-article" href={`#/article/${lesson.id}/${step.id}`}>
-            Read as article
-          </a>
-        )}
         {lectureProgress ?? (
           <button
             type="button"
@@ -83,7 +76,7 @@ export function LessonColumn({
             {lesson.steps.map(({ id }, i) => (
               <i key={id} className={i < here.step ? 'done' : i === here.step ? 'here' : ''} />
             ))}
-            <span>{`${here.step + 1} of ${lesson.steps.length}`}</span>
+            <span>{`Step ${here.step + 1} of ${lesson.steps.length}`}</span>
           </button>
         )}
         {warning !== undefined && (
@@ -115,8 +108,15 @@ export function LessonColumn({
         )}
       <nav className="lesson-nav" aria-label="Steps">
         <Button onClick={() => lessonPlayer.back()} disabled={stopIndex + here.step === 0}>
-          ◂ Back
+          Back
         </Button>
+        <IconButton
+          icon="again"
+          name="Replay"
+          kbd="R"
+          disabled={here.to === here.from}
+          onClick={() => lessonPlayer.again()}
+        />
         {isLast && !moving && onFinish ? (
           <Button variant="primary" className="lesson-end" onClick={onFinish}>
             Finish
@@ -126,21 +126,10 @@ export function LessonColumn({
             Finish
           </a>
         ) : (
-          <Button variant="primary" onClick={onNext}>
-            {moving ? 'Skip' : nextLabel(lessonPlayer)} ▸
+          <Button variant="primary" aria-keyshortcuts="ArrowRight" onClick={onNext}>
+            {moving ? 'Skip' : nextLabel(lessonPlayer)}
           </Button>
         )}
-        {!moving && here.to > here.from && (
-          <IconButton icon="again" name="Replay" kbd="R" onClick={() => lessonPlayer.again()} />
-        )}
-        <span className="lesson-rules">
-          <Button variant="quiet" onClick={onRules}>
-            Rules
-          </Button>
-        </span>
-        <span className="lesson-hint detail">
-          or press <Kbd>→</Kbd>
-        </span>
       </nav>
     </div>
   );

@@ -1,6 +1,5 @@
 /** The self-study material of a step: the fuller explanation, common questions and the source. */
 import type { ReactElement } from 'react';
-import { createStore, useStore } from 'zustand';
 import type { NoteBlock } from '../../lesson/lesson.ts';
 import { InlineText, ProseView } from './ProseView.tsx';
 import './step-notes.css';
@@ -14,9 +13,6 @@ export const NOTE_LABELS = {
   key: 'Key point',
 };
 
-/** A reader who opens one explanation finds the following ones open too. */
-const expanded = createStore<boolean>(() => false);
-
 export function StepNotes({
   notes,
   lang,
@@ -24,16 +20,14 @@ export function StepNotes({
   readonly notes: readonly NoteBlock[];
   readonly lang: string;
 }): ReactElement {
-  const isExpanded = useStore(expanded);
   const of = (kind: NoteBlock['note']): readonly NoteBlock[] => notes.filter(({ note }) => note === kind);
   const detail = of('detail').flatMap(({ prose }) => prose);
   return (
     <div className="step-notes" lang={lang}>
       {detail.length > 0 && (
-        <details open={isExpanded} onToggle={({ currentTarget }) => expanded.setState(currentTarget.open)}>
-          <summary lang="en">Full explanation</summary>
+        <div className="step-explanation">
           <ProseView prose={detail} />
-        </details>
+        </div>
       )}
       {of('ask').map(({ line, prose }) => {
         const [first, ...answer] = prose;

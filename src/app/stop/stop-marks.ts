@@ -10,7 +10,8 @@ export function stopMarks(
   lessonPlayer: LessonPlayer,
   index: number,
 ): Marks {
-  if (isWhatIf) return NO_MARKS;
+  const hidesOtherProperties = !step.show.includes('properties');
+  if (isWhatIf) return { ...NO_MARKS, hidesOtherProperties };
   const actions = step.blocks.flatMap((block) => (block.kind === 'do' ? block.lines : []));
   const count = (pattern: RegExp): number => actions.filter(({ text }) => pattern.test(text)).length;
   const { stops, branch } = lessonPlayer.playback;
@@ -23,6 +24,7 @@ export function stopMarks(
     stop: { from: stop.from, to: stop.to },
     point: stop.to > stop.from ? lessonPlayer.scheduleOf(stop).point : undefined,
     beside: stop.beside && { step: { from: first.beside!.from, to: last.beside!.to }, stop: stop.beside },
+    hidesOtherProperties,
     hidesHints: hidden.hints,
     favorsRightRun: count(/^beside:/) > count(/^(?!beside:|both:)/),
     stepText: step.blocks.map(wordsOf).join(' '),

@@ -121,7 +121,7 @@ function Question({
     { keys: ['PageDown', '→', 'Enter', 'Space', 'N'], does: 'Next', run: next },
     ...[1, 2, 3, 4, 5].map((n) => ({ keys: [String(n)], run: () => lessonPlayer.pick(n - 1) })),
   ]);
-  const { show, question, marks, pickable } = useStopView(lessonPlayer);
+  const { show, focus, question, marks, pickable } = useStopView(lessonPlayer);
   const prose = useRef<HTMLElement>(null);
   useRevealStop(lessonPlayer, prose);
   return (
@@ -137,6 +137,7 @@ function Question({
       onToggle={() => lessonPlayer.toggle()}
       onPartition={() => undefined}
       show={show}
+      focus={focus}
       viewpoint={step.viewpoint}
       asking={question?.state === 'open'}
       narrated
@@ -153,7 +154,7 @@ function Question({
           </div>
           <nav className="lesson-nav" aria-label="Steps">
             <Button variant="primary" onClick={next}>
-              {moving ? 'Skip' : isOver && number === count ? 'Finish' : nextLabel(lessonPlayer)} ▸
+              {moving ? 'Skip' : isOver && number === count ? 'Finish' : nextLabel(lessonPlayer)}
             </Button>
           </nav>
         </div>

@@ -1,5 +1,5 @@
 /** A lesson's summary page: objectives, missed questions, task and next lesson. */
-import { type ReactElement, useEffect, useState } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useState } from 'react';
 import { course } from 'virtual:course';
 import { lessonsOf, nextLesson } from '../../lesson/course/order.ts';
 import { plainId } from '../../lesson/ids/id.ts';
@@ -8,6 +8,7 @@ import { gradedQuestionsOf } from '../../lesson/questions.ts';
 import { createLessonPlayer } from '../../player/lesson-player.ts';
 import { Button } from '../../ui/Button.tsx';
 import { answersIn } from '../course/answers.ts';
+import { ContinueInLab } from '../course/ContinueInLab.tsx';
 import { chosenPath } from '../course/learning-path.ts';
 import type { LoadedLesson } from '../course/loaded-lesson.ts';
 import { LessonTask } from './LessonTask.tsx';
@@ -30,6 +31,18 @@ const keysOf = (lesson: Lesson) =>
   lesson.steps
     .flatMap(({ blocks }) => blocks)
     .flatMap((block) => (block.kind === 'note' && block.note === 'key' ? [block] : []));
+
+const ButtonLink = ({
+  href,
+  children,
+}: {
+  readonly href: string;
+  readonly children: ReactNode;
+}): ReactElement => (
+  <a className="button button-default" href={href}>
+    {children}
+  </a>
+);
 
 export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactElement {
   const [lessonPlayer] = useState(() => createLessonPlayer(lesson, protocol, beside));
@@ -91,6 +104,9 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
                 </div>
               )}
             </div>
+            <p className="end-lab flow" lang="en">
+              <ContinueInLab lessonPlayer={lessonPlayer} Link={ButtonLink} isAtEnd />
+            </p>
             <p className="end-review" lang="en">
               To review:{' '}
               <a href={writeRoute({ page: 'article', lesson: lesson.id })}>this lesson as an article</a>, the{' '}

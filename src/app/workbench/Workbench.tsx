@@ -2,6 +2,7 @@
  * The layout shared by lessons and the lab: figure, space-time diagram, playback controls and a side column.
  */
 import { type ReactElement, type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
 import type { NodeId } from '../../engine/world.ts';
 import type { Pickable } from '../../views/network-input.ts';
 import type { Panel } from '../../lesson/lesson.ts';
@@ -19,6 +20,8 @@ import { SelectionMenu } from './lazy-parts.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { PictureSwitch } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
+import { LessonHint } from './LessonHint.tsx';
+import { timelineStore } from './timeline-store.ts';
 import { FigurePair } from './FigurePair.tsx';
 
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
@@ -54,7 +57,7 @@ export interface WorkbenchProps {
   readonly kind: 'lab' | 'lesson';
   /** A question is open, so hide anything that reveals its answer. */
   readonly asking?: boolean | undefined;
-  /** The caller provides the narration. */
+  /** The caller provides the narration, and the timeline appears only on request. */
   readonly narrated?: boolean | undefined;
   /** The highlights for the current sentence. */
   readonly marks?: Marks | undefined;
@@ -101,10 +104,20 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     onPartition,
     onToggle,
     manual,
-    hint,
     switchScope = '',
   } = props;
   const pairChoice = usePictureChoice(props.focus, switchScope);
+  const isRequested = useStore(timelineStore);
+  // The controls also explain an action that was refused.
+  const hasNotice = useStore(player.store, ({ notice }) => notice !== undefined);
+  const hasControls = !narrated || isRequested || hasNotice;
+  const hasTimeline = hasControls || show?.includes('space-time') === true;
+  const isStatic = show?.some((panel) => panel.includes(':'));
+  const hint =
+    props.hint ??
+    (kind === 'lesson' && !isStatic && (
+      <LessonHint player={player} isPicking={pickable !== undefined} isFree={!narrated} />
+    ));
   const [besideSelection, setBesideSelection] = useState<Selection>();
   const rightTitle = beside && (titles?.[1] ?? titleBeside(player, beside));
   const figures = (
@@ -135,6 +148,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
                 <p className="figure-caption aside">{caption}</p>
               </div>
               <div className="figures-both">{figures}</div>
+              {Boolean(hint) && <div className="figure-hint aside">{hint}</div>}
             </div>
           ) : (
             figures
@@ -149,24 +163,19 @@ export function Workbench(props: WorkbenchProps): ReactElement {
         <aside className="side" aria-label={kind === 'lesson' ? 'The lesson' : 'What happened and why'}>
           {side}
         </aside>
-        <section className="workbench-timeline" aria-label="The timeline">
-          {beside ? (
-            <MarksContext value={marks ?? NO_MARKS}>
-              <PairedDiagram left={player} right={beside} />
-            </MarksContext>
-          ) : (
-            (diagram ?? <SpaceTimeDiagram player={player} />)
-          )}
-        </section>
+        {hasTimeline && (
+          <section className="workbench-timeline" aria-label="The timeline">
+            {beside ? (
+              <MarksContext value={marks ?? NO_MARKS}>
+                <PairedDiagram left={player} right={beside} />
+              </MarksContext>
+            ) : (
+              (diagram ?? <SpaceTimeDiagram player={player} />)
+            )}
+          </section>
+        )}
+        {hasControls && <PlaybackControls {...{ player, kind, onToggle, onPartition, aside, manual }} />}
       </main>
-      <PlaybackControls
-        player={player}
-        kind={kind}
-        onToggle={onToggle}
-        onPartition={onPartition}
-        aside={aside}
-        manual={manual}
-      />
       <SelectionMenu
         withState={kind === 'lesson'}
         player={player}

@@ -1,11 +1,11 @@
-/** The popover that lists all properties. */
+/** The list of all properties, and its popover. */
 import type { ReactElement } from 'react';
 import { Icon } from '../../ui/icons.tsx';
 import { GLYPHS } from '../../ui/StatusBadge.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { type PropertyItem, stateOf } from './scene.ts';
+import './view.css';
 
-/** Violated properties come first. */
 export function PropertiesPopover({
   items,
   anchor,
@@ -16,18 +16,25 @@ export function PropertiesPopover({
   readonly anchor: DOMRect;
   readonly onClose: () => void;
 }): ReactElement {
-  const sorted = [...items].sort((a, b) => Number(Boolean(b.broken)) - Number(Boolean(a.broken)));
   return (
     <Popover anchor={anchor} label="Properties" onClose={onClose}>
       <div className="property-status-panel">
         <h2 className="label">Properties, checked after every event</h2>
-        <ul className="property-list">
-          {sorted.map((property) => (
-            <PropertyRow key={property.id} property={property} />
-          ))}
-        </ul>
+        <PropertyList items={items} />
       </div>
     </Popover>
+  );
+}
+
+/** Violated properties come first. */
+export function PropertyList({ items }: { readonly items: readonly PropertyItem[] }): ReactElement {
+  const sorted = [...items].sort((a, b) => Number(Boolean(b.broken)) - Number(Boolean(a.broken)));
+  return (
+    <ul className="property-list">
+      {sorted.map((property) => (
+        <PropertyRow key={property.id} property={property} />
+      ))}
+    </ul>
   );
 }
 

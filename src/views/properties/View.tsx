@@ -4,7 +4,14 @@ import type { Protocol } from '../../engine/protocol.ts';
 import { Icon } from '../../ui/icons.tsx';
 import { StatusBadge } from '../../ui/StatusBadge.tsx';
 import { useMarks } from '../marks.ts';
-import { propertyItemsOf, type StatusInput, visibleProperties, stateOf, verdict } from './scene.ts';
+import {
+  isNamedIn,
+  propertyItemsOf,
+  type StatusInput,
+  visibleProperties,
+  stateOf,
+  verdict,
+} from './scene.ts';
 import './view.css';
 import { lazyPart } from '../../ui/lazy.tsx';
 
@@ -19,7 +26,7 @@ export interface PropertyBadgesProps {
 }
 
 /** A row of badges that opens the full list. */
-export function PropertyBadges({ protocol, moment, compact }: PropertyBadgesProps): ReactElement {
+export function PropertyBadges({ protocol, moment, compact }: PropertyBadgesProps): ReactElement | null {
   const items = useMemo(() => propertyItemsOf(protocol, moment), [protocol, moment]);
   const row = useRef<HTMLDivElement>(null);
   const [anchor, setAnchor] = useState<DOMRect>();
@@ -29,11 +36,15 @@ export function PropertyBadges({ protocol, moment, compact }: PropertyBadgesProp
   const close = useCallback(() => {
     setAnchor(undefined);
   }, []);
-  const { stepText, subject } = useMarks();
+  const { stepText, subject, hidesOtherProperties } = useMarks();
   const bad = moment.broken.length > 0;
+  const relevant = hidesOtherProperties
+    ? items.filter((item) => item.broken ?? isNamedIn(item, stepText))
+    : items;
+  if (hidesOtherProperties && relevant.length === 0) return null;
   return (
     <div ref={row} className="property-status" role="group" aria-label="Properties">
-      {visibleProperties(items, compact, stepText, subject).map((property) => (
+      {visibleProperties(relevant, compact, stepText, subject).map((property) => (
         <StatusBadge key={property.id} state={stateOf(property)} why={property.open} onPress={open}>
           {property.name}
         </StatusBadge>

@@ -42,6 +42,13 @@ export function propertyItemsOf(
   });
 }
 
+/** “Invariant P2c” and “IC1 agreement” go by their labels, and “No stale reads” by “stale read”. */
+export const mentionOf = (name: string): string =>
+  (/\b[A-Z]+\d\w?/.exec(name)?.[0] ?? name.replace(/^No (.*)s$/, '$1')).toLowerCase();
+
+export const isNamedIn = ({ name }: PropertyItem, text = ''): boolean =>
+  text.toLowerCase().includes(mentionOf(name));
+
 /**
  * The properties to show in limited space: the violated ones, or else the first few. Those that the step's `text` names come
  * first, and among them those that the stop's `subject` names.
@@ -52,10 +59,8 @@ export function visibleProperties(
   text = '',
   subject = '',
 ): readonly PropertyItem[] {
-  const rank = ({ name }: PropertyItem): number => {
-    const isIn = (words: string): number => Number(words.toLowerCase().includes(name.toLowerCase()));
-    return isIn(text) * (1 + isIn(subject));
-  };
+  const rank = (item: PropertyItem): number =>
+    isNamedIn(item, text) ? 1 + Number(isNamedIn(item, subject)) : 0;
   const broken = items.filter(({ broken }) => broken).sort((a, b) => rank(b) - rank(a));
   // Violations have longer labels, so show one fewer.
   return broken.length > 0 ? broken.slice(0, Math.max(1, most - 1)) : items.slice(0, most);

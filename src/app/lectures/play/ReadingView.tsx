@@ -13,6 +13,7 @@ import { Header } from '../../shell/Header.tsx';
 import { present } from '../../shell/presenting.ts';
 import { PropertyStatus } from '../../workbench/lazy-figure-parts.ts';
 import type { PageState } from '../../controls/usePage.ts';
+import { LessonMenuItems } from '../../controls/LessonMenuItems.tsx';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { lectureAddress } from '../address.ts';
 import { inSourceLesson, panelsAt } from '../content/item-player.ts';
@@ -52,18 +53,19 @@ export function ReadingView(props: ReadingViewProps): ReactElement {
       actions={
         <>
           {isOwn(player.key) && (
-            <a className="button button-default" href={lectureAddress(player.key, 'edit', player.path()[0]!)}>
+            <a className="button button-quiet" href={lectureAddress(player.key, 'edit', player.path()[0]!)}>
               Edit
             </a>
           )}
-          <Button icon="present" onClick={() => present(true, true)}>
+          <Button variant="quiet" icon="present" onClick={() => present(true, true)}>
             Present
           </Button>
-          <Button icon="link" onClick={page.handlers.onShare}>
+          <Button variant="quiet" icon="link" onClick={page.handlers.onShare}>
             Export
           </Button>
         </>
       }
+      more={!isSlide && <LessonMenuItems lessonPlayer={lessonPlayer} page={page} />}
       onHelp={page.handlers.onHelp}
     />
   );
@@ -150,7 +152,7 @@ export function FigureItem({ player, page, header, progress, onNext }: ItemProps
   const { lessonPlayer, current, index, detour } = useStore(player.store);
   const { step, item } = current;
   const source = useMemo(() => inSourceLesson(lessonPlayer, current), [lessonPlayer, current]);
-  const { marks, pickable, hidden, isWhatIf } = useStopView(lessonPlayer);
+  const { focus, marks, pickable, hidden, isWhatIf } = useStopView(lessonPlayer);
   return (
     <Workbench
       kind="lesson"
@@ -159,6 +161,7 @@ export function FigureItem({ player, page, header, progress, onNext }: ItemProps
       beside={lessonPlayer.beside}
       titles={lessonPlayer.lesson.beside?.titles}
       show={panelsAt(current, lessonPlayer)}
+      focus={focus}
       viewpoint={step.viewpoint}
       caption={detour ? (step.fig ?? '') : figureCaption(index + 1, step.fig ?? step.title)}
       marks={marks}

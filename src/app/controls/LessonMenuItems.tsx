@@ -1,0 +1,31 @@
+/** A lesson's tools, for the More menu. */
+import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
+import type { LessonPlayer } from '../../player/lesson-player.ts';
+import { MenuItem } from '../../ui/Menu.tsx';
+import { ContinueInLab } from '../course/lazy-lab-link.ts';
+import { timelineCommand, timelineStore, toggleTimeline } from '../workbench/timeline-store.ts';
+import type { PageState } from './usePage.ts';
+
+interface LessonMenuItemsProps {
+  readonly lessonPlayer: LessonPlayer;
+  readonly page: PageState;
+}
+
+export function LessonMenuItems({ lessonPlayer, page }: LessonMenuItemsProps): ReactElement {
+  const isShown = useStore(timelineStore);
+  return (
+    <>
+      <MenuItem onClick={() => page.setDialog('overview')} kbd="O">
+        All steps
+      </MenuItem>
+      <MenuItem onClick={toggleTimeline}>{timelineCommand(isShown)}</MenuItem>
+      <MenuItem onClick={page.handlers.onPartition} kbd="J">
+        Partition
+      </MenuItem>
+      <MenuItem onClick={() => page.setDialog('rules')}>Rules</MenuItem>
+      <MenuItem onClick={() => page.setDialog('properties')}>Properties</MenuItem>
+      <ContinueInLab lessonPlayer={lessonPlayer} Link={MenuItem} />
+    </>
+  );
+}

@@ -1,0 +1,39 @@
+/** The line below a lesson's picture: what a click does there, and the button for the timeline. */
+import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
+import type { Player } from '../../player/player.ts';
+import { Button } from '../../ui/Button.tsx';
+import { timelineCommand, timelineStore, toggleTimeline } from './timeline-store.ts';
+
+interface LessonHintProps {
+  readonly player: Player;
+  /** A click on a node answers the question. */
+  readonly isPicking: boolean;
+  /** The run has left the script, so the timeline stays open. */
+  readonly isFree: boolean;
+}
+
+export function LessonHint({ player, isPicking, isFree }: LessonHintProps): ReactElement {
+  const isShown = useStore(timelineStore);
+  const { viewModel, kinds } = player.protocol;
+  const noun =
+    viewModel.scenery === 'camp'
+      ? 'general'
+      : (['server', 'replica'].find((kind) => kind in kinds) ?? 'node');
+  return (
+    <>
+      <span>
+        {isPicking
+          ? `Click a ${noun} to answer.`
+          : isFree
+            ? 'Drag across the network to partition it.'
+            : `Click a ${noun} to crash it, and see what would happen instead.`}
+      </span>
+      {!isFree && (
+        <Button variant="quiet" size="small" onClick={toggleTimeline}>
+          {timelineCommand(isShown)}
+        </Button>
+      )}
+    </>
+  );
+}
