@@ -1,5 +1,5 @@
 /** The log table where space is short: on a phone and on the projector. */
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { calm, openLesson, settled, test } from './helpers.ts';
 
 test('a phone shows a joint configuration in full', async ({ page }) => {
@@ -91,4 +91,44 @@ test('a phone shows a committed entry in full', async ({ page }) => {
   const text = page.locator('.row-common .cell-text').first();
   await expect(text).toHaveText('open 1');
   expect(await text.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
+});
+
+test.describe('as the main picture', () => {
+  const showLogs = (page: Page): Promise<void> =>
+    page.locator('.figure-bar').getByText('Logs', { exact: true }).click();
+
+  test('the logs show the comparison at the entry that is compared', async ({ page }) => {
+    await openLesson(page, 'raft-log-repair/short?stop=settle');
+    await showLogs(page);
+    await expect(page.locator('.exchange-card')).toContainText('prevLogIndex 4');
+    await expect(page.locator('.exchange-outcome')).toContainText('match');
+    await expect(page.locator('.exchange-reply')).toContainText('nextIndex 5 → 8');
+    await expect(async () => {
+      const ring = (await page.locator('.exchange-compared').boundingBox())!;
+      const cell = (await page.locator('.logs-main [data-entry="S4 4"]').boundingBox())!;
+      expect(Math.abs(ring.x + ring.width / 2 - cell.x - cell.width / 2)).toBeLessThan(2);
+      expect(Math.abs(ring.y + ring.height / 2 - cell.y - cell.height / 2)).toBeLessThan(2);
+    }).toPass();
+  });
+
+  test('an open question hides the outcome, and the message and the servers open their menus', async ({
+    page,
+  }) => {
+    await openLesson(page, 'raft-log-repair/short?stop=ask-short');
+    await showLogs(page);
+    await expect(page.locator('.exchange-card')).toContainText('prevLogIndex 6');
+    await expect(page.locator('.exchange-outcome')).toHaveCount(0);
+    await page.locator('.exchange-card').click();
+    await expect(page.getByRole('button', { name: /^Drop/ })).toBeVisible();
+    await page.keyboard.press('Escape');
+    await page.locator('.logs-main [data-node=S4]').click();
+    await expect(page.getByRole('button', { name: /^Crash/ })).toBeVisible();
+  });
+
+  test('a name answers a question about nodes', async ({ page }) => {
+    await openLesson(page, 'raft-log-repair/electable?stop=ask-electable');
+    await showLogs(page);
+    await page.locator('.logs-main [data-node=S5]').click();
+    await expect(page.getByRole('checkbox', { name: /S5/ })).toBeChecked();
+  });
 });

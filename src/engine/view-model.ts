@@ -1,7 +1,7 @@
 /** The view model that a protocol provides. Views never branch on the protocol; they query its view model. */
 import type { RunEvent } from './event.ts';
 import type { Ledger, Notebook } from './view-model/ballots.ts';
-import type { ClientSession, Decided, LogPicture, Pointer } from './view-model/logs.ts';
+import type { ClientSession, Decided, LogComparison, LogPicture, Pointer } from './view-model/logs.ts';
 import type { Candidacy, Membership } from './view-model/membership.ts';
 import type { Bound, MessageDisplay, NodeDisplay, Field, Headline, Quorum } from './view-model/network.ts';
 import type { Operations } from './view-model/operations.ts';
@@ -32,6 +32,11 @@ export interface ViewModel {
    * The committed log as a global observer sees it. `history` is the value kept by the protocol's `History`.
    */
   decided?(world: World, history: unknown): Decided;
+  /**
+   * How a message is compared with its receiver's log, if it is. `world` is the state before it arrives, and
+   * `delivery` is its arrival, if that has happened.
+   */
+  comparison?(message: Message<Body>, world: World, delivery?: RunEvent): LogComparison | undefined;
   pointers(world: World): readonly Pointer[];
   fields(node: Node, world: World): readonly Field[];
   /** A small table of what the state machine holds, e.g. `[['X','3']]`; empty for kinds without one. */

@@ -39,6 +39,7 @@ export interface PanelProps {
   readonly pickable?: Pickable | undefined;
   /** It is the main picture, and fills the room that the network would have. */
   readonly isMain?: boolean | undefined;
+  readonly isPlaying?: boolean | undefined;
   /** Identifies the figure if there are several. */
   readonly of?: string | undefined;
   /** The run that is shown beside this one, for panels that line up with it. */
@@ -79,10 +80,12 @@ export const selectedNode = ({ selection }: Pick<PanelProps, 'selection'>): Node
 const Names = createContext<{
   readonly selected: NodeId | undefined;
   readonly press: (id: NodeId) => void;
+  /** In the main picture a name stands for its node, so menus open beside it. */
+  readonly isMain?: boolean | undefined;
 }>({ selected: undefined, press: () => undefined });
 
 /** The props that a panel forwards unchanged. */
-type Passed = Pick<PanelProps, 'of' | 'head' | 'selection' | 'onSelect'>;
+type Passed = Pick<PanelProps, 'of' | 'head' | 'selection' | 'onSelect' | 'pickable' | 'isMain'>;
 
 /** More rows than this use the dense layout. */
 export const MANY = 5;
@@ -98,12 +101,12 @@ export function Panel(
     readonly children: ReactNode;
   },
 ): ReactElement {
-  const { ref, style, kind, title, of, head, onSelect, children } = props;
+  const { ref, style, kind, title, of, head, onSelect, pickable, isMain, children } = props;
   const selected = selectedNode(props);
   const press = useStableCallback((id: NodeId) =>
-    onSelect(selected === id ? undefined : { kind: 'node', id }),
+    isMain && pickable ? pickable.onPick(id) : onSelect(selected === id ? undefined : { kind: 'node', id }),
   );
-  const names = useMemo(() => ({ selected, press }), [selected, press]);
+  const names = useMemo(() => ({ selected, press, isMain }), [selected, press, isMain]);
   return (
     <section
       ref={ref}
@@ -170,9 +173,15 @@ export function NodeName({
   /** The label. Defaults to the id. */
   readonly children?: ReactNode;
 }): ReactElement {
-  const { selected, press } = use(Names);
+  const { selected, press, isMain } = use(Names);
   return (
-    <button type="button" className="kept-name" aria-pressed={selected === id} onClick={() => press(id)}>
+    <button
+      type="button"
+      className="kept-name"
+      data-node={isMain ? id : undefined}
+      aria-pressed={selected === id}
+      onClick={() => press(id)}
+    >
       {children}
     </button>
   );

@@ -34,7 +34,7 @@ interface PanelSource {
 
 function usePanelProps(source: PanelSource): PanelProps {
   const { player, other, selection, onSelect, pickable, of, isPresented, viewpoint } = source;
-  const { moment, event } = usePlayer(player, TEXT_THROTTLE_MS);
+  const { moment, event, playing } = usePlayer(player, TEXT_THROTTLE_MS);
   const otherMoment = usePlayer(other ?? player, TEXT_THROTTLE_MS).moment;
   const otherRun = useMemo(
     () => other && { moment: otherMoment, viewModel: other.protocol.viewModel },
@@ -48,6 +48,7 @@ function usePanelProps(source: PanelSource): PanelProps {
     viewModel: protocol.viewModel,
     epoch: protocol.epoch,
     other: otherRun,
+    isPlaying: playing,
   };
 }
 

@@ -1,5 +1,6 @@
 /** View models of replicated logs and state machines. */
 import type { NodeId } from '../world.ts';
+import type { Word } from './network.ts';
 
 /** One entry of a log, as drawn. */
 export interface LogCell {
@@ -79,4 +80,22 @@ export interface Pointer {
   readonly by: NodeId;
   readonly on: NodeId;
   readonly index: number;
+}
+
+/** What a message says about a position in the log, and what its receiver makes of it. */
+export interface LogComparison {
+  /** The position that the message names; 0 is the one before the first entry. */
+  readonly index: number;
+  /** The position in the receiver's log that it is compared with. Default: `index`. */
+  readonly against?: number;
+  /** The two or three fields that matter: `[['prevLogIndex', 6], ['prevLogTerm', 3]]`. */
+  readonly fields: readonly (readonly [name: string, value: string | number | boolean])[];
+  /** The entries that the message carries. */
+  readonly entries?: readonly LogCell[];
+  /** The result of its delivery in a few words: `term 2, not 3`, `nextIndex 7 → 6`. */
+  readonly outcome?: Word;
+  /** It answers the message whose delivery sent it, and is shown with that one. */
+  readonly isReply?: boolean;
+  /** It changes nothing, like most heartbeats, so it is shown only if the reader or the lesson asks for it. */
+  readonly isRoutine?: boolean;
 }

@@ -13,6 +13,7 @@ import type {
 } from '../../engine/view-model.ts';
 import { listInWords, plural } from '../../engine/words.ts';
 import { indexOf, type Message, type Node, type NodeId, type World } from '../../engine/world.ts';
+import { comparison } from './comparison.ts';
 import {
   type Change,
   changedServer,
@@ -408,6 +409,7 @@ export const viewModel: ViewModel = {
         }
       );
     }),
+  comparison,
   pointers: () => [],
   fields: (node, world) =>
     isServer(node) ? serverFields(node, world) : clientFields(node.state as ClientState),

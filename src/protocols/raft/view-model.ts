@@ -407,7 +407,7 @@ export const viewModel: ViewModel = {
   sessions: (node) => (isServer(node) ? sessionsIn(node.state.sessions) : []),
   quorums,
   further: {
-    answers: ['candidacies', 'notebooks', 'membership', 'headline', 'fields'],
+    answers: ['candidacies', 'notebooks', 'membership', 'headline', 'fields', 'comparison'],
     load: async () => (await import('./panels/panels.ts')).panelsOf(viewModel),
   },
 };

@@ -1,6 +1,7 @@
 /** The view model of Viewstamped Replication. */
 import type { NodeDisplay, Field, LogCell, ViewModel, Quorum } from '../../engine/view-model.ts';
 import { type Message, type Node, nodeOf, type World } from '../../engine/world.ts';
+import { comparison } from './comparison.ts';
 import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
@@ -156,6 +157,7 @@ export const viewModel: ViewModel = {
   },
   firstEpoch: 0,
   names: { ClientRequest: 'Request', ClientReply: 'Reply', patience: 'view-change', idle: 'heartbeat' },
+  comparison,
   pointers: () => [],
   fields: (node, world) =>
     isReplica(node) ? fieldsOf(node, world) : clientFields(node.state as ClientState),

@@ -1,7 +1,7 @@
 /** One node's log as a row: its name, its cells, and the pointers that slide over them. */
 import type { MotionStyle } from 'framer-motion';
 import * as m from 'framer-motion/m';
-import type { ReactElement } from 'react';
+import type { CSSProperties, ReactElement } from 'react';
 import type { NodeId } from '../../engine/world.ts';
 import { hueStyle } from '../epoch.ts';
 import { NodeName } from '../Panel.tsx';
@@ -16,8 +16,29 @@ type Sized<Row> = Row & { readonly widths: readonly number[] };
 /** The width in px that the decided row's caption needs. */
 const CAPTION = 74;
 
+/** A row of the main picture. Lengths are in px. */
+interface LargeRow {
+  readonly height: number;
+  /** How far it has moved down to make room for the message. */
+  readonly shift: number;
+  /** The message is between two other nodes. */
+  readonly recedes: boolean;
+  readonly isMarked: boolean;
+  readonly isPickable: boolean;
+}
+
+/** From these heights in px, a row has room for two lines, and for two lines of large text. */
+const TWO_LINES = 34;
+const LARGE_TEXT = 56;
+
+function classesOf({ height, recedes, isMarked, isPickable }: LargeRow): string {
+  const size = height >= LARGE_TEXT ? ' row-high' : height < TWO_LINES ? ' row-low' : '';
+  return `${size}${recedes ? ' row-recedes' : ''}${isMarked ? ' row-marked' : ''}${isPickable ? ' row-pickable' : ''}`;
+}
+
 interface Props {
   readonly row: Sized<LogRowShape>;
+  readonly large: LargeRow | undefined;
   /** The first index shown. */
   readonly first: number;
   readonly selectedIndex: number | undefined;
@@ -45,18 +66,27 @@ function Mark({
 }
 
 function RowView(props: Props): ReactElement {
-  const { row, first, selectedIndex, tabIndexAt, onPress } = props;
+  const { row, large, first, selectedIndex, tabIndexAt, onPress } = props;
   // The first index after the snapshot.
   const open = first + (row.folded?.span ?? 0);
   const says = row.pointers.flatMap(({ kind, by, index }) =>
     kind === 'knows' ? [] : kind === 'next' ? `nextIndex ${index} at ${by}` : `matchIndex ${index} at ${by}`,
   );
   return (
-    <tr className={`row${row.up ? '' : ' row-down'}${row.leads ? ' row-leads' : ''}`}>
+    <tr
+      className={`row${row.up ? '' : ' row-down'}${row.leads ? ' row-leads' : ''}${large ? classesOf(large) : ''}`}
+      style={
+        large && ({ '--row-height': `${large.height}px`, translate: `0 ${large.shift}px` } as CSSProperties)
+      }
+    >
       <th scope="row">
         <NodeName id={row.id}>
           {row.hasCrown && <i className="row-crown" aria-hidden="true" />}
-          <b>{row.id}</b> <span className="row-role">{row.role}</span>
+          <b>{row.id}</b>{' '}
+          <span className="row-status">
+            <span className="row-role">{row.role}</span>
+            {large && row.epoch !== undefined && <span className="row-epoch"> {row.epoch}</span>}
+          </span>
           <span className="unseen">{says.length > 0 ? ` (${says.join(', ')})` : ''}</span>
         </NodeName>
         {row.last > 0 && row.last < first && <span className="row-ended">ends at {row.last}</span>}
@@ -143,4 +173,4 @@ function CommonRow({ row, first, longest }: CommonProps): ReactElement {
 export const Common = memoByShape(CommonRow, 'row');
 
 /** A row; rerenders only when something in it changes. */
-export const LogRow = memoByShape(RowView, 'row');
+export const LogRow = memoByShape(RowView, 'row', 'large');

@@ -1,26 +1,52 @@
 /** The logs of all nodes, one under the other, aligned by index. */
 import { type CSSProperties, type KeyboardEvent, type ReactElement, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../engine/world.ts';
+import { useCompleteViewModel } from '../complete-view-model.ts';
+import { useMarks } from '../marks.ts';
 import { MANY, Panel, type PanelProps } from '../Panel.tsx';
 import { useSize } from '../size.ts';
 import { useStableCallback } from '../memo.ts';
 import { Common, LogRow } from './Row.tsx';
 import { columnsOf } from './columns.ts';
+import { exchangeAt, type LogExchange } from './exchange.ts';
+import { Exchange } from './ExchangeView.tsx';
+import { rowHeights } from './row-heights.ts';
 import { MARK_LABELS, type LogsScene, logsScene } from './scene.ts';
 import './view.css';
+import './main.css';
 
 const CLASSES = {
   usual: 'logs',
   narrow: 'logs logs-narrow',
   close: 'logs logs-narrow logs-close',
   tight: 'logs logs-narrow logs-close logs-tight',
+  large: 'logs logs-main',
+  slender: 'logs logs-main logs-slender',
 };
 /** Cells narrower than this (px) use tighter letter spacing. */
 const SLIM = 56;
 
-/** The newest entries that fit; buttons go to earlier ones. */
 export function LogsView(props: PanelProps): ReactElement {
-  const { moment, event, viewModel, other, selection, onSelect } = props;
+  return props.isMain ? <MainLogs {...props} /> : <LogTable {...props} />;
+}
+
+/** The logs as the main picture, with the message that the reader is looking at. */
+function MainLogs(props: PanelProps): ReactElement {
+  const { branch, moment, selection, isPlaying } = props;
+  const viewModel = useCompleteViewModel(props.viewModel);
+  const marks = useMarks();
+  const selected = selection?.kind === 'message' ? selection.id : undefined;
+  const exchange = useMemo(
+    () => exchangeAt(branch, moment.index, viewModel, { ...marks, selected, isPlaying }),
+    [branch, moment, viewModel, marks, selected, isPlaying],
+  );
+  return <LogTable {...props} exchange={exchange} />;
+}
+
+/** The newest entries that fit, or those that the message is about; buttons go to the others. */
+function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefined }): ReactElement {
+  const { moment, event, viewModel, other, selection, onSelect, isMain, pickable, exchange } = props;
+  const marks = useMarks();
   const root = useRef<HTMLElement>(null);
   const size = useSize(root);
   // Undefined follows the newest entries.
@@ -28,10 +54,14 @@ export function LogsView(props: PanelProps): ReactElement {
   const [tabStop, setTabStop] = useState<{ readonly node: NodeId; readonly index: number }>();
 
   const width = size?.width ?? 0;
-  const { layout, names, first, newest, widths } = useMemo(
-    () => columnsOf([{ moment, viewModel }, ...(other ? [other] : [])], width, scrolled),
-    [moment, viewModel, other, width, scrolled],
+  const request = exchange?.request;
+  const compared = request && Math.min(request.index, request.against ?? Infinity);
+  const from = scrolled ?? compared;
+  const columns = useMemo(
+    () => columnsOf([{ moment, viewModel }, ...(other ? [other] : [])], width, from, isMain),
+    [moment, viewModel, other, width, from, isMain],
   );
+  const { layout, names, first, newest, widths } = columns;
   const fit = widths.length;
   const scene = useMemo(
     () => logsScene(moment, event, viewModel, first, fit),
@@ -40,7 +70,7 @@ export function LogsView(props: PanelProps): ReactElement {
 
   const go = (by: number) => {
     const to = first + Math.max(by, -scene.earlier);
-    setScrolled(to >= newest ? undefined : to);
+    setScrolled(to >= newest && (compared ?? newest) >= newest ? undefined : to);
   };
   const pressEntry = useStableCallback((node: NodeId, index: number) => {
     setTabStop({ node, index });
@@ -74,15 +104,25 @@ export function LogsView(props: PanelProps): ReactElement {
   };
 
   const stop = stopOf(scene, tabStop);
-  const style = { '--names': `${names}px` } as CSSProperties;
+  const rowOf = (node: NodeId): number => scene.rows.findIndex(({ id }) => id === node);
+  const ends = request && ([rowOf(request.message.from), rowOf(request.message.to)] as const);
+  const heights =
+    isMain && size ? rowHeights(size, scene.rows.length, Boolean(scene.decided), ends) : undefined;
+  const style = {
+    '--names': `${names}px`,
+    ...(heights && {
+      '--top': `${heights.top}px`,
+      '--header': `${heights.header}px`,
+      '--decided': `${heights.decided}px`,
+    }),
+  } as CSSProperties;
+  const kinds = [CLASSES[layout]];
+  if (Math.min(...widths) < SLIM) kinds.push('logs-slim');
+  if (!isMain && scene.rows.length > MANY) kinds.push('kept-many');
+  if (heights?.isTall) kinds.push('logs-tall');
+  if (heights?.isFlat) kinds.push('logs-flat');
   return (
-    <Panel
-      ref={root}
-      kind={`${CLASSES[layout]}${Math.min(...widths) < SLIM ? ' logs-slim' : ''}${scene.rows.length > MANY ? ' kept-many' : ''}`}
-      title="Logs"
-      {...props}
-      style={style}
-    >
+    <Panel ref={root} kind={kinds.join(' ')} title="Logs" {...props} style={style}>
       {size && scene.rows.length > 0 && (
         <>
           <div className="logs-frame">
@@ -117,13 +157,22 @@ export function LogsView(props: PanelProps): ReactElement {
                 </tr>
               </thead>
               <tbody>
-                {scene.decided && (
+                {scene.decided && heights?.decided !== 0 && (
                   <Common row={{ ...scene.decided, widths }} first={first} longest={scene.longest} />
                 )}
-                {scene.rows.map((row) => (
+                {scene.rows.map((row, i) => (
                   <LogRow
                     key={row.id}
                     row={{ ...row, widths }}
+                    large={
+                      heights && {
+                        height: heights.rows[i]!.height,
+                        shift: heights.rows[i]!.shift,
+                        recedes: ends !== undefined && !ends.includes(i),
+                        isMarked: marks.nodes.has(row.id),
+                        isPickable: pickable?.nodes.includes(row.id) ?? false,
+                      }
+                    }
                     first={first}
                     selectedIndex={
                       selection?.kind === 'entry' && selection.node === row.id ? selection.index : undefined
@@ -134,6 +183,12 @@ export function LogsView(props: PanelProps): ReactElement {
                 ))}
               </tbody>
             </table>
+            {exchange && ends && heights && (
+              <Exchange
+                {...{ exchange, ends, heights, columns, viewModel, selection, onSelect }}
+                world={moment.world}
+              />
+            )}
           </div>
           <Legend
             scene={scene}

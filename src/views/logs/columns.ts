@@ -13,6 +13,9 @@ const LAYOUTS = {
   usual: { names: 112, margins: 32, least: 42, cell: 66, most: 94, character: 9, frame: 15, reserved: 8 },
   narrow: { names: 62, margins: 32, least: 42, cell: 58, most: 72, character: 8, frame: 15, reserved: 8 },
   close: { names: 24, margins: 10, least: 22, cell: 38, most: 64, character: 7.2, frame: 15, reserved: 4 },
+  // In the main picture the epoch is above the text, so a cell needs no width for it.
+  large: { names: 128, margins: 40, least: 40, cell: 68, most: 104, character: 8.4, frame: 12, reserved: 8 },
+  slender: { names: 52, margins: 14, least: 26, cell: 40, most: 72, character: 7.6, frame: 4, reserved: 4 },
   tight: { names: 24, margins: 6, least: 19, cell: 38, most: 64, character: 7, frame: 12, reserved: 4 },
 };
 const DOUBLE_BORDERS = 6;
@@ -49,7 +52,12 @@ export const sum = (widths: readonly number[]): number => widths.reduce((a, b) =
  * As many columns as fit in `width`, from index `from` or else up to the newest entry. A long entry widens
  * only its own column. Runs that stand side by side get the same columns.
  */
-export function columnsOf(runs: readonly ShownRun[], width: number, from = Infinity): Columns {
+export function columnsOf(
+  runs: readonly ShownRun[],
+  width: number,
+  from = Infinity,
+  isMain = false,
+): Columns {
   const floors = runs.flatMap(({ moment: { world }, viewModel }) =>
     keepsLogs(viewModel, world) ? floorOf(world, viewModel) : [],
   );
@@ -58,8 +66,11 @@ export function columnsOf(runs: readonly ShownRun[], width: number, from = Infin
   const isCompacted = runs.some(({ moment, viewModel }) =>
     logsOf(moment.world, viewModel).some(({ log }) => log.folded),
   );
-  const layouts: readonly Layout[] =
-    width < 380
+  const layouts: readonly Layout[] = isMain
+    ? width < 520
+      ? ['slender']
+      : ['large', 'slender']
+    : width < 380
       ? isCompacted
         ? ['close']
         : ['close', 'tight']
@@ -93,8 +104,9 @@ function columnsIn(
   );
   const last = Math.max(floor, ...decided.map(({ through }) => through), ...logs.map((log) => log.last));
 
+  const isStacked = layout === 'large' || layout === 'slender';
   const textWidth = (text: string, epoch = 0, kind?: LogCell['kind']): number =>
-    Math.round(frame + character * (text.length + String(epoch).length - 1)) +
+    Math.round(frame + character * (text.length + (isStacked ? 0 : String(epoch).length - 1))) +
     (kind === 'members' ? DOUBLE_BORDERS : 0) +
     (layout === 'narrow' && kind !== 'members' && text.length > SHORT_TEXT ? CORNERS : 0);
   const needAt = (index: number, isFirst = false): number => {

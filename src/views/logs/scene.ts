@@ -98,6 +98,8 @@ export interface PointerShape {
 export interface LogRowShape {
   readonly id: NodeId;
   readonly role: string;
+  /** The node's own epoch: `term 4`. */
+  readonly epoch: string | undefined;
   readonly leads: boolean;
   /** It acts as a leader, though perhaps a stale one. */
   readonly hasCrown: boolean;
@@ -275,6 +277,7 @@ export function logsScene(
     return {
       id,
       role: up ? (display?.role ?? '') : 'down',
+      epoch: display?.epoch && `${display.epoch.word} ${display.epoch.shown ?? display.epoch.number}`,
       leads: crowned?.id === id,
       hasCrown: up && display?.mark === 'crown',
       up,

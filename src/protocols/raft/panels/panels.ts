@@ -4,6 +4,7 @@ import type { NodeId, World } from '../../../engine/world.ts';
 import { allMembers, isMember, setsOf } from '../configuration.ts';
 import { type Server, serversOf } from '../history.ts';
 import { candidacyOf, neededOf } from '../electable.ts';
+import { comparison } from './comparison.ts';
 import { fields } from './fields.ts';
 import { headline } from './headline.ts';
 import { isUpToDate, lastTerm, type Members, termAt } from '../state.ts';
@@ -191,6 +192,7 @@ function notebooks(world: World): readonly Notebook[] {
 export const panelsOf = (seen: Pick<ViewModel, 'nodeDisplay' | 'decided'>): Partial<ViewModel> => ({
   headline: (...happened) => headline(seen, ...happened),
   fields,
+  comparison,
   membership,
   candidacies: (world) => serversOf(world).map((server) => candidacyOf(world, server)),
   notebooks,

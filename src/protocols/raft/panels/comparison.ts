@@ -1,0 +1,134 @@
+/** How Raft's messages are compared with a log: the consistency check and the election restriction. */
+import type { LogComparison, RunEvent, Word } from '../../../engine/view-model.ts';
+import { type Body, type Message, type NodeId, nodeOf, type World } from '../../../engine/world.ts';
+import {
+  type AppendEntries,
+  type AppendEntriesReply,
+  isUpToDate,
+  lastTerm,
+  type PreVote,
+  type RaftBody,
+  type RequestVote,
+  type ServerState,
+  termAt,
+} from '../state.ts';
+
+const stateOf = (world: World, id: NodeId): ServerState => nodeOf(world, id).state as ServerState;
+
+const ok = (text: string): Word => ({ text, tone: 'ok' });
+const bad = (text: string): Word => ({ text, tone: 'bad' });
+const plain = (text: string): Word => ({ text, tone: 'plain' });
+
+/** Why the receiver refused or ignored the message. It is read from the rules, because some may be switched off. */
+const objection = ({ fired }: RunEvent): string | undefined =>
+  fired.flatMap(({ notes }) => notes).find(({ what }) => what === 'refused' || what === 'ignored')?.because;
+
+function consistencyCheck(body: AppendEntries, { log, currentTerm }: ServerState, because?: string): Word {
+  const { term, prevLogIndex, prevLogTerm } = body;
+  if (term < currentTerm && because !== undefined && because !== 'log')
+    return bad(`stale term: ${term} < ${currentTerm}`);
+  const own = termAt(log, prevLogIndex);
+  if (prevLogIndex < log.base) return ok('in the snapshot');
+  if (own === prevLogTerm) return ok(prevLogIndex === 0 ? 'index 0 always matches' : 'match');
+  const difference = own === undefined ? `no entry ${prevLogIndex}` : `term ${own}, not ${prevLogTerm}`;
+  return bad(because === undefined ? `${difference}, but accepted` : difference);
+}
+
+function electionRestriction(body: RequestVote | PreVote, self: ServerState, because?: string): Word {
+  const { lastLogIndex, lastLogTerm } = body;
+  const { log, currentTerm, votedFor } = self;
+  if (because === 'term') return bad(`already in term ${currentTerm}`);
+  if (because === 'vote') return bad(`already voted for ${votedFor}`);
+  if (because === 'leader') return bad('a leader is active');
+  const own = lastTerm(log);
+  if (isUpToDate(lastLogTerm, lastLogIndex, log))
+    return ok(
+      lastLogTerm > own
+        ? `up to date: term ${lastLogTerm} > ${own}`
+        : `up to date: index ${lastLogIndex} ≥ ${log.length}`,
+    );
+  const behind =
+    lastLogTerm < own
+      ? `behind: term ${lastLogTerm} < ${own}`
+      : `behind: index ${lastLogIndex} < ${log.length}`;
+  return bad(because === undefined ? `${behind}, but granted` : behind);
+}
+
+/** What a reply did to the leader's record of the follower. */
+function progress({ from, to }: Message, { before, after }: RunEvent): Word {
+  const [was, is] = [stateOf(before, to), stateOf(after, to)];
+  if (was.role === 'leader' && is.role !== 'leader') return plain(`${to} steps down`);
+  const changed = (['nextIndex', 'matchIndex'] as const).find((name) => was[name][from] !== is[name][from]);
+  return plain(changed ? `${changed} ${was[changed][from]} → ${is[changed][from]}` : 'no change');
+}
+
+function isNews(body: AppendEntriesReply, from: NodeId, leader: ServerState): boolean {
+  return !body.success || body.match > (leader.matchIndex[from] ?? Infinity);
+}
+
+export function comparison(
+  message: Message<Body>,
+  world: World,
+  delivery?: RunEvent,
+): LogComparison | undefined {
+  const { from, to, body } = message as Message<RaftBody>;
+  const self = stateOf(world, to);
+  switch (body.type) {
+    case 'AppendEntries': {
+      const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = body;
+      const isIdle = entries.length === 0 && term === self.currentTerm;
+      const teachesCommit = Math.min(leaderCommit, prevLogIndex + entries.length) > self.commitIndex;
+      return {
+        index: prevLogIndex,
+        fields: [
+          ['prevLogIndex', prevLogIndex],
+          ['prevLogTerm', prevLogTerm],
+          ...(term < self.currentTerm ? [['term', term] as const] : []),
+          ...(isIdle && teachesCommit ? [['leaderCommit', leaderCommit] as const] : []),
+        ],
+        entries: entries.map(({ term: epoch, command }, i) => ({
+          index: prevLogIndex + 1 + i,
+          epoch,
+          text: command,
+        })),
+        isRoutine:
+          isIdle &&
+          termAt(self.log, prevLogIndex) === prevLogTerm &&
+          (stateOf(world, from).matchIndex[to] ?? Infinity) >= prevLogIndex,
+        ...(delivery && { outcome: consistencyCheck(body, self, objection(delivery)) }),
+      };
+    }
+    case 'AppendEntriesReply':
+      return {
+        index: body.prevLogIndex,
+        fields: [['success', body.success]],
+        isReply: true,
+        isRoutine: !isNews(body, from, self),
+        ...(delivery && { outcome: progress(message, delivery) }),
+      };
+    case 'RequestVote':
+    case 'PreVote':
+      return {
+        index: body.lastLogIndex,
+        against: self.log.length,
+        fields: [
+          ['lastLogIndex', body.lastLogIndex],
+          ['lastLogTerm', body.lastLogTerm],
+        ],
+        ...(delivery && { outcome: electionRestriction(body, self, objection(delivery)) }),
+      };
+    case 'RequestVoteReply':
+    case 'PreVoteReply': {
+      const wins = delivery && self.role !== 'leader' && stateOf(delivery.after, to).role === 'leader';
+      return {
+        index: self.log.length,
+        fields: [['voteGranted', body.type === 'PreVoteReply' ? body.granted : body.voteGranted]],
+        isReply: true,
+        isRoutine: self.role === 'leader',
+        ...(wins && { outcome: plain(`${to} is elected`) }),
+      };
+    }
+    default:
+      return undefined;
+  }
+}

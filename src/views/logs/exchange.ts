@@ -1,0 +1,131 @@
+/** Chooses the message that the large logs show, and pairs it with its request or its reply. */
+import type { LogComparison, ViewModel } from '../../engine/view-model.ts';
+import { findInFlight, type Message, type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import { type Branch, eventAt } from '../../timeline/timeline.ts';
+import type { Marks } from '../marks.ts';
+
+/** A message with its comparison. */
+export interface ComparedMessage extends LogComparison {
+  readonly message: Message;
+  /** The moment of its delivery; undefined while it is in flight. */
+  readonly deliveredAt: number | undefined;
+}
+
+/** A request, and the reply to it if there is one yet. */
+export interface LogExchange {
+  readonly request: ComparedMessage;
+  readonly reply: ComparedMessage | undefined;
+}
+
+/** How many moments are searched, which bounds the cost of a seek. */
+const REACH = 120;
+
+/** After any other action, such as a crash, an earlier message is no longer the subject. */
+const TRAFFIC: ReadonlySet<string | undefined> = new Set([
+  'deliver',
+  'lose',
+  'drop',
+  'delay',
+  'wait',
+  'fire',
+]);
+
+/** What the reader's attention is on. */
+export interface LogFocus extends Pick<Marks, 'nodes' | 'point' | 'step' | 'stop'> {
+  /** The id of the selected message. */
+  readonly selected?: number | undefined;
+  readonly isPlaying?: boolean | undefined;
+}
+
+/** The exchange to show at moment `now`, if any. */
+export function exchangeAt(
+  branch: Branch,
+  now: number,
+  viewModel: ViewModel,
+  { nodes, point, step, stop, selected, isPlaying }: LogFocus,
+): LogExchange | undefined {
+  const { moments } = branch;
+  const { world } = moments[now]!;
+  const inFlight = (message: Message | undefined): ComparedMessage | undefined => {
+    const found = message && message.from !== message.to && viewModel.comparison?.(message, world);
+    return found ? { ...found, message, deliveredAt: undefined } : undefined;
+  };
+  const delivered = (index: number): ComparedMessage | undefined => {
+    const event = eventAt(branch, index);
+    const message = event?.action.kind === 'deliver' ? event.message : undefined;
+    if (!event || !message || message.from === message.to || !nodeOf(event.before, message.to).up)
+      return undefined;
+    const found = viewModel.comparison?.(message, event.before, event);
+    return found && { ...found, message, deliveredAt: index };
+  };
+  const requestOf = ({ message, deliveredAt = now + 1 }: ComparedMessage): ComparedMessage | undefined => {
+    let sent = deliveredAt - 1;
+    while (sent > Math.max(0, deliveredAt - REACH) && findInFlight(moments[sent - 1]!.world, message.id))
+      sent--;
+    const request = delivered(sent);
+    return request?.message.from === message.to && !request.isReply ? request : undefined;
+  };
+  const replyTo = ({ message, deliveredAt }: ComparedMessage): ComparedMessage | undefined => {
+    if (deliveredAt === undefined) return undefined;
+    const sent = moments[deliveredAt]!.world.inFlight.find(
+      ({ id, to }) => to === message.from && !findInFlight(moments[deliveredAt - 1]!.world, id),
+    );
+    if (!sent) return undefined;
+    let end = deliveredAt;
+    while (end <= now && findInFlight(moments[end]!.world, sent.id)) end++;
+    const reply = end > now ? inFlight(findInFlight(world, sent.id)) : delivered(end);
+    return reply?.isReply ? reply : undefined;
+  };
+  const complete = (one: ComparedMessage | undefined): LogExchange | undefined => {
+    const request = one?.isReply ? requestOf(one) : one;
+    if (!one || !request || !viewModel.log(nodeOf(world, request.message.from))) return undefined;
+    // An outcome must not be written beside an entry that has replaced the one that was compared.
+    const entry = (state: World): string =>
+      entryOf(viewModel, state, request.message.to, request.against ?? request.index);
+    if (request.deliveredAt !== undefined && entry(moments[request.deliveredAt]!.world) !== entry(world))
+      return undefined;
+    return { request, reply: one.isReply ? one : replyTo(one) };
+  };
+
+  const chosen = complete(inFlight(selected === undefined ? undefined : findInFlight(world, selected)));
+  if (chosen) return chosen;
+
+  const recent: ComparedMessage[] = [];
+  for (let index = now; index > Math.max(step?.from ?? 0, now - REACH); index--) {
+    if (!TRAFFIC.has(moments[index]!.action?.kind)) break;
+    const one = delivered(index);
+    if (one) recent.push(one);
+  }
+  const described = point !== undefined && point <= now ? delivered(point) : undefined;
+  const awaited =
+    point !== undefined && point > now
+      ? inFlight(findInFlight(world, moments[point]?.message?.id ?? -1))
+      : undefined;
+  // During playback the rows would change size with every delivery, so only the sentence's own message is followed.
+  if (isPlaying) return complete(described ?? awaited);
+  const ofStop = ({ deliveredAt = 0 }: ComparedMessage): boolean => deliveredAt > (stop?.from ?? now - 1);
+  const named = ({ message }: ComparedMessage): number =>
+    Number(nodes.has(message.from)) + Number(nodes.has(message.to));
+  const matters = (one: ComparedMessage | undefined): boolean => !one?.isRoutine;
+  const candidates = [
+    ...[described ?? awaited, ...recent.filter(ofStop)].filter(matters),
+    described,
+    ...world.inFlight
+      .toSorted((a, b) => b.sentAt - a.sentAt)
+      .map(inFlight)
+      .filter(matters),
+    ...recent.filter((one) => !ofStop(one)).filter(matters),
+  ].filter((one) => one !== undefined);
+  for (const one of candidates.toSorted((a, b) => named(b) - named(a))) {
+    // A sentence that names nodes is not about a message between two others.
+    const exchange = (nodes.size === 0 || named(one) > 0) && complete(one);
+    if (exchange) return exchange;
+  }
+  return undefined;
+}
+
+function entryOf(viewModel: ViewModel, world: World, node: NodeId, index: number): string {
+  const log = viewModel.log(nodeOf(world, node));
+  const cell = log && index >= log.first && index <= log.last ? log.cell(index) : undefined;
+  return cell ? `${cell.epoch} ${cell.text}` : '';
+}

@@ -1,0 +1,103 @@
+/** As the main picture, the logs show the message that the lesson is talking about, and fit their frame. */
+import { describe, expect, it } from 'vitest';
+import { stopMarks } from '../../src/app/stop/stop-marks.ts';
+import { currentStopView } from '../../src/player/stop-view.ts';
+import { completeViewModel } from '../../src/views/complete-view-model.ts';
+import { columnsOf } from '../../src/views/logs/columns.ts';
+import { exchangeShape } from '../../src/views/logs/exchange-shape.ts';
+import { exchangeAt } from '../../src/views/logs/exchange.ts';
+import { rowHeights } from '../../src/views/logs/row-heights.ts';
+import { protocols } from '../release/test-support.ts';
+import { readStops } from './lesson-stops.ts';
+
+const viewModels = {
+  raft: await completeViewModel(protocols.raft!.viewModel),
+  vr: protocols.vr!.viewModel,
+  paxos: protocols['multi-paxos']!.viewModel,
+};
+
+function stops(path: string) {
+  const viewModel = viewModels[path.split('-')[0] as keyof typeof viewModels];
+  return readStops(path, (lessonPlayer) => {
+    const { player, store } = lessonPlayer;
+    const marks = stopMarks(currentStopView(lessonPlayer), lessonPlayer, store.getState().stopIndex);
+    const moment = player.moment();
+    return { moment, viewModel, exchange: exchangeAt(player.run().branch, moment.index, viewModel, marks) };
+  });
+}
+
+/** Each stop's exchange in words. */
+const told = (path: string): readonly string[] =>
+  stops(path).map(({ exchange }) => {
+    if (!exchange) return 'nothing';
+    const { request, reply } = exchange;
+    const { from, to, body } = request.message;
+    const outcomes = [request.outcome?.text ?? 'in flight', reply?.outcome?.text].filter(Boolean);
+    return `${body.type} ${from}->${to} at ${request.index}: ${outcomes.join('; ')}`;
+  });
+
+describe('the message in the logs', () => {
+  it('follows the search for a matching entry', () => {
+    expect([...new Set(told('raft-log-repair/short'))]).toEqual([
+      'AppendEntries S1->S4 at 6: in flight',
+      'AppendEntries S1->S4 at 6: no entry 6; nextIndex 7 → 6',
+      'AppendEntries S1->S4 at 5: no entry 5; nextIndex 6 → 5',
+      'AppendEntries S1->S4 at 4: match; nextIndex 5 → 8',
+    ]);
+  });
+
+  it('names both terms of a conflict', () => {
+    expect(told('raft-log-repair/conflict')).toContain(
+      'AppendEntries S1->S3 at 6: term 2, not 3; nextIndex 7 → 6',
+    );
+  });
+
+  it('compares the last entries in an election, and is gone after a crash', () => {
+    const all = told('raft-log-repair/nap');
+    expect(all).toContainEqual(
+      expect.stringMatching(/^RequestVote S3->S\d at 3: up to date.*S3 is elected$/),
+    );
+    expect(all[0]).toBe('nothing');
+  });
+
+  it('shows the order check of VR and the ballot check of Multi-Paxos', () => {
+    expect(told('vr-prepared')).toContain('Prepare S1->S3 at 8: next in order; commit-number 7 → 8');
+    expect(told('vr-prepared/gap')).toContainEqual(expect.stringMatching(/^Prepare S1->S2 at \d+: no entry/));
+    expect(told('paxos-multi/round')).toContain(
+      'Accept S1->S2 at 2: ballot 1 ≥ promised 1; S1 learns that it is chosen',
+    );
+  });
+
+  it.each([330, 390, 660, 900])('has its entry and its card in view in Figure 7, %i px wide', (width) => {
+    const shown = stops('raft-six-followers').filter(({ exchange }) => exchange);
+    expect(shown.length).toBeGreaterThan(10);
+    for (const { exchange, ...run } of shown) {
+      const { request } = exchange!;
+      const from = Math.min(request.index, request.against ?? Infinity);
+      const shape = exchangeShape(request, columnsOf([run], width, from, true), 160);
+      const left = shape.side === 'left' ? shape.edge - 160 : shape.edge;
+      expect(shape.from.isShown || request.index === 0).toBe(true);
+      expect(left).toBeGreaterThanOrEqual(0);
+      expect(left + 160).toBeLessThanOrEqual(width);
+    }
+  });
+});
+
+it.each([
+  [5, 330, 240],
+  [5, 390, 300],
+  [7, 390, 300],
+  [7, 660, 240],
+  [3, 900, 700],
+  [7, 900, 700],
+])('%i rows and any message fit %i × %i px without changing their order', (count, width, height) => {
+  const rows = Array.from({ length: count }, (_, i) => i);
+  for (const from of rows)
+    for (const to of rows.filter((row) => row !== from)) {
+      const heights = rowHeights({ width, height }, count, true, [from, to]);
+      const strips = [...heights.rows, heights.card, heights.outcome].toSorted((a, b) => a.top - b.top);
+      expect(strips.filter((strip) => heights.rows.includes(strip as never))).toEqual(heights.rows);
+      for (const [i, { top, height: own }] of strips.entries())
+        expect(top + own).toBeLessThanOrEqual(strips[i + 1]?.top ?? height);
+    }
+});
