@@ -77,6 +77,8 @@ export interface ViewModel {
   commandInWords?(command: string): string;
   /** The phases in which nodes agree, in order. */
   readonly phases?: readonly Phase[];
+  /** The title of the message's column in the sequence diagram. Default: its phase, or else its type. */
+  phaseOf?(message: Message): string | undefined;
   /** The request or epoch change that a message belongs to, if any. */
   matter?(said: Pick<Message, 'from' | 'to' | 'body'>): Matter | undefined;
   /** Replaces the network figure with the generals' camp, a ticket theater or a post office. */

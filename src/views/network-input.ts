@@ -54,7 +54,13 @@ const WALK: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, Ar
 export function useNetworkInput(
   root: RefObject<HTMLElement | null>,
   order: readonly NodeId[],
-  { moment, selection, onSelect, onAct, pickable }: NetworkProps,
+  {
+    moment,
+    selection,
+    onSelect,
+    onAct,
+    pickable,
+  }: Pick<NetworkProps, 'moment' | 'selection' | 'onSelect' | 'onAct' | 'pickable'>,
 ): NetworkInput {
   const [tabStop, setTabStop] = useState<NodeId>();
   const plateOf = (id: NodeId): HTMLElement | null | undefined =>

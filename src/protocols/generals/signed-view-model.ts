@@ -95,6 +95,7 @@ export const signedViewModel = {
   ...campViewModel,
   nodeDisplay,
   messageDisplay: messageDisplay as ViewModel['messageDisplay'],
+  phaseOf: ({ body }) => `round ${(body as Signed).chain.length}`,
   fields,
   headline: (event: RunEvent, history: unknown) => decisionOf(nodeDisplay, event, history),
   bound: signedBound,

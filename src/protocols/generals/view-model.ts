@@ -96,6 +96,7 @@ export const viewModel = {
   ...campViewModel,
   nodeDisplay,
   messageDisplay: messageDisplay as ViewModel['messageDisplay'],
+  phaseOf: ({ body }) => `round ${namesOn((body as Order).path).length}`,
   fields,
   quorums,
   headline: (event: RunEvent, history: unknown) => decisionOf(nodeDisplay, event, history),

@@ -264,6 +264,7 @@ export const viewModel: ViewModel = {
       ? boxDisplay(node as Node<BoxState>, world)
       : computerDisplay(node as Computer, world),
   messageDisplay: (message) => messageDisplay(message as Message<ShuttleBody>),
+  phaseOf: ({ body }) => (body.type === 'Signal' ? 'Signal' : undefined),
   log: () => undefined,
   pointers: () => [],
   fields,

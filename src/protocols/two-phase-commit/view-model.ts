@@ -148,6 +148,15 @@ const MESSAGE_DISPLAYS: Readonly<
   },
 };
 
+const PHASES: Readonly<Partial<Record<CommitBody['type'], string>>> = {
+  Yes: 'Vote',
+  No: 'Vote',
+  Commit: 'Decision',
+  Abort: 'Decision',
+  Ack: 'Ack',
+  Unsure: 'InDoubt',
+};
+
 function messageDisplay({ from, to, body }: Message<CommitBody>): MessageDisplay {
   const { line, ...look } = MESSAGE_DISPLAYS[body.type];
   return { ...look, says: `${from} to ${to}: ${line}${body.type === 'Ask' ? '?' : '.'}` };
@@ -222,6 +231,7 @@ export const viewModel: ViewModel = {
   names: { patience: 'response', Ask: 'DecisionRequest', Unsure: 'InDoubt' },
   nodeDisplay: (node, world) => nodeDisplay(node as Member, world),
   messageDisplay: (message) => messageDisplay(message as Message<CommitBody>),
+  phaseOf: ({ body }) => PHASES[body.type as CommitBody['type']],
   log: () => undefined,
   pointers: () => [],
   fields: (node) => {

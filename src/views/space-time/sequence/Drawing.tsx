@@ -1,0 +1,125 @@
+/** Draws what stands still between events: bands, intervals, arrows that have ended, and marks. */
+import type { ReactElement } from 'react';
+import { between } from '../../geometry.ts';
+import type { SequenceArrow } from './arrows.ts';
+import { batchesOf } from './paths.ts';
+import type { LifelineInterval, SequenceScene } from './scene.ts';
+import { MARK_SYMBOLS, NOTE_SYMBOLS } from './Symbols.tsx';
+
+interface Props {
+  readonly scene: SequenceScene;
+  readonly isCrowded: boolean;
+  /** The arrow that the user points at. */
+  readonly pointed: SequenceArrow | undefined;
+}
+
+/** Where along an arrow its first note is, and the distance to the next, in px. */
+const [NOTE_AT, NOTE_SPACING] = [0.24, 16];
+const TOOTH = 7;
+
+function zigzag(x: number, top: number, bottom: number): string {
+  const teeth = Math.max(2, Math.round((bottom - top) / TOOTH));
+  const height = ((bottom - top) / teeth).toFixed(2);
+  return `M${x - 3} ${top}${Array.from({ length: teeth }, (_, i) => `l${i % 2 === 0 ? 6 : -6} ${height}`).join('')}`;
+}
+
+function Interval({
+  interval,
+  gap,
+}: {
+  readonly interval: LifelineInterval;
+  readonly gap: number;
+}): ReactElement {
+  const { kind, hue, left, right, top, bottom } = interval;
+  if (kind !== 'cut off')
+    return <path className={`sequence-${kind}`} d={`M${left} ${top}H${right}`} stroke={hue?.ink} />;
+  const margin = Math.min(gap * 0.42, 26);
+  const box = { x: left, y: top - margin, width: right - left, height: bottom - top + 2 * margin };
+  return <rect className="sequence-cut-off" {...box} rx="6" />;
+}
+
+/** A lifeline, except where its node is down. */
+function alive(y: number, { intervals, frame }: SequenceScene): string {
+  const width = frame.right - frame.left;
+  const downs = intervals.filter(({ kind, top }) => kind === 'down' && top === y);
+  return `M${-width} ${y}${downs.map(({ left, right }) => `H${left}M${right} ${y}`).join('')}H${width}`;
+}
+
+export function Drawing({ scene, isCrowded, pointed }: Props): ReactElement {
+  const { frame, bands, arrows, marks, intervals, tears, unit } = scene;
+  const { top, header, bottom, ys, gap } = frame;
+  const shown = pointed ? [...arrows, { ...pointed, emphasis: 'stop' as const, isRoutine: false }] : arrows;
+  // Symbols shrink with the distance between lifelines.
+  const size = Math.min(1.15, Math.max(0.75, gap / 40));
+  return (
+    <svg
+      className="sequence-drawing"
+      width={frame.right - frame.left}
+      height={Math.ceil(bottom)}
+      aria-hidden="true"
+    >
+      {bands.map(
+        ({ key, kind, x, width, isShaded, isCurrent }) =>
+          kind !== 'fault' &&
+          (isShaded || isCurrent) && (
+            <rect
+              key={key}
+              className={isCurrent ? 'sequence-band sequence-band-current' : 'sequence-band'}
+              x={x}
+              y={top}
+              width={width}
+              height={bottom - top}
+              rx="4"
+            />
+          ),
+      )}
+      <path className="sequence-lifelines" d={ys.map((y) => alive(y, scene)).join('')} />
+      {intervals.map((interval, i) => (
+        <Interval key={i} interval={interval} gap={gap} />
+      ))}
+      {tears.map(({ x, heals }) => (
+        <path
+          key={x}
+          className={heals ? 'sequence-heal' : 'sequence-tear'}
+          d={heals ? `M${x} ${header}V${bottom}` : zigzag(x, header, bottom)}
+        />
+      ))}
+      <path
+        className="sequence-fold"
+        d={bands
+          .filter(({ isFolded }) => isFolded)
+          .flatMap(({ x }) => ys.slice(1).map((y) => `M${x + unit * 0.15 - 5} ${y - gap / 2}h0m5 0h0m5 0h0`))
+          .join('')}
+      />
+      {batchesOf(shown, isCrowded).map(({ key, ink, width, opacity, lines, heads, lost, unheard }) => (
+        <g key={key} opacity={opacity}>
+          <path d={lines} fill="none" stroke={ink} strokeWidth={width} strokeLinecap="round" />
+          <path d={heads} fill={ink} />
+          {lost !== '' && <path className="sequence-lost" d={lost} />}
+          {unheard !== '' && <path className="sequence-unheard" d={unheard} />}
+        </g>
+      ))}
+      {arrows.flatMap(({ id, notes, start, end, emphasis }) =>
+        notes.map((note, i) => {
+          const length = Math.max(1, Math.hypot(end.x - start.x, end.y - start.y));
+          const { x, y } = between(start, end, NOTE_AT + (i * NOTE_SPACING) / length);
+          return (
+            <g
+              key={`${id} ${note}`}
+              data-note={note}
+              transform={`translate(${x} ${y}) scale(${size * (isCrowded ? 0.7 : 1)})`}
+              opacity={emphasis === 'earlier' ? 0.75 : 1}
+            >
+              {NOTE_SYMBOLS[note]}
+            </g>
+          );
+        }),
+      )}
+      {marks.map(({ kind, node, x, y }, i) => (
+        <g key={`${kind} ${node} ${i}`} data-mark={kind} transform={`translate(${x} ${y}) scale(${size})`}>
+          {MARK_SYMBOLS[kind]}
+        </g>
+      ))}
+    </svg>
+  );
+}

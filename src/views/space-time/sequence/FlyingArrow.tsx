@@ -1,0 +1,72 @@
+/** A message in flight: a dashed arrow that slides out of its sender's lifeline, on the compositor. */
+import { type ReactElement, useMemo, useRef } from 'react';
+import type { Playhead } from '../../../timeline/playhead.ts';
+import { distance } from '../../geometry.ts';
+import { memoByShape } from '../../memo.ts';
+import { useVirtualAnimation } from '../../motion.ts';
+import type { SequenceArrow } from './arrows.ts';
+import { headOf } from './paths.ts';
+
+interface Props {
+  readonly arrow: SequenceArrow;
+  readonly stroke: number;
+  readonly playhead: Playhead;
+  readonly isSelected: boolean;
+  /** Tab reaches it only while nothing moves. */
+  readonly isStill: boolean;
+  readonly onPress: (id: number) => void;
+  readonly onDrop: (id: number) => void;
+  /** Called with its id when the pointer or the focus is on it, and without when they leave. */
+  readonly onPoint: (id: number | undefined) => void;
+}
+
+/** The side of the button around the tip, in px. */
+const TARGET = 24;
+const HALF = TARGET / 2;
+
+function FlyingArrowView(props: Props): ReactElement {
+  const { arrow, stroke, playhead, isSelected, isStill, onPress, onDrop, onPoint } = props;
+  const { id, start, end, reach, ink } = arrow;
+  const button = useRef<HTMLButtonElement>(null);
+  const length = Math.round(distance(start, end));
+  const [from, to] = reach;
+  const keyframes = useMemo(
+    () => [from, to].map((part) => ({ transform: `translate3d(${(part * length).toFixed(1)}px, 0, 0)` })),
+    [from, to, length],
+  );
+  useVirtualAnimation(button, keyframes, arrow.sentAt, arrow.endsAt, playhead);
+  const head = headOf(stroke);
+  const angle = Math.atan2(end.y - start.y, end.x - start.x);
+  const track = { left: start.x, top: start.y - HALF, width: length + HALF, height: TARGET };
+  return (
+    <div
+      className="sequence-track"
+      style={{ ...track, color: ink, transform: `rotate(${angle.toFixed(4)}rad)` }}
+    >
+      <button
+        ref={button}
+        type="button"
+        className="sequence-flight"
+        data-message={id}
+        aria-label={arrow.says}
+        aria-pressed={isSelected}
+        aria-keyshortcuts="Delete"
+        tabIndex={isStill ? 0 : -1}
+        onClick={() => onPress(id)}
+        onKeyDown={({ key }) => key === 'Delete' && onDrop(id)}
+        onPointerEnter={() => onPoint(id)}
+        onPointerLeave={() => onPoint(undefined)}
+        onFocus={() => onPoint(id)}
+        onBlur={() => onPoint(undefined)}
+      >
+        <svg width={TARGET} height={TARGET} aria-hidden="true">
+          <path className="sequence-grip" d={`M${HALF} ${HALF}h${-length}`} />
+          <path className="sequence-dashes" d={`M${HALF - head} ${HALF}h${-length}`} strokeWidth={stroke} />
+          <path d={`M${HALF} ${HALF}l${-head} ${head * 0.38}v${-head * 0.76}Z`} fill="currentColor" />
+        </svg>
+      </button>
+    </div>
+  );
+}
+
+export const FlyingArrow = memoByShape(FlyingArrowView, 'arrow');

@@ -1,0 +1,201 @@
+/** The sequence diagram: a lifeline per node and an arrow per message, in causal order under the names of phases. */
+import { type KeyboardEvent, type PointerEvent, type ReactElement, useMemo, useRef, useState } from 'react';
+import type { Protocol } from '../../../engine/protocol.ts';
+import type { NodeId } from '../../../engine/world.ts';
+import type { Branch } from '../../../timeline/timeline.ts';
+import type { Marks } from '../../marks.ts';
+import { usePlaying } from '../../motion.ts';
+import { type NetworkProps, useNetworkInput } from '../../network-input.ts';
+import { type Size, useSize } from '../../size.ts';
+import { describeSequence } from './description.ts';
+import { Drawing } from './Drawing.tsx';
+import { FlyingArrow } from './FlyingArrow.tsx';
+import { INDENT } from './holdings.ts';
+import { labelsOf } from './labels.ts';
+import { LifelineEnds } from './LifelineEnds.tsx';
+import { arrowNear, strokeOf } from './paths.ts';
+import { sequenceScene } from './scene.ts';
+import { useSlide } from './slide.ts';
+import './view.css';
+
+export interface SequenceViewProps extends Pick<
+  NetworkProps,
+  'moment' | 'playhead' | 'selection' | 'onSelect' | 'onAct' | 'pickable'
+> {
+  readonly protocol: Protocol;
+  readonly branch: Branch;
+  readonly marks: Pick<Marks, 'nodes' | 'step' | 'stop' | 'hidesHints'>;
+  readonly viewpoint?: NodeId | undefined;
+}
+
+/** With more arrows in a phase than this, all are drawn thinner. */
+const CROWD = 24;
+/** How near to an arrow the pointer must be, in px. */
+const REACH = { mouse: 7, touch: 14 };
+const WALK: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
+
+/** Fills its container. */
+export function SequenceView(props: SequenceViewProps): ReactElement {
+  const root = useRef<HTMLDivElement>(null);
+  const size = useSize(root);
+  return (
+    <div ref={root} className="sequence" role="group" aria-label="Sequence diagram">
+      {size && size.width > 0 && size.height > 0 && <Diagram {...props} size={size} />}
+    </div>
+  );
+}
+
+function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactElement {
+  const { protocol, branch, moment, playhead, selection, pickable, viewpoint, size } = props;
+  const { nodes, step, stop, hidesHints = false } = props.marks;
+  const { index } = moment;
+  const root = useRef<HTMLDivElement>(null);
+  const sheet = useRef<HTMLDivElement>(null);
+  const scene = useMemo(
+    () =>
+      sequenceScene({
+        protocol,
+        branch,
+        index,
+        size,
+        viewpoint,
+        hidesHints,
+        ...(step && { step }),
+        ...(stop && { stop }),
+      }),
+    [protocol, branch, index, size, viewpoint, step, stop, hidesHints],
+  );
+  const { frame, lifelines, bands, arrows, unit } = scene;
+  const { left, right, top, header, fontSize, lineHeight } = frame;
+  const isPlaying = usePlaying(playhead);
+  const input = useNetworkInput(
+    root,
+    lifelines.map(({ id }) => id),
+    props,
+  );
+  useSlide(sheet, bands, isPlaying);
+
+  const [pointedId, setPointedId] = useState<number>();
+  const selectedId = selection?.kind === 'message' ? selection.id : undefined;
+  const pointed = arrows.find(({ id }) => id === (pointedId ?? selectedId));
+  const ended = arrows.filter(({ state }) => state !== 'in flight');
+  const position = ended.findIndex(({ id }) => id === pointedId);
+  const point = ({ currentTarget, clientX, clientY, pointerType }: PointerEvent<HTMLElement>): void => {
+    const box = currentTarget.getBoundingClientRect();
+    // The projector magnifies the figure.
+    const zoom = box.width / (right - left);
+    const at = { x: (clientX - box.left) / zoom, y: (clientY - box.top) / zoom };
+    setPointedId(arrowNear(arrows, at, pointerType === 'touch' ? REACH.touch : REACH.mouse)?.id);
+  };
+  const walk = (event: KeyboardEvent): void => {
+    const by = WALK[event.key];
+    const next = event.key === 'Home' ? 0 : event.key === 'End' ? -1 : by && (position + by) % ended.length;
+    if (next === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    setPointedId(ended.at(next)?.id);
+  };
+  const isCrowded =
+    arrows.length > CROWD && arrows.some(({ column }, i) => arrows[i + CROWD]?.column === column);
+
+  return (
+    <div ref={root} className="sequence-inside" style={{ fontSize, lineHeight: `${lineHeight}px` }}>
+      {lifelines.map((lifeline) => (
+        <LifelineEnds
+          key={lifeline.id}
+          lifeline={lifeline}
+          frame={frame}
+          isSelected={selection?.kind === 'node' && selection.id === lifeline.id}
+          isMarked={nodes.has(lifeline.id)}
+          isPickable={pickable?.nodes.includes(lifeline.id) === true}
+          isTabStop={input.stop === lifeline.id}
+          onPress={input.press}
+          onWalk={input.walk}
+        />
+      ))}
+      <div className="sequence-window" style={{ left, width: right - left }}>
+        <div ref={sheet} className="sequence-sheet">
+          <Drawing scene={scene} isCrowded={isCrowded} pointed={pointed} />
+          {ended.length > 0 && (
+            <div
+              className="sequence-history"
+              role="slider"
+              tabIndex={0}
+              aria-label="Earlier messages"
+              aria-valuemin={1}
+              aria-valuemax={ended.length}
+              aria-valuenow={position < 0 ? ended.length : position + 1}
+              aria-valuetext={ended.at(position)!.says}
+              onKeyDown={walk}
+              onFocus={({ currentTarget }) =>
+                currentTarget.matches(':focus-visible') && setPointedId(ended.at(-1)!.id)
+              }
+              onBlur={() => setPointedId(undefined)}
+              // A click must not take the arrow keys away from the lesson.
+              onMouseDown={(event) => event.preventDefault()}
+              onPointerDown={point}
+              onPointerMove={point}
+              onPointerLeave={({ pointerType }) => pointerType !== 'touch' && setPointedId(undefined)}
+            />
+          )}
+          {bands.map(({ key, kind, lines, x, width, isCurrent }) => (
+            <div
+              key={key}
+              className="sequence-title"
+              style={{ left: x, top, width, height: header - top }}
+              data-kind={kind}
+              data-current={isCurrent ? '' : undefined}
+              aria-hidden="true"
+            >
+              {lines.map((line) => (
+                <span key={line}>{line}</span>
+              ))}
+            </div>
+          ))}
+          {arrows.map(
+            (arrow) =>
+              arrow.state === 'in flight' && (
+                <FlyingArrow
+                  key={arrow.id}
+                  arrow={arrow}
+                  stroke={Math.min(1.7, strokeOf(arrow, isCrowded))}
+                  playhead={playhead}
+                  isSelected={arrow.id === selectedId}
+                  isStill={!isPlaying}
+                  onPress={input.pressMessage}
+                  onDrop={input.takeAway}
+                  onPoint={setPointedId}
+                />
+              ),
+          )}
+          {labelsOf(arrows, frame, unit, pointed).map(({ id, text, ink, x, y, width }) => (
+            <span
+              key={id}
+              className="sequence-label"
+              style={{ left: x, top: y, maxWidth: width, color: ink }}
+              aria-hidden="true"
+            >
+              {text}
+            </span>
+          ))}
+        </div>
+      </div>
+      {scene.heldTitle !== '' && (
+        <div
+          className="sequence-title sequence-held-title"
+          style={{ left: right + INDENT, top, height: header - top }}
+          aria-hidden="true"
+        >
+          <span>{scene.heldTitle}</span>
+        </div>
+      )}
+      {!isPlaying && (
+        <ol className="visually-hidden" aria-label="Phases">
+          {describeSequence(scene).map((sentence, i) => (
+            <li key={bands[i]?.key ?? ''}>{sentence}</li>
+          ))}
+        </ol>
+      )}
+    </div>
+  );
+}

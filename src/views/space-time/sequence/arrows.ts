@@ -1,0 +1,123 @@
+/** Turns traced messages into arrows. Coordinates are px from the left end of the lifelines and the top. */
+import type { ViewModel } from '../../../engine/view-model.ts';
+import type { NodeId } from '../../../engine/world.ts';
+import { hueOfTone } from '../../epoch.ts';
+import type { Point } from '../../geometry.ts';
+import type { MomentSpan } from '../../marks.ts';
+import type { MessageEnd } from '../events.ts';
+import { isRoutine } from './grid.ts';
+import type { SequenceScale } from './scale.ts';
+import type { Trace, TracedMessage } from './trace.ts';
+
+export type ArrowNote = 'forged' | 'delayed' | 'duplicate';
+
+export interface SequenceArrow {
+  readonly id: number;
+  readonly state: MessageEnd | 'in flight';
+  readonly start: Point;
+  /** Where it arrived or was lost. In flight, where it would arrive now. */
+  readonly end: Point;
+  /** The rows of its sender and receiver, and the column in which it was sent. */
+  readonly fromRow: number;
+  readonly toRow: number;
+  readonly column: number;
+  /** A CSS color. */
+  readonly ink: string;
+  /** `stop`: the stop sent, changed or ended it. `earlier`: it ended before. */
+  readonly emphasis: 'stop' | 'plain' | 'earlier';
+  readonly isRoutine: boolean;
+  readonly notes: readonly ArrowNote[];
+  readonly label: string;
+  /** Its label is a value, such as an order, which matters even where all messages agree. */
+  readonly isValue: boolean;
+  readonly says: string;
+  /** The index of the latest moment that concerned it. */
+  readonly touched: number;
+  /** Virtual ms. */
+  readonly sentAt: number;
+  readonly endsAt: number;
+  /** The fractions of its way that it covers in flight, at those two times. */
+  readonly reach: readonly [number, number];
+}
+
+export interface ArrowOptions {
+  readonly viewModel: ViewModel;
+  readonly scale: SequenceScale;
+  /** The row and the y of each node, by its index in the cluster. */
+  readonly rowOf: readonly number[];
+  readonly yOf: readonly number[];
+  readonly stop: MomentSpan | undefined;
+  readonly hidesHints: boolean;
+  readonly viewpoint: NodeId | undefined;
+}
+
+/** A message just sent is already long enough to show its direction, and one that is due has visibly not arrived. */
+const REACH = [0.36, 0.82] as const;
+/** Without a stop, messages fade once this many bands have begun after theirs. */
+const RECENT_BANDS = 2;
+const ENDINGS = {
+  delivered: '',
+  lost: ' Lost.',
+  unheard: ' Its receiver was down.',
+  'in flight': ' In flight.',
+};
+const NOTES = { forged: ' Forged.', delayed: ' Delayed.', duplicate: ' A duplicate.' };
+
+/** The fraction of its way at which a message is lost: between two rows, because a cross on a row is a crash. */
+export const lossAt = (rows: number): number => (rows < 2 ? 0.55 : (Math.floor(rows / 2) + 0.5) / rows);
+
+function notesOf({ message, isDelayed, isCopy, isForged }: TracedMessage): readonly ArrowNote[] {
+  const notes: ArrowNote[] = [];
+  if (isForged || message.meant) notes.push('forged');
+  if (isDelayed) notes.push('delayed');
+  if (isCopy) notes.push('duplicate');
+  return notes;
+}
+
+export function arrowsOf(trace: Trace, options: ArrowOptions): readonly SequenceArrow[] {
+  const { viewModel, scale, rowOf, yOf, stop, hidesHints, viewpoint } = options;
+  const recent = scale.bands.at(-RECENT_BANDS)?.band.first ?? 0;
+  const arrows: SequenceArrow[] = [];
+  for (const traced of trace.messages) {
+    const { message, display, from, to, start, end, touched } = traced;
+    const routine = isRoutine(traced.column);
+    const place = end?.place ?? trace.grid.arrival(to, start.boundary, traced.isDelayed);
+    if (end && (place.boundary <= scale.first || (routine && scale.isFolded(start.boundary)))) continue;
+    if (end?.how === 'lost' && start.boundary < scale.first) continue;
+    // A node knows of a message to it only once it arrives, and never learns that its own was lost.
+    if (viewpoint !== undefined && message.from !== viewpoint && end?.how !== 'delivered') continue;
+    const state = end ? (viewpoint === undefined ? end.how : 'delivered') : 'in flight';
+    const [fromRow, toRow] = [rowOf[from]!, rowOf[to]!];
+    const loss = lossAt(Math.abs(toRow - fromRow));
+    const origin = { x: scale.xOf(start), y: yOf[from]! };
+    // A message that is still on its way from before the window points at its first band.
+    const x = scale.xOf(place.boundary > scale.first ? place : { boundary: scale.first + 1, slot: 0 });
+    const part = state === 'lost' ? loss : 1;
+    const goal = Math.max(x, origin.x + scale.unit / 8);
+    const isOwn = stop !== undefined && touched > stop.from;
+    const isEarlier = stop ? stop.to > stop.from : place.boundary <= recent;
+    const notes = viewpoint === undefined ? notesOf(traced) : [];
+    const isDoomed = message.lost !== '' && !hidesHints && viewpoint === undefined;
+    arrows.push({
+      id: message.id,
+      state,
+      start: origin,
+      end: { x: origin.x + (goal - origin.x) * part, y: origin.y + (yOf[to]! - origin.y) * part },
+      fromRow,
+      toRow,
+      column: start.boundary,
+      ink: hueOfTone(display.tone, display.epoch, viewModel.firstEpoch).ink,
+      emphasis: isOwn ? 'stop' : end && isEarlier ? 'earlier' : 'plain',
+      isRoutine: routine,
+      notes,
+      label: display.label,
+      isValue: display.word !== undefined,
+      says: `${display.says}${notes.map((note) => NOTES[note]).join('')}${ENDINGS[state]}`,
+      touched,
+      sentAt: message.sentAt,
+      endsAt: message.endsAt,
+      reach: isDoomed ? [Math.min(REACH[0], loss), loss] : REACH,
+    });
+  }
+  return arrows;
+}

@@ -1,0 +1,89 @@
+/** The SVG paths of arrows that have ended. Those of one style are joined, so that there are few elements. */
+import { between, direction, distance, type Point } from '../../geometry.ts';
+import type { SequenceArrow } from './arrows.ts';
+
+export interface ArrowBatch {
+  readonly key: string;
+  readonly ink: string;
+  readonly width: number;
+  readonly opacity: number;
+  lines: string;
+  heads: string;
+  /** Crosses where messages were lost, and where they reached a crashed node. */
+  lost: string;
+  unheard: string;
+}
+
+const WIDTHS = { stop: 2.4, plain: 1.6, earlier: 1.3 } as const;
+const OPACITIES = { stop: 1, plain: 0.85, earlier: 0.42 } as const;
+
+/** The stroke's width in px. Heartbeats and crowds are drawn thinner. */
+export const strokeOf = (
+  { emphasis, isRoutine }: Pick<SequenceArrow, 'emphasis' | 'isRoutine'>,
+  isCrowded: boolean,
+): number => (isRoutine ? 1.1 : WIDTHS[emphasis] * (isCrowded ? 0.65 : 1));
+
+const at = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
+
+/** The length of the arrowhead on a stroke, in px. */
+export const headOf = (stroke: number): number => 4.5 + 2.6 * stroke;
+
+function head(tip: Point, { x, y }: Point, length: number): string {
+  const [back, side] = [{ x: tip.x - x * length, y: tip.y - y * length }, length * 0.38];
+  return `M${at(tip)}L${at({ x: back.x - y * side, y: back.y + x * side })}L${at({ x: back.x + y * side, y: back.y - x * side })}Z`;
+}
+
+export const cross = ({ x, y }: Point, arm: number): string =>
+  `M${at({ x: x - arm, y: y - arm })}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`;
+
+/** How far a message from a node to itself rises above the lifeline, in px. */
+const LOOP = 22;
+
+/** Fainter batches come first, so that the others are painted over them. */
+export function batchesOf(arrows: readonly SequenceArrow[], isCrowded: boolean): readonly ArrowBatch[] {
+  const batches = new Map<string, ArrowBatch>();
+  for (const arrow of arrows) {
+    const { state, start, end, ink, emphasis, isRoutine } = arrow;
+    if (state === 'in flight') continue;
+    const key = `${ink} ${emphasis} ${isRoutine}`;
+    const width = strokeOf(arrow, isCrowded);
+    const opacity = OPACITIES[emphasis] * (isRoutine ? 0.75 : 1);
+    const batch = batches.get(key) ?? {
+      key,
+      ink,
+      width,
+      opacity,
+      lines: '',
+      heads: '',
+      lost: '',
+      unheard: '',
+    };
+    batches.set(key, batch);
+    const bend = start.y === end.y ? { x: (start.x + end.x) / 2, y: start.y - LOOP } : undefined;
+    const last = bend ?? start;
+    const length = state === 'delivered' ? headOf(width) : 0;
+    const neck = between(last, end, Math.max(0, 1 - (0.8 * length) / Math.max(1, distance(last, end))));
+    batch.lines += `M${at(start)}${bend ? `Q${at(bend)} ` : 'L'}${at(neck)}`;
+    if (state === 'delivered') batch.heads += head(end, direction(last, end), length);
+    else batch[state] += cross(end, state === 'lost' ? 4.5 : 3);
+  }
+  return [...batches.values()].sort((a, b) => a.opacity - b.opacity);
+}
+
+/** The arrow that has ended and is nearest to a point, if one is within `reach` px. */
+export function arrowNear(
+  arrows: readonly SequenceArrow[],
+  point: Point,
+  reach: number,
+): SequenceArrow | undefined {
+  let nearest: SequenceArrow | undefined;
+  for (const arrow of arrows) {
+    if (arrow.state === 'in flight') continue;
+    const { start, end } = arrow;
+    const along = (point.x - start.x) * (end.x - start.x) + (point.y - start.y) * (end.y - start.y);
+    const part = Math.min(1, Math.max(0, along / Math.max(1, distance(start, end) ** 2)));
+    const away = distance(point, between(start, end, part));
+    if (away <= reach) [nearest, reach] = [arrow, away];
+  }
+  return nearest;
+}

@@ -1,0 +1,120 @@
+/** Chooses the bands that fit, and maps places to px from the left end of the lifelines. */
+import type { MomentSpan } from '../../marks.ts';
+import { type SequenceFrame, textWidth } from './frame.ts';
+import { type GridBand, type GridPlace, isRoutine, MIDDLE } from './grid.ts';
+import type { Traces } from './stretch.ts';
+
+export interface PlacedBand {
+  readonly band: GridBand;
+  readonly x: number;
+  readonly width: number;
+}
+
+export interface SequenceScale {
+  /** The width of a phase. */
+  readonly unit: number;
+  readonly bands: readonly PlacedBand[];
+  /** The first boundary in view. */
+  readonly first: number;
+  readonly xOf: (place: GridPlace) => number;
+  /** Whether the column is an earlier round of heartbeats. */
+  readonly isFolded: (column: number) => boolean;
+}
+
+/** Widths of a phase in units of the font size: the least, the least with which earlier steps are added, and the most. */
+const [NARROWEST, COMFORTABLE, WIDEST] = [4.6, 7, 18];
+/** The rest are fractions of a phase's width. */
+const FAULT = 0.62;
+/** The room for the slots on either side of a boundary. */
+const SLOTS = 0.14;
+/** The room for folded heartbeats. */
+const FOLD = 0.3;
+/** The room before the first boundary and after the last, in px. */
+const MARGIN = 10;
+
+const weightOf = ({ kind }: GridBand): number => (kind === 'fault' ? FAULT : 1);
+const sum = (bands: readonly GridBand[]): number => bands.reduce((all, band) => all + weightOf(band), 0);
+
+/** The first of the latest bands that fit in `room` phases. The last one always does. */
+function firstFitting(bands: readonly GridBand[], room: number): number {
+  let [first, used] = [bands.length, 0];
+  while (first > 0 && (used += weightOf(bands[first - 1]!)) <= room + 1e-6) first--;
+  return Math.max(0, Math.min(first, bands.length - 1));
+}
+
+/** The parts of a title between which a line may break. */
+export const piecesOf = (title: string): readonly string[] => title.split(/(?<=[ -])|(?<=[a-z])(?=[A-Z])/);
+
+function windowOf(
+  { present, whole }: Traces,
+  step: MomentSpan | undefined,
+  { left, right, fontSize }: SequenceFrame,
+): { readonly first: number; readonly unit: number } {
+  const width = Math.max(1, right - left - 2 * MARGIN);
+  const roomAt = (unit: number): number => Math.max(2, width / unit - SLOTS);
+  const now = present.grid.bands;
+  if (!whole || !step) {
+    const room = Math.max(3, Math.floor(roomAt((COMFORTABLE + 1) * fontSize)));
+    return { first: firstFitting(now, room), unit: width / (room + SLOTS) };
+  }
+  const all = whole.grid.bands;
+  // The step's own bands are those in which its messages were sent.
+  const columns = whole.messages
+    .filter(({ touched }) => touched > step.from)
+    .map(({ start }) => start.boundary);
+  const earliest = Math.min(...columns);
+  const own = all.findIndex(({ last, since }) => last >= earliest || since > step.from);
+  const pieces = all
+    .slice(Math.max(0, own))
+    .flatMap((band) => (band.kind === 'phase' ? piecesOf(band.title) : []));
+  const narrowest = Math.max(
+    NARROWEST * fontSize,
+    ...pieces.map((piece) => Math.min(textWidth(piece, fontSize), COMFORTABLE * fontSize)),
+  );
+  const context = firstFitting(all, Math.max(3, roomAt(COMFORTABLE * fontSize)));
+  const wanted = own < 0 ? context : Math.min(own, context);
+  const room = Math.min(
+    Math.max(sum(all.slice(wanted)), roomAt(WIDEST * fontSize)),
+    Math.max(3, roomAt(narrowest)),
+  );
+  // A step that does not fit scrolls once the present reaches the right edge.
+  const first = Math.max(Math.min(wanted, Math.max(0, now.length - 1)), firstFitting(now, room));
+  return { first, unit: width / (room + SLOTS) };
+}
+
+export function sequenceScale(
+  traces: Traces,
+  step: MomentSpan | undefined,
+  frame: SequenceFrame,
+): SequenceScale {
+  const { first, unit } = windowOf(traces, step, frame);
+  const { grid } = traces.present;
+  const bands: PlacedBand[] = [];
+  const boundaries: number[] = [];
+  const folded = new Set<number>();
+  let x = MARGIN;
+  for (const band of grid.bands.slice(first)) {
+    const width = weightOf(band) * unit;
+    const fold = band.shownFrom > band.first ? FOLD * unit : 0;
+    for (let column = band.first; column <= band.last; column++) {
+      if (column < band.shownFrom) folded.add(column);
+      const shown = x + fold + (isRoutine(band) ? ((column - band.shownFrom) * (width - fold)) / 2 : 0);
+      boundaries.push(column === band.first ? x : column < band.shownFrom ? NaN : shown);
+    }
+    bands.push({ band, x, width });
+    x += width;
+  }
+  boundaries.push(x);
+  const firstColumn = bands[0]?.band.first ?? 0;
+  const slots = SLOTS * unit;
+  const pitch = Math.min(9, slots / grid.lead);
+  const xOf = ({ boundary, slot }: GridPlace): number => {
+    const at = boundaries[Math.min(boundary - firstColumn, boundaries.length - 1)];
+    if (at === undefined) return MARGIN - unit / 2;
+    if (Number.isNaN(at)) return bands.findLast(({ band }) => band.first < boundary)!.x + (FOLD * unit) / 2;
+    if (slot === MIDDLE) return at + (FAULT * unit) / 2;
+    // Any number of slots fits after a boundary, ever closer together.
+    return at + (slot < 0 ? Math.max(slot, -grid.lead) * pitch : (slots * slot) / (slot + slots / pitch));
+  };
+  return { unit, bands, first: firstColumn, xOf, isFolded: (column) => folded.has(column) };
+}
