@@ -13,6 +13,7 @@ export { Log } from '../engine/log.ts';
 export type { RunEvent, ViewModel } from '../engine/view-model.ts';
 export type { History, Property } from '../engine/property.ts';
 export type { Protocol, Scenario } from '../engine/protocol.ts';
+export { atLeast, compare, type Procedure, pseudocodeFor } from '../engine/pseudocode.ts';
 export { type Context, type Kind, type Rule, rulesFor } from '../engine/rule.ts';
 export { Certificate } from '../engine/statements.ts';
 export type { Node, Signed } from '../engine/world.ts';

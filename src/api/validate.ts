@@ -1,5 +1,6 @@
 /** Checks the shape and cross-references of a definition. Protocol files are run without a type check. */
 import * as v from 'valibot';
+import { listOf } from '../engine/pseudocode.ts';
 import { didYouMean } from '../engine/spelling.ts';
 import { isId } from '../lesson/ids/id.ts';
 import type { ProtocolSpec } from '../protocols/kit/definition.ts';
@@ -102,6 +103,28 @@ const list = <S extends v.GenericSchema>(schema: S) =>
   v.pipe(v.array(schema, 'must be an array'), v.minLength(1, 'needs at least one entry'));
 const phrases = v.optional(v.array(v.looseObject({ pattern: text }, 'is missing'), 'must be an array'));
 
+const names = v.optional(v.union([text, texts], 'must be a string or an array of strings'));
+
+const codeLine = object({
+  text,
+  rule: names,
+  switch: names,
+  ran: optionalCallback,
+  condition: optionalCallback,
+  values: optionalCallback,
+  returns: unchecked,
+});
+
+const procedure = object({
+  role: text,
+  header: text,
+  on: names,
+  switch: names,
+  when: optionalCallback,
+  isRoutine: unchecked,
+  lines: list(codeLine),
+});
+
 const definition = object({
   id,
   title: text,
@@ -123,6 +146,7 @@ const definition = object({
   unsafe: v.optional(texts),
   epoch: v.optional(text),
   ruleGroups: v.optional(byName(text)),
+  pseudocode: v.optional(list(procedure)),
   claims: phrases,
   verbs: phrases,
   viewModel: unchecked,
@@ -152,6 +176,7 @@ function* referenceIssues(spec: v.InferOutput<typeof definition>): Generator<Def
     rule: Object.values(spec.kinds).flatMap(({ rules }) => Object.keys(rules)),
     property: Object.keys(spec.properties),
     option: Object.keys(spec.options ?? {}),
+    switch: Object.keys(spec.switches ?? {}),
   };
   const unknown = (what: keyof typeof known, names: readonly string[], ...path: string[]) =>
     names
@@ -171,6 +196,17 @@ function* referenceIssues(spec: v.InferOutput<typeof definition>): Generator<Def
   for (const [name, { rules, breaks }] of Object.entries(spec.switches ?? {})) {
     yield* unknown('rule', rules, 'switches', name, 'rules');
     yield* unknown('property', breaks, 'switches', name, 'breaks');
+  }
+  for (const [i, { lines, ...rest }] of spec.pseudocode?.entries() ?? []) {
+    yield* unknown('switch', listOf(rest.switch), 'pseudocode', `${i}`, 'switch');
+    if (listOf(lines[0]!.rule).length === 0)
+      yield issueAt(
+        ['pseudocode', `${i}`, 'lines', '0'],
+        'needs rule: the id of the rule that carries it out',
+      );
+    for (const [j, line] of lines.entries())
+      for (const what of ['rule', 'switch'] as const)
+        yield* unknown(what, listOf(line[what]), 'pseudocode', `${i}`, 'lines', `${j}`, what);
   }
   yield* unknown('property', spec.unsafe ?? [], 'unsafe');
 }

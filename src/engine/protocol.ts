@@ -3,6 +3,7 @@ import type { Action } from './action.ts';
 import type { Adversary } from './adversary.ts';
 import type { Fired, ViewModel } from './view-model.ts';
 import type { History, Property, Sometimes } from './property.ts';
+import type { Procedure } from './pseudocode.ts';
 import type { Kind } from './rule.ts';
 import type { Body, NodeId, Options, Setup, World } from './world.ts';
 
@@ -164,6 +165,8 @@ export interface Protocol {
   readonly verbs: readonly VerbSpec[];
   /** Titles of the groups of the rule card, by the part of a rule's id before the dot: `AE` → `AppendEntries, receiver`. */
   readonly ruleGroups: Readonly<Record<string, string>>;
+  /** The algorithm in short, shown beside the figure with the lines that just ran. */
+  readonly pseudocode?: readonly Procedure[];
   readonly scenarios: readonly Scenario[];
   /** Protocol-specific Byzantine behavior. By default a Byzantine node can equivocate or stay silent. */
   readonly adversary?: Adversary;

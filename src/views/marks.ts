@@ -41,10 +41,13 @@ export const NO_MARKS: Marks = { nodes: new Set(), texts: new Set() };
 export const MarksContext = createContext<Marks>(NO_MARKS);
 export const useMarks = (): Marks => useContext(MarksContext);
 
+/** The nodes that a text names, in that order. */
+export const nodesIn = (text: string, ids: readonly NodeId[]): readonly NodeId[] =>
+  [...new Set(text.split(/[^\p{L}\d]+/u))].filter((word) => ids.includes(word));
+
 /** The nodes and entries that a text mentions. If it names more than half the nodes, none is highlighted. */
 export function marksOf(text: string, quoted: readonly string[], ids: readonly NodeId[]): Marks {
-  const words = new Set(text.split(/[^\p{L}\d]+/u));
-  const named = ids.filter((id) => words.has(id));
+  const named = nodesIn(text, ids);
   return {
     nodes: new Set(named.length * 2 > ids.length ? [] : named),
     texts: new Set(quoted),

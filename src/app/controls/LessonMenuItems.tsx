@@ -23,6 +23,9 @@ export function LessonMenuItems({ lessonPlayer, page }: LessonMenuItemsProps): R
       <MenuItem onClick={page.handlers.onPartition} kbd="J">
         Partition
       </MenuItem>
+      {lessonPlayer.player.protocol.pseudocode && (
+        <MenuItem onClick={() => page.setDialog('algorithm')}>Whole algorithm</MenuItem>
+      )}
       <MenuItem onClick={() => page.setDialog('rules')}>Rules</MenuItem>
       <MenuItem onClick={() => page.setDialog('properties')}>Properties</MenuItem>
       <ContinueInLab lessonPlayer={lessonPlayer} Link={MenuItem} />

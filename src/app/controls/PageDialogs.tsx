@@ -9,6 +9,7 @@ import { lazyPart } from '../../ui/lazy.tsx';
 import { Overview } from '../stop/lazy-overview.ts';
 
 const ShareDialog = lazyPart(async () => (await import('../share/ShareDialog.tsx')).ShareDialog);
+const AlgorithmDialog = lazyPart(async () => (await import('./AlgorithmDialog.tsx')).AlgorithmDialog);
 const PropertiesDialog = lazyPart(async () => (await import('./PropertiesDialog.tsx')).PropertiesDialog);
 
 export interface PageDialogsProps {
@@ -35,6 +36,9 @@ export function PageDialogs({ page, ...shown }: PageDialogsProps): ReactElement 
       {dialog === 'partition' && <PartitionDialog player={player} onClose={onClose} />}
       {dialog === 'share' && <ShareDialog {...shown} onClose={onClose} />}
       {dialog === 'help' && <HelpDialog protocol={player.protocol} onClose={onClose} />}
+      {dialog === 'algorithm' && lesson && (
+        <AlgorithmDialog lessonPlayer={lesson} onRules={() => setDialog('rules')} onClose={onClose} />
+      )}
       {dialog === 'rules' && (
         <Dialog title={`The rules of ${player.protocol.title}`} onClose={onClose} wide>
           <RuleCard player={player} actor={undefined} />

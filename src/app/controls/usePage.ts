@@ -7,7 +7,15 @@ import { useLines } from '../share/link/useLines.ts';
 import type { CommonActions } from './shortcuts.ts';
 
 /** Which dialog is open. */
-export type OpenDialog = 'help' | 'partition' | 'overview' | 'rules' | 'properties' | 'share' | undefined;
+export type OpenDialog =
+  | 'help'
+  | 'partition'
+  | 'overview'
+  | 'algorithm'
+  | 'rules'
+  | 'properties'
+  | 'share'
+  | undefined;
 
 /** The page's state, and the actions for its shortcuts. */
 export type PageState = ReturnType<typeof usePage>;

@@ -4,6 +4,8 @@ import { createLessonPlayer, type LessonPlayer } from '../../player/lesson-playe
 import { Dialog } from '../../ui/Dialog.tsx';
 import type { Selection } from '../../views/selection.ts';
 import { NETWORK_ALONE } from '../workbench/Figure.tsx';
+import { MarksContext } from '../../views/marks.ts';
+import { AlgorithmDialog } from '../controls/AlgorithmDialog.tsx';
 import { LessonColumn } from '../stop/LessonColumn.tsx';
 import type { LoadedLesson } from '../course/loaded-lesson.ts';
 import { stopAtLine } from './stop-at-line.ts';
@@ -25,7 +27,7 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
   const { lesson } = loaded;
   const [lessonPlayer] = useState(() => openAt(loaded, line));
   const at = useRef(line);
-  const [dialog, setDialog] = useState<'rules' | 'overview'>();
+  const [dialog, setDialog] = useState<'algorithm' | 'rules' | 'overview'>();
   const [selection, setSelection] = useState<Selection>();
   const [besideSelection, setBesideSelection] = useState<Selection>();
   const view = useStopView(lessonPlayer);
@@ -44,16 +46,19 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
   return (
     <section className="write-preview" aria-label="Lesson preview">
       <div className={beside ? 'figures-both write-figure' : 'write-figure'}>
-        <FigurePair
-          {...{ player, beside, selection, show }}
-          onSelect={setSelection}
-          right={{ selection: besideSelection, onSelect: setBesideSelection }}
-          titles={lesson.beside?.titles}
-          viewpoint={step.viewpoint}
-          caption={figureCaption(lessonPlayer.currentStop().step + 1, step.fig ?? step.title)}
-          compact
-          isDivided
-        />
+        <MarksContext value={view.marks}>
+          <FigurePair
+            focus={view.focus}
+            {...{ player, beside, selection, show }}
+            onSelect={setSelection}
+            right={{ selection: besideSelection, onSelect: setBesideSelection }}
+            titles={lesson.beside?.titles}
+            viewpoint={step.viewpoint}
+            caption={figureCaption(lessonPlayer.currentStop().step + 1, step.fig ?? step.title)}
+            compact
+            isDivided
+          />
+        </MarksContext>
       </div>
       <div className="write-column">
         <LessonColumn
@@ -62,9 +67,16 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
           warning={undefined}
           onNext={() => lessonPlayer.next()}
           onOverview={() => setDialog('overview')}
-          onRules={() => setDialog('rules')}
+          onWholeAlgorithm={() => setDialog('algorithm')}
         />
       </div>
+      {dialog === 'algorithm' && (
+        <AlgorithmDialog
+          lessonPlayer={lessonPlayer}
+          onRules={() => setDialog('rules')}
+          onClose={() => setDialog(undefined)}
+        />
+      )}
       {dialog === 'rules' && (
         <Dialog title={`The rules of ${player.protocol.title}`} onClose={() => setDialog(undefined)} wide>
           <RuleCard player={player} actor={undefined} />

@@ -17,12 +17,12 @@ interface Props {
 
 export function EmbedFigures({ lessonPlayer, shown, selection, onSelect }: Props): ReactElement {
   const { lesson, player, beside } = lessonPlayer;
-  const { step, show, marks, pickable, isWhatIf } = useStopView(lessonPlayer);
+  const { step, show, focus, marks, pickable, isWhatIf } = useStopView(lessonPlayer);
   return (
     <div className={`embed-figure${beside ? ' figures-both' : ''}`} data-shown={shown}>
       <MarksContext value={marks}>
         <FigurePair
-          {...{ player, beside, selection, onSelect, pickable }}
+          {...{ player, beside, selection, onSelect, pickable, focus }}
           titles={lesson.beside?.titles}
           // A quorum system is drawn in place of the network, so it is not a panel to leave out.
           show={

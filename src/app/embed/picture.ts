@@ -17,14 +17,16 @@ export interface EmbeddedPictures {
 export function usePicture(lessonPlayer: LessonPlayer, isLow: boolean): EmbeddedPictures {
   const { stopIndex } = useStore(lessonPlayer.store);
   const { moment } = usePlayer(lessonPlayer.player, TEXT_THROTTLE_MS);
-  const { show, marks } = useStopView(lessonPlayer, { hasOnePicture: true });
+  const { show, focus, marks } = useStopView(lessonPlayer, { hasOnePicture: true });
   const [chosen, setChosen] = useState<{ readonly stopIndex: number; readonly isPanel: boolean }>();
   if (chosen && chosen.stopIndex !== stopIndex) setChosen(undefined);
-  const offered = isLow ? panelsOffered(lessonPlayer.player.protocol.viewModel, moment.world, show) : [];
+  const offered = isLow
+    ? panelsOffered(lessonPlayer.player.protocol.viewModel, moment.world, show, focus)
+    : [];
   const isPanel = offered.length > 0 && (chosen?.isPanel ?? isAboutPanels(offered, marks.mainPanels));
   return {
     shown: isPanel ? 'panel' : isLow ? 'network' : 'both',
-    other: isPanel ? 'Network' : offered[0]?.title,
+    other: isPanel ? (focus && focus !== 'stage' ? 'Main picture' : 'Network') : offered[0]?.title,
     swap: () => setChosen({ stopIndex, isPanel: !isPanel }),
   };
 }

@@ -143,7 +143,7 @@ export function LessonPage({
               onRestart={stopIndex === resumed ? () => lessonPlayer.go(0) : undefined}
               onNext={onNext}
               onOverview={onOverview}
-              onRules={() => setDialog('rules')}
+              onWholeAlgorithm={() => setDialog('algorithm')}
             />
           }
         />

@@ -70,7 +70,7 @@ export function SolutionPage({
             onNext={onNext}
             onFinish={onClose}
             onOverview={onOverview}
-            onRules={() => page.setDialog('rules')}
+            onWholeAlgorithm={() => page.setDialog('algorithm')}
           />
         }
       />

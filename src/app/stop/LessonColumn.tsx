@@ -1,4 +1,4 @@
-/** The lesson's text column: progress, prose, question, fired rules and navigation. */
+/** The lesson's text column: progress, prose, question, running algorithm and navigation. */
 import { type ReactElement, useRef } from 'react';
 import { useStore } from 'zustand';
 import { isReasoned } from '../../lesson/lesson.ts';
@@ -18,6 +18,7 @@ import { WhatIfNotice } from './WhatIfNotice.tsx';
 import type { RevealedBlock } from '../../player/stop-view.ts';
 
 const RulesView = lazyPart(async () => (await import('../../views/rules/View.tsx')).RulesView);
+const StopAlgorithm = lazyPart(async () => (await import('./StopAlgorithm.tsx')).StopAlgorithm);
 const StepNotes = lazyPart(async () => (await import('./StepNotes.tsx')).StepNotes, {
   waiting: <div className="step-notes-waiting" />,
 });
@@ -36,7 +37,7 @@ export interface LessonColumnProps {
   /** In a lecture, replaces the step marks. Back and Next then also lead to other items. */
   readonly lectureProgress?: ReactElement;
   readonly onOverview: () => void;
-  readonly onRules: () => void;
+  readonly onWholeAlgorithm: () => void;
 }
 
 export function LessonColumn({
@@ -48,6 +49,7 @@ export function LessonColumn({
   onFinish,
   lectureProgress,
   onOverview,
+  onWholeAlgorithm,
 }: LessonColumnProps): ReactElement {
   const { lesson, player, playback } = lessonPlayer;
   const { stopIndex, moving } = useStore(lessonPlayer.store);
@@ -62,6 +64,12 @@ export function LessonColumn({
     !isWhatIf && !moving && here.to > here.from
       ? eventAt(player.run().branch, lessonPlayer.scheduleOf(here).point)
       : event;
+  const hasAlgorithm = step.show.length === 0 || step.show.includes('rules');
+  const firedRules = hasAlgorithm && !hidden.firedRules && (point?.fired.length ?? 0) > 0 && (
+    <div className="lesson-fired">
+      <RulesView protocol={player.protocol} event={point} off={moment.world.off} mode="fired" />
+    </div>
+  );
 
   return (
     <div className="lesson-column">
@@ -89,6 +97,11 @@ export function LessonColumn({
             <h1>{step.title}</h1>
             <StepBlocks lessonPlayer={lessonPlayer} withClaims={withClaims} />
           </article>
+          {hasAlgorithm && player.protocol.pseudocode ? (
+            <StopAlgorithm {...{ lessonPlayer, onWholeAlgorithm }} instead={firedRules} />
+          ) : (
+            firedRules
+          )}
           <NotesSoFar lessonPlayer={lessonPlayer} />
         </LinkedTerms>
       </div>
@@ -99,13 +112,6 @@ export function LessonColumn({
         </p>
       )}
       <WhatIfNotice lessonPlayer={lessonPlayer} />
-      {(step.show.length === 0 || step.show.includes('rules')) &&
-        !hidden.firedRules &&
-        (point?.fired.length ?? 0) > 0 && (
-          <div className="lesson-fired">
-            <RulesView protocol={player.protocol} event={point} off={moment.world.off} mode="fired" />
-          </div>
-        )}
       <nav className="lesson-nav" aria-label="Steps">
         <Button onClick={() => lessonPlayer.back()} disabled={stopIndex + here.step === 0}>
           Back

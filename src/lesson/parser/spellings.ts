@@ -22,7 +22,11 @@ function spellings<Id extends string>(
 
 const PANEL_NAMES = { places: 'slots', notebook: 'progress', heard: 'received' };
 
-export const panelSpellings: Spellings<Panel> = spellings(panels, PANEL_NAMES, { 'space-time': 'score' });
+export const panelSpellings: Spellings<Panel> = spellings(
+  panels,
+  { ...PANEL_NAMES, stage: 'network', rules: 'algorithm' },
+  { 'space-time': 'score' },
+);
 
 export const pictureSpellings: Spellings<Picture> = spellings(
   pictures,

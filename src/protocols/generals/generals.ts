@@ -16,6 +16,7 @@ import { synchronousNetwork } from './round.ts';
 import { scenarios } from './scenarios.ts';
 import { switches } from './switches.ts';
 import { sometimes } from './sometimes.ts';
+import { pseudocode } from './pseudocode.ts';
 
 export const generals = defineProtocol({
   id: 'generals',
@@ -34,6 +35,7 @@ export const generals = defineProtocol({
   commands,
   claims,
   verbs,
+  pseudocode,
   ruleGroups: { OM: 'Oral messages' },
   scenarios,
   adversary,

@@ -14,6 +14,7 @@ import { signedScenarios } from './signed-scenarios.ts';
 import { signedSwitches } from './signed-switches.ts';
 import { signedClaims, signedVerbs } from './signed-vocabulary.ts';
 import { sometimes } from './sometimes.ts';
+import { pseudocode } from './signed-pseudocode.ts';
 
 const { m, order } = options;
 
@@ -34,6 +35,7 @@ export const signed = defineProtocol({
   commands,
   claims: signedClaims,
   verbs: signedVerbs,
+  pseudocode,
   ruleGroups: { SM: 'Signed messages' },
   scenarios: signedScenarios,
   adversary: signedAdversary,

@@ -10,6 +10,7 @@ import { server } from './server.ts';
 import { switches } from './switches.ts';
 import { claims, requests, verbs } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
+import { pseudocode } from './pseudocode.ts';
 
 export const multiPaxos = defineProtocol({
   id: 'multi-paxos',
@@ -77,6 +78,7 @@ export const multiPaxos = defineProtocol({
   waiting,
   claims,
   verbs,
+  pseudocode,
   ruleGroups: {
     LE: 'Leader election',
     MP: 'Leader',

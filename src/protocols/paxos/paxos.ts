@@ -13,6 +13,7 @@ import { server } from './server.ts';
 import { switches } from './switches.ts';
 import { claims, requests, verbs, waiting } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
+import { pseudocode } from './pseudocode.ts';
 
 export const paxos = defineProtocol({
   id: 'paxos',
@@ -32,6 +33,7 @@ export const paxos = defineProtocol({
   waiting,
   claims,
   verbs,
+  pseudocode,
   ruleGroups: {
     PR: 'Proposers',
     AC: 'Acceptors',

@@ -16,6 +16,7 @@ import { scenarios } from './scenarios.ts';
 import { sometimes } from './sometimes.ts';
 import { onWire } from './state.ts';
 import { switches } from './switches.ts';
+import { pseudocode } from './pseudocode.ts';
 
 const cite = 'Castro & Liskov 1999';
 
@@ -90,6 +91,7 @@ export const pbft = defineProtocol({
   ],
   verbs: [askVerb],
   fields,
+  pseudocode,
   ruleGroups: {
     RQ: 'Requests',
     PP: 'Pre-prepare',

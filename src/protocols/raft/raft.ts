@@ -13,6 +13,7 @@ import { server } from './server.ts';
 import { switches } from './switches.ts';
 import { claims, commands, adminCommands, requests, verbs } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
+import { pseudocode } from './pseudocode.ts';
 
 export const raft = defineProtocol({
   id: 'raft',
@@ -121,6 +122,7 @@ export const raft = defineProtocol({
   isOrder,
   claims,
   verbs,
+  pseudocode,
   ruleGroups: {
     SRV: 'Servers',
     RV: 'RequestVote, receiver',

@@ -24,6 +24,8 @@ import {
   type Versioned,
 } from './state.ts';
 import { switches } from './switches.ts';
+import { quorumSize } from './quorum-size.ts';
+import { pseudocode } from './pseudocode.ts';
 
 const cite = 'Attiya, Bar-Noy & Dolev 1995';
 
@@ -39,14 +41,8 @@ const isNewer = (c: { isEnabled(rule: string): boolean }, a: Versioned, b: Versi
 
 const versionOf = ({ t, by, value }: Versioned): Versioned => ({ t, by, value });
 
-/** The read or write quorum size. R + W = N + 1, so the two always intersect. */
-const quorumSize = (c: Client, option: 'reads' | 'writes'): number => {
-  const all = c.idsOf('server').length;
-  const chosen = Number(c.options.reads);
-  const reads = chosen === 0 ? Math.floor(all / 2) + 1 : Math.min(all, chosen);
-  if (option === 'writes') return chosen === 0 ? reads : all + 1 - reads;
-  return c.isEnabled('RSW-MEET') ? reads : 1;
-};
+const needed = (c: Client, phase: 'reads' | 'writes'): number =>
+  phase === 'reads' && !c.isEnabled('RSW-MEET') ? 1 : quorumSize(c.options, c.idsOf('server').length, phase);
 
 const server: Kind<ServerState, RegisterBody> = {
   letter: 'S',
@@ -134,7 +130,7 @@ const client: Kind<ClientState, RegisterBody> = {
         const { now } = c.self;
         const from = [...now!.from, c.from];
         const best = isNewer(c, c.message, now!.best) ? versionOf(c.message) : now!.best;
-        if (from.length < quorumSize(c, 'reads')) return [update({ now: { ...now!, best, from } })];
+        if (from.length < needed(c, 'reads')) return [update({ now: { ...now!, best, from } })];
         if (now!.kind === 'write') return store(c, now!, { t: best.t + 1, by: c.id, value: now!.value });
         const found = { ...now!, value: best.value, from };
         return c.isEnabled('RSW-BACK') ? store(c, found, best) : done(found);
@@ -154,7 +150,7 @@ const client: Kind<ClientState, RegisterBody> = {
         self.now?.phase === 'store' && message.seq === self.seq && !self.now.from.includes(from),
       then: (c) => {
         const now = { ...c.self.now!, from: [...c.self.now!.from, c.from] };
-        return now.from.length < quorumSize(c, 'writes') ? [update({ now })] : done(now);
+        return now.from.length < needed(c, 'writes') ? [update({ now })] : done(now);
       },
       narrate: ({ id, before: { now }, fired, message }) =>
         endsOperation(fired)
@@ -280,6 +276,7 @@ export const register = defineProtocol({
   fields,
   fieldNames: { holds: 'value', version: 'timestamp' },
   claims: [...clientClaims, messagesSent],
+  pseudocode,
   ruleGroups: { S: 'Replicas', C: 'Clients' },
   sizes: [{ server: [1, 9], client: [1, 4] }],
   searchClusters: [

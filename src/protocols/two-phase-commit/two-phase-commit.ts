@@ -10,6 +10,7 @@ import { scenarios } from './scenarios.ts';
 import { sometimes } from './sometimes.ts';
 import { switches } from './switches.ts';
 import { claims, commands, requests, verbs, waiting } from './vocabulary.ts';
+import { pseudocode } from './pseudocode.ts';
 
 export const twoPhaseCommit = defineProtocol({
   id: 'two-phase-commit',
@@ -30,6 +31,7 @@ export const twoPhaseCommit = defineProtocol({
   commands,
   claims,
   verbs,
+  pseudocode,
   ruleGroups: { TC: 'Coordinator', TP: 'Participants' },
   scenarios,
   sizes: [{ coordinator: [1, 1], participant: [2, 7] }],

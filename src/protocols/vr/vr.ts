@@ -15,6 +15,7 @@ import { replica } from './replica.ts';
 import { scenarios } from './scenarios.ts';
 import type { ReplicaState } from './state.ts';
 import { switches } from './switches.ts';
+import { pseudocode } from './pseudocode.ts';
 
 const isPrimary = claim<{ node: NodeId; number: number }>(
   '{node} is primary of view {number}',
@@ -132,6 +133,7 @@ export const vr = defineProtocol({
   verbs: [askVerb],
   fields,
   fieldNames: { executed: 'commit-number' },
+  pseudocode,
   ruleGroups: {
     N: 'Normal operation',
     ST: 'State transfer',

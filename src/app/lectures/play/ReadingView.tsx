@@ -179,7 +179,7 @@ export function FigureItem({ player, page, header, progress, onNext }: ItemProps
           warning={undefined}
           onNext={onNext}
           onOverview={() => page.setDialog('overview')}
-          onRules={() => page.setDialog('rules')}
+          onWholeAlgorithm={() => page.setDialog('algorithm')}
         />
       }
     />

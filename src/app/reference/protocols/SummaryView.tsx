@@ -6,6 +6,8 @@ import type { Protocol } from '../../../engine/protocol.ts';
 import { lessonsOf } from '../../../lesson/course/order.ts';
 import { protocols } from '../../../protocols/index.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { traceOf } from '../../../views/pseudocode/trace.ts';
+import { AlgorithmView } from '../../../views/pseudocode/View.tsx';
 import { stimulusInWords } from '../../../views/rules/trigger-text.ts';
 import { ReferenceLayout } from '../ReferenceLayout.tsx';
 import { groupTitle, type ProtocolSummary, rulesOf } from './summary.ts';
@@ -99,6 +101,11 @@ export function SummaryView({
       <Section title="Model">
         <Rows rows={Object.entries(model).flatMap(([name, text]) => (text ? [{ name, text }] : []))} />
       </Section>
+      {protocol.pseudocode && (
+        <Section title="The algorithm, without extensions">
+          <AlgorithmView procedures={traceOf(protocol, undefined, []).procedures} />
+        </Section>
+      )}
       <Section title="Guarantees">
         <Rows
           item={item}

@@ -1,0 +1,26 @@
+/** The code that a lesson's stop ran. */
+import { plain, plainProse } from '../../lesson/lesson.ts';
+import type { LessonPlayer } from '../../player/lesson-player.ts';
+import type { StopView } from '../../player/stop-view.ts';
+import { nodesIn } from '../../views/marks.ts';
+import { traceIn } from '../../views/pseudocode/excerpt.ts';
+import type { CodeTrace } from '../../views/pseudocode/trace.ts';
+
+/**
+ * Undefined while it could answer a question. Away from the stop's own moment, it is the code of the event at `index`.
+ */
+export function stopTrace(lessonPlayer: LessonPlayer, view: StopView, index: number): CodeTrace | undefined {
+  if (view.hidden.firedRules) return undefined;
+  const { player } = lessonPlayer;
+  const { branch } = player.run();
+  const stop = lessonPlayer.currentStop();
+  if (view.isWhatIf || index !== stop.to)
+    return traceIn(player.protocol, branch, { from: Math.max(0, index - 1), to: index });
+  const words = plainProse(view.lead) || plain(view.question?.prediction.why ?? []);
+  return traceIn(
+    player.protocol,
+    branch,
+    stop,
+    nodesIn(words, branch.moments[index]!.world.setup.cluster.ids),
+  );
+}

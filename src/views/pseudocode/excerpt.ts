@@ -1,0 +1,74 @@
+/** Chooses the event whose code illustrates a stretch of a run, and the procedures to show for it. */
+import type { Protocol } from '../../engine/protocol.ts';
+import { type NodeId, nodeOf } from '../../engine/world.ts';
+import { type Branch, eventAt } from '../../timeline/timeline.ts';
+import type { MomentSpan } from '../marks.ts';
+import { type CodeTrace, type TracedProcedure, traceOf } from './trace.ts';
+
+/** How many events are looked at, counted from the end. */
+const MAX_EVENTS = 150;
+
+/** Procedures are added to an excerpt while it has no more lines than this. */
+const MAX_LINES = 12;
+
+interface Candidate {
+  readonly trace: CodeTrace;
+  /** The headers of the procedures that ran, except for housekeeping. */
+  readonly headers: readonly string[];
+  /** It changed the node's state, or refused something. */
+  readonly matters: boolean;
+}
+
+function candidateAt(protocol: Protocol, branch: Branch, index: number): readonly Candidate[] {
+  const event = eventAt(branch, index)!;
+  const trace = traceOf(protocol, event, event.after.off);
+  if (trace.node === undefined) return [];
+  const [before, after] = [nodeOf(event.before, trace.node), nodeOf(event.after, trace.node)];
+  const headers = trace.procedures.flatMap(({ hasRun, isRoutine, header }) =>
+    hasRun && !isRoutine ? header : [],
+  );
+  const hasRefused = event.fired.some(({ notes }) => notes.some(({ what }) => what === 'refused'));
+  const hasChanged = before.state !== after.state || before.heard !== after.heard;
+  return [{ trace, headers, matters: headers.length > 0 && (hasChanged || hasRefused) }];
+}
+
+const linesRun = ({ trace }: Candidate): number =>
+  excerptOf(trace).flatMap(({ lines }) => lines.filter(({ state }) => state === 'ran')).length;
+
+/**
+ * A sentence begins with its cause, so this is the first thing that the first of `nodes` did in `span`. Without one, it
+ * is the last thing that any node did. If that procedure ran several times, as in counting votes, it is the time that
+ * got furthest. Undefined if no code ran.
+ */
+export function traceIn(
+  protocol: Protocol,
+  branch: Branch,
+  { from, to }: MomentSpan,
+  nodes: readonly NodeId[] = [],
+): CodeTrace | undefined {
+  const all = branch.moments
+    .slice(Math.max(from, to - MAX_EVENTS) + 1, to + 1)
+    .flatMap(({ index }) => candidateAt(protocol, branch, index));
+  const firstOf = (some: readonly Candidate[]): Candidate | undefined =>
+    nodes.flatMap((id) => some.find(({ trace }) => trace.node === id) ?? [])[0];
+  const named = firstOf(all.filter(({ matters }) => matters));
+  const chosen = named ?? all.findLast(({ matters }) => matters) ?? firstOf(all) ?? all.at(-1);
+  if (!chosen) return undefined;
+  return all
+    .filter(
+      ({ trace, headers }) =>
+        (!named || trace.node === named.trace.node) && headers.includes(chosen.headers.at(-1)!),
+    )
+    .reduce((best, other) => (linesRun(other) > linesRun(best) ? other : best), chosen).trace;
+}
+
+/** The procedures that ran, without housekeeping unless there was nothing else, and without the shortest if they are many. */
+export function excerptOf({ procedures }: CodeTrace): readonly TracedProcedure[] {
+  const ran = procedures.filter(({ hasRun }) => hasRun);
+  const main = ran.some(({ isRoutine }) => !isRoutine) ? ran.filter(({ isRoutine }) => !isRoutine) : ran;
+  let count = 0;
+  const kept = main
+    .toSorted((a, b) => b.lines.length - a.lines.length)
+    .filter(({ lines }, i) => (count += lines.length + 1) <= MAX_LINES || i === 0);
+  return main.filter((procedure) => kept.includes(procedure));
+}
