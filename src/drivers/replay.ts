@@ -55,7 +55,7 @@ export function* replaying(
     if (latest(run).index < userAction.after)
       return `action ${i + 1} should come after ${userAction.after} events, but the run ends at event ${latest(run).index}`;
     try {
-      act(run, userAction.action, 'user', userAction.at);
+      act(run, userAction.action, userAction.by ?? 'user', userAction.at);
     } catch (error) {
       return `action ${i + 1} is not possible: ${messageOf(error)}`;
     }

@@ -94,17 +94,34 @@ function checkProperties(
   return broken;
 }
 
+/** An action that is due at a virtual time. */
+export interface DueAction {
+  readonly at: number;
+  readonly action: Action;
+}
+
+/** Chooses the next client command from the run so far. It must not be due before the last moment. */
+export type Workload = (run: Run) => DueAction | undefined;
+
+/** What happens next without the user: an event of the clock, or a command of the workload. */
+export function upcoming(run: Run, workload?: Workload): (DueAction & Pick<Moment, 'by'>) | undefined {
+  const event = due(latest(run).world);
+  const command = workload?.(run);
+  if (command && (!event || command.at < event.at)) return { ...command, by: 'workload' };
+  return event && { at: event.at, action: event.action, by: 'clock' };
+}
+
 /** Performs the next action if it is due by `until`. */
-export function tick(run: Run, until = Infinity): Moment | undefined {
-  const next = due(latest(run).world);
+export function tick(run: Run, until = Infinity, workload?: Workload): Moment | undefined {
+  const next = upcoming(run, workload);
   if (!next || next.at > until) return undefined;
-  return act(run, next.action, 'clock', next.at);
+  return act(run, next.action, next.by, next.at);
 }
 
 /** Performs at most `most` actions that are due by `until` (virtual ms). Returns their count. */
-export function advance(run: Run, until: number, most = Infinity): number {
+export function advance(run: Run, until: number, most = Infinity, workload?: Workload): number {
   let count = 0;
-  while (count < most && tick(run, until)) count++;
+  while (count < most && tick(run, until, workload)) count++;
   return count;
 }
 

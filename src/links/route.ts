@@ -24,8 +24,10 @@ export type Route =
       readonly userActions: string;
       /** The moment to show; undefined for the last. */
       readonly at?: number | undefined;
-      /** The tool to open: `find` for the model checker, `adversary`, `setup` or `ask`. Empty for none. */
+      /** The tool to open: `find` for the model checker, `adversary`, `setup` or `ask`; or `paused`. Empty for none. */
       readonly mode?: string;
+      /** `on` or `off`. By default, only a lab that opens running has a workload. */
+      readonly workload?: string | undefined;
       /** The adversary's goal; empty for none. */
       readonly goal?: string;
       /** The revision that the link was made with; see `compat/revision.ts`. */
@@ -149,6 +151,7 @@ export function readRoute(hash: string): Route {
         at: number('at'),
         mode: text('mode'),
         goal: decode(text('goal')),
+        workload: params.get('workload'),
         rev,
       };
     case 'lesson':
@@ -263,6 +266,7 @@ export function writeRoute(route: Route): string {
         at: route.at,
         mode: route.mode && encodeURIComponent(route.mode),
         goal: route.goal && encodeURIComponent(route.goal),
+        workload: route.workload,
         rev: route.rev ?? (route.userActions || route.at ? ENGINE_REVISION : undefined),
       })}`;
     case 'beside': {

@@ -25,7 +25,7 @@ export function createBranching(
       const at = Math.max(clock.t, moment().world.now);
       const from = run();
       const isPast = state().index < lineEnd();
-      if (!isPast) advance(from, at);
+      if (!isPast) advance(from, at, Infinity, state().workload);
       const target = isPast ? forkRun(from, state().index, state().runs.length) : from;
       try {
         act(target, action, 'user', at);

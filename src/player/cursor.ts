@@ -43,7 +43,7 @@ export function createCursor(first: Run, index: number): Cursor {
 
   function extendOne(): boolean {
     if (lineEnd() + 1 >= LONGEST) return false;
-    return tick(run()) !== undefined;
+    return tick(run(), Infinity, state().workload) !== undefined;
   }
 
   return { store, state, run, moment, lineEnd, show, extendOne };

@@ -1,6 +1,5 @@
 /** Seeking and stepping along the current branch. */
-import { latest } from '../drivers/run.ts';
-import { due } from '../engine/enabled.ts';
+import { upcoming } from '../drivers/run.ts';
 import { indexAt, nextMessage } from '../timeline/timeline.ts';
 import type { Cursor } from './cursor.ts';
 import type { Player } from './player-types.ts';
@@ -22,7 +21,7 @@ export function createNavigation(
     seekIndex,
     seek(t) {
       stop();
-      const next = due(latest(run()).world);
+      const next = upcoming(run(), state().workload);
       const furthest = next ? Math.max(ended(), next.at - 0.001) : ended();
       const to = Math.min(Math.max(t, 0), furthest);
       moveTo(indexAt(run().branch, to), to);

@@ -1,6 +1,6 @@
 /** The interface and state of a player. */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Run } from '../drivers/run.ts';
+import type { Run, Workload } from '../drivers/run.ts';
 import type { Action } from '../engine/action.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import type { Playhead } from '../timeline/playhead.ts';
@@ -21,6 +21,8 @@ export interface PlayerState {
   readonly version: number;
   /** A message for the user, such as why an action failed. */
   readonly notice: string | undefined;
+  /** Issues client commands as a branch grows. Only the lab has one. */
+  readonly workload?: Workload | undefined;
 }
 
 export interface Player {

@@ -1,5 +1,5 @@
 /** Moves a cursor in real time: freely, along a schedule, or following another playhead. */
-import { advance, latest } from '../drivers/run.ts';
+import { advance, latest, upcoming } from '../drivers/run.ts';
 import { due } from '../engine/enabled.ts';
 import type { World } from '../engine/world.ts';
 import { PACE, type Schedule, standing } from '../timeline/schedule.ts';
@@ -83,7 +83,7 @@ export function createTransport(
     const following = run().branch.moments[state().index + 1];
     if (following) return following.world.now;
     if (followed?.last !== undefined) return Infinity;
-    const next = [latest(run()).world, beside?.()].flatMap((world) => (world && due(world)?.at) ?? []);
+    const next = [upcoming(run(), state().workload), beside && due(beside())].flatMap((one) => one?.at ?? []);
     return next.length > 0 ? Math.min(...next) : t;
   }
 
@@ -94,7 +94,8 @@ export function createTransport(
         advance(run(), t, Math.min(MAX_EVENTS_PER_FRAME, LONGEST - branch.moments.length));
     } else if (scheduled) return Infinity;
     else {
-      const count = advance(run(), t, Math.min(MAX_EVENTS_PER_FRAME, LONGEST - branch.moments.length));
+      const most = Math.min(MAX_EVENTS_PER_FRAME, LONGEST - branch.moments.length);
+      const count = advance(run(), t, most, state().workload);
       if (count === MAX_EVENTS_PER_FRAME) clock.seek(latest(run()).world.now);
       if (branch.moments.length >= LONGEST) {
         halt();
@@ -117,7 +118,9 @@ export function createTransport(
 
   function hasPendingEvents(): boolean {
     const other = beside?.();
-    return due(latest(run()).world) !== undefined || (other !== undefined && due(other) !== undefined);
+    return (
+      upcoming(run(), state().workload) !== undefined || (other !== undefined && due(other) !== undefined)
+    );
   }
 
   function stop(): void {

@@ -14,8 +14,8 @@ export interface Moment {
   readonly world: World;
   /** What happened; undefined at the start. */
   readonly action: Action | undefined;
-  /** `user` includes scripts. Links store only user actions, because the rest can be replayed. */
-  readonly by: 'clock' | 'user';
+  /** `user` includes scripts. Links leave out the clock's actions, because those can be replayed. */
+  readonly by: 'clock' | 'user' | 'workload';
   /** The affected message, as it was before the action. */
   readonly message: Message | undefined;
   readonly fired: readonly Fired[];

@@ -14,14 +14,20 @@ export interface UserAction {
   readonly after: number;
   readonly at: number;
   readonly action: Action;
+  /** Set for a command that the lab's workload issued. */
+  readonly by?: 'workload';
 }
+
+/** Replaces the word `command` for a command of the workload. */
+const WORKLOAD_WORD = 'auto';
 
 /** The user actions on a branch after moment `from`. */
 export function userActionsOf(branch: Branch, from = 0): readonly UserAction[] {
   const userActions: UserAction[] = [];
   for (let i = from + 1; i < branch.moments.length; i++) {
     const { by, action, world } = branch.moments[i]!;
-    if (by === 'user' && action) userActions.push({ after: i - 1, at: world.now, action });
+    if (by !== 'clock' && action)
+      userActions.push({ after: i - 1, at: world.now, action, ...(by === 'workload' && { by }) });
   }
   return userActions;
 }
@@ -83,7 +89,10 @@ const escaped = (word: string | number): string =>
 /** Serializes user actions for a link. */
 export function writeUserActions(cluster: Cluster, userActions: readonly UserAction[]): string {
   return userActions
-    .map(({ after, at, action }) => [after, at, ...wordsOf(cluster, action)].map(escaped).join('.'))
+    .map(({ after, at, action, by }) => {
+      const [kind, ...words] = wordsOf(cluster, action);
+      return [after, at, by ? WORKLOAD_WORD : kind!, ...words].map(escaped).join('.');
+    })
     .join('~');
 }
 
@@ -102,9 +111,12 @@ export function readUserActions(cluster: Cluster, text: string, isScript = false
   return parts.map((part, i) => {
     try {
       const [after, at, kind, ...words] = part.split('.').map((word) => decodeURIComponent(word));
+      const place = { after: count(after), at: time(at) };
+      if (kind === WORKLOAD_WORD)
+        return { ...place, action: actionFrom(cluster, 'command', words), by: 'workload' };
       const action =
         isScript && kind === 'given' ? givenFrom(cluster, words) : actionFrom(cluster, kind ?? '', words);
-      return { after: count(after), at: time(at), action };
+      return { ...place, action };
     } catch (error) {
       throw new Error(`action ${i + 1} cannot be read: ${messageOf(error)}`, { cause: error });
     }

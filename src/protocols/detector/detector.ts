@@ -187,6 +187,16 @@ export const detector = defineProtocol({
         ...(timers.patience && !held && { ring: 'patience' }),
       };
     },
+    headline: ({ before, after }) => {
+      const changed = after.nodes.find(
+        ({ up, state }, i) =>
+          up && (state as Watcher).suspects !== (before.nodes[i]!.state as Watcher).suspects,
+      );
+      if (!changed) return undefined;
+      return (changed.state as Watcher).suspects
+        ? { sign: 'refused', says: `${changed.id} suspects P` }
+        : { sign: 'progress', says: `${changed.id} trusts P again` };
+    },
     messageDisplay: ({ from, to }) => ({
       label: '♥',
       glyph: '♥',

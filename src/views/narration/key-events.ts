@@ -80,7 +80,10 @@ function keyEventAt(protocol: Protocol, viewModel: ViewModel, was: Moment, is: M
   const headline =
     viewModel.headline?.(event, is.history, was.history) ?? (message && completion(viewModel, event));
   if (headline) return { index, ...headline };
-  if (by === 'clock' || MINOR_ACTIONS.includes(action.kind)) return undefined;
+  // A client's request shows in the log. A value that is to be proposed may never show anywhere else.
+  if (by === 'workload' && action.kind === 'command' && viewModel.commandInWords?.(action.command))
+    return { index, sign: 'progress', says: actionTitle(protocol, event) };
+  if (by !== 'user' || MINOR_ACTIONS.includes(action.kind)) return undefined;
   const more =
     action.kind === 'switch' ? (protocol.switches[action.rule]?.says ?? action.rule) : 'user action';
   return { index, sign: 'deed', says: actionTitle(protocol, event), more };
