@@ -10,6 +10,8 @@ export interface MenuProps {
   readonly label: string;
   /** Shown in place of the label, which then only names the button. */
   readonly icon?: IconName | undefined;
+  /** What the menu chooses, if the label is the current choice. */
+  readonly name?: string | undefined;
   readonly className?: string | undefined;
   readonly children: ReactNode;
 }
@@ -26,7 +28,7 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   items.at(next % items.length)?.focus();
 }
 
-export function Menu({ label, icon, className = '', children }: MenuProps): ReactElement {
+export function Menu({ label, name, icon, className = '', children }: MenuProps): ReactElement {
   const [anchor, setAnchor] = useState<Rect>();
   const close = useCallback(() => setAnchor(undefined), []);
   return (
@@ -34,7 +36,7 @@ export function Menu({ label, icon, className = '', children }: MenuProps): Reac
       <button
         type="button"
         className={`button button-quiet button-medium ${icon ? 'button-icon' : 'menu-opener'} ${className}`}
-        aria-label={icon && label}
+        aria-label={name === undefined ? icon && label : `${name}: ${label}`}
         aria-haspopup="menu"
         aria-expanded={anchor !== undefined}
         onClick={({ currentTarget }) => {
@@ -74,12 +76,19 @@ export interface MenuItemProps {
   /** The shortcut, shown at the right. */
   readonly kbd?: string | undefined;
   readonly disabled?: boolean | undefined;
+  /** Marks the current choice. */
+  readonly isCurrent?: boolean | undefined;
   readonly children: ReactNode;
 }
 
 /** A link if it has an address, and otherwise a command. */
-export function MenuItem({ href, onClick, kbd, disabled, children }: MenuItemProps): ReactElement {
-  const shared = { role: 'menuitem', className: 'menu-item', onClick };
+export function MenuItem({ href, onClick, kbd, disabled, isCurrent, children }: MenuItemProps): ReactElement {
+  const shared = {
+    role: 'menuitem',
+    className: 'menu-item',
+    'aria-current': isCurrent || undefined,
+    onClick,
+  };
   const content = (
     <>
       <span>{children}</span>

@@ -1,33 +1,35 @@
-/** Positions an overlay near its anchor without hiding what matters. Lengths are in CSS px. */
-import type { Extent, Rect } from './placing.ts';
+/** Positions an overlay right beside its anchor, on the side where it hides least. Lengths are in CSS px. */
+import { clamp } from './clamp.ts';
+import { EDGE, type Extent, GAP, type Rect } from './placing.ts';
 
-/** An area to keep visible. `weight` is the distance from the anchor that is worth uncovering one square px of it. */
-export interface Obstacle {
-  readonly rect: Rect;
-  readonly weight: number;
-}
+const overlap = (a: Rect, b: Rect): number =>
+  Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
+  Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
 
-/** The spacing of the positions tried, and the margin around obstacles and inside the window. */
-const STEP = 8;
+/** Covering the anchor is this many times worse than covering an obstacle. */
+const ANCHOR_WEIGHT = 100;
 
+/** Never outside the window. Of equally good places, it takes the first: right, left, below, above. */
 export function placeClear(
   anchor: Rect,
   box: Extent,
   room: Extent,
-  obstacles: readonly Obstacle[],
+  obstacles: readonly Rect[],
 ): Pick<Rect, 'left' | 'top'> {
-  let best = { left: STEP, top: STEP, cost: Infinity };
-  for (let left = STEP; left <= Math.max(STEP, room.width - box.width - STEP); left += STEP)
-    for (let top = STEP; top <= Math.max(STEP, room.height - box.height - STEP); top += STEP) {
-      const [right, bottom] = [left + box.width, top + box.height];
-      let cost =
-        Math.hypot(left + right - anchor.left - anchor.right, top + bottom - anchor.top - anchor.bottom) / 2;
-      for (const { rect, weight } of obstacles)
-        cost +=
-          weight *
-          Math.max(0, Math.min(right, rect.right + STEP) - Math.max(left, rect.left - STEP)) *
-          Math.max(0, Math.min(bottom, rect.bottom + STEP) - Math.max(top, rect.top - STEP));
-      if (cost < best.cost) best = { left, top, cost };
-    }
-  return best;
+  const across = [anchor.right + GAP, anchor.left - GAP - box.width];
+  const along = [anchor.bottom + GAP, anchor.top - GAP - box.height];
+  const tops = [anchor.top - GAP, anchor.bottom + GAP - box.height];
+  const middle = (anchor.left + anchor.right - box.width) / 2;
+  const places = [
+    ...tops.flatMap((top) => across.map((left) => ({ left, top }))),
+    ...along.map((top) => ({ left: middle, top })),
+  ].map(({ left, top }) => ({
+    left: clamp(left, EDGE, room.width - box.width - EDGE),
+    top: clamp(top, EDGE, room.height - box.height - EDGE),
+  }));
+  const costOf = ({ left, top }: (typeof places)[number]): number => {
+    const rect = { left, top, right: left + box.width, bottom: top + box.height };
+    return obstacles.reduce((sum, one) => sum + overlap(rect, one), ANCHOR_WEIGHT * overlap(rect, anchor));
+  };
+  return places.reduce((best, place) => (costOf(place) < costOf(best) ? place : best));
 }

@@ -15,8 +15,9 @@ export interface Extent {
   readonly height: number;
 }
 
-const GAP = 10;
-const EDGE = 8;
+/** The distance from the anchor, and from the edge of the window. */
+export const GAP = 10;
+export const EDGE = 8;
 
 /** Right of the anchor if there is room, else left of it, else below, else above; never outside the window. */
 export function placeBeside(

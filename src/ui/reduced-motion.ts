@@ -14,6 +14,9 @@ function onReducedChange(listener: () => void): () => void {
   };
 }
 
+/** Whether the user prefers reduced motion, for code outside a render. */
+export const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+
 /** Whether the user prefers reduced motion. */
 export function useReducedMotion(): boolean {
   return useSyncExternalStore(onReducedChange, () => reducedMotion().matches);

@@ -10,9 +10,11 @@ export function labShortcuts(
     readonly onChecker?: (mode: 'find' | 'adversary') => void;
     /** Plays to the next key event, if the page has them. */
     readonly onNext?: () => void;
+    /** Crashes the leader, if the page offers it. */
+    readonly onCrashLeader?: () => void;
   },
 ): readonly Shortcut[] {
-  const { player, onSelect, onReset, onChecker, onNext } = handlers;
+  const { player, onSelect, onReset, onChecker, onNext, onCrashLeader, selection } = handlers;
   const select = (n: number) => () => {
     const id = player.moment().world.setup.cluster.ids[n - 1];
     if (id) onSelect({ kind: 'node', id });
@@ -32,11 +34,21 @@ export function labShortcuts(
     { keys: ['End'], does: 'Go to end', run: () => player.toEnd() },
     { keys: ['1–9'], does: 'Select a node' },
     ...[1, 2, 3, 4, 5, 6, 7, 8, 9].map((n): Shortcut => ({ keys: [String(n)], run: select(n) })),
-    { keys: ['R'], does: 'Start over', run: onReset },
+    { keys: ['R'], does: 'Reset', run: onReset },
     ...(onChecker
       ? [
           { keys: ['X'], does: 'Model checker', run: () => onChecker('find') },
           { keys: ['V'], does: 'Be the adversary', run: () => onChecker('adversary') },
+        ]
+      : []),
+    ...(onCrashLeader
+      ? [
+          {
+            keys: ['C'],
+            does: 'Crash the leader, if no node is selected',
+            when: () => selection === undefined && !document.activeElement?.closest('[data-node]'),
+            run: onCrashLeader,
+          },
         ]
       : []),
     ...common(handlers),

@@ -1,5 +1,6 @@
-/** The lab's side column: key events by default, and detail panels on request. */
-import type { ReactElement, ReactNode } from 'react';
+/** The lab's side column: what happened by default, and a tool's panel on request. */
+import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import type { Player } from '../../player/player.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 import { Button } from '../../ui/Button.tsx';
 import { answers, keepsLogs } from '../../views/complete-view-model.ts';
@@ -10,28 +11,26 @@ import type { Selection } from '../../views/selection.ts';
 import { titleOf } from '../../views/narration/title.ts';
 import { RuleCard } from '../workbench/RuleCard.tsx';
 import { TEXT_THROTTLE_MS, usePlayer, useStory } from '../workbench/hooks.ts';
-import { NO_EVENTS_HINT, KeyEvents, type KeyEventsProps } from './KeyEvents.tsx';
-
-const PANEL_LABELS = { now: 'Current event', card: 'All rules', legend: 'Legend' };
+import { useKeptFocus } from '../checker/useKeptFocus.ts';
 
 export type LabPanel = 'story' | 'ask' | 'now' | 'card' | 'legend' | 'break';
 
-export interface LabColumnProps extends KeyEventsProps {
+export interface LabColumnProps {
+  readonly player: Player;
   readonly selection: Selection | undefined;
   readonly warning: string | undefined;
   readonly panel: LabPanel;
-  readonly onPanel: (panel: LabPanel) => void;
+  /** Returns to "What happened". */
+  readonly onBack: () => void;
+  /** The contents of "What happened". */
+  readonly story: ReactNode;
   /** The checker panel. Once opened it stays mounted, so a search continues while it is hidden. */
   readonly checker: ReactNode;
   /** The questions about the state, if the protocol has any. */
   readonly questions: ReactNode;
-  readonly onSetup: () => void;
   /** Returns to the previous setup and its run, if there is one. */
   readonly onUndo: (() => void) | undefined;
 }
-
-/** The detail panels. */
-const DETAIL_PANELS = ['now', 'card', 'legend'] as const;
 
 /** The node whose state is shown when nothing is selected: the one that just acted. */
 function nodeToShow(
@@ -46,48 +45,43 @@ function nodeToShow(
 
 /** Only the panels subscribe to the current moment, so playback does not rerender the column. */
 export function LabColumn(props: LabColumnProps): ReactElement {
-  const { player, selection, warning, panel, onPanel, checker, questions, onSetup, onUndo, ...story } = props;
+  const { player, selection, warning, panel, onBack, story, checker, questions, onUndo } = props;
   const { viewModel } = player.protocol;
+  const root = useRef<HTMLElement>(null);
+  useKeptFocus(root, '.story h1', panel);
+  const shown = useRef(panel);
+  // On a phone the column is below the figure, where a new panel would go unnoticed.
+  useEffect(() => {
+    if (shown.current !== panel && panel !== 'story') root.current?.scrollIntoView({ block: 'nearest' });
+    shown.current = panel;
+  }, [panel]);
   return (
-    <div className="lab-column">
+    <aside ref={root} className="lab-column" data-panel={panel} aria-label="What happened and why">
       {warning !== undefined && (
         <p className="lesson-warning" role="alert">
           {warning}
         </p>
       )}
-      <div className="lab-tools">
+      <div className="lab-back">
         {panel !== 'story' && (
-          <Button variant="quiet" size="small" onClick={() => onPanel('story')}>
-            ‹ Key events
-          </Button>
-        )}
-        <Button size="small" icon="sliders" className="lab-setup" onClick={onSetup}>
-          Setup
-        </Button>
-        {panel === 'story' && Boolean(questions) && (
-          <Button size="small" onClick={() => onPanel('ask')}>
-            Ask about this state
+          <Button size="small" onClick={onBack}>
+            ‹ Back to what happened
           </Button>
         )}
         {onUndo && (
-          <Button variant="quiet" size="small" aria-label="Undo setup change" onClick={onUndo}>
+          <Button size="small" aria-label="Undo setup change" onClick={onUndo}>
             Undo setup
           </Button>
         )}
       </div>
       {panel === 'ask' && questions}
       {panel === 'story' && (
-        <>
-          <KeyEvents player={player} {...story} />
-          <nav className="lab-closer" aria-label="Details">
-            <span className="label">Details</span>
-            {DETAIL_PANELS.map((each) => (
-              <Button key={each} variant="quiet" size="small" onClick={() => onPanel(each)}>
-                {PANEL_LABELS[each]}
-              </Button>
-            ))}
-          </nav>
-        </>
+        <div className="story">
+          <h1 className="label" tabIndex={-1}>
+            What happened
+          </h1>
+          {story}
+        </div>
       )}
       {panel === 'now' && <Now player={player} selection={selection} />}
       {panel === 'card' && (
@@ -115,7 +109,7 @@ export function LabColumn(props: LabColumnProps): ReactElement {
           />
         </div>
       )}
-    </div>
+    </aside>
   );
 }
 
@@ -127,7 +121,7 @@ function Now({ player, selection }: Pick<LabColumnProps, 'player' | 'selection'>
   return (
     <div className="lab-scroll">
       <h1 className="lab-title">{event ? titleOf(protocol, event) : 'Nothing has happened yet'}</h1>
-      <p className="lab-happened">{story?.happened ?? NO_EVENTS_HINT}</p>
+      <p className="lab-happened">{story?.happened ?? 'Continue the run, or click a node to act on it.'}</p>
       <RulesView protocol={protocol} event={event} off={moment.world.off} mode="fired" />
       {[selection?.kind === 'entry' ? selection : undefined, nodeToShow(moment, selection)].map(
         (each) =>

@@ -1,71 +1,98 @@
-/** The header of the lab page. */
-import type { ReactElement } from 'react';
-import type { Protocol, Scenario } from '../../engine/protocol.ts';
+/** The header of the lab page: what runs, whether it is safe, and the tools. */
+import type { ReactElement, ReactNode } from 'react';
+import type { Scenario } from '../../engine/protocol.ts';
 import type { Player } from '../../player/player.ts';
-import { writeProtocolOptions } from '../../player/scenario.ts';
+import { protocols } from '../../protocols/index.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Icon } from '../../ui/icons.tsx';
+import { Menu, MenuItem } from '../../ui/Menu.tsx';
+import type { PageState } from '../controls/usePage.ts';
 import { Header } from '../shell/Header.tsx';
-import { PropertyStatus } from '../workbench/lazy-figure-parts.ts';
-import { type Route, writeRoute } from '../../links/route.ts';
-import type { Options } from '../../engine/world.ts';
-import { Select } from '../../ui/Select.tsx';
 import { isCustom, type Lab } from './open-lab.ts';
-
-/** The route that shows this scenario on both sides, as a starting point for comparison. */
-function besideOf(protocol: Protocol, scenario: Scenario, seed: number, options: Options): Route {
-  const side = {
-    protocol: protocol.id,
-    scenario: scenario.id,
-    options: writeProtocolOptions(protocol, scenario, options),
-    userActions: '',
-  };
-  return { page: 'beside', left: side, right: side, seed };
-}
+import { protocolGroups } from './protocol-groups.ts';
+import { ViolationStatus } from './ViolationStatus.tsx';
+import './lab-header.css';
 
 interface LabHeaderProps {
   readonly lab: Lab;
   readonly player: Player;
+  readonly page: PageState;
+  /** The items of the Tools menu. */
+  readonly tools: ReactNode;
   readonly onScenario: (scenario: Scenario) => void;
-  readonly onShare: () => void;
-  readonly onHelp: () => void;
+  readonly onSetup: () => void;
+  readonly onPresent: () => void;
 }
 
-/** Shows the scenario picker, the property status and the sharing controls. */
-export function LabHeader({ lab, player, onScenario, onShare, onHelp }: LabHeaderProps): ReactElement {
-  const { protocol, scenario, seed, options } = lab;
+export function LabHeader({
+  lab,
+  player,
+  page,
+  tools,
+  onScenario,
+  onSetup,
+  onPresent,
+}: LabHeaderProps): ReactElement {
+  const { protocol, scenario } = lab;
   return (
     <Header
-      crumbs={[
-        protocol.title,
-        <label key="scenario" className="header-pick">
-          <span className="visually-hidden">Scenario</span>
-          <Select
-            value={isCustom(lab) ? '' : scenario.id}
-            choices={[
-              ...(isCustom(lab) ? [{ value: '', label: 'Custom setup' }] : []),
-              ...protocol.scenarios.map(({ id, title }) => ({ value: id, label: title })),
-            ]}
-            onChoose={(chosen) => onScenario(protocol.scenarios.find(({ id }) => id === chosen)!)}
-          />
-        </label>,
-      ]}
-      middle={<PropertyStatus player={player} compact={3} />}
+      section="Lab"
+      middle={
+        <>
+          <Menu label={protocol.title} name="Protocol" className="lab-pick lab-protocol">
+            <div className="lab-protocols">
+              {protocolGroups().map(([title, ids]) => (
+                <div key={title} role="group" aria-label={title}>
+                  <p className="label" aria-hidden="true">
+                    {title}
+                  </p>
+                  {ids.map((id) => (
+                    <MenuItem
+                      key={id}
+                      href={`#/lab/${id}/${protocols[id]!.scenario}`}
+                      isCurrent={id === protocol.id}
+                    >
+                      {protocols[id]!.title}
+                    </MenuItem>
+                  ))}
+                </div>
+              ))}
+            </div>
+          </Menu>
+          <Menu
+            label={isCustom(lab) ? 'Custom setup' : scenario.title}
+            name="Scenario"
+            className="lab-pick lab-scenario"
+          >
+            {protocol.scenarios.map((one) => (
+              <MenuItem
+                key={one.id}
+                onClick={() => onScenario(one)}
+                isCurrent={one === scenario && !isCustom(lab)}
+              >
+                {one.title}
+              </MenuItem>
+            ))}
+          </Menu>
+          <ViolationStatus player={player} onOpen={() => page.setDialog('properties')} />
+        </>
+      }
       actions={
         <>
-          <a
-            className="button button-default button-medium"
-            href={writeRoute(besideOf(protocol, scenario, seed, options))}
-          >
-            <Icon name="beside" size={16} />
-            <span className="button-words">Side by side</span>
-          </a>
-          <Button variant="default" icon="link" onClick={onShare}>
+          <Button variant="quiet" className="lab-setup" onClick={onSetup}>
+            Setup
+          </Button>
+          <Menu label="Tools" className="lab-tools">
+            {tools}
+          </Menu>
+          <Button variant="quiet" icon="present" onClick={onPresent}>
+            Present
+          </Button>
+          <Button variant="quiet" icon="link" onClick={page.handlers.onShare}>
             Share
           </Button>
         </>
       }
-      onHelp={onHelp}
+      onHelp={page.handlers.onHelp}
     />
   );
 }

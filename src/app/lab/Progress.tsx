@@ -1,12 +1,14 @@
 /** Says why the cluster makes no progress, and offers actions that would change that. */
 import type { ReactElement } from 'react';
 import type { Action } from '../../engine/action.ts';
-import type { Protocol } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
+import { freshCommand, requestsIn } from '../../lab/commands.ts';
+import { leaderIn } from '../../lab/workload.ts';
 import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
 import { choiceInWords } from '../checker/choices.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
+import { canContinue } from './lab-player.ts';
 import { hasPausedTimers, missingQuorum, quietReason } from './stall.ts';
 
 interface ProgressProps {
@@ -29,37 +31,41 @@ function repairsOf(world: World): readonly Offer[] {
 }
 
 /** For an idle cluster: submit a request or crash the leader. */
-function experimentsOf(protocol: Protocol, world: World): readonly Offer[] {
-  const leader = world.nodes.find(
-    (node) => node.up && protocol.viewModel.nodeDisplay(node, world).mark === 'crown',
+function experimentsOf(player: Player, world: World): readonly Offer[] {
+  const { protocol } = player;
+  const leader = leaderIn(protocol, world);
+  const requests = requestsIn(protocol, world).flatMap(({ node }): Action[] => {
+    const command = freshCommand(player.run(), world, node);
+    return command === undefined ? [] : [{ kind: 'command', node, command }];
+  });
+  return [...requests.slice(0, 1), ...(leader ? [{ kind: 'crash', node: leader.id } as const] : [])].map(
+    (action) => [choiceInWords(protocol, world, action), action],
   );
-  return [
-    ...protocol.requests(world).slice(0, 1),
-    ...(leader ? [{ kind: 'crash', node: leader.id } as const] : []),
-  ].map((action) => [choiceInWords(protocol, world, action), action]);
 }
 
 export function Progress({ player, isQuiet, onNext }: ProgressProps): ReactElement | null {
   const { protocol } = player;
-  const { world } = usePlayer(player, TEXT_THROTTLE_MS).moment;
+  const { moment, playing } = usePlayer(player, TEXT_THROTTLE_MS);
+  const { world } = moment;
   const missing = missingQuorum(protocol, world);
-  if (missing === undefined && !isQuiet) return null;
-  const offers = [...repairsOf(world), ...experimentsOf(protocol, world)];
+  const isOver = !playing && !canContinue(player);
+  if (missing === undefined && !isQuiet && !isOver) return null;
+  const act = (action: Action): void => {
+    if (player.act(action) && !player.store.getState().playing) onNext();
+  };
   return (
-    <div className="story-prompts" role="status">
-      <p>
-        {isQuiet && 'No key event is coming up. '}
+    <div className="lab-stall">
+      <p role="status">
+        {isQuiet ? 'No key event is coming up. ' : isOver && 'Nothing more happens by itself. '}
         {missing ?? quietReason(protocol, world)}
       </p>
-      {isQuiet && (
-        <div className="flow">
-          {offers.map(([label, action]) => (
-            <Button key={label} size="small" onClick={() => player.act(action) && onNext()}>
-              {label}
-            </Button>
-          ))}
-        </div>
-      )}
+      <div className="flow">
+        {[...repairsOf(world), ...(isQuiet ? experimentsOf(player, world) : [])].map(([label, action]) => (
+          <Button key={label} size="small" onClick={() => act(action)}>
+            {label}
+          </Button>
+        ))}
+      </div>
     </div>
   );
 }

@@ -2,11 +2,15 @@
  * The lab's player, which paces messages as lessons do and skips idle time. It looks ahead on a hidden
  * branch, so the visible one holds only what was shown and user actions apply at its end.
  */
-import { advance, forkRun, latest, type Run, tick } from '../../drivers/run.ts';
+import { advance, forkRun, latest, type Run, tick, upcoming, type Workload } from '../../drivers/run.ts';
+import type { Action } from '../../engine/action.ts';
 import type { ViewModel } from '../../engine/view-model.ts';
+import { issuedCommands } from '../../lab/commands.ts';
+import { awaitsFirstLeader, MOST_COMMANDS } from '../../lab/workload.ts';
 import { LONGEST } from '../../player/cursor.ts';
 import type { Player } from '../../player/player.ts';
-import { reachedAt, type Schedule, schedule } from '../../timeline/schedule.ts';
+import { type Leg, reachedAt, type Schedule, schedule } from '../../timeline/schedule.ts';
+import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { keyEventsOf } from '../../views/narration/key-events.ts';
 
 /** The lookahead in moments: during playback, and when searching for a key event. */
@@ -16,9 +20,24 @@ const FAR = 2000;
 /** The last legs of the lookahead are held back, because their wave of messages may be incomplete. */
 const OPEN_LEGS = 3;
 
+/** The longest wait for the first leader, in real ms. */
+const FIRST_ELECTION = 1800;
+
+/** Playback pauses after this many events, because every one of them stays in memory. */
+export const UNATTENDED = 20_000;
+
 export interface LabPlayer extends Player {
+  setWorkload(workload: Workload | undefined): void;
   /** Plays to the next key event and returns whether there is one. `viewModel` must be fully loaded. */
   playToNext(viewModel: ViewModel, start: number): boolean;
+}
+
+const durationOf = (legs: readonly Leg[]): number => legs.reduce((sum, { ms, rest }) => sum + ms + rest, 0);
+
+/** Shortens legs evenly, so that they take at most `most` real ms. */
+function within(legs: readonly Leg[], most: number): readonly Leg[] {
+  const factor = Math.min(1, most / durationOf(legs));
+  return legs.map((leg) => ({ ...leg, ms: leg.ms * factor, rest: leg.rest * factor }));
 }
 
 /** Wraps a player to run at lesson pace. */
@@ -26,14 +45,15 @@ export function pacedPlayer(player: Player): LabPlayer {
   /** Resumes the current kind of playback after a user action. */
   let resume: (() => void) | undefined;
 
+  const workload = (): Workload | undefined => player.store.getState().workload;
   const lookAhead = (): Run => {
     const run = player.run();
     return forkRun(run, latest(run).index, run.branch.id);
   };
   const playOut = ({ legs }: Schedule, { branch }: Run, then?: () => void): void => {
-    const ms = legs.reduce((sum, leg) => sum + leg.ms + leg.rest, 0);
+    const ms = durationOf(legs);
     const paced = { legs, ms, moves: 0, point: legs.at(-1)!.index };
-    const isStill = then === undefined && matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const isStill = then === undefined && prefersReducedMotion();
     const done = (isOver?: boolean): void => {
       if (isOver && then) then();
       else resume = undefined;
@@ -41,13 +61,36 @@ export function pacedPlayer(player: Player): LabPlayer {
     player.playOut(paced, done, isStill ? ms : reachedAt(paced, player.head.t), branch);
   };
 
-  const play = (): void => {
+  /** Pauses a run that has gone on for too long, and says why. */
+  const stopsAt = (index: number, limit: number): boolean => {
+    const isSpent =
+      workload() !== undefined && issuedCommands(player.run().branch).byWorkload >= MOST_COMMANDS;
+    if (!isSpent && index < limit) return false;
+    resume = undefined;
+    player.store.setState(
+      isSpent
+        ? {
+            workload: undefined,
+            notice: `The lab paused, because the workload has issued all its ${MOST_COMMANDS} commands. Reset starts a new run.`,
+          }
+        : {
+            notice: `The lab paused after ${UNATTENDED.toLocaleString('en')} events, to limit its use of memory. Play continues, and Reset starts a new run.`,
+          },
+    );
+    return true;
+  };
+
+  const play = (limit = player.store.getState().index + UNATTENDED): void => {
     const { index } = player.store.getState();
+    if (stopsAt(index, limit)) return;
     const ahead = lookAhead();
     const to = index + AHEAD;
-    while (latest(ahead).index < to && tick(ahead));
+    const isElecting = (): boolean =>
+      workload() !== undefined && awaitsFirstLeader(ahead, latest(ahead).world);
+    const wasElecting = isElecting();
+    while (latest(ahead).index < to && isElecting() === wasElecting && tick(ahead, Infinity, workload()));
     const last = Math.min(latest(ahead).index, to);
-    resume = play;
+    resume = () => play();
     if (last === index || last >= LONGEST) {
       resume = undefined;
       player.play();
@@ -62,7 +105,8 @@ export function pacedPlayer(player: Player): LabPlayer {
     // Skip the initial reading pause.
     const legs = whole.legs.slice(1);
     const isOpen = last === to && legs.length > OPEN_LEGS;
-    playOut({ ...whole, legs: isOpen ? legs.slice(0, -OPEN_LEGS) : legs }, ahead, play);
+    const shown = wasElecting && !isElecting() ? within(legs, FIRST_ELECTION) : legs;
+    playOut({ ...whole, legs: isOpen ? shown.slice(0, -OPEN_LEGS) : shown }, ahead, () => play(limit));
   };
 
   const playToNext = (viewModel: ViewModel, start: number): boolean => {
@@ -89,7 +133,7 @@ export function pacedPlayer(player: Player): LabPlayer {
       }
       if (
         isWhole &&
-        (latest(ahead).index >= Math.min(most, LONGEST) || advance(ahead, Infinity, AHEAD) === 0)
+        (latest(ahead).index >= Math.min(most, LONGEST) || advance(ahead, Infinity, AHEAD, workload()) === 0)
       )
         return false;
     }
@@ -107,9 +151,41 @@ export function pacedPlayer(player: Player): LabPlayer {
     act(action) {
       const goOn = resume;
       const isDone = player.act(action);
-      if (isDone) goOn?.();
+      goOn?.();
       return isDone;
     },
+    setWorkload(next) {
+      // What was scheduled assumed the other workload.
+      const goOn = resume;
+      if (goOn) player.pause();
+      player.store.setState({ workload: next });
+      goOn?.();
+    },
     playToNext,
+  };
+}
+
+/** Whether the run can go on from the moment shown. */
+export function canContinue(player: Player): boolean {
+  const { index, workload } = player.store.getState();
+  return index < latest(player.run()).index || upcoming(player.run(), workload) !== undefined;
+}
+
+const FAULTS: readonly Action['kind'][] = ['crash', 'restart', 'cut', 'heal'];
+
+/**
+ * Calls `show` after an action whose consequence a paused lab should show: a fault or a repair, or anything that
+ * sets a finished run in motion again.
+ */
+export function showingConsequences(player: LabPlayer, show: () => void): LabPlayer {
+  return {
+    ...player,
+    act(action) {
+      const wasOver = !canContinue(player);
+      const isDone = player.act(action);
+      const isWanted = FAULTS.includes(action.kind) || (wasOver && ['command', 'fire'].includes(action.kind));
+      if (isDone && isWanted && !player.store.getState().playing && canContinue(player)) show();
+      return isDone;
+    },
   };
 }

@@ -8,6 +8,9 @@ import type { CheckerMode } from '../checker/CheckerColumn.tsx';
 import { goalOf } from '../checker/goal.ts';
 import type { Route } from '../../links/route.ts';
 import { openingPlayer } from '../../lab/open-run.ts';
+import { isStaged } from '../../lab/prompts.ts';
+import { RECORDED_RUN } from '../../lab/recorded-run.ts';
+import { workloadOf } from '../../lab/workload.ts';
 import type { StateOrigin } from '../../lab/reach-state.ts';
 
 /** The route of the lab page. */
@@ -33,13 +36,20 @@ export interface Lab {
   readonly checker: CheckerSettings | undefined;
   /** The tool that the route opens instead, if any. */
   readonly tool: (typeof TOOLS)[number] | undefined;
+  /** Whether it starts playing by itself, unless the user prefers reduced motion. */
+  readonly opensRunning: boolean;
 }
 
+/** Whether it starts from a state that was entered, or recorded in a lesson. */
+const hasOwnState = ({ origin, options }: Pick<Lab, 'origin' | 'options'>): boolean =>
+  origin !== undefined || RECORDED_RUN in options;
+
 /** Whether the cluster or its starting state differs from what the scenario's title and description say. */
-export function isCustom({ scenario, origin, player }: Lab): boolean {
+export function isCustom(lab: Lab): boolean {
+  const { scenario, player } = lab;
   const { byKind } = player.moment().world.setup.cluster;
   return (
-    origin !== undefined ||
+    hasOwnState(lab) ||
     [...byKind.keys(), ...Object.keys(scenario.nodes)].some(
       (kind) => (byKind.get(kind)?.length ?? 0) !== (scenario.nodes[kind] ?? 0),
     )
@@ -77,14 +87,23 @@ export function* openingLab(protocol: Protocol, route: LabRoute): Replay<Lab> {
   const tool = TOOLS.find((name) => name === route.mode && (name !== 'ask' || stateModelOf(protocol)));
   const { checker, warnings: modeWarnings } = readCheckerSettings(
     protocol,
-    tool ? { ...route, mode: '' } : route,
+    tool || route.mode === 'paused' ? { ...route, mode: '' } : route,
   );
   const warnings = [...runWarnings, ...modeWarnings];
+  const opensRunning =
+    route.userActions === '' &&
+    route.at === undefined &&
+    !route.mode &&
+    !hasOwnState(opened) &&
+    !isStaged(protocol, opened.scenario);
+  if (route.workload === 'on' || (opensRunning && route.workload !== 'off'))
+    opened.player.store.setState({ workload: workloadOf(protocol) });
   return {
     protocol,
     ...opened,
     checker,
     tool,
+    opensRunning,
     warning: warnings.length > 0 ? warnings.join(' ') : undefined,
   };
 }

@@ -1,5 +1,5 @@
 /** Keeps the URL in sync with the lab's run. */
-import { useEffect } from 'react';
+import { useEffect, useReducer, useRef } from 'react';
 import type { Player } from '../../player/player.ts';
 import { writeScenarioActions } from '../../drivers/scenario-actions.ts';
 import type { LabStart } from '../checker/lab-start.ts';
@@ -7,15 +7,39 @@ import { keepAddress } from '../shell/address.ts';
 import { writeRoute } from '../../links/route.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 
-/** Writes the URL only while paused, because during playback it would change many times a second. */
+/**
+ * During playback the URL would change many times a second, so it is written only while paused and after an action
+ * of the user. Until then it names the run from its start.
+ */
 export function useLabAddress(player: Player, place: LabStart, mode: string, goal: string): void {
-  const { playing, index, version, moment } = usePlayer(player, Infinity);
+  const { playing, index, version, moment, workload } = usePlayer(player, Infinity);
+  const [actions, countAction] = useReducer((count: number) => count + 1, 0);
+  useEffect(
+    () =>
+      player.store.subscribe((now, before) => {
+        const isAction = now.version !== before.version && player.moment().by === 'user';
+        if (isAction || now.workload !== before.workload) countAction();
+      }),
+    [player],
+  );
+  const written = useRef(0);
   useEffect(() => {
-    if (playing) return undefined;
+    // The lab may have started since this render.
+    const state = player.store.getState();
+    if (state.playing && written.current === actions) return undefined;
+    written.current = actions;
     const { start, ...setup } = place;
-    const userActions = writeScenarioActions(player.run().branch, start);
     return keepAddress(
-      writeRoute({ page: 'lab', protocol: player.protocol.id, ...setup, userActions, at: index, mode, goal }),
+      writeRoute({
+        page: 'lab',
+        protocol: player.protocol.id,
+        ...setup,
+        userActions: writeScenarioActions(player.run().branch, start),
+        at: state.index,
+        mode,
+        goal,
+        workload: workload && 'on',
+      }),
     );
-  }, [player, place, mode, goal, playing, index, version, moment]);
+  }, [player, place, mode, goal, playing, index, version, moment, workload, actions]);
 }

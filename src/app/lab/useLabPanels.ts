@@ -6,7 +6,7 @@ import { beginWithout, type SuggestedGoal } from '../checker/suggested-goals.ts'
 import type { LabPanel } from './LabColumn.tsx';
 import type { CheckerSettings, Lab } from './open-lab.ts';
 
-interface LabPanels {
+export interface LabPanels {
   readonly panel: LabPanel;
   readonly checker: CheckerSettings | undefined;
   readonly setChecker: (next: CheckerSettings) => void;
@@ -29,6 +29,7 @@ export function useLabPanels(lab: Lab, place: LabStart): LabPanels {
     setPanel(next);
   };
   const onChecker = (mode: CheckerMode): void => {
+    player.pause();
     setChecker((before) => (before?.mode === mode ? before : { mode, goal: '' }));
     setPanel('break');
   };

@@ -173,9 +173,7 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
         aside={
           <>
             <Switch on={mirror} label="Same faults on both" onSwitch={(on) => pair.setMirror(on)} />
-            <Button icon="restart" onClick={() => startOver()}>
-              Start over
-            </Button>
+            <Button onClick={() => startOver()}>Reset</Button>
           </>
         }
       />

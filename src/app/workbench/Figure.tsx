@@ -128,8 +128,8 @@ export function Figure(props: FigureProps): ReactElement {
   };
   // Pause while a message is selected, so that it does not arrive.
   const select = (next: Selection | undefined): void => {
-    if (next?.kind === 'message') player.pause();
     onSelect(next);
+    if (next?.kind === 'message') player.pause();
   };
   // The user's viewpoint lasts until a step requests a different one.
   const [chosen, setChosen] = useState({ requested: viewpoint, viewpoint });

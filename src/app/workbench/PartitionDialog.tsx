@@ -5,8 +5,9 @@ import { isCut, type NodeId, type World } from '../../engine/world.ts';
 import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
-import { usePlayer } from './hooks.ts';
+import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
 import { partitionAction, partsOf } from './partition.ts';
+import { suggestedPartition } from '../../lab/suggested-partition.ts';
 import { Select } from '../../ui/Select.tsx';
 
 const LABELS = {
@@ -27,7 +28,7 @@ export interface PartitionDialogProps {
 
 /** A dialog with one choice per node; it closes once something is done. */
 export function PartitionDialog({ player, onClose }: PartitionDialogProps): ReactElement {
-  const { world } = usePlayer(player).moment;
+  const { world } = usePlayer(player, TEXT_THROTTLE_MS).moment;
   const act = (action: Action): void => {
     player.act(action);
     onClose();
@@ -35,21 +36,11 @@ export function PartitionDialog({ player, onClose }: PartitionDialogProps): Reac
   const { ids } = world.setup.cluster;
   const parts = partsOf(world);
   const isWhole = parts.length === 1;
-  const [sides, setSides] = useState<Readonly<Record<NodeId, number>>>(() =>
-    Object.fromEntries(
-      ids.map((id, i) => [
-        id,
-        isWhole
-          ? i < 2
-            ? 0
-            : 1
-          : Math.min(
-              parts.findIndex((part) => part.includes(id)),
-              2,
-            ),
-      ]),
-    ),
-  );
+  const [sides, setSides] = useState<Readonly<Record<NodeId, number>>>(() => {
+    const first = isWhole ? suggestedPartition(player.protocol, world) : parts;
+    const sideOf = (id: NodeId): number => first.findIndex((part) => part.includes(id));
+    return Object.fromEntries(ids.map((id) => [id, Math.min(sideOf(id), SIDES.length - 1)]));
+  });
   const groups = SIDES.map((_, side) => ids.filter((id) => sides[id] === side)).filter(
     (group) => group.length > 0,
   );

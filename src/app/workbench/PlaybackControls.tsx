@@ -1,8 +1,8 @@
 /** The playback bar: time controls and network-wide faults. */
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { due } from '../../engine/enabled.ts';
+import { upcoming } from '../../drivers/run.ts';
 import { type Player, SPEEDS } from '../../player/player.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Notice } from './lazy-parts.ts';
@@ -14,7 +14,8 @@ export interface PlaybackControlsProps {
   readonly player: Player;
   readonly onPartition: () => void;
   readonly onToggle: () => void;
-  /** In a lesson Home and End belong to its steps. */
+  readonly onNextKeyEvent?: (() => void) | undefined;
+  /** In a lesson, Home and End belong to its steps, and Next is the only primary button. */
   readonly kind: 'lab' | 'lesson';
   readonly aside: ReactNode;
   /** Manual mode: disables playing and stepping past the end. */
@@ -31,59 +32,66 @@ export function nextSpeed(speed: number, direction: 1 | -1): number {
 function Now({ player }: { readonly player: Player }): ReactElement {
   const { index, moment } = usePlayer(player, TEXT_THROTTLE_MS);
   return (
-    <output className="transport-time" data-testid="time">
+    <span className="transport-time" data-testid="time">
       {`${Math.round(moment.world.now).toLocaleString('en').replaceAll(',', ' ')} ms · event ${index}`}
-    </output>
+    </span>
+  );
+}
+
+/** Switches between the original run and its what-ifs. */
+function BranchMenu({ player }: { readonly player: Player }): ReactElement | null {
+  const { runs, current } = usePlayer(player, Infinity);
+  if (runs.length === 1) return null;
+  return (
+    <Select
+      aria-label="Branch"
+      value={String(current)}
+      data-testid="lines"
+      choices={runs.map(({ branch: { forked } }, i) => ({
+        value: String(i),
+        label: forked ? `What if ${i}, from event ${forked.index}` : 'Original run',
+      }))}
+      onChoose={(chosen) => {
+        const to = Number(chosen);
+        player.goTo(to, runs[to < current ? current : to]?.branch.forked?.index);
+      }}
+    />
   );
 }
 
 /** The bar under the figure. */
 export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
-  const { player, onPartition, onToggle, kind, aside, manual = false } = props;
-  const { playing: isMoving, speed, runs, current, notice } = usePlayer(player, Infinity);
+  const { player, onPartition, onToggle, onNextKeyEvent, kind, aside, manual = false } = props;
+  const { playing: isMoving, speed, notice } = usePlayer(player, Infinity);
+  const [isExpanded, setExpanded] = useState(false);
+  const rest = useId();
   const playing = isMoving && !manual;
-  const { branch } = player.run();
   // Select only these flags, so that most moments cause no render.
   const { isStart, isEnd, isStuck, isParted } = useStore(
     player.store,
-    useShallow(({ runs, current, index }) => {
+    useShallow(({ runs, current, index, workload }) => {
       const { moments } = runs[current]!.branch;
       const isLast = index === moments.length - 1;
       return {
         isStart: index === 0,
         isEnd: isLast,
-        isStuck: isLast && (manual || !due(moments[index]!.world)),
+        isStuck: isLast && (manual || !upcoming(runs[current]!, workload)),
         isParted: moments[index]!.world.cuts.some((bits) => bits !== 0),
       };
     }),
   );
-  const fork = branch.forked;
   return (
     <footer className="transport" aria-label="Time">
+      {notice !== undefined && (
+        <div className="transport-notice" data-testid="notice">
+          <Notice tone="gold" onDismiss={() => player.dismissNotice()}>
+            {notice}
+          </Notice>
+        </div>
+      )}
       <div className="transport-row abreast" role="toolbar" aria-label="Playback">
-        <IconButton
-          name="Go to start"
-          className="transport-end"
-          kbd={kind === 'lab' ? 'Home' : undefined}
-          icon="to-start"
-          onClick={() => player.toStart()}
-          disabled={isStart}
-        />
-        <IconButton
-          name="Back one message"
-          kbd="["
-          icon="message-back"
-          onClick={() => player.stepMessage(-1)}
-          disabled={isStart}
-        />
-        <IconButton
-          name="Previous event"
-          icon="step-back"
-          onClick={() => player.stepEvent(-1)}
-          disabled={isStart}
-        />
         <Button
-          variant="primary"
+          variant={kind === 'lab' ? 'primary' : 'default'}
           className="transport-play"
           onClick={onToggle}
           disabled={manual || (isStuck && !playing)}
@@ -92,70 +100,78 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
         >
           {playing ? 'Pause' : 'Play'}
         </Button>
-        <IconButton
-          name="Next event"
-          icon="step-forward"
-          onClick={() => player.stepEvent(1)}
-          disabled={isStuck}
-        />
-        <IconButton
-          name="Forward one message"
-          kbd="]"
-          icon="message-forward"
-          onClick={() => player.stepMessage(1)}
-          disabled={isStuck}
-        />
-        <IconButton
-          name="Go to end"
-          className="transport-end"
-          kbd={kind === 'lab' ? 'End' : undefined}
-          icon="to-end"
-          onClick={() => player.toEnd()}
-          disabled={isEnd}
-        />
-        <label className="transport-speed">
-          <span className="visually-hidden">Speed</span>
-          <Select
-            value={String(speed)}
-            choices={SPEEDS.map((known) => ({ value: String(known), label: `${known}×` }))}
-            onChoose={(chosen) => player.setSpeed(Number(chosen))}
-          />
-        </label>
-        <Now player={player} />
-        {runs.length > 1 && (
-          <label className="transport-lines">
-            <span className="visually-hidden">Branch</span>
-            <Select
-              value={String(current)}
-              data-testid="lines"
-              choices={runs.map(({ branch: { forked } }, i) => ({
-                value: String(i),
-                label: forked ? `What if ${i}, from event ${forked.index}` : 'Original run',
-              }))}
-              onChoose={(chosen) => {
-                const to = Number(chosen);
-                const shared = to < current ? fork?.index : runs[to]?.branch.forked?.index;
-                player.goTo(to, shared);
-              }}
-            />
-          </label>
-        )}
-        <span className="transport-gap" />
-        {notice !== undefined && (
-          <div data-testid="notice">
-            <Notice tone="gold" onDismiss={() => player.dismissNotice()}>
-              {notice}
-            </Notice>
-          </div>
-        )}
-        <Button variant="quiet" icon="scissors" onClick={onPartition} kbd="J">
-          Partition
+        <Button onClick={() => player.stepEvent(1)} disabled={isStuck}>
+          Step
         </Button>
-        {isParted && (
-          <Button variant="quiet" icon="heal" onClick={() => player.act({ kind: 'heal' })}>
-            Heal
-          </Button>
-        )}
+        <Select
+          aria-label="Speed"
+          className="transport-speed"
+          value={String(speed)}
+          choices={SPEEDS.map((known) => ({ value: String(known), label: `${known}×` }))}
+          onChoose={(chosen) => player.setSpeed(Number(chosen))}
+        />
+        <IconButton
+          name="More playback controls"
+          icon="more"
+          aria-expanded={isExpanded}
+          aria-controls={rest}
+          onClick={() => setExpanded(!isExpanded)}
+        />
+        <div id={rest} className="transport-rest" hidden={!isExpanded}>
+          <IconButton
+            name="Go to start"
+            kbd={kind === 'lab' ? 'Home' : undefined}
+            icon="to-start"
+            onClick={() => player.toStart()}
+            disabled={isStart}
+          />
+          <IconButton
+            name="Back one message"
+            kbd="["
+            icon="message-back"
+            onClick={() => player.stepMessage(-1)}
+            disabled={isStart}
+          />
+          <IconButton
+            name="Previous event"
+            icon="step-back"
+            onClick={() => player.stepEvent(-1)}
+            disabled={isStart}
+          />
+          <IconButton
+            name="Forward one message"
+            kbd="]"
+            icon="message-forward"
+            onClick={() => player.stepMessage(1)}
+            disabled={isStuck}
+          />
+          <IconButton
+            name="Go to end"
+            kbd={kind === 'lab' ? 'End' : undefined}
+            icon="to-end"
+            onClick={() => player.toEnd()}
+            disabled={isEnd}
+          />
+          {onNextKeyEvent && (
+            <Button variant="quiet" kbd="N" onClick={onNextKeyEvent} disabled={manual}>
+              Next key event
+            </Button>
+          )}
+          <Now player={player} />
+          <BranchMenu player={player} />
+          {isParted && (
+            <Button variant="quiet" kbd="J" onClick={onPartition}>
+              Partition
+            </Button>
+          )}
+        </div>
+        <span className="transport-gap" />
+        <Button
+          aria-keyshortcuts={isParted ? undefined : 'J'}
+          onClick={isParted ? () => player.act({ kind: 'heal' }) : onPartition}
+        >
+          {isParted ? 'Heal' : 'Partition'}
+        </Button>
         {aside}
       </div>
     </footer>

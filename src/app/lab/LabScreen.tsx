@@ -1,0 +1,263 @@
+/** An open lab: its figure, side column, playback bar, dialogs and shortcuts. */
+import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Scenario } from '../../engine/protocol.ts';
+import { findInFlight, type Options } from '../../engine/world.ts';
+import { promptsOf } from '../../lab/prompts.ts';
+import { leaderIn } from '../../lab/workload.ts';
+import { writeProtocolOptions } from '../../player/scenario.ts';
+import { stateModelOf } from '../../protocols/state-models.ts';
+import { Button } from '../../ui/Button.tsx';
+import { lazyPart } from '../../ui/lazy.tsx';
+import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
+import { completeViewModel } from '../../views/complete-view-model.ts';
+import { useStableCallback } from '../../views/memo.ts';
+import type { Selection } from '../../views/selection.ts';
+import { manualPlayer } from '../checker/manual-player.ts';
+import { labShortcuts } from '../controls/lab-shortcuts.ts';
+import { PageDialogs } from '../controls/PageDialogs.tsx';
+import { usePage } from '../controls/usePage.ts';
+import { useShortcuts } from '../shell/keyboard.ts';
+import { present, presentingStore } from '../shell/presenting.ts';
+import { Announcer } from '../workbench/Announcer.tsx';
+import { Figure, NETWORK_ALONE } from '../workbench/Figure.tsx';
+import { usePlayer, useTitle } from '../workbench/hooks.ts';
+import { PlaybackControls } from '../workbench/PlaybackControls.tsx';
+import { SelectionMenu } from '../workbench/SelectionMenu.tsx';
+import { hintOf } from './hint.ts';
+import { KeyEventDiagram } from './KeyEventDiagram.tsx';
+import { LabColumn } from './LabColumn.tsx';
+import { LabHeader } from './LabHeader.tsx';
+import { canContinue, pacedPlayer, showingConsequences } from './lab-player.ts';
+import { LabPresentation } from './LabPresentation.tsx';
+import { LabTools } from './LabTools.tsx';
+import { isCustom, type Lab } from './open-lab.ts';
+import { Progress } from './Progress.tsx';
+import { RunStrip } from './RunStrip.tsx';
+import { TryThis } from './TryThis.tsx';
+import { useLabAddress } from './useLabAddress.ts';
+import { useLabPanels } from './useLabPanels.ts';
+import { WhatHappened } from './WhatHappened.tsx';
+import '../workbench/workbench.css';
+import './lab.css';
+
+const CheckerPane = lazyPart(async () => (await import('../checker/CheckerColumn.tsx')).CheckerColumn);
+const SetupDialog = lazyPart(async () => (await import('./setup/SetupDialog.tsx')).SetupDialog);
+const AskPanel = lazyPart(async () => (await import('./ask/AskPanel.tsx')).AskPanel);
+
+/** A request for a new run, and the control that made it. */
+export interface LabChange {
+  readonly scenario: Scenario;
+  readonly seed: number | undefined;
+  readonly options: Options;
+  readonly by: 'scenario' | 'setup' | 'reset';
+}
+
+interface LabScreenProps {
+  readonly lab: Lab;
+  readonly open: (change: LabChange) => void;
+  readonly onUndo: (() => void) | undefined;
+}
+
+export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
+  const { protocol, scenario, seed, options, player: clocked, start, warning } = lab;
+  const place = useMemo(
+    () => ({
+      scenario: scenario.id,
+      seed,
+      options: writeProtocolOptions(protocol, scenario, options),
+      start,
+    }),
+    [protocol, scenario, seed, options, start],
+  );
+  const panels = useLabPanels(lab, place);
+  const { panel, checker, setChecker, onPanel, onChecker } = panels;
+  const goal = checker?.mode === 'adversary' ? checker.goal : '';
+  const isManual = goal !== '';
+  const paced = useMemo(() => pacedPlayer(clocked), [clocked]);
+  /** The branch version for which no further key event was found. */
+  const [quietAt, setQuietAt] = useState<number>();
+  const onNext = (): void => {
+    if (isManual) return;
+    // Key events need the lazily loaded part of the view model.
+    completeViewModel(protocol.viewModel).then(
+      (viewModel) =>
+        setQuietAt(paced.playToNext(viewModel, start) ? undefined : paced.store.getState().version),
+      () => undefined,
+    );
+  };
+  const showConsequence = useStableCallback(() => {
+    // These panels are about the state on screen, which must hold still.
+    if (panel === 'ask' || panel === 'break') return;
+    if (prefersReducedMotion()) onNext();
+    else paced.play();
+  });
+  const player = useMemo(
+    () => (isManual ? manualPlayer(clocked) : showingConsequences(paced, showConsequence)),
+    [isManual, clocked, paced, showConsequence],
+  );
+  const { version, playing, index } = usePlayer(player, Infinity);
+  const page = usePage(player);
+  const { selection } = page;
+  const { presenting } = useStore(presentingStore);
+  const [arranging, setArranging] = useState(lab.tool === 'setup');
+  const [hasDiagram, setDiagram] = useState(false);
+  useTitle(`${isCustom(lab) ? 'Custom setup' : scenario.title} · ${protocol.title}`);
+  useEffect(() => {
+    if (lab.opensRunning && !prefersReducedMotion() && canContinue(paced)) paced.play();
+    return () => paced.close();
+  }, [lab, paced]);
+  useLabAddress(player, place, panel === 'break' || isManual ? (checker?.mode ?? '') : '', goal);
+
+  /** The moment at which a click on a message interrupted playback. */
+  const interruptedAt = useRef<number>(undefined);
+  const onSelect = (next: Selection | undefined): void => {
+    // In the adversary game, clicking a message delivers it.
+    const message =
+      isManual && next?.kind === 'message' ? findInFlight(player.moment().world, next.id) : undefined;
+    if (message) player.act({ kind: message.lost === '' ? 'deliver' : 'lose', message: message.id });
+    else page.onSelect(next);
+    const wasPlaying = player.store.getState().playing;
+    if (next?.kind === 'message' && wasPlaying) player.pause();
+    // Playback goes on once something has been done with the message.
+    if (!next && player.moment().by === 'user' && player.moment().index > (interruptedAt.current ?? Infinity))
+      player.play();
+    interruptedAt.current = next?.kind === 'message' && wasPlaying ? player.moment().index : undefined;
+  };
+  const onSetup = (): void => {
+    player.pause();
+    setArranging(true);
+  };
+  const onBack = (): void => {
+    // The adversary game stops the clock, so leaving its panel ends it.
+    if (isManual && panel === 'break') setChecker({ mode: 'adversary', goal: '' });
+    onPanel('story');
+  };
+  const onReset = (): void => {
+    page.onSelect(undefined);
+    open({ scenario, seed, options, by: 'reset' });
+  };
+  const onCrashLeader = (): void => {
+    const leader = leaderIn(protocol, player.moment().world);
+    if (leader) player.act({ kind: 'crash', node: leader.id });
+    else player.store.setState({ notice: 'There is no leader. Select the node that you want to crash.' });
+  };
+  const onFill = (): void => present(!presenting, true);
+  useShortcuts(labShortcuts({ ...page.handlers, onReset, onChecker, onNext, onCrashLeader, onFill }));
+
+  const figure = { player, selection, onSelect, caption: '', switchScope: '' };
+  const playback = (
+    <PlaybackControls
+      player={player}
+      kind="lab"
+      manual={isManual}
+      onToggle={() => player.toggle()}
+      onPartition={page.handlers.onPartition}
+      onNextKeyEvent={onNext}
+      aside={
+        <>
+          <Button aria-keyshortcuts="R" onClick={onReset}>
+            Reset
+          </Button>
+          {presenting && <Button onClick={() => present(false)}>Exit</Button>}
+        </>
+      }
+    />
+  );
+  const menu = (
+    <SelectionMenu
+      withState={panel !== 'now'}
+      player={player}
+      selection={selection}
+      onClose={() => onSelect(undefined)}
+    />
+  );
+  return (
+    <>
+      {presenting ? (
+        <LabPresentation
+          player={player}
+          start={start}
+          title={isCustom(lab) ? protocol.title : `${protocol.title}: ${scenario.title}`}
+          hasMenu={selection !== undefined}
+        >
+          <Figure {...figure} show={NETWORK_ALONE} isPresented />
+          {playback}
+          {menu}
+        </LabPresentation>
+      ) : (
+        <div className="lab" data-narrated={(!playing && index !== start) || undefined}>
+          <LabHeader
+            lab={lab}
+            player={player}
+            page={page}
+            tools={
+              <LabTools {...{ lab, panels, hasDiagram, onSetup }} player={paced} onDiagram={setDiagram} />
+            }
+            onScenario={(next) => open({ scenario: next, seed: undefined, options: {}, by: 'scenario' })}
+            onSetup={onSetup}
+            onPresent={onFill}
+          />
+          <main className="lab-main" id="main">
+            <Figure
+              {...figure}
+              hint={
+                isManual
+                  ? 'Choose a message to deliver it, or a node to act on it.'
+                  : hintOf(protocol, player.moment().world, matchMedia('(pointer: coarse)').matches)
+              }
+            />
+            <LabColumn
+              {...{ player, selection, warning, panel, onUndo }}
+              onBack={onBack}
+              story={
+                <>
+                  <WhatHappened
+                    player={player}
+                    start={start}
+                    placeholder="Nothing to report yet."
+                    isNumbered={hasDiagram}
+                  />
+                  <Progress player={player} isQuiet={quietAt === version} onNext={onNext} />
+                  <TryThis prompts={promptsOf(protocol, scenario, isCustom(lab))} />
+                </>
+              }
+              questions={stateModelOf(protocol) && <AskPanel lab={lab} />}
+              checker={
+                checker && (
+                  <CheckerPane
+                    player={player}
+                    place={place}
+                    {...checker}
+                    onMode={(mode, wanted) => setChecker({ mode, goal: wanted })}
+                  />
+                )
+              }
+            />
+            <section className="lab-timeline" aria-label="The timeline">
+              {hasDiagram ? (
+                <KeyEventDiagram player={player} start={start} />
+              ) : (
+                <RunStrip player={player} start={start} />
+              )}
+            </section>
+          </main>
+          {playback}
+          {menu}
+        </div>
+      )}
+      <Announcer player={player} />
+      <PageDialogs page={page} player={player} />
+      {arranging && (
+        <SetupDialog
+          lab={lab}
+          onStart={(nextSeed, nextOptions) => {
+            setArranging(false);
+            open({ scenario, seed: nextSeed, options: nextOptions, by: 'setup' });
+          }}
+          onClose={() => setArranging(false)}
+        />
+      )}
+    </>
+  );
+}

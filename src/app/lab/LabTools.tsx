@@ -1,0 +1,74 @@
+/** The items of the lab's Tools menu. */
+import type { ReactElement } from 'react';
+import { workloadOf } from '../../lab/workload.ts';
+import { type Route, writeRoute } from '../../links/route.ts';
+import { writeProtocolOptions } from '../../player/scenario.ts';
+import { stateModelOf } from '../../protocols/state-models.ts';
+import { MenuItem, MenuSeparator } from '../../ui/Menu.tsx';
+import { suggestedGoalsOf } from '../checker/suggested-goals.ts';
+import { usePlayer } from '../workbench/hooks.ts';
+import type { LabPlayer } from './lab-player.ts';
+import type { Lab } from './open-lab.ts';
+import type { LabPanels } from './useLabPanels.ts';
+
+/** The route that shows this scenario on both sides, as a starting point for comparison. */
+function besideOf({ protocol, scenario, seed, options }: Lab): Route {
+  const side = {
+    protocol: protocol.id,
+    scenario: scenario.id,
+    options: writeProtocolOptions(protocol, scenario, options),
+    userActions: '',
+  };
+  return { page: 'beside', left: side, right: side, seed };
+}
+
+interface LabToolsProps {
+  readonly lab: Lab;
+  readonly player: LabPlayer;
+  readonly panels: LabPanels;
+  readonly hasDiagram: boolean;
+  readonly onDiagram: (isShown: boolean) => void;
+  readonly onSetup: () => void;
+}
+
+export function LabTools({
+  lab,
+  player,
+  panels,
+  hasDiagram,
+  onDiagram,
+  onSetup,
+}: LabToolsProps): ReactElement {
+  const { protocol, seed } = lab;
+  const { onPanel, onSuggestion, checker } = panels;
+  const { workload } = usePlayer(player, Infinity);
+  const available = workloadOf(protocol);
+  // The first visit starts with a rule switched off, so that there is something to find. Later ones resume.
+  const [game, search] = (checker ? undefined : suggestedGoalsOf(protocol)) ?? [];
+  return (
+    <>
+      <MenuItem onClick={() => onPanel('now')}>Current event and state</MenuItem>
+      <MenuItem onClick={() => onPanel('card')}>Rules</MenuItem>
+      {stateModelOf(protocol) && <MenuItem onClick={() => onPanel('ask')}>Ask about this state</MenuItem>}
+      <MenuItem onClick={() => onPanel('legend')}>Legend</MenuItem>
+      <MenuSeparator />
+      <MenuItem onClick={() => onSuggestion('find', search)} kbd="X">
+        Model checker
+      </MenuItem>
+      <MenuItem onClick={() => onSuggestion('adversary', game)} kbd="V">
+        Be the adversary
+      </MenuItem>
+      <MenuItem href={writeRoute(besideOf(lab))}>Side by side</MenuItem>
+      <MenuSeparator />
+      {available && (
+        <MenuItem onClick={() => player.setWorkload(workload ? undefined : available)}>
+          {workload ? 'Stop the workload' : 'Start the workload'}
+        </MenuItem>
+      )}
+      <MenuItem onClick={() => onDiagram(!hasDiagram)}>
+        {hasDiagram ? 'Hide the space-time diagram' : 'Show the space-time diagram'}
+      </MenuItem>
+      <MenuItem onClick={onSetup}>Change the seed ({seed})</MenuItem>
+    </>
+  );
+}

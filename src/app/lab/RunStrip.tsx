@@ -1,0 +1,87 @@
+/** A slim timeline of the run: who led when, where the user acted, and a slider that seeks. */
+import type { CSSProperties, ReactElement } from 'react';
+import type { Protocol } from '../../engine/protocol.ts';
+import { leaderIn } from '../../lab/workload.ts';
+import type { Player } from '../../player/player.ts';
+import type { Moment } from '../../timeline/timeline.ts';
+import { hueOf, hueStyle } from '../../views/epoch.ts';
+import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
+import { useKeyEvents } from './useKeyEvents.ts';
+import './run-strip.css';
+
+/** The events that the strip has room for at first. The room doubles whenever the run outgrows it. */
+const FIRST_SPAN = 50;
+
+/** Only the latest marks are drawn, because more could not be told apart. */
+const MOST_MARKS = 60;
+
+const epochs = new WeakMap<Moment, number | undefined>();
+
+/** The epoch of the leader at a moment, if there is one. */
+function ledEpoch(protocol: Protocol, moment: Moment): number | undefined {
+  if (!epochs.has(moment)) epochs.set(moment, leaderIn(protocol, moment.world)?.epoch);
+  return epochs.get(moment);
+}
+
+export function RunStrip({
+  player,
+  start,
+}: {
+  readonly player: Player;
+  readonly start: number;
+}): ReactElement {
+  const { protocol } = player;
+  const turns = useKeyEvents(player, start);
+  const { runs, current, index, moment } = usePlayer(player, TEXT_THROTTLE_MS);
+  const { moments } = runs[current]!.branch;
+  const end = moments.length - 1;
+  const span = FIRST_SPAN * 2 ** Math.max(0, Math.ceil(Math.log2(end / FIRST_SPAN)));
+  const percent = (events: number): string => `${(100 * events) / span}%`;
+  const notable = turns.filter(({ sign }) => sign !== 'settled' && sign !== 'progress');
+  const bands = [Math.min(start, end), ...notable.map((turn) => turn.index)]
+    .map((from) => ({ from, epoch: ledEpoch(protocol, moments[from]!) }))
+    .filter(({ epoch }, i, all) => i === 0 || epoch !== all[i - 1]!.epoch)
+    .slice(-MOST_MARKS);
+  return (
+    <div className="run-strip" style={{ '--end': percent(end) } as CSSProperties}>
+      <div className="run-strip-track" aria-hidden="true">
+        {bands.map(
+          ({ from, epoch }, i) =>
+            epoch !== undefined && (
+              <span
+                key={from}
+                style={{
+                  ...hueStyle(hueOf(epoch, protocol.viewModel.firstEpoch)),
+                  left: percent(from),
+                  width: percent((bands[i + 1]?.from ?? end) - from),
+                }}
+              >
+                {protocol.epoch} {epoch}
+              </span>
+            ),
+        )}
+        {notable
+          .filter(({ sign }) => sign === 'deed' || sign === 'broken')
+          .slice(-MOST_MARKS)
+          .map(({ index: at, sign }) => (
+            <i
+              key={at}
+              data-kind={sign === 'broken' ? sign : moments[at]!.action?.kind}
+              style={{ left: percent(at) }}
+            />
+          ))}
+      </div>
+      <input
+        type="range"
+        aria-label="Time"
+        aria-valuetext={`${Math.round(moment.world.now)} ms, event ${index} of ${end}`}
+        min={0}
+        max={span}
+        value={index}
+        onChange={(event) => player.seekIndex(event.target.valueAsNumber)}
+        // A screen reader would read every value of a slider that moves by itself.
+        onFocus={() => player.pause()}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+/** Says in two words whether a property is violated, and lists them all on request. */
+import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
+import type { Player } from '../../player/player.ts';
+import { Button } from '../../ui/Button.tsx';
+
+export function ViolationStatus({
+  player,
+  onOpen,
+}: {
+  readonly player: Player;
+  readonly onOpen: () => void;
+}): ReactElement {
+  const count = useStore(player.store, () => player.moment().broken.length);
+  return (
+    <Button
+      variant="quiet"
+      className={count > 0 ? 'lab-status bad' : 'lab-status'}
+      icon={count > 0 ? 'cross' : 'check'}
+      aria-haspopup="dialog"
+      onClick={onOpen}
+    >
+      {count === 0 ? 'No violation' : count === 1 ? '1 violation' : `${count} violations`}
+    </Button>
+  );
+}

@@ -1,0 +1,88 @@
+/** Lists what can be done with a node, and which of it matters most. */
+import type { Run } from '../../drivers/run.ts';
+import { type Action, linksBetween } from '../../engine/action.ts';
+import { displayName } from '../../engine/view-model.ts';
+import { isCut, type Node, type World } from '../../engine/world.ts';
+import { freshCommand, nextInSequence, requestsIn } from '../../lab/commands.ts';
+
+export interface NodeAction {
+  /** Stays the same while the label changes. */
+  readonly key: string;
+  readonly label: string;
+  readonly action: Action;
+}
+
+export interface NodeActions {
+  /** Crash or restart. */
+  readonly power: NodeAction;
+  /** Isolate or reconnect. */
+  readonly network: NodeAction;
+  /** The node's own commands and timers, the most useful first. */
+  readonly others: readonly (NodeAction & { readonly isMain: boolean })[];
+  /** What the command field starts with; undefined if the node takes no commands. */
+  readonly suggestion: string | undefined;
+}
+
+const capitalized = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+
+/** A write that a protocol offers as an example. A new one takes its place. */
+const isSampleWrite = (command: string): boolean => /^[A-Z]=\d+$/.test(command);
+
+export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
+  const { protocol } = run;
+  const { viewModel } = protocol;
+  const { id, up } = node;
+  const peers = world.setup.cluster.ids.filter((other) => other !== id);
+  const links = linksBetween([id], peers);
+  const isAlone = peers.length > 0 && links.every(([from, to]) => isCut(world, from, to));
+  const { mark, ring } = viewModel.nodeDisplay(node, world);
+  const takesCommands =
+    up &&
+    Object.values(protocol.kinds[node.kind]?.rules ?? {}).some(({ stimulus }) => stimulus.on === 'command');
+  const offered = (up && protocol.commands?.(world, id)) || [];
+  // A protocol that offers commands itself knows better than its random workload which of them make sense.
+  const fresh = protocol.commands ? nextInSequence(run, world) : freshCommand(run, world, id);
+  const isRequester =
+    node.kind === 'client' ||
+    mark === 'crown' ||
+    offered.some(isSampleWrite) ||
+    requestsIn(protocol, world).some((request) => request.node === id);
+  const request = takesCommands && isRequester && fresh !== undefined ? [fresh] : [];
+  const command = (text: string): Action => ({ kind: 'command', node: id, command: text });
+  return {
+    power: {
+      key: 'power',
+      label: up ? 'Crash' : 'Restart',
+      action: { kind: up ? 'crash' : 'restart', node: id },
+    },
+    network: {
+      key: 'network',
+      label: isAlone ? 'Reconnect' : 'Isolate',
+      action: { kind: isAlone ? 'heal' : 'cut', links },
+    },
+    others: [
+      ...request.map((text) => ({
+        key: 'request',
+        label: `${viewModel.commandInWords?.(text)?.includes('propose') ? 'Propose' : 'Request'} ${text}`,
+        action: command(text),
+        isMain: true,
+      })),
+      ...offered
+        .filter((text) => request.length === 0 || !isSampleWrite(text))
+        .map((text) => ({
+          key: text,
+          label: /^[A-Z]\?$/.test(text) ? `Read ${text[0]}` : capitalized(text),
+          action: command(text),
+          // Administration is for specialists.
+          isMain: !protocol.adminCommands || node.kind === 'client',
+        })),
+      ...Object.keys(node.timers).map((timer) => ({
+        key: `timer ${timer}`,
+        label: `Fire ${displayName(viewModel, timer)} timer`,
+        action: { kind: 'fire', node: id, timer } as const,
+        isMain: timer === ring && mark !== 'crown',
+      })),
+    ],
+    suggestion: takesCommands ? (fresh ?? offered[0] ?? '') : undefined,
+  };
+}
