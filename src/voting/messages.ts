@@ -1,6 +1,7 @@
 /** The requests to the class server and its replies. Every request is acknowledged. */
 import * as v from 'valibot';
 import { type Panel, panels } from '../lesson/lesson.ts';
+import { pictures } from '../lesson/picture.ts';
 import { QUORUM_DIAGRAM } from '../lesson/quorum-diagram.ts';
 import { short, upTo } from '../player/validation.ts';
 
@@ -83,6 +84,10 @@ const screen = v.strictObject({
       title: v.optional(short(300)),
       trace: short(MAX_TRACE_LENGTH),
       show: list(panel, 20),
+      focus: v.optional(v.picklist(pictures)),
+      /** The moment at which the step began, and whether a question is open. */
+      since: v.optional(upTo(1e6)),
+      hidesHints: v.optional(v.boolean()),
       eyes: v.optional(short(40)),
     }),
     2,

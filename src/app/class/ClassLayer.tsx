@@ -47,6 +47,8 @@ export function ClassLayer({
       {
         keys: ['I'],
         does: 'Show the results of a vote, or reopen it',
+        // Without a room, presentation mode shows the hands alone.
+        when: () => room !== undefined && current?.isAsking === true,
         run: toggleResults,
       },
     ],

@@ -9,6 +9,7 @@ import { Button } from '../../ui/Button.tsx';
 import { ErrorBoundary, Waiting } from '../../ui/lazy.tsx';
 import { loadWithFigure } from '../course/loaded-lesson.ts';
 import { Announcer } from '../workbench/Announcer.tsx';
+import { MarksContext, NO_MARKS } from '../../views/marks.ts';
 import { Figure } from '../workbench/Figure.tsx';
 
 type SentFigure = ClassScreen['figures'][number];
@@ -21,6 +22,9 @@ export function PhoneFigure({
   trace,
   title,
   show,
+  focus,
+  since,
+  hidesHints = false,
   eyes,
   onExplore,
 }: SentFigure & { readonly onExplore: ((run: Run) => void) | undefined }): ReactElement {
@@ -38,20 +42,29 @@ export function PhoneFigure({
   const player = shown?.player;
   useEffect(() => () => player?.close(), [player]);
   if (!player) return shown ? UNAVAILABLE : <Waiting />;
+  const to = player.moment().index;
+  const marks = {
+    ...NO_MARKS,
+    hidesHints,
+    ...(since !== undefined && { step: { from: Math.min(since, to), to } }),
+  };
   return (
     <div className="phone-figure">
       <ErrorBoundary key={shown.trace} instead={() => UNAVAILABLE}>
-        <Figure
-          player={player}
-          selection={undefined}
-          onSelect={() => undefined}
-          caption=""
-          title={title}
-          show={currentPanels(show)}
-          viewpoint={eyes}
-          quiet
-          wired
-        />
+        <MarksContext value={marks}>
+          <Figure
+            focus={focus}
+            player={player}
+            selection={undefined}
+            onSelect={() => undefined}
+            caption=""
+            title={title}
+            show={currentPanels(show)}
+            viewpoint={eyes}
+            quiet
+            wired
+          />
+        </MarksContext>
         <Announcer player={player} title={title} />
       </ErrorBoundary>
       {onExplore && (

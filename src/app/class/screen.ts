@@ -9,6 +9,7 @@ import type { PresentationState } from '../presentation/presentation.ts';
 import type { FaultVote, HostedRoom } from './room.ts';
 import { sequenceOf } from '../presentation/sequence.ts';
 import { screenProse, screenText } from './screen-text.ts';
+import { figureMarks } from '../stop/stop-marks.ts';
 import { currentStopView } from '../../player/stop-view.ts';
 
 export const stopName = (lessonPlayer: LessonPlayer): string =>
@@ -84,6 +85,7 @@ export function screenOf(lessonPlayer: LessonPlayer, poll: Poll | undefined): Cl
   const view = currentStopView(lessonPlayer);
   const { title, viewpoint } = view.step;
   const sequence = sequenceOf(lessonPlayer);
+  const marks = figureMarks(view, lessonPlayer);
   const text = view.text.flatMap(({ prose }) => prose);
   return {
     title: title.slice(0, 300),
@@ -92,6 +94,9 @@ export function screenOf(lessonPlayer: LessonPlayer, poll: Poll | undefined): Cl
       title: beside && (lesson.beside?.titles?.[i] ?? side.protocol.title).slice(0, 300),
       trace: writeTrace(side.run(), side.moment().index),
       show: sequence?.panels() ?? view.show,
+      focus: view.focus,
+      since: (i === 0 ? marks : marks.beside)?.step?.from,
+      hidesHints: marks.hidesHints,
       eyes: viewpoint,
     })),
     poll,

@@ -1,4 +1,4 @@
-/** Fits a stop's text to the space that its heading and question leave. */
+/** Fits a stop's text to its place on the projector. */
 import { type ReactElement, type ReactNode, useLayoutEffect, useRef } from 'react';
 
 /** Font sizes to try, as multiples of the minimum. */
@@ -60,7 +60,7 @@ function fit(box: HTMLElement, text: HTMLElement, reserved: number): void {
   const scaleTo = (scale: number): void => text.style.setProperty('font-size', `${scale}em`);
   const passages = [...text.querySelectorAll<HTMLElement>('p, li')];
   for (const passage of passages) passage.hidden = false;
-  delete box.parentElement!.dataset.tight;
+  box.style.removeProperty('--needed');
   box.style.removeProperty('--image-height');
   box.removeAttribute('tabindex');
   let withoutFooter: number | undefined;
@@ -70,8 +70,8 @@ function fit(box: HTMLElement, text: HTMLElement, reserved: number): void {
     if (spare() >= 0) withoutFooter ??= scale;
   }
   if (withoutFooter) return scaleTo(withoutFooter);
-  // First give up the space reserved for the explanation.
-  box.parentElement!.dataset.tight = '';
+  // First ask the layout for more height.
+  box.style.setProperty('--needed', `${text.offsetHeight}px`);
   // A table, formula or image is never hidden. Images shrink, and what still does not fit scrolls.
   if (text.querySelector('.rich-block, .rich-image, [aria-busy]')) {
     for (let em = 18; em >= 6 && spare() < 0; em -= 2) box.style.setProperty('--image-height', `${em}em`);

@@ -1,7 +1,4 @@
-/**
- * The audience's screen: a full-height figure beside the text. On overflow the text yields, never the figure.
- * Lengths are relative to the screen, so the presenter view can show an exact copy.
- */
+/** The audience's screen. Lengths are relative to it, so the presenter view can show an exact copy. */
 import {
   type CSSProperties,
   type PointerEvent as ReactPointerEvent,
@@ -12,29 +9,19 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { type LessonPlayer } from '../../player/lesson-player.ts';
-import type { Player } from '../../player/player.ts';
 import type { Selection } from '../../views/selection.ts';
 import { useSize } from '../../views/size.ts';
 import { Announcer } from '../workbench/Announcer.tsx';
-import { NETWORK_ALONE } from '../workbench/Figure.tsx';
-import { ProseView } from '../stop/ProseView.tsx';
-import { usePlayer } from '../workbench/hooks.ts';
-import { MarksContext, NO_MARKS } from '../../views/marks.ts';
 import { PresentationEnd } from './PresentationEnd.tsx';
-import { PresentationQuestion } from './PresentationQuestion.tsx';
 import { isOver, turnEnd } from './presentation-keys.ts';
 import { type PresentationStore, pointerStore } from './presentation.ts';
-import { ViolationBanner } from '../workbench/ViolationBanner.tsx';
-import { propertyToExplain, ViolatedProperty } from './ViolatedProperty.tsx';
 import { SelectionMenu } from '../workbench/lazy-parts.ts';
 import { PhoneVotingContext } from './phone-voting.ts';
 import { SequenceContext } from './sequence.ts';
-import { FittedText } from './FittedText.tsx';
-import { ProjectedNarration } from './ProjectedNarration.tsx';
-import { ProjectedDiagrams } from './ProjectedDiagrams.tsx';
 import { useStopView } from '../stop/useStopView.ts';
-import { WhatIfNotice } from '../stop/WhatIfNotice.tsx';
-import { FigurePair } from '../workbench/FigurePair.tsx';
+import { layoutOf, ProjectedStop } from './ProjectedStop.tsx';
+import { useVoteResults } from './vote-results.ts';
+import { VoteResults } from './VoteResults.tsx';
 import './presentation.css';
 
 /** The smallest text in a figure, CSS px; a figure is magnified until it is as large as the smallest text allowed. */
@@ -67,39 +54,27 @@ export function PresentationScreen(props: PresentationScreenProps): ReactElement
   const sequence = use(SequenceContext);
   const phoneVoting = use(PhoneVotingContext);
   const { lesson, player, playback } = lessonPlayer;
-  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const { stopIndex } = useStore(lessonPlayer.store);
   const { tool, zoom, scale, ended } = useStore(presentation);
-  const { moment } = usePlayer(player);
-  const other = usePlayer(lessonPlayer.beside ?? player).moment;
-  const view = useStopView(lessonPlayer, { isProjected: true });
-  const { step, text, question, hidden, marks, pickable } = view;
+  const { step, question } = useStopView(lessonPlayer, { isProjected: true });
+  const results = useVoteResults(question, presentation);
   const here = playback.stops[stopIndex]!;
+
+  // Results that were left open must not cover the question when the presenter returns to it.
+  useEffect(
+    () =>
+      lessonPlayer.store.subscribe((now, before) => {
+        if (now.stopIndex !== before.stopIndex && presentation.getState().results !== null)
+          presentation.setState({ results: null });
+      }),
+    [lessonPlayer, presentation],
+  );
 
   useEffect(() => {
     if (isOriginal && size) presentation.setState({ screen: [size.width, size.height] });
   }, [isOriginal, size, presentation]);
 
   const magnified = (floorOf(size) / SMALLEST) * Math.min(scale, 1.3);
-  // Above two wide figures the text has no room for a violation, so each figure's title names its own.
-  const isWide = lessonPlayer.beside !== undefined && player.protocol.viewModel.scenery === 'camp';
-  const hasBanner = !isWide && !hidden.violations;
-  const violated = hasBanner && !moving && !view.isWhatIf && propertyToExplain(lessonPlayer, marks.stepText);
-  const asked = sequence?.panels ?? view.show;
-  // There is room for one panel or for the space-time diagram, whichever the step names first.
-  const hasDiagram = !isWide && asked.find((panel) => panel !== 'stage') === 'space-time';
-  // At half width a list of properties would displace the figure, and the banner names the violated one.
-  const show =
-    isWide || hasDiagram
-      ? NETWORK_ALONE
-      : asked.map((panel) => (lessonPlayer.beside && panel === 'properties' ? 'stage' : panel));
-  const titleOf = (side: Player, i: number): string => {
-    const broken =
-      isWide &&
-      Object.keys(side.protocol.properties).find((id) =>
-        side.moment().broken.some(({ property }) => property === id),
-      );
-    return `${lesson.beside?.titles?.[i] ?? side.protocol.title}${broken ? `: ${broken} violated` : ''}`;
-  };
   const voting = phoneVoting && (
     <phoneVoting.Layer lessonPlayer={lessonPlayer} presentation={presentation} isOriginal={isOriginal} />
   );
@@ -128,101 +103,30 @@ export function PresentationScreen(props: PresentationScreenProps): ReactElement
     >
       {isOver(lessonPlayer, { ended }) ? (
         <PresentationEnd lesson={lesson}>{voting}</PresentationEnd>
-      ) : sequence?.slide ? (
-        <main
-          id="main"
-          className="presentation-page"
-          style={zoomStyle(zoom)}
-          lang={lesson.lang}
-          tabIndex={-1}
-        >
-          {sequence.slide}
-          <div className="presentation-side presentation-corner">
-            {voting}
-            {sequence.progress}
-          </div>
-        </main>
       ) : (
         <main
           id="main"
-          className={`presentation-page${lessonPlayer.beside ? (isWide ? ' presentation-wide' : ' presentation-pair') : ''}`}
+          className="presentation-page"
+          data-layout={layoutOf(lessonPlayer, step)}
           style={zoomStyle(zoom)}
+          lang={sequence?.slide ? lesson.lang : undefined}
           tabIndex={-1}
         >
-          <MarksContext value={marks}>
-            <div className="presentation-side">
-              {voting}
-              {sequence?.progress ?? (
-                <span
-                  className="presentation-progress"
-                  role="img"
-                  aria-label={`${here.step + 1} of ${lesson.steps.length}`}
-                >
-                  {lesson.steps.map(({ id }, i) => (
-                    <i key={id} className={i < here.step ? 'done' : i === here.step ? 'here' : ''} />
-                  ))}
-                </span>
-              )}
-              <h1 lang={lesson.lang}>{step.title}</h1>
-              {hasBanner && <ViolationBanner player={player} side={lessonPlayer.beside && 'left'} />}
-              {hasBanner && lessonPlayer.beside && (
-                <ViolationBanner player={lessonPlayer.beside} side="right" />
-              )}
-              <FittedText
-                key={`${here.step} ${here.stopNumber}`}
-                lang={lesson.lang}
-                footer={
-                  violated ? (
-                    <ViolatedProperty of={violated} />
-                  ) : (
-                    !question && !isWide && <ProjectedNarration lessonPlayer={lessonPlayer} />
-                  )
-                }
-                isMoving={moving}
-              >
-                {text.map((block) => (
-                  <div key={block.line} className={block.kind === 'note' ? 'presentation-key' : undefined}>
-                    <ProseView prose={block.prose} />
-                  </div>
-                ))}
-              </FittedText>
-              {question && (
-                // A highlighted name could single out the correct option.
-                <MarksContext value={NO_MARKS}>
-                  <PresentationQuestion
-                    lessonPlayer={lessonPlayer}
-                    presentation={presentation}
-                    question={question}
-                  />
-                </MarksContext>
-              )}
-              <WhatIfNotice lessonPlayer={lessonPlayer} isProjected />
-            </div>
-            <div
-              className="presentation-figure"
-              aria-busy={moving}
-              data-left-violated={moment.broken.length > 0 || undefined}
-              data-right-violated={other.broken.length > 0 || undefined}
-              data-asking={hidden.hints || undefined}
-            >
-              <div className={`presentation-magnified${lessonPlayer.beside ? ' presentation-two' : ''}`}>
-                <FigurePair
-                  {...{ player, selection, onSelect, pickable, show }}
-                  beside={lessonPlayer.beside}
-                  titles={lessonPlayer.beside && [titleOf(player, 0), titleOf(lessonPlayer.beside, 1)]}
-                  // Actions on the left run are mirrored, so one menu serves both.
-                  right={{
-                    selection: undefined,
-                    onSelect: (next) => onSelect(next?.kind === 'node' ? next : undefined),
-                  }}
-                  caption=""
-                  viewpoint={step.viewpoint}
-                  isPresented
-                />
-                {hasDiagram && <ProjectedDiagrams lessonPlayer={lessonPlayer} />}
-              </div>
-            </div>
-          </MarksContext>
+          {sequence?.slide ||
+            (question && results?.fillsScreen ? (
+              <VoteResults question={question} votes={results.votes} />
+            ) : (
+              <ProjectedStop {...{ lessonPlayer, presentation, selection, onSelect }} />
+            ))}
+          {voting}
+          {sequence?.progress ?? (
+            <progress
+              className="presentation-progress"
+              value={stopIndex + 1}
+              max={playback.stops.length}
+              aria-label={`${here.step + 1} of ${lesson.steps.length}`}
+            />
+          )}
         </main>
       )}
       <Pointer tool={tool} />

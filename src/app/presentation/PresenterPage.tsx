@@ -198,10 +198,6 @@ export function PresenterView({
           </div>
         </div>
         <PresenterTools lessonPlayer={lessonPlayer} presentation={presentation} onNext={onNext} />
-      </div>
-      <aside className="speaker-right" aria-label="Presenter notes and preview">
-        {phoneVoting && <phoneVoting.Desk lessonPlayer={lessonPlayer} presentation={presentation} />}
-        <SpeakerNotes lessonPlayer={lessonPlayer} presentation={presentation} />
         <section className="speaker-next" aria-label="What comes next">
           {next ? (
             <h2>{nextHeading(lessonPlayer, next)}</h2>
@@ -213,7 +209,7 @@ export function PresenterView({
               key={sequence?.key}
               run={{ protocol: player.protocol, branch: lessonPlayer.playback.branch }}
               index={next.to}
-              step={{ ...nextView.step, show: nextView.show }}
+              step={{ ...nextView.step, focus: nextView.focus ?? 'stage' }}
               width={NEXT}
             />
           )}
@@ -225,6 +221,10 @@ export function PresenterView({
             </div>
           )}
         </section>
+      </div>
+      <aside className="speaker-right" aria-label="Presenter notes">
+        {phoneVoting && <phoneVoting.Desk lessonPlayer={lessonPlayer} presentation={presentation} />}
+        <SpeakerNotes lessonPlayer={lessonPlayer} presentation={presentation} />
       </aside>
       {isFinding && <Palette onClose={() => setFinding(false)} />}
       <Toasts>{typed !== '' && <Toast tone="ok">{goToPrompt(typed)}</Toast>}</Toasts>

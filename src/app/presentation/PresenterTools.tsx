@@ -1,5 +1,5 @@
 /** The presenter view's controls for navigation, pointers and voting. */
-import { type ReactElement, use } from 'react';
+import { type ReactElement, use, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Prediction } from '../../lesson/lesson.ts';
 import { type LessonPlayer, pickKey } from '../../player/lesson-player.ts';
@@ -10,6 +10,8 @@ import { usePlayer } from '../workbench/hooks.ts';
 import { point, resize, turnEnd, vote } from './presentation-keys.ts';
 import { describeVoteCount, addVotes, type PresentationStore, voteCount, noVotes } from './presentation.ts';
 import { OptionRunButton } from '../stop/OptionRunButton.tsx';
+import { showNextPicture } from './projected-picture.ts';
+import { currentResults, toggleResults } from './vote-results.ts';
 import { SequenceContext } from './sequence.ts';
 import { useStopView } from '../stop/useStopView.ts';
 
@@ -22,7 +24,7 @@ export interface PresenterToolsProps {
 /** The toolbar below the screen copy. */
 export function PresenterTools({ lessonPlayer, presentation, onNext }: PresenterToolsProps): ReactElement {
   const { stopIndex, moving } = useStore(lessonPlayer.store);
-  const { tool, zoom } = useStore(presentation);
+  const { tool, zoom, votes } = useStore(presentation);
   const { blackout } = useStore(presentingStore);
   const { playing } = usePlayer(lessonPlayer.player);
   const { question, isWhatIf: isOff } = useStopView(lessonPlayer);
@@ -32,6 +34,9 @@ export function PresenterTools({ lessonPlayer, presentation, onNext }: Presenter
   const here = lessonPlayer.playback.stops[stopIndex]!;
   const asked = here.asks ?? here.answers[0];
   const block = asked === undefined ? undefined : lessonPlayer.lesson.steps[here.step]!.blocks[asked];
+  const [isCounting, setCounting] = useState(false);
+  const hands = asked === undefined ? undefined : votes[pickKey(here, asked)];
+  const results = currentResults(lessonPlayer, presentation);
   const drape = (wanted: 'black' | 'white') => () => {
     if (blackout === wanted) endBlackout();
     else blackOut(wanted);
@@ -40,58 +45,69 @@ export function PresenterTools({ lessonPlayer, presentation, onNext }: Presenter
     <section className="speaker-tools" aria-label="Presentation controls">
       <div className="flow">
         <Button size="large" onClick={onBack} disabled={stopIndex + here.step === 0 && !isOff}>
-          ◂ Back
+          Back
         </Button>
         <Button size="large" variant="primary" onClick={onNext}>
-          {moving ? 'Skip' : isOff ? 'Next message' : question?.state === 'open' ? 'Reveal' : 'Next'} ▸
+          {moving ? 'Skip' : isOff ? 'Next message' : question?.state === 'open' ? 'Reveal' : 'Next'}
         </Button>
         {isOff && (
           <Button size="large" kbd="K" onClick={() => lessonPlayer.toggle()}>
             {playing ? 'Pause' : 'Play'}
           </Button>
         )}
-        <Button size="large" kbd="R" disabled={!isOff} onClick={() => lessonPlayer.backOnScript()}>
-          End what-if
+        {isOff && (
+          <Button size="large" kbd="R" onClick={() => lessonPlayer.backOnScript()}>
+            End what-if
+          </Button>
+        )}
+        {asked !== undefined && !hands && (
+          <Button size="large" aria-expanded={isCounting} onClick={() => setCounting(!isCounting)}>
+            Count hands
+          </Button>
+        )}
+        {results && (
+          <Button
+            size="large"
+            kbd="I"
+            aria-pressed={results.isShown}
+            onClick={() => toggleResults(lessonPlayer, presentation)}
+          >
+            Results
+          </Button>
+        )}
+      </div>
+      <div className="flow">
+        <Button kbd="Y" onClick={() => showNextPicture(lessonPlayer, presentation)}>
+          Picture
         </Button>
-        <Button size="large" kbd="B" aria-pressed={blackout === 'black'} onClick={drape('black')}>
+        <Button kbd="B" aria-pressed={blackout === 'black'} onClick={drape('black')}>
           Black
         </Button>
-        <Button size="large" kbd="W" aria-pressed={blackout === 'white'} onClick={drape('white')}>
+        <Button kbd="W" aria-pressed={blackout === 'white'} onClick={drape('white')}>
           White
         </Button>
-        <Button
-          size="large"
-          kbd="L"
-          aria-pressed={tool === 'laser'}
-          onClick={() => point(presentation, 'laser')}
-        >
+        <Button kbd="L" aria-pressed={tool === 'laser'} onClick={() => point(presentation, 'laser')}>
           Laser
         </Button>
-        <Button
-          size="large"
-          kbd="X"
-          aria-pressed={tool === 'spotlight'}
-          onClick={() => point(presentation, 'spotlight')}
-        >
+        <Button kbd="X" aria-pressed={tool === 'spotlight'} onClick={() => point(presentation, 'spotlight')}>
           Spotlight
         </Button>
         <Button
-          size="large"
           kbd="Z"
           aria-pressed={zoom !== null}
           onClick={() => presentation.setState({ zoom: zoom ? null : [0.5, 0.5] })}
         >
           Zoom
         </Button>
-        <Button size="large" kbd="_" onClick={() => resize(presentation, -1)} aria-label="Smaller text">
+        <Button kbd="_" onClick={() => resize(presentation, -1)} aria-label="Smaller text">
           A−
         </Button>
-        <Button size="large" kbd="+" onClick={() => resize(presentation, 1)} aria-label="Bigger text">
+        <Button kbd="+" onClick={() => resize(presentation, 1)} aria-label="Bigger text">
           A+
         </Button>
         {use(SequenceContext)?.tools}
       </div>
-      {block?.kind === 'predict' && (
+      {block?.kind === 'predict' && (isCounting || hands) && (
         <VoteDesk
           key={pickKey(here, asked!)}
           lessonPlayer={lessonPlayer}

@@ -30,9 +30,19 @@ export function SpeakerNotes({ lessonPlayer, presentation }: SpeakerNotesProps):
     const block = i === undefined ? undefined : step.blocks[i];
     return block?.kind === 'predict' && !isPoll(block) ? [block] : [];
   })[0];
-  const notes = step.blocks
-    .flatMap((block, i) => (block.kind === 'note' && block.note !== 'key' ? [{ block, i }] : []))
-    .sort((a, b) => Number(isStudyNote(a.block)) - Number(isStudyNote(b.block)));
+  const notes = step.blocks.flatMap((block, i) =>
+    block.kind === 'note' && block.note !== 'key' ? [{ block, i }] : [],
+  );
+  const noteOf = ({ block, i }: (typeof notes)[number]): ReactElement => (
+    <div
+      key={block.line}
+      className={block.note === 'speaker' ? 'speaker-say' : 'speaker-ask'}
+      data-now={i >= here.blocks[0] && i < here.blocks[1] ? true : undefined}
+    >
+      {block.note !== 'speaker' && <h3>{NOTE_LABELS[block.note]}</h3>}
+      <ProseView prose={block.prose} />
+    </div>
+  );
   const scroller = useRef<HTMLDivElement>(null);
   useEffect(() => {
     scroller.current?.querySelector('[data-now]')?.scrollIntoView({ block: 'nearest' });
@@ -68,42 +78,42 @@ export function SpeakerNotes({ lessonPlayer, presentation }: SpeakerNotesProps):
           tabIndex={0}
           lang={lessonPlayer.lesson.lang}
         >
-          {question && (
-            <div className="speaker-answer" data-now>
-              <h3>Answer</h3>
-              <ul>
-                {question.options.map((option) => (
-                  <li key={option.line} className={option.right ? 'speaker-right-option' : undefined}>
-                    <b aria-hidden="true">{option.right ? '✓' : '✕'}</b>{' '}
-                    <span className="visually-hidden">{option.right ? 'Correct:' : 'Incorrect:'}</span>
-                    <InlineText text={option.text} />
-                    {option.because && (
-                      <small>
-                        <InlineText text={option.because} />
-                      </small>
-                    )}
-                  </li>
-                ))}
-              </ul>
-              <p>
-                <Explanation {...question} />
-              </p>
-            </div>
-          )}
-          {notes.map(({ block, i }) => (
-            <div
-              key={block.line}
-              className={block.note === 'speaker' ? 'speaker-say' : 'speaker-ask'}
-              data-now={i >= here.blocks[0] && i < here.blocks[1] ? true : undefined}
-            >
-              {block.note !== 'speaker' && <h3>{NOTE_LABELS[block.note]}</h3>}
-              <ProseView prose={block.prose} />
-            </div>
-          ))}
+          {notes.filter(({ block }) => !isStudyNote(block)).map(noteOf)}
+          {question && <Answer question={question} />}
+          {notes.filter(({ block }) => isStudyNote(block)).map(noteOf)}
           {notes.length === 0 && !question && <p className="mute">This step has no notes.</p>}
         </div>
       </div>
     </>
+  );
+}
+
+/** The correct options and the reason. The wrong ones follow in small print. */
+function Answer({ question }: { readonly question: Prediction }): ReactElement {
+  const options = (isRight: boolean): readonly ReactElement[] =>
+    question.options
+      .filter(({ right }) => right === isRight)
+      .map(({ line, text, because }) => (
+        <li key={line}>
+          <b aria-hidden="true">{isRight ? '✓' : '✕'}</b>{' '}
+          <span className="visually-hidden">{isRight ? 'Correct:' : 'Incorrect:'}</span>
+          <InlineText text={text} />{' '}
+          {because && (
+            <span className="mute">
+              (<InlineText text={because} />)
+            </span>
+          )}
+        </li>
+      ));
+  return (
+    <div className="speaker-answer" data-now>
+      <h3>Answer</h3>
+      <ul className="speaker-right-option">{options(true)}</ul>
+      <p>
+        <Explanation {...question} />
+      </p>
+      <ul className="speaker-wrong-options">{options(false)}</ul>
+    </div>
   );
 }
 

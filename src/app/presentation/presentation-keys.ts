@@ -13,6 +13,8 @@ import {
   type Votes,
 } from './presentation.ts';
 import { lessonAfter } from './next-lesson.ts';
+import { showNextPicture } from './projected-picture.ts';
+import { currentResults, toggleResults, turnsResults } from './vote-results.ts';
 import { sequenceOf } from './sequence.ts';
 
 export interface PresentationActions {
@@ -71,11 +73,12 @@ const isAtLastStop = (lessonPlayer: LessonPlayer): boolean => {
   );
 };
 
-/** Whether moving in this direction enters or leaves the closing slide. */
+/** Whether moving in this direction enters or leaves the closing slide or the results of a vote. */
 const turnsEnd = (lessonPlayer: LessonPlayer, presentation: PresentationStore, direction: 1 | -1): boolean =>
-  isAtLastStop(lessonPlayer) && (direction === 1 || presentation.getState().ended);
+  turnsResults(lessonPlayer, presentation, direction) ||
+  (isAtLastStop(lessonPlayer) && (direction === 1 || presentation.getState().ended));
 
-/** Enters or leaves the closing slide, or opens the next lesson. Returns whether it handled the move. */
+/** Enters or leaves the results or the closing slide, or opens the next lesson. Returns whether it handled the move. */
 export function turnEnd(
   lessonPlayer: LessonPlayer,
   presentation: PresentationStore,
@@ -83,7 +86,9 @@ export function turnEnd(
 ): boolean {
   if (!turnsEnd(lessonPlayer, presentation, direction)) return false;
   const { ended } = presentation.getState();
-  if (direction === 1 && ended)
+  if (!isOver(lessonPlayer, { ended }) && turnsResults(lessonPlayer, presentation, direction))
+    toggleResults(lessonPlayer, presentation);
+  else if (direction === 1 && ended)
     void lessonAfter(lessonPlayer.lesson.id).then((next) => next && presentation.setState({ goTo: next.id }));
   else presentation.setState({ ended: !ended });
   return true;
@@ -121,7 +126,7 @@ export function presentationShortcuts(handlers: PresentationActions): readonly S
       when: () => !isSpeaker,
       run: () => present(!isPresenting()),
     },
-    // At the last stop these keys lead to the closing slide.
+    // These keys also lead to the results after an answer, and to the closing slide after the last stop.
     ...(
       [
         [1, ['PageDown', 'Enter', 'Space', 'N', '→']],
@@ -137,6 +142,18 @@ export function presentationShortcuts(handlers: PresentationActions): readonly S
         turnsEnd(lessonPlayer, presentation, direction),
       run: () => turnEnd(lessonPlayer, presentation, direction),
     })),
+    {
+      keys: ['Y'],
+      does: 'Switch the picture',
+      when: isPresented,
+      run: () => showNextPicture(lessonPlayer, presentation),
+    },
+    {
+      keys: ['I'],
+      does: 'Show or hide the results of a vote',
+      when: () => isPresented() && currentResults(lessonPlayer, presentation) !== undefined,
+      run: () => toggleResults(lessonPlayer, presentation),
+    },
     { keys: ['L'], does: 'Laser pointer', when: isPresented, run: () => point(presentation, 'laser') },
     { keys: ['X'], does: 'Spotlight', when: isPresented, run: () => point(presentation, 'spotlight') },
     {

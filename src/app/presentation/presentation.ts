@@ -1,6 +1,7 @@
 /** State shared by the presentation and the presenter view: blackout, pointer, votes, timer and text size. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import * as v from 'valibot';
+import { pictures } from '../../lesson/picture.ts';
 import { between, short } from '../../player/validation.ts';
 import { plural } from '../../engine/words.ts';
 
@@ -56,6 +57,10 @@ const presentationSchema = v.object({
   scale: v.picklist(SCALES),
   /** By question, as in `LessonState.picks`. */
   votes: v.record(v.string(), votesSchema),
+  /** The question whose results fill the screen. */
+  results: v.optional(v.nullable(short(40)), null),
+  /** The picture that the presenter chose instead of the lesson's. */
+  picture: v.optional(v.nullable(v.object({ scope: short(200), id: v.picklist(pictures) })), null),
   timer: stopwatch,
   /** How large the audience's screen is, CSS px; null until it has been measured. */
   screen: v.nullable(pair(100, 20_000)),
@@ -78,6 +83,8 @@ const fresh: PresentationState = {
   goTo: null,
   scale: 1,
   votes: {},
+  results: null,
+  picture: null,
   timer: { startedAt: null, spent: 0 },
   screen: null,
 };

@@ -4,6 +4,8 @@ import type { ReactElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { NodeId } from '../../engine/world.ts';
 import type { Panel } from '../../lesson/lesson.ts';
+import type { Picture } from '../../lesson/picture.ts';
+import { type Marks, MarksContext, NO_MARKS } from '../../views/marks.ts';
 import type { Player } from '../../player/player.ts';
 import { usePlayer, useStory } from '../workbench/hooks.ts';
 import { FigurePair } from '../workbench/FigurePair.tsx';
@@ -20,6 +22,9 @@ export interface OffscreenScene {
   /** A caption above the figure, followed by the narration; undefined for the figure alone. */
   readonly caption?: string | undefined;
   readonly show?: readonly Panel[] | undefined;
+  readonly focus?: Picture | undefined;
+  /** What a lesson's stop highlights or hides. */
+  readonly marks?: Marks | undefined;
   readonly viewpoint?: NodeId | undefined;
 }
 
@@ -35,10 +40,19 @@ export interface Offscreen {
 
 const nothing = (): void => undefined;
 
-function Scene({ player, beside, titles, caption, show, viewpoint }: OffscreenScene): ReactElement {
+function Scene({
+  player,
+  beside,
+  titles,
+  caption,
+  show,
+  focus,
+  marks = NO_MARKS,
+  viewpoint,
+}: OffscreenScene): ReactElement {
   const figures = (
     <FigurePair
-      {...{ player, beside, titles, show, viewpoint }}
+      {...{ player, beside, titles, show, focus, viewpoint }}
       selection={undefined}
       onSelect={nothing}
       caption=""
@@ -48,7 +62,7 @@ function Scene({ player, beside, titles, caption, show, viewpoint }: OffscreenSc
     />
   );
   return (
-    <>
+    <MarksContext value={marks}>
       {caption !== undefined && <Head player={player} caption={caption} />}
       {beside ? (
         <div className="figures">
@@ -57,7 +71,7 @@ function Scene({ player, beside, titles, caption, show, viewpoint }: OffscreenSc
       ) : (
         figures
       )}
-    </>
+    </MarksContext>
   );
 }
 

@@ -3,6 +3,8 @@ import { type ReactElement, useEffect, useRef, useState } from 'react';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import type { Player } from '../../player/player.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
+import { currentStopView } from '../../player/stop-view.ts';
+import { figureMarks } from '../stop/stop-marks.ts';
 import { addressOf } from '../course/open-lesson.ts';
 import { isOwn } from '../../lesson/ids/id.ts';
 import { writeBranches } from './link/branches.ts';
@@ -61,7 +63,8 @@ export function ShareDialog({ player, beside, titles, lesson, onClose }: ShareDi
   const [others] = useState(() => (beside ? '' : writeBranches(player, lesson !== undefined)));
   const [isCodeLarge, setCodeLarge] = useState(false);
   const name = nameOf(hash);
-  const step = lesson?.lesson.steps[lesson.currentStop().step];
+  const view = lesson && currentStopView(lesson);
+  const step = view?.step;
   return (
     <Dialog title="Share this moment" onClose={onClose} wide>
       <div ref={sheet} className={isCodeLarge ? 'share share-code-large' : 'share'}>
@@ -70,7 +73,16 @@ export function ShareDialog({ player, beside, titles, lesson, onClose }: ShareDi
         )}
         {!isCodeLarge && (
           <>
-            <ImageSection name={name} scene={{ player, show: step?.show, viewpoint: step?.viewpoint }} />
+            <ImageSection
+              name={name}
+              scene={{
+                player,
+                show: step?.show,
+                focus: view?.focus,
+                marks: view && figureMarks(view, lesson),
+                viewpoint: step?.viewpoint,
+              }}
+            />
             <VideoSection player={player} beside={beside} titles={titles} lesson={lesson} name={name} />
             {lesson && <PrintSection lesson={lesson.lesson.id} />}
           </>

@@ -117,7 +117,7 @@ function Side({
         <MarksContext value={marksOf(plain(text), quotedIn([{ kind: 'paragraph', text }]), ids)}>
           <Still
             {...picture}
-            step={{ ...step, show: ['stage'] }}
+            step={{ ...step, show: ['stage'], focus: 'stage' }}
             width={width - 2 * PADDING}
             drawnHeight={DRAWN_HEIGHT}
           />

@@ -9,11 +9,11 @@ import './still.css';
 /** The size in CSS px at which the figure is laid out before scaling. */
 const DRAWN = { width: 380, height: 360 };
 
-/** `width` is in CSS px. `step` supplies the panels and viewpoint. */
+/** `width` is in CSS px. `step` supplies the pictures and viewpoint. */
 export interface StillProps {
   readonly run: Run;
   readonly index: number;
-  readonly step: Pick<Step, 'show' | 'viewpoint'>;
+  readonly step: Pick<Step, 'show' | 'focus' | 'viewpoint'>;
   readonly width: number;
   /** The layout height before scaling, in CSS px. */
   readonly drawnHeight?: number;
@@ -35,6 +35,7 @@ export function Still({ run, index, step, width, drawnHeight = DRAWN.height }: S
           onSelect={() => undefined}
           caption=""
           show={step.show}
+          focus={step.focus}
           viewpoint={step.viewpoint}
           isPresented
         />

@@ -25,6 +25,22 @@ export function panelsOffered(
   return asked.filter(({ id }) => id !== main);
 }
 
+/** The choices for the main picture. `requested` is the one that the lesson names. */
+export function picturesOffered(
+  viewModel: ViewModel,
+  world: World,
+  requested: Picture | undefined,
+): readonly { readonly id: Picture; readonly title: string }[] {
+  const tables = panels.filter(
+    ({ id, isThere }) => (id === 'logs' || id === requested) && isThere(viewModel, world),
+  );
+  return [
+    { id: 'stage', title: 'Network' },
+    { id: 'sequence', title: 'Sequence' },
+    ...tables.map(({ id, title }) => ({ id: id as Picture, title })),
+  ];
+}
+
 /** Whether one of the offered panels is the stop's main picture. */
 export const isAboutPanels = (offered: readonly PanelKind[], mainPanels: readonly string[] = []): boolean =>
   offered.some(({ id }) => mainPanels.includes(id));

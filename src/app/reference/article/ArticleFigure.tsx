@@ -3,6 +3,7 @@ import { type ReactElement, useEffect, useState } from 'react';
 import type { Run } from '../../../drivers/run.ts';
 import type { Step } from '../../../lesson/lesson.ts';
 import { createPlayer } from '../../../player/player.ts';
+import { type Marks, MarksContext } from '../../../views/marks.ts';
 import { Figure } from '../../workbench/Figure.tsx';
 import { useStory } from '../../workbench/hooks.ts';
 import { SpaceTimeDiagram } from '../../workbench/SpaceTimeDiagram.tsx';
@@ -11,6 +12,7 @@ interface ArticleFigureProps {
   readonly run: Run;
   readonly index: number;
   readonly step: Step;
+  readonly marks: Marks;
   /** Its accessible name. */
   readonly name: string;
   /** Set if the lesson compares two runs. */
@@ -26,7 +28,8 @@ export function ArticleFigure({
   run,
   index,
   name,
-  step: { show, viewpoint },
+  step: { show, focus, viewpoint },
+  marks,
   title,
 }: ArticleFigureProps): ReactElement {
   const [player] = useState(() => createPlayer(run, index));
@@ -38,15 +41,17 @@ export function ArticleFigure({
   return (
     <div className="article-picture" ref={disableNetwork}>
       <p className="unseen">{said}</p>
-      <Figure
-        {...{ player, show, viewpoint, title }}
-        name={title ? `${name}, ${title}` : name}
-        selection={undefined}
-        onSelect={() => undefined}
-        caption=""
-        showProperties
-        quiet
-      />
+      <MarksContext value={marks}>
+        <Figure
+          {...{ player, show, focus, viewpoint, title }}
+          name={title ? `${name}, ${title}` : name}
+          selection={undefined}
+          onSelect={() => undefined}
+          caption=""
+          showProperties
+          quiet
+        />
+      </MarksContext>
       {show.includes('space-time') && (
         <div className="article-diagram" inert>
           <SpaceTimeDiagram player={player} />

@@ -13,6 +13,8 @@ import { writeRoute } from '../../../links/route.ts';
 import { jumpTo, ReferenceLayout } from '../ReferenceLayout.tsx';
 import { stepHref } from '../step-link.ts';
 import { ArticleBlock } from './ArticleBlock.tsx';
+import { NO_MARKS } from '../../../views/marks.ts';
+import { spansOf } from '../../stop/stop-marks.ts';
 import { ArticleFigure } from './ArticleFigure.tsx';
 import { framesOf, passagesOf, showsCaption } from './passages.ts';
 import { stopView } from '../../../player/stop-view.ts';
@@ -137,7 +139,9 @@ function Passage({ lesson, runs, stops, number, caption, withAnswers }: PassageP
   const frames = framesOf(stops);
   const [shown, setShown] = useState(frames.at(-1)!);
   const views = stops.map((_, index) => stopView(lesson, stops, { index }));
-  const { step, show } = views[stops.indexOf(shown)]!;
+  const { step, focus = 'stage' } = views[stops.indexOf(shown)]!;
+  const hidesHints = !withAnswers && views.some(({ hidden }) => hidden.hints);
+  const spans = spansOf(shown, stops);
   return (
     <div className={runs.length > 1 ? 'article-passage article-pair' : 'article-passage'}>
       <div className="article-text">
@@ -153,13 +157,14 @@ function Passage({ lesson, runs, stops, number, caption, withAnswers }: PassageP
           </div>
         ))}
       </div>
-      <figure data-asking={(!withAnswers && views.some(({ hidden }) => hidden.hints)) || undefined}>
+      <figure data-asking={hidesHints || undefined}>
         {runs.map((run, side) => (
           <ArticleFigure
             key={side}
             name={`Figure ${number}`}
             run={run}
-            step={{ ...step, show }}
+            step={{ ...step, focus }}
+            marks={{ ...NO_MARKS, ...(side === 0 ? spans : spans.beside), hidesHints }}
             index={side === 0 ? shown.to : shown.beside!.to}
             title={
               lesson.beside &&

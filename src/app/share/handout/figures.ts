@@ -11,6 +11,7 @@ import { pictureOf } from '../image/image.ts';
 import type { Seen } from './lecture-record.ts';
 import { isOwn } from '../../../lesson/ids/id.ts';
 import { loadLesson } from '../../course/load-lesson.ts';
+import { figureMarks } from '../../stop/stop-marks.ts';
 import { currentStopView } from '../../../player/stop-view.ts';
 
 /** A rendered figure. */
@@ -39,13 +40,16 @@ const sizeFor = ({ beside }: Lesson): readonly [number, number] => (beside ? BOT
 
 async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> {
   const { lesson, player } = from;
-  const { step, show, hidden } = currentStopView(from);
+  const view = currentStopView(from);
+  const { step, show, focus, hidden } = view;
   const [width, height] = sizeFor(lesson);
   const scene: OffscreenScene = {
     player,
     beside: from.beside,
     titles: lesson.beside?.titles,
     show,
+    focus,
+    marks: figureMarks(view, from),
     viewpoint: step.viewpoint,
   };
   offscreen.element.toggleAttribute('data-asking', hidden.hints);

@@ -7,7 +7,8 @@ import { fileOf, pictureOf, pngOf } from './image.ts';
 import { exportFailedMessage, savedMessage, save } from '../../shell/download.ts';
 
 /** Controls to omit from the image. The viewpoint menu stays if a node is chosen. */
-const CONTROLS = '.heal-button, .panels-head, .figure-eyes:has(option[value=""]:checked)';
+const CONTROLS =
+  '.heal-button, .picture-switch, .figure-choice, .figure-hint, .figure-eyes:has(option[value=""]:checked)';
 
 /** PNG pixels per CSS pixel. */
 const SCALE = 2;

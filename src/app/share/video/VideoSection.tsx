@@ -77,7 +77,12 @@ export function VideoSection({ player, beside, titles, lesson, name }: VideoSect
     const step = lesson.lesson.steps[isByStep ? index : lesson.currentStop().step]!;
     const number = lesson.lesson.steps.indexOf(step) + 1;
     const caption = figureCaption(number, step.fig ?? step.title);
-    return { caption: `${lesson.lesson.title} · ${caption}`, show: step.show, viewpoint: step.viewpoint };
+    return {
+      caption: `${lesson.lesson.title} · ${caption}`,
+      show: step.show,
+      focus: step.focus,
+      viewpoint: step.viewpoint,
+    };
   };
 
   const video = (kind: VideoFormat, button: HTMLButtonElement): void => {

@@ -1,0 +1,103 @@
+/**
+ * A stop on the projector: the title and the sentence on top, the picture across the whole width, and the question
+ * below. Where the picture or the text needs the whole height, they stand side by side instead.
+ */
+import { type ReactElement, type ReactNode, use } from 'react';
+import { useStore } from 'zustand';
+import type { Step } from '../../lesson/lesson.ts';
+import type { LessonPlayer } from '../../player/lesson-player.ts';
+import { MarksContext, NO_MARKS } from '../../views/marks.ts';
+import type { Selection } from '../../views/selection.ts';
+import { InlineText, ProseView } from '../stop/ProseView.tsx';
+import { useStopView } from '../stop/useStopView.ts';
+import { WhatIfNotice } from '../stop/WhatIfNotice.tsx';
+import { ViolationBanner } from '../workbench/ViolationBanner.tsx';
+import { FittedText } from './FittedText.tsx';
+import type { PresentationStore } from './presentation.ts';
+import { PresentationQuestion } from './PresentationQuestion.tsx';
+import { ProjectedCode } from './ProjectedCode.tsx';
+import { hasWidePair, ProjectedFigure } from './ProjectedFigure.tsx';
+import { ProjectedNarration } from './ProjectedNarration.tsx';
+import { projectedPicture } from './projected-picture.ts';
+import { SequenceContext } from './sequence.ts';
+import { propertyToExplain, ViolatedProperty } from './ViolatedProperty.tsx';
+
+/** Whether a step's text has a table, a formula, code or an image. */
+const hasTallText = ({ blocks }: Step): boolean =>
+  blocks.some(
+    (block) =>
+      (block.kind === 'prose' || (block.kind === 'note' && block.note === 'key')) &&
+      block.prose.some(
+        (part) =>
+          part.kind !== 'list' &&
+          (part.kind !== 'paragraph' || part.text.some(({ kind }) => kind === 'image')),
+      ),
+  );
+
+/** Two runs stack a panel below each network, and so they need the height too. */
+export const layoutOf = (lessonPlayer: LessonPlayer, step: Step): 'bands' | 'columns' =>
+  (lessonPlayer.beside && !hasWidePair(lessonPlayer)) || hasTallText(step) ? 'columns' : 'bands';
+
+interface ProjectedStopProps {
+  readonly lessonPlayer: LessonPlayer;
+  readonly presentation: PresentationStore;
+  readonly selection: Selection | undefined;
+  readonly onSelect: (selection: Selection | undefined) => void;
+}
+
+export function ProjectedStop(props: ProjectedStopProps): ReactElement {
+  const { lessonPlayer, presentation } = props;
+  const { lesson, player, beside } = lessonPlayer;
+  const { stopIndex } = useStore(lessonPlayer.store);
+  const view = useStopView(lessonPlayer, { isProjected: true });
+  const { step, text, question, hidden, marks, isMoving } = view;
+  const show = use(SequenceContext)?.panels ?? view.show;
+  const main = projectedPicture(view, useStore(presentation).picture);
+  // Each figure of a wide pair names its own violation in its title.
+  const hasBanner = !hasWidePair(lessonPlayer) && !hidden.violations;
+  const violated =
+    hasBanner && !isMoving && !view.isWhatIf && propertyToExplain(lessonPlayer, marks.stepText);
+  const narration = <ProjectedNarration lessonPlayer={lessonPlayer} />;
+  // The narration labels what the network has no room for. Beside another picture, the algorithm says more.
+  const hasCode = main !== 'stage' && !beside && show.includes('rules');
+  const comment: ReactNode = violated ? (
+    <ViolatedProperty of={violated} />
+  ) : (
+    !question && (hasCode ? <ProjectedCode lessonPlayer={lessonPlayer} instead={narration} /> : narration)
+  );
+  const isCommentBelow = layoutOf(lessonPlayer, step) === 'bands' && !question;
+  return (
+    <MarksContext value={marks}>
+      <header className="presentation-head">
+        <h1 lang={lesson.lang}>{step.title}</h1>
+        {hasBanner && <ViolationBanner player={player} side={beside && 'left'} />}
+        {hasBanner && beside && <ViolationBanner player={beside} side="right" />}
+      </header>
+      <FittedText key={stopIndex} lang={lesson.lang} footer={!isCommentBelow && comment} isMoving={isMoving}>
+        {text.map((block) => (
+          <div key={block.line} className={block.kind === 'note' ? 'presentation-key' : undefined}>
+            <ProseView prose={block.prose} />
+          </div>
+        ))}
+        <div role="status">
+          {question?.state === 'answered' && question.prediction.why.length > 0 && (
+            <p className="presentation-why">
+              <InlineText text={question.prediction.why} />
+            </p>
+          )}
+        </div>
+      </FittedText>
+      <ProjectedFigure {...props} view={view} show={show} main={main} />
+      <div className="presentation-foot">
+        {question && (
+          // A highlighted name could single out the correct option.
+          <MarksContext value={NO_MARKS}>
+            <PresentationQuestion {...{ lessonPlayer, presentation, question }} />
+          </MarksContext>
+        )}
+        {isCommentBelow && comment}
+        <WhatIfNotice lessonPlayer={lessonPlayer} isProjected />
+      </div>
+    </MarksContext>
+  );
+}
