@@ -118,7 +118,11 @@ const layers = [
   {
     name: 'lab',
     from: layer('lab'),
-    to: [layer('(lab|engine|timeline|drivers|protocols|lesson|compat|player)'), npm('fflate'), npm('valibot')],
+    to: [
+      layer('(lab|engine|timeline|drivers|protocols|lesson|compat|player)'),
+      npm('fflate'),
+      npm('valibot'),
+    ],
   },
   {
     name: 'links',
