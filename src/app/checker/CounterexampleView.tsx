@@ -6,6 +6,7 @@ import type { Player } from '../../player/player.ts';
 import { eventAt } from '../../timeline/timeline.ts';
 import { Button } from '../../ui/Button.tsx';
 import { narrate } from '../../views/narration/narration.ts';
+import { featureSpan } from '../workbench/featured-span.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 import { type Route, writeRoute } from '../../links/route.ts';
 import { asLesson } from './as-lesson.ts';
@@ -67,6 +68,7 @@ export function CounterexampleView({
   const isShown = line !== undefined && line === current;
 
   useEffect(() => () => stop.current?.(), []);
+  useEffect(() => () => featureSpan(player, undefined), [player, found]);
 
   /** Shows a moment of the counterexample, adding it as a branch if necessary. */
   const show = (at: number): void => {
@@ -75,6 +77,7 @@ export function CounterexampleView({
     const there = lineOf(player, run);
     if (there === undefined) player.adopt(asLineOf(player, run), at);
     else player.goTo(there, at);
+    featureSpan(player, { from: base, to: end });
   };
   const watchHere = (): void => {
     show(base);

@@ -1,11 +1,12 @@
 /** Connects the sequence diagram to a player. */
-import type { ReactElement } from 'react';
+import { type ReactElement, useMemo } from 'react';
 import type { NodeId } from '../../engine/world.ts';
 import type { Player } from '../../player/player.ts';
 import { useMarks } from '../../views/marks.ts';
 import type { Pickable } from '../../views/network-input.ts';
 import type { Selection } from '../../views/selection.ts';
 import { SequenceView } from '../../views/space-time/sequence/View.tsx';
+import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer } from './hooks.ts';
 
 export interface SequenceFigureProps {
@@ -19,7 +20,15 @@ export interface SequenceFigureProps {
 
 export function SequenceFigure({ player, isPresented: _, ...rest }: SequenceFigureProps): ReactElement {
   const { runs, current, moment } = usePlayer(player);
-  const marks = useMarks();
+  const lesson = useMarks();
+  const featured = useFeaturedSpan(player);
+  const { index } = moment;
+  const step = featured?.run === current ? featured.span : undefined;
+  // Each event of a featured span is a stop.
+  const marks = useMemo(
+    () => (step ? { ...lesson, step, stop: { from: index - 1, to: index } } : lesson),
+    [lesson, step, index],
+  );
   return (
     <SequenceView
       {...rest}

@@ -1,0 +1,23 @@
+/** Lets a tool, such as the model checker, put a stretch of a run on the sequence diagram. */
+import { useStore } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { Player } from '../../player/player.ts';
+import type { MomentSpan } from '../../views/marks.ts';
+
+export interface FeaturedSpan {
+  /** Players that wrap one another share their store. */
+  readonly store: Player['store'];
+  /** The index of the branch among the player's runs. */
+  readonly run: number;
+  readonly span: MomentSpan;
+}
+
+const featured = createStore<FeaturedSpan | undefined>(() => undefined);
+
+/** Features a span of the player's current branch, or none. */
+export function featureSpan({ store }: Player, span: MomentSpan | undefined): void {
+  featured.setState(span && { store, run: store.getState().current, span }, true);
+}
+
+export const useFeaturedSpan = ({ store }: Player): FeaturedSpan | undefined =>
+  useStore(featured, (one) => (one?.store === store ? one : undefined));
