@@ -6,6 +6,7 @@ import type { LessonPlayer } from '../../src/player/lesson-player.ts';
 import { panels } from '../../src/views/panels.ts';
 import { spaceTimeFrame } from '../../src/views/space-time/frame.ts';
 import { type SpaceTimeScene, spaceTimeScene } from '../../src/views/space-time/scene.ts';
+import { type SequenceScene, sequenceScene } from '../../src/views/space-time/sequence/scene.ts';
 import { course, play } from '../release/test-support.ts';
 import { currentStopView } from '../../src/player/stop-view.ts';
 
@@ -43,15 +44,30 @@ function diagramOf({ player }: LessonPlayer): SpaceTimeScene {
     stretch: { from: now - 50, to: now },
     span: 50,
     scale: 5,
-    frame: spaceTimeFrame(setup.cluster.ids, 140, 1),
+    frame: spaceTimeFrame(setup.cluster.ids, 140),
     present: 0,
     isFixed: true,
   });
 }
 
-/** The names of the phases in that diagram. */
-const phasesOf = (lessonPlayer: LessonPlayer): readonly string[] =>
-  diagramOf(lessonPlayer).phases.flatMap(({ name, width }) => (width > 0 ? [name] : []));
+/** The sequence diagram, wide enough for every phase that the tests name. */
+const sequenceOf = ({ player }: LessonPlayer): SequenceScene =>
+  sequenceScene({
+    protocol: player.protocol,
+    branch: player.run().branch,
+    index: player.moment().index,
+    size: { width: 1800, height: 400 },
+  });
+
+/** The titles of its phases in which a message was not lost. */
+function phasesOf(lessonPlayer: LessonPlayer): readonly string[] {
+  const { bands, arrows } = sequenceOf(lessonPlayer);
+  return bands
+    .filter(({ columns: [first] }) =>
+      arrows.some(({ column, state }) => column === first && state !== 'lost'),
+    )
+    .map(({ title }) => title);
+}
 
 const lessons = [...course.keys()].filter((id) => /^(quorums|vr|pbft|leaderless|tangaroa)-/.test(id));
 
@@ -103,42 +119,40 @@ it('writes the entry that a Byzantine Tangaroa leader sends on its messages', ()
   expect(glyphsOf(at('tangaroa-broken/else', 0), 'AppendEntries')).toEqual(['X=2', 'X=2']);
 });
 
-describe('a projected space-time diagram', () => {
+describe('the sequence diagram', () => {
   it.each([
     ['leaderless-clocks/cost', 0, ['1b', '1c', 'relay', '2av', '2b']],
-    ['pbft-cost/everybody', 2, ['req', 'PP', 'P', 'C', 'reply']],
+    ['pbft-cost/everybody', 2, ['request', 'pre-prepare', 'prepare', 'commit', 'reply']],
   ])('names the five rounds of %s', (path, stopNumber, names) => {
-    const phases = diagramOf(at(path, stopNumber)).phases.filter(({ width }) => width > 0);
-    expect(phases.map(({ name }) => name)).toEqual(names);
+    expect(phasesOf(at(path, stopNumber))).toEqual(names);
   });
 
   it('does not end a phase when one of its messages is altered or dropped', () => {
-    const names = diagramOf(at('leaderless-from-paxos/twice', 0)).phases.map(({ name }) => name);
+    const names = phasesOf(at('leaderless-from-paxos/twice', 0));
     expect(names.slice(names.lastIndexOf('1b'), names.lastIndexOf('1b') + 2)).toEqual(['1b', '1c']);
   });
 
   it.each([
-    ['pbft-four-lines/simple', 2, ['req', 'PP', 'reply']],
+    ['pbft-four-lines/simple', 2, ['request', 'pre-prepare', 'reply']],
     ['leaderless-clocks/two', 1, ['1b', '1c', '2av']],
-  ])(
-    'gives no band to a phase of %s whose messages were dropped as they were sent',
-    (path, stopNumber, names) => {
-      expect(phasesOf(at(path, stopNumber))).toEqual(names);
-    },
-  );
+  ])('shows as lost all messages of the phases that %s skips', (path, stopNumber, names) => {
+    expect(phasesOf(at(path, stopNumber))).toEqual(names);
+  });
 
   it.each([
-    ['pbft-answers/duplicates', 1, ['C', 'req', 'reply']],
-    ['pbft-new-view/outcome', 0, ['VC', 'NV', 'P', 'C', 'reply']],
-    ['pbft-two-faces/can', 0, ['PP', 'P', 'C', 'reply']],
+    ['pbft-answers/duplicates', 1, ['commit', 'request', 'reply']],
+    ['pbft-new-view/outcome', 0, ['view change', 'new view', 'prepare', 'commit', 'reply']],
+    ['pbft-two-faces/can', 0, ['pre-prepare', 'prepare', 'commit', 'reply']],
   ])('names the phases again when %s repeats them', (path, stopNumber, names) => {
     expect(phasesOf(at(path, stopNumber)).slice(-names.length)).toEqual(names);
   });
 
   it('keeps the band of a phase when a Byzantine leader sends the next one early', () => {
-    expect(phasesOf(at('leaderless-from-paxos/three', 1)).slice(-3)).toEqual(['1b', '1c', '2av']);
+    expect(phasesOf(at('leaderless-from-paxos/three', 1)).slice(-4)).toEqual(['1b', '1c', '2av', '2b']);
   });
+});
 
+describe('a projected space-time diagram', () => {
   it('names a view once, which leaves room for times', () => {
     const { words } = diagramOf(at('pbft-cost/everybody', 2));
     expect(words.map(({ text }) => text)).toEqual(['view 0', '20 ms', '40 ms']);

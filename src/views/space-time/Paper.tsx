@@ -18,7 +18,7 @@ const line = (
 /** How everything is drawn, as attributes of SVG. */
 const ink = {
   band: { fill: 'var(--tint)', fillOpacity: 0.75 },
-  phase: { fill: 'var(--tint)', fillOpacity: 0.6 },
+
   bandEdge: line('hue', 1, { strokeOpacity: 0.5 }),
   rows: line('line-strong', 1, { strokeOpacity: 0.45 }),
   tick: line('line-strong'),
@@ -82,24 +82,9 @@ export const Paper = memo(function Paper(props: {
       </defs>
       {scene.bands.map(({ x, width, hue }) => (
         <g key={x} style={hueStyle(hue)}>
-          {scene.phases.length === 0 && <rect {...ink.band} x={x} y={above} width={width} height={tall} />}
+          <rect {...ink.band} x={x} y={above} width={width} height={tall} />
           {hue.hatched && <rect x={x} y={above} width={width} height={tall} fill="url(#space-time-hatch)" />}
           <path {...ink.bandEdge} d={`M${x} ${above}v${tall}`} />
-        </g>
-      ))}
-      {scene.phases.map(({ key, x, lane, hue, name, tints }) => (
-        <g key={key} style={hueStyle(hue)}>
-          {tints.map((tint) => (
-            <rect key={tint.x} {...ink.phase} {...tint} y={0} height={above + tall} />
-          ))}
-          <text
-            className="space-time-word space-time-phase"
-            data-cut={cutBy(x + 4, name)}
-            x={x + 4}
-            y={frame.lanes[lane]}
-          >
-            {name}
-          </text>
         </g>
       ))}
       <path {...ink.rows} d={scene.rows} />

@@ -22,7 +22,7 @@ import { useGestures } from './gestures.ts';
 import { useGlide } from './glide.ts';
 import { Paper } from './Paper.tsx';
 import { MARKER_SIZE, KeyEventMarkers } from './KeyEventMarkers.tsx';
-import { lanesOf, spaceTimeScene } from './scene.ts';
+import { spaceTimeScene } from './scene.ts';
 import {
   chosenWindow,
   drawnStretch,
@@ -89,13 +89,9 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
   const window = range ? { ...own, ...range, following: false } : own;
   const { from, span, following } = window;
 
-  const lanes = useMemo(
-    () => (version >= 0 ? lanesOf(branch, protocol.viewModel) : 0),
-    [branch, protocol, version],
-  );
   const frame = useMemo(
-    () => spaceTimeFrame(setup.cluster.ids, height, lanes, turns !== undefined),
-    [setup.cluster.ids, height, lanes, turns],
+    () => spaceTimeFrame(setup.cluster.ids, height, turns !== undefined),
+    [setup.cluster.ids, height, turns],
   );
   // The knob hangs below the numbers.
   const above = turns ? MARKER_SIZE - 1 : 0;
@@ -209,9 +205,7 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
 
   return (
     <div
-      className={['space-time', lanes > 0 && 'space-time-phased', turns && 'space-time-numbered']
-        .filter(Boolean)
-        .join(' ')}
+      className={turns ? 'space-time space-time-numbered' : 'space-time'}
       role="group"
       aria-label="Space-time diagram"
     >

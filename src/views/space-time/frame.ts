@@ -15,8 +15,6 @@ export interface SpaceTimeFrame {
   readonly rows: readonly SpaceTimeRow[];
   readonly top: number;
   readonly bottom: number;
-  /** Baselines of the lanes above the rows in which phases have their names. */
-  readonly lanes: readonly number[];
   /** Baseline of the words under the rows. */
   readonly words: number;
 }
@@ -26,19 +24,17 @@ const STRIP = 21;
 /** How much room numbers take at the top. */
 const NUMBERS = 19;
 const NAME_HEIGHT = 12;
-/** How high a lane is: a line of the smallest letters. */
-export const LANE = 15;
 
-/** `lanes` is the number of phase lanes. `isNumbered` leaves room for key event numbers. */
+/** `isNumbered` leaves room for key event numbers. */
 export function spaceTimeFrame(
   ids: readonly NodeId[],
   height: number,
-  lanes = 0,
+
   isNumbered = false,
 ): SpaceTimeFrame {
   const tight = height < 84;
   const above = isNumbered ? NUMBERS : 0;
-  const top = (tight ? KNOB - 2 : KNOB) + above + lanes * LANE;
+  const top = (tight ? KNOB - 2 : KNOB) + above;
   const bottom = Math.max(top + 1, height - (tight ? STRIP - 3 : STRIP));
   const gap = ids.length > 1 ? (bottom - top) / (ids.length - 1) : 0;
   const every = gap > 0 ? Math.max(1, Math.ceil((NAME_HEIGHT - 0.5) / gap)) : 1;
@@ -48,7 +44,6 @@ export function spaceTimeFrame(
     rows,
     top,
     bottom,
-    lanes: Array.from({ length: lanes }, (_, i) => above + (i + 1) * LANE - 3),
     words: height - (tight ? 3 : 5),
   };
 }

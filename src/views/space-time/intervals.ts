@@ -5,7 +5,7 @@
 import type { ViewModel } from '../../engine/view-model.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { Branch, Moment } from '../../timeline/timeline.ts';
-import { type Agreement, isOverlapping, withMessage } from './agreements.ts';
+import { epochLed, hasCuts } from './events.ts';
 import type { TimeRange } from './time-range.ts';
 
 /** An interval in which a node led an epoch. */
@@ -17,10 +17,6 @@ export interface Band extends TimeRange {
 
 /** The intervals of a branch. */
 export interface Intervals {
-  /** In order of discovery; empty for protocols without phases. */
-  readonly agreements: readonly Agreement[];
-  /** Whether two of them ever went on at the same time. */
-  readonly overlaps: boolean;
   readonly bands: readonly Band[];
   /** When each node was down, by its index. */
   readonly downs: readonly (readonly TimeRange[])[];
@@ -41,8 +37,7 @@ interface Reading {
   readonly downs: Open<TimeRange>[][];
   readonly tears: Open<TimeRange>[];
   readonly resets: number[];
-  readonly agreements: Agreement[];
-  overlaps: boolean;
+
   torn: boolean;
 }
 
@@ -61,8 +56,7 @@ function readingOf(branch: Branch, viewModel: ViewModel): Reading {
       downs: nodes.map(() => []),
       tears: [],
       resets: [],
-      agreements: [],
-      overlaps: false,
+
       torn: false,
     };
     byLine.set(branch.moments, reading);
@@ -82,8 +76,7 @@ function readNode(
   const downs = reading.downs[i]!;
   if (wasUp && !node.up) downs.push({ from: now, to: Infinity });
   else if (!wasUp && node.up && downs.length > 0) downs[downs.length - 1]!.to = now;
-  const display = node.up ? viewModel.nodeDisplay(node, world) : undefined;
-  const epoch = display?.mark === 'crown' ? display.epoch : undefined;
+  const epoch = epochLed(node.up ? viewModel.nodeDisplay(node, world) : undefined);
   const reign = reading.reigns[i];
   if (reign?.epoch === epoch?.number) return;
   if (reign) reign.to = now;
@@ -104,15 +97,7 @@ function readOn(reading: Reading, { moments }: Branch, viewModel: ViewModel, mos
     const moment = moments[reading.read]!;
     const { nodes, cuts, now } = moment.world;
     const before = moments[reading.read - 1]?.world;
-    if (moment.action?.kind === 'again') {
-      if (now > (reading.resets.at(-1) ?? 0)) reading.resets.push(now);
-      // After a reset, the same subject starts a new agreement.
-      reading.agreements.forEach((one, i, all) => (all[i] = { ...one, on: '' }));
-    }
-    if (moment.message && viewModel.phases) {
-      withMessage(reading.agreements, moment.message, viewModel, now, moment.action?.kind === 'deliver');
-      reading.overlaps ||= isOverlapping(reading.agreements);
-    }
+    if (moment.action?.kind === 'again' && now > (reading.resets.at(-1) ?? 0)) reading.resets.push(now);
     if (before?.nodes !== nodes) {
       for (let i = 0; i < nodes.length; i++) {
         const [was, is] = [before?.nodes[i], nodes[i]!];
@@ -121,7 +106,7 @@ function readOn(reading: Reading, { moments }: Branch, viewModel: ViewModel, mos
       }
     }
     if (before?.cuts === cuts) continue;
-    const torn = cuts.some((row) => row !== 0);
+    const torn = hasCuts(moment.world);
     if (torn && !reading.torn) reading.tears.push({ from: now, to: Infinity });
     else if (!torn && reading.torn) reading.tears[reading.tears.length - 1]!.to = now;
     reading.torn = torn;

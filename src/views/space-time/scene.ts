@@ -3,11 +3,10 @@ import { scaleLinear } from 'd3-scale';
 import type { ViewModel } from '../../engine/view-model.ts';
 import type { World } from '../../engine/world.ts';
 import { type Branch, tip } from '../../timeline/timeline.ts';
-import { type Hue, hueOf, hueOfTone } from '../epoch.ts';
-import { type Agreement, MAX_LANES, near, type PhaseBand, phaseBands, withInFlight } from './agreements.ts';
+import { type Hue, hueOf } from '../epoch.ts';
 import { type Band, intervalsOf } from './intervals.ts';
 import type { SpaceTimeFrame } from './frame.ts';
-import { type TimeRange, without } from './time-range.ts';
+import type { TimeRange } from './time-range.ts';
 import { MANY_STROKES, type MessageStrokes, strokesOf } from './strokes.ts';
 
 /** A label below the rows. */
@@ -27,17 +26,6 @@ export interface SpaceTimeScene {
     readonly width: number;
     readonly hue: Hue;
     readonly says: string;
-  }[];
-  /** Phase labels, each with a tint wherever no earlier lane has one. */
-  readonly phases: readonly {
-    readonly key: string;
-    readonly x: number;
-    readonly width: number;
-    readonly lane: number;
-    readonly hue: Hue;
-    /** The phase name, plus the subject for the first phase if it fits. */
-    readonly name: string;
-    readonly tints: readonly { readonly x: number; readonly width: number }[];
   }[];
   /** Thicker row segments that mark leadership. */
   readonly reigns: readonly { readonly d: string; readonly hue: Hue }[];
@@ -73,10 +61,6 @@ export interface SpaceTimeOptions {
 /** Moments to scan per render; few enough for one frame. */
 const BATCH_SIZE = 10_000;
 export const CHARACTER = 6.9;
-/** The same for the bold names of phases, in px. */
-const BOLD_CHARACTER = 7.7;
-/** Phases narrower than this (px) are not drawn. */
-const SHORTEST_BAND = 2;
 const ARM = 3.5;
 const tenth = (x: number): number => Math.round(x * 10) / 10;
 
@@ -142,72 +126,6 @@ function bandWords(
         group: `${text} ${run} ${turn}`,
       });
   return words;
-}
-
-/** The bands of phases that a stretch shows. */
-function bandsIn(
-  branch: Branch,
-  viewModel: ViewModel,
-  agreements: readonly Agreement[],
-  stretch: TimeRange,
-): readonly PhaseBand[] {
-  const all = withInFlight(near(agreements, stretch), tip(branch).world.inFlight, viewModel);
-  return phaseBands(all, viewModel.phases ?? []).filter(
-    ({ from, to }) => from <= stretch.to && to >= stretch.from,
-  );
-}
-
-/** The number of phase lanes that a branch needs. */
-export function lanesOf(branch: Branch, viewModel: ViewModel): number {
-  if (!viewModel.phases) return 0;
-  const { agreements, overlaps } = intervalsOf(branch, viewModel, BATCH_SIZE);
-  const { now } = tip(branch).world;
-  const isBusy =
-    overlaps ||
-    bandsIn(branch, viewModel, agreements, { from: now, to: Infinity }).some(({ lane }) => lane > 0);
-  return isBusy ? MAX_LANES : 1;
-}
-
-/** The phases that a stretch shows. */
-function phasesIn(
-  { branch, viewModel, stretch, scale }: SpaceTimeOptions,
-  agreements: readonly Agreement[],
-): SpaceTimeScene['phases'] {
-  if (!viewModel.phases) return [];
-  const { world } = tip(branch);
-  const { from, to } = stretch;
-  // Omit phases that are too narrow at this zoom level.
-  const bands = bandsIn(branch, viewModel, agreements, stretch).filter(
-    (band) => (band.to - band.from) * scale >= SHORTEST_BAND,
-  );
-  const shape = (band: TimeRange) => ({
-    x: tenth((Math.max(band.from, from) - from) * scale),
-    width: tenth(Math.max(0, Math.min(band.to, to) - Math.max(band.from, from)) * scale),
-  });
-  return bands.map((band) => {
-    const { x, width } = shape(band);
-    const { phase, lane, first } = band;
-    const { tone, epoch, glyph } = viewModel.messageDisplay(first, world);
-    const word = viewModel.matter?.(first)?.word ?? '';
-    // Some glyphs are values or symbols, which do not name a phase.
-    const short = glyph.startsWith(phase.charAt(0).toUpperCase()) ? glyph : phase.slice(0, 3);
-    const fits = (name: string) => name.length * BOLD_CHARACTER + 6 < width;
-    return {
-      key: `${phase} ${first.id} ${first.sentAt}`,
-      x,
-      width,
-      lane,
-      hue: hueOfTone(tone, epoch, viewModel.firstEpoch),
-      name:
-        [phase === viewModel.phases?.[0]?.title ? `${phase} ${word}`.trim() : phase, phase, short].find(
-          fits,
-        ) ?? '',
-      tints: without(
-        band,
-        bands.filter((other) => other.lane < lane),
-      ).map(shape),
-    };
-  });
 }
 
 /** Builds the scene for a time range. */
@@ -287,7 +205,7 @@ export function spaceTimeScene(options: SpaceTimeOptions): SpaceTimeScene {
         says: band.label,
       };
     }),
-    phases: phasesIn(options, course.agreements),
+
     reigns,
     rows,
     downs,

@@ -5,8 +5,9 @@
 import type { ViewModel } from '../../engine/view-model.ts';
 import { fingerprintOf } from '../../engine/fingerprint.ts';
 import type { Message, World } from '../../engine/world.ts';
-import { indexAt, type Branch, type Moment } from '../../timeline/timeline.ts';
+import { indexAt, type Branch } from '../../timeline/timeline.ts';
 import { hueOfTone } from '../epoch.ts';
+import { endOf, type MessageEnd } from './events.ts';
 import type { SpaceTimeFrame } from './frame.ts';
 import type { TimeRange } from './time-range.ts';
 
@@ -70,11 +71,6 @@ const cross = (x: number, y: number): string =>
 /** Rounds a fraction of a way across `gaps` gaps to the middle of one. On a row, a cross would read as a crash. */
 const betweenRows = (part: number, gaps: number): number =>
   gaps === 0 ? part : (Math.min(gaps - 1, Math.floor(part * gaps)) + 0.5) / gaps;
-
-const ends = (moment: Moment): boolean => {
-  const kind = moment.action?.kind;
-  return moment.message !== undefined && (kind === 'deliver' || kind === 'lose' || kind === 'drop');
-};
 
 interface Look {
   readonly key: string;
@@ -141,9 +137,10 @@ function densityOf(
   let most = 1;
   for (let i = first; i <= last; i += stride) {
     const moment = branch.moments[i]!;
-    if (!ends(moment)) continue;
+    const end = endOf(moment);
+    if (!end) continue;
     const column = Math.floor(((moment.world.now - from) * scale) / COLUMN);
-    const list = moment.action!.kind === 'deliver' ? arrived : lost;
+    const list = end === 'lost' ? lost : arrived;
     const count = (list[column] ?? 0) + 1;
     list[column] = count;
     most = Math.max(most, (arrived[column] ?? 0) + (lost[column] ?? 0));
@@ -174,7 +171,7 @@ export function strokesOf(
   const last = indexAt(branch, to);
   const stride = STRIDES.find((step) => (last - first) / step <= SAMPLE) ?? 997;
   let count = 0;
-  for (let i = first; i <= last; i += stride) if (ends(branch.moments[i]!)) count += stride;
+  for (let i = first; i <= last; i += stride) if (endOf(branch.moments[i]!)) count += stride;
   if (count > limit) {
     const density = densityOf(branch, first, last, stride, from, scale, frame);
     return { count, batches: [], fans: [], crosses: '', unheard: '', density };
@@ -188,7 +185,7 @@ export function strokesOf(
     if (!batch) parts.set(look.key, (batch = { look, d: '' }));
     batch.d += `M${tenth(x)} ${tenth(y)}L${tenth(x2)} ${tenth(y2)}`;
   };
-  const draw = (message: Message, world: World, end: number, fate: 'arrives' | 'lost' | 'unheard') => {
+  const draw = (message: Message, world: World, end: number, fate: MessageEnd) => {
     const { index } = world.setup.cluster;
     const [sender, receiver] = [index.get(message.from)!, index.get(message.to)!];
     const [a, b] = [frame.rows[sender]!, frame.rows[receiver]!];
@@ -209,20 +206,12 @@ export function strokesOf(
   };
   for (let i = first; i <= last; i++) {
     const moment = branch.moments[i]!;
-    if (!ends(moment)) continue;
-    const { world } = moment;
-    const message = moment.message!;
-    const heard = world.nodes[world.setup.cluster.index.get(message.to)!]!.up;
-    draw(
-      message,
-      world,
-      world.now,
-      moment.action!.kind !== 'deliver' ? 'lost' : heard ? 'arrives' : 'unheard',
-    );
+    const end = endOf(moment);
+    if (end) draw(moment.message!, moment.world, moment.world.now, end);
   }
   const { world } = branch.moments[last]!;
   for (const message of world.inFlight)
-    draw(message, world, message.endsAt, message.lost ? 'lost' : 'arrives');
+    draw(message, world, message.endsAt, message.lost ? 'lost' : 'delivered');
   const many: Fan[] = [];
   for (const fan of fans.values())
     if (fan.ends.length > 1) many.push(fan);

@@ -65,7 +65,13 @@ function LifelineEndsView(props: Props): ReactElement {
           <span
             key={i}
             className={
-              hue ? (isSolid ? 'sequence-chip sequence-chip-solid' : 'sequence-chip') : 'sequence-slot'
+              hue
+                ? isSolid
+                  ? 'sequence-chip sequence-chip-solid'
+                  : 'sequence-chip'
+                : text === ''
+                  ? 'sequence-slot'
+                  : undefined
             }
             style={hue && hueStyle(hue)}
           >

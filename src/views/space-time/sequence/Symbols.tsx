@@ -1,5 +1,6 @@
 /** The small symbols on lifelines and arrows, each drawn around the origin. */
 import type { ReactElement } from 'react';
+import { DAGGER_PATH } from '../../Dagger.tsx';
 import type { ArrowNote } from './arrows.ts';
 import { cross } from './paths.ts';
 import type { LifelineMark } from './scene.ts';
@@ -9,11 +10,7 @@ const round = { fill: 'none', strokeLinecap: 'round', strokeLinejoin: 'round' } 
 
 export const CROWN = <path d="M-7 5-8.5-4-3.5-.5 0-6.5 3.5-.5 8.5-4 7 5Z" fill="var(--gold)" />;
 export const DAGGER = (
-  <path
-    d="M0-9a1.7 1.7 0 0 1 1.3 2.8v2.4h3.9v2.2H2L1.8 4 0 9-1.8 4-2-1.6h-3.2v-2.2h3.9v-2.4A1.7 1.7 0 0 1 0-9Z"
-    fill="var(--bad)"
-    transform="rotate(35)"
-  />
+  <path d={DAGGER_PATH} fill="var(--bad)" transform="rotate(115) scale(.56) translate(-18 -9)" />
 );
 
 const disc = (color: string, fill = 'bg', r = 7): ReactElement => (

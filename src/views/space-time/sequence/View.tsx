@@ -65,7 +65,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
       }),
     [protocol, branch, index, size, viewpoint, step, stop, hidesHints],
   );
-  const { frame, lifelines, bands, arrows, unit } = scene;
+  const { frame, lifelines, bands, arrows } = scene;
   const { left, right, top, header, fontSize, lineHeight } = frame;
   const isPlaying = usePlaying(playhead);
   const input = useNetworkInput(
@@ -168,7 +168,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
                 />
               ),
           )}
-          {labelsOf(arrows, frame, unit, pointed).map(({ id, text, ink, x, y, width }) => (
+          {labelsOf(arrows, frame, pointed).map(({ id, text, ink, x, y, width }) => (
             <span
               key={id}
               className="sequence-label"

@@ -1,6 +1,6 @@
 /** Turns traced messages into arrows. Coordinates are px from the left end of the lifelines and the top. */
 import type { ViewModel } from '../../../engine/view-model.ts';
-import type { NodeId } from '../../../engine/world.ts';
+import type { NodeId, World } from '../../../engine/world.ts';
 import { hueOfTone } from '../../epoch.ts';
 import type { Point } from '../../geometry.ts';
 import type { MomentSpan } from '../../marks.ts';
@@ -46,13 +46,14 @@ export interface ArrowOptions {
   /** The row and the y of each node, by its index in the cluster. */
   readonly rowOf: readonly number[];
   readonly yOf: readonly number[];
+  readonly cuts: World['cuts'];
   readonly stop: MomentSpan | undefined;
   readonly hidesHints: boolean;
   readonly viewpoint: NodeId | undefined;
 }
 
 /** A message just sent is already long enough to show its direction, and one that is due has visibly not arrived. */
-const REACH = [0.36, 0.82] as const;
+const REACH = [0.44, 0.82] as const;
 /** Without a stop, messages fade once this many bands have begun after theirs. */
 const RECENT_BANDS = 2;
 const ENDINGS = {
@@ -63,8 +64,19 @@ const ENDINGS = {
 };
 const NOTES = { forged: ' Forged.', delayed: ' Delayed.', duplicate: ' A duplicate.' };
 
-/** The fraction of its way at which a message is lost: between two rows, because a cross on a row is a crash. */
-export const lossAt = (rows: number): number => (rows < 2 ? 0.55 : (Math.floor(rows / 2) + 0.5) / rows);
+/**
+ * The fraction of its way at which a message is lost: before the first row that its sender cannot reach, or else
+ * halfway. It is always between two rows, because a cross on a row is a crash.
+ */
+function lossAt(fromRow: number, toRow: number, cuts: number, rowOf: readonly number[]): number {
+  const rows = Math.abs(toRow - fromRow);
+  if (rows < 2) return 0.5;
+  const away = rowOf.map((row, node) =>
+    cuts & (1 << node) ? (row - fromRow) * Math.sign(toRow - fromRow) : 0,
+  );
+  const barrier = Math.min(...away.filter((distance) => distance > 0));
+  return ((barrier <= rows ? barrier : Math.floor(rows / 2) + 1) - 0.5) / rows;
+}
 
 function notesOf({ message, isDelayed, isCopy, isForged }: TracedMessage): readonly ArrowNote[] {
   const notes: ArrowNote[] = [];
@@ -75,7 +87,7 @@ function notesOf({ message, isDelayed, isCopy, isForged }: TracedMessage): reado
 }
 
 export function arrowsOf(trace: Trace, options: ArrowOptions): readonly SequenceArrow[] {
-  const { viewModel, scale, rowOf, yOf, stop, hidesHints, viewpoint } = options;
+  const { viewModel, scale, rowOf, yOf, cuts, stop, hidesHints, viewpoint } = options;
   const recent = scale.bands.at(-RECENT_BANDS)?.band.first ?? 0;
   const arrows: SequenceArrow[] = [];
   for (const traced of trace.messages) {
@@ -88,7 +100,11 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
     if (viewpoint !== undefined && message.from !== viewpoint && end?.how !== 'delivered') continue;
     const state = end ? (viewpoint === undefined ? end.how : 'delivered') : 'in flight';
     const [fromRow, toRow] = [rowOf[from]!, rowOf[to]!];
-    const loss = lossAt(Math.abs(toRow - fromRow));
+    const isDoomed = message.lost !== '' && !hidesHints && viewpoint === undefined;
+    const loss =
+      state === 'lost' || isDoomed
+        ? lossAt(fromRow, toRow, message.lost === 'cut' ? (end?.cuts ?? cuts[from]!) : 0, rowOf)
+        : 1;
     const origin = { x: scale.xOf(start), y: yOf[from]! };
     // A message that is still on its way from before the window points at its first band.
     const x = scale.xOf(place.boundary > scale.first ? place : { boundary: scale.first + 1, slot: 0 });
@@ -97,7 +113,6 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
     const isOwn = stop !== undefined && touched > stop.from;
     const isEarlier = stop ? stop.to > stop.from : place.boundary <= recent;
     const notes = viewpoint === undefined ? notesOf(traced) : [];
-    const isDoomed = message.lost !== '' && !hidesHints && viewpoint === undefined;
     arrows.push({
       id: message.id,
       state,
@@ -116,7 +131,7 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
       touched,
       sentAt: message.sentAt,
       endsAt: message.endsAt,
-      reach: isDoomed ? [Math.min(REACH[0], loss), loss] : REACH,
+      reach: isDoomed && !end ? [REACH[0] * loss, loss] : REACH,
     });
   }
   return arrows;

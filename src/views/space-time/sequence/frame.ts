@@ -1,5 +1,6 @@
 /** Divides the container among the names, the titles, the lifelines and what the nodes hold. Lengths are in px. */
 import type { Size } from '../../size.ts';
+import { textWidth } from './text-width.ts';
 
 export interface SequenceFrame {
   readonly fontSize: number;
@@ -18,23 +19,6 @@ export interface SequenceFrame {
   readonly width: number;
 }
 
-/** The average width of a character, as a fraction of the font size. */
-const [LOWER, UPPER, NARROW] = [0.58, 0.7, 0.32];
-
-/** An estimate that errs on the wide side. The boxes that it sizes clip their text. */
-export function textWidth(text: string, fontSize: number): number {
-  let width = 0;
-  for (const letter of text)
-    width += /[ ·.,:ijl]/.test(letter)
-      ? NARROW
-      : /[a-ln-vx-z-]/.test(letter)
-        ? LOWER
-        : /[\dA-LN-VX-Z=?]/.test(letter)
-          ? UPPER
-          : 1;
-  return Math.ceil(width * fontSize);
-}
-
 const MAX_GAP = 104;
 /** The margin at the container's sides. */
 export const EDGE = 4;
@@ -49,20 +33,22 @@ export function sequenceFrame({ width, height }: Size, names: readonly string[])
   const lineHeight = fontSize + 3;
   // Titles get a second line unless the lifelines need the room.
   const titles = (height / (rows + 2) >= 1.4 * lineHeight ? 2 : 1) * lineHeight + 4;
-  const gap = clamp((height - titles) / (rows + 0.2), 1, MAX_GAP);
-  const top = Math.max(0, Math.round((height - titles - gap * (rows + 0.2)) / 2));
+  // The first lifeline has a lane for labels above it.
+  const lane = lineHeight / 2;
+  const gap = clamp((height - titles - lane) / rows, 1, MAX_GAP);
+  const top = Math.max(0, Math.round((height - titles - lane - gap * rows) / 2));
   const header = top + titles;
   const longest = Math.max(...names.map((name) => textWidth(name, fontSize + 1)));
   return {
     fontSize,
     lineHeight,
     left: Math.min(EDGE + BADGE + longest + 8, Math.round(width / 4)),
-    right: width - Math.round(clamp(width * 0.2, 72, 176)),
+    right: width - Math.round(clamp(width * 0.21, 84, 180)),
     top,
     header,
-    bottom: header + gap * (rows + 0.2),
+    bottom: header + lane + gap * rows,
     gap,
-    ys: names.map((_, row) => Math.round(header + gap * (row + 0.65))),
+    ys: names.map((_, row) => Math.round(header + lane + gap * (row + 0.5))),
     width,
   };
 }

@@ -77,14 +77,14 @@ export class CausalGrid {
     return this.settle(row, { boundary, slot: Math.max(0, slot) });
   }
 
-  /** Places a message that the row's latest event sends, in the first column of its phase that is still ahead. */
-  send(row: number, wanted: ColumnKind, index: number): GridPlace {
-    const place = this.placeOf(row);
+  /** Places a message that the event at `place` sends, in the first column of its phase that is still ahead. */
+  send(row: number, place: GridPlace, wanted: ColumnKind, index: number): GridPlace {
     const fits = ({ kind, title }: ColumnKind): boolean => kind === wanted.kind && title === wanted.title;
     let boundary = place.boundary;
     while (boundary < this.columns.length && !fits(this.columns[boundary]!)) boundary++;
     if (boundary === this.columns.length) this.open(wanted, index);
-    return this.settle(row, { boundary, slot: boundary === place.boundary ? Math.max(0, place.slot) : 0 });
+    const start = { boundary, slot: boundary === place.boundary ? Math.max(0, place.slot) : 0 };
+    return boundary < this.placeOf(row).boundary ? start : this.settle(row, start);
   }
 
   /** Places a fault of some rows after everything else. Consecutive faults of one kind share a column. */

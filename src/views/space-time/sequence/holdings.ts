@@ -6,9 +6,10 @@ import type { NodeId, World } from '../../../engine/world.ts';
 import { latestVotes } from '../../latest-votes.ts';
 import { type Hue, hueOfTone } from '../../epoch.ts';
 import { clockInWords } from '../../status-line.ts';
-import { type SequenceFrame, textWidth } from './frame.ts';
+import type { SequenceFrame } from './frame.ts';
+import { clipped, textWidth } from './text-width.ts';
 
-/** A small box. Without a hue, it is an empty slot. */
+/** A small box. Without a hue it is only text, and without text an empty slot. */
 export interface HeldChip {
   readonly text: string;
   readonly hue: Hue | undefined;
@@ -28,9 +29,10 @@ export interface HoldingOptions {
 }
 
 export const NOTHING_HELD: Holding = { chips: [], lines: [], says: '' };
+const THEREFORE: HeldChip = { text: '→', hue: undefined, isSolid: false };
 /** The distance from the lifelines, and a chip's padding and margin together, in px. */
-export const INDENT = 10;
-const CHIP = 9;
+export const INDENT = 8;
+const CHIP = 8;
 
 const roomIn = ({ width, right }: SequenceFrame): number => width - right - INDENT;
 
@@ -72,7 +74,8 @@ export function votesHeld(
     });
   }
   const title = `${name}s held`;
-  return { title: textWidth(title, frame.fontSize) <= roomIn(frame) ? title : `${name}s`, byNode };
+  const isShort = textWidth(title, frame.fontSize) > roomIn(frame);
+  return { title: isShort ? clipped(`${name}s`, roomIn(frame), frame.fontSize) : title, byNode };
 }
 
 function wordsHeld(heard: readonly Word[], decision: Word | undefined, frame: SequenceFrame): Holding {
@@ -81,7 +84,7 @@ function wordsHeld(heard: readonly Word[], decision: Word | undefined, frame: Se
     hue: hueOfTone(tone),
     isSolid,
   });
-  const result = decision ? [chipOf(decision, false, true)] : [];
+  const result = decision ? [THEREFORE, chipOf(decision, false, true)] : [];
   const initials = heard.map((word) => chipOf(word, true));
   const count = { text: `${heard.length} values`, hue: hueOfTone('plain'), isSolid: false };
   const choices = [
@@ -90,7 +93,7 @@ function wordsHeld(heard: readonly Word[], decision: Word | undefined, frame: Se
   ];
   const received = heard.length > 0 ? [`received ${heard.map(({ text }) => text).join(', ')}`] : [];
   return {
-    chips: choices.find((chips) => fit(chips, frame)) ?? (decision ? result : [count]),
+    chips: choices.find((chips) => fit(chips, frame)) ?? (decision ? result.slice(1) : [count]),
     lines: [],
     says: [...received, ...(decision ? [`decided ${decision.text}`] : [])].join(', '),
   };
@@ -100,7 +103,7 @@ function wordsHeld(heard: readonly Word[], decision: Word | undefined, frame: Se
 export function stateHeld(display: NodeDisplay, kind: string, frame: SequenceFrame): Holding {
   const { role, card, epoch, badge, result, heard, decision } = display;
   if (heard || decision) return wordsHeld(heard ?? [], decision, frame);
-  const fits = (text: string): boolean => textWidth(text, frame.fontSize) * 0.92 <= roomIn(frame);
+  const fits = (text: string): boolean => textWidth(text, frame.fontSize) <= roomIn(frame);
   // The titles of the columns already count the rounds.
   const isInRounds = epoch?.word === 'round';
   const clock = isInRounds ? '' : clockInWords(epoch);
@@ -119,7 +122,7 @@ export function stateHeld(display: NodeDisplay, kind: string, frame: SequenceFra
     .filter(({ texts }) => texts.length > 0);
   const says = [role, ...(card?.map(({ text }) => text) ?? [clock]), badge].filter(Boolean).join(', ');
   const lines = wordings.map(({ texts, isStrong }) => ({
-    text: texts.find(fits) ?? texts.at(-1)!,
+    text: texts.find(fits) ?? clipped(texts.at(-1)!, roomIn(frame), frame.fontSize),
     isStrong,
   }));
   if (lines.length < 2 || frame.gap >= 2 * frame.lineHeight + 2) return { chips: [], lines, says };

@@ -3,7 +3,8 @@
  * Lanes do not overlap and each is filled from left to right, so labels cannot collide.
  */
 import type { SequenceArrow } from './arrows.ts';
-import { type SequenceFrame, textWidth } from './frame.ts';
+import type { SequenceFrame } from './frame.ts';
+import { clipped, textWidth } from './text-width.ts';
 
 /** A box of one line, with its top left corner. */
 export interface ArrowLabel {
@@ -19,6 +20,8 @@ export interface ArrowLabel {
 const MAX_LABELS = 7;
 const PADDING = 3;
 const SPACING = 4;
+/** How much of a label that is pushed aside must still lie over its place. */
+const OVERLAP = 24;
 /** The distance from a lifeline, which clears the arrowheads and marks on it. */
 const CLEARANCE = 6;
 
@@ -90,24 +93,24 @@ function choose(arrows: readonly SequenceArrow[]): readonly Wanted[] {
 }
 
 /** Moves the labels of a lane apart. One that would stray from its arrow is left out. */
-function fill(lane: readonly ArrowLabel[], width: number, stray: number): readonly ArrowLabel[] {
+function fill(lane: readonly ArrowLabel[], width: number): readonly ArrowLabel[] {
   const placed: ArrowLabel[] = [];
   let right = width;
   // From the right, so that the latest labels are kept.
   for (const label of lane.toSorted((a, b) => b.x - a.x)) {
     const x = Math.min(label.x, right - label.width);
-    if (x < 0 || (placed.length > 0 && label.x - x > stray)) continue;
+    if (x < 0 || (placed.length > 0 && label.x - x > label.width - OVERLAP)) continue;
     placed.push({ ...label, x });
     right = x - SPACING;
   }
   return placed;
 }
 
-/** `only` labels that one arrow instead. `unit` is the width of a phase. */
+/** `only` labels that one arrow instead.  */
 export function labelsOf(
   arrows: readonly SequenceArrow[],
   { left, right, ys, gap, fontSize, lineHeight }: SequenceFrame,
-  unit: number,
+
   only?: SequenceArrow,
 ): readonly ArrowLabel[] {
   const hasTwoLanes = gap >= 2 * (lineHeight + CLEARANCE);
@@ -118,7 +121,7 @@ export function labelsOf(
       : [];
   const lanes = new Map<number, ArrowLabel[]>();
   for (const { arrows: group, at, above } of wanted) {
-    const { id, label: text, ink, fromRow, toRow, start, end } = group[0]!;
+    const { id, label, ink, fromRow, toRow, start, end } = group[0]!;
     const row = above ?? (at === 'start' ? fromRow : toRow);
     const isBelow =
       above === undefined && group.every((arrow) => (at === 'start' ? arrow.toRow : arrow.fromRow) < row);
@@ -127,9 +130,10 @@ export function labelsOf(
       ? ys[row]! + (isBelow ? CLEARANCE : -CLEARANCE - lineHeight)
       : // The lane below a lifeline is the one above the next.
         ys[isBelow && hasRoomBelow ? row + 1 : row]! - Math.round((gap + lineHeight) / 2);
-    const width = Math.min(textWidth(text, fontSize) + 2 * PADDING, right - left);
+    const text = clipped(label, right - left - 2 * PADDING, fontSize);
+    const width = textWidth(text, fontSize) + 2 * PADDING;
     const x = Math.max(0, at === 'start' ? start.x + PADDING : end.x - 0.7 * width);
     lanes.set(y, [...(lanes.get(y) ?? []), { id, text, ink, x, y, width }]);
   }
-  return [...lanes.values()].flatMap((lane) => fill(lane, right - left, unit / 2));
+  return [...lanes.values()].flatMap((lane) => fill(lane, right - left));
 }

@@ -1,6 +1,7 @@
 /** Chooses the bands that fit, and maps places to px from the left end of the lifelines. */
 import type { MomentSpan } from '../../marks.ts';
-import { type SequenceFrame, textWidth } from './frame.ts';
+import type { SequenceFrame } from './frame.ts';
+import { textWidth } from './text-width.ts';
 import { type GridBand, type GridPlace, isRoutine, MIDDLE } from './grid.ts';
 import type { Traces } from './stretch.ts';
 
@@ -22,7 +23,7 @@ export interface SequenceScale {
 }
 
 /** Widths of a phase in units of the font size: the least, the least with which earlier steps are added, and the most. */
-const [NARROWEST, COMFORTABLE, WIDEST] = [4.6, 7, 18];
+const [NARROWEST, COMFORTABLE, WIDEST] = [4.6, 6.4, 18];
 /** The rest are fractions of a phase's width. */
 const FAULT = 0.62;
 /** The room for the slots on either side of a boundary. */
@@ -54,7 +55,7 @@ function windowOf(
   const roomAt = (unit: number): number => Math.max(2, width / unit - SLOTS);
   const now = present.grid.bands;
   if (!whole || !step) {
-    const room = Math.max(3, Math.floor(roomAt((COMFORTABLE + 1) * fontSize)));
+    const room = Math.max(3, Math.floor(roomAt(COMFORTABLE * fontSize)));
     return { first: firstFitting(now, room), unit: width / (room + SLOTS) };
   }
   const all = whole.grid.bands;
@@ -72,13 +73,15 @@ function windowOf(
     ...pieces.map((piece) => Math.min(textWidth(piece, fontSize), COMFORTABLE * fontSize)),
   );
   const context = firstFitting(all, Math.max(3, roomAt(COMFORTABLE * fontSize)));
-  const wanted = own < 0 ? context : Math.min(own, context);
+  // The band before its own is kept, so that a step never opens on empty lifelines.
+  const wanted =
+    own < 0 ? context : Math.min(Math.max(0, own - Number(all[own]!.since > step.from)), context);
   const room = Math.min(
     Math.max(sum(all.slice(wanted)), roomAt(WIDEST * fontSize)),
     Math.max(3, roomAt(narrowest)),
   );
-  // A step that does not fit scrolls once the present reaches the right edge.
-  const first = Math.max(Math.min(wanted, Math.max(0, now.length - 1)), firstFitting(now, room));
+  // A step that does not fit scrolls like a run without steps.
+  const first = sum(all.slice(wanted)) > room ? firstFitting(now, room) : Math.min(wanted, now.length);
   return { first, unit: width / (room + SLOTS) };
 }
 
@@ -105,7 +108,7 @@ export function sequenceScale(
     x += width;
   }
   boundaries.push(x);
-  const firstColumn = bands[0]?.band.first ?? 0;
+  const firstColumn = bands[0]?.band.first ?? (grid.bands.at(-1)?.last ?? -1) + 1;
   const slots = SLOTS * unit;
   const pitch = Math.min(9, slots / grid.lead);
   const xOf = ({ boundary, slot }: GridPlace): number => {

@@ -6,12 +6,13 @@ import type { Hue } from '../../epoch.ts';
 import type { Marks } from '../../marks.ts';
 import type { Size } from '../../size.ts';
 import { arrowsOf, type SequenceArrow } from './arrows.ts';
-import { type SequenceFrame, sequenceFrame, textWidth } from './frame.ts';
+import { type SequenceFrame, sequenceFrame } from './frame.ts';
 import { type ColumnKind, type GridBand, isRoutine } from './grid.ts';
 import { type Holding, NOTHING_HELD, stateHeld, votesHeld } from './holdings.ts';
 import { rowOrder } from './rows.ts';
 import { piecesOf, type PlacedBand, type SequenceScale, sequenceScale } from './scale.ts';
 import { tracesAt } from './stretch.ts';
+import { clipped, textWidth } from './text-width.ts';
 import type { Trace, TracedInterval, TracedMark } from './trace.ts';
 
 export interface Lifeline {
@@ -82,20 +83,27 @@ export interface SequenceOptions extends Pick<Marks, 'step' | 'stop' | 'hidesHin
 
 const CRASHED: Holding = { chips: [], lines: [{ text: 'crashed', isStrong: false }], says: 'crashed' };
 
-/** Breaks a title into the lines that the header has. */
+/** Fits a title into the lines that the header has. */
 function linesOf(
   title: string,
+  kind: ColumnKind['kind'],
   width: number,
   { fontSize, lineHeight, top, header }: SequenceFrame,
 ): readonly string[] {
-  const fits = (text: string): boolean => textWidth(text, fontSize) * 0.94 <= width;
+  const fits = (text: string): boolean => textWidth(text, fontSize) <= width;
+  if (fits(title)) return [title];
+  // The symbol of a fault is clearer than half its name.
+  if (kind === 'fault') return [];
+  if (kind !== 'phase' && !fits(piecesOf(title)[0]!.trim())) return [title.replace(/^\S+/, '♥')];
   const pieces = piecesOf(title);
-  if (fits(title) || pieces.length < 2 || header - top < 2 * lineHeight) return [title];
+  if (pieces.length < 2 || header - top < 2 * lineHeight) return [clipped(title, width, fontSize)];
   const at = Math.max(
     1,
     pieces.findLastIndex((_, i) => fits(pieces.slice(0, i).join('').trim())),
   );
-  return [pieces.slice(0, at).join('').trim(), pieces.slice(at).join('')];
+  return [pieces.slice(0, at).join('').trim(), pieces.slice(at).join('')].map((line) =>
+    clipped(line, width, fontSize),
+  );
 }
 
 /** The column with most of the stop's messages, or else that of the latest event. */
@@ -128,7 +136,7 @@ function bandsOf(
       key: `${since} ${band.title}`,
       kind,
       title,
-      lines: linesOf(title, width, frame),
+      lines: linesOf(title, kind, width, frame),
       x,
       width,
       columns: [first, last],
@@ -174,7 +182,16 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
   const traces = tracesAt({ branch, viewModel, viewpoint }, index, step);
   const trace = traces.present;
   const scale = sequenceScale(traces, step, frame);
-  const arrows = arrowsOf(trace, { viewModel, scale, rowOf, yOf, stop, hidesHints, viewpoint });
+  const arrows = arrowsOf(trace, {
+    viewModel,
+    scale,
+    rowOf,
+    yOf,
+    cuts: world.cuts,
+    stop,
+    hidesHints,
+    viewpoint,
+  });
   const votes = votesHeld(protocol, world, { frame, hidesHints, viewpoint });
 
   const lifelines = order.map((at): Lifeline => {

@@ -20,12 +20,13 @@ export interface TracedMessage {
   readonly from: number;
   readonly to: number;
   readonly column: ColumnKind;
-  /** Its boundary is -1 if it was sent before the stretch. */
+
   readonly start: GridPlace;
   /** The indexes of the moments at which it was sent, and last sent, changed or ended. */
   readonly sent: number;
   touched: number;
-  end?: { readonly how: MessageEnd; readonly place: GridPlace };
+  /** `cuts` are the sender's cut links at that time. */
+  end?: { readonly how: MessageEnd; readonly place: GridPlace; readonly cuts: number };
   isDelayed: boolean;
   readonly isCopy: boolean;
   /** A Byzantine node constructed it. */
@@ -56,7 +57,6 @@ export interface TraceSource {
   readonly viewpoint?: NodeId | undefined;
 }
 
-const EARLIER: GridPlace = { boundary: -1, slot: 0 };
 const HEARTBEATS = 'heartbeats';
 
 export class Trace {
@@ -80,7 +80,8 @@ export class Trace {
     this.source = source;
     this.start = this.index = start;
     this.grid = new CausalGrid(world.nodes.length);
-    for (const message of world.inFlight) this.add(message, world, undefined, EARLIER);
+    for (const message of world.inFlight.toSorted((a, b) => a.sentAt - b.sentAt))
+      this.add(message, world, this.grid.placeOf(world.setup.cluster.index.get(message.from)!));
     for (const node of world.nodes.keys()) this.readRole(node, world, undefined);
     this.readCuts(world, undefined);
   }
@@ -136,7 +137,7 @@ export class Trace {
         how === 'lost'
           ? this.grid.arrival(node, start.boundary, isDelayed)
           : this.grid.receive(node, start.boundary, isDelayed, sent.length > 0);
-      traced.end = { how, place };
+      traced.end = { how, place, cuts: world.cuts[traced.from]! };
       traced.touched = index;
       if (how !== 'lost' && !isRoutine(traced.column)) this.grid.noteEvent();
     }
@@ -146,7 +147,7 @@ export class Trace {
   private readChange({ kind }: Action, message: Message, world: World, sent: readonly Message[]): void {
     const traced = this.inFlight.get(message.id);
     if (!traced) return;
-    for (const copy of sent) this.add(copy, world, traced.column, traced.start, true);
+    for (const copy of sent) this.add(copy, world, traced.start, undefined, traced);
     traced.message = findInFlight(world, message.id)!;
     traced.display = this.source.viewModel.messageDisplay(traced.message, world);
     traced.isDelayed ||= kind === 'delay';
@@ -212,11 +213,11 @@ export class Trace {
       .filter(({ from, to }) => this.isSeen(from) || this.isSeen(to))
       .map((message) => ({ message, rank: this.phaseIndex(message) }))
       .sort((a, b) => a.rank - b.rank || a.message.body.type.localeCompare(b.message.body.type));
-    const earlier: Message[] = [];
+    const first = this.messages.length;
     for (const { message } of columns) {
-      const isCopy = earlier.some(({ to, body }) => to === message.to && body === message.body);
-      earlier.push(message);
-      this.add(message, world, undefined, undefined, isCopy, cause);
+      const isSame = (other: TracedMessage): boolean =>
+        other.message.to === message.to && other.message.body === message.body;
+      this.add(message, world, place, cause, this.messages.slice(first).find(isSame));
     }
     if (!this.isSeen(id)) return;
     if (state !== before.nodes[node]!.state) {
@@ -265,20 +266,21 @@ export class Trace {
     return kind === 'leads' && ongoing?.kind !== 'leads';
   }
 
+  /** Adds a message that the event at `place` sends. It may answer `cause`, or duplicate `original`. */
   private add(
     message: Message,
     world: World,
-    known: ColumnKind | undefined,
-    given: GridPlace | undefined,
-    isCopy = false,
+    place: GridPlace,
     cause?: TracedMessage,
+    original?: TracedMessage,
   ): void {
     if (!this.isSeen(message.from) && !this.isSeen(message.to)) return;
     const { index } = world.setup.cluster;
     const [from, to] = [index.get(message.from)!, index.get(message.to)!];
     const display = this.source.viewModel.messageDisplay(message, world);
-    const column = known ?? this.columnOf(message, display, cause);
-    const start = given ?? this.grid.send(from, column, this.index);
+    const column = original?.column ?? this.columnOf(message, display, cause);
+    const isCopy = original !== undefined;
+    const start = original?.start ?? this.grid.send(from, place, column, this.index);
     const [sent, touched] = [this.index, this.index];
     const isForged = sent > this.start && this.source.branch.moments[sent]!.action?.kind === 'forge';
     const traced = {

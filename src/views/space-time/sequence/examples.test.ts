@@ -1,0 +1,239 @@
+/** What the sequence diagram shows of particular runs. */
+import { describe, expect, it } from 'vitest';
+import { act, advance, latest, type Run, startRun, tick } from '../../../drivers/run.ts';
+import { setupOf } from '../../../drivers/setup.ts';
+import { partitionLinks } from '../../../engine/action.ts';
+import type { Protocol } from '../../../engine/protocol.ts';
+import { languageOf } from '../../../lesson/language/script.ts';
+import { generals } from '../../../protocols/generals/generals.ts';
+import { paxos } from '../../../protocols/paxos/paxos.ts';
+import { pbft } from '../../../protocols/pbft/pbft.ts';
+import { raft } from '../../../protocols/raft/raft.ts';
+import { describeSequence } from './description.ts';
+import { labelsOf } from './labels.ts';
+import { type SequenceOptions, type SequenceScene, sequenceScene } from './scene.ts';
+import { tracesAt } from './stretch.ts';
+
+function play(run: Run, text: string): void {
+  const line = languageOf(run.protocol).action(text, { nodes: latest(run).world.setup.cluster.ids });
+  if (!line.ok) throw new Error(line.message);
+  line.play(run, 0);
+}
+
+function played(
+  protocol: Protocol,
+  nodes: Readonly<Record<string, number>>,
+  ...lines: readonly string[]
+): Run {
+  const network = { latencyMin: 10, latencyMax: 10 };
+  const run = startRun(protocol, setupOf(protocol, { nodes, network, held: protocol !== raft }));
+  for (const line of lines) play(run, line);
+  return run;
+}
+
+const sceneOf = (run: Run, more: Partial<SequenceOptions> = {}): SequenceScene =>
+  sequenceScene({
+    protocol: run.protocol,
+    branch: run.branch,
+    index: latest(run).index,
+    size: { width: 900, height: 500 },
+    ...more,
+  });
+const titles = ({ bands }: SequenceScene): readonly string[] => bands.map(({ title }) => title);
+const labels = ({ arrows, frame }: SequenceScene): readonly string[] =>
+  labelsOf(arrows, frame)
+    .map(({ text }) => text)
+    .toSorted();
+const held = ({ lifelines }: SequenceScene, id: string): readonly string[] =>
+  lifelines.find((one) => one.id === id)!.holding.chips.map(({ text }) => text);
+
+describe('PBFT', () => {
+  const commit = [
+    'submit X=1 to C1',
+    'S1 receives REQUEST from C1',
+    'every node receives PRE-PREPARE from S1',
+    'every node receives PREPARE from every node',
+    'S2 receives COMMIT from S1',
+    'S3 receives COMMIT from S1 S2',
+  ];
+  const nodes = { server: 4, client: 1 };
+
+  it('is the figure of the paper: the client on top, and five phases of equal width', () => {
+    const scene = sceneOf(played(pbft, nodes, ...commit, 'settle'));
+    expect(scene.lifelines.map(({ id, badge }) => badge ?? id)).toEqual(['C1', 'crown', 'S2', 'S3', 'S4']);
+    expect(titles(scene)).toEqual(['request', 'pre-prepare', 'prepare', 'commit', 'reply']);
+    expect(new Set(scene.bands.map(({ width }) => width)).size).toBe(1);
+    expect(scene.arrows).toHaveLength(29);
+  });
+
+  it('keeps every arrow in place throughout a step', () => {
+    const run = played(pbft, nodes, ...commit, 'settle');
+    const step = { from: 0, to: latest(run).index };
+    const ended = (index: number) =>
+      sceneOf(run, { step, index })
+        .arrows.filter(({ state }) => state !== 'in flight')
+        .map(({ id, start, end }) => ({ id, start, end }));
+    const all = ended(step.to);
+    for (let index = 0; index < step.to; index++)
+      expect(all).toEqual(expect.arrayContaining([...ended(index)]));
+  });
+
+  it('shows the COMMITs held, and no empty slot or decision while a question is open', () => {
+    const run = played(pbft, nodes, ...commit);
+    const [told, asked] = [sceneOf(run), sceneOf(run, { hidesHints: true })];
+    expect(told.heldTitle).toBe('COMMITs held');
+    expect([held(told, 'S2'), held(told, 'S3')]).toEqual([
+      ['S1', 'S2', ''],
+      ['S1', 'S2', 'S3'],
+    ]);
+    expect(told.marks.map(({ kind, node }) => `${node} ${kind}`)).toEqual(['S3 settled']);
+    expect(held(asked, 'S2')).toEqual(['S1', 'S2']);
+    expect(asked.marks).toEqual([]);
+    expect(asked.lifelines.flatMap(({ holding }) => holding.chips).some(({ isSolid }) => isSolid)).toBe(
+      false,
+    );
+    expect(asked.lifelines.map(({ says }) => says).join()).not.toContain('missing');
+  });
+});
+
+describe('Paxos', () => {
+  const nodes = { proposer: 1, acceptor: 3 };
+
+  it('shows lost, delayed and duplicated messages, and one that reaches a crashed node', () => {
+    const run = played(paxos, nodes, 'propose cat by P1');
+    const [a, b, c] = ['A1', 'A2', 'A3'].map(
+      (id) => latest(run).world.inFlight.find(({ to }) => to === id)!.id,
+    );
+    act(run, { kind: 'duplicate', message: a! });
+    act(run, { kind: 'drop', message: b! });
+    act(run, { kind: 'delay', message: c!, by: 50 });
+    act(run, { kind: 'crash', node: 'A3' });
+    advance(run, 100);
+    const scene = sceneOf(run);
+    const prepares = scene.arrows.filter(({ column }) => column === 0);
+    expect(prepares.map(({ state, notes }) => [state, ...notes].join(' ')).toSorted()).toEqual([
+      'delivered',
+      'delivered duplicate',
+      'lost',
+      'unheard delayed',
+    ]);
+    const crash = scene.marks.find(({ kind }) => kind === 'crash')!;
+    expect(prepares.find(({ state }) => state === 'unheard')!.end.x).toBeGreaterThan(crash.x);
+    expect(describeSequence(scene).slice(0, 2)).toEqual([
+      'Prepare: P1 sends prepare 1 to A1, A2 (lost), A3 (delayed, down) and A1 (duplicate).',
+      'crash: A3 crashes.',
+    ]);
+  });
+
+  it('does not reveal that a message will be lost while a question is open', () => {
+    const run = played(paxos, nodes, 'partition P1 A1 A2 | A3', 'propose cat by P1');
+    const reaches = (hidesHints: boolean) =>
+      new Set(sceneOf(run, { hidesHints }).arrows.map(({ reach }) => reach.join())).size;
+    expect([reaches(false), reaches(true)]).toEqual([2, 1]);
+  });
+
+  it('labels a broadcast once, emphasizes the stop and fades what came before', () => {
+    const run = played(paxos, nodes, 'propose cat by P1', 'A1 A2 A3 receive Prepare from P1');
+    const from = latest(run).index;
+    play(run, 'P1 receives Promise from A1 A2 A3');
+    const scene = sceneOf(run, { stop: { from, to: latest(run).index } });
+    expect(labels(scene)).toEqual(['accept 1 cat', 'promise 1 · nothing']);
+    expect(new Set(scene.arrows.map(({ column, emphasis }) => `${column} ${emphasis}`))).toEqual(
+      new Set(['0 earlier', '1 stop', '2 stop']),
+    );
+  });
+
+  it('begins again after a reset', () => {
+    expect(
+      titles(sceneOf(played(paxos, nodes, 'propose cat by P1', 'settle', 'reset', 'propose dog by P1'))),
+    ).toEqual(['Prepare']);
+  });
+});
+
+describe('the generals', () => {
+  const rounds = ['begin', 'settle', 'next round', 'settle'];
+  const loyal = played(
+    generals,
+    { commander: 1, lieutenant: 2 },
+    'L2 turns traitor and says RETREAT',
+    ...rounds,
+  );
+  const treacherous = played(
+    generals,
+    { commander: 1, lieutenant: 2 },
+    'C turns traitor and tells L1 ATTACK, L2 RETREAT',
+    ...rounds,
+  );
+
+  it('show the traitor, its lies and every order', () => {
+    const scene = sceneOf(treacherous);
+    expect(titles(scene)).toEqual(['round 1', 'round 2']);
+    expect(scene.lifelines.map(({ badge }) => badge)).toEqual(['dagger', undefined, undefined]);
+    expect(scene.arrows.filter(({ notes }) => notes.includes('forged')).map(({ label }) => label)).toEqual([
+      'RETREAT',
+    ]);
+    expect(labels(scene)).toEqual(['ATTACK', 'ATTACK', 'RETREAT', 'RETREAT']);
+  });
+
+  it('look the same to L1 in the two runs that it cannot tell apart', () => {
+    const [left, right] = [loyal, treacherous].map((run) => {
+      const { arrows, ...rest } = sceneOf(run, { viewpoint: 'L1' });
+      return { ...rest, arrows: arrows.map((arrow) => ({ ...arrow, touched: 0 })) };
+    });
+    expect(left!.arrows).toHaveLength(3);
+    expect(left).toEqual(right);
+  });
+});
+
+describe('Raft', () => {
+  const nodes = { server: 5 };
+
+  it('folds rounds of heartbeats, so that the election stays in view', () => {
+    const run = played(raft, nodes, 'elect S1', 'wait 600ms');
+    const scene = sceneOf(run);
+    expect(titles(scene).slice(0, 2)).toEqual(['RequestVote', 'votes']);
+    expect(titles(scene).at(-1)).toMatch(/^heartbeats ×\d+$/);
+    expect(scene.bands.length).toBeLessThanOrEqual(4);
+    expect(scene.marks.map(({ kind, node }) => `${node} ${kind}`)).toEqual(['S1 timeout', 'S1 leads']);
+  });
+
+  it('encloses the lifelines that a partition cuts off, adjacent ones together', () => {
+    const run = played(raft, nodes);
+    act(run, {
+      kind: 'cut',
+      links: partitionLinks([
+        ['S1', 'S2'],
+        ['S3', 'S4', 'S5'],
+      ]),
+    });
+    act(run, { kind: 'heal' });
+    act(run, {
+      kind: 'cut',
+      links: partitionLinks([
+        ['S1', 'S3'],
+        ['S2', 'S4', 'S5'],
+      ]),
+    });
+    const scene = sceneOf(run);
+    const row = (y: number): string => scene.lifelines.find((one) => one.y === y)!.id;
+    expect(titles(scene)).toEqual(['partition', 'heal', 'partition']);
+    expect(scene.intervals.map(({ top, bottom }) => `${row(top)}-${row(bottom)}`)).toEqual([
+      'S1-S2',
+      'S1-S1',
+      'S3-S3',
+    ]);
+  });
+
+  it('reads a bounded stretch however long the run is', () => {
+    const run = played(raft, nodes);
+    while (latest(run).index < 20_000) tick(run);
+    for (const index of [1_000, 10_007, 20_000]) {
+      const { present } = tracesAt({ branch: run.branch, viewModel: raft.viewModel }, index, {
+        from: 0,
+        to: 20_000,
+      });
+      expect(index - present.start).toBeLessThanOrEqual(300);
+      expect(sceneOf(run, { index }).arrows.length).toBeLessThanOrEqual(16);
+    }
+  });
+});
