@@ -181,6 +181,7 @@ const appFolders = Object.values({
     'editor',
     'lectures',
     'assign',
+    'teach',
     'home',
     'summary',
   ],

@@ -4,6 +4,8 @@ import { readRoute, type Route, writeRoute } from './route.ts';
 
 const routes: readonly Route[] = [
   { page: 'front' },
+  { page: 'front', isAtCourse: true },
+  { page: 'teach' },
   { page: 'short', link: '1.wxFB4LIAajwA.kAIz' },
   { page: 'handout', lesson: 'raft-log-repair', notes: false, seen: false },
   { page: 'handout', lesson: 'shuttle', notes: true, seen: true },

@@ -14,7 +14,9 @@ export interface SideRoute {
 
 /** A page and its parameters. */
 export type Route =
-  | { readonly page: 'front' }
+  /** The home page, which `#/learn` opens at its list of lessons. */
+  | { readonly page: 'front'; readonly isAtCourse?: true }
+  | { readonly page: 'teach' }
   | {
       readonly page: 'lab';
       readonly protocol: string;
@@ -140,6 +142,8 @@ export function readRoute(hash: string): Route {
   switch (page) {
     case undefined:
       return { page: 'front' };
+    case 'learn':
+      return { page: 'front', isAtCourse: true };
     case 'lab':
       return {
         page,
@@ -187,6 +191,7 @@ export function readRoute(hash: string): Route {
     case 'notices':
     case 'cost':
     case 'papers':
+    case 'teach':
       return { page };
     case 'quorums':
       return { page, servers: a, groups: b };
@@ -225,12 +230,14 @@ export function readRoute(hash: string): Route {
 export function writeRoute(route: Route): string {
   switch (route.page) {
     case 'front':
+      return route.isAtCourse ? '#/learn' : '#/';
     case 'lost':
       return '#/';
     case 'again':
     case 'notices':
     case 'cost':
     case 'papers':
+    case 'teach':
       return `#/${route.page}`;
     case 'quorums':
       return `#/quorums${route.servers ? `/${route.servers}/${route.groups ?? ''}` : ''}`;

@@ -16,7 +16,7 @@ export function AssignPage({ path }: { readonly path: readonly string[] }): Reac
   useTitle(page.title);
   return (
     <>
-      <Header crumbs={['Assignments']} />
+      <Header section="Teach" crumbs={['Assignments']} />
       <main id="main" className="lecture-page">
         <div className="assign-title flow">
           <h1>{page.title}</h1>

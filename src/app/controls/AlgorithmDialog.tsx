@@ -1,5 +1,5 @@
 /** A lesson's whole algorithm, with the lines that its stop ran. */
-import { type ReactElement, useEffect, useRef } from 'react';
+import { type ReactElement } from 'react';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
@@ -18,19 +18,13 @@ export function AlgorithmDialog({ lessonPlayer, onRules, onClose }: AlgorithmDia
   const { protocol } = player;
   const { procedures } =
     useStopTrace(lessonPlayer) ?? traceOf(protocol, undefined, player.moment().world.off);
-  const root = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    [...root.current!.querySelectorAll('[data-running]')].at(-1)?.scrollIntoView({ block: 'nearest' });
-  }, []);
   return (
-    <Dialog title={`The algorithm: ${protocol.title}`} onClose={onClose}>
-      <div ref={root}>
-        <p className="detail">After {protocol.cite}, without extensions.</p>
-        <AlgorithmView procedures={procedures} />
-        <p className="dialog-buttons">
-          <Button onClick={onRules}>All rules and switches</Button>
-        </p>
-      </div>
+    <Dialog title={`The algorithm: ${protocol.title}`} onClose={onClose} wide>
+      <p className="detail">After {protocol.cite}, without extensions.</p>
+      <AlgorithmView procedures={procedures} />
+      <p className="dialog-buttons">
+        <Button onClick={onRules}>All rules and switches</Button>
+      </p>
     </Dialog>
   );
 }

@@ -85,7 +85,7 @@ export function CostPage(): ReactElement {
   const here = subjects.filter((subject) => isCounted(subject, n, fault));
   return (
     <>
-      <Header crumbs={['Protocol costs']} />
+      <Header section="Lab" crumbs={['Protocol costs']} />
       <main className="cost" id="main">
         <div className="cost-figures">
           <section aria-label={diagramTitle(n)}>

@@ -43,7 +43,7 @@ export function StartPage({ onImported }: { readonly onImported: (markdown: stri
 
   return (
     <div className="write-start">
-      <Header crumbs={['Write']} />
+      <Header section="Teach" crumbs={['Write']} />
       <main id="main">
         <h1>Write a lesson</h1>
         <p className="write-lead">

@@ -12,6 +12,7 @@ import { NetworkView } from '../../views/network/View.tsx';
 import type { Selection } from '../../views/selection.ts';
 import { Announcer } from '../workbench/Announcer.tsx';
 import { ThemeButton } from '../shell/Header.tsx';
+import { Navigation } from '../shell/Navigation.tsx';
 import { OfflineMark } from './OfflineMark.tsx';
 import { usePlayer, useQuorums, useTitle } from '../workbench/hooks.ts';
 import { writeRoute } from '../../links/route.ts';
@@ -37,7 +38,13 @@ function currentLeader(player: Player): NodeId | undefined {
   return crowned[0]?.id;
 }
 
-export function HomePage({ protocol }: { readonly protocol: Protocol }): ReactElement {
+interface HomePageProps {
+  readonly protocol: Protocol;
+  /** Opens at the list of lessons. */
+  readonly isAtCourse: boolean;
+}
+
+export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement {
   const [player] = useState(() => createPlayer(openDemoCluster(protocol)));
   const { moment, event, playing } = usePlayer(player);
   const quorums = useQuorums(player);
@@ -45,6 +52,11 @@ export function HomePage({ protocol }: { readonly protocol: Protocol }): ReactEl
   const [fallen, setFallen] = useState<{ readonly who: NodeId; readonly epoch: number }>();
   const figure = useRef<HTMLDivElement>(null);
   useTitle('');
+  useEffect(() => {
+    const list = isAtCourse ? document.getElementById('course') : null;
+    list?.scrollIntoView();
+    list?.focus({ preventScroll: true });
+  }, [isAtCourse]);
   useEffect(() => {
     if (!window.matchMedia('(prefers-reduced-motion: reduce)').matches) player.play();
     return () => player.close();
@@ -94,15 +106,7 @@ export function HomePage({ protocol }: { readonly protocol: Protocol }): ReactEl
         <a className="header-name" href="#/">
           Parley
         </a>
-        <nav aria-label="Main navigation" className="front-nav">
-          <a href="#course" onClick={toCourse}>
-            Lessons
-          </a>
-          <a href="#/lab/raft/five">Lab</a>
-          <a href="#/practice">Practice</a>
-          <a href="#/glossary">Glossary</a>
-          <a href="#/write">Write</a>
-        </nav>
+        <Navigation />
         <div className="front-tools">
           <Button icon="search" kbd="Ctrl K" onClick={() => searchStore.setState(true)}>
             Search
@@ -209,13 +213,6 @@ export function HomePage({ protocol }: { readonly protocol: Protocol }): ReactEl
       <Announcer player={player} />
     </div>
   );
-}
-
-function toCourse(event: { preventDefault: () => void }): void {
-  event.preventDefault();
-  const course = document.getElementById('course');
-  course?.scrollIntoView({ behavior: 'smooth' });
-  course?.focus({ preventScroll: true });
 }
 
 /** The number of questions due for review. */

@@ -52,7 +52,7 @@ export function LectureList(): ReactElement {
     );
   return (
     <>
-      <Header crumbs={['Lectures']} />
+      <Header section="Teach" crumbs={['Lectures']} />
       <main id="main" className="lecture-page">
         <h1>Lectures</h1>
         <p>

@@ -25,7 +25,7 @@ function TopicList({ error }: { readonly error: string | undefined }): ReactElem
   const [seed] = useState(() => 1000 + Math.floor(Math.random() * 900_000));
   return (
     <>
-      <Header crumbs={['Practice']} />
+      <Header section="Practice" crumbs={['Practice']} />
       <main className="practice" id="main">
         <h1>Practice problems</h1>
         {error !== undefined && (
@@ -86,7 +86,7 @@ function ProblemPage({ problem }: { readonly problem: GeneratedProblem }): React
   useTitle(title);
   return (
     <>
-      <Header crumbs={['Practice', problemKinds[kind].title]} />
+      <Header section="Practice" crumbs={['Practice', problemKinds[kind].title]} />
       <main className="practice" id="main">
         <h1>{title}</h1>
         <ProblemForm

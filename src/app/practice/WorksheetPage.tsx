@@ -64,7 +64,7 @@ export function WorksheetPage({ initial }: { readonly initial: Worksheet }): Rea
     : `The seed must be a whole number from 1 to ${MAX_SEED}.`;
   return (
     <>
-      <Header crumbs={['Practice', 'Worksheet']} />
+      <Header section="Practice" crumbs={['Practice', 'Worksheet']} />
       <main className="practice worksheet" id="main">
         <div className="worksheet-tools">
           <h1>Print a worksheet</h1>

@@ -90,7 +90,7 @@ export function QuorumsPage({
   const count = (next: number): void => change({ n: next, quorums: majority(next) });
   return (
     <>
-      <Header crumbs={['Design a quorum system']} />
+      <Header section="Lab" crumbs={['Design a quorum system']} />
       <main className="quorums" id="main">
         <section className="quorums-board" aria-label="Servers and quorums">
           <QuorumFigure n={n} quorums={quorums} draft={draft} onPress={(i) => setDraft(draft ^ (1 << i))} />

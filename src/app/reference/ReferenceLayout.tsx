@@ -61,7 +61,7 @@ export function ReferenceLayout({ title, kind, target, lang, children }: Referen
   useLightPrint();
   return (
     <div className="reference">
-      <Header crumbs={kind ? [kind, title] : [title]} />
+      <Header section="Learn" crumbs={kind ? [kind, title] : [title]} />
       <main id="main" lang={lang}>
         <h1>{title}</h1>
         {children}

@@ -67,7 +67,7 @@ export function App(): ReactElement {
 function Page({ route }: { readonly route: Route }): ReactElement {
   switch (route.page) {
     case 'front':
-      return <FrontLoader />;
+      return <FrontLoader isAtCourse={route.isAtCourse === true} />;
     case 'lesson':
     case 'end':
     case 'article':
@@ -86,10 +86,10 @@ function Page({ route }: { readonly route: Route }): ReactElement {
 }
 
 /** The home page needs Raft for its demo. */
-function FrontLoader(): ReactElement {
+function FrontLoader({ isAtCourse }: { readonly isAtCourse: boolean }): ReactElement {
   const protocol = useLoaded('raft', loadWithFigure, HomePage);
   if (protocol === 'failed') return <LoadFailure what={protocols.raft!.title} />;
-  return protocol ? <HomePage protocol={protocol} /> : <Waiting />;
+  return protocol ? <HomePage protocol={protocol} isAtCourse={isAtCourse} /> : <Waiting />;
 }
 
 /** Resumes a reopened lesson at the saved position, unless it is embedded or presented. */

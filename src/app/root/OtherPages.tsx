@@ -26,6 +26,7 @@ const JoinPage =
     : NoClassServer;
 const LecturesPage = fetched(async () => (await import('../lectures/LecturesPage.tsx')).LecturesPage);
 const AssignPage = fetched(async () => (await import('../assign/AssignPage.tsx')).AssignPage);
+const TeachPage = fetched(async () => (await import('../teach/TeachPage.tsx')).TeachPage);
 const CostPage = fetched(async () => (await import('../cost/CostPage.tsx')).CostPage);
 const WritePage = fetched(async () => (await import('../editor/WritePage.tsx')).WritePage);
 const ShortPage = fetched(async () => (await import('../share/link/ShortPage.tsx')).ShortPage);
@@ -62,6 +63,8 @@ export function OtherPages({ route }: { readonly route: OtherRoute }): ReactElem
       return <QuorumsPage route={route} />;
     case 'again':
       return <ReviewPage />;
+    case 'teach':
+      return <TeachPage />;
     case 'papers':
       return <PapersPage />;
     case 'short':

@@ -55,6 +55,12 @@ export const TOOL_PAGES: readonly PageLink[] = [
     keywords: 'complexity performance',
   },
   {
+    title: 'Teach',
+    says: 'Lectures, voting, assignments and handouts.',
+    href: '#/teach',
+    keywords: 'lecturer instructor class projector present',
+  },
+  {
     title: 'Lectures',
     says: 'Build and present your own lecture.',
     href: '#/lectures',

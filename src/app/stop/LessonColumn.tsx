@@ -93,16 +93,18 @@ export function LessonColumn({
           </p>
         )}
         <LinkedTerms lesson={lesson}>
-          <article ref={prose} className="lesson-prose" lang={lesson.lang} key={step.id}>
-            <h1>{step.title}</h1>
-            <StepBlocks lessonPlayer={lessonPlayer} withClaims={withClaims} />
-          </article>
-          {hasAlgorithm && player.protocol.pseudocode ? (
-            <StopAlgorithm {...{ lessonPlayer, onWholeAlgorithm }} instead={firedRules} />
-          ) : (
-            firedRules
-          )}
-          <NotesSoFar lessonPlayer={lessonPlayer} />
+          <div>
+            <article ref={prose} className="lesson-prose" lang={lesson.lang} key={step.id}>
+              <h1>{step.title}</h1>
+              <StepBlocks lessonPlayer={lessonPlayer} withClaims={withClaims} />
+            </article>
+            {hasAlgorithm && player.protocol.pseudocode ? (
+              <StopAlgorithm {...{ lessonPlayer, onWholeAlgorithm }} instead={firedRules} />
+            ) : (
+              firedRules
+            )}
+            <NotesSoFar lessonPlayer={lessonPlayer} />
+          </div>
         </LinkedTerms>
       </div>
       {onRestart && !isWhatIf && (

@@ -31,7 +31,10 @@ function scrollPage(main: Element, article: Element, heading: Element | undefine
     else pictureEnd = Math.max(pictureEnd, box.bottom);
   }
   const offsetOf = (element: Element): number => boxOf(element).top - top - MARGIN;
-  const starts = [article.parentElement!, ...blocks.slice(0, blocks.indexOf(first) + 1)];
+  const starts = [
+    article.closest('.lesson-scroll') ?? article.parentElement!,
+    ...blocks.slice(0, blocks.indexOf(first) + 1),
+  ];
   // The header stays where it is if possible, so that the picture does not jump between stops.
   const offsets = [Math.min(0, boxOf(main).top), ...starts.map(offsetOf)];
   const isTooTall = boxOf(first).height > bottom - top;
@@ -43,6 +46,22 @@ function scrollPage(main: Element, article: Element, heading: Element | undefine
   );
 }
 
+/**
+ * Where the text has a column of its own, it shows the stop's text to its end, and then as much of the algorithm as
+ * fits. If not everything fits, a verdict that was just given takes priority.
+ */
+function scrollColumn(article: Element, heading: Element | undefined): void {
+  const first = article.querySelector('[data-current]');
+  const start = article.querySelector(`[data-current] :is(${VERDICT})`) ?? heading ?? first;
+  for (const part of [
+    article.parentElement!.querySelector('.stop-algorithm'),
+    start,
+    article.lastElementChild,
+  ])
+    part?.scrollIntoView({ block: 'nearest' });
+  if (start?.matches(VERDICT)) start.scrollIntoView({ block: 'nearest' });
+}
+
 /** `prose` holds the step's heading and blocks, of which those of the current stop are marked `data-current`. */
 export function useRevealStop(lessonPlayer: LessonPlayer, prose: RefObject<HTMLElement | null>): void {
   const { stopIndex, moving } = useStore(lessonPlayer.store);
@@ -51,18 +70,15 @@ export function useRevealStop(lessonPlayer: LessonPlayer, prose: RefObject<HTMLE
     const article = prose.current!;
     const heading = here.stopNumber === 0 ? article.firstElementChild! : undefined;
     const main = article.closest('.workbench-main');
-    if (!main || getComputedStyle(main).display === 'grid') {
-      // The text has a column of its own.
-      const begins = moving || here.to === here.from;
-      ((begins && heading) || article.lastElementChild)?.scrollIntoView({ block: 'nearest' });
-      // If not everything fits, a verdict that was just given takes priority.
-      if (here.asks === undefined)
-        article.querySelector(`[data-current] :is(${VERDICT})`)?.scrollIntoView({ block: 'nearest' });
-      return undefined;
-    }
-    // Panels and fonts can load later.
-    const observer = new ResizeObserver(() => scrollPage(main, article, heading));
-    for (const part of [main, ...main.querySelectorAll('.workbench-violations')]) observer.observe(part);
+    // Panels, fonts and the algorithm can load later.
+    const hasColumn = !main || getComputedStyle(main).display === 'grid';
+    const observer = new ResizeObserver(() =>
+      hasColumn ? scrollColumn(article, heading) : scrollPage(main, article, heading),
+    );
+    const parts = hasColumn
+      ? [article.parentElement!]
+      : [main, ...main.querySelectorAll('.workbench-violations')];
+    for (const part of parts) observer.observe(part);
     const listening = new AbortController();
     const stop = (): void => {
       observer.disconnect();

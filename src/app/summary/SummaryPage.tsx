@@ -61,6 +61,7 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
   return (
     <div className="end">
       <Header
+        section="Learn"
         crumbs={[
           protocol.title,
           <a

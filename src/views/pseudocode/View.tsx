@@ -1,5 +1,5 @@
 /** Draws pseudocode, with the lines that ran highlighted and their actual values. */
-import { Fragment, type ReactElement } from 'react';
+import { type ReactElement } from 'react';
 import type { TracedLine, TracedProcedure } from './trace.ts';
 import './view.css';
 
@@ -61,10 +61,10 @@ export function AlgorithmView({ procedures }: PseudocodeProps): ReactElement {
   return (
     <div className="code-roles">
       {[...new Set(procedures.map(({ role }) => role))].map((role) => (
-        <Fragment key={role}>
+        <div key={role}>
           <h3 className="label">{role}</h3>
           <PseudocodeView procedures={procedures.filter((one) => one.role === role)} />
-        </Fragment>
+        </div>
       ))}
     </div>
   );

@@ -1,0 +1,154 @@
+/** The lesson page shows the essentials, and everything else is one click away. */
+import { expect, type Page } from '@playwright/test';
+import { node, openLesson, test } from './helpers.ts';
+
+test.use({ viewport: { width: 1440, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });
+
+async function choose(page: Page, item: string): Promise<void> {
+  await page.getByRole('banner').getByRole('button', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: item }).click();
+}
+
+async function next(page: Page): Promise<void> {
+  const primary = page.locator('.lesson-nav .button-primary');
+  await primary.click();
+  // This skips the animation.
+  await page.evaluate(() => {
+    const button = document.querySelector<HTMLElement>('.lesson-nav .button-primary')!;
+    if (button.textContent === 'Skip') button.click();
+  });
+  await expect(primary).not.toHaveText('Skip');
+}
+
+const algorithm = (page: Page) => page.getByRole('region', { name: /^What \w+ runs/ });
+const ran = (page: Page) => algorithm(page).locator('[data-state=ran]');
+
+for (const place of [
+  'five-servers/crash',
+  'generals-camp/city',
+  'paxos-four-phases/howdy',
+  'raft-log-repair/conflict',
+])
+  test(`${place} has about a dozen controls, and Next is the only primary one @smoke`, async ({ page }) => {
+    await openLesson(page, place);
+    await expect(page.getByRole('group', { name: 'Picture' })).toBeVisible();
+    const controls = await page
+      .locator(':is(button, a[href], select, input, summary, [role=slider]):visible')
+      .evaluateAll((all) =>
+        all
+          .filter(
+            (one) => !one.closest('[data-node], [data-message], .kept, .lesson-prose, .step-notes, .skip'),
+          )
+          // The switch is one control.
+          .filter((one) => !one.matches('.picture-switch > * + *'))
+          .map((one) => one.getAttribute('aria-label') ?? one.textContent),
+      );
+    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(12);
+    await expect(page.locator('.button-primary')).toHaveText(['Next']);
+    await expect(page.getByRole('group', { name: 'Properties' })).toHaveCount(0);
+  });
+
+test('the timeline appears on request or with a what-if, and Next stays where it is', async ({ page }) => {
+  await openLesson(page, 'five-servers/two');
+  const timeline = page.getByRole('region', { name: 'The timeline' });
+  const where = () => page.locator('.lesson-nav').boundingBox();
+  const before = await where();
+  await expect(timeline).toHaveCount(0);
+  await page.getByRole('button', { name: 'Show timeline' }).click();
+  await expect(timeline).toBeVisible();
+  await expect(page.locator('.button-primary')).toHaveText(['Next']);
+  expect(await where()).toEqual(before);
+  await choose(page, 'Hide timeline');
+  await expect(timeline).toHaveCount(0);
+  await node(page, 'S1').click();
+  await page.getByRole('button', { name: 'Crash' }).click();
+  await expect(timeline).toBeVisible();
+  await page.getByRole('button', { name: 'End what-if' }).click();
+  await expect(timeline).toHaveCount(0);
+});
+
+test('a property appears when the step names it or it is violated, and all are in the menu', async ({
+  page,
+}) => {
+  await openLesson(page, 'generals-camp/promises');
+  const status = page.getByRole('banner').getByRole('group', { name: 'Properties' });
+  await expect(status).toContainText('IC1');
+  await openLesson(page, 'generals-camp/silence');
+  await expect(status).toHaveCount(0);
+  await next(page);
+  await expect(status.locator('.status-badge-bad').first()).toContainText('IC');
+  await openLesson(page, 'five-servers/back');
+  await choose(page, 'Properties');
+  await expect(page.getByRole('dialog', { name: 'Properties' })).toContainText('Election safety holds');
+});
+
+test('the reader’s picture lasts for the step, and the arrow keys go on turning pages', async ({ page }) => {
+  await openLesson(page, 'raft-log-repair/probe');
+  const chosen = page.getByRole('group', { name: 'Picture' }).getByRole('button', { pressed: true });
+  await expect(chosen).toHaveText('Logs');
+  await expect(page.locator('.figure-logs')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Network', exact: true }).click();
+  await expect(node(page, 'S1')).toBeVisible();
+  await expect(page.locator('.figure-logs .logs')).toBeVisible();
+  await page.keyboard.press('ArrowDown');
+  await expect(page.locator('.lesson-prose')).toContainText('passes this consistency check');
+  await expect(chosen).toHaveText('Network');
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Conflicting entries');
+  await expect(chosen).toHaveText('Logs');
+});
+
+test('the algorithm shows the branch that was taken, but not while a question is open @smoke', async ({
+  page,
+}) => {
+  await openLesson(page, 'raft-log-repair/conflict');
+  await expect(algorithm(page)).toContainText('What S3 runs');
+  await expect(ran(page).filter({ hasText: 'prevLogTerm' })).toContainText('2 ≠ 3');
+  await expect(ran(page).last()).toHaveText('Ran: reject');
+  await expect(ran(page).last()).toBeInViewport();
+  await next(page);
+  await expect(page.getByRole('radiogroup', { name: 'Answers' })).toBeVisible();
+  await expect(algorithm(page)).toHaveCount(0);
+  await choose(page, 'Whole algorithm');
+  const whole = page.getByRole('dialog', { name: 'The algorithm: Raft' });
+  await expect(whole).toContainText('on election timeout');
+  await expect(whole.locator('[data-state=ran], .code-values')).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await next(page);
+  await expect(ran(page).filter({ hasText: 'delete a conflicting entry' })).toContainText('entries 6–7');
+  await expect(page.getByText('Why is it enough to compare one entry?')).toBeVisible();
+});
+
+test('a rule that is switched off is struck out', async ({ page }) => {
+  await openLesson(page, 'pbft-three-phases/third?beat=1');
+  await expect(algorithm(page).locator('s')).toHaveText(['multicast COMMIT(v, n, digest)']);
+  await expect(algorithm(page)).toContainText('A replica executes as soon as it is prepared.');
+});
+
+test('a lesson continues in the lab, from any stop and from its summary', async ({ page }) => {
+  await openLesson(page, 'raft-log-repair/conflict');
+  await choose(page, 'Continue in the lab');
+  await expect(page).toHaveURL(/#\/lab\/raft/);
+  const conflicting = page.locator('.logs').getByText('J=1');
+  await expect(conflicting).toBeVisible();
+  await page.reload();
+  await expect(conflicting).toBeVisible();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(conflicting).toHaveCount(0);
+  await page.goto('./#/end/generals-camp');
+  await page.getByRole('link', { name: 'Continue in the lab' }).click();
+  await expect(node(page, 'L1')).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('the More menu works with the keyboard', async ({ page }) => {
+  await openLesson(page, 'five-servers/back');
+  const opener = page.getByRole('banner').getByRole('button', { name: 'More' });
+  await opener.press('Enter');
+  await expect(page.getByRole('menuitem', { name: 'All steps' })).toBeFocused();
+  await page.keyboard.press('ArrowUp');
+  await expect(page.getByRole('menuitem', { name: 'Keyboard shortcuts' })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(opener).toBeFocused();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The old leader restarts');
+});

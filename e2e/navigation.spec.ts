@@ -1,0 +1,111 @@
+/** Someone who starts at the home page, and only follows links, reaches every kind of page. */
+import { expect, type Page } from '@playwright/test';
+import { readRoute, type Route } from '../src/links/route.ts';
+import { goOn, stayInWindow, test } from './helpers.ts';
+
+/** Why no link leads to a page, or `true` if one must. A new kind of route has to be added here. */
+const PAGES: Record<Route['page'], true | string> = {
+  front: true,
+  lesson: true,
+  end: true,
+  article: true,
+  handout: true,
+  lab: true,
+  beside: true,
+  quorums: true,
+  cost: true,
+  practice: true,
+  glossary: true,
+  reference: true,
+  papers: true,
+  teach: true,
+  lectures: true,
+  assign: true,
+  write: true,
+  notices: true,
+  again: 'the home page links to it when a question is due, which course.spec.ts tests',
+  join: 'only a class server has it',
+  search: 'the search button opens the same box as a dialog',
+  speaker: 'it opens in a second window',
+  short: 'it stands for another address',
+  lost: 'it reports a broken address',
+};
+
+/** Pages under one route that are different tools. */
+const TOOLS = [
+  'assign/results',
+  'practice/worksheet',
+  'practice/problem',
+  'lectures/read',
+  'lectures/present',
+  'lectures/handout',
+];
+
+function kindOf(hash: string): string {
+  const route = readRoute(hash);
+  if (!('path' in route) || route.path.length === 0) return route.page;
+  const [first, second] = route.path;
+  if (route.page === 'lectures') return `lectures/${second}`;
+  return `${route.page}/${route.page === 'practice' && first !== 'worksheet' ? 'problem' : first}`;
+}
+
+const visibleLinks = (page: Page) =>
+  page
+    .locator('a[href^="#/"]:visible')
+    .evaluateAll((links) => links.map((link) => link.getAttribute('href')!));
+
+/** The links on the page and in its menus. */
+async function linksOn(page: Page): Promise<readonly string[]> {
+  const links = await visibleLinks(page);
+  for (const opener of await page.locator('header [aria-haspopup=menu]:visible').all()) {
+    await opener.click();
+    await expect(page.getByRole('menuitem').first()).toBeVisible();
+    links.push(...(await visibleLinks(page)));
+    await page.keyboard.press('Escape');
+  }
+  return links;
+}
+
+for (const [name, width, height] of [
+  ['laptop', 1280, 720],
+  ['phone', 390, 844],
+] as const)
+  test(`links from the home page reach every kind of page on a ${name}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const found = new Map([['front', '#/']]);
+    await page.goto('./#/');
+    // A map's iterator also visits the entries that are added meanwhile.
+    for (const [kind, hash] of found) {
+      if (kind === 'lectures/present') continue;
+      await goOn(page, hash);
+      await expect(page.locator('main:not(.lost)'), hash).toBeVisible();
+      if (kind === 'lectures') await expect(page.getByRole('link', { name: 'Read' }).first()).toBeVisible();
+      const links = await linksOn(page);
+      if (kind !== 'handout' && kind !== 'lectures/handout')
+        expect(links, `the navigation of ${hash}`).toEqual(
+          expect.arrayContaining(['#/learn', '#/lab', '#/practice', '#/teach']),
+        );
+      for (const link of links) if (!found.has(kindOf(link))) found.set(kindOf(link), link);
+    }
+    const wanted = Object.entries(PAGES).flatMap(([kind, why]) => (why === true ? kind : []));
+    expect([...wanted, ...TOOLS].filter((kind) => !found.has(kind))).toEqual([]);
+    expect(found.get('lost')).toBeUndefined();
+  });
+
+test('Learn opens the list of lessons, and Teach presents the chosen lesson @smoke', async ({ page }) => {
+  await page.goto('./#/practice');
+  const navigation = page.getByRole('navigation', { name: 'Main navigation' });
+  await expect(navigation.getByRole('link')).toHaveText(['Learn', 'Lab', 'Practice', 'Teach']);
+  await navigation.getByRole('link', { name: 'Learn' }).click();
+  await expect(page.getByRole('heading', { name: 'The course' })).toBeInViewport();
+  await navigation.getByRole('link', { name: 'Teach' }).click();
+  await stayInWindow(page);
+  await page.getByRole('combobox', { name: 'Lesson' }).selectOption('raft-log-repair');
+  await page.getByRole('link', { name: 'Assign', exact: true }).click();
+  await expect(page.locator('main select option:checked').first()).toHaveText(/Repairing a follower/);
+  await page.goBack();
+  await page.getByRole('combobox', { name: 'Lesson' }).selectOption('raft-log-repair');
+  await page.getByRole('link', { name: 'Present' }).click();
+  await expect(page.locator('.presentation-screen h1')).toHaveText('Five identical logs');
+});

@@ -1,0 +1,88 @@
+/** The lecturer's starting point, at `#/teach`. */
+import type { ReactElement, ReactNode } from 'react';
+import { hasClassServer } from '../shell/class-server.ts';
+import { Header } from '../shell/Header.tsx';
+import { useTitle } from '../workbench/hooks.ts';
+import { LessonTools } from './LessonTools.tsx';
+import './teach.css';
+
+interface TopicProps {
+  readonly title: string;
+  readonly links: Readonly<Record<string, string>>;
+  readonly children: ReactNode;
+}
+
+function Topic({ title, links, children }: TopicProps): ReactElement {
+  return (
+    <section>
+      <h2>{title}</h2>
+      {children}
+      <p className="flow">
+        {Object.entries(links).map(([name, href]) => (
+          <a key={name} className="button button-default" href={href}>
+            {name}
+          </a>
+        ))}
+      </p>
+    </section>
+  );
+}
+
+export function TeachPage(): ReactElement {
+  useTitle('Teach');
+  return (
+    <>
+      <Header crumbs={['Teach']} section="Teach" />
+      <main id="main" className="teach">
+        <h1>Teach with Parley</h1>
+        <LessonTools />
+        <div className="teach-topics">
+          <Topic title="Lectures" links={{ 'Open the lectures': '#/lectures' }}>
+            <p>
+              Present a ready-made lecture, or build your own from lesson steps, lab moments and slides. Each
+              has a presenter view with notes and a timer.
+            </p>
+          </Topic>
+          <Topic title="Voting" links={hasClassServer() ? { 'Join a room as a student': '#/join' } : {}}>
+            <p>
+              At any question, count hands with the number keys. Press V for a second round after a
+              discussion, and I for the results.
+            </p>
+            {hasClassServer() ? (
+              <p>For voting by phone, present a lesson or a lecture and press U to open a room.</p>
+            ) : (
+              <p>
+                For voting by phone, run <code>npm run class</code> in a copy of Parley on your computer. It
+                needs no account.
+              </p>
+            )}
+          </Topic>
+          <Topic
+            title="Assignments"
+            links={{ 'Create an assignment': '#/assign', 'Collect results': '#/assign/results' }}
+          >
+            <p>
+              Export a lesson, a lecture or a problem set as a SCORM package for your learning management
+              system, or as a single page that works offline.
+            </p>
+          </Topic>
+          <Topic
+            title="Handouts"
+            links={{ 'Make a worksheet': '#/practice/worksheet', 'Protocol summaries': '#/reference' }}
+          >
+            <p>
+              Every lesson and lecture has a printable handout. Worksheets come in several versions, with
+              answer keys.
+            </p>
+          </Topic>
+          <Topic title="Writing" links={{ 'Write a lesson': '#/write' }}>
+            <p>
+              Write a lesson in Markdown, beside a live preview. The simulation checks every claim and every
+              answer.
+            </p>
+          </Topic>
+        </div>
+      </main>
+    </>
+  );
+}
