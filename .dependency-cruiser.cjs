@@ -76,6 +76,8 @@ const layers = [
     from: '^src/views/([^/]+)/',
     to: [
       '^src/views/$1/',
+      // These are parts of several figures, and not views of their own.
+      '^src/views/(arrows|partition)/',
       '^src/views/[^/]+$',
       layer('engine'),
       layer('timeline'),

@@ -68,7 +68,12 @@ test('every node shows its name, role and term without color', async ({ open: pa
   await expect(crowns).toHaveCount(1);
   await expect(crowns).toContainText(/leader/i);
   await expect(crowns.locator('[data-node]')).toHaveAttribute('data-node', id);
-  const labels = await page.locator('.capsule').allInnerTexts();
-  expect(labels.length).toBeGreaterThanOrEqual(3);
-  expect(labels.every((text) => text.trim() !== '')).toBe(true);
+  // A message's kind can be read from its label, which appears at the latest when it has the focus.
+  const arrows = await page.locator('.network [data-message]').all();
+  expect(arrows.length).toBeGreaterThanOrEqual(3);
+  for (const arrow of arrows) {
+    await page.keyboard.press('Shift');
+    await arrow.focus();
+    await expect(arrow.locator('.arrow-label:visible').last()).toHaveText(/\S/);
+  }
 });

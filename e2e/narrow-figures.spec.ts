@@ -18,9 +18,9 @@ for (const [stop, report] of [
 ] as const)
   test(`the Promise that reports ${report} keeps its label`, async ({ page }) => {
     await openLesson(page, stop);
-    // Labels are folded only once the messages have been placed.
-    await expect(page.locator('.flight[style*=translate]').first()).toBeAttached();
-    await expect(page.locator('.capsule-label', { hasText: report })).toBeVisible();
+    await expect(
+      page.locator('.flight-resting .arrow-label:not(.arrow-tip)', { hasText: report }),
+    ).toBeVisible();
   });
 
 test('a tally stays inside its card', async ({ page }) => {

@@ -1,4 +1,4 @@
-/** At a stop, messages rest near their links, and labels and legends leave the crowns and quorum outlines readable. */
+/** At a stop, arrows rest on their links and can be read, and labels leave the crowns and quorum outlines readable. */
 import { expect, type Page } from '@playwright/test';
 import { openLesson, test } from './helpers.ts';
 
@@ -29,14 +29,28 @@ async function faultsAtStops(): Promise<readonly string[]> {
     const stage = network.getBoundingClientRect();
     for (const crown of network.querySelectorAll('.mark-crown'))
       if (crown.getBoundingClientRect().top < stage.top - 2) yield 'a crown is cut off';
-    const legend = [...network.querySelectorAll('.glyph-key')];
-    const height = legend.reduce((sum, line) => sum + line.getBoundingClientRect().height, 0);
-    for (const line of legend) {
-      const { top, bottom } = line.getBoundingClientRect();
-      if (!line.checkVisibility({ visibilityProperty: true })) yield 'a line of the legend is hidden';
-      else if (Math.min(top - stage.top, stage.bottom - bottom) > Math.max(height, stage.height / 5))
-        yield 'the legend is among the nodes';
+    const links = [...network.querySelectorAll<SVGPathElement>('.link > path')].flatMap((link) =>
+      Array.from({ length: link.getTotalLength() / 2 + 1 }, (_, i) =>
+        link.getPointAtLength(2 * i).matrixTransform(link.getScreenCTM()!),
+      ),
+    );
+    const scale = stage.width / (network as HTMLElement).offsetWidth;
+    const wordings = new Map<string, boolean>();
+    for (const flight of network.querySelectorAll('.flight')) {
+      const { x, y } = flight.getBoundingClientRect();
+      // A link across a partition is not drawn.
+      if (
+        !network.querySelector('.tear, .link-cut') &&
+        links.every((p) => Math.hypot(p.x - x, p.y - y) > 24 * scale)
+      )
+        yield `the arrow of “${flight.textContent}” is off its link`;
+      const labels = [...flight.querySelectorAll('.arrow-label')];
+      const wording = labels.at(-1)!.textContent;
+      wordings.set(wording, wordings.get(wording) === true || labels[0]!.checkVisibility());
     }
+    // Six wordings are labeled at most.
+    if ([...wordings.values()].filter(Boolean).length < Math.min(6, wordings.size))
+      yield `a message cannot be read: ${JSON.stringify([...wordings])}`;
     for (const message of network.matches('.network-rows')
       ? network.querySelectorAll('[data-message]')
       : []) {
@@ -82,7 +96,7 @@ for (const lesson of [
   'pbft-overlap',
   'pbft-two-faces',
 ])
-  test(`${lesson} keeps its messages and their legend in place on the smallest projector`, async ({
+  test(`${lesson} keeps its messages on their links and readable on the smallest projector`, async ({
     page,
   }) => {
     expect(await faultsIn(page, lesson)).toEqual([]);
@@ -101,7 +115,7 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     await openLesson(page, 'two-phase-commit-blocks/others?stop=in-doubt');
-    await expect(page.locator('.flight[style*=translate]')).toHaveCount(2);
+    await expect(page.locator('.flight-resting')).toHaveCount(2);
     await expect(async () => {
       const middle = (await page.locator('.network [data-node=P2]').boundingBox())!;
       const left = (await page.getByRole('button', { name: /^C to P1/ }).boundingBox())!;
@@ -147,3 +161,16 @@ for (const stop of [
     await expect(page.locator('.loop-words[style*="translate:"]').first()).toBeVisible();
     await expect.poll(() => page.evaluate(hiddenBorders)).toEqual([]);
   });
+
+test('among many messages, an arrow shows its label on hover and opens its menu', async ({ page }) => {
+  await openLesson(page, 'pbft-three-phases/same?stop=every-node');
+  await page.locator('.figure-bar').getByText('Network', { exact: true }).click();
+  await expect(page.locator('.flight-resting')).toHaveCount(9);
+  await expect(page.locator('.arrow-label:visible')).toHaveText(['PREPARE X=1']);
+  for (const arrow of await page.locator('.network [data-message]').all()) {
+    await arrow.hover();
+    await expect(arrow.locator('.arrow-label:visible')).toHaveText('PREPARE X=1');
+  }
+  await page.locator('.network [data-message]').first().click();
+  await expect(page.getByRole('button', { name: /^Drop/ })).toBeVisible();
+});

@@ -69,7 +69,8 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       const element = text.parentElement!;
       if (
         text.data.trim() === '' ||
-        element.closest('.unseen, .visually-hidden, option, [data-message], .space-time-sheet')
+        element.closest('.unseen, .visually-hidden, option, .space-time-sheet') ||
+        element.closest('[data-message]:not(.flight *, .exchange *)')
       )
         continue;
       if (!element.checkVisibility({ visibilityProperty: true })) continue;
@@ -103,7 +104,7 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       }
     });
     for (const cover of root.querySelectorAll(
-      '[data-message], .loop-words, .mark > *, .heal-button, .node-tag, .plate, .figure-eyes, .camp-thought, .camp-banner',
+      '[data-message]:not(.flight *), .arrow-label, .exchange-card, .loop-words, .mark > *, .heal-button, .node-tag, .plate, .figure-eyes, .camp-thought, .camp-banner',
     )) {
       if (lookOf(cover).isFaint || lookOf(cover.parentElement!).isFaint) continue;
       const box = cover.getBoundingClientRect();
@@ -124,6 +125,7 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       const own = texts.filter((text) => network.contains(text.in));
       for (const fault of [...crossings(network, own), ...highlightsOver(network, own)]) found.add(fault);
     }
+    for (const fault of arrowsOver(root, texts)) found.add(fault);
     return [...found];
   }
 
@@ -187,7 +189,7 @@ export async function walk([width, height]: readonly [number, number]): Promise<
     return sides.size > 1;
   }
 
-  /** Outlines and message tails that cross a label, and partition lines that cross a client. */
+  /** Outlines that cross a label, and partition lines that cross a client. */
   function* crossings(network: Element, labels: readonly Label[]): Generator<string> {
     const outlines = [...network.querySelectorAll<SVGGeometryElement>('.hull path, .loop-line, .tear-hole')];
     // Outlines lie below the labels, so an opaque background hides them.
@@ -201,31 +203,26 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       for (const client of network.querySelectorAll<HTMLElement>('.node-client .plate'))
         if (crosses(line, client.getBoundingClientRect()))
           yield `a partition line crosses ${client.dataset.node}`;
+  }
 
-    const messages = [...network.querySelectorAll('.capsule > :first-child')].map((element): Label => ({
-      in: element,
-      box: element.getBoundingClientRect(),
-      says: element.textContent,
-    }));
-    for (const tail of network.querySelectorAll('.tail')) {
-      const flight = tail.parentElement!;
-      const [start, box] = [flight.getBoundingClientRect(), tail.getBoundingClientRect()];
-      const points = Array.from({ length: 16 }, (_, i) => ({
-        x: start.x + ((box.left + box.right - 2 * start.x) * i) / 16,
-        y: start.y + ((box.top + box.bottom - 2 * start.y) * i) / 16,
-      }));
-      for (const {
-        in: element,
-        box: { left, right, top, bottom, height: line },
-        says,
-      } of [...labels, ...messages])
+  /** Arrows that run through text. Only its own count may stand on an arrow. */
+  function* arrowsOver(root: Element, labels: readonly Label[]): Generator<string> {
+    for (const drawing of root.querySelectorAll<SVGSVGElement>('.flight .arrow svg')) {
+      const toScreen = drawing.getScreenCTM()!;
+      const { width: length } = drawing.viewBox.baseVal;
+      const points = Array.from({ length: 16 }, (_, i) =>
+        new DOMPoint((length * i) / 15, 0).matrixTransform(toScreen),
+      );
+      for (const { in: element, box, says } of labels) {
+        const slack = LOOSE * box.height;
         if (
-          !flight.contains(element) &&
+          !element.matches('.arrow-count') &&
           points.some(
-            ({ x, y }) => x > left && x < right && y > top + LOOSE * line && y < bottom - LOOSE * line,
+            ({ x, y }) => x > box.left && x < box.right && y > box.top + slack && y < box.bottom - slack,
           )
         )
-          yield `a message’s tail crosses “${says}”`;
+          yield `an arrow crosses “${says}”`;
+      }
     }
   }
 

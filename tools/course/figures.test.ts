@@ -24,13 +24,7 @@ function figures(path: string, side: 'player' | 'beside' = 'player') {
     const moment = player.moment();
     const { world } = moment;
     const quorums = quorumsAt(viewModel, player.run().branch, moment.index);
-    const network = networkScene(
-      world,
-      viewModel,
-      networkLayout(860, 400, world.setup.cluster),
-      quorums,
-      false,
-    );
+    const network = networkScene(world, viewModel, networkLayout(860, 400, world.setup.cluster), quorums);
     return {
       ...network,
       ...stopMarks(currentStopView(lessonPlayer), lessonPlayer, lessonPlayer.store.getState().stopIndex),

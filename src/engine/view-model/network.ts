@@ -54,7 +54,7 @@ export interface NodeDisplay {
   readonly tally?: { readonly had: readonly NodeId[]; readonly needed: number };
 }
 
-/** The appearance of a message: a labeled capsule whose outline shows its kind. */
+/** The appearance of a message: an arrow whose tail shows its kind, and its label. */
 export interface MessageDisplay {
   /** One or two words: `Append 6`, `✓ match 7`, `✕ no entry 6·t4`. */
   readonly label: string;

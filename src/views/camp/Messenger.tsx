@@ -1,4 +1,4 @@
-/** A message in flight, drawn as a runner, or as a scroll or dot when crowded. */
+/** A message in flight, drawn as a runner, or as a scroll alone. */
 import { type CSSProperties, type ReactElement, useMemo, useRef } from 'react';
 import type { Playhead } from '../../timeline/playhead.ts';
 import { hueStyle } from '../epoch.ts';
@@ -132,29 +132,18 @@ function MessengerView({ flight, playhead, selected, still, onPress, onDrop }: P
     [wayKey, flight.lost],
   );
   useVirtualAnimation(layer, keyframes, flight.sentAt, flight.endsAt, playhead);
-  const { level, size, faceless, instead } = flight;
-  const names = ['camp-flight', `camp-as-${level}`];
-  if (Math.sin(flight.heading) > 0) names.push('camp-downward');
+  const { level, size } = flight;
+  const names = ['camp-flight'];
   if (flight.lost) names.push('camp-lost');
-  if (instead !== '') names.push('camp-lie');
   if (selected) names.push('camp-selected');
-  if (faceless) names.push('camp-faceless');
   const style = {
     ...hueStyle(flight.hue),
     '--coat': coatOf(flight.sender),
     '--half': `${size.height / 2}px`,
   } as CSSProperties;
-  if (faceless)
-    return (
-      <div ref={layer} className={names.join(' ')} style={style} aria-hidden="true">
-        <span className="camp-dot" />
-      </div>
-    );
-  const wordy = level === 'runner' || level === 'scroll';
   return (
     <div ref={layer} className={names.join(' ')} style={style}>
       {level === 'runner' && <Runner leftward={flight.leftward} />}
-      {level === 'glyph' && <i className="camp-arrow" style={{ rotate: `${flight.heading}rad` }} />}
       <button
         type="button"
         className="camp-message"
@@ -163,7 +152,7 @@ function MessengerView({ flight, playhead, selected, still, onPress, onDrop }: P
         aria-pressed={selected}
         aria-keyshortcuts="Delete"
         tabIndex={still ? 0 : -1}
-        {...(wordy && { style: { width: size.width, height: size.height } })}
+        style={size}
         onClick={() => {
           onPress(flight.id);
         }}
@@ -171,25 +160,7 @@ function MessengerView({ flight, playhead, selected, still, onPress, onDrop }: P
           if (event.key === 'Delete') onDrop(flight.id);
         }}
       >
-        {wordy ? (
-          <Scroll flight={flight} />
-        ) : (
-          <>
-            {level === 'glyph' ? (
-              <>
-                <span className="camp-glyph">{flight.glyph}</span>
-                <Seals seals={flight.seals} />
-              </>
-            ) : (
-              <span className="camp-dot" />
-            )}
-            <span className="camp-label">
-              {flight.text}
-              {flight.route !== '' && <small> {flight.route}</small>}
-              {instead !== '' && <s>{instead}</s>}
-            </span>
-          </>
-        )}
+        <Scroll flight={flight} />
       </button>
     </div>
   );

@@ -1,11 +1,13 @@
 /** The camp: generals around a city, and messengers between them. */
-import { type CSSProperties, type ReactElement, useEffect, useMemo, useRef } from 'react';
+import { type CSSProperties, type ReactElement, useMemo, useRef } from 'react';
 import type { NodeId } from '../../engine/world.ts';
-import { distanceToSegment, type Point, pointIn } from '../geometry.ts';
+import { distanceToSegment, type Point } from '../geometry.ts';
 import { type NetworkProps, useNetworkInput } from '../network-input.ts';
 import { usePlaying } from '../motion.ts';
 import { useSize } from '../size.ts';
-import { useStableCallback } from '../memo.ts';
+import { Arrows } from '../arrows/Arrows.tsx';
+import type { FigureParts } from '../arrows/at-rest.ts';
+import { Partition } from '../partition/Partition.tsx';
 import { hullOf } from './box.ts';
 import { CityArt } from './CityArt.tsx';
 import { CampClock } from './Clock.tsx';
@@ -13,7 +15,6 @@ import { General } from './General.tsx';
 import { CampGround } from './Ground.tsx';
 import { type CampLayout, campLayout } from './layout.ts';
 import { Messenger } from './Messenger.tsx';
-import { RestingMessengers } from './RestingMessengers.tsx';
 import { campScene, type RoadShape } from './scene.ts';
 import { useMarks } from '../marks.ts';
 import '../faces.css';
@@ -25,6 +26,14 @@ export interface CampViewProps extends NetworkProps {
   /** Uses the projector's layout. */
   readonly isPresented?: boolean | undefined;
 }
+
+const PARTS: FigureParts = {
+  nodes: '.camp-person',
+  texts: `.camp-name > *, .camp-banner, .camp-thought, .camp-chips, .camp-city span, .camp-clock, .camp-bound, .camp-rest,
+    .figure-eyes`,
+  movable: ['.heal-button', '.camp-flight'],
+  pieces: '.camp-message, .camp-seals, .camp-runner-head, .camp-runner-legs',
+};
 
 const ROAD_REACH = 12;
 
@@ -77,29 +86,15 @@ export function CampView(props: CampViewProps): ReactElement {
   );
 
   const { stop, press, walk, pressMessage, takeAway } = useNetworkInput(root, ids, props);
-  const pressGround = useStableCallback((at: Point) => {
+  const pressGround = (at: Point): void => {
     const road = scene && roadAt(scene.roads, at);
     onSelect(road && { kind: 'link', from: road.from, to: road.to });
-  });
-  // These pointer actions have keyboard equivalents elsewhere.
-  useEffect(() => {
-    const element = root.current;
-    if (!element) return;
-    const click = (event: MouseEvent) => {
-      if (event.target instanceof Element && event.target.closest('button')) return;
-      pressGround(pointIn(element, event));
-    };
-    element.addEventListener('click', click);
-    return () => {
-      element.removeEventListener('click', click);
-    };
-  }, [pressGround]);
+  };
 
   const link = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   const names = ['camp', 'faces'];
   if (playing) names.push('camp-playing');
   if (compact) names.push('camp-close');
-  if (layout?.hasShortRoads) names.push('camp-short-roads');
   return (
     <div
       ref={root}
@@ -158,7 +153,18 @@ export function CampView(props: CampViewProps): ReactElement {
               … and {scene.more} more
             </p>
           )}
-          <RestingMessengers root={root} scene={scene} playhead={playhead} />
+          <Partition
+            {...props}
+            {...{ root, layout }}
+            isHidden={viewpoint !== undefined}
+            onPress={pressGround}
+          />
+          <Arrows
+            {...{ root, playhead, selection, pressMessage, takeAway }}
+            parts={PARTS}
+            arrows={scene.arrows}
+            width={layout.width}
+          />
         </>
       )}
     </div>

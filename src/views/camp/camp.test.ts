@@ -137,9 +137,11 @@ describe('messengers', () => {
       const scene = campScene(worldOf(4, { inFlight }), viewModel, layout, []);
       for (const [i, { to }] of inFlight.entries()) {
         const { line } = scene.roads.find((road) => road.from === 'C' && road.to === to)!;
-        for (const point of scene.flights[i]!.way) {
+        // An arrow keeps to the right of its road by 5 px.
+        const [{ way }, lane] = scene.flights[i] ? [scene.flights[i], 0] : [scene.arrows[i]!, 5];
+        for (const point of way) {
           const gaps = line.slice(1).map((end, k) => distanceToSegment(point, line[k]!, end));
-          expect(Math.min(...gaps)).toBeLessThan(3);
+          expect(Math.min(...gaps)).toBeLessThan(3 + lane);
         }
       }
     }
@@ -161,7 +163,7 @@ describe('messengers', () => {
     expect(opacity.at(-1)).toBeCloseTo(0);
     expect(keyframesOn(way, false)[0]).not.toHaveProperty('opacity');
   });
-  it('are runners when few, and a sample of dots when many', () => {
+  it('are runners when few, and a sample of arrows when many', () => {
     const exchange = (n: number, times: number): World =>
       worldOf(n, {
         inFlight: Array.from({ length: times }, (_, nth) =>
@@ -178,17 +180,16 @@ describe('messengers', () => {
     const scene = (n: number, times: number) =>
       campScene(exchange(n, times), viewModel, campLayout(860, 388, namesOf(n), false), []);
     expect(new Set(scene(4, 1).flights.map(({ level }) => level))).toEqual(new Set(['runner']));
-    expect(scene(7, 1).flights[0]?.level).toBe('glyph');
+    expect(scene(7, 1)).toMatchObject({ flights: [], arrows: { length: 30 } });
     const many = scene(10, 7);
-    expect(many.flights[0]?.level).toBe('dot');
-    expect(many.flights.length + many.more).toBe(9 * 8 * 7);
-    expect(many.flights.length).toBeLessThanOrEqual(140);
+    expect(many.arrows.length + many.more).toBe(9 * 8 * 7);
+    expect(many.arrows.length).toBeLessThanOrEqual(140);
     // When one arrives, the rest of the sample stays the same.
     const crowd = exchange(10, 7);
-    const [first, ...rest] = many.flights.map(({ id }) => id);
+    const [first, ...rest] = many.arrows.map(({ id }) => id);
     const fewer = { ...crowd, inFlight: crowd.inFlight.filter(({ id }) => id !== first) };
     const left = campScene(fewer, viewModel, campLayout(860, 388, namesOf(10), false), []);
-    expect(left.flights.map(({ id }) => id)).toEqual(rest);
+    expect(left.arrows.map(({ id }) => id)).toEqual(rest);
   });
   it('show their relay path, and the honest value of a lie', () => {
     const inFlight = [messageFrom('C', 'L1', 'EAT', 'ATTACK'), messageFrom('L1', 'L2', 'EAT')];
@@ -232,10 +233,10 @@ describe('from one general’s viewpoint', () => {
     const [commander, mine] = scene.generals;
     expect(commander).toMatchObject({ chips: [], thought: '', decision: undefined });
     expect(mine?.chips.map(({ text }) => text)).toEqual(['ATTACK', 'EAT']);
-    expect(scene.flights.map(({ faceless, text, says }) => [faceless, text, says !== ''])).toEqual([
-      [true, '', false],
-      [false, 'EAT', true],
+    expect(scene.arrows).toMatchObject([
+      { to: 'L2', label: '', glyph: '', says: '', hue: { ink: 'var(--mute)' } },
     ]);
+    expect(scene.flights.map(({ text }) => text)).toEqual(['EAT']);
     expect(scene.bound).toBeUndefined();
   });
 });
@@ -303,9 +304,7 @@ describe('on the projector', () => {
       [],
     );
     const roads = scene.roads.filter(({ from }) => from === 'C');
-    const gaps = roads.map(({ line }) =>
-      distanceToSegment(scene.flights[0]!.way[0]!, line[0]!, line.at(-1)!),
-    );
+    const gaps = roads.map(({ line }) => distanceToSegment(scene.arrows[0]!.way[0]!, line[0]!, line.at(-1)!));
     expect(roads[gaps.indexOf(Math.min(...gaps))]!.to).toBe(to);
   });
 });

@@ -2,7 +2,10 @@
 import type { Point } from '../geometry.ts';
 import { type Box, boxAt, touch } from './box.ts';
 import type { Detail, GeneralPlace } from './general-place.ts';
-import { GLYPH, type MessengerSize, type Road, roadBetween, RUNNER, SCROLL } from './road.ts';
+import { type MessengerSize, type Road, roadBetween, RUNNER, SCROLL } from './road.ts';
+
+/** The room that the city leaves for messages, in px. */
+const PASSAGE = { width: 32, height: 26, lane: 24 };
 
 /** The city's place. CSS px. */
 export interface City {
@@ -33,7 +36,7 @@ const pairs = (plots: readonly GeneralPlace[]) =>
 
 /** The messenger size for a level of detail. */
 const runsOn = (detail: Detail): MessengerSize =>
-  detail === 'full' || detail === 'brief' ? RUNNER : detail === 'bare' ? SCROLL : GLYPH;
+  detail === 'full' || detail === 'brief' ? RUNNER : detail === 'bare' ? SCROLL : PASSAGE;
 
 /** City and roads, laid together. */
 export interface CityAndRoads {
@@ -50,7 +53,7 @@ export function placeCity(
 ): CityAndRoads {
   const boxes = plots.flatMap(({ figure, name, head }) => [figure, name, head]);
   const roads = pairs(plots).map(([a, b]) =>
-    roadBetween(a, b, plots.length <= FEW ? runsOn(detail) : GLYPH, frame),
+    roadBetween(a, b, plots.length <= FEW ? runsOn(detail) : PASSAGE, frame),
   );
   const most = Math.max(SMALL, (plots[0]?.scale ?? 1) * MAX_SCALE);
   const points = roads.flatMap(({ line }) => line);

@@ -26,7 +26,7 @@ export interface CampLayout {
   readonly clock: Box | undefined;
   /** The box for the fault bound. */
   readonly bound: Box;
-  /** The figure is magnified for a projector or half a phone wide, so messengers keep to the middle of the road. */
+  /** The figure is magnified for a projector or half a phone wide, so messages are arrows. */
   readonly hasShortRoads?: boolean;
 }
 

@@ -1,35 +1,24 @@
-/** Computes messenger shapes: runners, scrolls, glyphs or dots, depending on crowding. */
+/** Computes messenger shapes: runners or scrolls while there are few and they have room, and otherwise arrows. */
 import type { MessageDisplay, ViewModel } from '../../engine/view-model.ts';
 import type { Message, NodeId, World } from '../../engine/world.ts';
-import { type Hue, hueOfTone } from '../epoch.ts';
+import { type ArrowShape, arrowOf, FEW } from '../arrows/arrow-shape.ts';
+import { type Hue, hueOf, hueOfTone } from '../epoch.ts';
 import type { Point } from '../geometry.ts';
+import { asideOf } from '../path.ts';
 import type { Size } from '../size.ts';
 import { boxAt, depth } from './box.ts';
 import type { CampLayout } from './layout.ts';
-import {
-  asideOf,
-  centeredWays,
-  GLYPH,
-  type MessengerSize,
-  part,
-  RUNNER,
-  SCROLL,
-  type Ways,
-  waysOf,
-} from './road.ts';
+import { type MessengerSize, openRoads, part, RUNNER, SCROLL, type Ways, waysOf } from './road.ts';
 
 /** How much of a messenger is drawn. */
-export type RoadLevel = 'runner' | 'scroll' | 'glyph' | 'dot';
+export type RoadLevel = 'runner' | 'scroll';
 
 export interface MessengerShape {
   readonly id: number;
   readonly level: RoadLevel;
   /** The sender's index, which determines the color. */
   readonly sender: number;
-  /** The content is hidden from the current viewpoint. */
-  readonly faceless: boolean;
   readonly text: string;
-  readonly glyph: string;
   readonly hue: Hue;
   /** The relay path, if it has more than the sender: `C→L2`. */
   readonly route: string;
@@ -40,8 +29,6 @@ export interface MessengerShape {
   readonly size: Size;
   /** It runs to the left. */
   readonly leftward: boolean;
-  /** Its direction, in radians clockwise from the right. */
-  readonly heading: number;
   readonly lost: boolean;
   /** Evenly spaced points of its path from `sentAt` to `endsAt`. */
   readonly way: readonly Point[];
@@ -50,28 +37,15 @@ export interface MessengerShape {
   readonly says: string;
 }
 
-/** The count above which messengers become dots, and the limit on dots drawn. */
-const GLYPHS = 48;
+/** The limit on the arrows that are drawn. */
 const DRAWN = 140;
-/** The area that one glyph needs, in px². */
-const PER_GLYPH = 6000;
 /** The overlap allowed between passing scrolls, in px. */
 const SLACK = 14;
 
 /** The space reserved at each level, in px. */
-const EXTENT: Readonly<Record<RoadLevel, MessengerSize>> = {
-  runner: RUNNER,
-  scroll: SCROLL,
-  glyph: GLYPH,
-  dot: { width: 12, height: 12, lane: 10 },
-};
-/** The number of lanes per road and their spacing in px. */
-const ABREAST: Readonly<Record<RoadLevel, { readonly lanes: number; readonly width: number }>> = {
-  runner: { lanes: 2, width: 26 },
-  scroll: { lanes: 2, width: 24 },
-  glyph: { lanes: 3, width: 14 },
-  dot: { lanes: 5, width: 6 },
-};
+const EXTENT: Readonly<Record<RoadLevel, MessengerSize>> = { runner: RUNNER, scroll: SCROLL };
+/** The spacing of a road's two lanes, in px. */
+const ABREAST = 25;
 
 /** Approximate character widths, scroll padding, and heights for one and two lines, in px. */
 const CHAR_WIDTH = 9.3;
@@ -85,16 +59,14 @@ const ASTRAY = 0.55;
 const PER_LINK = 2 ** 20;
 
 /** Paths depend only on the layout and level, so they are cached. */
-const ways = new WeakMap<CampLayout, Map<RoadLevel, Ways>>();
+const ways = new WeakMap<CampLayout, Map<RoadLevel | 'arrow', Ways>>();
 
-function waysAt(layout: CampLayout, level: RoadLevel): Ways {
-  const known = ways.get(layout) ?? new Map<RoadLevel, Ways>();
+function waysAt(layout: CampLayout, level: RoadLevel | 'arrow'): Ways {
+  const known = ways.get(layout) ?? new Map<RoadLevel | 'arrow', Ways>();
   ways.set(layout, known);
+  const { plots, roads } = layout;
   const found =
-    known.get(level) ??
-    (layout.hasShortRoads
-      ? centeredWays(layout.plots[0]?.id, layout.roads)
-      : waysOf(layout.plots, layout.roads, EXTENT[level]));
+    known.get(level) ?? (level === 'arrow' ? openRoads(plots, roads) : waysOf(plots, roads, EXTENT[level]));
   known.set(level, found);
   return found;
 }
@@ -108,11 +80,11 @@ function isRoomy(ways: readonly (readonly Point[])[], extent: MessengerSize): bo
   return boxes.every((box, i) => boxes.slice(i + 1).every((other) => depth(box, other) <= SLACK));
 }
 
-const levels = new WeakMap<CampLayout, Map<NodeId | undefined, RoadLevel>>();
+const levels = new WeakMap<CampLayout, Map<NodeId | undefined, RoadLevel | 'arrow'>>();
 
 /** The most detailed level that fits a broadcast by one general, or by all if undefined. */
-function roomiest(layout: CampLayout, teller: NodeId | undefined): RoadLevel {
-  const found = levels.get(layout) ?? new Map<NodeId | undefined, RoadLevel>();
+function roomiest(layout: CampLayout, teller: NodeId | undefined): RoadLevel | 'arrow' {
+  const found = levels.get(layout) ?? new Map<NodeId | undefined, RoadLevel | 'arrow'>();
   levels.set(layout, found);
   const first = layout.plots[0]?.id;
   const level =
@@ -127,16 +99,15 @@ function roomiest(layout: CampLayout, teller: NodeId | undefined): RoadLevel {
         EXTENT[one],
       );
     }) ??
-    'glyph';
+    'arrow';
   found.set(teller, level);
   return level;
 }
 
 /** How much is drawn of each of these messengers. */
-export function levelOf(inFlight: readonly Message[], layout: CampLayout): RoadLevel {
+function levelOf(inFlight: readonly Message[], layout: CampLayout): RoadLevel | 'arrow' {
   const teller = inFlight[0]?.from;
-  if (inFlight.length > Math.min(GLYPHS, (layout.width * layout.height) / PER_GLYPH)) return 'dot';
-  if (layout.detail === 'initials') return 'glyph';
+  if (inFlight.length > FEW || layout.detail === 'initials' || layout.hasShortRoads) return 'arrow';
   return roomiest(layout, inFlight.every(({ from }) => from === teller) ? teller : undefined);
 }
 
@@ -156,61 +127,83 @@ const inWords = (display: MessageDisplay, instead: string): string =>
     .map((words, i) => (i === 0 ? words.replace(/\.$/, '') : words))
     .join('; ');
 
-/**
- * The messengers in flight. A crowd is thinned to a stable sample, which always includes `selected`. `viewpoint`
- * is the viewpoint.
- */
+/** A message whose content the viewpoint cannot know. */
+const UNSEEN = {
+  label: '',
+  glyph: '',
+  shape: 'beat',
+  hue: hueOf(undefined),
+  says: '',
+  isForged: false,
+} as const;
+
+/** The messages in flight. A crowd is thinned to a stable sample, which always includes `selected`. */
 export function messengersOf(
   world: World,
   viewModel: ViewModel,
   layout: CampLayout,
   viewpoint: NodeId | undefined,
   selected: number | undefined,
-): { readonly flights: readonly MessengerShape[]; readonly more: number } {
+): {
+  readonly flights: readonly MessengerShape[];
+  readonly arrows: readonly ArrowShape[];
+  readonly more: number;
+} {
   const all = world.inFlight.filter(({ from, to }) => from !== to);
   const level = levelOf(all, layout);
-  const onRoads = waysAt(layout, level);
   const oneIn = all.length <= DRAWN ? 1 : 2 ** Math.ceil(Math.log2(all.length / DRAWN));
   const kept = all.filter(({ id }) => (id + Math.floor(id / PER_LINK)) % oneIn === 0 || id === selected);
   const indexOf = (id: NodeId) => world.setup.cluster.index.get(id) ?? 0;
-  const flights = kept.flatMap((message): MessengerShape[] => {
-    const road = onRoads.get(`${message.from} ${message.to}`);
-    if (!road || road.length === 0) return [];
-    const faceless = viewpoint !== undefined && message.from !== viewpoint && message.to !== viewpoint;
-    const shown = viewpoint === undefined ? message : withoutHonestValue(message);
-    const display = viewModel.messageDisplay(shown, world);
-    const route = faceless ? '' : routeOf(display);
+  const flights: MessengerShape[] = [];
+  const arrows: ArrowShape[] = [];
+  for (const message of kept) {
+    const { id, from, to, sentAt, endsAt } = message;
+    const isUnseen = viewpoint !== undefined && from !== viewpoint && to !== viewpoint;
+    const road = waysAt(layout, isUnseen ? 'arrow' : level).get(`${from} ${to}`);
+    if (!road) continue;
+    const end = message.lost === '' ? 1 : message.lost === 'cut' ? TORN : ASTRAY;
+    if (isUnseen) {
+      arrows.push(arrowOf(message, world, road, end, UNSEEN));
+      continue;
+    }
+    const display = viewModel.messageDisplay(
+      viewpoint === undefined ? message : withoutHonestValue(message),
+      world,
+    );
+    const route = routeOf(display);
     const instead = viewpoint === undefined ? (display.instead?.text ?? '') : '';
     const text = display.word?.text ?? display.label;
-    const { lanes, width } = ABREAST[level];
-    const isCentered = layout.hasShortRoads || message.from === layout.plots[0]?.id;
-    const aside = ((message.id % PER_LINK) % lanes) * (isCentered ? 2 : width);
+    const hue = hueOfTone(display.word?.tone ?? display.tone, display.epoch);
+    const says = inWords(display, instead);
+    const seals = display.seals ?? [];
+    if (level === 'arrow') {
+      // Signatures are what a signed order is judged by, so its label lists them.
+      const signed = seals.map(({ by, good }) => `:${by}${good ? '' : '✕'}`).join('');
+      const glyph = (display.word?.text[0] ?? display.glyph) + signed;
+      const look = {
+        label: text + signed,
+        glyph,
+        shape: 'request',
+        hue,
+        says,
+        isForged: instead !== '',
+      } as const;
+      arrows.push(arrowOf(message, world, road, end, look));
+      continue;
+    }
+    const aside = ((id % PER_LINK) % 2) * (from === layout.plots[0]?.id ? 2 : ABREAST);
     const lane = aside === 0 ? road : asideOf(road, aside);
-    const end = message.lost === '' ? 1 : message.lost === 'cut' ? TORN : ASTRAY;
-    return [
-      {
-        id: message.id,
-        level: faceless ? 'dot' : level,
-        sender: indexOf(message.from),
-        faceless,
-        text: faceless ? '' : text,
-        glyph: faceless ? '' : (display.word?.text[0] ?? display.glyph),
-        hue: faceless ? hueOfTone('plain') : hueOfTone(display.word?.tone ?? display.tone, display.epoch),
-        route,
-        instead,
-        seals: faceless ? [] : (display.seals ?? []).map(({ by, good }) => ({ by: indexOf(by), good })),
-        size: scrollSize(text, [route, instead].filter((words) => words !== '').join(' ')),
-        leftward: road.at(-1)!.x < road[0]!.x,
-        heading: Math.atan2(road.at(-1)!.y - road[0]!.y, road.at(-1)!.x - road[0]!.x),
-        lost: message.lost !== '',
-        way: end === 1 ? lane : part(lane, 0, end),
-        sentAt: message.sentAt,
-        endsAt: message.endsAt,
-        says: faceless ? '' : inWords(display, instead),
-      },
-    ];
-  });
-  return { flights, more: all.length - kept.length };
+    flights.push({
+      ...{ id, level, text, hue, route, instead, sentAt, endsAt, says },
+      sender: indexOf(from),
+      seals: seals.map(({ by, good }) => ({ by: indexOf(by), good })),
+      size: scrollSize(text, [route, instead].filter((words) => words !== '').join(' ')),
+      leftward: road.at(-1)!.x < road[0]!.x,
+      lost: message.lost !== '',
+      way: end === 1 ? lane : part(lane, 0, end),
+    });
+  }
+  return { flights, arrows, more: all.length - kept.length };
 }
 
 /** Removes the honest value, which the receiver cannot know. */

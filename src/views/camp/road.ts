@@ -1,6 +1,7 @@
 /** Computes the roads between generals and the messengers' paths along them. */
 import type { NodeId } from '../../engine/world.ts';
-import { between, direction, distance, moved, type Point } from '../geometry.ts';
+import { between, direction, distance, distanceToSegment, moved, type Point } from '../geometry.ts';
+import { asideOf } from '../path.ts';
 import { type Box, boxAt, touch } from './box.ts';
 import { type GeneralPlace, solidOf } from './general-place.ts';
 
@@ -21,7 +22,6 @@ export interface MessengerSize {
 
 /** Messenger sizes. A runner's head and legs may extend beyond its lane. */
 export const RUNNER: MessengerSize = { width: 92, height: 58, lane: 50 };
-export const GLYPH: MessengerSize = { width: 32, height: 26, lane: 24 };
 export const SCROLL: MessengerSize = { width: 92, height: 38, lane: 36 };
 
 const PIECES = 20;
@@ -45,14 +45,6 @@ function bentLine(a: Point, b: Point, bend: number): readonly Point[] {
   return Array.from({ length: PIECES + 1 }, (_, i) => {
     const t = i / PIECES;
     return between(between(a, control, t), between(control, b, t), t);
-  });
-}
-
-/** Offsets a line to the right of its direction by `lane` px. */
-export function asideOf(line: readonly Point[], lane: number): readonly Point[] {
-  return line.map((p, i) => {
-    const way = direction(line[i - 1] ?? p, line[i + 1] ?? p);
-    return { x: p.x - way.y * lane, y: p.y + way.x * lane };
   });
 }
 
@@ -152,14 +144,28 @@ export function waysOf(plots: readonly GeneralPlace[], roads: readonly Road[], e
   );
 }
 
-/**
- * Paths that stay on the road. Where roads are short, a messenger beside one seems to be on another. The commander's
- * messengers start further out, where its roads have diverged.
- */
-export const centeredWays = (commander: NodeId | undefined, roads: readonly Road[]): Ways =>
-  new Map(
-    roads.flatMap(({ from, to, line }) => [
-      [`${from} ${to}`, from === commander ? part(line, 0.46, 0.8) : part(asideOf(line, 4), 0.3, 0.8)],
-      [`${to} ${from}`, part(asideOf(line.toReversed(), 4), 0.3, 0.8)],
-    ]),
+/** An arrow keeps this far from a general. */
+const ARROW: MessengerSize = { width: 4, height: 4, lane: 0 };
+
+/** The parts of the roads that are clear of their generals, which arrows follow. */
+export function openRoads(plots: readonly GeneralPlace[], roads: readonly Road[]): Ways {
+  const figureOf = (id: NodeId): readonly Box[] =>
+    plots.filter((plot) => plot.id === id).map(({ figure }) => figure);
+  return new Map(
+    roads.flatMap(({ from, to, line }) => {
+      const fine = resample(line, FINE);
+      const open = part(
+        line,
+        clearFrom(fine, ARROW, figureOf(from)),
+        1 - clearFrom(fine.toReversed(), ARROW, figureOf(to)),
+      );
+      const [start, end] = [open[0]!, open.at(-1)!];
+      // A straight way needs no second animation to turn its arrow.
+      const way = open.every((p) => distanceToSegment(p, start, end) < 1) ? [start, end] : open;
+      return [
+        [`${from} ${to}`, way],
+        [`${to} ${from}`, way.toReversed()],
+      ];
+    }),
   );
+}

@@ -1,6 +1,8 @@
 /** Computes the camp's shapes from a state, view model, layout and viewpoint. */
 import type { Bound, ViewModel, Quorum } from '../../engine/view-model.ts';
 import { isCut, type NodeId, type World } from '../../engine/world.ts';
+import type { ArrowShape } from '../arrows/arrow-shape.ts';
+import { groupsOfRing } from '../partition/cuts.ts';
 import { type MessengerShape, messengersOf } from './messenger-shape.ts';
 import { generalOf, type GeneralShape } from './general-shape.ts';
 import type { CampLayout } from './layout.ts';
@@ -24,6 +26,7 @@ export interface ClockShape {
 export interface CampScene {
   readonly generals: readonly GeneralShape[];
   readonly flights: readonly MessengerShape[];
+  readonly arrows: readonly ArrowShape[];
   /** The number of messengers that are not drawn. */
   readonly more: number;
   readonly roads: readonly RoadShape[];
@@ -85,6 +88,10 @@ export function campScene(
   const bound = viewModel.bound?.(world, history);
   // No general can tell who is faulty.
   const faulty = (viewpoint === undefined && viewModel.faulty?.(world, history)) || [];
+  // The tear between two groups stands for all the roads across it.
+  const groups = viewpoint === undefined ? groupsOfRing(world, world.setup.cluster.ids) : [];
+  const isAcross = ({ from, to }: Road): boolean =>
+    groups.some((group) => group.includes(from) !== group.includes(to));
   return {
     generals: layout.plots.flatMap((plot) => {
       const isSeen = viewpoint === undefined || plot.id === viewpoint;
@@ -100,10 +107,12 @@ export function campScene(
       return general ? [general] : [];
     }),
     ...messengersOf(known, viewModel, layout, viewpoint, selected),
-    roads: layout.roads.map((road) => ({
-      ...road,
-      state: viewpoint === undefined ? stateOf(world, road) : 'open',
-    })),
+    roads: layout.roads
+      .filter((road) => !isAcross(road))
+      .map((road) => ({
+        ...road,
+        state: viewpoint === undefined ? stateOf(world, road) : 'open',
+      })),
     clock: clockOf(known, viewModel, viewpoint),
     bound: viewpoint === undefined ? bound : undefined,
   };

@@ -1,5 +1,5 @@
 /** The legend's miniature marks. They are decorative, because the text describes them. */
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactElement, ReactNode, SVGProps } from 'react';
 
 function Mark({ children }: { readonly children: ReactNode }): ReactElement {
   return (
@@ -11,8 +11,6 @@ function Mark({ children }: { readonly children: ReactNode }): ReactElement {
 
 /** How each is drawn, as attributes of SVG. */
 const ink = {
-  capsule: { strokeWidth: 1.4 },
-  tail: { fill: 'none', strokeWidth: 1.6, strokeLinecap: 'round' },
   word: { fontWeight: 550, fontSize: 'var(--text-1)', fontFamily: 'var(--mono)', textAnchor: 'middle' },
   plate: { fill: 'var(--epoch-4-tint)', stroke: 'var(--epoch-4-ink)', strokeWidth: 1.4 },
   plateDown: { fill: 'none', stroke: 'var(--line-strong)', strokeDasharray: '3 3' },
@@ -95,29 +93,22 @@ const ink = {
   strokeBad: { stroke: 'var(--bad)' },
 } as const;
 
-function MessageDisplay(props: {
-  readonly kind: string;
-  readonly glyph: string;
-  readonly word: 'ask' | 'yes' | 'no';
-  readonly round: boolean;
+/** A message's arrow. `children` are drawn at its tail. */
+function MessageArrow(props: {
+  readonly tone: string;
+  readonly shaft?: string;
+  readonly line?: SVGProps<SVGPathElement>;
+  readonly isHollow?: boolean;
+  readonly children?: ReactElement;
 }): ReactElement {
-  const hue = `var(--${props.kind})`;
+  const { tone, shaft = 'M10 18H44', line, isHollow, children } = props;
   return (
     <Mark>
-      <path {...ink.tail} stroke={hue} d="M2 29 12 22" />
-      <rect
-        {...ink.capsule}
-        fill={`var(--${props.kind}-tint)`}
-        stroke={hue}
-        x="8"
-        y="8"
-        width="52"
-        height="20"
-        rx={props.round ? 10 : 2}
-      />
-      <text {...ink.word} fill={hue} x="34" y="22.2">
-        {props.word === 'ask' ? `ask ${props.glyph}` : `${props.glyph} ${props.word}`}
-      </text>
+      <g stroke={`var(--${tone})`} fill={`var(--${tone})`} strokeWidth="1.5" strokeLinejoin="round">
+        <path d={shaft} fill="none" strokeWidth="2.6" {...line} />
+        <path d="M55 18 44 13.5v9Z" {...(isHollow && { fill: 'none' })} />
+        {children}
+      </g>
     </Mark>
   );
 }
@@ -140,17 +131,26 @@ const hatch = (
 
 /** The marks by name. */
 export const marks = {
-  request: <MessageDisplay kind="accent" glyph="▸" word="ask" round />,
-  success: <MessageDisplay kind="ok" glyph="✓" word="yes" round />,
-  refusal: <MessageDisplay kind="bad" glyph="✕" word="no" round={false} />,
-  beat: (
-    <Mark>
-      <circle {...ink.capsule} {...ink.cell} cx="34" cy="18" r="11" />
-      <text {...ink.word} {...ink.cellWord} x="34" y="22.5">
-        ♥
-      </text>
-      <path {...ink.tail} stroke="var(--epoch-2-ink)" d="M10 32 24 24" />
-    </Mark>
+  request: <MessageArrow tone="accent" />,
+  success: (
+    <MessageArrow tone="ok">
+      <circle cx="12" cy="18" r="2.5" />
+    </MessageArrow>
+  ),
+  refusal: (
+    <MessageArrow tone="bad">
+      <path d="m10 14.5 7 7m0-7-7 7" />
+    </MessageArrow>
+  ),
+  beat: <MessageArrow tone="accent" line={{ strokeWidth: 1.6 }} />,
+  lost: <MessageArrow tone="accent" line={{ strokeDasharray: '3 3' }} />,
+  delayed: <MessageArrow tone="accent" isHollow />,
+  forged: (
+    <MessageArrow
+      tone="accent"
+      shaft="m10 18 2-2.5 4 5 4-5 4 5 4-5 4 5 4-5 4 5 2-2.5h2"
+      line={{ strokeWidth: 1.6 }}
+    />
   ),
   crown: (
     <Mark>

@@ -63,14 +63,17 @@ function chapters(epoch: string): readonly Chapter[] {
     {
       title: 'Messages',
       meanings: [
-        meaning('request', 'A rounded label', 'is a request. Its tail points back to the sender.'),
-        meaning('success', 'A label with a check mark', 'is a positive reply.'),
-        meaning('refusal', 'A square label with a cross', 'is a rejection.'),
         meaning(
-          'beat',
-          'A small disc',
-          'is a heartbeat. When space is short, other messages shrink to discs too; point at one to read it.',
+          'request',
+          'An arrow',
+          'is a message on its way. While there are many, point at one to read it. A number on an arrow counts several messages.',
         ),
+        meaning('success', 'A dot at the tail', 'marks a positive reply.'),
+        meaning('refusal', 'A cross at the tail', 'marks a rejection.'),
+        meaning('beat', 'A thin arrow', 'is a heartbeat.'),
+        meaning('lost', 'A dashed arrow', 'will be lost.'),
+        meaning('delayed', 'A hollow arrowhead', 'marks a message that is delayed.'),
+        meaning('forged', 'A zigzag arrow', 'is a message that was forged or altered.'),
       ],
     },
     {

@@ -5,7 +5,8 @@ import { memoByShape } from '../memo.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
 import type { LinkShape } from './link-shape.ts';
 import { loopClasses, type LoopShape } from './loop-shape.ts';
-import { ragged, type Tear } from './tear.ts';
+import { ragged, type Tear } from '../partition/tear.ts';
+import { Tears } from '../partition/Tears.tsx';
 
 interface Props {
   readonly width: number;
@@ -68,12 +69,7 @@ function GroundView({ width, height, links, tears, loops, selected }: Props): Re
           {link.state.startsWith('cut') && <Break link={link} />}
         </g>
       ))}
-      {tears.map((tear) => (
-        <g key={tear.key} className="tear">
-          <path className="tear-fibre" d={tear.fibre} fillRule="evenodd" />
-          <path className="tear-hole" d={tear.hole} fillRule="evenodd" />
-        </g>
-      ))}
+      <Tears tears={tears} />
       <Presence>
         {loops.map((loop) => (
           <Moving

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react';
 import { Moving, Presence } from '../../ui/Moving.tsx';
 import type { NetworkLayout, NodePlace } from './layout.ts';
+import { loopClasses } from './loop-shape.ts';
 import type { NetworkScene } from './scene.ts';
 
 /** The space that the heal button needs, in px. */
@@ -20,15 +21,13 @@ function cornerOf({ width, height, places, rows }: NetworkLayout): string {
   return isFree ? 'heal-button heal-button-above' : 'heal-button heal-button-aside';
 }
 
-/** Without `onHeal` there is no heal button. */
+/** A compact figure has no quorum labels, so a key names its outlines if there are several. Without `onHeal` there is no heal button. */
 export function OverlayLabels(props: {
   readonly scene: NetworkScene;
   readonly layout: NetworkLayout;
-  /** How far a label is moved to keep it off others, as a CSS translation. */
-  readonly shiftOf: (key: string) => string;
   readonly onHeal?: () => void;
 }): ReactElement {
-  const { scene, layout, shiftOf, onHeal } = props;
+  const { scene, layout, onHeal } = props;
   const torn = scene.tears.length > 0 || scene.links.some((link) => link.state.startsWith('cut'));
   return (
     <>
@@ -37,10 +36,8 @@ export function OverlayLabels(props: {
           <Moving
             as="p"
             key={loop.key}
-            data-place={loop.key}
             className={`loop-words loop-words-${loop.tone}${loop.written ? ' loop-words-written' : layout.tight ? ' loop-words-tight' : ''}`}
             style={{
-              translate: shiftOf(loop.key),
               borderStyle: loop.isDashed ? 'dashed' : undefined,
               left: loop.wordsAt.x,
               top: loop.wordsAt.y,
@@ -57,6 +54,18 @@ export function OverlayLabels(props: {
           </Moving>
         ))}
       </Presence>
+      {layout.small && scene.loops.length > 1 && (
+        <p className="loop-key" aria-hidden="true">
+          {scene.loops.map((loop) => (
+            <span key={loop.key}>
+              <svg className={loopClasses(loop)} width="22" height="8">
+                <path className="loop-sample" d="M2 4H20" />
+              </svg>
+              {loop.says.split(':')[0]}
+            </span>
+          ))}
+        </p>
+      )}
       {torn && onHeal && (
         <button type="button" className={cornerOf(layout)} onClick={onHeal}>
           {layout.tight ? 'Heal' : 'Heal the network'}

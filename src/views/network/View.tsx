@@ -4,12 +4,13 @@ import type { ViewModel } from '../../engine/view-model.ts';
 import type { World } from '../../engine/world.ts';
 import { type NetworkProps, useNetworkInput } from '../network-input.ts';
 import { useMarks } from '../marks.ts';
-import { usePlaying } from '../motion.ts';
+import { distanceToSegment, type Point } from '../geometry.ts';
 import { useSize } from '../size.ts';
-import type { Displacements } from './AtRest.tsx';
-import { Flight } from './Flight.tsx';
+import { Arrows } from '../arrows/Arrows.tsx';
+import type { FigureParts } from '../arrows/at-rest.ts';
 import { Ground } from './Ground.tsx';
 import { type RowOfNodes, type NetworkLayout, networkLayout } from './layout.ts';
+import { outlineBorders } from './outline-borders.ts';
 import { Plate } from './Plate.tsx';
 import { networkScene } from './scene.ts';
 import { smallNetwork } from './small.ts';
@@ -20,12 +21,21 @@ import { lazyPart } from '../../ui/lazy.tsx';
 const isWanted = (): boolean => false;
 
 // Pointer handling loads after the figure.
-const Strokes = lazyPart(async () => (await import('./Strokes.tsx')).LinkStrokes, { isWanted });
-const AtRest = lazyPart(async () => (await import('./AtRest.tsx')).AtRest, { isWanted });
+const Strokes = lazyPart(async () => (await import('../partition/Strokes.tsx')).Strokes, { isWanted });
 // A run starts without a quorum or a partition.
 const OverlayLabels = lazyPart(async () => (await import('./OverlayLabels.tsx')).OverlayLabels, { isWanted });
 // Few protocols change who belongs to the cluster.
 const Hulls = lazyPart(async () => (await import('./Hulls.tsx')).Hulls, { isWanted });
+
+const PARTS: FigureParts = {
+  nodes: '.plate',
+  texts: '.tally, .mark > *, .caption > *, .card-down, .node-tag, span.hull-other',
+  movable: ['.hull-key', '.heal-button', '.loop-words', '.loop-key'],
+  spared: outlineBorders,
+};
+
+/** The hit distance for links, in px. */
+const LINK_REACH = 12;
 
 /** The rows of nodes as JSON; undefined for a ring. */
 function rowsAsText(world: World, viewModel: ViewModel): string | undefined {
@@ -84,7 +94,6 @@ export function NetworkView(props: NetworkProps): ReactElement {
   const root = useRef<HTMLDivElement>(null);
   const size = useSize(root);
   const compact = props.compact === true || (size !== undefined && size.width < NARROWEST);
-  const playing = usePlaying(playhead);
 
   // Strings serve as stable memo keys for the layout.
   const rows = rowsAsText(world, viewModel);
@@ -97,12 +106,9 @@ export function NetworkView(props: NetworkProps): ReactElement {
       : layRows?.(size.width, size.height, JSON.parse(rows) as readonly RowOfNodes[], compact);
   }, [size, cluster, compact, rows, cards, layRows]);
   const scene = useMemo(
-    () => layout && networkScene(world, viewModel, layout, quorums, compact),
-    [world, viewModel, layout, quorums, compact],
+    () => layout && networkScene(world, viewModel, layout, quorums),
+    [world, viewModel, layout, quorums],
   );
-  const [placed, setPlaced] = useState<Displacements>({});
-  const shiftOf = (key: string | number): string =>
-    placed[key] ? `${placed[key].x}px ${placed[key].y}px` : '';
   const order = layout ? [...layout.ring, ...layout.aside] : [];
 
   const { stop, press, walk, pressMessage, takeAway } = useNetworkInput(root, order, props);
@@ -110,13 +116,18 @@ export function NetworkView(props: NetworkProps): ReactElement {
     onAct({ kind: 'heal' });
   }, [onAct]);
 
+  const pressGround = (at: Point): void => {
+    const link = scene?.links.find(({ a, b }) => distanceToSegment(at, a, b) < LINK_REACH);
+    onSelect(link && { kind: 'link', from: link.from, to: link.to });
+  };
+
   const selectedLink = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   return (
     <div
       ref={root}
       role="group"
       aria-label={`Network of ${cluster.ids.join(', ')}; ${world.inFlight.length} messages in flight`}
-      className={`network${onPartition ? ' network-tearable' : ''}${compact ? ' network-compact' : ''}${rows === undefined ? '' : ' network-rows'}${layout?.low ? ' network-low' : ''}`}
+      className={`network${compact ? ' network-compact' : ''}${rows === undefined ? '' : ' network-rows'}${layout?.low ? ' network-low' : ''}`}
     >
       {scene && layout && (
         <>
@@ -131,13 +142,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
                 ?.key
             }
           />
-          <Strokes
-            root={root}
-            layout={layout}
-            links={scene.links}
-            onPartition={onPartition}
-            onSelect={onSelect}
-          />
+          <Strokes root={root} onPartition={onPartition} onPress={pressGround} />
           {viewModel.further && <Hulls world={world} viewModel={viewModel} layout={layout} />}
           {scene.plates.map((plate) => (
             <Plate
@@ -152,35 +157,16 @@ export function NetworkView(props: NetworkProps): ReactElement {
               onNavigate={walk}
             />
           ))}
-          {scene.flights.map((flight) => (
-            <Flight
-              key={flight.id}
-              flight={flight}
-              aside={shiftOf(flight.id)}
-              folded={placed[flight.id]?.folded ?? false}
-              tailRoom={placed[flight.id]?.tailRoom}
-              playhead={playhead}
-              selected={selection?.kind === 'message' && selection.id === flight.id}
-              still={!playing}
-              onPress={pressMessage}
-              onDrop={takeAway}
-            />
-          ))}
           <OverlayLabels
-            shiftOf={shiftOf}
             scene={scene}
             layout={layout}
             {...(!props.compact && onPartition && { onHeal: heal })}
           />
-          <AtRest
-            root={root}
-            scene={scene}
-            isCompact={layout.small}
-            world={world}
-            viewModel={viewModel}
-            playhead={playhead}
-            placed={placed}
-            onPlace={setPlaced}
+          <Arrows
+            {...{ root, playhead, selection, pressMessage, takeAway }}
+            parts={PARTS}
+            arrows={scene.flights}
+            width={layout.width}
           />
         </>
       )}

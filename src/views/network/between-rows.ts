@@ -1,76 +1,20 @@
-/** Message paths and partition lines for the row layout. */
+/** Links and partition lines for the row layout. */
 import type { NodeId } from '../../engine/world.ts';
 import type { Point } from '../geometry.ts';
-import type { Size } from '../size.ts';
 import type { InRows, NetworkLayout, NodePlace } from './layout.ts';
-import { OVERSHOOT } from './tear.ts';
+import { OVERSHOOT } from '../partition/tear.ts';
 
 /** Names row by row, or group by group. */
 type Rows = readonly (readonly NodeId[])[];
 type Area = Pick<NetworkLayout, 'width' | 'height' | 'places'>;
 
-/** The largest sideways offset of a path's end, in px. */
-const MAX_FAN = 190;
-
 const toward = (d: number, most: number) => Math.min(most, Math.max(-most, d));
 
-/**
- * A straight path between the facing edges of nodes in adjacent rows, offset by `lane` px. Neighbors
- * alternate between an upper and a lower deck so that labels do not overlap.
- */
-function routeBetweenRows(
-  from: NodePlace,
-  to: NodePlace,
-  box: Size,
-  lane: number,
-  deck: 'upper' | 'lower',
-  fans: readonly [from: number, to: number],
-): readonly Point[] {
-  const down = to.at.y > from.at.y ? 1 : -1;
-  const far = Math.abs(to.at.y - from.at.y) - from.radius - to.radius;
-  const off = Math.min(box.height === 0 ? 0 : 6 + box.height / 2, far / 2 - 4);
-  // At most half the distance, so that the movement stays visible.
-  const lift = box.height === 0 ? 0 : Math.max(0, Math.min(box.height + 3, (far - 2 * off) / 2));
-  const end = (place: NodePlace, other: NodePlace, sign: number, fan: number): Point => {
-    const dx = other.at.x - place.at.x;
-    // Spread the path ends at a node so that messages do not overlap. A card does so only toward a row of cards.
-    const isHub = other.card && fan !== 0 && box.width > 0;
-    const aside =
-      place.card && !isHub
-        ? toward(dx * 0.08, place.card.width * 0.3)
-        : box.width === 0
-          ? toward(dx * 0.05, place.radius * 0.45)
-          : toward(toward(fan * (box.width + 6), MAX_FAN), Math.abs(dx));
-    // The upper deck keeps away from the lower row, and the lower deck from the upper row.
-    const away = sign < 0 === (deck === 'upper') ? lift : 0;
-    return {
-      x: place.at.x + aside + lane,
-      y: place.at.y + sign * (place.radius + off + away),
-    };
-  };
-  return [end(from, to, down, fans[0]), end(to, from, -down, fans[1])];
-}
-
-/** The signed offset of `other` in its row from the node nearest to `id`. */
-function fanOf(rows: Rows, id: NodeId, other: NodeId, { places }: Area): number {
-  const row = rows.find((ids) => ids.includes(other)) ?? [];
-  const far = (one: NodeId) => Math.abs((places.get(one)?.at.x ?? 0) - (places.get(id)?.at.x ?? 0));
-  const nearest = row.reduce((best, one) => (far(one) < far(best) ? one : best), other);
-  return row.indexOf(other) - row.indexOf(nearest);
-}
-
-/** The deck for messages between two nodes: those of neighbors in the longer row differ. */
-function deckOf(rows: Rows, a: NodeId, b: NodeId): 'upper' | 'lower' {
-  const [one, two] = [a, b].map((id) => rows.find((row) => row.includes(id)) ?? []);
-  if (!one || !two) return 'lower';
-  const at = one.length > two.length ? one.indexOf(a) : two.indexOf(b);
-  return at % 2 === 1 ? 'upper' : 'lower';
-}
-
-/** Clamps a path so that the box stays within the figure's width. */
-function within(width: number, box: Size, way: readonly Point[]): readonly Point[] {
-  const edge = Math.min(box.width / 2 + 4, width / 2);
-  return way.map(({ x, y }) => ({ x: Math.min(width - edge, Math.max(edge, x)), y }));
+/** The end of a link between adjacent rows. The ends at one node are spread out, so that their arrows are apart. */
+function endAt({ at, radius, card }: NodePlace, other: Point): Point {
+  const aside = toward((other.x - at.x) * 0.14, card ? card.width * 0.36 : radius * 0.7);
+  const depth = card ? radius : Math.sqrt(radius ** 2 - aside ** 2);
+  return { x: at.x + aside, y: at.y + Math.sign(other.y - at.y) * (depth + 2) };
 }
 
 /**
@@ -171,12 +115,9 @@ export function betweenRows(rows: Rows, figure: Area): Omit<InRows, 'loops'> {
   const rowOf = new Map(rows.flatMap((row, i) => row.map((id) => [id, i] as const)));
   return {
     areNeighbours: (a, b) => Math.abs((rowOf.get(a) ?? -9) - (rowOf.get(b) ?? 9)) === 1,
-    way: (from, to, box, lane) => {
-      const [start, end] = [figure.places.get(from), figure.places.get(to)];
-      if (!start || !end) throw new Error(`no way from ${from} to ${to}: they have no place`);
-      const fans = [fanOf(rows, from, to, figure), fanOf(rows, to, from, figure)] as const;
-      const way = routeBetweenRows(start, end, box, lane, deckOf(rows, from, to), fans);
-      return box.width === 0 ? way : within(figure.width, box, way);
+    way: (from, to) => {
+      const [start, end] = [figure.places.get(from)!, figure.places.get(to)!];
+      return [endAt(start, end.at), endAt(end, start.at)];
     },
     partings: (groups) => partings(groups, rows, figure),
   };

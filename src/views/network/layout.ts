@@ -38,8 +38,8 @@ export interface LoopInRow {
 /** Row-specific geometry. It is part of the layout so that ring figures need not load it. */
 export interface InRows {
   areNeighbours(a: NodeId, b: NodeId): boolean;
-  /** A path between adjacent rows, offset by `lane` px. */
-  way(from: NodeId, to: NodeId, box: Size, lane: number): readonly Point[];
+  /** The link between nodes of adjacent rows. */
+  way(from: NodeId, to: NodeId): readonly Point[];
   /** The lines that separate groups, or the groups to outline as islands. */
   partings(groups: readonly (readonly NodeId[])[]): {
     readonly lines: readonly (readonly Point[])[];
@@ -68,7 +68,7 @@ export interface NetworkLayout {
   readonly low?: boolean;
   /** No room for captions or quorum labels. The page shows that text instead. */
   readonly small?: boolean;
-  /** Room for captions beside the ring, and for words on all messages. */
+  /** Room for captions beside the ring. */
   readonly wide: boolean;
   readonly centre: Point;
 }

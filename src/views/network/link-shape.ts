@@ -1,10 +1,11 @@
 /** Links as shapes. */
 import type { NodeId, World } from '../../engine/world.ts';
 import { type Disc, distanceToSegment, type Point } from '../geometry.ts';
-import { cutBetween } from './cuts.ts';
+import { cutBetween } from '../partition/cuts.ts';
 import type { NetworkLayout } from './layout.ts';
-import { type CapsuleSize, discOf, fractionUntil, obstaclesOf, route } from './route.ts';
-import type { Tear } from './tear.ts';
+import { fractionUntil } from '../path.ts';
+import { areLinked, obstaclesOf, wayBetween } from './route.ts';
+import type { Tear } from '../partition/tear.ts';
 
 /** A link. Its state shows cuts that no partition line already shows. */
 export interface LinkShape {
@@ -18,13 +19,11 @@ export interface LinkShape {
   readonly state: 'open' | 'down' | 'cut' | 'cut-there' | 'cut-back';
 }
 
-const POINT: CapsuleSize = { width: 0, height: 0 };
-
 function runsOver(a: Point, b: Point, discs: readonly Disc[]): boolean {
   return discs.some((disc) => distanceToSegment(disc.at, a, b) < disc.radius);
 }
 
-/** The links to draw: those within the ring or between adjacent rows, and any that are cut. */
+/** The links to draw: those within the ring or between adjacent rows, and any that are cut or carry a message. */
 export function linksOf(
   world: World,
   layout: NetworkLayout,
@@ -34,17 +33,14 @@ export function linksOf(
   const lines = tears.map((tear) => tear.middle);
   const ends = [...layout.places.keys()];
   const groupOf = (id: NodeId) => groups.findIndex((group) => group.includes(id));
+  const isUsed = (a: NodeId, b: NodeId): boolean =>
+    world.inFlight.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
   return ends.flatMap((a, i) =>
     ends.slice(i + 1).flatMap((b): LinkShape[] => {
       const cut = cutBetween(world, a, b);
-      const near = layout.rows?.areNeighbours(a, b) ?? false;
-      const onRing = layout.rows ? near : layout.ring.includes(a) && layout.ring.includes(b);
-      if (onRing ? cut === 'both' && groupOf(a) !== groupOf(b) : cut === 'none') return [];
-      const [from, to] = [layout.places.get(a), layout.places.get(b)];
-      if (!from || !to) return [];
-      const way = near
-        ? layout.rows!.way(a, b, POINT, 0)
-        : route(discOf(from), discOf(to), POINT, 0, onRing ? [] : obstaclesOf(layout, a, b));
+      const onRing = areLinked(layout, a, b);
+      if (onRing ? cut === 'both' && groupOf(a) !== groupOf(b) : cut === 'none' && !isUsed(a, b)) return [];
+      const way = wayBetween(layout, a, b);
       const [start, end] = [way[0], way[way.length - 1]];
       const down = [a, b].some((id) => world.nodes[world.setup.cluster.index.get(id) ?? -1]?.up === false);
       if (!start || !end) return [];

@@ -1,6 +1,7 @@
 /** Finds the parts of quorum outlines that show that a nearby node is not a member. */
 import { type Disc, distance, type Point } from '../geometry.ts';
-import type { Footprint } from '../placement.ts';
+import type { Footprint } from '../arrows/placement.ts';
+import { nodePlacesIn } from '../partition/node-places.ts';
 
 /** The distance between the points at which an outline is sampled, in px. */
 const SPACING = 6;
@@ -8,7 +9,7 @@ const SPACING = 6;
 const CLEARLY_OUTSIDE = 3;
 
 /** For each node just outside an outline, a box around the outline's nearest point. */
-export function bordersOf(outline: SVGGeometryElement, nodes: readonly Disc[]): readonly Footprint[] {
+function bordersOf(outline: SVGGeometryElement, nodes: readonly Disc[]): readonly Footprint[] {
   const points: readonly Point[] = Array.from(
     { length: Math.ceil(outline.getTotalLength() / SPACING) },
     (_, i) => outline.getPointAtLength(i * SPACING),
@@ -22,3 +23,9 @@ export function bordersOf(outline: SVGGeometryElement, nodes: readonly Disc[]): 
       : [];
   });
 }
+
+/** A label there would leave open whether the node belongs to the quorum. */
+export const outlineBorders = (root: HTMLElement): readonly Footprint[] =>
+  [...root.querySelectorAll<SVGPathElement>('.loop:not(.loop-dotted) .loop-line')].flatMap((outline) =>
+    bordersOf(outline, [...nodePlacesIn(root).values()]),
+  );

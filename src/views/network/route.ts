@@ -1,7 +1,7 @@
-/** Routes messages around other nodes, with opposite directions on opposite sides. */
+/** The ways between nodes, which links and messages follow. */
+import type { NodeId } from '../../engine/world.ts';
 import {
   between,
-  crossing,
   direction,
   type Disc,
   distance,
@@ -9,26 +9,17 @@ import {
   moved,
   type Point,
 } from '../geometry.ts';
-import type { NodeId } from '../../engine/world.ts';
 import type { NetworkLayout, NodePlace } from './layout.ts';
 
-/** A message's size in px. */
-export interface CapsuleSize {
-  readonly width: number;
-  readonly height: number;
-}
-
-const CLEARANCE = 8;
+/** Between a node and the end of a way, in px. */
+const CLEARANCE = 5;
 /** Candidate offsets of a path's midpoint, in px. The first with the lowest cost wins. */
 const BENDS = [0, 30, -30, 50, -50, 70, -70, 90, -90, 115, -115, 140, -140, 170, -170, 200, -200];
 const PIECES = 14;
 
-/** The distance from a node's center, in a direction, at which a box clears it. */
-function standOff(disc: Disc, box: CapsuleSize, towards: Point): number {
-  return (
-    disc.radius + CLEARANCE + Math.abs(towards.x) * (box.width / 2) + Math.abs(towards.y) * (box.height / 2)
-  );
-}
+/** The distance from a node's center to its edge, in a direction. */
+const edgeOf = ({ radius, card }: NodePlace, { x, y }: Point): number =>
+  card ? Math.min(card.width / 2 / Math.abs(x), card.height / 2 / Math.abs(y)) : radius;
 
 function bent(a: Point, b: Point, bend: number): readonly Point[] {
   const way = direction(a, b);
@@ -39,50 +30,58 @@ function bent(a: Point, b: Point, bend: number): readonly Point[] {
   });
 }
 
-/** Room to keep between a box and a plate's ring, in px. */
-const ROOM = 10;
+/** Room to keep between a way and the nodes that it passes, in px. */
+const ROOM = 18;
 
 /** A path's cost: its overlap with obstacles plus its detour. */
-function cost(points: readonly Point[], bend: number, box: CapsuleSize, obstacles: readonly Disc[]): number {
-  // A capsule is as far from a disc as its middle line is, less half its height.
-  const half = Math.max(0, (box.width - box.height) / 2);
-  const depth = obstacles.reduce((sum, disc) => {
-    const gaps = points.map(({ x, y }) => distanceToSegment(disc.at, { x: x - half, y }, { x: x + half, y }));
-    return sum + Math.max(0, disc.radius + ROOM + box.height / 2 - Math.min(...gaps));
+function cost(points: readonly Point[], bend: number, obstacles: readonly Disc[]): number {
+  const depth = obstacles.reduce((sum, { at, radius }) => {
+    const gaps = points.slice(1).map((p, i) => distanceToSegment(at, points[i]!, p));
+    return sum + Math.max(0, radius + ROOM - Math.min(...gaps));
   }, 0);
   return depth * 4 + Math.abs(bend) * 0.12;
 }
 
-/** A path between two nodes, bent just enough to avoid obstacles and offset `lane` px to its right. */
-export function route(
-  from: Disc,
-  to: Disc,
-  box: CapsuleSize,
-  lane: number,
-  obstacles: readonly Disc[],
-): readonly Point[] {
+/** A path between two nodes, bent just enough to avoid obstacles. */
+function route(from: NodePlace, to: NodePlace, obstacles: readonly Disc[]): readonly Point[] {
   const way = direction(from.at, to.at);
-  const right = { x: -way.y, y: way.x };
-  const far = distance(from.at, to.at);
+  const [start, end] = [edgeOf(from, way) + CLEARANCE, edgeOf(to, way) + CLEARANCE];
   // On a short link, shrink both clearances proportionally.
-  const squeeze = Math.min(1, (far - 12) / (standOff(from, box, way) + standOff(to, box, way)));
-  const a = moved(moved(from.at, way, standOff(from, box, way) * squeeze), right, lane);
-  const b = moved(moved(to.at, way, -standOff(to, box, way) * squeeze), right, lane);
-  if (cost(bent(a, b, 0), 0, box, obstacles) === 0) return [a, b];
+  const squeeze = Math.min(1, (distance(from.at, to.at) - 12) / (start + end));
+  const [a, b] = [moved(from.at, way, start * squeeze), moved(to.at, way, -end * squeeze)];
+  if (cost([a, b], 0, obstacles) === 0) return [a, b];
   const ways = BENDS.map((bend) => bent(a, b, bend));
-  const costs = ways.map((points, i) => cost(points, BENDS[i] ?? 0, box, obstacles));
-  return ways[costs.indexOf(Math.min(...costs))] ?? [a, b];
+  const costs = ways.map((points, i) => cost(points, BENDS[i]!, obstacles));
+  return ways[costs.indexOf(Math.min(...costs))]!;
 }
 
-/** How far to the right of the middle of a link a box keeps, so that two that meet can pass each other. */
-export function laneOf(box: CapsuleSize, from: Point, to: Point): number {
-  const way = direction(from, to);
-  const half = Math.abs(way.y) * (box.width / 2) + Math.abs(way.x) * (box.height / 2);
-  return Math.min(24, Math.max(10, half * 0.7 + 4));
+/** Whether a link between two nodes is always drawn: within the ring, or between adjacent rows. */
+export const areLinked = ({ rows, ring }: NetworkLayout, a: NodeId, b: NodeId): boolean =>
+  rows ? rows.areNeighbours(a, b) : ring.includes(a) && ring.includes(b);
+
+const known = new WeakMap<NetworkLayout, Map<string, readonly Point[]>>();
+
+/** The way from one node's edge to another's. Both directions share it. */
+export function wayBetween(layout: NetworkLayout, from: NodeId, to: NodeId): readonly Point[] {
+  if (from > to) return wayBetween(layout, to, from).toReversed();
+  const ways = known.get(layout) ?? new Map<string, readonly Point[]>();
+  known.set(layout, ways);
+  const isLinked = areLinked(layout, from, to);
+  const way =
+    ways.get(`${from} ${to}`) ??
+    (isLinked && layout.rows
+      ? layout.rows.way(from, to)
+      : route(
+          layout.places.get(from)!,
+          layout.places.get(to)!,
+          isLinked ? [] : obstaclesOf(layout, from, to),
+        ));
+  ways.set(`${from} ${to}`, way);
+  return way;
 }
 
 /** A node as a circular obstacle, wide enough to include a card. */
-export function discOf({ at, radius, card }: NodePlace): Disc {
+function discOf({ at, radius, card }: NodePlace): Disc {
   return { at, radius: card ? Math.max(radius, card.width / 2) : radius };
 }
 
@@ -93,48 +92,4 @@ export function obstaclesOf(layout: NetworkLayout, from: NodeId, to: NodeId): re
     const place = layout.places.get(id);
     return [place && discOf(place), layout.captions.get(id)].filter((one) => one !== undefined);
   });
-}
-
-/** The initial fraction of a path. */
-export function upTo(points: readonly Point[], fraction: number): readonly Point[] {
-  const whole = points.reduce((sum, p, i) => sum + distance(p, points[i - 1] ?? p), 0);
-  let left = whole * fraction;
-  const kept: Point[] = [];
-  for (const [i, p] of points.entries()) {
-    const before = points[i - 1];
-    if (before) {
-      const step = distance(before, p);
-      if (step >= left) {
-        kept.push(between(before, p, step === 0 ? 0 : left / step));
-        break;
-      }
-      left -= step;
-    }
-    kept.push(p);
-  }
-  return kept;
-}
-
-/** The fraction of a path before it first crosses one of the lines; undefined if it crosses none. */
-export function fractionUntil(
-  points: readonly Point[],
-  lines: readonly (readonly Point[])[],
-): number | undefined {
-  const whole = points.reduce((sum, p, i) => sum + distance(p, points[i - 1] ?? p), 0);
-  let gone = 0;
-  for (const [i, p] of points.entries()) {
-    const q = points[i + 1];
-    if (!q) break;
-    let first: number | undefined;
-    for (const line of lines) {
-      for (const [k, c] of line.entries()) {
-        const d = line[k + 1];
-        const at = d && crossing(p, q, c, d);
-        if (at !== undefined && (first === undefined || at < first)) first = at;
-      }
-    }
-    if (first !== undefined) return whole === 0 ? 0 : (gone + first * distance(p, q)) / whole;
-    gone += distance(p, q);
-  }
-  return undefined;
 }

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { ViewModel, Quorum } from '../../engine/view-model.ts';
 import { createCluster, messageId, type NodeId, type World } from '../../engine/world.ts';
-import { distance } from '../geometry.ts';
-import { capsuleBox } from './flight-shape.ts';
+import { quietWorld } from '../empty-world.ts';
+import { crossing, distance } from '../geometry.ts';
+import { restingArrows } from '../arrows/resting.ts';
 import type { NetworkLayout } from './layout.ts';
 import { rowsLayout } from './rows.ts';
 import { networkScene } from './scene.ts';
-import { groupsBeside } from './drawing.ts';
+import { groupsBeside } from '../partition/drawing.ts';
 
 const names = (letter: string, n: number) => Array.from({ length: n }, (_, i) => `${letter}${i + 1}`);
 
@@ -99,27 +100,10 @@ const viewModel = {
 } as unknown as ViewModel;
 
 function world(change: Partial<World> = {}): World {
-  return {
-    setup: { cluster },
-    now: 0,
-    nodes: cluster.ids.map((id, i) => ({
-      id,
-      kind: cluster.kinds[i]!,
-      up: id !== 'A5',
-      state: {},
-      timers: {},
-    })),
-    inFlight: [],
-    cuts: cluster.ids.map(() => 0),
-    off: [],
-    byzantine: {},
-    held: false,
-    ...change,
-  } as unknown as World;
+  return quietWorld(cluster, (id) => ({ up: id !== 'A5' }), change);
 }
 
-const sceneOf = (w: World, quorums: readonly Quorum[] = []) =>
-  networkScene(w, viewModel, layout, quorums, false);
+const sceneOf = (w: World, quorums: readonly Quorum[] = []) => networkScene(w, viewModel, layout, quorums);
 
 describe('cards', () => {
   it('describe their contents', () => {
@@ -166,24 +150,21 @@ describe('messages between rows', () => {
       ['A1', 'P2'],
       ['A3', 'L1'],
     ] as const) {
-      const { way, label } = sceneOf(world({ inFlight: [send(from, to)] })).flights[0]!;
+      const { way } = sceneOf(world({ inFlight: [send(from, to)] })).flights[0]!;
       expect(way).toHaveLength(2);
-      const half = capsuleBox(label).height / 2;
       for (const { y } of way)
         for (const { at, radius } of layout.places.values())
-          expect(Math.abs(at.y - y)).toBeGreaterThan(radius + half - 1);
+          expect(Math.abs(at.y - y)).toBeGreaterThan(radius);
     }
   });
-  it('of neighbors never run at one height', () => {
-    const { flights } = sceneOf(world({ inFlight: [send('A3', 'P2'), send('A4', 'P2')] }));
-    const [a, b] = flights.map(({ way }) => way);
-    for (const i of [0, 1]) expect(Math.abs(a![i]!.y - b![i]!.y)).toBeGreaterThan(20);
-  });
-  it('keep their labels while those fit', () => {
-    const few = ['A1', 'A2', 'A3'].map((id) => send(id, 'P1'));
-    const many = names('A', 5).flatMap((id) => [send(id, 'P1'), send(id, 'L1')]);
-    expect(sceneOf(world({ inFlight: few })).flights.some(({ small }) => small)).toBe(false);
-    expect(sceneOf(world({ inFlight: many.slice(0, 8) })).flights.every(({ small }) => small)).toBe(true);
+  it('do not cross at rest, although their links do', () => {
+    const inFlight = names('A', 5)
+      .flatMap((id) => [send('P1', id), send('P2', id)])
+      .map((one, id) => ({ ...one, id }));
+    const arrows = [...restingArrows(sceneOf(world({ inFlight })).flights, 4, []).values()];
+    expect(arrows).toHaveLength(10);
+    for (const [i, { ends }] of arrows.entries())
+      for (const other of arrows.slice(i + 1)) expect(crossing(...ends, ...other.ends)).toBeUndefined();
   });
 });
 

@@ -3,13 +3,15 @@ import type { ViewModel } from '../../engine/view-model.ts';
 import { createCluster, type Message, messageId, type World } from '../../engine/world.ts';
 import { distance, distanceToSegment } from '../geometry.ts';
 import { quietWorld } from '../empty-world.ts';
-import { keyframesAlong } from './Flight.tsx';
-import { capsuleBox } from './flight-shape.ts';
+import { keyframesAlong } from '../arrows/Arrow.tsx';
+import { wordings } from '../arrows/arrow-shape.ts';
+import { footprintsOf, restingArrows, restingLabels } from '../arrows/resting.ts';
+import { NO_MARKS } from '../marks.ts';
 import { ringLayout, networkLayout } from './layout.ts';
 import { networkScene } from './scene.ts';
-import { groupsBeside } from './drawing.ts';
+import { groupsBeside } from '../partition/drawing.ts';
 import { smallNetwork } from './small.ts';
-import { ragged } from './tear.ts';
+import { ragged } from '../partition/tear.ts';
 
 const cluster = createCluster([
   ['S1', 'server'],
@@ -77,7 +79,7 @@ function cut(left: readonly string[], right: readonly string[]): readonly number
 }
 
 const layout = networkLayout(970, 396, cluster);
-const sceneOf = (w: World) => networkScene(w, viewModel, layout, [], false);
+const sceneOf = (w: World) => networkScene(w, viewModel, layout, []);
 
 describe('the ring', () => {
   for (const [width, height] of [
@@ -175,8 +177,8 @@ describe('messages', () => {
     const pairs = layout.ring.flatMap((a) =>
       [...layout.ring, 'C1'].filter((b) => b !== a).map((b) => message(a, b)),
     );
-    for (const flight of sceneOf(world({ inFlight: pairs.slice(0, 9) })).flights) {
-      const half = capsuleBox(flight.label).height / 2;
+    for (const flight of sceneOf(world({ inFlight: pairs })).flights) {
+      const half = flight.length / 2;
       for (const end of [flight.way[0]!, flight.way.at(-1)!]) {
         for (const plate of layout.places.values()) {
           expect(distance(plate.at, end)).toBeGreaterThan(plate.radius + half - 1);
@@ -186,19 +188,62 @@ describe('messages', () => {
   });
   it('pass each other on two sides of a link', () => {
     const [there, back] = sceneOf(world({ inFlight: [message('S3', 'S4'), message('S4', 'S3')] })).flights;
-    expect(Math.abs(there!.way[0]!.y - back!.way[0]!.y)).toBeGreaterThan(20);
+    expect(Math.abs(there!.way[0]!.y - back!.way[0]!.y)).toBeGreaterThanOrEqual(10);
   });
-  it('shrink to glyphs when there are many', () => {
-    const many = layout.ring.flatMap((a) => layout.ring.filter((b) => b !== a).map((b) => message(a, b)));
-    expect(sceneOf(world({ inFlight: many })).flights.every((flight) => flight.small)).toBe(true);
-    expect(sceneOf(world({ inFlight: many.slice(0, 9) })).flights.some((flight) => flight.small)).toBe(false);
+
+  const everyPair = layout.ring.flatMap((a) => layout.ring.filter((b) => b !== a).map((b) => message(a, b)));
+  const arrowsOf = (inFlight: readonly Message[]) => sceneOf(world({ inFlight })).flights;
+
+  it('have labels when they are few, and among many only if a sentence is about them', () => {
+    expect(wordings(arrowsOf(everyPair.slice(0, 6)), NO_MARKS).flat()).toHaveLength(6);
+    expect(wordings(arrowsOf(everyPair), NO_MARKS)).toEqual([]);
+    const marks = { ...NO_MARKS, stop: { from: 0, to: 1 }, nodes: new Set(['S3', 'S4']) };
+    const groups = wordings(arrowsOf(everyPair), marks);
+    const room = { frame: layout, taken: [], sizeOf: () => ({ width: 60, height: 18 }) };
+    const labels = restingLabels(groups, restingArrows(arrowsOf(everyPair), 20, []), room, false);
+    expect([...labels.keys()]).toEqual([message('S3', 'S4').id]);
+  });
+  it.each([10, 20, 30])(
+    'rest on their links without touching, when all servers send at once (t = %i)',
+    (time) => {
+      const resting = restingArrows(arrowsOf(everyPair), time, []);
+      for (const { id, from, to } of everyPair) {
+        const own = resting.get(id)!;
+        expect(
+          distanceToSegment(own.at, layout.places.get(from)!.at, layout.places.get(to)!.at),
+        ).toBeLessThan(14);
+        const others = [...resting.values()].filter((other) => other !== own);
+        const gaps = others.flatMap(({ ends }) =>
+          footprintsOf(own).map((p) => distanceToSegment(p, ...ends)),
+        );
+        expect(Math.min(...gaps)).toBeGreaterThan(6);
+      }
+    },
+  );
+  it('line up on one link, and are counted if it is full', () => {
+    const train = (count: number) => {
+      const inFlight = Array.from({ length: count }, (_, id) => ({ ...message('S1', 'S3'), id }));
+      return [...restingArrows(arrowsOf(inFlight), 20, []).values()];
+    };
+    const [first, second] = train(2);
+    expect(distance(first!.at, second!.at)).toBeGreaterThan(distance(...first!.ends));
+    expect(train(5).map(({ count }) => count)).toEqual([5, 0, 0, 0, 0]);
+  });
+  it('show that they are delayed or forged', () => {
+    const usual = { ...message('S1', 'S2'), endsAt: 10 + world().network.latencyMax };
+    const arrows = arrowsOf([usual, { ...usual, endsAt: 900 }, { ...usual, meant: { type: 'Append 7' } }]);
+    expect(arrows.map(({ isDelayed, isForged }) => [isDelayed, isForged])).toEqual([
+      [false, false],
+      [true, false],
+      [false, true],
+    ]);
   });
   it('are lost at the partition line, or otherwise about halfway', () => {
     const cuts = cut(['S1', 'S2'], ['S3', 'S4', 'S5']);
     const torn = sceneOf(world({ cuts, inFlight: [message('S1', 'S4', 'cut')] }));
     const end = torn.flights[0]!.way.at(-1)!;
     const gaps = torn.tears[0]!.middle.map((p) => distance(p, end));
-    expect(Math.min(...gaps)).toBeLessThan(20);
+    expect(Math.min(...gaps) - torn.flights[0]!.length / 2).toBeLessThan(8);
     const whole = sceneOf(world({ inFlight: [message('S1', 'S4')] })).flights[0]!.way;
     const half = sceneOf(world({ inFlight: [message('S1', 'S4', 'loss')] })).flights[0]!.way;
     const share = distance(half[0]!, half.at(-1)!) / distance(whole[0]!, whole.at(-1)!);
@@ -245,7 +290,7 @@ describe('the partition line', () => {
   });
   it('is deterministic', () => {
     const cuts = cut(['S1', 'S2'], ['S3', 'S4', 'S5']);
-    const again = networkScene(world({ cuts }), viewModel, networkLayout(970, 396, cluster), [], false);
+    const again = networkScene(world({ cuts }), viewModel, networkLayout(970, 396, cluster), []);
     expect(again.tears).toEqual(sceneOf(world({ cuts })).tears);
     expect(Math.abs(ragged('a', 1))).toBeLessThanOrEqual(1);
   });
@@ -277,7 +322,7 @@ describe('quorums', () => {
   const quorum = { members: ['S1', 'S2', 'S3'], says: 'entry 7 is committed', decides: true };
   it('are outlined, with shared members highlighted', () => {
     const two = [quorum, { ...quorum, members: ['S3', 'S4', 'S5'] }];
-    const scene = networkScene(world(), viewModel, layout, two, false);
+    const scene = networkScene(world(), viewModel, layout, two);
     expect(scene.loops).toHaveLength(2);
     expect(scene.loops[0]?.path.endsWith('Z')).toBe(true);
     expect(scene.plates.filter((plate) => plate.shared).map((plate) => plate.id)).toEqual(['S3']);
@@ -286,7 +331,7 @@ describe('quorums', () => {
   it('stay inside a narrow figure', () => {
     for (const width of [320, 390, 600]) {
       const small = smallNetwork(width, 340, cluster);
-      const [loop] = networkScene(world(), viewModel, small, [quorum], false).loops;
+      const [loop] = networkScene(world(), viewModel, small, [quorum]).loops;
       const across = [...loop!.path.matchAll(/(-?[\d.]+)[ ,]-?[\d.]+/g)].map(([, x]) => Number(x));
       expect(Math.min(...across), `on ${width} px`).toBeGreaterThan(2);
       expect(Math.max(...across), `on ${width} px`).toBeLessThan(width - 2);
@@ -312,7 +357,7 @@ describe('a client during a partition', () => {
     const cuts = cluster.ids.map((a) =>
       cluster.ids.reduce((bits, b, i) => (isCut(a, b) ? bits | (1 << i) : bits), 0),
     );
-    return networkScene(world({ cuts }), viewModel, figure, [], false);
+    return networkScene(world({ cuts }), viewModel, figure, []);
   };
 
   it('is not separated from the servers that it reaches', () => {

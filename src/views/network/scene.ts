@@ -1,28 +1,26 @@
 /** Computes the network figure's shapes from a state, view model and layout. */
 import type { ViewModel, Quorum } from '../../engine/view-model.ts';
 import type { NodeId, World } from '../../engine/world.ts';
-import { cutBetween, groupsOfRing } from './cuts.ts';
-import { type FlightShape, flightsOf, roomForWords } from './flight-shape.ts';
+import { cutBetween, groupsOfRing } from '../partition/cuts.ts';
+import type { ArrowShape } from '../arrows/arrow-shape.ts';
+import { flightsOf } from './flight-shape.ts';
 import type { NetworkLayout } from './layout.ts';
 import { type LinkShape, linksOf } from './link-shape.ts';
 import { type LoopShape, loopsOf } from './loop-shape.ts';
 import { plateOf, type PlateShape } from './plate-shape.ts';
-import { island, type Tear, tearsBetween } from './tear.ts';
-import { fractionUntil } from './route.ts';
+import { island, type Tear, tearsBetween } from '../partition/tear.ts';
+import { fractionUntil } from '../path.ts';
 
 /** All shapes of the network figure. */
 export interface NetworkScene {
   readonly plates: readonly PlateShape[];
-  readonly flights: readonly FlightShape[];
+  readonly flights: readonly ArrowShape[];
   readonly links: readonly LinkShape[];
   readonly tears: readonly Tear[];
   readonly loops: readonly LoopShape[];
   /** The partitions of the ring nodes; one group if the network is whole. */
   readonly groups: readonly (readonly NodeId[])[];
 }
-
-/** With more messages in flight, all are drawn as discs. */
-const MANY_FLIGHTS = 9;
 
 /** The last partition lines per layout, cached because they rarely change. */
 const drawn = new WeakMap<NetworkLayout, { readonly key: string; readonly tears: readonly Tear[] }>();
@@ -61,13 +59,11 @@ function tearsOf(
   return tears;
 }
 
-/** `compact` draws messages as discs. */
 export function networkScene(
   world: World,
   viewModel: ViewModel,
   layout: NetworkLayout,
   quorums: readonly Quorum[],
-  compact: boolean,
 ): NetworkScene {
   const groups = groupsOfRing(world, layout.ring);
   const castaways = layout.aside.filter((id) =>
@@ -88,7 +84,6 @@ export function networkScene(
   const elsewhere = new Map(
     misplaced(reach, new Set(reach.map(([, side]) => side)).size > 1 ? tears : [], layout),
   );
-  const small = compact || world.inFlight.length > MANY_FLIGHTS || !roomForWords(world, viewModel, layout);
   const links = linksOf(world, layout, parted, tears).filter(
     ({ from, to }) => !castaways.includes(from) && !castaways.includes(to),
   );
@@ -101,7 +96,7 @@ export function networkScene(
       const isConnected = layout.ring.every((other) => cutBetween(world, id, other) === 'none');
       return side || isConnected ? { ...plate, role: `reaches ${side?.join(' ') ?? 'all'}` } : plate;
     }),
-    flights: flightsOf(world, viewModel, layout, tears, small),
+    flights: flightsOf(world, viewModel, layout, tears),
     links,
     tears,
     loops: loopsOf(quorums, layout),

@@ -6,8 +6,11 @@ import { type NodePlace, ringKind, type NetworkLayout } from './layout.ts';
 
 /** Candidate radii in px. The last is the smallest that fits a name. */
 const RADII = [46, 42, 38, 34, 31, 28, 25, 22] as const;
-/** The gap between nodes that fits a message, in px. */
+/** The gap between nodes that fits an arrow, in px. */
 const GAP = 24;
+/** A node that is larger than its text needs leaves a wider gap, in px. */
+const READABLE = 31;
+const WIDE_GAP = 48;
 /** From a plate to the edge, for its timer's ring, and above it for a crown, px. */
 const EDGE = 9;
 const CROWN = 28;
@@ -111,7 +114,7 @@ function placed(
         return { at, radius: small, caption: 'none' };
       }),
     ];
-    if (nearest(places) >= GAP) break;
+    if (nearest(places) >= (radius > READABLE ? WIDE_GAP : GAP)) break;
   }
   return places;
 }
@@ -126,13 +129,7 @@ export function smallNetwork(
   const ring = cluster.byKind.get(ringKind(cluster)) ?? [];
   const aside = cluster.ids.filter((id) => !ring.includes(id));
   const everybody = [...ring, ...aside];
-  // A narrow ring has no free corner, so spare height above it is left for up to three lines of the message legend.
-  const legend = width < 260 ? clamp(height - 200, 0, 52) : 0;
-  const atSide = (isBelow: boolean) =>
-    placed({ width, height: height - legend }, ring.length, aside.length, isBelow).map((place) => ({
-      ...place,
-      at: { x: place.at.x, y: place.at.y + legend },
-    }));
+  const atSide = (isBelow: boolean) => placed({ width, height }, ring.length, aside.length, isBelow);
   let found: readonly NodePlace[];
   const hasCards = ring.some((id) => cards.includes(id));
   const low = height < (hasCards ? CROWNED_CARDS : LOW);

@@ -3,6 +3,7 @@ import { type CSSProperties, type KeyboardEvent, type ReactElement, useMemo, use
 import type { NodeId } from '../../engine/world.ts';
 import { useMarks } from '../marks.ts';
 import { usePlaying } from '../motion.ts';
+import { Partition } from '../partition/Partition.tsx';
 import { useSize } from '../size.ts';
 import { type NetworkProps, useNetworkInput } from '../network-input.ts';
 import { type MachinePlace, type TheatreLayout, theatreLayout } from './layout.ts';
@@ -255,6 +256,7 @@ export function TheatreView(props: NetworkProps): ReactElement {
               {scene.remark}
             </p>
           )}
+          <Partition {...props} {...{ root, layout }} />
         </>
       )}
     </div>

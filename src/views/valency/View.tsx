@@ -7,6 +7,7 @@ import type { Outlook } from '../../engine/view-model.ts';
 import { findInFlight } from '../../engine/world.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useMarks } from '../marks.ts';
+import { Partition } from '../partition/Partition.tsx';
 import { useSize } from '../size.ts';
 import { type NetworkProps, useNetworkInput } from '../network-input.ts';
 import { isAbreast, messagePlace, valencyLayout } from './layout.ts';
@@ -214,6 +215,7 @@ export function ValencyView(props: NetworkProps): ReactElement {
               <span>{INTO[fate]}</span>
             </button>
           ))}
+          <Partition {...props} {...{ root, layout }} />
         </>
       )}
       {outlook && (

@@ -6,6 +6,7 @@ import {
   circlePoints,
   convexHull,
   direction,
+  type Disc,
   distance,
   distanceToSegment,
   moved,
@@ -13,7 +14,23 @@ import {
   type Point,
   smoothed,
 } from '../geometry.ts';
-import type { NetworkLayout } from './layout.ts';
+import type { Size } from '../size.ts';
+
+/** What a tear needs to know of a figure. */
+export interface TornFigure extends Size {
+  readonly places: ReadonlyMap<NodeId, Disc & { readonly card?: Size }>;
+  /** The nodes that a line may separate, in order around the center. */
+  readonly ring: readonly NodeId[];
+  readonly centre: Point;
+  readonly small?: boolean;
+  /** Nodes that stand in rows have their own lines, or groups to outline as islands. */
+  readonly rows?: {
+    partings(groups: readonly (readonly NodeId[])[]): {
+      readonly lines: readonly (readonly Point[])[];
+      readonly islands: readonly (readonly NodeId[])[];
+    };
+  };
+}
 
 /** A tear as SVG paths: the hole, the white fiber along its edges, and its middle line. */
 export interface Tear {
@@ -84,7 +101,7 @@ const BENDS = [0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.2, -1.2];
  */
 export function tearsBetween(
   groups: readonly (readonly NodeId[])[],
-  layout: NetworkLayout,
+  layout: TornFigure,
   misplacedBy: (line: readonly Point[]) => number,
 ): readonly Tear[] {
   const { ring, places, width, height } = layout;
@@ -151,7 +168,7 @@ export function tearsBetween(
 }
 
 /** A tear all around some nodes. */
-export function island(group: readonly NodeId[], layout: NetworkLayout): Tear {
+export function island(group: readonly NodeId[], layout: TornFigure): Tear {
   const points = group.flatMap((id) => {
     const place = layout.places.get(id);
     if (!place) return [];

@@ -1,8 +1,7 @@
 /** Distinguishes drags from clicks on the figure's background. */
 import { type RefObject, useEffect, useState } from 'react';
 import type { NodeId } from '../../engine/world.ts';
-import { distance, type Point, pointIn } from '../geometry.ts';
-import type { NetworkLayout } from './layout.ts';
+import { type Disc, distance, type Point, pointIn, sideOf } from '../geometry.ts';
 
 /** A line from where the pointer went down to where it is. */
 export type Stroke = readonly [Point, Point];
@@ -25,15 +24,21 @@ export function useStroke(
     if (!element) return;
     let from: Point | undefined;
     const pointOf = (event: PointerEvent): Point => pointIn(element, event);
+    let isOnButton = false;
     const down = (event: PointerEvent) => {
-      if (event.button !== 0 || (event.target instanceof Element && event.target.closest('button'))) return;
+      if (event.button !== 0) return;
       from = pointOf(event);
-      element.setPointerCapture(event.pointerId);
+      isOnButton = event.target instanceof Element && event.target.closest('button') !== null;
+      if (!isOnButton) element.setPointerCapture(event.pointerId);
     };
     const move = (event: PointerEvent) => {
+      if (event.buttons === 0) from = undefined;
       if (!from || !onStroke) return;
       const to = pointOf(event);
-      setStroke(distance(from, to) > 8 ? [from, to] : undefined);
+      const isLine = distance(from, to) > (isOnButton ? PRESS : 8);
+      // A drag may start on a node. Capturing the pointer then keeps it from ending in a click.
+      if (isLine) element.setPointerCapture(event.pointerId);
+      setStroke(isLine ? [from, to] : undefined);
     };
     const up = (event: PointerEvent) => {
       if (!from) return;
@@ -41,8 +46,8 @@ export function useStroke(
       const line: Stroke = [from, to];
       from = undefined;
       setStroke(undefined);
-      if (distance(...line) < PRESS) onPress(to);
-      else onStroke?.(line);
+      if (distance(...line) >= PRESS) onStroke?.(line);
+      else if (!isOnButton) onPress(to);
     };
     const stop = () => {
       from = undefined;
@@ -51,6 +56,7 @@ export function useStroke(
     const escape = (event: KeyboardEvent) => {
       if (event.key === 'Escape') stop();
     };
+    element.toggleAttribute('data-tearable', onStroke !== undefined);
     element.addEventListener('pointerdown', down);
     element.addEventListener('pointermove', move);
     element.addEventListener('pointerup', up);
@@ -71,12 +77,8 @@ export function useStroke(
 export function groupsBeside(
   a: Point,
   b: Point,
-  layout: NetworkLayout,
-): readonly [readonly NodeId[], readonly NodeId[]] {
-  const left: NodeId[] = [];
-  const right: NodeId[] = [];
-  for (const [id, { at }] of layout.places) {
-    ((b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x) < 0 ? left : right).push(id);
-  }
-  return [left, right];
+  { places }: { readonly places: ReadonlyMap<NodeId, Disc> },
+): readonly [left: readonly NodeId[], right: readonly NodeId[]] {
+  const left = [...places].filter(([, { at }]) => sideOf(at, a, b) < 0).map(([id]) => id);
+  return [left, [...places.keys()].filter((id) => !left.includes(id))];
 }

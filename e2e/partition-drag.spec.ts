@@ -1,0 +1,82 @@
+/** Dragging a line across any figure partitions its network, with the mouse and with a finger. */
+import { expect, type Page } from '@playwright/test';
+import { openLab, test } from './helpers.ts';
+
+interface Spot {
+  readonly x: number;
+  readonly y: number;
+}
+
+async function middleOf(page: Page, id: string): Promise<Spot> {
+  const { x, y, width, height } = (await page.locator(`.figure-stage [data-node="${id}"]`).boundingBox())!;
+  return { x: x + width / 2, y: y + height / 2 };
+}
+
+/** The ends of a short line that passes halfway between two nodes. */
+async function lineBetween(page: Page, one: string, other: string): Promise<readonly [Spot, Spot]> {
+  const [a, b] = [await middleOf(page, one), await middleOf(page, other)];
+  const scale = 30 / Math.hypot(b.x - a.x, b.y - a.y);
+  const end = (side: number): Spot => ({
+    x: (a.x + b.x) / 2 + side * (a.y - b.y) * scale,
+    y: (a.y + b.y) / 2 + side * (b.x - a.x) * scale,
+  });
+  return [end(-1), end(1)];
+}
+
+async function dragMouse(page: Page, [from, to]: readonly [Spot, Spot]): Promise<void> {
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x, to.y, { steps: 6 });
+  await page.mouse.up();
+}
+
+async function dragFinger(page: Page, [from, to]: readonly [Spot, Spot]): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
+  for (const part of [0.25, 0.5, 0.75, 1]) {
+    const at = { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
+    await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [at] });
+  }
+  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+}
+
+const FIGURES = [
+  ['a ring', 'raft/five', 'S3', 'S4'],
+  ['rows', 'paxos', 'A1', 'A2'],
+  ['the camp', 'generals/four', 'C', 'L1'],
+  ['a crowded camp', 'generals/seven', 'L2', 'L5'],
+  ['the theater', 'tickets/two', 'M1', 'M2'],
+  ['the post office', 'ben-or/post', 'P1', 'P2'],
+] as const;
+
+for (const [input, drag, options] of [
+  ['the mouse', dragMouse, { viewport: { width: 1280, height: 720 } }],
+  ['a finger', dragFinger, { viewport: { width: 390, height: 844 }, hasTouch: true }],
+] as const)
+  test.describe(`with ${input}`, () => {
+    test.use(options);
+    for (const [name, place, one, other] of FIGURES)
+      test(`a drag tears ${name}, and a button heals it`, async ({ page }) => {
+        await page.emulateMedia({ reducedMotion: 'reduce' });
+        await openLab(page, place);
+        await expect(page.locator('[data-tearable]')).toBeVisible();
+        await drag(page, await lineBetween(page, one, other));
+        const tears = page.locator('.figure-stage .tear');
+        await expect(tears.first()).toBeVisible({ timeout: 4000 });
+        await page.keyboard.press('j');
+        const isOnSideA = (id: string) => page.getByRole('radio', { name: `${id} on side A` }).isChecked();
+        expect(await isOnSideA(one)).toBe(!(await isOnSideA(other)));
+        await page.keyboard.press('Escape');
+        await page.locator('.figure-stage').getByRole('button', { name: /^Heal/ }).click();
+        await expect(tears).toHaveCount(0);
+      });
+  });
+
+test('a drag may start on a general, and does not open the menu', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLab(page, 'generals/four');
+  const from = await middleOf(page, 'L2');
+  await dragMouse(page, [from, { x: from.x + 40, y: from.y - 120 }]);
+  await expect(page.locator('.camp .tear')).toHaveCount(1);
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});

@@ -1,0 +1,74 @@
+/** Gives a scenery what the network has: a drag partitions it, a tear shows the partition, and a button heals it. */
+import { type ReactElement, type RefObject, useLayoutEffect, useState } from 'react';
+import type { NodeId } from '../../engine/world.ts';
+import { centroid, type Point } from '../geometry.ts';
+import type { NetworkProps } from '../network-input.ts';
+import { groupsOfRing } from './cuts.ts';
+import { nodePlacesIn } from './node-places.ts';
+import { Strokes } from './Strokes.tsx';
+import { type Tear, tearsBetween } from './tear.ts';
+import { Tears } from './Tears.tsx';
+
+interface Props extends Pick<NetworkProps, 'moment' | 'onAct' | 'onPartition' | 'compact'> {
+  /** The figure, which must already be on the page. */
+  readonly root: RefObject<HTMLElement | null>;
+  /** It must change its identity when the nodes move. */
+  readonly layout: object;
+  /** The viewpoint cannot know of a partition. */
+  readonly isHidden?: boolean;
+  readonly onPress?: (at: Point) => void;
+}
+
+function tearsIn(root: HTMLElement, groups: readonly (readonly NodeId[])[]): readonly Tear[] {
+  const places = nodePlacesIn(root);
+  const centre = centroid([...places.values()].map(({ at }) => at));
+  const angle = (id: NodeId): number =>
+    Math.atan2(places.get(id)!.at.y - centre.y, places.get(id)!.at.x - centre.x);
+  const ring = [...places.keys()].sort((a, b) => angle(a) - angle(b));
+  const drawn = groups
+    .map((group) => group.filter((id) => places.has(id)))
+    .filter(({ length }) => length > 0);
+  return tearsBetween(
+    drawn,
+    { width: root.offsetWidth, height: root.offsetHeight, places, ring, centre },
+    () => 0,
+  );
+}
+
+const WHOLE: readonly Tear[] = [];
+
+export function Partition({
+  root,
+  layout,
+  moment: { world },
+  isHidden,
+  compact,
+  onAct,
+  onPartition,
+  onPress,
+}: Props): ReactElement {
+  const isCut = !isHidden && world.cuts.some((bits) => bits !== 0);
+  // A string is a stable dependency.
+  const groups = isCut ? JSON.stringify(groupsOfRing(world, world.setup.cluster.ids)) : undefined;
+  const [tears, setTears] = useState(WHOLE);
+  useLayoutEffect(() => {
+    const element = root.current;
+    // eslint-disable-next-line react/set-state-in-effect -- the nodes can be measured only once they are drawn
+    setTears(element && layout && groups ? tearsIn(element, JSON.parse(groups) as NodeId[][]) : WHOLE);
+  }, [root, layout, groups]);
+  return (
+    <>
+      {tears.length > 0 && (
+        <svg className="partition-layer" aria-hidden="true">
+          <Tears tears={tears} />
+        </svg>
+      )}
+      <Strokes root={root} onPartition={onPartition} {...(onPress && { onPress })} />
+      {isCut && onPartition && !compact && (
+        <button type="button" className="heal-button" onClick={() => onAct({ kind: 'heal' })}>
+          Heal
+        </button>
+      )}
+    </>
+  );
+}
