@@ -158,10 +158,7 @@ try {
   const address = await serve('dist');
   const lab: Program = {
     address: `${address}#/lab/raft/five`,
-    async start(page) {
-      await page.locator('.network [data-node="S1"]').waitFor();
-      await page.keyboard.press('k');
-    },
+    start: (page) => page.getByRole('button', { name: 'Pause' }).waitFor(),
   };
   const raftScope: Program | undefined = RAFTSCOPE
     ? {

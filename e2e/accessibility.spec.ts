@@ -21,7 +21,9 @@ import {
 import { hasLeader, momentWhere } from './links.ts';
 import {
   arrive,
+  fullMenuOf,
   goOn,
+  liesOf,
   menuOf,
   mistakesOf,
   node,
@@ -30,8 +32,10 @@ import {
   pressUntil,
   sentence,
   settled,
+  showBelow,
   stayInWindow,
   test,
+  chooseTool,
 } from './helpers.ts';
 
 /** A page or dialog to check. */
@@ -64,7 +68,7 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
   },
   'search page': { at: '#/search?q=split+vote', sign: '.found-link', title: /^Search · Parley$/ },
   'search dialog': {
-    at: '#/lab/raft/three',
+    at: '#/lab/raft/three?mode=paused',
     enter: async (page) => {
       await page.getByRole('button', { name: 'Search the course' }).click();
       await page.getByRole('searchbox').fill('quorum');
@@ -105,6 +109,20 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
     within: '.popover',
     isBrief: true,
   },
+  'whole menu of a node': {
+    at: `#/lab/${withLeader}`,
+    enter: (page) => fullMenuOf(page, 'S4'),
+    sign: '.popover select',
+    within: '.popover',
+    isBrief: true,
+  },
+  'menu of protocols': {
+    at: `#/lab/${withLeader}`,
+    enter: (page) => page.getByRole('button', { name: /^Protocol/ }).click(),
+    sign: '.lab-protocols',
+    within: '.popover',
+    isBrief: true,
+  },
   keys: {
     at: `#/lab/${withLeader}`,
     enter: (page) => page.keyboard.press('?'),
@@ -120,7 +138,7 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
   'questions about a state': {
     at: '#/lab/raft/three?o=lab.state:3/3_3_4/3_3_5',
     sign: '.ask-answer',
-    within: '.side',
+    within: '.lab-column',
   },
   'partition dialog': {
     at: `#/lab/${withLeader}`,
@@ -131,22 +149,22 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
   rules: {
     at: `#/lab/${withLeader}`,
     enter: async (page) => {
-      await page.getByText('All rules').click();
+      await chooseTool(page, 'Rules');
       await page.locator('[data-rule="RV.2a"] summary').click();
     },
     sign: '[data-rule="RV.2a"]',
-    within: '.side',
+    within: '.lab-column',
   },
   answer: { at: '#/lesson/raft-log-repair/conflict?beat=1', sign: '.question-why' },
   notebook: {
     at: '#/lab/paxos/9001',
-    enter: (page) => page.getByText('Quorum progress', { exact: true }).click(),
+    enter: (page) => showBelow(page, 'Quorum progress'),
     sign: '.notebooks',
     within: '.figure-logs',
   },
   'traitor menu': {
-    at: '#/lab/generals/four',
-    enter: (page) => menuOf(page, 'C'),
+    at: '#/lab/generals/four?mode=paused',
+    enter: (page) => liesOf(page, 'C'),
     sign: '.popover select',
     isBrief: true,
   },

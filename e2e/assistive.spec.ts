@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectStill, frames, listenIn, running, slowMotions } from './checks.ts';
 import { hasLeader, momentWhere } from './links.ts';
-import { leader, node, openLab, seen, sentence, test } from './helpers.ts';
+import { expandPlayback, leader, node, openLab, seen, sentence, test } from './helpers.ts';
 
 const withLeader = momentWhere('five', (moment) => hasLeader(moment) && moment.world.inFlight.length >= 3);
 
@@ -37,6 +37,7 @@ test('a step is announced in one sentence and keeps the focus', async ({ open: p
   await openLab(page, withLeader);
   const log = page.getByTestId('announcer');
   await expect(log).toHaveText(await sentence(page).innerText());
+  await expandPlayback(page);
   const heard = await listenIn(page);
   await page.getByRole('button', { name: 'Forward one message' }).focus();
   const before = await focused(page);

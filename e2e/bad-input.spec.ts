@@ -1,7 +1,7 @@
 /** Any URL gives a working page or a helpful error, and never runs injected code. */
 import { expect, type Page } from '@playwright/test';
 import { scheduleLink, scheduleWithout } from './links.ts';
-import { arrive, goOn, mistakesOf, node, openLab, test } from './helpers.ts';
+import { arrive, fullMenuOf, goOn, mistakesOf, openLab, test } from './helpers.ts';
 
 const real = `#/lab/${scheduleLink(scheduleWithout('SW-VOTE1'), 'SW-VOTE1')}`;
 const script = '<img src=x onerror="window.injected=1"><script>window.injected=1</script>';
@@ -167,7 +167,7 @@ test('a long replay shows progress and can be stopped', async ({ open: page }) =
 
 test('markup in a command is shown as text', async ({ open: page }) => {
   await openLab(page, 'raft/three?at=40');
-  await node(page, 'S1').click();
+  await fullMenuOf(page, 'S1');
   await page.getByRole('textbox', { name: 'Command' }).fill('<b onclick=x>hi</b>');
   await page.getByRole('button', { name: 'Send to S1' }).click();
   await expect(page.getByTestId('sentence')).toContainText('<b onclick=x>hi</b>');

@@ -1,13 +1,24 @@
 /** Controlling Byzantine nodes in the lab, and the certificates that result. */
 import { expect } from '@playwright/test';
-import { arrive, menuOf, openLab, pressUntil, test } from './helpers.ts';
+import {
+  arrive,
+  expandPlayback,
+  expectViolated,
+  labStatus,
+  liesOf,
+  openLab,
+  pressUntil,
+  test,
+  chooseTool,
+} from './helpers.ts';
 
 test('the table shows a PRE-PREPARE that a Byzantine primary has changed', async ({ open: page }) => {
   // Both clients send requests. S1 is Byzantine but still follows the protocol.
   await openLab(page, 'pbft/four?seed=1&do=0.0.turn.S1.lies~1.0.command.C2.X%3D2');
   const places = page.getByRole('region', { name: 'Certificates' });
+  await expandPlayback(page);
   await page.getByRole('button', { name: 'Forward one message' }).click();
-  const menu = await menuOf(page, 'S1');
+  const menu = await liesOf(page, 'S1');
   const letters = menu.getByRole('group', { name: /pre-prepare, sequence number 1/ });
   await expect(letters.getByRole('combobox')).toHaveCount(3);
   await letters.getByRole('combobox', { name: 'to S2' }).selectOption('X=2 at 1');
@@ -20,14 +31,13 @@ test('the table shows a PRE-PREPARE that a Byzantine primary has changed', async
 test('an equivocating primary splits the cluster when quorums are one too small, and cannot when they are right', async ({
   open: page,
 }) => {
-  const lamps = page.getByRole('group', { name: 'Properties' });
   await openLab(page, 'pbft/two-faces');
   await pressUntil(page, ']', '[data-node="S3"], [data-node="S4"]', 'executed 2', 2);
-  await expect(lamps).not.toContainText('violated');
+  await expect(labStatus(page)).toHaveText('No violation');
 
   // Repeat with quorums that are one too small.
-  await arrive(page, '#/lab/pbft/two-faces');
-  await page.getByText('All rules').click();
+  await arrive(page, '#/lab/pbft/two-faces?mode=paused');
+  await chooseTool(page, 'Rules');
   for (const [rule, off] of [
     ['PR.2', 'BSW-PREPARED'],
     ['CM.3', 'BSW-COMMITTED'],
@@ -37,14 +47,13 @@ test('an equivocating primary splits the cluster when quorums are one too small,
     await card.getByText(off).click();
     await expect(card.locator('summary')).toContainText('Switched off');
   }
-  await expect(lamps).toBeVisible();
-  await pressUntil(page, ']', '.property-status', 'violated');
-  await expect(lamps).toContainText('Agreement');
+  await pressUntil(page, ']', '.lab-status', /\d violation/);
+  await expectViolated(page, 'Agreement');
 });
 
 test('a Byzantine client constructs a request', async ({ open: page }) => {
   await openLab(page, 'pbft/four?seed=1');
-  const menu = await menuOf(page, 'C2');
+  const menu = await liesOf(page, 'C2');
   await menu.getByRole('combobox', { name: 'Make it Byzantine' }).selectOption('lies');
   await menu.getByText('Construct a message').click();
   await menu.getByRole('textbox', { name: 'Message' }).fill('REQUEST X=7 with timestamp 5');

@@ -112,17 +112,20 @@ export const slowMotions = (page: Page): Promise<readonly string[]> =>
   );
 
 /** Starts recording announcements, and returns a function that reads them. */
-export async function listenIn(page: Page): Promise<() => Promise<readonly string[]>> {
-  await page.evaluate(() => {
+export async function listenIn(
+  page: Page,
+  regions = '[data-testid="announcer"]',
+): Promise<() => Promise<readonly string[]>> {
+  await page.evaluate((selector) => {
     const told: string[] = [];
-    const region = document.querySelector('[data-testid="announcer"]')!;
-    new MutationObserver(() => told.push(region.textContent ?? '')).observe(region, {
-      childList: true,
-      characterData: true,
-      subtree: true,
-    });
+    for (const region of document.querySelectorAll(selector))
+      new MutationObserver(() => told.push(region.textContent ?? '')).observe(region, {
+        childList: true,
+        characterData: true,
+        subtree: true,
+      });
     Object.assign(window, { told });
-  });
+  }, regions);
   return () => page.evaluate(() => (window as unknown as { readonly told: string[] }).told);
 }
 

@@ -26,7 +26,7 @@ test('a member can be suspected from another member’s menu', async ({ open: pa
 });
 
 test('an operation that starts earlier is drawn further left', async ({ open: page }) => {
-  await goOn(page, '#/lab/register/five');
+  await goOn(page, '#/lab/register/five?mode=paused');
   const leftOf = async (text: string): Promise<number> =>
     (await page.locator('.operation', { hasText: text }).boundingBox())!.x;
   expect(await leftOf('write 7')).toBeLessThan(await leftOf('write 8'));

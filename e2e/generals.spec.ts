@@ -3,7 +3,10 @@ import { expect, type Page } from '@playwright/test';
 import { generals } from '../src/protocols/generals/generals.ts';
 import { momentWhere } from './links.ts';
 import {
+  expectViolated,
+  fullMenuOf,
   goOn,
+  liesOf,
   menuOf,
   messages,
   mistakesOf,
@@ -13,8 +16,6 @@ import {
   pressUntil,
   test,
 } from './helpers.ts';
-
-const lamp = (page: Page, name: string) => page.locator('.property-status').getByText(name, { exact: true });
 
 /** Steps until this many loyal lieutenants have decided. */
 const finish = (page: Page, loyal: number) =>
@@ -35,7 +36,7 @@ test(
   async ({ open: page }) => {
     const mistakes = mistakesOf(page);
     await openLab(page, 'generals/play-four');
-    const menu = await menuOf(page, 'L3');
+    const menu = await liesOf(page, 'L3');
     await menu.getByRole('combobox').first().selectOption('silent');
     await expect(node(page, 'L3')).toHaveAccessibleName(/traitor/);
     await menu.getByRole('combobox', { name: /^To L1/ }).selectOption('EAT');
@@ -63,18 +64,17 @@ test('the commander task accepts a silent commander', async ({ open: page }) => 
 
 test('the strategy search defeats three generals but not four', async ({ open: page }) => {
   await openLab(page, 'generals/play-three');
-  let menu = await menuOf(page, 'L2');
+  let menu = await liesOf(page, 'L2');
   await menu.getByRole('combobox').first().selectOption('honest');
   await menu.getByRole('button', { name: 'Find the worst lies' }).click();
   await menu.getByRole('button', { name: 'Apply this strategy' }).click();
   await page.keyboard.press('Escape');
   await finish(page, 1);
   expect(await decisions(page)).toEqual(['RETREAT']);
-  await expect(page.locator('.property-status')).toContainText('IC2 validity');
-  await expect(page.locator('.property-status')).toContainText(/violated/);
+  await expectViolated(page, 'IC2 validity');
 
   await openLab(page, 'generals/play-four');
-  menu = await menuOf(page, 'L3');
+  menu = await liesOf(page, 'L3');
   await menu.getByRole('button', { name: 'Find the worst lies' }).click();
   await expect(menu.getByRole('status')).toContainText('none violates');
 });
@@ -110,8 +110,7 @@ test('network faults lead to the default order, and are kept in the link', async
     if (again) await page.reload();
     else await finish(page, 2);
     await expect.poll(() => decisions(page)).toEqual(['RETREAT', 'RETREAT']);
-    await expect(page.locator('.property-status')).toContainText('IC2 validity');
-    await expect(page.locator('.property-status')).toContainText('violated');
+    await expectViolated(page, 'IC2 validity');
   }
 });
 
@@ -138,7 +137,7 @@ test('three to ten generals fit the figure, and ten reach a decision', async ({ 
     await expect(page.locator('.camp [data-node]')).toHaveCount(count + 1);
   }
   await page.getByRole('combobox', { name: /speed/i }).selectOption('8');
-  await page.getByRole('button', { name: 'Play' }).click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(() => decisions(page)).not.toContain('');
   expect(new Set(await decisions(page)).size).toBe(1);
   expect(mistakes).toEqual([]);
@@ -147,7 +146,7 @@ test('three to ten generals fit the figure, and ten reach a decision', async ({ 
 test('relayed values expand path by path', async ({ open: page }) => {
   await openLab(page, 'generals/seven');
   await page.getByRole('combobox', { name: /speed/i }).selectOption('8');
-  await page.getByRole('button', { name: 'Play' }).click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect.poll(() => decisions(page)).not.toContain('');
   const heard = page.getByRole('region', { name: 'Values received' });
   await heard.getByRole('button', { expanded: false }).first().click();
@@ -160,12 +159,11 @@ test('checks the consensus properties as the user decides for each process', asy
     ['P1', '10'],
     ['P2', '0'],
   ] as const) {
-    const menu = await menuOf(page, id);
+    const menu = await fullMenuOf(page, id);
     await menu.getByRole('textbox').first().fill(`decide ${word}`);
     await menu.getByRole('button', { name: `Send to ${id}` }).click();
   }
-  await expect(lamp(page, 'Agreement')).toBeVisible();
-  await expect(page.locator('.property-status')).toContainText(/violated/i);
+  await expectViolated(page, 'Agreement');
 });
 
 test('four healthy shuttle computers diverge one by one', async ({ open: page }) => {

@@ -88,8 +88,57 @@ async function open(page: Page, hash: string): Promise<void> {
   await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
 }
 
-/** Opens the lab and waits for its figure. */
-export const openLab = (page: Page, place = 'raft/five'): Promise<void> => open(page, `#/lab/${place}`);
+/** Opens the lab as its links do, which for most scenarios is running, and waits for its figure. */
+export const visitLab = (page: Page, place = 'raft/five'): Promise<void> => open(page, `#/lab/${place}`);
+
+/** Opens the lab paused and without a workload. */
+export const openLab = (page: Page, place = 'raft/five'): Promise<void> =>
+  visitLab(
+    page,
+    /[?&](at|do|mode)=/.test(place) ? place : `${place}${place.includes('?') ? '&' : '?'}mode=paused`,
+  );
+
+/** Pauses the lab, which a fault sets in motion. */
+export async function pause(page: Page): Promise<void> {
+  // Checked and pressed in one task, because the run may end by itself.
+  await page.evaluate(() => {
+    const button = document.querySelector<HTMLElement>('.transport-play');
+    if (button?.textContent === 'Pause') button.click();
+  });
+  await expect(page.locator('.transport-play')).toHaveText('Play');
+}
+
+/** Chooses an item of the lab's Tools menu. */
+export async function chooseTool(page: Page, name: string | RegExp): Promise<void> {
+  await page.getByRole('button', { name: 'Tools' }).click();
+  await page.getByRole('menuitem', { name }).click();
+}
+
+/** Chooses the supporting picture of the lab's figure. */
+export const showBelow = (page: Page, title: string): Promise<unknown> =>
+  page.getByRole('combobox', { name: 'Panel' }).selectOption({ label: title });
+
+/** Reveals the playback bar's further stepping buttons, time and branches. */
+export async function expandPlayback(page: Page): Promise<void> {
+  const button = page.getByRole('button', { name: 'More playback controls' });
+  if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+}
+
+/** The lab's summary of its properties. */
+export const labStatus = (page: Page): Locator =>
+  page.getByRole('button', { name: /^(No|\d+) violations?$/ });
+
+/** Expects the lab's status to report a violation, and its list to name this property as violated. */
+export async function expectViolated(page: Page, property: string): Promise<void> {
+  await expect(labStatus(page)).toHaveText(/^\d+ violation/);
+  await labStatus(page).click();
+  const list = page.getByRole('dialog', { name: 'Properties' });
+  await expect(list.getByRole('heading', { name: `${property} violated` }).first()).toBeVisible();
+  await page.keyboard.press('Escape');
+}
+
+/** The sentences of the lab's "What happened". */
+export const happenings = (page: Page): Locator => page.locator('.happened button');
 
 /** Opens a lesson and waits for its figure. */
 export const openLesson = (page: Page, place: string): Promise<void> => open(page, `#/lesson/${place}`);
@@ -104,13 +153,27 @@ export const messages = (page: Page): Locator => page.locator(':is(.network, .ca
 /** The narration of the latest event. */
 export const sentence = (page: Page): Locator => page.getByTestId('sentence');
 
-/** The playhead of the space-time diagram. */
+/** The playhead of the timeline. */
 export const needle = (page: Page): Locator => page.getByRole('slider', { name: 'Time' });
 
 /** The menu of a node, opened with the pointer. */
 export async function menuOf(page: Page, id: string): Promise<Locator> {
   await node(page, id).click();
   return page.getByRole('dialog', { name: `Actions for ${id}` });
+}
+
+/** The menu of a node with everything that is under More. */
+export async function fullMenuOf(page: Page, id: string): Promise<Locator> {
+  const menu = await menuOf(page, id);
+  await menu.getByRole('button', { name: 'More', exact: true }).click();
+  return menu;
+}
+
+/** The part of a node's menu that makes it Byzantine and chooses what it sends. */
+export async function liesOf(page: Page, id: string): Promise<Locator> {
+  const menu = await menuOf(page, id);
+  await menu.getByRole('button', { name: /^(Make it|Choose its lies)/ }).click();
+  return menu;
 }
 
 /** Which entries a node's row shows, as `term command`. */

@@ -39,14 +39,14 @@ test('crashes, partitions, heals and rewinds by keyboard', { tag: '@smoke' }, as
   await tabTo(page, 'dialog .button-primary');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  expect(placeOf(page)).toContain('.cut.');
+  await expect(page).toHaveURL(/\.cut\./);
   await page.keyboard.press('j');
   await tabTo(page, 'dialog .button-primary');
   await tabTo(page, 'dialog .button-default');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: 'Heal the network' })).toHaveCount(0);
-  expect(placeOf(page)).toContain('.heal');
-  await tabTo(page, '[role=slider]');
+  await expect(page).toHaveURL(/\.heal/);
+  await tabTo(page, 'input[aria-label=Time]');
   await page.keyboard.press('Home');
   await expect(page.getByTestId('time')).toContainText('event 0');
 });

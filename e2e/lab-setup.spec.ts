@@ -1,11 +1,27 @@
 /** Setting up the lab, asking about a state, and explanations of stalls. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { pack } from '../src/links/short-link.ts';
-import { arrive, entriesOf, menuOf, mistakesOf, node, openLab, settled, test } from './helpers.ts';
+import {
+  arrive,
+  entriesOf,
+  expandPlayback,
+  happenings,
+  menuOf,
+  mistakesOf,
+  node,
+  openLab,
+  settled,
+  test,
+  chooseTool,
+} from './helpers.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const dialog = (page: Page): Locator => page.getByRole('dialog', { name: 'Setup' });
-const next = (page: Page): Promise<void> => page.getByRole('button', { name: 'Next key event' }).click();
+
+async function next(page: Page): Promise<void> {
+  await expandPlayback(page);
+  await page.getByRole('button', { name: 'Next key event' }).click();
+}
 
 async function paste(page: Page, text: string): Promise<void> {
   await button(page, 'Setup').click();
@@ -98,6 +114,7 @@ test('a setup sets the size and the network, and undo restores the previous run'
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'pbft/four');
   await (await menuOf(page, 'S2')).getByRole('button', { name: 'Crash S2' }).click();
+  await expect(happenings(page).last()).toContainText('X=1 is pre-prepared');
   const before = await settled(page);
   await button(page, 'Setup').click();
   await dialog(page).getByLabel('Servers').selectOption('6');
@@ -105,19 +122,19 @@ test('a setup sets the size and the network, and undo restores the previous run'
   await page.getByLabel('Loss (%)').fill('7');
   for (const from of ['S5', 'S6']) await page.getByLabel(`Link from ${from} to S1`).uncheck();
   await button(page, 'Start').click();
-  await expect(page.locator('.story-prompts')).toContainText('S1 needs 5 replicas and can reach 4');
+  await expect(page.locator('.lab-stall')).toContainText('S1 needs 5 replicas and can reach 4');
   expect(decodeURIComponent(page.url())).toContain('o=server:6,lab.loss:0.07,lab.cut:S5>S1_S6>S1');
   await expect(button(page, 'Setup')).toBeFocused();
   await button(page, 'Undo setup change').click();
   expect(await settled(page)).toEqual(before);
   await next(page);
-  await expect(page.locator('.story-turns')).toContainText('X=1 is pre-prepared');
+  await expect(happenings(page).last()).toContainText('X=1 is prepared');
 });
 
 test('Next key event follows a reply and every recovery', async ({ open: page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'vr/three');
-  const last = page.locator('.story-turns button').last();
+  const last = happenings(page).last();
   for (const text of ['X=1 is committed', 'C1 has its result']) {
     await next(page);
     await expect(last).toContainText(text);
@@ -125,36 +142,9 @@ test('Next key event follows a reply and every recovery', async ({ open: page })
   for (let time = 0; time < 2; time++) {
     for (const name of ['Crash S3', 'Restart S3'])
       await (await menuOf(page, 'S3')).getByRole('button', { name }).click();
-    await expect(last).toContainText('S3 restarts');
-    await next(page);
-    await expect(last).toContainText('S3 recovers');
-  }
-});
-
-test('empty logs leave the room to the network, and a menu hides no node', async ({ open: page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openLab(page);
-  await next(page);
-  await expect(page.getByText('All logs are empty.')).toBeVisible();
-  const height = async (selector: string): Promise<number> =>
-    (await page.locator(selector).boundingBox())!.height;
-  expect(await height('.figure-stage')).toBeGreaterThan(6 * (await height('.figure-logs')));
-  const ids = ['S1', 'S2', 'S3', 'S4', 'S5', 'C1'];
-  for (const id of ids) {
-    const menu = await menuOf(page, id);
-    // This part loads late and enlarges the menu.
-    if (id !== 'C1') await expect(menu.locator('.menu-lies')).toBeVisible();
-    const covered = async (): Promise<readonly string[]> => {
-      const a = (await menu.boundingBox())!;
-      const boxes = await Promise.all(ids.map((other) => node(page, other).boundingBox()));
-      return ids.filter((_, i) => {
-        const b = boxes[i]!;
-        return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-      });
-    };
-    await expect.poll(covered).toEqual([]);
-    await page.keyboard.press('Escape');
+    // With reduced motion, the lab goes straight to the consequence.
+    await expect(happenings(page).nth(-2)).toHaveText('You restarted S3.');
+    await expect(last).toHaveText('S3 recovers.');
   }
 });
 
@@ -162,7 +152,7 @@ test('on a phone, asking brings the answers into view', async ({ open: page }) =
   await page.setViewportSize({ width: 390, height: 844 });
   await openLab(page, 'raft/figure-8');
   await settled(page);
-  await button(page, 'Ask about this state').click();
+  await chooseTool(page, 'Ask about this state');
   await expect(page.locator('.ask-answer').first()).toBeInViewport({ ratio: 1 });
 });
 
@@ -214,7 +204,7 @@ test('the answers follow a crash, and a switch restarts the servers', async ({ o
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'raft/figure-7');
   await settled(page);
-  await button(page, 'Ask about this state').click();
+  await chooseTool(page, 'Ask about this state');
   const panel = page.locator('.ask-panel');
   await expect(panel).toContainText('S1: yes.');
   await (await menuOf(page, 'S1')).getByRole('button', { name: 'Crash S1' }).click();

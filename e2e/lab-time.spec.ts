@@ -1,7 +1,23 @@
 /** Stepping, branching and sharing in the lab. */
 import { expect, type Page } from '@playwright/test';
 import { hasLeader, momentWhere, scheduleLink, scheduleWithout } from './links.ts';
-import { leader, needle, node, openLab, placeOf, seen, sentence, settled, test } from './helpers.ts';
+import {
+  expandPlayback,
+  happenings,
+  labStatus,
+  leader,
+  needle,
+  node,
+  openLab,
+  pause,
+  placeOf,
+  seen,
+  sentence,
+  settled,
+  test,
+  chooseTool,
+  visitLab,
+} from './helpers.ts';
 
 const withLeader = momentWhere('five', hasLeader);
 const time = (page: Page) => page.getByTestId('time');
@@ -30,6 +46,7 @@ for (const [unit, forward, back] of [
 test('an action in the past creates a branch and keeps the original', async ({ open: page }) => {
   await openLab(page, 'raft/five?at=60');
   const end = await settled(page);
+  await expandPlayback(page);
   await needle(page).focus();
   for (let i = 0; i < 8; i++) await page.keyboard.press('ArrowLeft');
   const fork = await settled(page);
@@ -38,6 +55,7 @@ test('an action in the past creates a branch and keeps the original', async ({ o
   await expect(lines).toHaveCount(0);
   await node(page, (await leader(page))!.id).focus();
   await page.keyboard.press('c');
+  await pause(page);
   await expect(lines).toHaveValue('1');
   await expect(lines.getByRole('option')).toHaveText(['Original run', /^What if 1, from event \d+$/]);
   const whatIf = await settled(page);
@@ -52,7 +70,8 @@ test('an action in the past creates a branch and keeps the original', async ({ o
 
 test('the playhead follows drags and clicks on the space-time diagram', async ({ open: page }) => {
   await openLab(page, 'raft/five?at=60');
-  await expect(needle(page)).toBeVisible();
+  await chooseTool(page, 'Show the space-time diagram');
+  await expect(page.locator('.space-time-knob')).toBeVisible();
   const before = await millis(page);
   const knob = (await needle(page).boundingBox())!;
   const [x, y] = [knob.x + knob.width / 2, knob.y + knob.height / 2];
@@ -84,15 +103,17 @@ test('a link pasted into the address bar of an open lab opens there', async ({ o
     window.location.hash = '#/lab/raft/five?seed=9&at=30';
   });
   await expect(time(page)).toContainText('event 30');
-  await expect(page.getByRole('button', { name: 'Seed 9' })).toBeVisible();
+  await page.getByRole('button', { name: 'Tools' }).click();
+  await expect(page.getByRole('menuitem', { name: 'Change the seed (9)' })).toBeVisible();
 });
 
 test('a scenario accepts option changes and shows which options are fixed', async ({ open: page }) => {
   await openLab(page, 'raft/old-leader');
-  await page.getByRole('button', { name: /^Seed/ }).click();
+  await chooseTool(page, /seed/);
   await expect(page.getByRole('spinbutton', { name: 'Initial members' })).toBeDisabled();
   await page.getByRole('checkbox', { name: 'Pre-vote' }).check();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await pause(page);
   await expect(page).toHaveURL(/preVote%3Atrue/);
   await expect(page.getByRole('alert')).toHaveCount(0);
   const before = await time(page).textContent();
@@ -107,13 +128,15 @@ test('the seed can be changed and determines the run', async ({ open: page }) =>
     return JSON.stringify(await seen(page));
   };
   const restart = async (from: number, to: number): Promise<void> => {
-    await page.getByRole('button', { name: `Seed ${from}`, exact: true }).click();
+    await chooseTool(page, `Change the seed (${from})`);
     await page.getByRole('textbox', { name: 'Seed' }).fill(String(to));
     await page.getByRole('button', { name: 'Start', exact: true }).click();
-    await expect(page.getByRole('button', { name: `Seed ${to}`, exact: true })).toBeVisible();
+    await expect(page).toHaveURL(new RegExp(`seed=${to}&`));
     await expect(time(page)).toContainText('event 0');
   };
-  await openLab(page);
+  // With reduced motion, each new setup opens paused.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await visitLab(page);
   const first = await at20();
   await restart(42, 7);
   const other = await at20();
@@ -125,7 +148,7 @@ test('the seed can be changed and determines the run', async ({ open: page }) =>
 
 test('a disabled rule appears in the rule card and the URL', async ({ open: page }) => {
   await openLab(page);
-  await page.getByText('All rules').click();
+  await chooseTool(page, 'Rules');
   const rule = page.locator('[data-rule="RV.2a"]');
   await expect(rule.getByText('Switched off')).toHaveCount(0);
   await rule.locator('summary').click();
@@ -135,7 +158,7 @@ test('a disabled rule appears in the rule card and the URL', async ({ open: page
   );
   expect(placeOf(page)).toContain('switch.SW-VOTE1.off');
   await page.reload();
-  await page.getByText('All rules').click();
+  await chooseTool(page, 'Rules');
   await expect(rule.locator('summary')).toContainText('Switched off');
 });
 
@@ -143,8 +166,8 @@ const schedule = scheduleWithout('SW-VOTE1');
 
 test('double voting violates a property, and its status shows the witness', async ({ open: page }) => {
   await openLab(page, scheduleLink(schedule, 'SW-VOTE1'));
-  const lamps = page.getByRole('group', { name: 'Properties' });
-  await lamps.getByRole('button', { name: 'Election safety is violated' }).click();
+  await expect(happenings(page).last()).toContainText('Election safety is violated');
+  await labStatus(page).click();
   const witness = page.getByRole('dialog', { name: 'Properties' }).locator('[data-property="I1"]');
   await expect(witness).toContainText(/S1.*S2|S2.*S1/);
   await expect(witness).toContainText('term 1');
@@ -153,7 +176,10 @@ test('double voting violates a property, and its status shows the witness', asyn
 
 test('all properties hold with the rule on', async ({ open: page }) => {
   await openLab(page, scheduleLink(schedule.slice(0, 4)));
-  const lamps = page.getByRole('group', { name: 'Properties' });
-  await expect(lamps.getByRole('button', { name: /all \d+ hold/ })).toBeVisible();
-  await expect(lamps.getByRole('button', { name: /violated/ })).toHaveCount(0);
+  await expect(labStatus(page)).toHaveText('No violation');
+  await labStatus(page).click();
+  const list = page.getByRole('dialog', { name: 'Properties' });
+  await expect(list.locator('[data-property="I1"]')).toContainText('holds');
+  await expect(list.locator('.property-verdict', { hasNotText: 'holds' })).toHaveCount(0);
+  await page.keyboard.press('Escape');
 });

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { hasLeader, momentWhere } from './links.ts';
 import {
   entriesOf,
+  fullMenuOf,
   leader,
   menuOf,
   messages,
@@ -170,7 +171,7 @@ test('a message can be delivered at once', async ({ open: page }) => {
 test("a client's command ends up in every log", async ({ open: page }) => {
   await openLab(page, withLeader);
   const { id } = (await leader(page))!;
-  const menu = await menuOf(page, id);
+  const menu = await fullMenuOf(page, id);
   await menu.getByRole('textbox', { name: 'Command' }).fill('Z=9');
   await menu.getByRole('button', { name: `Send to ${id}` }).click();
   await node(page, id).focus();

@@ -1,14 +1,24 @@
 /** The model checker and adversary mode in the lab. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { faultsOf } from './checks.ts';
-import { arrive, messages, mistakesOf, node, openLab, placeOf, test } from './helpers.ts';
+import {
+  arrive,
+  expectViolated,
+  labStatus,
+  messages,
+  mistakesOf,
+  node,
+  openLab,
+  placeOf,
+  test,
+  chooseTool,
+} from './helpers.ts';
 
 const panel = (page: Page): Locator => page.locator('.checker');
 const press = (page: Page, name: string | RegExp): Promise<void> =>
   panel(page)
     .getByRole('button', { name, exact: typeof name === 'string' })
     .click();
-const lamps = (page: Page): Locator => page.getByRole('group', { name: 'Properties' });
 
 let mistakes: readonly string[] = [];
 test.beforeEach(({ open: page }) => {
@@ -25,11 +35,11 @@ test('finds and plays a counterexample for a disabled rule', async ({ open: page
   await page.getByLabel('Switch a rule off…').selectOption('PSW-VALUE');
   await page.getByLabel('Property to check').selectOption('X1');
   await page.getByLabel('Start from').selectOption('The initial state');
-  expect(await faultsOf(page, { within: '.side' })).toEqual([]);
+  expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   await press(page, 'Start search');
   await expect(panel(page).getByRole('heading', { level: 1 })).toHaveText('Agreement violated');
-  expect(await faultsOf(page, { within: '.side' })).toEqual([]);
-  await expect(lamps(page)).not.toContainText('violated');
+  expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
+  await expect(labStatus(page)).toHaveText('No violation');
   const steps = panel(page).locator('.checker-step');
   await expect(steps.last()).toContainText(/Accept/);
   await expect(panel(page)).toContainText('Here PR.2 would have applied.');
@@ -38,13 +48,11 @@ test('finds and plays a counterexample for a disabled rule', async ({ open: page
   await page.getByLabel('Speed').selectOption('8');
   await press(page, 'Play counterexample');
   await expect(steps.last()).toHaveAttribute('aria-current', 'step');
-  await expect(lamps(page)).toContainText('violated');
-  await expect(lamps(page)).toContainText('Agreement');
+  await expectViolated(page, 'Agreement');
 
   // The rule card highlights where the disabled rule would have applied.
   await panel(page).locator('.checker-jumps').getByRole('button').first().click();
-  await page.getByRole('button', { name: 'Key events' }).click();
-  await page.getByRole('button', { name: 'All rules' }).click();
+  await chooseTool(page, 'Rules');
   await expect(page.locator('.rule-lit.rule-weak[data-rule="PR.2"]').first()).toBeVisible();
   await page.keyboard.press('x');
 
@@ -103,7 +111,7 @@ test('an exhaustive result lists its cluster, bounds and faults, and warns about
   await expect(scope).toContainText('steps ≤ 2');
   await expect(scope).toContainText(/Not explored\s*Byzantine behavior/);
   await expect(panel(page)).toContainText('No request completed');
-  expect(await faultsOf(page, { within: '.side' })).toEqual([]);
+  expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   await press(page, 'Change search settings');
 });
 
@@ -113,7 +121,7 @@ test('a counterexample from a scripted scenario replays', async ({ open: page })
   await page.getByLabel('Start from').selectOption('The initial state');
   await press(page, 'Start search');
   await panel(page).locator('.checker-step-go').last().click();
-  await expect(lamps(page)).toContainText('violated');
+  await expect(labStatus(page)).toHaveText(/^\d+ violation/);
   await panel(page).getByText('What was explored').click();
   await expect(panel(page).getByRole('region', { name: 'Random search' })).toContainText('servers');
   await press(page, 'Change search settings');
@@ -124,7 +132,7 @@ test('adversary mode can be won by following hints', async ({ open: page }) => {
   await openLab(page, 'paxos/three?mode=adversary');
   await page.getByLabel('Rules').selectOption('PSW-PHASE1');
   await page.getByLabel('Goal').selectOption('X1');
-  expect(await faultsOf(page, { within: '.side' })).toEqual([]);
+  expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   await press(page, 'Start');
   await expect(panel(page)).toContainText('0 steps used');
   const won = panel(page).locator('.checker-won');
@@ -132,10 +140,10 @@ test('adversary mode can be won by following hints', async ({ open: page }) => {
     await press(page, 'Hint');
     await panel(page).getByRole('button', { name: 'Make this move' }).click();
     await expect(panel(page)).toContainText(new RegExp(`${n + 1} steps? used`));
-    if (n === 1) expect(await faultsOf(page, { within: '.side' })).toEqual([]);
+    if (n === 1) expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   }
   await expect(won).toContainText('chosen');
-  await expect(lamps(page)).toContainText('violated');
+  await expectViolated(page, 'Agreement');
   expect(placeOf(page)).toContain('mode=adversary&goal=X1');
 });
 

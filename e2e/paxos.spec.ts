@@ -3,14 +3,17 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { paxos } from '../src/protocols/paxos/paxos.ts';
 import { scheduleLink, scheduleWithout } from './links.ts';
 import {
-  menuOf,
+  expectViolated,
+  fullMenuOf,
   messages,
   mistakesOf,
   node,
   openLab,
   openLesson,
+  pause,
   pressUntil,
   settled,
+  showBelow,
   test,
 } from './helpers.ts';
 
@@ -20,9 +23,10 @@ const ledger = (page: Page): Locator => page.getByRole('table', { name: /in each
 const untilChosen = (page: Page) => pressUntil(page, ']', 'table', 'chosen: 2 of 3');
 
 async function ask(page: Page, id: string, wish: string): Promise<void> {
-  const menu = await menuOf(page, id);
+  const menu = await fullMenuOf(page, id);
   await menu.getByLabel('Command').fill(wish);
   await menu.getByRole('button', { name: `Send to ${id}` }).click();
+  await pause(page);
 }
 
 test(
@@ -30,8 +34,7 @@ test(
   { tag: '@smoke' },
   async ({ open: page }) => {
     const mistakes = mistakesOf(page);
-    await openLab(page, 'paxos/three');
-    await ask(page, 'P1', 'cat');
+    await openLab(page, 'paxos/three?do=0.0.command.P1.cat');
     await ask(page, 'P2', 'dog');
     await expect(node(page, 'P2')).toHaveAccessibleName(/preparing/);
     await untilChosen(page);
@@ -56,7 +59,7 @@ test("a node's viewpoint hides what it cannot know", async ({ open: page }) => {
 test('a proposer adopts an accepted value, and its panel explains why', async ({ open: page }) => {
   await openLab(page, 'paxos/9001');
   await pressUntil(page, ']', '[data-node="P2"]', 'cat: 0 of 5');
-  await page.getByText('Quorum progress', { exact: true }).click();
+  await showBelow(page, 'Quorum progress');
   await expect(page.getByRole('region', { name: /progress/i }).first()).toContainText(
     /P2 Wants dog, ballot 9002.*A3 cat @ 9001/,
   );
@@ -66,16 +69,14 @@ test('a proposer adopts an accepted value, and its panel explains why', async ({
 for (const off of ['PSW-VALUE', 'PSW-MAJ', 'PSW-DIRECTION'] as const) {
   test(`without ${off} two values are chosen, and Agreement is shown as violated`, async ({ open: page }) => {
     await openLab(page, scheduleLink(scheduleWithout(off, paxos), off, paxos));
-    await expect(page.getByRole('group', { name: 'Properties' })).toContainText('Agreement');
-    await expect(page.getByRole('group', { name: 'Properties' })).toContainText('violated');
+    await expectViolated(page, 'Agreement');
     await settled(page);
     expect(page.url()).toContain(off);
   });
 }
 
 test('a proposer retries after a message is dropped', async ({ open: page }) => {
-  await openLab(page, 'paxos/three');
-  await ask(page, 'P1', 'cat');
+  await openLab(page, 'paxos/three?do=0.0.command.P1.cat');
   for (const to of ['A1', 'A2', 'A3']) {
     await messages(page)
       .and(page.getByRole('button', { name: new RegExp(`P1 to ${to}`) }))

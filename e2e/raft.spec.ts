@@ -1,6 +1,6 @@
 /** The Raft panels other than the logs. */
 import { expect } from '@playwright/test';
-import { messages, mistakesOf, node, openLab, pressUntil, test } from './helpers.ts';
+import { messages, mistakesOf, node, openLab, pressUntil, showBelow, test } from './helpers.ts';
 
 test('the Raft panels show configurations, electable servers, quorum progress and state machines', async ({
   open: page,
@@ -13,7 +13,7 @@ test('the Raft panels show configurations, electable servers, quorum progress an
   await expect(page.locator('.network .hull')).toHaveCount(1);
 
   const open = async (name: string): Promise<void> => {
-    await page.getByRole('radio', { name, exact: true }).check({ force: true });
+    await showBelow(page, name);
   };
   await open('Members');
   await expect(page.locator('.members tbody tr')).toHaveCount(5);

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { protocols } from '../src/protocols/index.ts';
 import { frames } from './checks.ts';
-import { goOn, mistakesOf, openLesson, pressUntil, test } from './helpers.ts';
+import { expandPlayback, goOn, mistakesOf, openLesson, pressUntil, test } from './helpers.ts';
 
 type Side = 'left' | 'right';
 const sides = ['left', 'right'] as const;
@@ -35,9 +35,10 @@ test('a crash on either side is mirrored, and both sides step back together', as
     .getByRole('button', { name: /^Crash/ })
     .click();
   for (const side of sides) await expect(nodeOn(page, side, 'S2')).toHaveAccessibleName(/crashed/);
+  await expandPlayback(page);
   await page.getByRole('button', { name: 'Previous event' }).click();
   for (const side of sides) await expect(nodeOn(page, side, 'S2')).not.toHaveAccessibleName(/crashed/);
-  await page.getByRole('button', { name: 'Next event' }).click();
+  await page.getByRole('button', { name: 'Step', exact: true }).click();
   for (const side of sides) await expect(nodeOn(page, side, 'S2')).toHaveAccessibleName(/crashed/);
   expect(mistakes).toEqual([]);
 });
@@ -45,11 +46,11 @@ test('a crash on either side is mirrored, and both sides step back together', as
 test('both sides play and pause together, and the link restores them', async ({ open: page }) => {
   await openBeside(page, 'raft/five/multi-paxos/five?seed=5');
   const before = await seenOn(page);
-  await page.getByRole('button', { name: 'Play' }).click();
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
   for (const side of sides)
     await expect.poll(async () => (await seenOn(page))[side]).not.toEqual(before[side]);
   await page.getByRole('button', { name: 'Pause' }).click();
-  await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   const stood = await seenOn(page);
   await frames(page, 30);
   expect(await seenOn(page)).toEqual(stood);

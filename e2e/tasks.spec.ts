@@ -1,6 +1,19 @@
 /** Lesson tasks, and key events in the lab. */
 import { expect, type Page } from '@playwright/test';
-import { goOn, leader, menuOf, messages, mistakesOf, needle, node, openLab, test } from './helpers.ts';
+import {
+  expandPlayback,
+  goOn,
+  happenings,
+  leader,
+  menuOf,
+  messages,
+  mistakesOf,
+  needle,
+  node,
+  openLab,
+  test,
+  chooseTool,
+} from './helpers.ts';
 
 let mistakes: readonly string[] = [];
 test.beforeEach(({ open: page }) => {
@@ -42,40 +55,40 @@ test('the list of moves opens the menu in which a strategy is chosen', async ({ 
   await expect(page.getByLabel('Make it a traitor')).toBeInViewport();
 });
 
-const turns = (page: Page) => page.locator('.story-turns button');
 const next = (page: Page) => page.getByRole('button', { name: 'Next key event' });
 
 test('the lab lists key events and navigates between them', { tag: '@smoke' }, async ({ open: page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page);
+  await expandPlayback(page);
   await next(page).click();
-  await expect(turns(page)).toHaveText([/^1S\d leads term 1, with 3 votes of 5$/]);
+  await expect(happenings(page)).toHaveText([/^S\d leads term 1, with 3 votes of 5\.$/]);
   const first = (await leader(page))!;
   // With no key event ahead, the lab suggests an action.
   await next(page).click();
   await page.getByRole('button', { name: `Crash ${first.id}` }).click();
-  await expect(turns(page)).toHaveText([
+  await expect(happenings(page)).toHaveText([
     /leads/,
-    `2${first.id} crashes user action`,
-    /^3S\d (leads|is not elected)/,
+    `You crashed ${first.id}.`,
+    /^S\d (leads|is not elected)/,
   ]);
-  await turns(page).first().click();
+  await happenings(page).first().click();
   await expect(node(page, first.id)).toHaveAccessibleName(/leader/);
-  await expect(turns(page).first()).toHaveAttribute('aria-current', 'step');
+  await expect(happenings(page).first()).toHaveAttribute('aria-current', 'step');
   // The same numbers appear on the space-time diagram.
   const third = page.locator('.space-time-turns b', { hasText: '3' });
   await expect(needle(page)).toBeVisible();
   const { x, y, width, height } = (await third.boundingBox())!;
   await page.mouse.click(x + width / 2, y + height / 2);
-  await expect(turns(page).nth(2)).toHaveAttribute('aria-current', 'step');
+  await expect(happenings(page).nth(2)).toHaveAttribute('aria-current', 'step');
 });
 
 test("the lab's suggestion starts adversary mode", async ({ open: page }) => {
   await openLab(page);
-  await page.getByRole('button', { name: /^Be the adversary/ }).click();
+  await chooseTool(page, 'Be the adversary');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Violate: Election safety');
   await expect(page.locator('.checker')).toContainText('Rule off: A server can vote more than once per term');
   await expect(page.locator('.checker')).not.toContainText('SW-');
-  await page.getByRole('button', { name: 'Key events' }).click();
-  await expect(turns(page)).toHaveText([/A rule is switched off/]);
+  await page.getByRole('button', { name: 'Back to what happened' }).click();
+  await expect(happenings(page)).toHaveText([/You switched a rule off/]);
 });

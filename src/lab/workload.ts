@@ -50,7 +50,7 @@ export function leaderIn({ viewModel }: Protocol, world: World): { id: NodeId; e
 }
 
 /** Whether the protocol has yet to elect its first leader. */
-export const awaitsFirstLeader = ({ protocol, branch }: Run, world: World): boolean =>
+const awaitsFirstLeader = ({ protocol, branch }: Run, world: World): boolean =>
   ELECTING.includes(protocol.id) && issuedCommands(branch).last === undefined && !leaderIn(protocol, world);
 
 function nextCommand(run: Run, filter: RequestFilter | undefined): DueAction | undefined {

@@ -169,7 +169,6 @@ try {
     'the lab plays': async () => {
       await goTo('#/lab/raft/five');
       await see(`${nodes} >= 5`);
-      await press(' ');
       await see(`document.querySelector('[data-message]')`);
       await press(' ');
     },

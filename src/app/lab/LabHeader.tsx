@@ -84,7 +84,7 @@ export function LabHeader({
           <Menu label="Tools" className="lab-tools">
             {tools}
           </Menu>
-          <Button variant="quiet" icon="present" onClick={onPresent}>
+          <Button variant="quiet" icon="present" className="lab-present" onClick={onPresent}>
             Present
           </Button>
           <Button variant="quiet" icon="link" onClick={page.handlers.onShare}>

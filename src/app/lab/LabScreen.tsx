@@ -24,7 +24,7 @@ import { Figure, NETWORK_ALONE } from '../workbench/Figure.tsx';
 import { usePlayer, useTitle } from '../workbench/hooks.ts';
 import { PlaybackControls } from '../workbench/PlaybackControls.tsx';
 import { SelectionMenu } from '../workbench/SelectionMenu.tsx';
-import { hintOf } from './hint.ts';
+import { FaultHint } from './FaultHint.tsx';
 import { KeyEventDiagram } from './KeyEventDiagram.tsx';
 import { LabColumn } from './LabColumn.tsx';
 import { LabHeader } from './LabHeader.tsx';
@@ -108,6 +108,12 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
     return () => paced.close();
   }, [lab, paced]);
   useLabAddress(player, place, panel === 'break' || isManual ? (checker?.mode ?? '') : '', goal);
+
+  const wasPresenting = useRef(false);
+  useEffect(() => {
+    if (wasPresenting.current && !presenting) document.querySelector<HTMLElement>('.lab-present')?.focus();
+    wasPresenting.current = presenting;
+  }, [presenting]);
 
   /** The moment at which a click on a message interrupted playback. */
   const interruptedAt = useRef<number>(undefined);
@@ -202,9 +208,11 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
             <Figure
               {...figure}
               hint={
-                isManual
-                  ? 'Choose a message to deliver it, or a node to act on it.'
-                  : hintOf(protocol, player.moment().world, matchMedia('(pointer: coarse)').matches)
+                isManual ? (
+                  'Choose a message to deliver it, or a node to act on it.'
+                ) : (
+                  <FaultHint protocol={protocol} world={player.moment().world} />
+                )
               }
             />
             <LabColumn

@@ -25,7 +25,6 @@ function repairsOf(world: World): readonly Offer[] {
   const offers: Offer[] = [];
   if (hasPausedTimers(world)) offers.push(['Resume timers', { kind: 'hold', held: false }]);
   if (world.network.loss === 1) offers.push(['Set loss to 0', { kind: 'network', loss: 0 }]);
-  if (world.cuts.some((links) => links !== 0)) offers.push(['Restore all links', { kind: 'heal' }]);
   if (down) offers.push([`Restart ${down.id}`, { kind: 'restart', node: down.id }]);
   return offers;
 }
@@ -50,6 +49,7 @@ export function Progress({ player, isQuiet, onNext }: ProgressProps): ReactEleme
   const missing = missingQuorum(protocol, world);
   const isOver = !playing && !canContinue(player);
   if (missing === undefined && !isQuiet && !isOver) return null;
+  const reason = missing ?? quietReason(protocol, world);
   const act = (action: Action): void => {
     if (player.act(action) && !player.store.getState().playing) onNext();
   };
@@ -57,7 +57,8 @@ export function Progress({ player, isQuiet, onNext }: ProgressProps): ReactEleme
     <div className="lab-stall">
       <p role="status">
         {isQuiet ? 'No key event is coming up. ' : isOver && 'Nothing more happens by itself. '}
-        {missing ?? quietReason(protocol, world)}
+        {reason}
+        {isOver && !hasPausedTimers(world) && moment.index > 0 && ' Reset to try something else.'}
       </p>
       <div className="flow">
         {[...repairsOf(world), ...(isQuiet ? experimentsOf(player, world) : [])].map(([label, action]) => (

@@ -4,6 +4,7 @@ import type { Protocol } from '../../engine/protocol.ts';
 import { displayName, type RunEvent } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { NodeId, World } from '../../engine/world.ts';
+import { issuedCommands } from '../../lab/commands.ts';
 import { type Branch, eventAt } from '../../timeline/timeline.ts';
 import { actionInWords, faultyWord } from '../../views/narration/action.ts';
 import type { KeyEvent } from '../../views/narration/key-events.ts';
@@ -108,7 +109,7 @@ function textOf(protocol: Protocol, branch: Branch, turn: KeyEvent): string {
 
 /**
  * One sentence per key event. A steady workload repeats the same few events, which would push the others out of view,
- * so of successive requests only the last one's are listed.
+ * so each of them replaces its predecessor.
  */
 export function happeningsOf(
   protocol: Protocol,
@@ -117,11 +118,13 @@ export function happeningsOf(
 ): readonly Happening[] {
   const kept: { readonly turn: KeyEvent; readonly number: number; readonly routine: string | undefined }[] =
     [];
+  const hasWorkload = issuedCommands(branch).byWorkload > 0;
   for (const [i, turn] of turns.entries()) {
     const routine = routineOf(turn);
-    const first = kept.findLastIndex((one) => one.routine === undefined) + 1;
-    const repeated = kept.findIndex((one, at) => at >= first && one.routine === routine);
-    if (repeated >= 0) kept.length = repeated;
+    // With a workload, a reply follows every commit and says nothing new.
+    if (hasWorkload && routine === 'has its result') continue;
+    const previous = kept.findLastIndex((one) => one.routine === undefined || one.routine === routine);
+    if (routine !== undefined && kept[previous]?.routine === routine) kept.splice(previous, 1);
     kept.push({ turn, number: i + 1, routine });
   }
   return kept.map(({ turn, number }) => {

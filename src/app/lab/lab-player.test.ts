@@ -1,11 +1,16 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { type FakeTime, fakeTime } from '../../../tools/testing/fake-time.ts';
+import { atOnce } from '../../drivers/replay.ts';
 import { startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
+import { issuedCommands } from '../../lab/commands.ts';
+import { leaderIn } from '../../lab/workload.ts';
 import { createPlayer } from '../../player/player.ts';
+import { allProtocols } from '../../protocols/index.ts';
 import { raft } from '../../protocols/raft/raft.ts';
 import { completeViewModel } from '../../views/complete-view-model.ts';
-import { pacedPlayer, type LabPlayer } from './lab-player.ts';
+import { type LabPlayer, pacedPlayer, showingConsequences, UNATTENDED } from './lab-player.ts';
+import { openingLab } from './open-lab.ts';
 
 const viewModel = await completeViewModel(raft.viewModel);
 
@@ -64,3 +69,84 @@ it('stops at the next key event, or reports that there is none', () => {
   expect(player.store.getState().playing).toBe(false);
   expect(player.playToNext(viewModel, 0)).toBe(true);
 });
+
+const protocols = await allProtocols();
+
+/** A lab as its plain link opens it. */
+function opened(id: string, scenario = ''): LabPlayer {
+  const route = { page: 'lab', protocol: id, scenario, options: '', userActions: '' } as const;
+  return pacedPlayer(atOnce(openingLab(protocols[id]!, route)).player);
+}
+
+const leaderOf = (player: LabPlayer) => leaderIn(player.protocol, player.moment().world);
+
+/** Real ms until a condition holds. */
+function timeUntil(isSo: () => boolean): number {
+  let ms = 0;
+  for (; !isSo() && ms < 60_000; ms += 100) time.pass(100);
+  return ms;
+}
+
+it.each(['raft', 'multi-paxos', 'vr', 'pbft', 'tangaroa'])(
+  '%s shows a leader soon, and its successor',
+  (id) => {
+    for (const wait of [0, 3000, 10_000]) {
+      const player = opened(id);
+      player.play();
+      expect(timeUntil(() => leaderOf(player) !== undefined)).toBeLessThanOrEqual(2500);
+      time.pass(wait);
+      player.act({ kind: 'crash', node: leaderOf(player)!.id });
+      const takeover = timeUntil(() => leaderOf(player) !== undefined);
+      expect(takeover).toBeGreaterThan(2000);
+      expect(takeover).toBeLessThanOrEqual(8000);
+      player.close();
+    }
+  },
+);
+
+it('gives the same run whether it is played, stepped or interrupted', () => {
+  const [played, stepped] = [opened('raft'), opened('raft')];
+  played.play();
+  for (let i = 0; i < 40; i++) {
+    time.pass(777);
+    played.toggle();
+  }
+  played.pause();
+  while (lineEnd(stepped) < lineEnd(played)) stepped.stepEvent(1);
+  expect(issuedCommands(played.run().branch).byWorkload).toBeGreaterThan(1);
+  expect(stepped.run().branch.moments.map(({ action, world }) => [action, world.now])).toEqual(
+    played.run().branch.moments.map(({ action, world }) => [action, world.now]),
+  );
+});
+
+it('shows the consequence of a fault, but not of a message that is dropped while stepping', () => {
+  const show = vi.fn<() => void>();
+  const player = showingConsequences(opened('vr'), show);
+  player.act({ kind: 'drop', message: player.moment().world.inFlight[0]!.id });
+  expect(show).not.toHaveBeenCalled();
+  player.act({ kind: 'crash', node: 'S1' });
+  expect(show).toHaveBeenCalledOnce();
+});
+
+it.each([
+  ['vr', /workload has issued all/],
+  ['detector', /paused after 20,000 events/],
+])(
+  '%s pauses with a notice if it is left running',
+  (id, notice) => {
+    const player = opened(id);
+    player.setSpeed(400);
+    player.play();
+    while (player.store.getState().playing && lineEnd(player) < 2 * UNATTENDED) time.pass(5000);
+    expect(player.store.getState()).toMatchObject({
+      playing: false,
+      notice: expect.stringMatching(notice) as string,
+    });
+    expect(lineEnd(player)).toBeLessThan(UNATTENDED + 200);
+    const end = lineEnd(player);
+    player.play();
+    time.pass(1000);
+    expect(lineEnd(player)).toBeGreaterThan(end);
+  },
+  120_000,
+);

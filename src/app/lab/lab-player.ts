@@ -6,10 +6,11 @@ import { advance, forkRun, latest, type Run, tick, upcoming, type Workload } fro
 import type { Action } from '../../engine/action.ts';
 import type { ViewModel } from '../../engine/view-model.ts';
 import { issuedCommands } from '../../lab/commands.ts';
-import { awaitsFirstLeader, MOST_COMMANDS } from '../../lab/workload.ts';
+import { leaderIn, MOST_COMMANDS } from '../../lab/workload.ts';
 import { LONGEST } from '../../player/cursor.ts';
 import type { Player } from '../../player/player.ts';
 import { type Leg, reachedAt, type Schedule, schedule } from '../../timeline/schedule.ts';
+import { clamp } from '../../ui/clamp.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { keyEventsOf } from '../../views/narration/key-events.ts';
 
@@ -20,11 +21,18 @@ const FAR = 2000;
 /** The last legs of the lookahead are held back, because their wave of messages may be incomplete. */
 const OPEN_LEGS = 3;
 
-/** The longest wait for the first leader, in real ms. */
+/** How long the wait for a leader should take, in real ms: when the lab opens, and after a fault. */
 const FIRST_ELECTION = 1800;
+const LATER_ELECTION = 4500;
+
+/** An election is looked for this many moments ahead, and played at most this many times faster. */
+const ELECTION_AHEAD = 150;
+const MOST_HURRY = 4;
 
 /** Playback pauses after this many events, because every one of them stays in memory. */
 export const UNATTENDED = 20_000;
+
+const FAULTS: readonly Action['kind'][] = ['crash', 'restart', 'cut', 'heal'];
 
 export interface LabPlayer extends Player {
   setWorkload(workload: Workload | undefined): void;
@@ -34,10 +42,27 @@ export interface LabPlayer extends Player {
 
 const durationOf = (legs: readonly Leg[]): number => legs.reduce((sum, { ms, rest }) => sum + ms + rest, 0);
 
-/** Shortens legs evenly, so that they take at most `most` real ms. */
-function within(legs: readonly Leg[], most: number): readonly Leg[] {
-  const factor = Math.min(1, most / durationOf(legs));
+/** Shortens legs evenly, so that they take about `ms` real ms. */
+function hurried(legs: readonly Leg[], ms: number): readonly Leg[] {
+  const factor = clamp(ms / durationOf(legs), 1 / MOST_HURRY, 1);
   return legs.map((leg) => ({ ...leg, ms: leg.ms * factor, rest: leg.rest * factor }));
+}
+
+/**
+ * The moment at which a new leader appears, if the viewer is waiting for one at moment `from`: because there is none,
+ * or because of a fault just now. Extends `ahead` to find it.
+ */
+function electionAhead(ahead: Run, from: number, workload: Workload | undefined): number | undefined {
+  const { protocol, branch } = ahead;
+  const { world, by, action } = branch.moments[from]!;
+  const old = leaderIn(protocol, world);
+  if (old && !(by === 'user' && FAULTS.includes(action!.kind))) return undefined;
+  for (let index = from + 1; index <= from + ELECTION_AHEAD; index++) {
+    const moment = branch.moments[index] ?? tick(ahead, Infinity, workload);
+    if (!moment) return undefined;
+    if ((leaderIn(protocol, moment.world)?.epoch ?? -1) > (old?.epoch ?? -1)) return index;
+  }
+  return undefined;
 }
 
 /** Wraps a player to run at lesson pace. */
@@ -84,11 +109,9 @@ export function pacedPlayer(player: Player): LabPlayer {
     const { index } = player.store.getState();
     if (stopsAt(index, limit)) return;
     const ahead = lookAhead();
-    const to = index + AHEAD;
-    const isElecting = (): boolean =>
-      workload() !== undefined && awaitsFirstLeader(ahead, latest(ahead).world);
-    const wasElecting = isElecting();
-    while (latest(ahead).index < to && isElecting() === wasElecting && tick(ahead, Infinity, workload()));
+    const election = electionAhead(ahead, index, workload());
+    const to = election ?? index + AHEAD;
+    while (latest(ahead).index < to && tick(ahead, Infinity, workload()));
     const last = Math.min(latest(ahead).index, to);
     resume = () => play();
     if (last === index || last >= LONGEST) {
@@ -103,10 +126,10 @@ export function pacedPlayer(player: Player): LabPlayer {
       Infinity,
     );
     // Skip the initial reading pause.
-    const legs = whole.legs.slice(1);
-    const isOpen = last === to && legs.length > OPEN_LEGS;
-    const shown = wasElecting && !isElecting() ? within(legs, FIRST_ELECTION) : legs;
-    playOut({ ...whole, legs: isOpen ? shown.slice(0, -OPEN_LEGS) : shown }, ahead, () => play(limit));
+    let legs: readonly Leg[] = whole.legs.slice(1);
+    if (election !== undefined) legs = hurried(legs, index === 0 ? FIRST_ELECTION : LATER_ELECTION);
+    else if (last === to && legs.length > OPEN_LEGS) legs = legs.slice(0, -OPEN_LEGS);
+    playOut({ ...whole, legs }, ahead, () => play(limit));
   };
 
   const playToNext = (viewModel: ViewModel, start: number): boolean => {
@@ -170,8 +193,6 @@ export function canContinue(player: Player): boolean {
   const { index, workload } = player.store.getState();
   return index < latest(player.run()).index || upcoming(player.run(), workload) !== undefined;
 }
-
-const FAULTS: readonly Action['kind'][] = ['crash', 'restart', 'cut', 'heal'];
 
 /**
  * Calls `show` after an action whose consequence a paused lab should show: a fault or a repair, or anything that

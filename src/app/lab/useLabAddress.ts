@@ -3,6 +3,7 @@ import { useEffect, useReducer, useRef } from 'react';
 import type { Player } from '../../player/player.ts';
 import { writeScenarioActions } from '../../drivers/scenario-actions.ts';
 import type { LabStart } from '../checker/lab-start.ts';
+import { workloadOf } from '../../lab/workload.ts';
 import { keepAddress } from '../shell/address.ts';
 import { writeRoute } from '../../links/route.ts';
 import { usePlayer } from '../workbench/hooks.ts';
@@ -22,12 +23,13 @@ export function useLabAddress(player: Player, place: LabStart, mode: string, goa
       }),
     [player],
   );
-  const written = useRef(0);
+  const written = useRef<{ readonly actions: number; readonly store: Player['store'] }>(undefined);
   useEffect(() => {
     // The lab may have started since this render.
     const state = player.store.getState();
-    if (state.playing && written.current === actions) return undefined;
-    written.current = actions;
+    const isFresh = state.playing && written.current?.store !== player.store;
+    if (state.playing && written.current?.actions === actions && !isFresh) return undefined;
+    written.current = { actions, store: player.store };
     const { start, ...setup } = place;
     return keepAddress(
       writeRoute({
@@ -35,10 +37,16 @@ export function useLabAddress(player: Player, place: LabStart, mode: string, goa
         protocol: player.protocol.id,
         ...setup,
         userActions: writeScenarioActions(player.run().branch, start),
-        at: state.index,
+        at: isFresh ? undefined : state.index,
         mode,
         goal,
-        workload: workload && 'on',
+        // A link to a moment has no workload unless it says so, and a lab that opens running has one.
+        workload:
+          isFresh === (workload !== undefined) || !workloadOf(player.protocol)
+            ? undefined
+            : workload
+              ? 'on'
+              : 'off',
       }),
     );
   }, [player, place, mode, goal, playing, index, version, moment, workload, actions]);

@@ -1,4 +1,5 @@
 /** The line under the lab's figure, which says how to inject faults. */
+import type { ReactElement } from 'react';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
 
@@ -11,10 +12,23 @@ function nodeWord({ viewModel }: Protocol, world: World): string {
   return `${/^[aeiou]/.test(word) ? 'an' : 'a'} ${word}`;
 }
 
-export function hintOf(protocol: Protocol, world: World, isTouch: boolean): string {
+export function FaultHint({
+  protocol,
+  world,
+}: {
+  readonly protocol: Protocol;
+  readonly world: World;
+}): ReactElement {
   const { scenery } = protocol.viewModel;
-  const press = `${isTouch ? 'Tap' : 'Click'} ${nodeWord(protocol, world)} to ${scenery === 'camp' ? 'make it a traitor or ' : ''}crash it.`;
+  const press = matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click';
   // The theater and the post office draw no links to cut.
-  if (scenery === 'theatre' || scenery === 'post') return press;
-  return `${press} Drag across the ${scenery === 'camp' ? 'camp' : 'network'} to partition it.`;
+  const canDrag = scenery === undefined || scenery === 'camp';
+  return (
+    <p>
+      {press} {nodeWord(protocol, world)} to {scenery === 'camp' && 'make it a traitor or '}crash it.{' '}
+      {canDrag && (
+        <span className="lab-drag-hint">Drag across the {scenery ?? 'network'} to partition it.</span>
+      )}
+    </p>
+  );
 }

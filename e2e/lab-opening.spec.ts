@@ -1,0 +1,304 @@
+/** The lab as a newcomer meets it: running, with few controls and a short menu beside each node. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { pack } from '../src/links/short-link.ts';
+import { protocols } from '../src/protocols/index.ts';
+import { listenIn } from './checks.ts';
+import {
+  arrive,
+  entriesOf,
+  fullMenuOf,
+  happenings,
+  leader,
+  menuOf,
+  mistakesOf,
+  node,
+  openLab,
+  pause,
+  settled,
+  stayInWindow,
+  test,
+  chooseTool,
+  visitLab,
+} from './helpers.ts';
+
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const speedUp = (page: Page): Promise<unknown> =>
+  page.getByRole('combobox', { name: 'Speed' }).selectOption('8');
+const crown = (page: Page): Locator => page.locator('.network [data-node][aria-label*=", leader,"]');
+const event = async (page: Page): Promise<number> =>
+  Number(/event (\d+)/.exec((await page.getByTestId('time').textContent())!)![1]);
+
+async function expectTakeover(page: Page): Promise<void> {
+  await expect(node(page, 'S4')).toHaveAccessibleName(/crashed/);
+  await expect(happenings(page)).toContainText(['You crashed S4.', /^S[1235] leads term \d/]);
+}
+
+/** The distance between two elements in px, which is negative if they overlap. */
+async function gapBetween(one: Locator, other: Locator): Promise<number> {
+  const [a, b] = [(await one.boundingBox())!, (await other.boundingBox())!];
+  return Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
+}
+
+async function expectMenuBeside(page: Page, pressed: Locator, id: string): Promise<void> {
+  await pressed.click();
+  const menu = page.getByRole('dialog', { name: `Actions for ${id}` });
+  await expect(menu.getByRole('button').first()).toHaveText('Crash');
+  expect(await menu.getByRole('button').count()).toBeLessThanOrEqual(5);
+  await expect(menu).toBeInViewport({ ratio: 1 });
+  const gap = await gapBetween(menu, pressed);
+  expect(gap, `${id}'s menu`).toBeGreaterThanOrEqual(0);
+  expect(gap, `${id}'s menu`).toBeLessThan(20);
+  await page.keyboard.press('Escape');
+}
+
+test('two clicks crash the leader, and another takes over', { tag: '@smoke' }, async ({ open: page }) => {
+  const mistakes = mistakesOf(page);
+  await visitLab(page);
+  await crown(page).click();
+  await button(page, 'Crash S4').click();
+  await expectTakeover(page);
+  expect(mistakes).toEqual([]);
+});
+
+test('two taps crash the leader on a phone', async ({ browser, baseURL }) => {
+  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, baseURL: baseURL! };
+  const page = await (await browser.newContext({ ...phone, serviceWorkers: 'block' })).newPage();
+  await visitLab(page);
+  await expect(
+    page.getByText('Tap a server to crash it. Drag across the network to partition it.'),
+  ).toBeInViewport();
+  await crown(page).tap();
+  await button(page, 'Crash S4').tap();
+  await expectTakeover(page);
+  await page.context().close();
+});
+
+for (const keys of [['c'], ['4', 'Enter']])
+  test(`${keys.join(' and ')} crashes the leader`, async ({ open: page }) => {
+    await visitLab(page);
+    await expect(crown(page)).toBeVisible();
+    for (const key of keys) await page.keyboard.press(key);
+    await expectTakeover(page);
+  });
+
+test('a fault plays its consequence in a paused lab, and jumps to it with reduced motion', async ({
+  open: page,
+}) => {
+  for (const reducedMotion of ['no-preference', 'reduce'] as const) {
+    await page.emulateMedia({ reducedMotion });
+    await openLab(page, 'raft/five?at=30');
+    await expect(button(page, 'Play')).toBeVisible();
+    await (await menuOf(page, 'S4')).getByRole('button', { name: 'Crash S4' }).click();
+    await expectTakeover(page);
+    await expect(button(page, reducedMotion === 'reduce' ? 'Play' : 'Pause')).toBeVisible();
+  }
+});
+
+test('the protocol menu leads to every lab, and each opens running', async ({ open: page }) => {
+  const mistakes = mistakesOf(page);
+  await visitLab(page, 'raft/three');
+  for (const { title } of Object.values(protocols)) {
+    await page.getByRole('button', { name: /^Protocol: / }).click();
+    await page.getByRole('menuitem', { name: title, exact: true }).click();
+    await expect(page).toHaveTitle(new RegExp(`· ${title.replaceAll(/[()]/g, '.')} · `));
+    await expect(button(page, `Protocol: ${title}`)).toBeVisible();
+    await speedUp(page);
+    const first = await event(page);
+    const hasMoved = async (): Promise<boolean> =>
+      (await event(page)) > first || (first > 0 && (await button(page, 'Step').isDisabled()));
+    await expect.poll(hasMoved, { message: title }).toBe(true);
+  }
+  expect(mistakes).toEqual([]);
+});
+
+test('the scenario menu starts another scenario, and Reset starts it again', async ({ open: page }) => {
+  await visitLab(page);
+  await page.getByRole('button', { name: /^Scenario/ }).click();
+  await page.getByRole('menuitem', { name: 'Three servers', exact: true }).click();
+  await expect(button(page, 'Scenario: Three servers')).toBeFocused();
+  await expect(node(page, 'S4')).toHaveCount(0);
+  await (await menuOf(page, 'S1')).getByRole('button', { name: 'Crash S1' }).click();
+  await button(page, 'Reset').click();
+  await expect(node(page, 'S1')).not.toHaveAccessibleName(/crashed/);
+  await expect(button(page, 'Pause')).toBeVisible();
+  await expect(page).not.toHaveURL(/crash/);
+});
+
+test('reduced motion, a link to a moment and a tool open paused', async ({ open: page }) => {
+  for (const place of ['?at=0', '?do=0.0.crash.S1', '?mode=find', '?mode=ask', '?o=lab.state:1/1/1', '']) {
+    await page.emulateMedia({ reducedMotion: place === '' ? 'reduce' : 'no-preference' });
+    await visitLab(page, `raft/three${place}`);
+    await expect(page).toHaveURL(/seed=7.*&at=\d/);
+    await expect(button(page, 'Play')).toBeVisible();
+    expect(page.url().includes('workload=on'), place).toBe(place === '');
+  }
+});
+
+test('the workload writes distinct commands, and links reproduce its run', async ({ page }) => {
+  await visitLab(page);
+  await speedUp(page);
+  await expect(entriesOf(page, 'S1')).toContainText(['X=1', 'X=2']);
+  await page.locator('body').press('c');
+  await expect(page).toHaveURL(/auto\.C1.*crash\.S4/);
+  await expect(entriesOf(page, 'S1')).toContainText(['X=4']);
+  await pause(page);
+  const shown = await settled(page);
+  const told = await happenings(page).allTextContents();
+  const { hash } = new URL(page.url());
+  for (const link of [pack(hash), hash]) {
+    await arrive(page, link);
+    expect(await settled(page)).toEqual(shown);
+    await expect(happenings(page)).toHaveText(told);
+    await expect(page).toHaveURL(/workload=on/);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  }
+  const written = Math.max(...[...hash.matchAll(/X%3D(\d+)/g)].map(([, n]) => Number(n)));
+  const menu = await fullMenuOf(page, 'C1');
+  await expect(menu.getByRole('button', { name: `Request X=${written + 1}` })).toBeVisible();
+  await expect(menu.getByLabel('Command')).toHaveValue(`X=${written + 1}`);
+  await page.keyboard.press('Escape');
+
+  await chooseTool(page, 'Stop the workload');
+  const from = await event(page);
+  await speedUp(page);
+  await button(page, 'Play').click();
+  await expect.poll(() => event(page)).toBeGreaterThan(from + 120);
+  await pause(page);
+  await expect(page).not.toHaveURL(new RegExp(`workload|X%3D${written + 1}`));
+});
+
+test('the opening screen has at most twenty controls', async ({ open: page }) => {
+  await visitLab(page);
+  await expect(crown(page)).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Sequence' })).toBeVisible();
+  const controls = await page.evaluate(() => {
+    const all = [...document.querySelectorAll('a[href], button, select, input, summary, [role=button]')];
+    // Nodes, messages, entries and sentences are content. A switch is one control.
+    const counted = all
+      .filter((one) => one.checkVisibility({ visibilityProperty: true }))
+      .filter(
+        (one) => !one.matches('.skip, [data-node], [data-message], [data-entry], .kept-name, .happening'),
+      )
+      .map((one) => one.closest('.picture-switch') ?? one);
+    return [...new Set(counted)].map((one) => one.getAttribute('aria-label') ?? one.textContent);
+  });
+  expect(controls).toEqual(expect.arrayContaining(['Pause', 'Partition', 'Reset', 'Present', 'Tools']));
+  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(20);
+});
+
+for (const [width, height] of [
+  [1280, 720],
+  [390, 844],
+] as const)
+  test(`a short menu opens beside its node at ${width} px`, async ({ open: page }) => {
+    await page.setViewportSize({ width, height });
+    for (const place of [
+      'raft/five?at=30',
+      'pbft/four',
+      'paxos/three',
+      'generals/four',
+      'tickets/two',
+      'ben-or/coin',
+    ]) {
+      await openLab(page, place);
+      await expect(page.locator('.figure-logs:empty, .panels:empty')).toHaveCount(0);
+      for (const one of await page.locator('.figure-stage [data-node]').all())
+        await expectMenuBeside(page, one, (await one.getAttribute('data-node'))!);
+    }
+    await openLab(page, 'raft/diverged');
+    await expectMenuBeside(
+      page,
+      page.locator('.figure-logs').getByRole('button', { name: /^S2/ }).first(),
+      'S2',
+    );
+    await button(page, 'Sequence').click();
+    await expectMenuBeside(page, page.locator('[data-main=sequence] .figure-stage [data-node="S3"]'), 'S3');
+  });
+
+test('nodes and an open menu hold still while the lab runs', async ({ open: page }) => {
+  await visitLab(page);
+  await expect(crown(page)).toBeVisible();
+  const menu = await menuOf(page, 'S2');
+  const boxes = (): Promise<unknown> =>
+    Promise.all(
+      [node(page, 'S2'), node(page, 'S4'), ...[0, 1, -1].map((n) => menu.getByRole('button').nth(n))].map(
+        (one) => one.boundingBox(),
+      ),
+    );
+  const before = await boxes();
+  await page.locator('body').press('=');
+  await page.locator('body').press('=');
+  await expect(entriesOf(page, 'S2')).toContainText(['X=3']);
+  expect(await boxes()).toEqual(before);
+});
+
+test('a sentence seeks to its moment, and a stall is explained', async ({ open: page }) => {
+  await visitLab(page, 'raft/three');
+  await expect(crown(page)).toBeVisible();
+  const { id } = (await leader(page))!;
+  await page.keyboard.press('j');
+  await page.getByRole('button', { name: /^Cut \d/ }).click();
+  await expect(page.locator('.lab-stall')).toContainText(`${id} needs 2 servers to commit and can reach 1`);
+  await button(page, 'Heal').click();
+  await happenings(page)
+    .filter({ hasText: `You isolated ${id}.` })
+    .click();
+  await expect(button(page, 'Play')).toBeVisible();
+  await expect(button(page, 'Heal')).toBeVisible();
+});
+
+test('a screen reader hears the first leader and a fault, but not the workload', async ({ open: page }) => {
+  await visitLab(page);
+  await expect(page.getByTestId('headline')).toHaveText(/^S4 leads/);
+  const heard = await listenIn(page, '[aria-live], [role=status], [role=alert], [role=log], output');
+  await speedUp(page);
+  await expect(entriesOf(page, 'S1')).toContainText(['X=4']);
+  expect(await heard()).toEqual([]);
+  await page.locator('body').press('c');
+  await expect.poll(heard).toEqual(['You crashed S4.', expect.stringMatching(/ leads term /)]);
+});
+
+for (const [width, height] of [
+  [720, 450],
+  [390, 844],
+  [320, 568],
+] as const)
+  test(`the header and the playback bar fit ${width} × ${height}`, async ({ open: page }) => {
+    await page.setViewportSize({ width, height });
+    await openLab(page, 'vr/three');
+    for (const name of [
+      /^Protocol/,
+      /^Scenario/,
+      'No violation',
+      'Setup',
+      'Tools',
+      'Present',
+      'Share',
+      'Reset',
+    ])
+      await expect(page.getByRole('button', { name })).toBeInViewport({ ratio: 1 });
+    expect((await page.getByRole('button', { name: /^Scenario/ }).boundingBox())!.width).toBeGreaterThan(90);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+  });
+
+test('Present enlarges the running lab, whose nodes can still be crashed', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await visitLab(page);
+  await stayInWindow(page);
+  await button(page, 'Present').click();
+  await crown(page).click();
+  await page.keyboard.press('Escape');
+  await crown(page).click();
+  await button(page, 'Crash S4').click();
+  const sentence = page.getByRole('heading', { level: 1 });
+  await expect(sentence).toHaveText(/^S[1235] leads term \d/);
+  const sizes = await page.evaluate(() =>
+    [...document.querySelectorAll('h1, [data-node] *')]
+      .filter((one) => one.checkVisibility() && one.children.length === 0 && one.textContent !== '')
+      .map((one) => Number.parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom),
+  );
+  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Present')).toBeFocused();
+  await expect(button(page, 'Pause')).toBeVisible();
+});
