@@ -15,6 +15,7 @@ export interface SequenceFigureProps {
   readonly onSelect: (selection: Selection | undefined) => void;
   readonly pickable?: Pickable | undefined;
   readonly viewpoint?: NodeId | undefined;
+  /** Has no effect: the diagram adapts to its container. */
   readonly isPresented?: boolean | undefined;
 }
 

@@ -100,7 +100,9 @@ function serverDisplay({ id, state, up, timers }: Server, world: World): NodeDis
 const span = (first: number, count: number): string =>
   count === 1 ? `${first}` : `${first}–${first + count - 1}`;
 
-const REPLY_PHASES: Readonly<Record<string, string>> = {
+const PHASES: Readonly<Record<string, string>> = {
+  ClientRequest: 'request',
+  ClientReply: 'result',
   RequestVoteReply: 'votes',
   PreVoteReply: 'pre-votes',
 };
@@ -396,7 +398,7 @@ export const viewModel: ViewModel = {
   nodeDisplay: (node, world) =>
     isServer(node) ? serverDisplay(node, world) : clientDisplay(node.state as ClientState),
   messageDisplay: (message, world) => messageDisplay(message as Message<RaftBody>, world),
-  phaseOf: ({ body }) => REPLY_PHASES[body.type] ?? (body.type.endsWith('Reply') ? 'replies' : undefined),
+  phaseOf: ({ body }) => PHASES[body.type] ?? (body.type.endsWith('Reply') ? 'replies' : undefined),
   log: (node) => (isServer(node) ? logPicture(node) : undefined),
   decided(world, history) {
     const { overwritten } = history as RaftHistory;

@@ -8,7 +8,8 @@ import { MARK_SYMBOLS, NOTE_SYMBOLS } from './Symbols.tsx';
 
 interface Props {
   readonly scene: SequenceScene;
-  readonly isCrowded: boolean;
+  /** The factor for the width of strokes. */
+  readonly weight: number;
   /** The arrow that the user points at. */
   readonly pointed: SequenceArrow | undefined;
 }
@@ -16,6 +17,8 @@ interface Props {
 /** Where along an arrow its first note is, and the distance to the next, in px. */
 const [NOTE_AT, NOTE_SPACING] = [0.24, 16];
 const TOOTH = 7;
+/** So few messages in flight get a faint line to their receivers. */
+const FEW_IN_FLIGHT = 6;
 
 function zigzag(x: number, top: number, bottom: number): string {
   const teeth = Math.max(2, Math.round((bottom - top) / TOOTH));
@@ -45,10 +48,11 @@ function alive(y: number, { intervals, frame }: SequenceScene): string {
   return `M${-width} ${y}${downs.map(({ left, right }) => `H${left}M${right} ${y}`).join('')}H${width}`;
 }
 
-export function Drawing({ scene, isCrowded, pointed }: Props): ReactElement {
+export function Drawing({ scene, weight, pointed }: Props): ReactElement {
   const { frame, bands, arrows, marks, intervals, tears, unit } = scene;
   const { top, header, bottom, ys, gap } = frame;
   const shown = pointed ? [...arrows, { ...pointed, emphasis: 'stop' as const, isRoutine: false }] : arrows;
+  const flying = arrows.filter(({ state, isRoutine }) => state === 'in flight' && !isRoutine);
   // Symbols shrink with the distance between lifelines.
   const size = Math.min(1.15, Math.max(0.75, gap / 40));
   return (
@@ -91,7 +95,13 @@ export function Drawing({ scene, isCrowded, pointed }: Props): ReactElement {
           .flatMap(({ x }) => ys.slice(1).map((y) => `M${x + unit * 0.15 - 5} ${y - gap / 2}h0m5 0h0m5 0h0`))
           .join('')}
       />
-      {batchesOf(shown, isCrowded).map(({ key, ink, width, opacity, lines, heads, lost, unheard }) => (
+      {flying.length <= FEW_IN_FLIGHT && (
+        <path
+          className="sequence-way"
+          d={flying.map(({ start, end }) => `M${start.x} ${start.y}L${end.x} ${end.y}`).join('')}
+        />
+      )}
+      {batchesOf(shown, weight).map(({ key, ink, width, opacity, lines, heads, lost, unheard }) => (
         <g key={key} opacity={opacity}>
           <path d={lines} fill="none" stroke={ink} strokeWidth={width} strokeLinecap="round" />
           <path d={heads} fill={ink} />
@@ -107,7 +117,7 @@ export function Drawing({ scene, isCrowded, pointed }: Props): ReactElement {
             <g
               key={`${id} ${note}`}
               data-note={note}
-              transform={`translate(${x} ${y}) scale(${size * (isCrowded ? 0.7 : 1)})`}
+              transform={`translate(${x} ${y}) scale(${weight})`}
               opacity={emphasis === 'earlier' ? 0.75 : 1}
             >
               {NOTE_SYMBOLS[note]}

@@ -13,7 +13,7 @@ import { FlyingArrow } from './FlyingArrow.tsx';
 import { INDENT } from './holdings.ts';
 import { labelsOf } from './labels.ts';
 import { LifelineEnds } from './LifelineEnds.tsx';
-import { arrowNear, strokeOf } from './paths.ts';
+import { arrowNear, strokeOf, weightOf } from './paths.ts';
 import { sequenceScene } from './scene.ts';
 import { useSlide } from './slide.ts';
 import './view.css';
@@ -28,8 +28,6 @@ export interface SequenceViewProps extends Pick<
   readonly viewpoint?: NodeId | undefined;
 }
 
-/** With more arrows in a phase than this, all are drawn thinner. */
-const CROWD = 24;
 /** How near to an arrow the pointer must be, in px. */
 const REACH = { mouse: 7, touch: 14 };
 const WALK: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
@@ -95,8 +93,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
     event.stopPropagation();
     setPointedId(ended.at(next)?.id);
   };
-  const isCrowded =
-    arrows.length > CROWD && arrows.some(({ column }, i) => arrows[i + CROWD]?.column === column);
+  const weight = weightOf(scene);
 
   return (
     <div ref={root} className="sequence-inside" style={{ fontSize, lineHeight: `${lineHeight}px` }}>
@@ -115,7 +112,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
       ))}
       <div className="sequence-window" style={{ left, width: right - left }}>
         <div ref={sheet} className="sequence-sheet">
-          <Drawing scene={scene} isCrowded={isCrowded} pointed={pointed} />
+          <Drawing scene={scene} weight={weight} pointed={pointed} />
           {ended.length > 0 && (
             <div
               className="sequence-history"
@@ -158,7 +155,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
                 <FlyingArrow
                   key={arrow.id}
                   arrow={arrow}
-                  stroke={Math.min(1.7, strokeOf(arrow, isCrowded))}
+                  stroke={strokeOf(arrow, weight)}
                   playhead={playhead}
                   isSelected={arrow.id === selectedId}
                   isStill={!isPlaying}

@@ -30,6 +30,8 @@ export interface SequenceArrow {
   readonly label: string;
   /** Its label is a value, such as an order, which matters even where all messages agree. */
   readonly isValue: boolean;
+  /** Its label says no more than the title of its column. */
+  readonly isTitled: boolean;
   readonly says: string;
   /** The index of the latest moment that concerned it. */
   readonly touched: number;
@@ -127,6 +129,7 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
       notes,
       label: display.label,
       isValue: display.word !== undefined,
+      isTitled: display.label.toLowerCase() === traced.column.title.toLowerCase(),
       says: `${display.says}${notes.map((note) => NOTES[note]).join('')}${ENDINGS[state]}`,
       touched,
       sentAt: message.sentAt,

@@ -35,14 +35,19 @@ function trafficInWords(arrows: readonly SequenceArrow[], { lifelines }: Sequenc
 export function describeSequence(scene: SequenceScene): readonly string[] {
   const { bands, arrows, marks, intervals, lifelines } = scene;
   if (bands.length === 0) return ['No message has been sent yet.'];
-  return bands.map(({ title, x, width, columns: [first, last] }, i) => {
-    const sent = arrows.filter(({ column }) => (i === 0 || column >= first) && column <= last);
+  return bands.map(({ kind, title, x, width, columns: [first, last] }, i) => {
+    const sent = arrows.filter(
+      ({ column, isRoutine }) =>
+        (i === 0 || column >= first) &&
+        column <= last &&
+        isRoutine === (kind !== 'phase' && kind !== 'fault'),
+    );
     // A mark on a boundary is the effect of the band before it, unless it is the timeout that begins the next.
     const isHere = (mark: LifelineMark): boolean => {
       const at = mark.kind === 'timeout' ? mark.x + 1 : mark.x - scene.unit / 5;
       return (i === 0 || at >= x) && at < x + width;
     };
-    const events = marks.filter(isHere).map(({ node, kind }) => `${node} ${EVENTS[kind]}`);
+    const events = marks.filter(isHere).map((mark) => `${mark.node} ${EVENTS[mark.kind]}`);
     const cutOff = intervals
       .filter(({ kind, left }) => kind === 'cut off' && left >= x && left < x + width)
       .flatMap(({ top, bottom }) => lifelines.filter(({ y }) => y >= top && y <= bottom).map(({ id }) => id));

@@ -20,6 +20,8 @@ export interface SequenceFrame {
 }
 
 const MAX_GAP = 104;
+/** In less, the arrows need the room. */
+const NARROWEST_WITH_HOLDINGS = 300;
 /** The margin at the container's sides. */
 export const EDGE = 4;
 /** The room for a crown or a dagger before a name. */
@@ -43,7 +45,7 @@ export function sequenceFrame({ width, height }: Size, names: readonly string[])
     fontSize,
     lineHeight,
     left: Math.min(EDGE + BADGE + longest + 8, Math.round(width / 4)),
-    right: width - Math.round(clamp(width * 0.21, 84, 180)),
+    right: width - (width < NARROWEST_WITH_HOLDINGS ? EDGE : Math.round(clamp(width * 0.21, 90, 180))),
     top,
     header,
     bottom: header + lane + gap * rows,

@@ -79,10 +79,15 @@ export class CausalGrid {
 
   /** Places a message that the event at `place` sends, in the first column of its phase that is still ahead. */
   send(row: number, place: GridPlace, wanted: ColumnKind, index: number): GridPlace {
-    const fits = ({ kind, title }: ColumnKind): boolean => kind === wanted.kind && title === wanted.title;
+    const fits = ({ kind, title }: ColumnKind): boolean =>
+      // Heartbeats that overlap other traffic share its columns.
+      (kind === wanted.kind && title === wanted.title) || (isRoutine(wanted) && kind === 'phase');
     let boundary = place.boundary;
     while (boundary < this.columns.length && !fits(this.columns[boundary]!)) boundary++;
-    if (boundary === this.columns.length) this.open(wanted, index);
+    if (boundary === this.columns.length) {
+      if (!isRoutine(wanted) && this.yieldsLastColumn(place)) boundary--;
+      this.open(wanted, index);
+    }
     const start = { boundary, slot: boundary === place.boundary ? Math.max(0, place.slot) : 0 };
     return boundary < this.placeOf(row).boundary ? start : this.settle(row, start);
   }
@@ -101,6 +106,15 @@ export class CausalGrid {
   /** Keeps the latest round of heartbeats visible. */
   noteEvent(): void {
     this.isEventful = true;
+  }
+
+  /** Removes a last column that only heartbeats use, if a message from `place` can take it over. */
+  private yieldsLastColumn(place: GridPlace): boolean {
+    const band = this.bands.at(-1);
+    if (!band || !isRoutine(band) || band.first !== band.last || place.boundary > band.first) return false;
+    this.bands.pop();
+    this.columns.pop();
+    return true;
   }
 
   private before(boundary: number): GridPlace {

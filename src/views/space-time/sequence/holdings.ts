@@ -7,7 +7,7 @@ import { latestVotes } from '../../latest-votes.ts';
 import { type Hue, hueOfTone } from '../../epoch.ts';
 import { clockInWords } from '../../status-line.ts';
 import type { SequenceFrame } from './frame.ts';
-import { clipped, textWidth } from './text-width.ts';
+import { clipped, textWidth, twoLines } from './text-width.ts';
 
 /** A small box. Without a hue it is only text, and without text an empty slot. */
 export interface HeldChip {
@@ -36,8 +36,10 @@ const CHIP = 8;
 
 const roomIn = ({ width, right }: SequenceFrame): number => width - right - INDENT;
 
+export const hasRoomForHoldings = (frame: SequenceFrame): boolean => roomIn(frame) > 0;
+
 const fit = (chips: readonly HeldChip[], frame: SequenceFrame): boolean =>
-  chips.reduce((sum, { text }) => sum + textWidth(text || 'S1', frame.fontSize) + CHIP, 0) <= roomIn(frame);
+  chips.reduce((sum, { text }) => sum + textWidth(text || 'S4', frame.fontSize) + CHIP, 0) <= roomIn(frame);
 
 /** The signed votes of the latest phase that has been heard, for protocols that collect certificates. */
 export function votesHeld(
@@ -84,7 +86,7 @@ function wordsHeld(heard: readonly Word[], decision: Word | undefined, frame: Se
     hue: hueOfTone(tone),
     isSolid,
   });
-  const result = decision ? [THEREFORE, chipOf(decision, false, true)] : [];
+  const result = decision ? [...(heard.length > 0 ? [THEREFORE] : []), chipOf(decision, false, true)] : [];
   const initials = heard.map((word) => chipOf(word, true));
   const count = { text: `${heard.length} values`, hue: hueOfTone('plain'), isSolid: false };
   const choices = [
@@ -93,7 +95,7 @@ function wordsHeld(heard: readonly Word[], decision: Word | undefined, frame: Se
   ];
   const received = heard.length > 0 ? [`received ${heard.map(({ text }) => text).join(', ')}`] : [];
   return {
-    chips: choices.find((chips) => fit(chips, frame)) ?? (decision ? result.slice(1) : [count]),
+    chips: choices.find((chips) => fit(chips, frame)) ?? (decision ? result.slice(-1) : [count]),
     lines: [],
     says: [...received, ...(decision ? [`decided ${decision.text}`] : [])].join(', '),
   };
@@ -125,7 +127,13 @@ export function stateHeld(display: NodeDisplay, kind: string, frame: SequenceFra
     text: texts.find(fits) ?? clipped(texts.at(-1)!, roomIn(frame), frame.fontSize),
     isStrong,
   }));
-  if (lines.length < 2 || frame.gap >= 2 * frame.lineHeight + 2) return { chips: [], lines, says };
+  const hasTwoLines = frame.gap >= 2 * frame.lineHeight + 2;
+  const [only] = wordings;
+  if (only && wordings.length === 1 && hasTwoLines && !only.texts.some(fits)) {
+    const wrapped = twoLines(only.texts[0]!, roomIn(frame), frame.fontSize);
+    return { chips: [], lines: wrapped.map((text) => ({ text, isStrong: only.isStrong })), says };
+  }
+  if (lines.length < 2 || hasTwoLines) return { chips: [], lines, says };
   const joined = [0, -1].map((at) => wordings.map(({ texts }) => texts.at(at)).join(', ')).find(fits);
   const main = lines.find(({ isStrong }) => isStrong) ?? lines[0]!;
   return { chips: [], lines: [joined === undefined ? main : { ...main, text: joined }], says };

@@ -52,8 +52,8 @@ const agree = (arrows: readonly SequenceArrow[]): boolean =>
 /** One label for a column or a broadcast that agrees, and otherwise one at each receiver. `all` tells which agree. */
 function wantedFor(chosen: readonly SequenceArrow[], all: readonly SequenceArrow[]): readonly Wanted[] {
   return groupBy(chosen, ({ column }) => column).flatMap((inColumn): readonly Wanted[] => {
-    const { column, isValue } = inColumn[0]!;
-    const others = all.filter((arrow) => arrow.column === column);
+    const { column, isValue, isRoutine } = inColumn[0]!;
+    const others = all.filter((arrow) => arrow.column === column && arrow.isRoutine === isRoutine);
     const senders = groupBy(inColumn, ({ fromRow }) => fromRow).toSorted(
       (a, b) => a[0]!.fromRow - b[0]!.fromRow,
     );
@@ -86,7 +86,10 @@ function choose(arrows: readonly SequenceArrow[]): readonly Wanted[] {
     news.filter(({ touched, emphasis }) => touched === latest && emphasis !== 'earlier'),
   ];
   for (const chosen of choices) {
-    const wanted = wantedFor(chosen, arrows);
+    const wanted = wantedFor(
+      chosen.filter(({ isTitled }) => !isTitled),
+      arrows,
+    );
     if (wanted.length > 0 && wanted.length <= MAX_LABELS) return wanted;
   }
   return [];

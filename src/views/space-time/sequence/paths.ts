@@ -1,6 +1,7 @@
 /** The SVG paths of arrows that have ended. Those of one style are joined, so that there are few elements. */
 import { between, direction, distance, type Point } from '../../geometry.ts';
 import type { SequenceArrow } from './arrows.ts';
+import type { SequenceScene } from './scene.ts';
 
 export interface ArrowBatch {
   readonly key: string;
@@ -17,16 +18,25 @@ export interface ArrowBatch {
 const WIDTHS = { stop: 2.4, plain: 1.6, earlier: 1.3 } as const;
 const OPACITIES = { stop: 1, plain: 0.85, earlier: 0.42 } as const;
 
-/** The stroke's width in px. Heartbeats and crowds are drawn thinner. */
-export const strokeOf = (
-  { emphasis, isRoutine }: Pick<SequenceArrow, 'emphasis' | 'isRoutine'>,
-  isCrowded: boolean,
-): number => (isRoutine ? 1.1 : WIDTHS[emphasis] * (isCrowded ? 0.65 : 1));
+/** With more arrows in a phase than this, all are drawn thinner. */
+const CROWD = 24;
+/** The distance between lifelines from which strokes have their full width, in px. */
+const ROOMY = 48;
+
+/** The factor for the width of all strokes. */
+export function weightOf({ arrows, frame }: SequenceScene): number {
+  const isCrowded = arrows.some(({ column }, i) => arrows[i + CROWD]?.column === column);
+  return isCrowded ? 0.6 : Math.min(1, Math.max(0.75, frame.gap / ROOMY));
+}
+
+/** The stroke's width in px. */
+export const strokeOf = ({ emphasis, isRoutine, state }: SequenceArrow, weight: number): number =>
+  weight * (isRoutine ? WIDTHS.earlier : state === 'in flight' ? WIDTHS.plain : WIDTHS[emphasis]);
 
 const at = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
 /** The length of the arrowhead on a stroke, in px. */
-export const headOf = (stroke: number): number => 4.5 + 2.6 * stroke;
+export const headOf = (stroke: number): number => 3.6 + 3 * stroke;
 
 function head(tip: Point, { x, y }: Point, length: number): string {
   const [back, side] = [{ x: tip.x - x * length, y: tip.y - y * length }, length * 0.38];
@@ -40,13 +50,13 @@ export const cross = ({ x, y }: Point, arm: number): string =>
 const LOOP = 22;
 
 /** Fainter batches come first, so that the others are painted over them. */
-export function batchesOf(arrows: readonly SequenceArrow[], isCrowded: boolean): readonly ArrowBatch[] {
+export function batchesOf(arrows: readonly SequenceArrow[], weight: number): readonly ArrowBatch[] {
   const batches = new Map<string, ArrowBatch>();
   for (const arrow of arrows) {
     const { state, start, end, ink, emphasis, isRoutine } = arrow;
     if (state === 'in flight') continue;
     const key = `${ink} ${emphasis} ${isRoutine}`;
-    const width = strokeOf(arrow, isCrowded);
+    const width = strokeOf(arrow, weight);
     const opacity = OPACITIES[emphasis] * (isRoutine ? 0.75 : 1);
     const batch = batches.get(key) ?? {
       key,

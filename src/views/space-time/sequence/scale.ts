@@ -1,7 +1,7 @@
 /** Chooses the bands that fit, and maps places to px from the left end of the lifelines. */
 import type { MomentSpan } from '../../marks.ts';
 import type { SequenceFrame } from './frame.ts';
-import { textWidth } from './text-width.ts';
+import { piecesOf, textWidth } from './text-width.ts';
 import { type GridBand, type GridPlace, isRoutine, MIDDLE } from './grid.ts';
 import type { Traces } from './stretch.ts';
 
@@ -24,6 +24,8 @@ export interface SequenceScale {
 
 /** Widths of a phase in units of the font size: the least, the least with which earlier steps are added, and the most. */
 const [NARROWEST, COMFORTABLE, WIDEST] = [4.6, 6.4, 18];
+/** The numbers of phases that a young run has room for. */
+const ROOMS = [3, 4, 6];
 /** The rest are fractions of a phase's width. */
 const FAULT = 0.62;
 /** The room for the slots on either side of a boundary. */
@@ -43,9 +45,6 @@ function firstFitting(bands: readonly GridBand[], room: number): number {
   return Math.max(0, Math.min(first, bands.length - 1));
 }
 
-/** The parts of a title between which a line may break. */
-export const piecesOf = (title: string): readonly string[] => title.split(/(?<=[ -])|(?<=[a-z])(?=[A-Z])/);
-
 function windowOf(
   { present, whole }: Traces,
   step: MomentSpan | undefined,
@@ -53,9 +52,15 @@ function windowOf(
 ): { readonly first: number; readonly unit: number } {
   const width = Math.max(1, right - left - 2 * MARGIN);
   const roomAt = (unit: number): number => Math.max(2, width / unit - SLOTS);
+  const fewest = Math.min(3, roomAt(NARROWEST * fontSize));
   const now = present.grid.bands;
   if (!whole || !step) {
-    const room = Math.max(3, Math.floor(roomAt(COMFORTABLE * fontSize)));
+    const most = Math.max(fewest, Math.floor(roomAt(COMFORTABLE * fontSize)));
+    // A young run has wider phases. The scale changes in few steps, so that it mostly keeps still.
+    const isWhole = present.start === 0;
+    const room =
+      ROOMS.find((one) => isWhole && one < most && sum(now) <= one && width / one <= WIDEST * fontSize) ??
+      most;
     return { first: firstFitting(now, room), unit: width / (room + SLOTS) };
   }
   const all = whole.grid.bands;
@@ -72,13 +77,15 @@ function windowOf(
     NARROWEST * fontSize,
     ...pieces.map((piece) => Math.min(textWidth(piece, fontSize), COMFORTABLE * fontSize)),
   );
-  const context = firstFitting(all, Math.max(3, roomAt(COMFORTABLE * fontSize)));
+  // What came before a pause, which heartbeats mark, is another story.
+  const pause = all.findLastIndex((band, i) => isRoutine(band) && (own < 0 || i < own));
+  const context = Math.max(pause, firstFitting(all, Math.max(fewest, roomAt(COMFORTABLE * fontSize))));
   // The band before its own is kept, so that a step never opens on empty lifelines.
   const wanted =
     own < 0 ? context : Math.min(Math.max(0, own - Number(all[own]!.since > step.from)), context);
   const room = Math.min(
     Math.max(sum(all.slice(wanted)), roomAt(WIDEST * fontSize)),
-    Math.max(3, roomAt(narrowest)),
+    Math.max(fewest, roomAt(narrowest)),
   );
   // A step that does not fit scrolls like a run without steps.
   const first = sum(all.slice(wanted)) > room ? firstFitting(now, room) : Math.min(wanted, now.length);

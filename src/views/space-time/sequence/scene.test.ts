@@ -7,7 +7,7 @@ import { openScenario } from '../../../player/scenario.ts';
 import { allProtocols } from '../../../protocols/index.ts';
 import type { Size } from '../../size.ts';
 import { describeSequence } from './description.ts';
-import type { GridPlace } from './grid.ts';
+import { type GridPlace, isRoutine } from './grid.ts';
 import { labelsOf } from './labels.ts';
 import { type SequenceScene, sequenceScene } from './scene.ts';
 import { tracesAt } from './stretch.ts';
@@ -99,7 +99,7 @@ describe.each(cases)('$protocol.id: $scenario.id', ({ protocol, scenario }) => {
     }
     const misplaced = trace.messages.filter(({ start: { boundary }, column }) => {
       const band = trace.grid.bands.find(({ first, last }) => first <= boundary && boundary <= last);
-      return band?.title !== column.title;
+      return band?.title !== column.title && !(isRoutine(column) && band?.kind === 'phase');
     });
     expect(misplaced).toEqual([]);
   });

@@ -7,12 +7,12 @@ import type { Marks } from '../../marks.ts';
 import type { Size } from '../../size.ts';
 import { arrowsOf, type SequenceArrow } from './arrows.ts';
 import { type SequenceFrame, sequenceFrame } from './frame.ts';
-import { type ColumnKind, type GridBand, isRoutine } from './grid.ts';
-import { type Holding, NOTHING_HELD, stateHeld, votesHeld } from './holdings.ts';
+import { type ColumnKind, type GridBand, isRoutine, MIDDLE } from './grid.ts';
+import { hasRoomForHoldings, type Holding, NOTHING_HELD, stateHeld, votesHeld } from './holdings.ts';
 import { rowOrder } from './rows.ts';
-import { piecesOf, type PlacedBand, type SequenceScale, sequenceScale } from './scale.ts';
+import { type PlacedBand, type SequenceScale, sequenceScale } from './scale.ts';
 import { tracesAt } from './stretch.ts';
-import { clipped, textWidth } from './text-width.ts';
+import { clipped, piecesOf, textWidth, twoLines } from './text-width.ts';
 import type { Trace, TracedInterval, TracedMark } from './trace.ts';
 
 export interface Lifeline {
@@ -95,15 +95,7 @@ function linesOf(
   // The symbol of a fault is clearer than half its name.
   if (kind === 'fault') return [];
   if (kind !== 'phase' && !fits(piecesOf(title)[0]!.trim())) return [title.replace(/^\S+/, '♥')];
-  const pieces = piecesOf(title);
-  if (pieces.length < 2 || header - top < 2 * lineHeight) return [clipped(title, width, fontSize)];
-  const at = Math.max(
-    1,
-    pieces.findLastIndex((_, i) => fits(pieces.slice(0, i).join('').trim())),
-  );
-  return [pieces.slice(0, at).join('').trim(), pieces.slice(at).join('')].map((line) =>
-    clipped(line, width, fontSize),
-  );
+  return header - top < 2 * lineHeight ? [clipped(title, width, fontSize)] : twoLines(title, width, fontSize);
 }
 
 /** The column with most of the stop's messages, or else that of the latest event. */
@@ -218,11 +210,15 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
       y,
       up: node.up,
       badge: isTraitor ? 'dagger' : node.up && display.mark === 'crown' ? 'crown' : undefined,
-      holding,
+      holding: hasRoomForHoldings(frame) ? holding : NOTHING_HELD,
       says: facts.filter(Boolean).join(', '),
     };
   });
 
+  // A mark on the first boundary is the effect of a message that is out of view, unless it begins something.
+  const isInView = ({ kind, place: { boundary, slot } }: TracedMark): boolean =>
+    boundary > scale.first ||
+    (boundary === scale.first && (boundary === 0 || slot === MIDDLE || kind === 'timeout'));
   // Whether something is decided or violated is what questions ask.
   const isHint = (mark: TracedMark): boolean =>
     hidesHints && (mark.kind === 'settled' || mark.kind === 'violation') && mark.index >= (step?.from ?? 0);
@@ -233,12 +229,12 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     bands: bandsOf(trace, scale.bands, arrows, frame),
     arrows,
     marks: trace.marks
-      .filter((mark) => mark.place.boundary >= scale.first && scale.xOf(mark.place) > 0 && !isHint(mark))
+      .filter((mark) => isInView(mark) && !isHint(mark))
       .map(({ kind, node, place }) => ({ kind, node: ids[node]!, x: scale.xOf(place), y: yOf[node]! })),
     intervals: intervalsIn(trace, scale, rowOf, frame),
     tears: trace.tears
       .filter(({ place }) => place.boundary >= scale.first)
       .map(({ place, heals }) => ({ x: scale.xOf(place), heals })),
-    heldTitle: votes?.title ?? '',
+    heldTitle: votes && hasRoomForHoldings(frame) ? votes.title : '',
   };
 }

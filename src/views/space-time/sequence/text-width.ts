@@ -33,3 +33,17 @@ export function clipped(text: string, width: number, fontSize: number): string {
   }
   return `${kept.trimEnd()}…`;
 }
+
+/** The parts of a text between which a line may break. */
+export const piecesOf = (text: string): readonly string[] => text.split(/(?<=[ -])|(?<=[a-z])(?=[A-Z])/);
+
+/** Breaks a text that is too wide into two lines, if it has a place to break. */
+export function twoLines(text: string, width: number, fontSize: number): readonly string[] {
+  const pieces = piecesOf(text);
+  const head = (count: number): string => pieces.slice(0, count).join('').trim();
+  const at = Math.max(
+    1,
+    pieces.findLastIndex((_, i) => textWidth(head(i), fontSize) <= width),
+  );
+  return [head(at), pieces.slice(at).join('')].filter(Boolean).map((line) => clipped(line, width, fontSize));
+}

@@ -139,7 +139,6 @@ export class Trace {
           : this.grid.receive(node, start.boundary, isDelayed, sent.length > 0);
       traced.end = { how, place, cuts: world.cuts[traced.from]! };
       traced.touched = index;
-      if (how !== 'lost' && !isRoutine(traced.column)) this.grid.noteEvent();
     }
     if (how === 'delivered') this.readEffects(node, moment, before, sent, traced);
   }
@@ -208,6 +207,11 @@ export class Trace {
     const { world, index, broken } = moment;
     const place = this.grid.placeOf(node);
     const { id, state } = world.nodes[node]!;
+    if (this.isSeen(id) && state !== before.nodes[node]!.state) {
+      const was = this.displays[node];
+      if (this.readRole(node, world, place)) this.mark('leads', node, place);
+      else if (this.settles(node, moment, before, was)) this.mark('settled', node, place);
+    }
     // In the order of the protocol's phases, because one event can complete several.
     const columns = sent
       .filter(({ from, to }) => this.isSeen(from) || this.isSeen(to))
@@ -218,12 +222,6 @@ export class Trace {
       const isSame = (other: TracedMessage): boolean =>
         other.message.to === message.to && other.message.body === message.body;
       this.add(message, world, place, cause, this.messages.slice(first).find(isSame));
-    }
-    if (!this.isSeen(id)) return;
-    if (state !== before.nodes[node]!.state) {
-      const was = this.displays[node];
-      if (this.readRole(node, world, place)) this.mark('leads', node, place);
-      else if (this.settles(node, moment, before, was)) this.mark('settled', node, place);
     }
     const isViolation = broken.length > this.source.branch.moments[index - 1]!.broken.length;
     if (isViolation && this.source.viewpoint === undefined) this.mark('violation', node, place);
