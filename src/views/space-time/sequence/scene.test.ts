@@ -131,7 +131,7 @@ describe.each(cases)('$protocol.id: $scenario.id', ({ protocol, scenario }) => {
     for (const index of samples.filter((_, i) => i % 3 === 0)) {
       const past = { ...branch, moments: branch.moments.slice(0, index + 1) };
       const [whole, known] = [branch, past].map((one) => {
-        const step = { from: index - 1, to: one.moments.length - 1 };
+        const step = { from: 0, to: one.moments.length - 1 };
         return sequenceScene({ protocol, branch: one, index, size, step, hidesHints: true });
       });
       expect(contents(whole!)).toEqual(contents(known!));
