@@ -32,6 +32,7 @@ test('a question hides what would answer it, and the answer moves nothing', asyn
   const before = await titles(page).nth(3).boundingBox();
 
   await name(page, 'S3').click();
+  await page.getByRole('button', { name: 'See what happens' }).click();
   await expect(titles(page).last()).toHaveText('reply');
   expect(await titles(page).nth(3).boundingBox()).toEqual(before);
   await expect(diagram(page).locator('[data-held="S3"] .sequence-chip-solid')).toHaveText(['S1', 'S2', 'S3']);

@@ -9,6 +9,7 @@ import type { Picture } from '../../lesson/picture.ts';
 import type { Player } from '../../player/player.ts';
 import { heardOf } from '../../views/received/table-cache.ts';
 import type { Selection } from '../../views/selection.ts';
+import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer, useQuorums, useStory } from './hooks.ts';
 import {
   MainPanel,
@@ -120,7 +121,7 @@ export function Figure(props: FigureProps): ReactElement {
   } = props;
   const { moment, event } = usePlayer(player);
   const quorums = useQuorums(player);
-  const choice = usePictureChoice(props.focus, props.switchScope);
+  const choice = usePictureChoice(useFeaturedSpan(player) ? 'sequence' : props.focus, props.switchScope);
   const [chosenPanels, setChosenPanels] = useState<readonly Panel[]>([]);
   const story = useStory(player);
   const act = (action: Action): void => {

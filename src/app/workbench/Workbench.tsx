@@ -22,7 +22,6 @@ import { PictureSwitch } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
 import { LessonHint } from './LessonHint.tsx';
 import { timelineStore } from './timeline-store.ts';
-import { useFeaturedSpan } from './featured-span.ts';
 import { FigurePair } from './FigurePair.tsx';
 
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
@@ -107,7 +106,6 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     manual,
     switchScope = '',
   } = props;
-  const focus = useFeaturedSpan(player) ? 'sequence' : props.focus;
   const pairChoice = usePictureChoice(props.focus, switchScope);
   const isRequested = useStore(timelineStore);
   // The controls also explain an action that was refused.
@@ -125,7 +123,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
   const figures = (
     <FigurePair
       {...{ player, beside, selection, onSelect, pickable, show, viewpoint, caption, hint, switchScope }}
-      focus={beside ? pairChoice.main : focus}
+      focus={beside ? pairChoice.main : props.focus}
       titles={[titles?.[0], rightTitle]}
       right={{ selection: besideSelection, onSelect: setBesideSelection }}
       quiet={narrated}
