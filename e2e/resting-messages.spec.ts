@@ -46,7 +46,8 @@ async function faultsAtStops(): Promise<readonly string[]> {
         yield `the arrow of “${flight.textContent}” is off its link`;
       const labels = [...flight.querySelectorAll('.arrow-label')];
       const wording = labels.at(-1)!.textContent;
-      wordings.set(wording, wordings.get(wording) === true || labels[0]!.checkVisibility());
+      const isShown = labels[0]!.checkVisibility() && !labels[0]!.textContent.startsWith('×');
+      wordings.set(wording, wordings.get(wording) === true || isShown);
     }
     // Six wordings are labeled at most.
     if ([...wordings.values()].filter(Boolean).length < Math.min(6, wordings.size))

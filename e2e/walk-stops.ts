@@ -205,7 +205,7 @@ export async function walk([width, height]: readonly [number, number]): Promise<
           yield `a partition line crosses ${client.dataset.node}`;
   }
 
-  /** Arrows that run through text. Only its own count may stand on an arrow. */
+  /** Arrows that run through text. */
   function* arrowsOver(root: Element, labels: readonly Label[]): Generator<string> {
     for (const drawing of root.querySelectorAll<SVGSVGElement>('.flight .arrow svg')) {
       const toScreen = drawing.getScreenCTM()!;
@@ -213,10 +213,9 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       const points = Array.from({ length: 16 }, (_, i) =>
         new DOMPoint((length * i) / 15, 0).matrixTransform(toScreen),
       );
-      for (const { in: element, box, says } of labels) {
+      for (const { box, says } of labels) {
         const slack = LOOSE * box.height;
         if (
-          !element.matches('.arrow-count') &&
           points.some(
             ({ x, y }) => x > box.left && x < box.right && y > box.top + slack && y < box.bottom - slack,
           )

@@ -152,11 +152,6 @@ function ArrowView({
           {label?.text !== arrow.label && <span className="arrow-label arrow-tip">{arrow.label}</span>}
         </button>
       )}
-      {rest && rest.count > 1 && (
-        <span className="arrow-count" aria-hidden="true">
-          {rest.count}
-        </span>
-      )}
     </div>
   );
 }

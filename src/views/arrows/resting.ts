@@ -139,7 +139,7 @@ export interface LabelRoom {
 
 /**
  * One label for each wording, shortened if it must be. With `repeats`, the other arrows of that wording get it too where
- * there is room right beside them.
+ * there is room right beside them. An arrow that stands for several messages gets their count, if there is room.
  */
 export function restingLabels(
   wordings: readonly (readonly ArrowShape[])[],
@@ -149,7 +149,8 @@ export function restingLabels(
 ): ReadonlyMap<number, RestingLabel> {
   const taken = [...room.taken];
   const labels = new Map<number, RestingLabel>();
-  const place = ({ id }: ArrowShape, text: string, reach: number): boolean => {
+  const place = ({ id }: Pick<ArrowShape, 'id'>, text: string, reach: number): boolean => {
+    if (labels.has(id)) return false;
     const { at, heading } = resting.get(id)!;
     const size = sizeOf(text);
     const [best] = [1, -1]
@@ -183,8 +184,14 @@ export function restingLabels(
   for (const [i, group] of repeats ? groups.entries() : [])
     for (const one of group) {
       const text = shown[i];
-      if (text !== undefined && one.shape !== 'beat' && !labels.has(one.id) && resting.get(one.id)!.count > 0)
+      if (text !== undefined && one.shape !== 'beat' && resting.get(one.id)!.count > 0)
         place(one, text, 2 * BESIDE);
     }
+  for (const [id, { count, at }] of resting) {
+    // If the arrow already has a label, one of the messages that it stands for carries the count.
+    const members =
+      count > 1 ? [id, ...[...resting].filter(([, other]) => other.at === at).map(([other]) => other)] : [];
+    members.some((member) => place({ id: member }, `×${count}`, BESIDE));
+  }
   return labels;
 }

@@ -66,7 +66,7 @@ function chapters(epoch: string): readonly Chapter[] {
         meaning(
           'request',
           'An arrow',
-          'is a message on its way. While there are many, point at one to read it. A number on an arrow counts several messages.',
+          'is a message on its way. While there are many, point at one to read it. An arrow marked ×3 stands for three messages.',
         ),
         meaning('success', 'A dot at the tail', 'marks a positive reply.'),
         meaning('refusal', 'A cross at the tail', 'marks a rejection.'),

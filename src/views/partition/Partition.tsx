@@ -6,7 +6,7 @@ import type { NetworkProps } from '../network-input.ts';
 import { groupsOfRing } from './cuts.ts';
 import { nodePlacesIn } from './node-places.ts';
 import { Strokes } from './Strokes.tsx';
-import { type Tear, tearsBetween } from './tear.ts';
+import { straightTear, type Tear, tearsBetween } from './tear.ts';
 import { Tears } from './Tears.tsx';
 
 interface Props extends Pick<NetworkProps, 'moment' | 'onAct' | 'onPartition' | 'compact'> {
@@ -28,14 +28,11 @@ function tearsIn(root: HTMLElement, groups: readonly (readonly NodeId[])[]): rea
   const drawn = groups
     .map((group) => group.filter((id) => places.has(id)))
     .filter(({ length }) => length > 0);
-  return tearsBetween(
-    drawn,
-    { width: root.offsetWidth, height: root.offsetHeight, places, ring, centre },
-    () => 0,
-  );
+  const figure = { width: root.offsetWidth, height: root.offsetHeight, places, ring, centre };
+  const [one, other] = drawn.map((group) => group.map((id) => places.get(id)!));
+  const line = drawn.length === 2 && straightTear(one!, other!, figure, drawn.join('|'));
+  return line ? [line] : tearsBetween(drawn, figure, () => 0);
 }
-
-const WHOLE: readonly Tear[] = [];
 
 export function Partition({
   root,
@@ -50,15 +47,19 @@ export function Partition({
   const isCut = !isHidden && world.cuts.some((bits) => bits !== 0);
   // A string is a stable dependency.
   const groups = isCut ? JSON.stringify(groupsOfRing(world, world.setup.cluster.ids)) : undefined;
-  const [tears, setTears] = useState(WHOLE);
+  const [tears, setTears] = useState<readonly Tear[]>([]);
   useLayoutEffect(() => {
     const element = root.current;
-    // eslint-disable-next-line react/set-state-in-effect -- the nodes can be measured only once they are drawn
-    setTears(element && layout && groups ? tearsIn(element, JSON.parse(groups) as NodeId[][]) : WHOLE);
+    if (!element || !layout || !groups) return;
+    const measure = (): void => setTears(tearsIn(element, JSON.parse(groups) as NodeId[][]));
+    measure();
+    // In the theater, people walk to their seats.
+    element.addEventListener('transitionend', measure);
+    return () => element.removeEventListener('transitionend', measure);
   }, [root, layout, groups]);
   return (
     <>
-      {tears.length > 0 && (
+      {isCut && tears.length > 0 && (
         <svg className="partition-layer" aria-hidden="true">
           <Tears tears={tears} />
         </svg>

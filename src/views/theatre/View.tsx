@@ -256,7 +256,7 @@ export function TheatreView(props: NetworkProps): ReactElement {
               {scene.remark}
             </p>
           )}
-          <Partition {...props} {...{ root, layout }} />
+          <Partition {...props} root={root} layout={scene} />
         </>
       )}
     </div>
