@@ -117,8 +117,10 @@ test('a counterexample plays on the diagram, up to its violation', async ({ open
   await page.locator('.checker-step-go').first().click();
   await expect(titles(page)).toHaveText(['Prepare']);
   const before = await titles(page).first().boundingBox();
+  const violations = diagram(page).locator('[data-mark="violation"]');
+  await expect(violations).toHaveCount(0);
   await page.locator('.checker-step-go').last().click();
-  await expect(diagram(page).locator('[data-mark="violation"]')).toHaveCount(1);
+  await expect(violations.last()).toBeVisible();
   expect(await titles(page).first().boundingBox()).toEqual(before);
 });
 

@@ -52,7 +52,9 @@ export function Drawing({ scene, weight, pointed }: Props): ReactElement {
   const { frame, bands, arrows, marks, intervals, tears, unit } = scene;
   const { top, header, bottom, ys, gap } = frame;
   const shown = pointed ? [...arrows, { ...pointed, emphasis: 'stop' as const, isRoutine: false }] : arrows;
-  const flying = arrows.filter(({ state, isRoutine }) => state === 'in flight' && !isRoutine);
+  const flying = arrows.filter(
+    ({ state, isRoutine, emphasis }) => state === 'in flight' && !isRoutine && emphasis !== 'earlier',
+  );
   // Symbols shrink with the distance between lifelines.
   const size = Math.min(1.15, Math.max(0.75, gap / 40));
   return (

@@ -41,6 +41,7 @@ function FlyingArrowView(props: Props): ReactElement {
   return (
     <div
       className="sequence-track"
+      data-emphasis={arrow.emphasis}
       style={{ ...track, color: ink, transform: `rotate(${angle.toFixed(4)}rad)` }}
     >
       <button

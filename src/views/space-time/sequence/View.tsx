@@ -165,11 +165,11 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
                 />
               ),
           )}
-          {labelsOf(arrows, frame, pointed).map(({ id, text, ink, x, y, width }) => (
+          {labelsOf(arrows, frame, pointed).map(({ id, text, ink, x, y }) => (
             <span
               key={id}
               className="sequence-label"
-              style={{ left: x, top: y, maxWidth: width, color: ink }}
+              style={{ left: x, top: y, color: ink }}
               aria-hidden="true"
             >
               {text}

@@ -23,7 +23,7 @@ export interface SequenceArrow {
   readonly column: number;
   /** A CSS color. */
   readonly ink: string;
-  /** `stop`: the stop sent, changed or ended it. `earlier`: it ended before. */
+  /** `stop`: the stop sent, changed or ended it. `earlier`: it ended before, or was left behind. */
   readonly emphasis: 'stop' | 'plain' | 'earlier';
   readonly isRoutine: boolean;
   readonly notes: readonly ArrowNote[];
@@ -95,7 +95,10 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
   for (const traced of trace.messages) {
     const { message, display, from, to, start, end, touched } = traced;
     const routine = isRoutine(traced.column);
-    const place = end?.place ?? trace.grid.arrival(to, start.boundary, traced.isDelayed);
+    const due = end?.place ?? trace.grid.arrival(to, start.boundary, traced.isDelayed);
+    // A message that the run has left behind waits in its own column, instead of crossing all later ones.
+    const isLeftBehind = !end && !traced.isDelayed && due.boundary > start.boundary + 2;
+    const place = isLeftBehind ? { boundary: start.boundary + 1, slot: -1 } : due;
     if (end && (place.boundary <= scale.first || (routine && scale.isFolded(start.boundary)))) continue;
     if (end?.how === 'lost' && start.boundary < scale.first) continue;
     // A node knows of a message to it only once it arrives, and never learns that its own was lost.
@@ -124,7 +127,7 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
       toRow,
       column: start.boundary,
       ink: hueOfTone(display.tone, display.epoch, viewModel.firstEpoch).ink,
-      emphasis: isOwn ? 'stop' : end && isEarlier ? 'earlier' : 'plain',
+      emphasis: isOwn ? 'stop' : isLeftBehind || (end && isEarlier) ? 'earlier' : 'plain',
       isRoutine: routine,
       notes,
       label: display.label,

@@ -143,6 +143,23 @@ describe('Paxos', () => {
     );
   });
 
+  it('keeps a message that is left behind in its column, and shows how late it arrives', () => {
+    const ballot = [
+      'A1 A2 receive Prepare from P1',
+      'P1 receives Promise from A1 A2',
+      'A1 A2 receive Accept from P1',
+    ];
+    const run = played(paxos, nodes, 'propose cat by P1', ...ballot, 'P1 receives Accepted from A1 A2');
+    const straggler = () => {
+      const { arrows, bands } = sceneOf(run, { size: { width: 1400, height: 500 } });
+      const { end, state } = arrows.find(({ column, toRow }) => column === 0 && toRow === 3)!;
+      return [state, bands.findLast(({ x }) => x < end.x)!.title];
+    };
+    expect(straggler()).toEqual(['in flight', 'Prepare']);
+    play(run, 'deliver Prepare P1->A3');
+    expect(straggler()).toEqual(['delivered', 'Accepted']);
+  });
+
   it('begins again after a reset', () => {
     expect(
       titles(sceneOf(played(paxos, nodes, 'propose cat by P1', 'settle', 'reset', 'propose dog by P1'))),
