@@ -147,7 +147,7 @@ const layers = [
       layer(
         '(cli|engine|timeline|drivers|protocols|api|lesson|lecture|player|voting|lab|links|class-server)',
       ),
-      layer('views/narration'),
+      layer('views/(narration|pseudocode)'),
       npm('(esbuild|valibot)'),
       nodeModules,
     ],

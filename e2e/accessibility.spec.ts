@@ -429,8 +429,8 @@ for (const [what, at] of [
     await changed(answer, () => answer.click());
     await expect(answer).toBeChecked();
     if (what === 'frame') return;
-    const here = page.locator('.presentation-progress .here');
-    expect(await shapeOf(here)).not.toBe(await shapeOf(page.locator('.presentation-progress .done').first()));
+    // The native bar is drawn in the system's colors.
+    await expect(page.getByRole('progressbar')).toHaveCSS('appearance', 'auto');
     if (what === 'presentation') return;
     const black = page.getByRole('button', { name: /^Black/ });
     await changed(black, () => page.keyboard.press('b'));

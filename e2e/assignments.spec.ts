@@ -20,6 +20,9 @@ const press = (view: View, name: string | RegExp): Promise<void> =>
 const score = (view: View): Locator => view.getByRole('button', { name: /^Results/ });
 const assign = (page: Page): Promise<void> => page.getByRole('link', { name: 'Assign', exact: true }).click();
 
+/** The labels of the button that leads on. */
+const ONWARD = /^(Next|Skip|See what happens|Check answer|Show answer)$/;
+
 async function goToItem(view: View, n: number): Promise<void> {
   await score(view).click();
   await view.getByRole('dialog').getByText(`Go to item ${n}`, { exact: true }).click();
@@ -27,14 +30,14 @@ async function goToItem(view: View, n: number): Promise<void> {
 
 /** Presses Next until the page asks for an answer. */
 async function reachQuestion(view: View): Promise<void> {
-  while ((await view.locator('dialog').count()) === 0) await press(view, /▸/);
+  while ((await view.locator('dialog').count()) === 0) await press(view, ONWARD);
 }
 
 async function predict(view: View, option: RegExp): Promise<void> {
   await reachQuestion(view);
   await press(view, 'Back to the question');
   await view.getByRole('radio', { name: option }).first().click();
-  await press(view, /▸/);
+  await press(view, ONWARD);
 }
 
 async function packageOf(page: Page, items: readonly string[]): Promise<string> {
@@ -68,12 +71,12 @@ test('a lesson reports first attempts, keeps students apart and resumes on anoth
   await expect(view.locator('h1')).toHaveText('Five identical logs');
   await reachQuestion(view);
   await press(view, 'Skip for now');
-  await press(view, '◂ Back');
+  await press(view, 'Back');
   await expect(view.getByRole('radio', { name: RIGHT })).toBeEnabled();
   await predict(view, WRONG);
-  await press(view, '◂ Back');
+  await press(view, 'Back');
   await view.getByRole('radio', { name: RIGHT }).click();
-  await press(view, /▸/);
+  await press(view, ONWARD);
   await exit(page);
   expect(lms.records.Bob!.core.score!.raw).toBe('0');
   expect(await page.evaluate(() => Object.keys(localStorage).join())).not.toMatch(/answers|assignment/);
@@ -202,7 +205,7 @@ test('slides report completion, a package without an LMS says so, and a broken l
 }) => {
   const zip = await packageOf(page, ['## Welcome', 'See the [glossary](#/glossary).']);
   const lms = new Lms();
-  await press(await lms.launch(page, zip, 'Ada'), 'Next ▸');
+  await press(await lms.launch(page, zip, 'Ada'), 'Next');
   await expect
     .poll(() => lms.records.Ada?.core)
     .toMatchObject({ lesson_status: 'completed', score: { raw: '' } });
@@ -242,7 +245,7 @@ test('students share a browser offline, and their files become a table and a CSV
   const answers = await solve('raft-commit', shared.locator('.problem'));
   const n = answers.length;
   await answer(shared, answers);
-  await press(shared, 'Next ▸');
+  await press(shared, 'Next');
   expect(await faultsOf(shared)).toEqual([]);
   const zoe = await download(shared, 'Save results file');
   await press(shared, 'Switch student');

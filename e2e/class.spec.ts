@@ -137,13 +137,12 @@ test('three phones vote in two rounds, see the answer, and choose a fault', asyn
   ).toBe(false);
 
   await button(presenter, 'Show results').click();
-  await expect(projector.getByRole('radio', { name: CORRECT })).toHaveAccessibleName(
-    /Round 1: 1 vote Round 2: 3 votes/,
-  );
+  const results = projector.getByRole('region', { name: 'Results of the vote' }).getByRole('listitem');
+  await expect(results.filter({ hasText: CORRECT }).getByRole('img')).toHaveText(['1', '3']);
   await expect(a.getByText('1 vote in round 1, 3 in round 2')).toBeVisible();
   await expect(a.getByText(WHY)).toHaveCount(0);
   await expect(button(a, 'Explore this moment')).toHaveCount(0);
-  await pressUntil(projector, 'PageDown', '.presentation-question-answered');
+  await pressUntil(projector, 'PageDown', '.presentation-question[data-state=answered]');
   await expect(a.getByText(WHY)).toBeVisible();
   await expect(a.getByRole('radio', { name: CORRECT })).toHaveAccessibleName(/✓ Your answer ?, correct$/);
 
@@ -275,7 +274,7 @@ async function rehearse(projector: Page): Promise<void> {
 
 async function expectFirstRound(projector: Page, phone: Page): Promise<void> {
   await expect(badge(projector)).toHaveText(/· 0\/1 voted/);
-  await expect(projector.locator('.presentation-hands')).toHaveCount(0);
+  await expect(projector.locator('.presentation-hands')).toHaveText('');
   await vote(phone, CORRECT);
   await expect(badge(projector)).toHaveText(/· 1\/1 voted/);
 }

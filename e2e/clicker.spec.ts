@@ -20,15 +20,17 @@ test.describe('a clicker works', () => {
   test('on a page that was just opened', async ({ open: page }) => {
     const before = path(page);
     await page.keyboard.press('PageDown');
-    await expect(counter(page)).toHaveText(/^7 of/);
+    await expect(counter(page)).toHaveText(/^Step 7 of/);
     await page.keyboard.press('PageUp');
-    await expect(counter(page)).toHaveText(/^6 of/);
+    await expect(counter(page)).toHaveText(/^Step 6 of/);
     expect(path(page)).toBe(before);
   });
 
   test('with any element focused, without moving the focus', async ({ open: page }) => {
+    await page.getByRole('button', { name: 'Show timeline' }).click();
     for (const there of [
-      page.getByRole('button', { name: 'Keyboard shortcuts' }),
+      page.getByRole('button', { name: 'Search the course' }),
+      page.getByRole('button', { name: 'Logs', exact: true }),
       page.getByRole('button', { name: 'Partition' }),
       node(page, 'S1'),
       page.locator('[data-entry][tabindex="0"]'),
@@ -37,12 +39,13 @@ test.describe('a clicker works', () => {
       await there.focus();
       await expect(there).toBeFocused();
       await page.keyboard.press('PageDown');
-      await expect(counter(page)).toHaveText(/^7 of/);
+      await expect(counter(page)).toHaveText(/^Step 7 of/);
       await expect(there).toBeFocused();
       await page.keyboard.press('PageUp');
-      await expect(counter(page)).toHaveText(/^6 of/);
+      await expect(counter(page)).toHaveText(/^Step 6 of/);
       await expect(there).toBeFocused();
     }
+    await page.getByRole('button', { name: 'Hide timeline' }).click();
   });
 
   test('after a click on a node, closing its menu', async ({ open: page }) => {
@@ -50,11 +53,11 @@ test.describe('a clicker works', () => {
     const menu = page.getByRole('dialog', { name: 'Actions for S2' });
     await expect(menu).toBeVisible();
     await page.keyboard.press('PageDown');
-    await expect(counter(page)).toHaveText(/^7 of/);
+    await expect(counter(page)).toHaveText(/^Step 7 of/);
     await expect(menu).toHaveCount(0);
     await expect(node(page, 'S2')).toBeFocused();
     await page.keyboard.press('PageUp');
-    await expect(counter(page)).toHaveText(/^6 of/);
+    await expect(counter(page)).toHaveText(/^Step 6 of/);
   });
 
   test('after an answer was clicked', async ({ open: page }) => {
@@ -62,14 +65,14 @@ test.describe('a clicker works', () => {
     await page.getByRole('radio', { name: 'When it has three of the five votes.' }).click();
     const held = await focus(page);
     await page.keyboard.press('PageUp');
-    await expect(counter(page)).toHaveText(/^2 of/);
+    await expect(counter(page)).toHaveText(/^Step 2 of/);
     await page.keyboard.press('PageDown');
-    await expect(counter(page)).toHaveText(/^3 of/);
+    await expect(counter(page)).toHaveText(/^Step 3 of/);
     await page.getByRole('radio', { name: 'When it has three of the five votes.' }).click();
     expect(await focus(page)).toBe(held);
     await page.keyboard.press('PageDown');
     await expect(page.locator('.question-why')).toContainText('Correct.');
-    await expect(counter(page)).toHaveText(/^3 of/);
+    await expect(counter(page)).toHaveText(/^Step 3 of/);
   });
 
   test('and a button held down does not skip steps', async ({ open: page }) => {

@@ -202,7 +202,9 @@ test('in reveal.js, the clicker enters and leaves the lesson, and copies and rel
   const small = () =>
     ours(page).evaluate(() =>
       Math.min(
-        ...[...document.querySelectorAll('.presentation-side *')]
+        ...[
+          ...document.querySelectorAll(':is(.presentation-head, .presentation-words, .presentation-foot) *'),
+        ]
           .filter((element) =>
             [...element.childNodes].some(
               ({ nodeType, textContent }) => nodeType === 3 && textContent?.trim(),

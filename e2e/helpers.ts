@@ -145,7 +145,7 @@ export const openLesson = (page: Page, place: string): Promise<void> => open(pag
 
 /** A node in the figure. */
 export const node = (page: Page, id: string): Locator =>
-  page.locator(`:is(.network, .camp) [data-node="${id}"]`);
+  page.locator(`:is(.network, .camp, .figure-stage) [data-node="${id}"]`);
 
 /** The messages in flight. */
 export const messages = (page: Page): Locator => page.locator(':is(.network, .camp) [data-message]');
@@ -186,7 +186,7 @@ export async function seen(page: Page): Promise<Picture> {
       [...document.querySelectorAll(selector)].map((element) => element.getAttribute('aria-label') ?? '');
     const text = (id: string): string => document.querySelector(`[data-testid="${id}"]`)?.textContent ?? '';
     return {
-      nodes: labels(':is(.network, .camp) [data-node]'),
+      nodes: labels(':is(.network, .camp, .figure-stage) [data-node]'),
       messages: labels(':is(.network, .camp) [data-message]').sort(),
       logs: labels('.logs [data-entry]'),
       sentence: text('sentence'),
@@ -301,4 +301,10 @@ export function mistakesOf(page: Page): readonly string[] {
     if (message.type() === 'error' || message.type() === 'warning') mistakes.push(message.text());
   });
   return mistakes;
+}
+
+/** Chooses an item of the header's More menu. */
+export async function chooseMore(page: Page, item: string): Promise<void> {
+  await page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();
+  await page.getByRole('menuitem', { name: item }).click();
 }

@@ -152,7 +152,7 @@ test('a step of an own lesson travels in the link and in the progress export', a
   await other.goto(link.slice(0, -20));
   await expect(other.getByRole('alert')).toContainText('damaged or incomplete');
   await other.goto(link);
-  await button(other, 'Next ▸').click();
+  await button(other, 'Next').click();
   await expect(other.getByText('The text that students read.')).toBeVisible();
   await button(other, 'Export').click();
   await other.getByText('With notes').click();

@@ -110,12 +110,12 @@ test(
     await expect(node(page, 'S1')).toBeVisible();
     expect(await settled(page)).toMatchObject({ nodes, logs, time });
     await page.getByText(/commits it without S4/).click();
-    await button(page, 'See what happens ▸').click();
+    await button(page, 'See what happens').click();
     for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowDown');
     await expect(button(page, 'Check answers')).toBeVisible();
     await arrive(page, new URL(address).hash);
     await expect(button(page, 'Check answers')).toBeVisible();
-    for (let i = 0; i < 2; i++) await button(page, 'Next ▸').click();
+    for (let i = 0; i < 2; i++) await button(page, 'Next').click();
     await expect(page.locator('.lecture-found small')).toHaveText(['Correct', 'Not answered']);
     await button(page, 'Go to item 5').click();
     await button(page, 'Show solution').click();

@@ -1,13 +1,8 @@
 /** The lesson page shows the essentials, and everything else is one click away. */
 import { expect, type Page } from '@playwright/test';
-import { node, openLesson, test } from './helpers.ts';
+import { chooseMore, node, openLesson, test } from './helpers.ts';
 
 test.use({ viewport: { width: 1440, height: 900 }, contextOptions: { reducedMotion: 'reduce' } });
-
-async function choose(page: Page, item: string): Promise<void> {
-  await page.getByRole('banner').getByRole('button', { name: 'More' }).click();
-  await page.getByRole('menuitem', { name: item }).click();
-}
 
 async function next(page: Page): Promise<void> {
   const primary = page.locator('.lesson-nav .button-primary');
@@ -37,7 +32,8 @@ for (const place of [
       .evaluateAll((all) =>
         all
           .filter(
-            (one) => !one.closest('[data-node], [data-message], .kept, .lesson-prose, .step-notes, .skip'),
+            (one) =>
+              !one.closest('.figure-stage > :not(.figure-hint), .kept, .lesson-prose, .step-notes, .skip'),
           )
           // The switch is one control.
           .filter((one) => !one.matches('.picture-switch > * + *'))
@@ -58,7 +54,7 @@ test('the timeline appears on request or with a what-if, and Next stays where it
   await expect(timeline).toBeVisible();
   await expect(page.locator('.button-primary')).toHaveText(['Next']);
   expect(await where()).toEqual(before);
-  await choose(page, 'Hide timeline');
+  await chooseMore(page, 'Hide timeline');
   await expect(timeline).toHaveCount(0);
   await node(page, 'S1').click();
   await page.getByRole('button', { name: 'Crash' }).click();
@@ -78,7 +74,7 @@ test('a property appears when the step names it or it is violated, and all are i
   await next(page);
   await expect(status.locator('.status-badge-bad').first()).toContainText('IC');
   await openLesson(page, 'five-servers/back');
-  await choose(page, 'Properties');
+  await chooseMore(page, 'Properties');
   await expect(page.getByRole('dialog', { name: 'Properties' })).toContainText('Election safety holds');
 });
 
@@ -109,7 +105,7 @@ test('the algorithm shows the branch that was taken, but not while a question is
   await next(page);
   await expect(page.getByRole('radiogroup', { name: 'Answers' })).toBeVisible();
   await expect(algorithm(page)).toHaveCount(0);
-  await choose(page, 'Whole algorithm');
+  await chooseMore(page, 'Whole algorithm');
   const whole = page.getByRole('dialog', { name: 'The algorithm: Raft' });
   await expect(whole).toContainText('on election timeout');
   await expect(whole.locator('[data-state=ran], .code-values')).toHaveCount(0);
@@ -120,14 +116,14 @@ test('the algorithm shows the branch that was taken, but not while a question is
 });
 
 test('a rule that is switched off is struck out', async ({ page }) => {
-  await openLesson(page, 'pbft-three-phases/third?beat=1');
+  await openLesson(page, 'pbft-three-phases/third?stop=s4-hears');
   await expect(algorithm(page).locator('s')).toHaveText(['multicast COMMIT(v, n, digest)']);
   await expect(algorithm(page)).toContainText('A replica executes as soon as it is prepared.');
 });
 
 test('a lesson continues in the lab, from any stop and from its summary', async ({ page }) => {
   await openLesson(page, 'raft-log-repair/conflict');
-  await choose(page, 'Continue in the lab');
+  await chooseMore(page, 'Continue in the lab');
   await expect(page).toHaveURL(/#\/lab\/raft/);
   const conflicting = page.locator('.logs').getByText('J=1');
   await expect(conflicting).toBeVisible();

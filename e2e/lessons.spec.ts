@@ -259,7 +259,7 @@ test(
   async ({ open: page }) => {
     await openLesson(page, 'raft-log-repair/agreed');
     const script = await settled(page);
-    await page.locator('.network [data-node="S1"]').focus();
+    await page.locator('.figure-stage [data-node="S1"]').focus();
     await page.keyboard.press('c');
     await expect(page.getByText('This is a what-if run.')).toBeVisible();
     const whatIf = await settled(page);

@@ -17,7 +17,7 @@ import { SITE_MANIFEST } from '../src/cli/project/sources.ts';
 import { startServer } from '../src/cli/site/server.ts';
 import { tutorial } from '../tools/package/tutorial.ts';
 import { npm, program, script } from '../tools/programs.mjs';
-import { mistakesOf, node } from './helpers.ts';
+import { chooseMore, mistakesOf, node } from './helpers.ts';
 
 // One worker, so that the package is installed once.
 test.describe.configure({ mode: 'default' });
@@ -160,7 +160,7 @@ test('the tutorial works as written', async ({ page }) => {
   save('chain.md', tutorial.lesson);
   await page.locator('.lessons-list').getByRole('link', { name: 'Ordering in a chain' }).click();
   await eventually(page.getByRole('heading', { name: 'An early update' })).toBeVisible();
-  await page.getByRole('link', { name: 'Read as article' }).click();
+  await chooseMore(page, 'Read as article');
   await page.getByRole('link', { name: 'Protocol summary' }).click();
   await eventually(page.locator('.reference-rules').first()).toBeVisible();
   await page.keyboard.press('Control+k');

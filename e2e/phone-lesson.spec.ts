@@ -62,10 +62,12 @@ test('a violation is not announced during a question', async ({ page }) => {
 
 test('opening a note keeps the position that the reader chose', async ({ page }) => {
   await openLesson(page, 'generals-seven/tie?stop=start');
-  const note = page.getByText('Full explanation');
-  await expectInSight(note);
+  const note = page.locator('.step-notes summary').first();
+  await expect(note).toBeVisible();
   await settled(page);
   await page.mouse.wheel(0, 150);
+  await note.evaluate((summary) => summary.scrollIntoView({ block: 'center' }));
+  await expectInSight(note);
   await expect.poll(() => isInSight(page.locator('.lesson-prose h1'))).toBe(false);
   await settled(page);
   const before = await page.evaluate(() => scrollY);

@@ -16,7 +16,7 @@ import {
 /** Opens a lesson in presentation mode. */
 async function present(page: Page, place: string, inWindow = false): Promise<void> {
   await arrive(page, `#/lesson/${place}`);
-  await expect(page.locator(':is(.network, .camp) [data-node]').first()).toBeVisible();
+  await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
   if (inWindow) await stayInWindow(page);
   await page.getByRole('button', { name: 'Present' }).click();
   await expect(page.locator('.presentation-screen')).toBeVisible();
@@ -36,7 +36,7 @@ async function speakerOf(page: Page): Promise<Page> {
   return speaker;
 }
 
-const heading = (page: Page) => page.locator('.presentation-side h1');
+const heading = (page: Page) => page.locator('.presentation-head h1');
 const spot = (page: Page, id: string) => page.locator(`.presentation-screen [data-node="${id}"]`);
 
 test('the audience and presenter windows stay in sync through navigation, reloads and what-ifs', async ({
@@ -68,13 +68,13 @@ test('the audience and presenter windows stay in sync through navigation, reload
   // Keep using one window: of two nearly simultaneous changes in different windows, one may be lost.
   await speaker.keyboard.press('PageDown');
   await speaker.keyboard.press('PageDown');
-  await expect(page.locator('.presentation-question-answered .presentation-counted i')).toHaveCount(6);
+  await expect(page.locator('[data-state=answered] .presentation-counted b')).toHaveCount(6);
   await expect(page.getByRole('img', { name: 'Round 1: 1 vote' })).toHaveCount(2);
-  await expect(speaker.locator('.presentation-question-answered .presentation-counted i')).toHaveCount(6);
+  await expect(speaker.locator('[data-state=answered] .presentation-counted b')).toHaveCount(6);
 
   await speaker.reload();
   await expect(speaker.getByText('The audience sees the presentation')).toBeVisible();
-  await expect(speaker.locator('.presentation-question-answered .presentation-counted i')).toHaveCount(6);
+  await expect(speaker.locator('[data-state=answered] .presentation-counted b')).toHaveCount(6);
   await expect(speaker.getByRole('button', { name: /^Stop/ })).toBeVisible();
   await speaker.keyboard.press('PageDown');
   await speaker.keyboard.press('PageDown');
@@ -197,7 +197,7 @@ test('opening the presenter view keeps the presentation, even if the browser lea
 
   // Any input restores full screen. Leaving it deliberately still ends the presentation.
   await page.bringToFront();
-  await page.locator('.presentation-side h1').click();
+  await page.locator('.presentation-head h1').click();
   await expect.poll(isFull).toBe(true);
   await page.evaluate(() => document.exitFullscreen());
   await expect(page.locator('.presentation-screen')).toHaveCount(0);
@@ -232,7 +232,7 @@ test(
     await page.keyboard.press('PageDown');
     await page.keyboard.press('PageDown');
     await expect(question).toBeVisible();
-    await expect(page.locator('.presentation-question-answered')).toHaveCount(0);
+    await expect(page.locator('.presentation-question[data-state=answered]')).toHaveCount(0);
     await page.keyboard.press('r');
     await expect(spot(page, 'S3')).not.toHaveAccessibleName(/crashed/);
     await expect(question).toBeVisible();
@@ -242,7 +242,9 @@ test(
 test('a lesson ends with its key points and continues to the next', { tag: '@smoke' }, async ({ page }) => {
   await present(page, 'raft-one-leader');
   await page.keyboard.press('End');
-  await expect(page.locator('.presentation-progress i').last()).toHaveClass('here');
+  await expect
+    .poll(() => page.getByRole('progressbar').evaluate((bar: HTMLProgressElement) => bar.position))
+    .toBe(1);
   await page.keyboard.press('PageDown');
   const ending = page.locator('.presentation-end');
   await expect(ending).toContainText('Raft leader election');
@@ -261,6 +263,7 @@ test('the presenter plays the run in which a wrong answer comes true, and the au
 }) => {
   await present(page, 'raft-log-repair/nap?stop=crash-s4');
   const speaker = await speakerOf(page);
+  await speaker.getByRole('button', { name: 'Count hands' }).click();
   const desk = speaker.getByRole('region', { name: 'Show of hands' });
   await desk.getByRole('button', { name: 'Could it come true?' }).click();
   await expect(desk).toContainText('Yes, if S1 and S2 crash too.');
@@ -301,7 +304,7 @@ async function tooSmall(
       })
       .map((it) => it.outerHTML.slice(0, 90));
     const cut = [
-      ...root.querySelectorAll('.presentation-side h1, .presentation-option, .presentation-question h2'),
+      ...root.querySelectorAll('.presentation-head h1, .presentation-option, .presentation-question h2'),
     ]
       .filter((it) => it.scrollWidth > it.clientWidth + 1)
       .map((it) => it.textContent);
@@ -433,7 +436,7 @@ test('a presentation key pressed before its code has loaded takes effect afterwa
     await route.fulfill({ response });
   });
   await arrive(page, '#/lesson/raft-log-repair');
-  await expect(page.locator('.network [data-node]').first()).toBeVisible();
+  await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
   await page.keyboard.press('h');
   await expect.poll(() => isHeld).toBe(true);
   await expect(page.locator('.presentation-screen')).toHaveCount(0);
@@ -442,7 +445,7 @@ test('a presentation key pressed before its code has loaded takes effect afterwa
   await page.context().close();
 });
 
-test('two rounds of votes fit above two figures of generals', async ({ page }) => {
+test('two rounds of votes fit below two figures of generals', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   for (const step of ['generals-seven/rounds', 'generals-signed/misquote', 'generals-three/two']) {
     await page.goto('about:blank');
@@ -452,9 +455,7 @@ test('two rounds of votes fit above two figures of generals', async ({ page }) =
     for (const key of '1v1') await page.keyboard.press(key);
     await pressUntil(page, 'PageDown', '.presentation-counted');
     await expect
-      .poll(() =>
-        page.locator('.presentation-side').evaluate((side) => side.scrollHeight - side.clientHeight),
-      )
+      .poll(() => page.locator('.presentation-page').evaluate((all) => all.scrollHeight - all.clientHeight))
       .toBeLessThan(2);
   }
 });
@@ -479,4 +480,65 @@ test('seven projected generals show the traitors and the votes behind each decis
   await expect(six!.locator('.camp-chips:visible')).toHaveText(Array<string>(3).fill('4× R A'));
   await expect(seven!.locator('.camp-chips:visible')).toHaveText(Array<string>(4).fill('4× A2× R'));
   await expect(seven!.locator('.camp-role:visible')).toHaveText(['traitor', 'traitor']);
+});
+
+test('the sentence, the picture and the question stay in place, and the picture has the whole width', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await present(page, 'pbft-three-phases/good', true);
+  const boxes = () =>
+    Promise.all(
+      ['words', 'figure', 'foot', 'progress'].map((part) =>
+        page.locator(`.presentation-${part}`).boundingBox(),
+      ),
+    );
+  const asking = await boxes();
+  expect(asking[1]!.width * asking[1]!.height).toBeGreaterThan(0.55 * 1280 * 720);
+  await pressUntil(page, 'PageDown', '.presentation-why');
+  expect(await boxes()).toEqual(asking);
+  await pressUntil(page, 'PageDown', '.presentation-code');
+  expect(await boxes()).toEqual(asking);
+  await expect(page.locator('.presentation-screen .network')).toHaveCount(0);
+  await page.keyboard.press('y');
+  await page.keyboard.press('y');
+  await expect(page.locator('.presentation-screen .network')).toBeVisible();
+});
+
+test('the results of a vote fill the screen, on request and after the answer', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await present(page, 'pbft-three-phases/quorum', true);
+  const results = page.getByRole('region', { name: 'Results of the vote' });
+  for (const key of '1113i') await page.keyboard.press(key);
+  await expect(results.getByRole('img')).toHaveText(['3', '0', '1']);
+  await expect(results).not.toContainText('Correct');
+  const bars = await results.locator('i').evaluateAll((all) => all.map((bar) => bar.getBoundingClientRect()));
+  expect(bars).toHaveLength(2);
+  expect(bars[0]!.width).toBeGreaterThan(450);
+  expect(bars[0]!.height).toBeGreaterThan(100);
+  expect(bars[0]!.width / bars[1]!.width).toBeCloseTo(3, 1);
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.presentation-why')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(results).toContainText('Correct: A certificate for X=2 in view 0.');
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('.presentation-why')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await expect(heading(page)).toHaveText('When a request is committed');
+});
+
+test('the presenter view gives its room to the notes', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto(`./#/speaker/${'0'.repeat(24)}/paxos-four-phases/bound`);
+  const notes = page.getByRole('region', { name: 'Notes' });
+  await expect(notes.getByText('Students often object')).toBeInViewport({ ratio: 1 });
+  await expect(notes.locator('.speaker-answer')).toBeInViewport({ ratio: 1 });
+  const { width, height } = (await notes.boundingBox())!;
+  expect(width * height).toBeGreaterThan((1280 * 800) / 3);
+  await expect(page.getByRole('region', { name: 'Show of hands' })).toHaveCount(0);
+  await page.keyboard.press('1');
+  await expect(page.getByRole('region', { name: 'Show of hands' })).toContainText('1 vote counted');
 });

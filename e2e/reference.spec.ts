@@ -1,7 +1,7 @@
 /** Search, definitions, protocol summaries and articles. Ranking is tested in src/app/search. */
 import { pathToFileURL } from 'node:url';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { arrive, mistakesOf, openLesson, test } from './helpers.ts';
+import { chooseMore, arrive, mistakesOf, openLesson, test } from './helpers.ts';
 
 const field = (page: Page): Locator => page.getByRole('searchbox', { name: 'Search the course' });
 const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
@@ -114,7 +114,7 @@ test('a glossary entry leads to the stop that defines it', async ({ page }) => {
 test('an article has figures, notes and answers, and leads back into the lesson', async ({ page }) => {
   const mistakes = mistakesOf(page);
   await openLesson(page, 'raft-log-repair/nap?stop=crash-s1');
-  await page.getByRole('link', { name: 'Read as article' }).click();
+  await chooseMore(page, 'Read as article');
   await expect(page.getByRole('heading', { name: '2. A follower falls behind' })).toBeInViewport();
   const passage = page.locator('#step-nap + .article-passage');
   await expect(passage.locator('.network [data-node=S4]')).toHaveAttribute('aria-label', /crashed/);

@@ -41,7 +41,7 @@ async function guessProblem(page: Page): Promise<void> {
 }
 
 async function solveAssignment(page: Page): Promise<void> {
-  const next = button(page, /▸/);
+  const next = button(page, /^(Next|Skip|See what happens|Check answer|Show answer)( ▸)?$/);
   await next.waitFor();
   while ((await page.locator('dialog').count()) === 0) await next.click();
   await button(page, 'Back to the question').click();

@@ -31,7 +31,11 @@ export function PresentationQuestion({
   const many = takesMany(prediction);
   const count = hands && !isAnswered ? voteCount(hands, hands.round) : 0;
   return (
-    <section className="presentation-question" aria-label={isPoll(prediction) ? 'Poll' : 'Predict'}>
+    <section
+      className="presentation-question"
+      data-state={state}
+      aria-label={isPoll(prediction) ? 'Poll' : 'Predict'}
+    >
       <h2>
         <InlineText text={prediction.question} />
         {many && !isAnswered && !/\bselect\b/i.test(plain(prediction.question)) && ' Select all that apply.'}

@@ -33,12 +33,11 @@ export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
   // There is room for one panel or for the timeline, whichever the step names first.
   const hasDiagram =
     !isWide && main === 'stage' && props.show.find((panel) => panel !== 'stage') === 'space-time';
-  // The sequence diagram and the tables need the whole width.
-  const isAlone = isWide || hasDiagram || main !== 'stage';
   // At half width a list of properties would displace the figure, and the banner names the violated one.
-  const show = isAlone
-    ? NETWORK_ALONE
-    : props.show.map((panel) => (beside && panel === 'properties' ? 'stage' : panel));
+  const show =
+    isWide || hasDiagram
+      ? NETWORK_ALONE
+      : props.show.map((panel) => (beside && panel === 'properties' ? 'stage' : panel));
   const titleOf = (side: Player, i: number): string => {
     const broken =
       isWide &&

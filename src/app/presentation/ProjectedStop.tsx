@@ -34,9 +34,18 @@ const hasTallText = ({ blocks }: Step): boolean =>
       ),
   );
 
-/** Two runs stack a panel below each network, and so they need the height too. */
+/** Two runs stack a panel below each network. The ticket office and the tree of states are upright scenes. */
+function hasTallFigure(lessonPlayer: LessonPlayer): boolean {
+  const { scenery } = lessonPlayer.player.protocol.viewModel;
+  return (
+    scenery === 'theatre' ||
+    scenery === 'post' ||
+    (lessonPlayer.beside !== undefined && !hasWidePair(lessonPlayer))
+  );
+}
+
 export const layoutOf = (lessonPlayer: LessonPlayer, step: Step): 'bands' | 'columns' =>
-  (lessonPlayer.beside && !hasWidePair(lessonPlayer)) || hasTallText(step) ? 'columns' : 'bands';
+  hasTallFigure(lessonPlayer) || hasTallText(step) ? 'columns' : 'bands';
 
 interface ProjectedStopProps {
   readonly lessonPlayer: LessonPlayer;
@@ -88,7 +97,10 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
         </div>
       </FittedText>
       <ProjectedFigure {...props} view={view} show={show} main={main} />
-      <div className="presentation-foot">
+      <div
+        className="presentation-foot"
+        data-tall={hasCode || step.blocks.some(({ kind }) => kind === 'predict') || undefined}
+      >
         {question && (
           // A highlighted name could single out the correct option.
           <MarksContext value={NO_MARKS}>

@@ -221,7 +221,10 @@ export function Figure(props: FigureProps): ReactElement {
         </p>
         {Boolean(props.hint) && <div className="figure-hint aside">{props.hint}</div>}
       </div>
-      <Panels {...panel} onSelect={onSelect} show={show ?? (canSwitch ? chosenPanels : undefined)} />
+      {/* On a projector, the sequence diagram and the tables need all the room. */}
+      {(main === 'stage' || !isPresented) && (
+        <Panels {...panel} onSelect={onSelect} show={show ?? (canSwitch ? chosenPanels : undefined)} />
+      )}
     </section>
   );
 }

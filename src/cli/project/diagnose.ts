@@ -12,6 +12,7 @@ import type { World } from '../../engine/world.ts';
 import { openScenario } from '../../player/scenario.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 import { narrate } from '../../views/narration/narration.ts';
+import { traceOf } from '../../views/pseudocode/trace.ts';
 import { InputError } from '../command.ts';
 import { type Bundle, describeError, locate } from './bundle.ts';
 import { withStrictRules } from './strict-rules.ts';
@@ -31,6 +32,7 @@ export interface Diagnosis {
 function render(protocol: Protocol, event: RunEvent): void {
   const { after: world } = event;
   narrate(protocol, event);
+  traceOf(protocol, event, world.off);
   protocol.waiting?.(world);
   for (const message of world.inFlight) protocol.viewModel.messageDisplay(message, world);
   for (const node of world.nodes) {

@@ -7,6 +7,8 @@ import * as api from '../../api/index.ts';
 import { latest } from '../../drivers/run.ts';
 import { messageOf } from '../../engine/words.ts';
 import { openScenario } from '../../player/scenario.ts';
+import { eventAt } from '../../timeline/timeline.ts';
+import { traceOf } from '../../views/pseudocode/trace.ts';
 import { tutorial } from '../../../tools/package/tutorial.ts';
 import { loadProtocols, readProtocols } from './load-protocols.ts';
 
@@ -40,6 +42,17 @@ it.each<[string, string, string, string?]>([
   ['must consist of lowercase letters', "'chain'", "'My chain'"],
   ['unknown kind "replica"; defined: server', 'server: 3', 'replica: 3'],
   ['unknown rule "C.9"', 'fields:', "switches: { X: { says: '', rules: ['C.9'], breaks: [] } }, fields:"],
+  [
+    'unknown rule "C.8"',
+    'fields:',
+    "pseudocode: [{ role: '', header: '', lines: [{ text: '', rule: 'C.8' }] }], fields:",
+  ],
+  ['needs rule', 'fields:', "pseudocode: [{ role: '', header: '', lines: [{ text: '' }] }], fields:"],
+  [
+    'Cannot read properties of undefined',
+    'fields:',
+    "pseudocode: [{ role: '', header: '', lines: [{ text: '', rule: 'C.2', values: (x) => x.state.acked }] }], fields:",
+  ],
   ['S9', 'nodes: { server', "script: ['crash S9'], nodes: { server"],
   ['requests must return an array of commands', "command('S1', 'a')", "'a'"],
   ['Cannot read properties of undefined', 'Math.max(c.self.acked', 'Math.max(c.state.acked'],
@@ -88,6 +101,26 @@ it.each([
   const { protocol } = (await readProtocols(file))[0]!;
   const { world } = latest(openScenario(protocol, protocol.scenarios[0]!).run);
   expect(protocol.viewModel.fields(world.nodes[0]!, world)[0]).toMatchObject({ name: 'extra', value });
+});
+
+it('runs the pseudocode of the reference', async () => {
+  const [, code] = /### Pseudocode[^]*?```ts\n([^]*?)```/.exec(readFileSync('docs/protocol-api.md', 'utf8'))!;
+  const source = tutorial.fixed
+    .replace('export default', `${code}\nexport default`)
+    .replace('fields:', 'pseudocode, fields:');
+  expect(await report(`import { compare, pseudocodeFor } from 'parley';\n${source}`)).toBe('');
+  const { protocol } = (await readProtocols(file))[0]!;
+  const { run } = openScenario(protocol, {
+    ...protocol.scenarios[0]!,
+    script: ['submit a to S1', 'deliver Update S1->S2'],
+  });
+  const { node, procedures } = traceOf(protocol, eventAt(run.branch, latest(run).index), []);
+  expect(node).toBe('S2');
+  expect(procedures[0]!.lines.map(({ state, values }) => [state, values])).toEqual([
+    ['ran', '1 = 1'],
+    ['ran', 'a'],
+    ['idle', ''],
+  ]);
 });
 
 it('documents every export of the API', () => {

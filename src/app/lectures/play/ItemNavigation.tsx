@@ -16,13 +16,13 @@ export function ItemNavigation({ player, onNext, atEnd }: ItemNavigationProps): 
   return (
     <nav className="flow" aria-label="Steps">
       <Button disabled={index === 0} onClick={() => lessonPlayer.back()}>
-        ◂ Back
+        Back
       </Button>
       {current === player.closing ? (
         atEnd
       ) : (
         <Button variant="primary" onClick={onNext}>
-          Next ▸
+          Next
         </Button>
       )}
     </nav>

@@ -1,0 +1,37 @@
+/** What the lessons show of the running algorithm. */
+import { expect, it } from 'vitest';
+import { stopTrace } from '../../src/app/stop/stop-trace.ts';
+import type { LessonPlayer } from '../../src/player/lesson-player.ts';
+import { currentStopView } from '../../src/player/stop-view.ts';
+import { excerptOf } from '../../src/views/pseudocode/excerpt.ts';
+import { course } from '../release/test-support.ts';
+import { readStops } from './lesson-stops.ts';
+
+const traceAt = (lessonPlayer: LessonPlayer) =>
+  stopTrace(lessonPlayer, currentStopView(lessonPlayer), lessonPlayer.currentStop().to);
+
+it.each([...course.keys()])('%s shows only real values, and none while a question is open', (id) => {
+  readStops(id, (lessonPlayer, _step, stop) => {
+    const trace = traceAt(lessonPlayer);
+    if (stop.asks !== undefined) expect(trace).toBeUndefined();
+    for (const { values } of trace?.procedures.flatMap(({ lines }) => lines) ?? [])
+      expect(values).not.toMatch(/undefined|NaN|Infinity/);
+  });
+});
+
+it.each([
+  ['five-servers/crash', 2, 'S5', 'if a majority has voted: has 3, needs 3'],
+  ['five-servers/promise', 1, 'S1', 'if own log is more up to date: deny last term 2 > 0'],
+  ['raft-log-repair/agreed', 0, 'S1', 'append it with currentTerm index 1, term 1'],
+  ['raft-log-repair/conflict', 0, 'S3', 'if log[prevLogIndex].term ≠ prevLogTerm: 2 ≠ 3'],
+  ['raft-log-repair/short', 1, 'S4', 'if log[prevLogIndex].term ≠ prevLogTerm: no entry 6'],
+  ['paxos-four-phases/bound', 1, 'P3', 'else: v ← the va with the highest na cat'],
+  ['paxos-four-phases/again', 2, 'P3', 'send Accept(n, v) Accept(9001, cat)'],
+  ['pbft-three-phases/good', 1, 'S3', 'if 2f + 1 replicas sent matching COMMITs: has 3, needs 3'],
+  ['generals-camp/silence', 1, 'L3', 'use RETREAT for each missing value 1 missing'],
+])('%s, stop %i, highlights what its text is about', (path, stopNumber, node, line) => {
+  const trace = readStops(path, traceAt)[stopNumber]!;
+  expect(trace.node).toBe(node);
+  const ran = excerptOf(trace).flatMap(({ lines }) => lines.filter(({ state }) => state === 'ran'));
+  expect(ran.map(({ text, values }) => `${text} ${values}`)).toContain(line);
+});
