@@ -5,11 +5,13 @@ import { protocols } from '../src/protocols/index.ts';
 import { listenIn } from './checks.ts';
 import {
   arrive,
+  chooseTool,
   entriesOf,
   fullMenuOf,
   happenings,
   leader,
   menuOf,
+  messages,
   mistakesOf,
   node,
   openLab,
@@ -17,7 +19,6 @@ import {
   settled,
   stayInWindow,
   test,
-  chooseTool,
   visitLab,
 } from './helpers.ts';
 
@@ -92,6 +93,24 @@ test('a fault plays its consequence in a paused lab, and jumps to it with reduce
     await expectTakeover(page);
     await expect(button(page, reducedMotion === 'reduce' ? 'Play' : 'Pause')).toBeVisible();
   }
+});
+
+test('a message holds still while its menu is open, and playback resumes when it is dropped', async ({
+  open: page,
+}) => {
+  await visitLab(page, 'pbft/four');
+  const drop = page
+    .getByRole('dialog', { name: 'Actions for this message' })
+    .getByRole('button', { name: 'Drop' });
+  // The message may arrive before the key does.
+  await expect(async () => {
+    await messages(page).first().press('Enter', { timeout: 2000 });
+    await expect(drop).toBeVisible({ timeout: 2000 });
+  }).toPass();
+  await expect(button(page, 'Play')).toBeVisible();
+  await drop.click();
+  await expect(button(page, 'Pause')).toBeVisible();
+  await expect(happenings(page)).toContainText([/^You dropped /]);
 });
 
 test('the protocol menu leads to every lab, and each opens running', async ({ open: page }) => {

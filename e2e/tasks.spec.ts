@@ -8,7 +8,6 @@ import {
   menuOf,
   messages,
   mistakesOf,
-  needle,
   node,
   openLab,
   test,
@@ -76,8 +75,10 @@ test('the lab lists key events and navigates between them', { tag: '@smoke' }, a
   await expect(node(page, first.id)).toHaveAccessibleName(/leader/);
   await expect(happenings(page).first()).toHaveAttribute('aria-current', 'step');
   // The same numbers appear on the space-time diagram.
+  await chooseTool(page, 'Show the space-time diagram');
+  await expect(happenings(page).nth(2)).toHaveText(/^3S/);
   const third = page.locator('.space-time-turns b', { hasText: '3' });
-  await expect(needle(page)).toBeVisible();
+  await expect(third).toBeVisible();
   const { x, y, width, height } = (await third.boundingBox())!;
   await page.mouse.click(x + width / 2, y + height / 2);
   await expect(happenings(page).nth(2)).toHaveAttribute('aria-current', 'step');

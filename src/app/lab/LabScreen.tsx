@@ -35,6 +35,7 @@ import { isCustom, type Lab } from './open-lab.ts';
 import { Progress } from './Progress.tsx';
 import { RunStrip } from './RunStrip.tsx';
 import { TryThis } from './TryThis.tsx';
+import { useInterruption } from './useInterruption.ts';
 import { useLabAddress } from './useLabAddress.ts';
 import { useLabPanels } from './useLabPanels.ts';
 import { WhatHappened } from './WhatHappened.tsx';
@@ -77,14 +78,19 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
   const paced = useMemo(() => pacedPlayer(clocked), [clocked]);
   /** The branch version for which no further key event was found. */
   const [quietAt, setQuietAt] = useState<number>();
+  const isAdvancing = useRef(false);
   const onNext = (): void => {
-    if (isManual) return;
+    // An offer in the column and the fault that it causes may both ask.
+    if (isManual || isAdvancing.current) return;
+    isAdvancing.current = true;
     // Key events need the lazily loaded part of the view model.
-    completeViewModel(protocol.viewModel).then(
-      (viewModel) =>
-        setQuietAt(paced.playToNext(viewModel, start) ? undefined : paced.store.getState().version),
-      () => undefined,
-    );
+    void completeViewModel(protocol.viewModel)
+      .then(
+        (viewModel) =>
+          setQuietAt(paced.playToNext(viewModel, start) ? undefined : paced.store.getState().version),
+        () => undefined,
+      )
+      .finally(() => (isAdvancing.current = false));
   };
   const showConsequence = useStableCallback(() => {
     // These panels are about the state on screen, which must hold still.
@@ -115,20 +121,14 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
     wasPresenting.current = presenting;
   }, [presenting]);
 
-  /** The moment at which a click on a message interrupted playback. */
-  const interruptedAt = useRef<number>(undefined);
+  const { figurePlayer, onMenuClosed } = useInterruption(player);
   const onSelect = (next: Selection | undefined): void => {
     // In the adversary game, clicking a message delivers it.
     const message =
       isManual && next?.kind === 'message' ? findInFlight(player.moment().world, next.id) : undefined;
     if (message) player.act({ kind: message.lost === '' ? 'deliver' : 'lose', message: message.id });
     else page.onSelect(next);
-    const wasPlaying = player.store.getState().playing;
-    if (next?.kind === 'message' && wasPlaying) player.pause();
-    // Playback goes on once something has been done with the message.
-    if (!next && player.moment().by === 'user' && player.moment().index > (interruptedAt.current ?? Infinity))
-      player.play();
-    interruptedAt.current = next?.kind === 'message' && wasPlaying ? player.moment().index : undefined;
+    if (!next) onMenuClosed();
   };
   const onSetup = (): void => {
     player.pause();
@@ -151,7 +151,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
   const onFill = (): void => present(!presenting, true);
   useShortcuts(labShortcuts({ ...page.handlers, onReset, onChecker, onNext, onCrashLeader, onFill }));
 
-  const figure = { player, selection, onSelect, caption: '', switchScope: '' };
+  const figure = { player: figurePlayer, selection, onSelect, caption: '', switchScope: '' };
   const playback = (
     <PlaybackControls
       player={player}

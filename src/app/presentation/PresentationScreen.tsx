@@ -11,6 +11,7 @@ import { useStore } from 'zustand';
 import { type LessonPlayer } from '../../player/lesson-player.ts';
 import type { Selection } from '../../views/selection.ts';
 import { useSize } from '../../views/size.ts';
+import { magnificationOf } from '../workbench/magnification.ts';
 import { Announcer } from '../workbench/Announcer.tsx';
 import { PresentationEnd } from './PresentationEnd.tsx';
 import { isOver, turnEnd } from './presentation-keys.ts';
@@ -23,16 +24,6 @@ import { layoutOf, ProjectedStop } from './ProjectedStop.tsx';
 import { useVoteResults } from './vote-results.ts';
 import { VoteResults } from './VoteResults.tsx';
 import './presentation.css';
-
-/** The smallest text in a figure, CSS px; a figure is magnified until it is as large as the smallest text allowed. */
-const SMALLEST = 13;
-
-/** The minimum font size as a fraction of the screen height: 24.4 px at 720, 26 px at 768. */
-const FLOOR = 0.0339;
-
-/** The minimum font size in px, which is lower on phones. Must match presentation.css. */
-const floorOf = ({ width, height } = { width: 1280, height: 720 }): number =>
-  width < 700 || height < 500 ? 15 : Math.max(24, height * FLOOR);
 
 export interface PresentationScreenProps {
   readonly lessonPlayer: LessonPlayer;
@@ -74,7 +65,7 @@ export function PresentationScreen(props: PresentationScreenProps): ReactElement
     if (isOriginal && size) presentation.setState({ screen: [size.width, size.height] });
   }, [isOriginal, size, presentation]);
 
-  const magnified = (floorOf(size) / SMALLEST) * Math.min(scale, 1.3);
+  const magnified = magnificationOf(size) * Math.min(scale, 1.3);
   const voting = phoneVoting && (
     <phoneVoting.Layer lessonPlayer={lessonPlayer} presentation={presentation} isOriginal={isOriginal} />
   );

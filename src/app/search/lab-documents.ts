@@ -85,7 +85,8 @@ export function labDocuments(protocols: readonly Protocol[]): readonly SearchDoc
         href: labOf(protocol),
       },
       terms: ['lab', 'simulator', 'visualization'].map((word) => `${protocol.title} ${word}`),
-      body: '',
+      outline: ['Crash the leader. Kill, restart or isolate a node. Partition the network.'],
+      body: 'running workload reset present projector',
     })),
     ...protocols
       .filter(stateModelOf)

@@ -38,9 +38,9 @@ export const STUDY_PAGES: readonly PageLink[] = [
 export const TOOL_PAGES: readonly PageLink[] = [
   {
     title: 'The lab',
-    says: 'Experiment freely with any protocol.',
+    says: 'Crash and partition the nodes of a running cluster, in any protocol.',
     href: '#/lab/raft/five',
-    keywords: 'simulator sandbox playground',
+    keywords: 'simulator sandbox playground workload reset',
   },
   {
     title: 'Design a quorum system',

@@ -129,8 +129,8 @@ export function Figure(props: FigureProps): ReactElement {
   };
   // Pause while a message is selected, so that it does not arrive.
   const select = (next: Selection | undefined): void => {
-    onSelect(next);
     if (next?.kind === 'message') player.pause();
+    onSelect(next);
   };
   // The user's viewpoint lasts until a step requests a different one.
   const [chosen, setChosen] = useState({ requested: viewpoint, viewpoint });

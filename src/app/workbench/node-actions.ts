@@ -23,7 +23,12 @@ export interface NodeActions {
   readonly suggestion: string | undefined;
 }
 
-const capitalized = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+/** A phrase or a known verb reads as an instruction. Any other word is a value, and keeps its case. */
+function labelOf(command: string): string {
+  if (/^[A-Z]\?$/.test(command)) return `Read ${command[0]}`;
+  const isInstruction = /^[a-z]+ |^(begin|halt|retry|send)$/.test(command);
+  return isInstruction ? `${command.charAt(0).toUpperCase()}${command.slice(1)}` : `Request ${command}`;
+}
 
 /** A write that a protocol offers as an example. A new one takes its place. */
 const isSampleWrite = (command: string): boolean => /^[A-Z]=\d+$/.test(command);
@@ -39,7 +44,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
   const takesCommands =
     up &&
     Object.values(protocol.kinds[node.kind]?.rules ?? {}).some(({ stimulus }) => stimulus.on === 'command');
-  const offered = (up && protocol.commands?.(world, id)) || [];
+  const offered = (takesCommands && protocol.commands?.(world, id)) || [];
   // A protocol that offers commands itself knows better than its random workload which of them make sense.
   const fresh = protocol.commands ? nextInSequence(run, world) : freshCommand(run, world, id);
   const isRequester =
@@ -71,7 +76,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
         .filter((text) => request.length === 0 || !isSampleWrite(text))
         .map((text) => ({
           key: text,
-          label: /^[A-Z]\?$/.test(text) ? `Read ${text[0]}` : capitalized(text),
+          label: labelOf(text),
           action: command(text),
           // Administration is for specialists.
           isMain: !protocol.adminCommands || node.kind === 'client',
@@ -80,7 +85,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
         key: `timer ${timer}`,
         label: `Fire ${displayName(viewModel, timer)} timer`,
         action: { kind: 'fire', node: id, timer } as const,
-        isMain: timer === ring && mark !== 'crown',
+        isMain: timer === ring && mark !== 'crown' && !protocol.inRounds,
       })),
     ],
     suggestion: takesCommands ? (fresh ?? offered[0] ?? '') : undefined,
