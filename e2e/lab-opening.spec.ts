@@ -300,6 +300,13 @@ for (const [width, height] of [
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
   });
 
+test('the majorities of seven generals are in view', async ({ open: page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openLab(page, 'generals/seven?at=186');
+  const table = page.getByRole('region', { name: 'Values received' });
+  await expect(table.getByRole('columnheader', { name: 'majority' })).toBeInViewport({ ratio: 0.99 });
+});
+
 test('Present enlarges the running lab, whose nodes can still be crashed', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await visitLab(page);

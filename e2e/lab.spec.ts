@@ -138,7 +138,9 @@ test('a message can be duplicated', async ({ open: page }) => {
   const says = await firstMessage(page);
   await page.getByRole('button', { name: 'Duplicate' }).click();
   await expect(messages(page)).toHaveCount(count + 1);
-  expect((await seen(page)).messages.filter((label) => label === says).length).toBeGreaterThanOrEqual(2);
+  expect((await seen(page)).messages.filter((label) => label.startsWith(says)).length).toBeGreaterThanOrEqual(
+    2,
+  );
 });
 
 test('a message can be delayed', async ({ open: page }) => {

@@ -17,11 +17,16 @@ const PATIENCE = 15;
 /** Whether a node may be given this one of the protocol's requests. */
 type RequestFilter = (command: string, node: Node, issued: IssuedCommands) => boolean;
 
+const hasHadNone = (node: NodeId, { receivers }: IssuedCommands): boolean =>
+  ![...receivers.values()].flat().includes(node);
+
 /** Protocols that decide once need few commands. Null: the protocol runs without any. */
 const FILTERS: Readonly<Record<string, RequestFilter | null>> = {
   // A server is also a learner, so after the first value it would start no ballot.
-  paxos: (_, { id, kind }, { receivers, last }) =>
-    kind === 'proposer' ? ![...receivers.values()].flat().includes(id) : last === undefined,
+  paxos: (_, { id, kind }, issued) =>
+    kind === 'proposer' ? hasHadNone(id, issued) : issued.last === undefined,
+  // The theater has room for only a few more seats.
+  tickets: (_, { id }, issued) => hasHadNone(id, issued),
   consensus: (command) => command === 'send',
   broadcast: (_, __, { last }) => last === undefined,
   'two-phase-commit': (command, { state, timers }) =>

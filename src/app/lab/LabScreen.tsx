@@ -79,7 +79,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
   /** The branch version for which no further key event was found. */
   const [quietAt, setQuietAt] = useState<number>();
   const isAdvancing = useRef(false);
-  const onNext = (): void => {
+  const onNext = useStableCallback(() => {
     // An offer in the column and the fault that it causes may both ask.
     if (isManual || isAdvancing.current) return;
     isAdvancing.current = true;
@@ -91,7 +91,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
         () => undefined,
       )
       .finally(() => (isAdvancing.current = false));
-  };
+  });
   const showConsequence = useStableCallback(() => {
     // These panels are about the state on screen, which must hold still.
     if (panel === 'ask' || panel === 'break') return;
