@@ -102,7 +102,7 @@ it.each(lessons)('%s marks no decision as unsafe while every rule is on', (lesso
   expect(marked.filter(({ tone }) => tone === 'bad')).toEqual([]);
 });
 
-it.each(['five-servers/command', 'raft-best-leader/empty'])(
+it.each(['five-servers/promise', 'raft-best-leader/empty'])(
   '%s pins the logs that its text points to',
   (path) => {
     const { view } = stops(path).find((stop) => stop.stop.asks !== undefined)!;

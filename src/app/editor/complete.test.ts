@@ -86,8 +86,10 @@ describe('completions', () => {
   it('offer panels, nodes and times in a heading', () => {
     expect(at(`${head}## Two {#two show=lo¦}`).labels).toContain('logs');
     for (const line of ['## Two {#two focus=lo¦}', '```predict focus=¦', 'A sentence. {focus=l¦}']) {
-      expect(at(head + line).labels).toEqual(expect.arrayContaining(['stage', 'logs', 'slots']));
-      expect(at(head + line).labels).not.toContain('rules');
+      expect(at(head + line).labels).toEqual(
+        expect.arrayContaining(['network', 'sequence', 'logs', 'slots']),
+      );
+      expect(at(head + line).labels).not.toContain('algorithm');
     }
     for (const line of ['## Two {#two ¦}', '```predict pick=one ¦'])
       expect(at(head + line).labels).toContain('focus=');
