@@ -6,6 +6,7 @@ import { memoByShape } from '../../memo.ts';
 import { useVirtualAnimation } from '../../motion.ts';
 import type { SequenceArrow } from './arrows.ts';
 import { headOf } from './paths.ts';
+import { TIP_TARGET } from './rest.ts';
 
 interface Props {
   readonly arrow: SequenceArrow;
@@ -20,9 +21,7 @@ interface Props {
   readonly onPoint: (id: number | undefined) => void;
 }
 
-/** The side of the button around the tip, in px. */
-const TARGET = 24;
-const HALF = TARGET / 2;
+const HALF = TIP_TARGET / 2;
 
 function FlyingArrowView(props: Props): ReactElement {
   const { arrow, stroke, playhead, isSelected, isStill, onPress, onDrop, onPoint } = props;
@@ -37,7 +36,7 @@ function FlyingArrowView(props: Props): ReactElement {
   useVirtualAnimation(button, keyframes, arrow.sentAt, arrow.endsAt, playhead);
   const head = headOf(stroke);
   const angle = Math.atan2(end.y - start.y, end.x - start.x);
-  const track = { left: start.x, top: start.y - HALF, width: length + HALF, height: TARGET };
+  const track = { left: start.x, top: start.y - HALF, width: length + HALF, height: TIP_TARGET };
   return (
     <div
       className="sequence-track"
@@ -60,7 +59,7 @@ function FlyingArrowView(props: Props): ReactElement {
         onFocus={() => onPoint(id)}
         onBlur={() => onPoint(undefined)}
       >
-        <svg width={TARGET} height={TARGET} aria-hidden="true">
+        <svg width={TIP_TARGET} height={TIP_TARGET} aria-hidden="true">
           <path className="sequence-grip" d={`M${HALF} ${HALF}h${-length}`} />
           <path className="sequence-dashes" d={`M${HALF - head} ${HALF}h${-length}`} strokeWidth={stroke} />
           <path d={`M${HALF} ${HALF}l${-head} ${head * 0.38}v${-head * 0.76}Z`} fill="currentColor" />

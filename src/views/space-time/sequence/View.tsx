@@ -4,7 +4,7 @@ import type { Protocol } from '../../../engine/protocol.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import type { Branch } from '../../../timeline/timeline.ts';
 import type { Marks } from '../../marks.ts';
-import { usePlaying } from '../../motion.ts';
+import { useStanding } from '../../motion.ts';
 import { type NetworkProps, useNetworkInput } from '../../network-input.ts';
 import { type Size, useSize } from '../../size.ts';
 import { describeSequence } from './description.ts';
@@ -14,6 +14,7 @@ import { INDENT } from './holdings.ts';
 import { labelsOf } from './labels.ts';
 import { LifelineEnds } from './LifelineEnds.tsx';
 import { arrowNear, strokeOf, weightOf } from './paths.ts';
+import { resting } from './rest.ts';
 import { sequenceScene } from './scene.ts';
 import { useSlide } from './slide.ts';
 import './view.css';
@@ -65,7 +66,9 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
   );
   const { frame, lifelines, bands, arrows } = scene;
   const { left, right, top, header, fontSize, lineHeight } = frame;
-  const isPlaying = usePlaying(playhead);
+  const pausedAt = useStanding(playhead);
+  const isPlaying = pausedAt === undefined;
+  const labels = useMemo(() => labelsOf(scene.arrows, scene.frame), [scene]);
   const input = useNetworkInput(
     root,
     lifelines.map(({ id }) => id),
@@ -154,7 +157,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
               arrow.state === 'in flight' && (
                 <FlyingArrow
                   key={arrow.id}
-                  arrow={arrow}
+                  arrow={isPlaying ? arrow : resting(arrow, pausedAt, labels, lineHeight)}
                   stroke={strokeOf(arrow, weight)}
                   playhead={playhead}
                   isSelected={arrow.id === selectedId}
@@ -165,7 +168,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
                 />
               ),
           )}
-          {labelsOf(arrows, frame, pointed).map(({ id, text, ink, x, y }) => (
+          {(pointed ? labelsOf(arrows, frame, pointed) : labels).map(({ id, text, ink, x, y }) => (
             <span
               key={id}
               className="sequence-label"

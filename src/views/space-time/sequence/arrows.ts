@@ -132,7 +132,7 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
       notes,
       label: display.label,
       isValue: display.word !== undefined,
-      isTitled: display.label.toLowerCase() === traced.column.title.toLowerCase(),
+      isTitled: display.label === '♥' || display.label.toLowerCase() === traced.column.title.toLowerCase(),
       says: `${display.says}${notes.map((note) => NOTES[note]).join('')}${ENDINGS[state]}`,
       touched,
       sentAt: message.sentAt,

@@ -1,5 +1,6 @@
 /** What the sequence diagram shows of particular runs. */
 import { describe, expect, it } from 'vitest';
+import { defineProtocol, rulesFor, send, set } from '../../../api/index.ts';
 import { act, advance, latest, type Run, startRun, tick } from '../../../drivers/run.ts';
 import { setupOf } from '../../../drivers/setup.ts';
 import { partitionLinks } from '../../../engine/action.ts';
@@ -9,8 +10,10 @@ import { generals } from '../../../protocols/generals/generals.ts';
 import { paxos } from '../../../protocols/paxos/paxos.ts';
 import { pbft } from '../../../protocols/pbft/pbft.ts';
 import { raft } from '../../../protocols/raft/raft.ts';
+import { between } from '../../geometry.ts';
 import { describeSequence } from './description.ts';
 import { labelsOf } from './labels.ts';
+import { resting } from './rest.ts';
 import { type SequenceOptions, type SequenceScene, sequenceScene } from './scene.ts';
 import { tracesAt } from './stretch.ts';
 
@@ -143,6 +146,17 @@ describe('Paxos', () => {
     );
   });
 
+  it('rests the tip of an arrow in flight clear of the labels', () => {
+    const run = played(paxos, nodes, 'propose cat by P1', 'A1 A2 receive Prepare from P1');
+    const { arrows, frame } = sceneOf(run);
+    const arrow = arrows.find(({ column, fromRow }) => column === 1 && fromRow === 2)!;
+    const { x, y } = between(arrow.start, arrow.end, arrow.reach[0]);
+    const label = { id: 0, text: 'in the way', ink: '', x: x - 40, y: y - 8, width: 80 };
+    expect(resting(arrow, arrow.sentAt, [], frame.lineHeight)).toBe(arrow);
+    const { reach } = resting(arrow, arrow.sentAt, [label], frame.lineHeight);
+    expect(Math.abs(between(arrow.start, arrow.end, reach[0]).y - y)).toBeGreaterThan(frame.lineHeight);
+  });
+
   it('keeps a message that is left behind in its column, and shows how late it arrives', () => {
     const ballot = [
       'A1 A2 receive Prepare from P1',
@@ -253,4 +267,50 @@ describe('Raft', () => {
       expect(sceneOf(run, { index }).arrows.length).toBeLessThanOrEqual(16);
     }
   });
+});
+
+it('draws a protocol without a view model under the names of its message types', () => {
+  interface State {
+    readonly seen: number;
+  }
+  type Ping = { readonly type: 'Ping'; readonly n: number } | { readonly type: 'Pong' };
+  const { onCommand, onMessage } = rulesFor<State, Ping>();
+  const about = { cite: 'A test', says: 'A rule.' };
+  const protocol = defineProtocol({
+    id: 'ping',
+    title: 'Ping',
+    cite: about.cite,
+    kinds: {
+      server: {
+        letter: 'S',
+        initial: () => ({ seen: 0 }),
+        durable: () => [],
+        timers: () => ({}),
+        rules: {
+          'P.1': onCommand({
+            ...about,
+            then: (c) => c.idsOf('server').map((to) => send<Ping>(to, { type: 'Ping', n: 7 })),
+          }),
+          'P.2': onMessage('Ping', {
+            ...about,
+            then: (c) => [set<State>({ seen: c.message.n }), send<Ping>(c.from, { type: 'Pong' })],
+          }),
+          'P.3': onMessage('Pong', { ...about, then: () => [] }),
+        },
+      },
+    },
+    fields: { seen: 'The last number received.' },
+    properties: {},
+    scenarios: [{ id: 'ten', title: 'Ten', says: 'Ten servers.', nodes: { server: 10 } }],
+    requests: () => [],
+  });
+  for (const server of [2, 10]) {
+    const run = played(protocol, { server });
+    act(run, { kind: 'command', node: 'S1', command: 'go' });
+    advance(run, 100);
+    const scene = sceneOf(run, { size: { width: 390, height: 280 } });
+    expect(titles(scene)).toEqual(['Ping', 'Pong']);
+    expect(scene.arrows.filter(({ start, end }) => end.x > start.x)).toHaveLength(2 * server);
+    expect(scene.lifelines.at(-1)!.holding.lines.map(({ text }) => text)).toEqual(['seen 7']);
+  }
 });

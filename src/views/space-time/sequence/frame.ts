@@ -35,10 +35,10 @@ export function sequenceFrame({ width, height }: Size, names: readonly string[])
   const lineHeight = fontSize + 3;
   // Titles get a second line unless the lifelines need the room.
   const titles = (height / (rows + 2) >= 1.4 * lineHeight ? 2 : 1) * lineHeight + 4;
-  // The first lifeline has a lane for labels above it.
+  // The outer lifelines have lanes for labels on both sides too.
   const lane = lineHeight / 2;
-  const gap = clamp((height - titles - lane) / rows, 1, MAX_GAP);
-  const top = Math.max(0, Math.round((height - titles - lane - gap * rows) / 2));
+  const gap = clamp((height - titles - 2 * lane) / rows, 1, MAX_GAP);
+  const top = Math.max(0, Math.round((height - titles - 2 * lane - gap * rows) / 2));
   const header = top + titles;
   const longest = Math.max(...names.map((name) => textWidth(name, fontSize + 1)));
   return {
@@ -48,7 +48,7 @@ export function sequenceFrame({ width, height }: Size, names: readonly string[])
     right: width - (width < NARROWEST_WITH_HOLDINGS ? EDGE : Math.round(clamp(width * 0.21, 90, 180))),
     top,
     header,
-    bottom: header + lane + gap * rows,
+    bottom: header + 2 * lane + gap * rows,
     gap,
     ys: names.map((_, row) => Math.round(header + lane + gap * (row + 0.5))),
     width,

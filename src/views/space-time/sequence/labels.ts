@@ -128,11 +128,12 @@ export function labelsOf(
     const row = above ?? (at === 'start' ? fromRow : toRow);
     const isBelow =
       above === undefined && group.every((arrow) => (at === 'start' ? arrow.toRow : arrow.fromRow) < row);
-    const hasRoomBelow = hasTwoLanes || row < ys.length - 1;
+
     const y = hasTwoLanes
       ? ys[row]! + (isBelow ? CLEARANCE : -CLEARANCE - lineHeight)
       : // The lane below a lifeline is the one above the next.
-        ys[isBelow && hasRoomBelow ? row + 1 : row]! - Math.round((gap + lineHeight) / 2);
+        (isBelow ? (ys[row + 1] ?? Math.floor(ys[row]! + gap)) : ys[row]!) -
+        Math.round((gap + lineHeight) / 2);
     const text = clipped(label, right - left - 2 * PADDING, fontSize);
     const width = textWidth(text, fontSize) + 2 * PADDING;
     const x = Math.max(0, at === 'start' ? start.x + PADDING : end.x - 0.7 * width);

@@ -1,0 +1,38 @@
+/** Where the tip of an arrow in flight rests while the run is paused. */
+import { between, direction } from '../../geometry.ts';
+import type { SequenceArrow } from './arrows.ts';
+import type { ArrowLabel } from './labels.ts';
+
+/** The side of the button around a tip, in px. */
+export const TIP_TARGET = 24;
+/** How far that button may reach into a label, in px. */
+const OVERLAP = 3;
+/** The fractions of its way at which a tip may rest. */
+const STOPS = Array.from({ length: 40 }, (_, i) => 0.16 + i * 0.02);
+
+/** The arrow at time `t`, drawn a little longer or shorter if a label would hide its tip. */
+export function resting(
+  arrow: SequenceArrow,
+  t: number,
+  labels: readonly ArrowLabel[],
+  lineHeight: number,
+): SequenceArrow {
+  const { start, end, sentAt, endsAt, reach } = arrow;
+  const way = direction(start, end);
+  const margin = (TIP_TARGET / 2) * (Math.abs(way.x) + Math.abs(way.y)) - OVERLAP;
+  const isClear = (part: number): boolean => {
+    const { x, y } = between(start, end, part);
+    return labels.every(
+      (label) =>
+        x < label.x - margin ||
+        x > label.x + label.width + margin ||
+        y < label.y - margin ||
+        y > label.y + lineHeight + margin,
+    );
+  };
+  const progress = Math.min(1, Math.max(0, (t - sentAt) / Math.max(endsAt - sentAt, 0.01)));
+  const part = reach[0] + (reach[1] - reach[0]) * progress;
+  if (isClear(part)) return arrow;
+  const [nearest] = STOPS.filter(isClear).sort((a, b) => Math.abs(a - part) - Math.abs(b - part));
+  return nearest === undefined ? arrow : { ...arrow, reach: [nearest, nearest] };
+}
