@@ -16,13 +16,17 @@ const viewModels = {
   paxos: protocols['multi-paxos']!.viewModel,
 };
 
-function stops(path: string) {
+function stops(path: string, hidesHints = false) {
   const viewModel = viewModels[path.split('-')[0] as keyof typeof viewModels];
   return readStops(path, (lessonPlayer) => {
     const { player, store } = lessonPlayer;
     const marks = stopMarks(currentStopView(lessonPlayer), lessonPlayer, store.getState().stopIndex);
     const moment = player.moment();
-    return { moment, viewModel, exchange: exchangeAt(player.run().branch, moment.index, viewModel, marks) };
+    return {
+      moment,
+      viewModel,
+      exchange: exchangeAt(player.run().branch, moment.index, viewModel, { ...marks, hidesHints }),
+    };
   });
 }
 
@@ -44,6 +48,12 @@ describe('the message in the logs', () => {
       'AppendEntries S1->S4 at 5: no entry 5; nextIndex 6 → 5',
       'AppendEntries S1->S4 at 4: match; nextIndex 5 → 8',
     ]);
+  });
+
+  it('is the retry in flight while a question about it is open', () => {
+    expect(stops('raft-log-repair/conflict', true).map(({ exchange }) => exchange?.request)).toContainEqual(
+      expect.objectContaining({ index: 5, deliveredAt: undefined }),
+    );
   });
 
   it('names both terms of a conflict', () => {
@@ -85,6 +95,7 @@ describe('the message in the logs', () => {
 
 it.each([
   [5, 330, 240],
+  [5, 490, 180],
   [5, 390, 300],
   [7, 390, 300],
   [7, 660, 240],
@@ -95,6 +106,7 @@ it.each([
   for (const from of rows)
     for (const to of rows.filter((row) => row !== from)) {
       const heights = rowHeights({ width, height }, count, true, [from, to]);
+      expect(heights.ends).toEqual([from, to]);
       const strips = [...heights.rows, heights.card, heights.outcome].toSorted((a, b) => a.top - b.top);
       expect(strips.filter((strip) => heights.rows.includes(strip as never))).toEqual(heights.rows);
       for (const [i, { top, height: own }] of strips.entries())

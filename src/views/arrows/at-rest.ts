@@ -4,6 +4,7 @@ import type { Playhead } from '../../timeline/playhead.ts';
 import { useMarks } from '../marks.ts';
 import { sameShape } from '../memo.ts';
 import { useStanding } from '../motion.ts';
+import { lengthOf } from '../path.ts';
 import { type ArrowShape, FEW, wordings } from './arrow-shape.ts';
 import { type Footprint, nearestFree } from './placement.ts';
 import {
@@ -78,22 +79,30 @@ function arrange(
     .flatMap((selector) => [...root.querySelectorAll<HTMLElement>(selector)])
     .map((element) => ({ element, box: footprint(element, true) }));
   if (arrows.length === 0 && movables.length === 0) return { arrows: {}, labels: {} };
-  const texts = all(parts.texts);
+  const texts = [...all(parts.texts)];
   const fixed = [...texts, ...all(parts.nodes)];
   const spared = (movables.length > 0 && parts.spared?.(root)) || [];
   const em = parseFloat(getComputedStyle(root.querySelector('.flight') ?? root).fontSize);
 
-  const resting = restingArrows(arrows, time, texts);
-  const shafts = [...resting.values()].filter(({ count }) => count > 0).flatMap(footprintsOf);
+  const shaftsOf = (placed: ReadonlyMap<number, RestingArrow>): readonly Footprint[] =>
+    [...placed.values()].filter(({ count }) => count > 0).flatMap(footprintsOf);
+  let resting = restingArrows(arrows, time, texts);
   for (const { element, box } of movables) {
+    const taken = [...fixed, ...shaftsOf(resting)];
+    const free = nearestFree(box, [...taken, ...spared], frame) ?? nearestFree(box, taken, frame);
+    // Without room between the arrows, it keeps off the short ones alone. The others have room to give way.
+    const short = new Map(
+      [...resting].filter(([id]) => lengthOf(arrows.find((one) => one.id === id)!.way) < box.height),
+    );
     const { x = 0, y = 0 } =
-      nearestFree(box, [...fixed, ...shafts, ...spared], frame) ??
-      nearestFree(box, [...fixed, ...shafts], frame) ??
-      nearestFree(box, fixed, frame) ??
-      {};
+      free ?? nearestFree(box, [...fixed, ...shaftsOf(short)], frame) ?? nearestFree(box, fixed, frame) ?? {};
     element.style.translate = `${x}px ${y}px`;
-    fixed.push({ ...box, x: box.x + x, y: box.y + y });
+    const placed = { ...box, x: box.x + x, y: box.y + y };
+    fixed.push(placed);
+    texts.push(placed);
+    if (!free) resting = restingArrows(arrows, time, texts);
   }
+  const shafts = shaftsOf(resting);
   const sizeOf = (text: string) => ({
     width: Math.ceil([...text].length * CHARACTER * em) + LABEL_FRAME.width,
     height: Math.ceil(em) + LABEL_FRAME.height,

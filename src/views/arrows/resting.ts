@@ -23,7 +23,7 @@ const APART = 7;
 const HALF_WIDTH = 4;
 /** An arrow slides along its link in these steps, and leaves it by these amounts only if the whole link is taken. */
 const STEP = 6;
-const SIDESTEPS = [0, 8, -18, 16, 24, -26, 32, -34];
+const SIDESTEPS = [0, 8, -18, 16, 24, -26, 32, -34, 44, -46, 56, -58];
 /** More messages than this on one link, or more than fit, are counted instead of lined up. */
 const QUEUE = 3;
 /** An arrow prefers to rest this far from the ends of its way, where links converge. */

@@ -105,9 +105,10 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
 
   const stop = stopOf(scene, tabStop);
   const rowOf = (node: NodeId): number => scene.rows.findIndex(({ id }) => id === node);
-  const ends = request && ([rowOf(request.message.from), rowOf(request.message.to)] as const);
+  const wanted = request && ([rowOf(request.message.from), rowOf(request.message.to)] as const);
   const heights =
-    isMain && size ? rowHeights(size, scene.rows.length, Boolean(scene.decided), ends) : undefined;
+    isMain && size ? rowHeights(size, scene.rows.length, Boolean(scene.decided), wanted) : undefined;
+  const ends = heights?.ends;
   const style = {
     '--names': `${names}px`,
     ...(heights && {

@@ -12,10 +12,10 @@ import { floorOf, logsOf, rangeUpTo } from './scene.ts';
 const LAYOUTS = {
   usual: { names: 112, margins: 32, least: 42, cell: 66, most: 94, character: 9, frame: 15, reserved: 8 },
   narrow: { names: 62, margins: 32, least: 42, cell: 58, most: 72, character: 8, frame: 15, reserved: 8 },
-  close: { names: 24, margins: 10, least: 22, cell: 38, most: 64, character: 7.2, frame: 15, reserved: 4 },
+  close: { names: 24, margins: 11, least: 22, cell: 38, most: 64, character: 7.2, frame: 15, reserved: 4 },
   // In the main picture the epoch is above the text, so a cell needs no width for it.
   large: { names: 128, margins: 40, least: 40, cell: 68, most: 104, character: 8.4, frame: 12, reserved: 8 },
-  slender: { names: 52, margins: 14, least: 26, cell: 40, most: 72, character: 7.6, frame: 4, reserved: 4 },
+  slender: { names: 52, margins: 14, least: 26, cell: 40, most: 72, character: 7.6, frame: 4, reserved: 8 },
   tight: { names: 24, margins: 6, least: 19, cell: 38, most: 64, character: 7, frame: 12, reserved: 4 },
 };
 const DOUBLE_BORDERS = 6;

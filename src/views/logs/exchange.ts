@@ -31,7 +31,7 @@ const TRAFFIC: ReadonlySet<string | undefined> = new Set([
 ]);
 
 /** What the reader's attention is on. */
-export interface LogFocus extends Pick<Marks, 'nodes' | 'point' | 'step' | 'stop'> {
+export interface LogFocus extends Pick<Marks, 'nodes' | 'point' | 'step' | 'stop' | 'hidesHints'> {
   /** The id of the selected message. */
   readonly selected?: number | undefined;
   readonly isPlaying?: boolean | undefined;
@@ -42,7 +42,7 @@ export function exchangeAt(
   branch: Branch,
   now: number,
   viewModel: ViewModel,
-  { nodes, point, step, stop, selected, isPlaying }: LogFocus,
+  { nodes, point, step, stop, hidesHints, selected, isPlaying }: LogFocus,
 ): LogExchange | undefined {
   const { moments } = branch;
   const { world } = moments[now]!;
@@ -107,13 +107,16 @@ export function exchangeAt(
   const named = ({ message }: ComparedMessage): number =>
     Number(nodes.has(message.from)) + Number(nodes.has(message.to));
   const matters = (one: ComparedMessage | undefined): boolean => !one?.isRoutine;
+  const flying = world.inFlight
+    .toSorted((a, b) => b.sentAt - a.sentAt)
+    .map(inFlight)
+    .filter(matters);
   const candidates = [
+    // An open question hides outcomes, and asks about what comes next.
+    ...(hidesHints ? flying : []),
     ...[described ?? awaited, ...recent.filter(ofStop)].filter(matters),
     described,
-    ...world.inFlight
-      .toSorted((a, b) => b.sentAt - a.sentAt)
-      .map(inFlight)
-      .filter(matters),
+    ...flying,
     ...recent.filter((one) => !ofStop(one)).filter(matters),
   ].filter((one) => one !== undefined);
   for (const one of candidates.toSorted((a, b) => named(b) - named(a))) {

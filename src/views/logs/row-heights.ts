@@ -25,6 +25,8 @@ export interface RowHeights {
   readonly isTall: boolean;
   /** The picture is low but wide, so the fields share a line, and so do the outcome and the reply. */
   readonly isFlat: boolean;
+  /** The rows of the message's sender and receiver; undefined if there is no message, or no room for one. */
+  readonly ends: readonly [from: number, to: number] | undefined;
 }
 
 /** The least and the greatest height of each part. A low picture has `flat` for the least. */
@@ -39,18 +41,20 @@ const PARTS = {
 };
 type Part = keyof typeof PARTS;
 
+/** How much a large row can give up by putting its cells on one line. */
+const SQUEEZE = 12;
 const LEGEND = 34;
 /** From this height, text is larger. */
 const TALL = 460;
 /** The width from which a card with its fields on one line fits beside any arrow. */
-const ONE_LINE = 560;
+const ONE_LINE = 440;
 
-/** `ends` are the rows of the message's sender and receiver. */
+/** `wanted` are the rows of the message's sender and receiver. */
 export function rowHeights(
   { width, height }: Size,
   count: number,
   hasDecided: boolean,
-  ends?: readonly [from: number, to: number],
+  wanted?: readonly [from: number, to: number],
 ): RowHeights {
   const isTall = height >= TALL + Math.max(0, count - 5) * PARTS.small.most;
   const room = height - (isTall ? LEGEND : 4);
@@ -68,10 +72,16 @@ export function rowHeights(
   // The heights with a message also set the header's place, so that it stays put when a message comes or goes.
   const all = [...common, ...paired];
   const share = clamp((room - total(all, least)) / total(all, spare), 0, 1);
-  const sizeOf = (part: Part): number => Math.floor(least(part) + share * spare(part));
+  const squeeze = Math.ceil((total(['header', ...paired], least) - height) / 2);
+  const ends = squeeze <= SQUEEZE ? wanted : undefined;
+  const sizeOf = (part: Part): number =>
+    Math.floor(least(part) + share * spare(part)) - (part === 'large' ? Math.max(0, squeeze) : 0);
   const top = Math.max(0, Math.floor((room - total(all, sizeOf)) / 2));
   const header = sizeOf('header');
-  const decided = hasDecided && !(ends && total(all, least) > height) ? sizeOf('decided') : 0;
+  const decided =
+    hasDecided && (ends ? total(all, least) : total([...common, ...repeat('plain', count)], least)) <= height
+      ? sizeOf('decided')
+      : 0;
 
   let y = top + header + decided;
   let shift = 0;
@@ -90,7 +100,7 @@ export function rowHeights(
     if (i === ends?.[1]) open(isDown ? 'outcome' : 'card');
     return row;
   });
-  return { top, header, decided, rows, ...strips, isTall, isFlat };
+  return { top, header, decided, rows, ...strips, isTall, isFlat, ends };
 }
 
 const repeat = (part: Part, times: number): readonly Part[] => Array<Part>(Math.max(0, times)).fill(part);

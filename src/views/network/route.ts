@@ -9,6 +9,7 @@ import {
   moved,
   type Point,
 } from '../geometry.ts';
+import type { Size } from '../size.ts';
 import type { NetworkLayout, NodePlace } from './layout.ts';
 
 /** Between a node and the end of a way, in px. */
@@ -42,8 +43,8 @@ function cost(points: readonly Point[], bend: number, obstacles: readonly Disc[]
   return depth * 4 + Math.abs(bend) * 0.12;
 }
 
-/** A path between two nodes, bent just enough to avoid obstacles. */
-function route(from: NodePlace, to: NodePlace, obstacles: readonly Disc[]): readonly Point[] {
+/** A path between two nodes, bent just enough to avoid obstacles without leaving the figure. */
+function route(from: NodePlace, to: NodePlace, obstacles: readonly Disc[], frame: Size): readonly Point[] {
   const way = direction(from.at, to.at);
   const [start, end] = [edgeOf(from, way) + CLEARANCE, edgeOf(to, way) + CLEARANCE];
   // On a short link, shrink both clearances proportionally.
@@ -51,7 +52,10 @@ function route(from: NodePlace, to: NodePlace, obstacles: readonly Disc[]): read
   const [a, b] = [moved(from.at, way, start * squeeze), moved(to.at, way, -end * squeeze)];
   if (cost([a, b], 0, obstacles) === 0) return [a, b];
   const ways = BENDS.map((bend) => bent(a, b, bend));
-  const costs = ways.map((points, i) => cost(points, BENDS[i]!, obstacles));
+  const leaves = ({ x, y }: Point): boolean => Math.min(x, y, frame.width - x, frame.height - y) < CLEARANCE;
+  const costs = ways.map((points, i) =>
+    i > 0 && points.some(leaves) ? Infinity : cost(points, BENDS[i]!, obstacles),
+  );
   return ways[costs.indexOf(Math.min(...costs))]!;
 }
 
@@ -75,6 +79,7 @@ export function wayBetween(layout: NetworkLayout, from: NodeId, to: NodeId): rea
           layout.places.get(from)!,
           layout.places.get(to)!,
           isLinked ? [] : obstaclesOf(layout, from, to),
+          layout,
         ));
   ways.set(`${from} ${to}`, way);
   return way;
