@@ -63,7 +63,7 @@ for (const place of ['raft-log-repair/lost?stop=beat-s1', 'raft-reading/cut?stop
     await page.setViewportSize({ width: 1024, height: 768 });
     await openLesson(page, place);
     await page.keyboard.press('h');
-    const logs = page.locator('.presentation .logs-tight').first();
+    const logs = page.locator('.presentation :is(.logs-tight, .logs-slender)').first();
     await expect(logs.locator('.pointer-next')).not.toHaveCount(0);
     const overhang = (panel: Element): number =>
       Math.max(

@@ -4,9 +4,8 @@ import type { Playhead } from '../../timeline/playhead.ts';
 import { useMarks } from '../marks.ts';
 import { sameShape } from '../memo.ts';
 import { useStanding } from '../motion.ts';
-import { lengthOf } from '../path.ts';
 import { type ArrowShape, FEW, wordings } from './arrow-shape.ts';
-import { type Footprint, nearestFree } from './placement.ts';
+import { type Footprint, nearestFree, overlaps } from './placement.ts';
 import {
   footprintsOf,
   type RestingArrow,
@@ -21,7 +20,7 @@ export interface FigureParts {
   readonly nodes: string;
   /** What else must stay uncovered. */
   readonly texts: string;
-  /** What is moved out of the way, in this order. */
+  /** What is moved out of the way, in this order. One with `data-optional` is hidden if it has no room. */
   readonly movable: readonly string[];
   /** What is drawn of a movable part that has no size of its own. */
   readonly pieces?: string;
@@ -90,17 +89,17 @@ function arrange(
   for (const { element, box } of movables) {
     const taken = [...fixed, ...shaftsOf(resting)];
     const free = nearestFree(box, [...taken, ...spared], frame) ?? nearestFree(box, taken, frame);
-    // Without room between the arrows, it keeps off the short ones alone. The others have room to give way.
-    const short = new Map(
-      [...resting].filter(([id]) => lengthOf(arrows.find((one) => one.id === id)!.way) < box.height),
-    );
-    const { x = 0, y = 0 } =
-      free ?? nearestFree(box, [...fixed, ...shaftsOf(short)], frame) ?? nearestFree(box, fixed, frame) ?? {};
-    element.style.translate = `${x}px ${y}px`;
+    const { x = 0, y = 0 } = free ?? nearestFree(box, fixed, frame) ?? {};
     const placed = { ...box, x: box.x + x, y: box.y + y };
+    // Without room between the arrows, they give way. If one cannot, an optional part is left out.
+    const yielded = free ? resting : restingArrows(arrows, time, [...texts, placed]);
+    const isLeftOut =
+      !free && 'optional' in element.dataset && shaftsOf(yielded).some((shaft) => overlaps(shaft, placed));
+    Object.assign(element.style, { translate: `${x}px ${y}px`, visibility: isLeftOut ? 'hidden' : '' });
+    if (isLeftOut) continue;
+    resting = yielded;
     fixed.push(placed);
     texts.push(placed);
-    if (!free) resting = restingArrows(arrows, time, texts);
   }
   const shafts = shaftsOf(resting);
   const sizeOf = (text: string) => ({

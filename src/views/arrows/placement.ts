@@ -5,6 +5,9 @@ import type { Size } from '../size.ts';
 /** A rectangle, given by its center. */
 export interface Footprint extends Point, Size {}
 
+export const overlaps = (a: Footprint, b: Footprint): boolean =>
+  Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
+
 const GAP = 2;
 
 /** The offsets along one axis at which a box stays put, or touches an obstacle or an edge. The best place is among them. */

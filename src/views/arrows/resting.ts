@@ -4,7 +4,7 @@ import { crossing, distance, distanceToSegment, moved, type Point } from '../geo
 import { lengthOf, type Pose, poseAt } from '../path.ts';
 import type { Size } from '../size.ts';
 import { type ArrowShape, SHORTEST } from './arrow-shape.ts';
-import { type Footprint, nearestFree } from './placement.ts';
+import { type Footprint, nearestFree, overlaps } from './placement.ts';
 
 export interface RestingArrow extends Pose {
   /** How many messages it stands for. The others are at the same place, with a count of 0. */
@@ -40,9 +40,6 @@ export function footprintsOf({ ends: [tail], heading, length }: RestingArrow): r
     height: 2 * HALF_WIDTH,
   }));
 }
-
-const overlaps = (a: Footprint, b: Footprint): boolean =>
-  Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
 
 const touches = ({ ends: [a, b] }: RestingArrow, { ends: [c, d] }: RestingArrow): boolean =>
   crossing(a, b, c, d) !== undefined ||

@@ -36,6 +36,7 @@ export function OverlayLabels(props: {
           <Moving
             as="p"
             key={loop.key}
+            data-optional
             className={`loop-words loop-words-${loop.tone}${loop.written ? ' loop-words-written' : layout.tight ? ' loop-words-tight' : ''}`}
             style={{
               borderStyle: loop.isDashed ? 'dashed' : undefined,
