@@ -21,7 +21,7 @@ export interface Marks {
   /** The ids of the panels that are a better main picture than the network. */
   readonly mainPanels?: readonly string[];
   /** The moments at which the step begins and ends. */
-  readonly step?: MomentSpan;
+  readonly step?: MomentSpan | undefined;
   /** The same for the stop. */
   readonly stop?: MomentSpan;
   /** The index of the event that the stop's sentence describes. Absent if the stop has no events. */

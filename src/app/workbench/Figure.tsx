@@ -213,7 +213,7 @@ export function Figure(props: FigureProps): ReactElement {
         ) : (
           <MainPanel {...panel} onSelect={select} instead={network} />
         )}
-        {!canSwitch && viewpointMenu}
+        {!canSwitch && main === 'stage' && viewpointMenu}
         <p className="figure-sentence" data-testid="sentence" hidden={quiet || isPresented}>
           {through !== undefined && event && isElsewhere(event, through)
             ? `${through} cannot observe this event.`

@@ -8,6 +8,8 @@ import { type PlannedFrame, lengthOf, lessonVideo, runVideo } from './frame-plan
 import { canEncode, type VideoFormat, type VideoOptions, FPS, renderVideo } from './video.ts';
 import { exportFailedMessage, savedMessage, save } from '../../shell/download.ts';
 import { Select } from '../../../ui/Select.tsx';
+import { NO_MARKS } from '../../../views/marks.ts';
+import { spansOf } from '../../stop/stop-marks.ts';
 import { figureCaption } from '../../course/open-lesson.ts';
 import { isWhatIf } from '../../../player/what-if.ts';
 
@@ -76,11 +78,21 @@ export function VideoSection({ player, beside, titles, lesson, name }: VideoSect
     if (!lesson) return { caption: document.title.replace(/ · Parley$/, '') };
     const step = lesson.lesson.steps[isByStep ? index : lesson.currentStop().step]!;
     const number = lesson.lesson.steps.indexOf(step) + 1;
+    const { stops } = lesson.playback;
+    const spans = spansOf(
+      stops.find((stop) => stop.step === number - 1)!,
+      stops,
+    );
+    // A video of a step has no sentence, so the whole step is its subject.
+    const marks = isByStep
+      ? { ...NO_MARKS, step: spans.step, beside: { step: spans.beside?.step } }
+      : undefined;
     const caption = figureCaption(number, step.fig ?? step.title);
     return {
       caption: `${lesson.lesson.title} · ${caption}`,
       show: step.show,
       focus: step.focus,
+      marks,
       viewpoint: step.viewpoint,
     };
   };
