@@ -99,7 +99,7 @@ export function Exchange(props: Props): ReactElement {
       className={`exchange${isDown ? '' : ' exchange-up'}`}
       style={{ '--width': `${shape.width}px` } as CSSProperties}
     >
-      <svg className="exchange-arrow" aria-hidden="true">
+      <svg className="exchange-arrow" width={shape.width} height={Math.max(y0, y1)} aria-hidden="true">
         {x0 === x1 && shape.to.isShown && (
           <rect
             x={shape.to.left - 1}
