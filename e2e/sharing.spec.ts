@@ -115,7 +115,7 @@ test('a moment is shared as a link, a QR code, an image and a video', async ({ p
   const drawn = await pixelsOf(page, asData(png.bytes, 'image/png'), shot.width);
   expect(differing(shot, drawn)).toBeLessThan(0.02);
   const svg = await saved(page, button(page, 'SVG'));
-  const vector = await pixelsOf(page, asData(svg.bytes, 'image/svg+xml'));
+  const vector = await pixelsOf(page, asData(svg.bytes, 'image/svg+xml'), shot.width);
   expect(differing(shot, vector)).toBeLessThan(0.02);
   expect(svg.bytes.toString()).not.toMatch(/<foreignObject|<script|https?:\/\/(?!www\.w3\.org)/);
 
