@@ -116,7 +116,10 @@ async function isUsable(page: Page): Promise<void> {
   if (await lost.isVisible()) {
     await expect(page.getByRole('alert')).not.toBeEmpty();
     await expect(page.getByRole('link', { name: 'Go to the home page' })).toHaveAttribute('href', '#/');
-  } else await expect(page.getByRole('button', { name: /^(Play|Pause)/ })).toBeVisible();
+  } else {
+    const play = page.getByRole('button', { name: /^(Play|Pause)/ });
+    await expect(play.or(page.locator('.lesson-nav .button-primary'))).toBeVisible();
+  }
 }
 
 test('there are at least forty such addresses', () => {

@@ -56,7 +56,9 @@ export function RunStrip({
                   width: percent((bands[i + 1]?.from ?? end) - from),
                 }}
               >
-                {protocol.epoch} {epoch}
+                <b>
+                  {protocol.epoch} {epoch}
+                </b>
               </span>
             ),
         )}

@@ -172,8 +172,8 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
         onPartition={page.handlers.onPartition}
         aside={
           <>
-            <Switch on={mirror} label="Same faults on both" onSwitch={(on) => pair.setMirror(on)} />
             <Button onClick={() => startOver()}>Reset</Button>
+            <Switch on={mirror} label="Same faults on both" onSwitch={(on) => pair.setMirror(on)} />
           </>
         }
       />

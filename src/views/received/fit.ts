@@ -15,6 +15,9 @@ const CHAR_WIDTH = 7.7;
 const CELL = 9;
 const NAMES = 40;
 const MARGINS = 16;
+/** With more columns than this, expandable cells and their derived values need this many px each. */
+const MANY = 5;
+const DEEP_CELL = 170;
 /** The bar of votes, px. */
 const BAR = 69;
 /** A cell with one letter, px. */
@@ -38,7 +41,8 @@ const wordsOf = (cell: ReceivedCellShape | undefined): readonly string[] =>
 
 /** The form for `width` px. Only words can be shortened to a letter: lists and numbers that do not fit get cards. */
 export function fitOf({ columns, rows }: ReceivedScene, width: number): Fit {
-  if (width >= TABLE) return 'table';
+  const isDeep = columns.length > MANY && rows.some(({ cells }) => cells.some((cell) => cell?.folds));
+  if (width >= (isDeep ? (columns.length + 1) * DEEP_CELL : TABLE)) return 'table';
   const words = rows
     .flatMap(({ cells, result }) => [...cells.flatMap(wordsOf), result?.text ?? ''])
     .filter((word) => word !== '');
