@@ -148,3 +148,30 @@ test('the More menu works with the keyboard', async ({ page }) => {
   await expect(opener).toBeFocused();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('The old leader restarts');
 });
+
+test('crashing the leader in a lesson plays the consequence at once', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openLesson(page, 'five-servers/two');
+  await node(page, 'S3').click();
+  await page.getByRole('button', { name: 'Crash' }).click();
+  await expect(page).toHaveURL(/crash\.S3/);
+  await page.getByRole('button', { name: 'Heal', exact: true }).click();
+  await node(page, 'S1').click();
+  await page.getByRole('button', { name: 'Crash' }).click();
+  await expect(
+    page.locator('.network [data-node][aria-label*=", leader, term"]:not([data-node=S1])'),
+  ).toBeVisible({ timeout: 120_000 });
+});
+
+test('the lab shows the lines that each step runs', async ({ page }) => {
+  await page.goto('./#/lab/raft/five');
+  await page.getByRole('button', { name: 'Tools' }).click();
+  await page.getByRole('menuitem', { name: 'Algorithm' }).click();
+  const lines = page.getByRole('region', { name: 'The lines that ran' });
+  await expect(async () => {
+    await page.getByRole('button', { name: 'Step', exact: true }).click();
+    await expect(lines.locator('[data-state=ran]').filter({ hasText: 'votedFor ← candidate' })).toBeVisible({
+      timeout: 2000,
+    });
+  }).toPass();
+});

@@ -262,6 +262,7 @@ test(
     await page.locator('.figure-stage [data-node="S1"]').focus();
     await page.keyboard.press('c');
     await expect(page.getByText('This is a what-if run.')).toBeVisible();
+    await page.getByRole('button', { name: 'Pause' }).click();
     const whatIf = await settled(page);
     expect(whatIf.nodes[0]).toContain('crashed');
     await page.reload();

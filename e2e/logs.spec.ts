@@ -42,8 +42,9 @@ test('a small projector shows all twelve indexes of Figure 7', async ({ page }) 
   await page.setViewportSize({ width: 1024, height: 768 });
   await openLesson(page, 'raft-six-followers/questions?stop=elect-s1');
   await page.keyboard.press('h');
-  const texts = page.locator('.presentation [data-entry^="S5 "] .cell-text');
+  const texts = page.locator('.presentation [data-entry^="S5 "]');
   await expect(texts).toHaveCount(12);
+  await expect(texts.last()).toBeInViewport({ ratio: 1 });
   expect(await texts.evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length)).toBe(
     0,
   );

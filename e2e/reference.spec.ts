@@ -65,8 +65,8 @@ test('the address holds the query as text, and Back returns to the results', asy
   await expect(field(page)).toHaveValue(query);
   await field(page).fill('raft AE.2');
   await page.keyboard.press('Enter');
-  await expect(page.locator('[aria-current=true]')).toContainText('AE.2');
-  await expect(page.locator('[aria-current=true]')).toBeInViewport();
+  await expect(page.locator('main [aria-current=true]')).toContainText('AE.2');
+  await expect(page.locator('main [aria-current=true]')).toBeInViewport();
 });
 
 test('a definition opens by keyboard without advancing the lesson', async ({ page }) => {
@@ -97,8 +97,8 @@ test.describe('on a phone', () => {
       await expect(page.getByRole('dialog')).toContainText(words);
       await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 1 });
       await page.getByRole('link', { name: 'Glossary' }).tap();
-      await expect(page.locator('[aria-current=true]')).toContainText(words);
-      await expect(page.locator('[aria-current=true]')).toBeInViewport();
+      await expect(page.locator('main [aria-current=true]')).toContainText(words);
+      await expect(page.locator('main [aria-current=true]')).toBeInViewport();
     }
   });
 });

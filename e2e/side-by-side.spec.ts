@@ -140,6 +140,7 @@ test('a lesson’s timeline draws the run that the step acts on, and can switch 
   page,
 }) => {
   await openLesson(page, 'vr-faster/alone?stop=tell-c1');
+  await page.getByRole('button', { name: 'Show timeline' }).click();
   const run = page.getByRole('combobox', { name: 'Run in the timeline' });
   const crashed = page.locator('.space-time-name-down');
   await expect(run).toHaveValue('right');

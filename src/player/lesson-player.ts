@@ -22,6 +22,8 @@ export interface LessonState {
   readonly running: boolean;
   /** In presentation mode, a what-if starts playing automatically, with timers running. */
   readonly live: boolean;
+  /** A crash or a partition does so elsewhere too. Actions on single messages wait for the next step. */
+  readonly playsFaults?: boolean;
 }
 
 export interface LessonPlayer {
@@ -249,7 +251,8 @@ export function playRecording(
     if (isAtEnd) for (const one of both) one.fork();
     const isDone = side.act(action);
     if (isAtEnd && !isDone) both[0].goTo(0, index);
-    if (isDone && state().live && isOff()) {
+    const isFault = ['crash', 'restart', 'cut', 'heal'].includes(action.kind);
+    if (isDone && isOff() && (state().live || (isFault && state().playsFaults))) {
       // Lessons pause timers for their script, but a what-if needs them to run.
       if (side.moment().world.held) side.act({ kind: 'hold', held: false });
       player.play();

@@ -2,6 +2,7 @@
 import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
 import type { Player } from '../../player/player.ts';
 import type { Moment } from '../../timeline/timeline.ts';
+import { lazyPart } from '../../ui/lazy.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { answers, keepsLogs } from '../../views/complete-view-model.ts';
 import { InspectorView } from '../../views/inspector/lazy.ts';
@@ -13,7 +14,9 @@ import { RuleCard } from '../workbench/RuleCard.tsx';
 import { TEXT_THROTTLE_MS, usePlayer, useStory } from '../workbench/hooks.ts';
 import { useKeptFocus } from '../checker/useKeptFocus.ts';
 
-export type LabPanel = 'story' | 'ask' | 'now' | 'card' | 'legend' | 'break';
+const RunningAlgorithm = lazyPart(async () => (await import('./RunningAlgorithm.tsx')).RunningAlgorithm);
+
+export type LabPanel = 'story' | 'ask' | 'now' | 'algorithm' | 'card' | 'legend' | 'break';
 
 export interface LabColumnProps {
   readonly player: Player;
@@ -84,6 +87,12 @@ export function LabColumn(props: LabColumnProps): ReactElement {
         </div>
       )}
       {panel === 'now' && <Now player={player} selection={selection} />}
+      {panel === 'algorithm' && (
+        <div className="lab-scroll">
+          <h1 className="visually-hidden">Algorithm</h1>
+          <RunningAlgorithm player={player} />
+        </div>
+      )}
       {panel === 'card' && (
         <div className="lab-scroll">
           <h1 className="visually-hidden">All rules</h1>

@@ -7,7 +7,7 @@ import { Button } from '../../ui/Button.tsx';
 import { Menu, MenuItem } from '../../ui/Menu.tsx';
 import type { PageState } from '../controls/usePage.ts';
 import { Header } from '../shell/Header.tsx';
-import { isCustom, type Lab } from './open-lab.ts';
+import { isCustom, type Lab, scenarioTitle } from './open-lab.ts';
 import { protocolGroups } from './protocol-groups.ts';
 import { ViolationStatus } from './ViolationStatus.tsx';
 import './lab-header.css';
@@ -58,11 +58,7 @@ export function LabHeader({
               ))}
             </div>
           </Menu>
-          <Menu
-            label={isCustom(lab) ? 'Custom setup' : scenario.title}
-            name="Scenario"
-            className="lab-pick lab-scenario"
-          >
+          <Menu label={scenarioTitle(lab)} name="Scenario" className="lab-pick lab-scenario">
             {protocol.scenarios.map((one) => (
               <MenuItem
                 key={one.id}

@@ -31,7 +31,7 @@ import { LabHeader } from './LabHeader.tsx';
 import { canContinue, pacedPlayer, showingConsequences } from './lab-player.ts';
 import { LabPresentation } from './LabPresentation.tsx';
 import { LabTools } from './LabTools.tsx';
-import { isCustom, type Lab } from './open-lab.ts';
+import { isCustom, type Lab, scenarioTitle } from './open-lab.ts';
 import { Progress } from './Progress.tsx';
 import { RunStrip } from './RunStrip.tsx';
 import { TryThis } from './TryThis.tsx';
@@ -108,7 +108,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
   const { presenting } = useStore(presentingStore);
   const [arranging, setArranging] = useState(lab.tool === 'setup');
   const [hasDiagram, setDiagram] = useState(false);
-  useTitle(`${isCustom(lab) ? 'Custom setup' : scenario.title} · ${protocol.title}`);
+  useTitle(`${scenarioTitle(lab)} · ${protocol.title}`);
   useEffect(() => {
     if (lab.opensRunning && !prefersReducedMotion() && canContinue(paced)) paced.play();
     return () => paced.close();
@@ -211,7 +211,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
                 isManual ? (
                   'Choose a message to deliver it, or a node to act on it.'
                 ) : (
-                  <FaultHint protocol={protocol} world={player.moment().world} />
+                  <FaultHint player={player} />
                 )
               }
             />

@@ -48,6 +48,7 @@ export function LabTools({
   return (
     <>
       <MenuItem onClick={() => onPanel('now')}>Current event and state</MenuItem>
+      {protocol.pseudocode && <MenuItem onClick={() => onPanel('algorithm')}>Algorithm</MenuItem>}
       <MenuItem onClick={() => onPanel('card')}>Rules</MenuItem>
       {stateModelOf(protocol) && <MenuItem onClick={() => onPanel('ask')}>Ask about this state</MenuItem>}
       <MenuItem onClick={() => onPanel('legend')}>Legend</MenuItem>

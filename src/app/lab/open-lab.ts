@@ -56,6 +56,9 @@ export function isCustom(lab: Lab): boolean {
   );
 }
 
+export const scenarioTitle = (lab: Lab): string =>
+  RECORDED_RUN in lab.options ? 'From a lesson' : isCustom(lab) ? 'Custom setup' : lab.scenario.title;
+
 /** The checker panel's mode and goal. */
 export interface CheckerSettings {
   readonly mode: CheckerMode;

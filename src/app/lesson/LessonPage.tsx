@@ -9,6 +9,7 @@ import { Button } from '../../ui/Button.tsx';
 import { MenuItem } from '../../ui/Menu.tsx';
 import { writeRoute } from '../../links/route.ts';
 import { LessonMenuItems } from '../controls/LessonMenuItems.tsx';
+import { useReducedMotion } from '../../ui/reduced-motion.ts';
 import { Header } from '../shell/Header.tsx';
 import { LessonColumn } from '../stop/LessonColumn.tsx';
 import { PropertyStatus } from '../workbench/lazy-figure-parts.ts';
@@ -60,6 +61,8 @@ export function LessonPage({
   useTitle(`${step.title} · ${lesson.title}`);
 
   useEffect(() => () => player.close(), [player]);
+  const playsFaults = !useReducedMotion();
+  useEffect(() => lessonPlayer.store.setState({ playsFaults }), [lessonPlayer, playsFaults]);
   // Answer storage is loaded lazily, because the first render does not need it.
   useEffect(() => {
     const kept = import('../course/answers.ts').then(({ keepAnswers }) => keepAnswers(lessonPlayer));
@@ -72,7 +75,8 @@ export function LessonPage({
   }, [route.step, lessonPlayer]);
 
   useEffect(() => {
-    if (state.playing) return undefined;
+    // A what-if may play for a long time, and its actions should survive a reload.
+    if (state.playing && !isOff) return undefined;
     const address = addressOf(lessonPlayer);
     if (!isOff && !isArchived(lesson.id)) noteProgress(lesson, here.step, address, isLast);
     return keepAddress(address);

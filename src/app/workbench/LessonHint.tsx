@@ -3,6 +3,7 @@ import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
+import { dragHint, pressNode } from './fault-hints.ts';
 import { timelineCommand, timelineStore, toggleTimeline } from './timeline-store.ts';
 
 interface LessonHintProps {
@@ -15,19 +16,13 @@ interface LessonHintProps {
 
 export function LessonHint({ player, isPicking, isFree }: LessonHintProps): ReactElement {
   const isShown = useStore(timelineStore);
-  const { viewModel, kinds } = player.protocol;
-  const noun =
-    viewModel.scenery === 'camp'
-      ? 'general'
-      : (['server', 'replica'].find((kind) => kind in kinds) ?? 'node');
   return (
     <>
       <span>
         {isPicking
-          ? `Click a ${noun} to answer.`
-          : isFree
-            ? 'Drag across the network to partition it.'
-            : `Click a ${noun} to crash it, and see what would happen instead.`}
+          ? `${pressNode(player)} to answer.`
+          : `${pressNode(player)} to crash it${isFree ? '' : ', and see what would happen instead'}.`}
+        {isFree && <span className="figure-drag-hint"> {dragHint(player)}</span>}
       </span>
       {!isFree && (
         <Button variant="quiet" size="small" onClick={toggleTimeline}>

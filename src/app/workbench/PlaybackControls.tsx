@@ -17,7 +17,7 @@ export interface PlaybackControlsProps {
   readonly onNextKeyEvent?: (() => void) | undefined;
   /** In a lesson, Home and End belong to its steps, and Next is the only primary button. */
   readonly kind: 'lab' | 'lesson';
-  readonly aside: ReactNode;
+  readonly aside?: ReactNode;
   /** Manual mode: disables playing and stepping past the end. */
   readonly manual?: boolean | undefined;
 }

@@ -1,5 +1,5 @@
 /**
- * The layout shared by lessons and the lab: figure, space-time diagram, playback controls and a side column.
+ * A lesson's layout: the figure and a side column, and on request the timeline and the playback controls.
  */
 import { type ReactElement, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
@@ -34,16 +34,12 @@ export interface WorkbenchProps {
   readonly titles?: readonly [left: string, right: string] | undefined;
   readonly header: ReactNode;
   readonly side: ReactNode;
-  /** Replaces the default space-time diagram. */
-  readonly diagram?: ReactNode;
   /** The figure's caption; empty for none. */
   readonly caption: string;
   readonly selection: Selection | undefined;
   readonly onSelect: (selection: Selection | undefined) => void;
   /** Pressing a node answers a question instead of selecting it. */
   readonly pickable?: Pickable | undefined;
-  /** Content for the right end of the playback bar. */
-  readonly aside?: ReactNode;
   /** The initial viewpoint. */
   readonly viewpoint?: NodeId | undefined;
   /** The panels to show, in order. Empty: the usual ones. Absent: all there are. */
@@ -52,8 +48,7 @@ export interface WorkbenchProps {
   readonly focus?: Picture | undefined;
   /** When this changes, the reader's choice of picture ends. */
   readonly switchScope?: string | undefined;
-  /** A line below the main picture. */
-  readonly hint?: ReactNode;
+  /** `lab` is a run without a lesson. */
   readonly kind: 'lab' | 'lesson';
   /** A question is open, so hide anything that reveals its answer. */
   readonly asking?: boolean | undefined;
@@ -65,8 +60,6 @@ export interface WorkbenchProps {
   readonly onPartition: () => void;
   /** Play or pause. */
   readonly onToggle: () => void;
-  /** Manual mode: only the user triggers events. */
-  readonly manual?: boolean | undefined;
 }
 
 /** The second figure's title: its protocol, plus the differences if both use the same one. */
@@ -89,12 +82,10 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     titles,
     header,
     side,
-    diagram,
     caption,
     selection,
     onSelect,
     pickable,
-    aside,
     show,
     viewpoint,
     kind,
@@ -103,7 +94,6 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     marks,
     onPartition,
     onToggle,
-    manual,
     switchScope = '',
   } = props;
   const pairChoice = usePictureChoice(props.focus, switchScope);
@@ -113,11 +103,9 @@ export function Workbench(props: WorkbenchProps): ReactElement {
   const hasControls = !narrated || isRequested || hasNotice;
   const hasTimeline = hasControls || show?.includes('space-time') === true;
   const isStatic = show?.some((panel) => panel.includes(':'));
-  const hint =
-    props.hint ??
-    (kind === 'lesson' && !isStatic && (
-      <LessonHint player={player} isPicking={pickable !== undefined} isFree={!narrated} />
-    ));
+  const hint = kind === 'lesson' && !isStatic && (
+    <LessonHint player={player} isPicking={pickable !== undefined} isFree={!narrated} />
+  );
   const [besideSelection, setBesideSelection] = useState<Selection>();
   const rightTitle = beside && (titles?.[1] ?? titleBeside(player, beside));
   const figures = (
@@ -170,11 +158,11 @@ export function Workbench(props: WorkbenchProps): ReactElement {
                 <PairedDiagram left={player} right={beside} />
               </MarksContext>
             ) : (
-              (diagram ?? <SpaceTimeDiagram player={player} />)
+              <SpaceTimeDiagram player={player} />
             )}
           </section>
         )}
-        {hasControls && <PlaybackControls {...{ player, kind, onToggle, onPartition, aside, manual }} />}
+        {hasControls && <PlaybackControls {...{ player, kind, onToggle, onPartition }} />}
       </main>
       <SelectionMenu
         withState={kind === 'lesson'}

@@ -140,7 +140,7 @@ export function CampView(props: CampViewProps): ReactElement {
               onDrop={takeAway}
             />
           ))}
-          {scene.bound && !isPresented && (
+          {scene.bound && !isPresented && !(scene.bound.holds && marks.hidesOtherProperties) && (
             <p
               className={scene.bound.holds ? 'camp-bound' : 'camp-bound camp-bound-broken'}
               style={boundPlace(layout)}

@@ -108,8 +108,8 @@ function cornerFor(
   return undefined;
 }
 
-/** One of a pair shows initials for up to seven generals if it is lower (on a projector) or narrower than this, in px. */
-const INITIALS = { height: 225, width: 250, generals: 7 } as const;
+/** One of a pair shows initials for up to seven generals if it is narrower than this, in px, and so does any projected camp of half the width. */
+const INITIALS = { projectedWidth: 360, width: 250, generals: 7 } as const;
 /** A projected figure lower than this (px) keeps its roads free of the city, the clock and banners. */
 const UNADORNED = 300;
 
@@ -126,7 +126,7 @@ export function campLayout(
 ): CampLayout {
   const isNarrow = !isPresented && compact && width < INITIALS.width;
   const layout =
-    (isNarrow || (isPresented && height < INITIALS.height)) && ids.length <= INITIALS.generals
+    (isNarrow || (isPresented && width < INITIALS.projectedWidth)) && ids.length <= INITIALS.generals
       ? withInitials(width, height, ids, isNarrow)
       : mostDetailed(width, height, ids, compact, isPresented);
   return {

@@ -363,6 +363,28 @@ export const marks = {
       <path {...ink.fanEnds} d="M44 18h0M36 31h0" />
     </Mark>
   ),
+  lifelines: (
+    <Mark>
+      <path {...ink.row} d="M2 6h60M2 30h60" />
+      <path {...ink.line} d="M6 6 28 30m-2-8 2 8-8-3" />
+      <path {...ink.line} d="M32 30 48 13" strokeDasharray="3 3" />
+    </Mark>
+  ),
+  outage: (
+    <Mark>
+      <path {...ink.row} d="M2 18h14M48 18h14" />
+      <path {...ink.row} d="M22 18h20" strokeDasharray="2 3" />
+      <path {...ink.cross} d="m11 13 10 10m0-10L11 23" />
+      <path {...ink.line} d="M44 13v10l8-5Z" />
+    </Mark>
+  ),
+  settled: (
+    <Mark>
+      <path {...ink.row} d="M2 18h60" />
+      <circle {...ink.loop} cx="32" cy="18" r="9" />
+      <path {...ink.ring} d="m28 18 3 3 5-6" />
+    </Mark>
+  ),
   seals: (
     <Mark>
       <circle {...ink.seal} cx="13" cy="18" r="8" />

@@ -187,6 +187,22 @@ function chapters(epoch: string): readonly Chapter[] {
       ],
     },
     {
+      title: 'Sequence diagram',
+      meanings: [
+        meaning(
+          'lifelines',
+          'An arrow',
+          'is a message between two lifelines. It is dashed while in flight, and ends in a cross if it was lost. Columns show order, not duration.',
+        ),
+        meaning('outage', 'A dotted lifeline', 'runs from a crash to the restart.'),
+        meaning(
+          'settled',
+          'A green check',
+          'marks a commit or a decision. A clock marks a timeout, and a red exclamation mark a violation.',
+        ),
+      ],
+    },
+    {
       title: 'Space-time diagram',
       meanings: [meaning('stroke', 'A line', describeStroke(epoch))],
     },

@@ -19,16 +19,11 @@ interface ArticleFigureProps {
   readonly title: string | undefined;
 }
 
-/** Acting on the nodes would change the run. The panels stay usable, because they scroll and have tabs. */
-function disableNetwork(picture: HTMLElement | null): void {
-  picture?.querySelector('.figure-stage')?.setAttribute('inert', '');
-}
-
 export function ArticleFigure({
   run,
   index,
   name,
-  step: { show, focus, viewpoint },
+  step: { show, focus = 'stage', viewpoint },
   marks,
   title,
 }: ArticleFigureProps): ReactElement {
@@ -37,9 +32,14 @@ export function ArticleFigure({
     player.seekIndex(index);
   }, [player, index]);
   useEffect(() => () => player.close(), [player]);
+  // Acting on the nodes would change the run. Tables stay usable, because they scroll and have tabs.
+  const disableNodes = (picture: HTMLElement | null): void =>
+    void picture
+      ?.querySelector('.figure-stage')
+      ?.toggleAttribute('inert', focus === 'stage' || focus === 'sequence');
   const said = useStory(player)?.happened ?? 'The initial state.';
   return (
-    <div className="article-picture" ref={disableNetwork}>
+    <div className="article-picture" ref={disableNodes}>
       <p className="unseen">{said}</p>
       <MarksContext value={marks}>
         <Figure
