@@ -257,7 +257,7 @@ test(
   'a what-if survives a reload, and R returns to the lesson',
   { tag: '@smoke' },
   async ({ open: page }) => {
-    await openLesson(page, 'raft-log-repair/agreed');
+    await openLesson(page, 'five-servers/two');
     const script = await settled(page);
     await page.locator('.figure-stage [data-node="S1"]').focus();
     await page.keyboard.press('c');

@@ -542,3 +542,25 @@ test('the presenter view gives its room to the notes', async ({ page }) => {
   await page.keyboard.press('1');
   await expect(page.getByRole('region', { name: 'Show of hands' })).toContainText('1 vote counted');
 });
+
+test('a menu offers the presenter’s tools, and the arrow keys turn pages after a click on a node', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await present(page, 'pbft-three-phases/quorum', true);
+  await page.getByRole('button', { name: 'Presenter tools' }).click();
+  await expect(page.getByRole('menuitem')).toContainText([
+    'Presenter view',
+    'Switch the picture',
+    'Keyboard shortcuts',
+  ]);
+  await page.getByRole('menuitem', { name: 'Switch the picture' }).click();
+  await expect(page.locator('.presentation-screen .logs')).toBeVisible();
+  await page.keyboard.press('y');
+  await spot(page, 'S1').click();
+  await page.getByRole('button', { name: 'Crash' }).click();
+  await page.keyboard.press('r');
+  await expect(spot(page, 'S1')).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await expect(page.locator('.presentation-why')).toBeVisible();
+});

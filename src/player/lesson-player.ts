@@ -22,8 +22,8 @@ export interface LessonState {
   readonly running: boolean;
   /** In presentation mode, a what-if starts playing automatically, with timers running. */
   readonly live: boolean;
-  /** A crash or a partition does so elsewhere too. Actions on single messages wait for the next step. */
-  readonly playsFaults?: boolean;
+  /** What a crash or a partition does elsewhere: it lets the timers run, or it also plays. By default, neither. */
+  readonly onFault?: 'runTimers' | 'play';
 }
 
 export interface LessonPlayer {
@@ -252,10 +252,11 @@ export function playRecording(
     const isDone = side.act(action);
     if (isAtEnd && !isDone) both[0].goTo(0, index);
     const isFault = ['crash', 'restart', 'cut', 'heal'].includes(action.kind);
-    if (isDone && isOff() && (state().live || (isFault && state().playsFaults))) {
+    const response = state().live ? 'play' : isFault && state().onFault;
+    if (isDone && isOff() && response) {
       // Lessons pause timers for their script, but a what-if needs them to run.
       if (side.moment().world.held) side.act({ kind: 'hold', held: false });
-      player.play();
+      if (response === 'play') player.play();
     }
     return isDone;
   }

@@ -8,6 +8,7 @@ import { findInFlight, type NodeId } from '../engine/world.ts';
 import type { Playhead } from '../timeline/playhead.ts';
 import type { Moment } from '../timeline/timeline.ts';
 import type { Selection } from './selection.ts';
+import { wasPointedAt } from './pointed-node.ts';
 import { useStableCallback } from './memo.ts';
 
 /** The nodes that are options of the open question, and the handler that answers it. */
@@ -74,7 +75,7 @@ export function useNetworkInput(
     const step = WALK[event.key];
     const at =
       event.key === 'Home' ? 0 : event.key === 'End' ? order.length - 1 : step && order.indexOf(id) + step;
-    if (at === undefined) return;
+    if (at === undefined || wasPointedAt(event.currentTarget)) return;
     event.preventDefault();
     event.stopPropagation();
     const next = order[(at + order.length) % order.length];

@@ -9,7 +9,7 @@ import { Button } from '../../ui/Button.tsx';
 import { MenuItem } from '../../ui/Menu.tsx';
 import { writeRoute } from '../../links/route.ts';
 import { LessonMenuItems } from '../controls/LessonMenuItems.tsx';
-import { useReducedMotion } from '../../ui/reduced-motion.ts';
+import { usePlayedFaults } from '../stop/usePlayedFaults.ts';
 import { Header } from '../shell/Header.tsx';
 import { LessonColumn } from '../stop/LessonColumn.tsx';
 import { PropertyStatus } from '../workbench/lazy-figure-parts.ts';
@@ -61,8 +61,7 @@ export function LessonPage({
   useTitle(`${step.title} · ${lesson.title}`);
 
   useEffect(() => () => player.close(), [player]);
-  const playsFaults = !useReducedMotion();
-  useEffect(() => lessonPlayer.store.setState({ playsFaults }), [lessonPlayer, playsFaults]);
+  usePlayedFaults(lessonPlayer);
   // Answer storage is loaded lazily, because the first render does not need it.
   useEffect(() => {
     const kept = import('../course/answers.ts').then(({ keepAnswers }) => keepAnswers(lessonPlayer));

@@ -13,6 +13,7 @@ import { LessonMenuItems } from '../controls/LessonMenuItems.tsx';
 import { usePage } from '../controls/usePage.ts';
 import { Workbench } from '../workbench/Workbench.tsx';
 import type { LoadedProblem } from './load-problem.ts';
+import { usePlayedFaults } from '../stop/usePlayedFaults.ts';
 import { useStopView } from '../stop/useStopView.ts';
 
 /** Sharing and presenting need a lesson's address, which a solution does not have. */
@@ -29,6 +30,7 @@ export function SolutionPage({
   // The problem was posed as a table, so a phone prefers the panel that the text is about.
   const { show, marks, isWhatIf } = useStopView(lessonPlayer, { hasOnePicture: true });
   const page = usePage(player);
+  usePlayedFaults(lessonPlayer);
   useTitle(`Solution · ${problem.title}`);
   useEffect(() => () => player.close(), [player]);
   const onNext = (): void => {

@@ -2,13 +2,13 @@
 import { type ReactElement, use, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
-import { IconButton } from '../../ui/Button.tsx';
 import { Toast, Toasts } from '../../ui/Notice.tsx';
 import type { Selection } from '../../views/selection.ts';
 import { useStableCallback } from '../../views/memo.ts';
 import { presentingStore, watchFullscreen, present } from '../shell/presenting.ts';
 import { readRoute, writeRoute } from '../../links/route.ts';
 import { noteSeen } from '../share/handout/lecture-record.ts';
+import { PresentationToolbar } from './PresentationToolbar.tsx';
 import { PresentationScreen } from './PresentationScreen.tsx';
 import { PhoneVotingContext } from './phone-voting.ts';
 import { Palette } from './Palette.tsx';
@@ -172,17 +172,7 @@ export function PresentationLayer(props: PresentationLayerProps): ReactElement {
             onPoint={onPoint}
             isOriginal
           />
-          {!isIdle && (
-            <div className="presentation-leave">
-              <IconButton
-                icon="close"
-                name="Exit presentation mode"
-                kbd="Esc"
-                size="large"
-                onClick={() => present(false)}
-              />
-            </div>
-          )}
+          <PresentationToolbar />
         </div>
       )}
       {isFinding && <Palette onClose={() => setFinding(false)} />}

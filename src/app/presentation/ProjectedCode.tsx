@@ -2,9 +2,14 @@
 import type { ReactElement } from 'react';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import { excerptOf } from '../../views/pseudocode/excerpt.ts';
+import type { TracedLine } from '../../views/pseudocode/trace.ts';
 import { useStopTrace } from '../stop/useStopTrace.ts';
 
 const MAX_LINES = 3;
+
+/** A line that is switched off says the most, then a condition, then one with values. */
+const interestOf = ({ disabled, condition, values }: TracedLine): number =>
+  disabled !== '' ? 3 : values === '' ? 0 : condition ? 2 : 1;
 
 interface ProjectedCodeProps {
   readonly lessonPlayer: LessonPlayer;
@@ -14,15 +19,13 @@ interface ProjectedCodeProps {
 
 export function ProjectedCode({ lessonPlayer, instead }: ProjectedCodeProps): ReactElement {
   const trace = useStopTrace(lessonPlayer, { isProjected: true });
-  const lines =
-    trace &&
-    excerptOf(trace)
-      .at(-1)!
-      .lines.filter(({ state }) => state === 'ran');
-  if (!lines?.length) return instead;
-  // Lines with values say the most.
+  const lines = (trace ? excerptOf(trace) : []).flatMap((procedure) =>
+    procedure.lines.filter(({ state, disabled }) => state === 'ran' || disabled !== ''),
+  );
+  if (lines.length === 0) return instead;
   const kept = lines
-    .toSorted((a, b) => Number(b.values !== '') - Number(a.values !== ''))
+    .toReversed()
+    .toSorted((a, b) => interestOf(b) - interestOf(a))
     .slice(0, MAX_LINES);
   return (
     <div className="presentation-code">

@@ -6,6 +6,7 @@ import { type ReactElement, type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
 import type { Step } from '../../lesson/lesson.ts';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
+import { stopView } from '../../player/stop-view.ts';
 import { MarksContext, NO_MARKS } from '../../views/marks.ts';
 import type { Selection } from '../../views/selection.ts';
 import { InlineText, ProseView } from '../stop/ProseView.tsx';
@@ -59,7 +60,12 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
   const { lesson, player, beside } = lessonPlayer;
   const { stopIndex } = useStore(lessonPlayer.store);
   const view = useStopView(lessonPlayer, { isProjected: true });
-  const { step, text, question, hidden, marks, isMoving } = view;
+  const { step, question, hidden, marks, isMoving } = view;
+  // While an answer plays without a sentence of its own, the one that led to the question stays.
+  const text =
+    view.text.length === 0 && question?.state === 'pending' && stopIndex > 0
+      ? stopView(lesson, lessonPlayer.playback.stops, { index: stopIndex - 1 }).text
+      : view.text;
   const show = use(SequenceContext)?.panels ?? view.show;
   const main = projectedPicture(view, useStore(presentation).picture);
   // Each figure of a wide pair names its own violation in its title.

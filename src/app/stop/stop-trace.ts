@@ -2,7 +2,6 @@
 import { plain, plainProse } from '../../lesson/lesson.ts';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import type { StopView } from '../../player/stop-view.ts';
-import { nodesIn } from '../../views/marks.ts';
 import { traceIn } from '../../views/pseudocode/excerpt.ts';
 import type { CodeTrace } from '../../views/pseudocode/trace.ts';
 
@@ -16,11 +15,8 @@ export function stopTrace(lessonPlayer: LessonPlayer, view: StopView, index: num
   const stop = lessonPlayer.currentStop();
   if (view.isWhatIf || index !== stop.to)
     return traceIn(player.protocol, branch, { from: Math.max(0, index - 1), to: index });
-  const words = plainProse(view.lead) || plain(view.question?.prediction.why ?? []);
-  return traceIn(
-    player.protocol,
-    branch,
-    stop,
-    nodesIn(words, branch.moments[index]!.world.setup.cluster.ids),
-  );
+  const { lead, question } = view;
+  if (lead.length > 0 || !question) return traceIn(player.protocol, branch, stop, plainProse(lead));
+  const { why, question: asked } = question.prediction;
+  return traceIn(player.protocol, branch, stop, `${plain(why)} ${plain(asked)}`, 'outcome');
 }

@@ -142,7 +142,7 @@ function CommonRow({ row, first, longest }: CommonProps): ReactElement {
       </th>
       {row.cells.map((cell, i) => (
         <td className="place" key={first + i}>
-          {i === 0 && <span className="row-hidden">hidden</span>}
+          {i === 0 && <span className="row-hidden">hidden for now</span>}
           {i === free && hasCaption && (
             <span className="row-caption" aria-hidden="true">
               {row.word}

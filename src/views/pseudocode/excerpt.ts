@@ -1,8 +1,8 @@
 /** Chooses the event whose code illustrates a stretch of a run, and the procedures to show for it. */
 import type { Protocol } from '../../engine/protocol.ts';
-import { type NodeId, nodeOf } from '../../engine/world.ts';
+import { nodeOf } from '../../engine/world.ts';
 import { type Branch, eventAt } from '../../timeline/timeline.ts';
-import type { MomentSpan } from '../marks.ts';
+import { type MomentSpan, nodesIn } from '../marks.ts';
 import { type CodeTrace, type TracedProcedure, traceOf } from './trace.ts';
 
 /** How many events are looked at, counted from the end. */
@@ -15,6 +15,8 @@ interface Candidate {
   readonly trace: CodeTrace;
   /** The headers of the procedures that ran, except for housekeeping. */
   readonly headers: readonly string[];
+  /** The type of the message that was received. */
+  readonly type: string | undefined;
   /** It changed the node's state, or refused something. */
   readonly matters: boolean;
 }
@@ -29,36 +31,46 @@ function candidateAt(protocol: Protocol, branch: Branch, index: number): readonl
   );
   const hasRefused = event.fired.some(({ notes }) => notes.some(({ what }) => what === 'refused'));
   const hasChanged = before.state !== after.state || before.heard !== after.heard;
-  return [{ trace, headers, matters: headers.length > 0 && (hasChanged || hasRefused) }];
+  return [
+    {
+      trace,
+      headers,
+      type: event.message?.body.type,
+      matters: headers.length > 0 && (hasChanged || hasRefused),
+    },
+  ];
 }
 
 const linesRun = ({ trace }: Candidate): number =>
   excerptOf(trace).flatMap(({ lines }) => lines.filter(({ state }) => state === 'ran')).length;
 
 /**
- * A sentence begins with its cause, so this is the first thing that the first of `nodes` did in `span`. Without one, it
- * is the last thing that any node did. If that procedure ran several times, as in counting votes, it is the time that
- * got furthest. Undefined if no code ran.
+ * The code that `words` are about: what the first node that they name did in `span`, preferably on a message that they
+ * name too. A sentence begins with its cause, so that is the node's first event; an `outcome` is its last. If the
+ * procedure ran several times, as in counting votes, it is the time that got furthest. If they name no node that did
+ * anything, it is the last event that matters. Undefined if no code ran.
  */
 export function traceIn(
   protocol: Protocol,
   branch: Branch,
   { from, to }: MomentSpan,
-  nodes: readonly NodeId[] = [],
+  words = '',
+  subject: 'cause' | 'outcome' = 'cause',
 ): CodeTrace | undefined {
   const all = branch.moments
     .slice(Math.max(from, to - MAX_EVENTS) + 1, to + 1)
     .flatMap(({ index }) => candidateAt(protocol, branch, index));
-  const firstOf = (some: readonly Candidate[]): Candidate | undefined =>
-    nodes.flatMap((id) => some.find(({ trace }) => trace.node === id) ?? [])[0];
-  const named = firstOf(all.filter(({ matters }) => matters));
-  const chosen = named ?? all.findLast(({ matters }) => matters) ?? firstOf(all) ?? all.at(-1);
-  if (!chosen) return undefined;
-  return all
-    .filter(
-      ({ trace, headers }) =>
-        (!named || trace.node === named.trace.node) && headers.includes(chosen.headers.at(-1)!),
-    )
+  const nodes = nodesIn(words, branch.moments[to]!.world.setup.cluster.ids);
+  const ofNamedNode = (some: readonly Candidate[]): readonly Candidate[] =>
+    nodes.map((id) => some.filter(({ trace }) => trace.node === id)).find(({ length }) => length > 0) ?? [];
+  const own = ofNamedNode(all.filter(({ matters }) => matters));
+  const named = own.filter(
+    ({ type }) => type !== undefined && words.toLowerCase().includes(type.toLowerCase()),
+  );
+  const chosen = (named.length > 0 ? named : own).at(subject === 'cause' ? 0 : -1);
+  if (!chosen) return (all.findLast(({ matters }) => matters) ?? ofNamedNode(all)[0] ?? all.at(-1))?.trace;
+  return own
+    .filter(({ headers }) => headers.includes(chosen.headers.at(-1)!))
     .reduce((best, other) => (linesRun(other) > linesRun(best) ? other : best), chosen).trace;
 }
 

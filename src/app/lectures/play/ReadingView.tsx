@@ -22,6 +22,7 @@ import type { LecturePlayer } from './lecture-player.ts';
 import { LectureProgress } from './LectureProgress.tsx';
 import { LectureSummary } from './LectureSummary.tsx';
 import { ItemNavigation } from './ItemNavigation.tsx';
+import { usePlayedFaults } from '../../stop/usePlayedFaults.ts';
 import { useStopView } from '../../stop/useStopView.ts';
 
 interface ReadingViewProps {
@@ -152,6 +153,7 @@ export function FigureItem({ player, page, header, progress, onNext }: ItemProps
   const { lessonPlayer, current, index, detour } = useStore(player.store);
   const { step, item } = current;
   const source = useMemo(() => inSourceLesson(lessonPlayer, current), [lessonPlayer, current]);
+  usePlayedFaults(lessonPlayer);
   const { focus, marks, pickable, hidden, isWhatIf } = useStopView(lessonPlayer);
   return (
     <Workbench

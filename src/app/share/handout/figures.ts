@@ -11,6 +11,7 @@ import { pictureOf } from '../image/image.ts';
 import type { Seen } from './lecture-record.ts';
 import { isOwn } from '../../../lesson/ids/id.ts';
 import { loadLesson } from '../../course/load-lesson.ts';
+import { NETWORK_ALONE } from '../../workbench/Figure.tsx';
 import { figureMarks } from '../../stop/stop-marks.ts';
 import { currentStopView } from '../../../player/stop-view.ts';
 
@@ -26,6 +27,8 @@ export interface Drawing {
 /** Render sizes in px, for one figure and for two side by side. */
 const ALONE = [620, 520] as const;
 const BOTH = [960, 560] as const;
+/** A sequence diagram or a table is drawn alone and this much smaller, so that its text is large enough in print. */
+const SINGLE_PICTURE = 0.68;
 
 /** Draws a lesson's figures one by one. */
 export interface FigureRenderer {
@@ -43,11 +46,14 @@ async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> 
   const view = currentStopView(from);
   const { step, show, focus, hidden } = view;
   const [width, height] = sizeFor(lesson);
+  const isAlone = focus !== undefined && focus !== 'stage';
+  const scale = isAlone ? SINGLE_PICTURE : 1;
+  Object.assign(offscreen.element.style, { width: `${width * scale}px`, height: `${height * scale}px` });
   const scene: OffscreenScene = {
     player,
     beside: from.beside,
     titles: lesson.beside?.titles,
-    show,
+    show: isAlone ? NETWORK_ALONE : show,
     focus,
     marks: figureMarks(view, from),
     viewpoint: step.viewpoint,

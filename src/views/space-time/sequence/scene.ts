@@ -98,7 +98,7 @@ function linesOf(
   return header - top < 2 * lineHeight ? [clipped(title, width, fontSize)] : twoLines(title, width, fontSize);
 }
 
-/** The column with most of the stop's messages, or else that of the latest event. */
+/** The last column with a large share of the stop's messages, or else that of the latest event. */
 function currentColumn(newest: GridBand | undefined, arrows: readonly SequenceArrow[]): number | undefined {
   const latest = Math.max(...arrows.map(({ touched }) => touched));
   if (newest?.kind === 'fault' && newest.since >= latest) return newest.first;
@@ -108,7 +108,8 @@ function currentColumn(newest: GridBand | undefined, arrows: readonly SequenceAr
   );
   const counts = new Map<number, number>();
   for (const column of columns) counts.set(column, (counts.get(column) ?? 0) + 1);
-  return [...counts].sort((a, b) => b[1] - a[1] || b[0] - a[0])[0]?.[0];
+  const most = Math.max(...counts.values());
+  return [...counts].filter(([, count]) => 2 * count > most).sort((a, b) => b[0] - a[0])[0]?.[0];
 }
 
 function bandsOf(
