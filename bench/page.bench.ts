@@ -1,13 +1,20 @@
-/** Rendering cost of the built site during playback. `npm run size` measures its download size. */
+/** Rendering cost of the built site during playback and seeks. `npm run size` measures its download size. */
 import { existsSync } from 'node:fs';
 import { type Browser, type CDPSession, chromium, type Page } from '@playwright/test';
 import { preview, type PreviewServer } from 'vite';
 import { findChromium } from '../tools/browser/chromium.mjs';
-import { type Figure, report } from './measure.ts';
+import { countFrames } from './frames.ts';
+import { type Figure, median, report } from './measure.ts';
 
-const PLAYED_MS = 10_000;
+/** Long enough for several requests of the workload, whose phases differ in cost. */
+const PLAYED_MS = 15_000;
 /** Warm-up time, long enough to elect a leader. */
 const SETTLING_MS = 8000;
+/** Loading is over when no request has been made for this long. */
+const QUIET_MS = 1500;
+const SEEKS = 30;
+/** Lets the animations of one seek end before the next. */
+const BETWEEN_SEEKS_MS = 350;
 const WINDOW = { width: 1280, height: 800 };
 
 /** The folder or URL of a RaftScope checkout with submodules, to measure for comparison. */
@@ -18,14 +25,21 @@ interface Program {
   readonly address: string;
   /** Starts playback. */
   start(page: Page): Promise<unknown>;
+  /** Whether to measure seeks after playback. */
+  readonly seeks?: boolean;
 }
 
 interface Playing {
   /** Includes frames drawn by the compositor alone. */
   readonly framesPerSecond: number;
+  readonly droppedPerSecond: number;
+  /** The ms of each second in which playback held every animation still. */
+  readonly restPerSecond: number;
   /** Milliseconds per frame: all threads, the main thread, and its breakdown. */
   readonly perFrame: Readonly<Record<'processor' | 'main' | 'script' | 'layout' | 'style', number>>;
   readonly commitsPerSecond: number;
+  /** The main thread's ms for each seek. */
+  readonly seeks: readonly number[];
 }
 
 interface Timings {
@@ -40,25 +54,6 @@ async function timings(session: CDPSession): Promise<Timings> {
   return Object.fromEntries(metrics.map(({ name, value }) => [name, value])) as unknown as Timings;
 }
 
-/** Counts frames by tracing, which does not cause any. The returned function stops and gives the count. */
-async function countFrames(browser: Browser): Promise<() => Promise<number>> {
-  const session = await browser.newBrowserCDPSession();
-  let frames = 0;
-  session.on('Tracing.dataCollected', ({ value }) => {
-    frames += value.filter((event) => 'name' in event && event.name === 'DirectRenderer::DrawFrame').length;
-  });
-  await session.send('Tracing.start', { traceConfig: { includedCategories: ['viz'] } });
-  return async () => {
-    const complete = new Promise((done) => {
-      session.once('Tracing.tracingComplete', done);
-    });
-    await session.send('Tracing.end');
-    await complete;
-    await session.detach();
-    return frames;
-  };
-}
-
 /** CPU seconds of the renderer and GPU processes. */
 async function processorSeconds(browser: Browser): Promise<number> {
   const session = await browser.newBrowserCDPSession();
@@ -67,6 +62,45 @@ async function processorSeconds(browser: Browser): Promise<number> {
   return processInfo
     .filter(({ type }) => type === 'renderer' || type === 'GPU')
     .reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+}
+
+/** Adds up in `restedMs` the time from a pause of the page's animations to their next start, without causing frames. */
+const WATCH_RESTS = `{
+  let since;
+  globalThis.restedMs = 0;
+  const { pause } = Animation.prototype;
+  const startTime = Object.getOwnPropertyDescriptor(Animation.prototype, 'startTime');
+  Animation.prototype.pause = function () {
+    since ??= performance.now();
+    pause.call(this);
+  };
+  Object.defineProperty(Animation.prototype, 'startTime', {
+    ...startTime,
+    set(time) {
+      if (since !== undefined) restedMs += performance.now() - since;
+      since = undefined;
+      startTime.set.call(this, time);
+    },
+  });
+}`;
+
+/** Steps back on the lab's time slider, and measures the main thread from each key press to the rendered frame. */
+async function seek(page: Page, session: CDPSession): Promise<readonly number[]> {
+  // Focusing the slider pauses the run.
+  await page.getByRole('slider', { name: 'Time', exact: true }).focus();
+  const times: number[] = [];
+  for (let i = 0; i < SEEKS; i++) {
+    await page.waitForTimeout(BETWEEN_SEEKS_MS);
+    const before = await timings(session);
+    await page.keyboard.down('ArrowLeft');
+    await session.send('Runtime.evaluate', {
+      expression: 'new Promise((done) => requestAnimationFrame(() => setTimeout(done)))',
+      awaitPromise: true,
+    });
+    times.push(((await timings(session)).TaskDuration - before.TaskDuration) * 1000);
+    await page.keyboard.up('ArrowLeft');
+  }
+  return times;
 }
 
 /** Measures playback, with the main thread throttled by the factor `slower`. */
@@ -99,27 +133,37 @@ async function play(browser: Browser, program: Program, slower: number): Promise
         (globalThis as unknown as { __REACT_DEVTOOLS_GLOBAL_HOOK__: { commits: number } })
           .__REACT_DEVTOOLS_GLOBAL_HOOK__.commits,
     );
+  await page.addInitScript(WATCH_RESTS);
+  let requestedAt = 0;
+  page.on('request', () => (requestedAt = performance.now()));
   await page.goto(program.address);
   await program.start(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: slower });
   await page.waitForTimeout(SETTLING_MS);
+  // Without a service worker the site loads all its parts once, which is not a cost of playback.
+  while (performance.now() - requestedAt < QUIET_MS) await page.waitForTimeout(QUIET_MS / 3);
   const now = async () => ({
     timings: await timings(session),
     processor: await processorSeconds(browser),
     commits: await commits(),
+    restedMs: await page.evaluate<number>('restedMs'),
     at: performance.now(),
   });
   const endOfFrames = await countFrames(browser);
   const before = await now();
   await page.waitForTimeout(PLAYED_MS);
   const after = await now();
-  const frames = await endOfFrames();
+  const { drawn: frames, dropped } = await endOfFrames();
+  const seeks = program.seeks ? await seek(page, session) : [];
   await page.close();
   const each = (name: keyof Timings): number =>
     ((after.timings[name] - before.timings[name]) * 1000) / frames;
   const seconds = (after.at - before.at) / 1000;
   return {
     framesPerSecond: frames / seconds,
+    droppedPerSecond: dropped / seconds,
+    restPerSecond: (after.restedMs - before.restedMs) / seconds,
+    seeks,
     commitsPerSecond: (after.commits - before.commits) / seconds,
     perFrame: {
       processor: ((after.processor - before.processor) * 1000) / frames,
@@ -156,9 +200,23 @@ const browser = await chromium.launch({
 });
 try {
   const address = await serve('dist');
-  const lab: Program = {
-    address: `${address}#/lab/raft/five`,
-    start: (page) => page.getByRole('button', { name: 'Pause' }).waitFor(),
+  const lab = (scenario: string, picture: string): Program => ({
+    address: `${address}#/lab/${scenario}`,
+    async start(page) {
+      await page.getByRole('button', { name: 'Pause' }).waitFor();
+      await page.getByRole('button', { name: picture, exact: true }).click();
+    },
+  });
+  const raft = lab('raft/five', 'Network');
+  /** If frames are missing only because nothing moves, this draws all of them. */
+  const control: Program = {
+    ...raft,
+    async start(page) {
+      await raft.start(page);
+      await page.locator('.lab-present').evaluate((element) => {
+        element.animate({ transform: ['none', 'rotate(1turn)'] }, { duration: 2000, iterations: Infinity });
+      });
+    },
   };
   const raftScope: Program | undefined = RAFTSCOPE
     ? {
@@ -167,26 +225,47 @@ try {
       }
     : undefined;
   const figures: Figure[] = [];
-  for (const slower of [1, 4]) {
-    const ours = await play(browser, lab, slower);
-    const theirs = raftScope && (await play(browser, raftScope, slower));
+  const measure = async (title: string, program: Program, slower: number, peer?: Program): Promise<void> => {
+    const ours = await play(browser, program, slower);
+    const theirs = peer && (await play(browser, peer, slower));
     const figure = (name: string, unit: string, of: (playing: Playing) => number, most?: number): void => {
       figures.push({
-        figure: slower === 1 ? name : `${name}, ${slower}× slower`,
+        figure: name,
         ours: of(ours),
         unit,
         ...(most !== undefined && { target: { is: 'at most', number: most } }),
-        ...(theirs && { peers: `RaftScope ${of(theirs).toFixed(2)}` }),
+        ...(theirs && Number.isFinite(of(theirs)) && { peers: `RaftScope ${of(theirs).toFixed(2)}` }),
       });
     };
-    figure('frames per second', 'fps', ({ framesPerSecond }) => framesPerSecond);
-    figure('main thread per frame', 'ms', ({ perFrame }) => perFrame.main, slower === 1 ? 2 : undefined);
-    figure('  script', 'ms', ({ perFrame }) => perFrame.script);
-    figure('  layout', 'ms', ({ perFrame }) => perFrame.layout);
-    figure('  style', 'ms', ({ perFrame }) => perFrame.style);
-    figure('all threads per frame', 'ms', ({ perFrame }) => perFrame.processor);
-    figure('React commits per second', '', ({ commitsPerSecond }) => commitsPerSecond);
-  }
+    figure(
+      `${title}: main thread per frame`,
+      'ms',
+      ({ perFrame }) => perFrame.main,
+      slower === 1 ? 2 : undefined,
+    );
+    figure('    script', 'ms', ({ perFrame }) => perFrame.script);
+    figure('    layout', 'ms', ({ perFrame }) => perFrame.layout);
+    figure('    style', 'ms', ({ perFrame }) => perFrame.style);
+    figure('  all threads per frame', 'ms', ({ perFrame }) => perFrame.processor);
+    figure('  React commits per second', '', ({ commitsPerSecond }) => commitsPerSecond);
+    figure('  frames drawn', 'fps', ({ framesPerSecond }) => framesPerSecond);
+    figure('  frames dropped', 'fps', ({ droppedPerSecond }) => droppedPerSecond);
+    figure('  frames in which playback rests', 'fps', ({ restPerSecond }) => (restPerSecond * 60) / 1000);
+    if (!program.seeks) return;
+    figure('  median seek', 'ms', ({ seeks }) => median(seeks));
+    figure('  slowest seek', 'ms', ({ seeks }) => Math.max(...seeks), 16);
+  };
+  await measure('Raft, network', { ...raft, seeks: true }, 1, raftScope);
+  const { framesPerSecond } = await play(browser, control, 1);
+  figures.push({
+    figure: '  frames drawn if a button spins all the time',
+    ours: framesPerSecond,
+    unit: 'fps',
+  });
+  await measure('Raft, network, 4× slower', raft, 4, raftScope);
+  await measure('Raft, sequence', lab('raft/five', 'Sequence'), 1);
+  await measure('PBFT, network', { ...lab('pbft/seven', 'Network'), seeks: true }, 1);
+  await measure('PBFT, sequence', { ...lab('pbft/seven', 'Sequence'), seeks: true }, 1);
   report(figures);
 } finally {
   await browser.close();
