@@ -16,9 +16,13 @@ const FRAME_MS = 16;
 /**
  * Creates a clock that runs at `rate` virtual ms per real ms. During playback, `onFrame` receives the current
  * time and returns the time at which it is next needed. The clock sleeps until then, or until it is changed.
- * `onFrame` may itself change the clock.
+ * `onFrame` may itself change the clock. While `isDriven`, another clock sets this one, so it asks for no frames.
  */
-export function createClock(rate: number, onFrame: (t: number) => number): Clock {
+export function createClock(
+  rate: number,
+  onFrame: (t: number) => number,
+  isDriven = (): boolean => false,
+): Clock {
   const listeners = new Set<() => void>();
   let origin = 0;
   let since = 0;
@@ -44,7 +48,7 @@ export function createClock(rate: number, onFrame: (t: number) => number): Clock
     if (playing && stop === asked) scheduleTick((next - read()) / rate);
   };
   const notify = (): void => {
-    if (playing) scheduleTick(0);
+    if (playing) scheduleTick(isDriven() ? Infinity : 0);
     for (const listener of listeners) listener();
   };
   const anchor = (t: number): void => {

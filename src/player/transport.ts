@@ -56,7 +56,7 @@ export function createTransport(
   /** Set when following another playhead. `last` is the last moment that may be shown. */
   let followed: { readonly last: number | undefined } | undefined;
 
-  const clock = createClock(PACE, onFrame);
+  const clock = createClock(PACE, onFrame, () => scheduled !== undefined && !followed);
   clock.seek(moment().world.now);
 
   function moveTo(next: number, t: number): void {

@@ -13,6 +13,21 @@ const KEYED = 'steps(3, jump-none)';
 export const easingOf = (reduced: boolean, exact: boolean, playing: boolean): string =>
   reduced && (playing || !exact) ? KEYED : 'linear';
 
+/**
+ * An animation lasts this many times as long as its motion. Chromium renders every frame on the main thread while an
+ * animation is about to end, so it holds its last keyframe until it is cancelled.
+ */
+export const HOLD = 16;
+
+/** The same motion in the first `1 / factor` of an animation. Keyframes without an offset are spaced evenly. */
+export function heldKeyframes(keyframes: readonly Keyframe[], factor: number): Keyframe[] {
+  const moving = keyframes.map((frame, i) => ({
+    ...frame,
+    offset: (frame.offset ?? i / (keyframes.length - 1)) / factor,
+  }));
+  return factor === 1 ? moving : [...moving, Object.assign({}, ...moving, { offset: 1 }) as Keyframe];
+}
+
 /** Syncs an animation's position and rate with the playhead. `startAt` is in virtual ms. */
 function follow(animation: Animation, startAt: number, playhead: Playhead): void {
   const at = playhead.t - startAt;
@@ -42,10 +57,12 @@ export function useVirtualAnimation(
   useLayoutEffect(() => {
     const element = ref.current;
     if (!element) return;
-    const duration = Math.max(endAt - startAt, 0.01);
-    const animation = element.animate([...keyframes], { duration, fill: 'both' });
+    // The steps of reduced motion divide the whole duration.
+    const factor = reduced ? 1 : HOLD;
+    const duration = Math.max(endAt - startAt, 0.01) * factor;
+    const animation = element.animate(heldKeyframes(keyframes, factor), { duration, fill: 'both' });
     const listener = () => {
-      animation.effect?.updateTiming({ easing: easingOf(reduced, exact, playhead.playing) });
+      if (reduced) animation.effect?.updateTiming({ easing: easingOf(reduced, exact, playhead.playing) });
       follow(animation, startAt, playhead);
     };
     listener();

@@ -1,5 +1,5 @@
 /** An open lab: its figure, side column, playback bar, dialogs and shortcuts. */
-import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactElement, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario } from '../../engine/protocol.ts';
 import { findInFlight, type Options } from '../../engine/world.ts';
@@ -21,11 +21,12 @@ import { useShortcuts } from '../shell/keyboard.ts';
 import { present, presentingStore } from '../shell/presenting.ts';
 import { Announcer } from '../workbench/Announcer.tsx';
 import { Figure, NETWORK_ALONE } from '../workbench/Figure.tsx';
-import { usePlayer, useTitle } from '../workbench/hooks.ts';
+import { useTitle } from '../workbench/hooks.ts';
 import { PlaybackControls } from '../workbench/PlaybackControls.tsx';
 import { SelectionMenu } from '../workbench/SelectionMenu.tsx';
 import { FaultHint } from './FaultHint.tsx';
 import { KeyEventDiagram } from './KeyEventDiagram.tsx';
+import { LabAddress } from './LabAddress.ts';
 import { LabColumn } from './LabColumn.tsx';
 import { LabHeader } from './LabHeader.tsx';
 import { canContinue, pacedPlayer, showingConsequences } from './lab-player.ts';
@@ -36,7 +37,6 @@ import { Progress } from './Progress.tsx';
 import { RunStrip } from './RunStrip.tsx';
 import { TryThis } from './TryThis.tsx';
 import { useInterruption } from './useInterruption.ts';
-import { useLabAddress } from './useLabAddress.ts';
 import { useLabPanels } from './useLabPanels.ts';
 import { WhatHappened } from './WhatHappened.tsx';
 import '../workbench/workbench.css';
@@ -102,18 +102,20 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
     () => (isManual ? manualPlayer(clocked) : showingConsequences(paced, showConsequence)),
     [isManual, clocked, paced, showConsequence],
   );
-  const { version, playing, index } = usePlayer(player, Infinity);
+  // Only these flags are selected, so that a seek does not rerender the whole page.
+  const isNarrated = useStore(player.store, ({ playing, index }) => !playing && index !== start);
+  const isQuiet = useStore(player.store, ({ version }) => version === quietAt);
   const page = usePage(player);
   const { selection } = page;
   const { presenting } = useStore(presentingStore);
   const [arranging, setArranging] = useState(lab.tool === 'setup');
   const [hasDiagram, setDiagram] = useState(false);
   useTitle(`${scenarioTitle(lab)} · ${protocol.title}`);
-  useEffect(() => {
+  // It starts before the address is written, which says whether it runs.
+  useLayoutEffect(() => {
     if (lab.opensRunning && !prefersReducedMotion() && canContinue(paced)) paced.play();
     return () => paced.close();
   }, [lab, paced]);
-  useLabAddress(player, place, panel === 'break' || isManual ? (checker?.mode ?? '') : '', goal);
 
   const wasPresenting = useRef(false);
   useEffect(() => {
@@ -192,7 +194,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
           {menu}
         </LabPresentation>
       ) : (
-        <div className="lab" data-narrated={(!playing && index !== start) || undefined}>
+        <div className="lab" data-narrated={isNarrated || undefined}>
           <LabHeader
             lab={lab}
             player={player}
@@ -204,9 +206,15 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
             onSetup={onSetup}
             onPresent={onFill}
           />
-          <main className="lab-main" id="main">
+          <main
+            className="lab-main"
+            id="main"
+            data-tool={panel !== 'story' || undefined}
+            data-diagram={hasDiagram || undefined}
+          >
             <Figure
               {...figure}
+              narratesWhenPaused
               hint={
                 isManual ? (
                   'Choose a message to deliver it, or a node to act on it.'
@@ -226,7 +234,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
                     placeholder="Nothing to report yet."
                     isNumbered={hasDiagram}
                   />
-                  <Progress player={player} isQuiet={quietAt === version} onNext={onNext} />
+                  <Progress player={player} isQuiet={isQuiet} onNext={onNext} />
                   <TryThis prompts={promptsOf(protocol, scenario, isCustom(lab))} />
                 </>
               }
@@ -254,6 +262,10 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
           {menu}
         </div>
       )}
+      <LabAddress
+        {...{ player, place, goal }}
+        mode={panel === 'break' || isManual ? (checker?.mode ?? '') : ''}
+      />
       <Announcer player={player} />
       <PageDialogs page={page} player={player} />
       {arranging && (

@@ -1,12 +1,12 @@
 /** The items of the lab's Tools menu. */
 import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
 import { workloadOf } from '../../lab/workload.ts';
 import { type Route, writeRoute } from '../../links/route.ts';
 import { writeProtocolOptions } from '../../player/scenario.ts';
 import { stateModelOf } from '../../protocols/state-models.ts';
 import { MenuItem, MenuSeparator } from '../../ui/Menu.tsx';
 import { suggestedGoalsOf } from '../checker/suggested-goals.ts';
-import { usePlayer } from '../workbench/hooks.ts';
 import type { LabPlayer } from './lab-player.ts';
 import type { Lab } from './open-lab.ts';
 import type { LabPanels } from './useLabPanels.ts';
@@ -41,7 +41,7 @@ export function LabTools({
 }: LabToolsProps): ReactElement {
   const { protocol, seed } = lab;
   const { onPanel, onSuggestion, checker } = panels;
-  const { workload } = usePlayer(player, Infinity);
+  const workload = useStore(player.store, (state) => state.workload);
   const available = workloadOf(protocol);
   // The first visit starts with a rule switched off, so that there is something to find. Later ones resume.
   const [game, search] = (checker ? undefined : suggestedGoalsOf(protocol)) ?? [];

@@ -1,11 +1,11 @@
 /** A slim timeline of the run: who led when, where the user acted, and a slider that seeks. */
-import type { CSSProperties, ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import type { Protocol } from '../../engine/protocol.ts';
 import { leaderIn } from '../../lab/workload.ts';
 import type { Player } from '../../player/player.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 import { hueOf, hueStyle } from '../../views/epoch.ts';
-import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
+import { usePlayer } from '../workbench/hooks.ts';
 import { useKeyEvents } from './useKeyEvents.ts';
 import './run-strip.css';
 
@@ -32,7 +32,8 @@ export function RunStrip({
 }): ReactElement {
   const { protocol } = player;
   const turns = useKeyEvents(player, start);
-  const { runs, current, index, moment } = usePlayer(player, TEXT_THROTTLE_MS);
+  // It moves with the picture, because a later update would cost a frame of its own.
+  const { runs, current, index, moment } = usePlayer(player);
   const { moments } = runs[current]!.branch;
   const end = moments.length - 1;
   const span = FIRST_SPAN * 2 ** Math.max(0, Math.ceil(Math.log2(end / FIRST_SPAN)));
@@ -43,8 +44,12 @@ export function RunStrip({
     .filter(({ epoch }, i, all) => i === 0 || epoch !== all[i - 1]!.epoch)
     .slice(-MOST_MARKS);
   return (
-    <div className="run-strip" style={{ '--end': percent(end) } as CSSProperties}>
-      <div className="run-strip-track" aria-hidden="true">
+    <div className="run-strip">
+      <div
+        className="run-strip-track"
+        style={{ backgroundSize: `${percent(end)} 2px, 100% 2px` }}
+        aria-hidden="true"
+      >
         {bands.map(
           ({ from, epoch }, i) =>
             epoch !== undefined && (

@@ -1,7 +1,6 @@
 /** A player's figure: the main picture with its narration, and the supporting picture below it. */
 import { type CSSProperties, type ReactElement, type ReactNode, useMemo, useState } from 'react';
 import type { Action } from '../../engine/action.ts';
-import type { RunEvent } from '../../engine/view-model.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { Pickable } from '../../views/network-input.ts';
 import type { Panel } from '../../lesson/lesson.ts';
@@ -10,7 +9,7 @@ import type { Player } from '../../player/player.ts';
 import { heardOf } from '../../views/received/table-cache.ts';
 import type { Selection } from '../../views/selection.ts';
 import { useFeaturedSpan } from './featured-span.ts';
-import { usePlayer, useQuorums, useStory } from './hooks.ts';
+import { usePlayer, useQuorums } from './hooks.ts';
 import {
   MainPanel,
   PanelMenu,
@@ -21,6 +20,7 @@ import {
 } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
 import { NetworkFigure } from './NetworkFigure.tsx';
+import { Sentence } from './Sentence.tsx';
 import './figure.css';
 import { partitionAction } from './partition.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
@@ -64,6 +64,8 @@ export interface FigureProps {
   readonly compact?: boolean | undefined;
   /** Hides the narration. */
   readonly quiet?: boolean | undefined;
+  /** The page does not show the narration during playback, so it is updated only when that pauses. */
+  readonly narratesWhenPaused?: boolean | undefined;
   /** Uses the presentation layout, with fewer labels. */
   readonly isPresented?: boolean | undefined;
   /** The initial viewpoint. What that node cannot know is hidden. */
@@ -77,30 +79,6 @@ const viewersOf = (player: Player): readonly NodeId[] =>
   player.protocol.viewModel.scenery === 'camp'
     ? (heardOf(player.protocol.viewModel, player.moment().world)?.rows.map(({ node }) => node) ?? [])
     : [];
-
-/** Whether the viewpoint node cannot observe this event. */
-function isElsewhere({ action, message, fired }: RunEvent, viewpoint: NodeId): boolean {
-  switch (action.kind) {
-    case 'again':
-    case 'given':
-    case 'hold':
-    case 'network':
-    case 'switch':
-    case 'wait':
-      return false;
-    case 'deliver':
-      return message?.to !== viewpoint;
-    case 'command':
-    case 'crash':
-    case 'fire':
-    case 'forge':
-    case 'restart':
-    case 'turn':
-      return action.node !== viewpoint;
-    default:
-      return fired.every(({ node }) => node !== viewpoint);
-  }
-}
 
 export function Figure(props: FigureProps): ReactElement {
   const {
@@ -123,7 +101,6 @@ export function Figure(props: FigureProps): ReactElement {
   const quorums = useQuorums(player);
   const choice = usePictureChoice(useFeaturedSpan(player) ? 'sequence' : props.focus, props.switchScope);
   const [chosenPanels, setChosenPanels] = useState<readonly Panel[]>([]);
-  const story = useStory(player);
   const act = (action: Action): void => {
     player.act(action);
   };
@@ -205,7 +182,11 @@ export function Figure(props: FigureProps): ReactElement {
           )}
         </header>
       )}
-      <div className="figure-stage">
+      <div
+        className="figure-stage"
+        data-hinted={Boolean(props.hint) || undefined}
+        data-quiet={quiet || isPresented || undefined}
+      >
         {main === 'stage' ? (
           network
         ) : main === 'sequence' ? (
@@ -214,11 +195,12 @@ export function Figure(props: FigureProps): ReactElement {
           <MainPanel {...panel} onSelect={select} instead={network} />
         )}
         {!canSwitch && main === 'stage' && viewpointMenu}
-        <p className="figure-sentence" data-testid="sentence" hidden={quiet || isPresented}>
-          {through !== undefined && event && isElsewhere(event, through)
-            ? `${through} cannot observe this event.`
-            : (story?.happened ?? 'Nothing has happened yet.')}
-        </p>
+        <Sentence
+          player={player}
+          viewpoint={through}
+          isHidden={quiet || isPresented}
+          waitsForPause={props.narratesWhenPaused}
+        />
         {Boolean(props.hint) && <div className="figure-hint aside">{props.hint}</div>}
       </div>
       {/* On a projector, the sequence diagram and the tables need all the room. */}

@@ -62,17 +62,19 @@ function BranchMenu({ player }: { readonly player: Player }): ReactElement | nul
 /** The bar under the figure. */
 export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
   const { player, onPartition, onToggle, onNextKeyEvent, kind, aside, manual = false } = props;
-  const { playing: isMoving, speed, notice } = usePlayer(player, Infinity);
   const [isExpanded, setExpanded] = useState(false);
   const rest = useId();
-  const playing = isMoving && !manual;
-  // Select only these flags, so that most moments cause no render.
-  const { isStart, isEnd, isStuck, isParted } = useStore(
+  // Select only these values, so that most moments cause no render.
+  const { playing, speed, notice, isStart, isEnd, isStuck, isParted } = useStore(
     player.store,
-    useShallow(({ runs, current, index, workload }) => {
+    useShallow((state) => {
+      const { runs, current, index, workload } = state;
       const { moments } = runs[current]!.branch;
       const isLast = index === moments.length - 1;
       return {
+        playing: state.playing && !manual,
+        speed: state.speed,
+        notice: state.notice,
         isStart: index === 0,
         isEnd: isLast,
         isStuck: isLast && (manual || !upcoming(runs[current]!, workload)),

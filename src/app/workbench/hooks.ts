@@ -13,6 +13,9 @@ import { readRoute, type Route } from '../../links/route.ts';
 /** The throttle interval for text during playback, in ms. */
 export const TEXT_THROTTLE_MS = 100;
 
+/** A throttled update waits this many ms longer for another event, whose frame it can share. */
+const GRACE_MS = 60;
+
 const followers = new WeakMap<StoreApi<PlayerState>, Map<number, StoreApi<PlayerState>>>();
 
 /**
@@ -28,6 +31,7 @@ function throttledStore(store: StoreApi<PlayerState>, throttleMs: number): Store
   const follower = createStore(() => store.getState());
   known.set(throttleMs, follower);
   let timer: ReturnType<typeof setTimeout> | undefined;
+  let dueAt = 0;
   const follow = (): void => {
     clearTimeout(timer);
     timer = undefined;
@@ -36,7 +40,12 @@ function throttledStore(store: StoreApi<PlayerState>, throttleMs: number): Store
   store.subscribe((now, before) => {
     const { index, version } = before;
     if (!now.playing || !shallow({ ...now, index, version }, before)) follow();
-    else if (throttleMs < Infinity) timer ??= setTimeout(follow, throttleMs);
+    else if (timer !== undefined) {
+      if (performance.now() >= dueAt) follow();
+    } else if (throttleMs < Infinity) {
+      dueAt = performance.now() + throttleMs;
+      timer = setTimeout(follow, throttleMs + GRACE_MS);
+    }
   });
   return follower;
 }

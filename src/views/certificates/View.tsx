@@ -1,8 +1,9 @@
 /** The certificates panel: the signatures for one sequence number, by node and phase. */
-import * as m from 'framer-motion/m';
-import { type ReactElement, useMemo } from 'react';
+import { memo, type ReactElement, useMemo, useRef } from 'react';
+import { type Entrance, useEntrance } from '../entrance.ts';
 import { hueStyle } from '../epoch.ts';
 import { Dagger } from '../Dagger.tsx';
+import { memoByShape } from '../memo.ts';
 import { MANY, NodeName, NodeTable, type PanelProps } from '../Panel.tsx';
 import {
   extentOf,
@@ -120,7 +121,7 @@ function Word({ word }: { readonly word: PlaceWord }): ReactElement {
   );
 }
 
-function Cells({ row, columns }: { readonly row: PlaceRow; readonly columns: number }): ReactElement {
+function CellsView({ row, columns }: { readonly row: PlaceRow; readonly columns: number }): ReactElement {
   const { cells, executed, stories } = row;
   if (stories)
     return (
@@ -151,6 +152,8 @@ function Cells({ row, columns }: { readonly row: PlaceRow; readonly columns: num
   );
 }
 
+const Cells = memoByShape(CellsView, 'row');
+
 function Heard({ cell: { isWord, seals } }: { readonly cell: PhaseCell }): ReactElement {
   if (seals.length === 0) return <span className="aside">·</span>;
   return (
@@ -161,6 +164,25 @@ function Heard({ cell: { isWord, seals } }: { readonly cell: PhaseCell }): React
     </span>
   );
 }
+
+const STAMP: Entrance = {
+  keyframes: [
+    { opacity: 0, transform: 'scale(1.7)' },
+    { opacity: 1, transform: 'scale(1)' },
+  ],
+  ms: 200,
+};
+
+const Seal = memo(function Seal({ id, fresh }: Signatures['by'][number]): ReactElement {
+  const ref = useRef<HTMLSpanElement>(null);
+  useEntrance(ref, fresh ? STAMP : undefined);
+  return (
+    <span ref={ref} className="seal" aria-hidden="true">
+      <span className="seal-letter">{id.replace(/\d+$/, '')}</span>
+      {/\d*$/.exec(id)?.[0]}
+    </span>
+  );
+});
 
 /** A row of signatures with placeholders for missing ones. A complete certificate is framed. */
 function Row({
@@ -179,17 +201,7 @@ function Row({
         {isCertificate ? '✓' : `${by.length}/${by.length + missing}`}
       </b>
       {by.map(({ id, fresh }) => (
-        <m.span
-          key={id}
-          className="seal"
-          aria-hidden="true"
-          initial={fresh ? { opacity: 0, scale: 1.7 } : false}
-          animate={{ opacity: 1, scale: 1 }}
-          transition={{ duration: 0.2, ease: 'easeOut' }}
-        >
-          <span className="seal-letter">{id.replace(/\d+$/, '')}</span>
-          {/\d*$/.exec(id)?.[0]}
-        </m.span>
+        <Seal key={id} id={id} fresh={fresh} />
       ))}
       {Array.from({ length: isConflicting ? 0 : missing }, (_, i) => (
         <span key={i} className="seal seal-missing" aria-hidden="true" />

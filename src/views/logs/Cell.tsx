@@ -1,8 +1,9 @@
 /** A log cell: empty, an animated entry or a snapshot. */
-import { AnimatePresence, type MotionStyle } from 'framer-motion';
+import { AnimatePresence, type MotionStyle, PresenceContext } from 'framer-motion';
 import * as m from 'framer-motion/m';
-import type { ReactElement } from 'react';
+import { type ReactElement, use, useRef } from 'react';
 import type { NodeId } from '../../engine/world.ts';
+import { type Entrance, useEntrance } from '../entrance.ts';
 import { hueStyle } from '../epoch.ts';
 import { useMarks } from '../marks.ts';
 import { memoByShape } from '../memo.ts';
@@ -18,44 +19,64 @@ interface Props {
   readonly onPress: (node: NodeId, index: number) => void;
 }
 
-const ARRIVAL = { opacity: 0, x: 26 };
+const ARRIVAL: Entrance = {
+  keyframes: [
+    { opacity: 0, transform: 'translateX(26px)' },
+    { opacity: 1, transform: 'translateX(0)' },
+  ],
+  ms: 220,
+};
+const IN_PLACE = { opacity: 1, y: 0, rotate: 0 };
 const DEPARTURE = { opacity: 0, y: 30, rotate: 5 };
 
-function CellView({ node, cell, selected, tabStop, onPress }: Props): ReactElement {
+function Entry({
+  node,
+  entry,
+  selected,
+  tabStop,
+  onPress,
+}: Omit<Props, 'index' | 'cell'> & { readonly entry: LogCellShape }): ReactElement {
   const { texts } = useMarks();
-  const entry = typeof cell === 'object' ? cell : undefined;
+  const ref = useRef<HTMLButtonElement>(null);
+  // An entry that comes with its place, as when the table opens, does not arrive.
+  const isInitial = use(PresenceContext)?.initial === false;
+  useEntrance(ref, entry.fresh && !isInitial ? ARRIVAL : undefined);
   const names = ['cell'];
-  if (entry?.conflict) names.push('cell-conflict');
-  if (entry?.kind) names.push(`cell-${entry.kind}`);
+  if (entry.conflict) names.push('cell-conflict');
+  if (entry.kind) names.push(`cell-${entry.kind}`);
   if (selected) names.push('cell-selected');
-  if (entry && texts.has(entry.text)) names.push('cell-marked');
+  if (texts.has(entry.text)) names.push('cell-marked');
+  return (
+    <m.button
+      ref={ref}
+      type="button"
+      className={names.join(' ')}
+      style={hueStyle(entry.hue) as MotionStyle}
+      data-entry={`${node} ${entry.index}`}
+      aria-label={entry.says}
+      aria-pressed={selected}
+      tabIndex={tabStop ? 0 : -1}
+      initial={false}
+      animate={IN_PLACE}
+      exit={DEPARTURE}
+      transition={{ duration: 0.22, ease: 'easeOut' }}
+      onClick={() => {
+        onPress(node, entry.index);
+      }}
+    >
+      <span className="cell-epoch">{entry.hasEpoch && entry.epoch}</span>
+      <span className="cell-text">{entry.text}</span>
+      {entry.ticked && <span className="cell-tick">✓</span>}
+    </m.button>
+  );
+}
+
+function CellView({ cell, ...rest }: Props): ReactElement {
   return (
     <td className="place">
       {cell === 'gap' && <span className="cell cell-gap" title="Empty" />}
       <AnimatePresence initial={false}>
-        {entry && (
-          <m.button
-            key={`${entry.epoch} ${entry.text}`}
-            type="button"
-            className={names.join(' ')}
-            style={hueStyle(entry.hue) as MotionStyle}
-            data-entry={`${node} ${entry.index}`}
-            aria-label={entry.says}
-            aria-pressed={selected}
-            tabIndex={tabStop ? 0 : -1}
-            initial={entry.fresh ? ARRIVAL : false}
-            animate={{ opacity: 1, x: 0, y: 0, rotate: 0 }}
-            exit={DEPARTURE}
-            transition={{ duration: 0.22, ease: 'easeOut' }}
-            onClick={() => {
-              onPress(node, entry.index);
-            }}
-          >
-            <span className="cell-epoch">{entry.hasEpoch && entry.epoch}</span>
-            <span className="cell-text">{entry.text}</span>
-            {entry.ticked && <span className="cell-tick">✓</span>}
-          </m.button>
-        )}
+        {typeof cell === 'object' && <Entry key={`${cell.epoch} ${cell.text}`} {...rest} entry={cell} />}
       </AnimatePresence>
     </td>
   );

@@ -1,8 +1,7 @@
 /** One node's log as a row: its name, its cells, and the pointers that slide over them. */
-import type { MotionStyle } from 'framer-motion';
-import * as m from 'framer-motion/m';
-import type { CSSProperties, ReactElement } from 'react';
+import { type CSSProperties, type ReactElement, useLayoutEffect, useRef } from 'react';
 import type { NodeId } from '../../engine/world.ts';
+import { useSliding } from '../entrance.ts';
 import { hueStyle } from '../epoch.ts';
 import { NodeName } from '../Panel.tsx';
 import { memoByShape } from '../memo.ts';
@@ -46,6 +45,8 @@ interface Props {
   readonly onPress: (node: NodeId, index: number) => void;
 }
 
+const SLIDE_MS = 220;
+
 function Mark({
   pointer,
   first,
@@ -54,13 +55,18 @@ function Mark({
   const column = pointer.index - first;
   const width = widths[column] ?? 0;
   const x = sum(widths.slice(0, column)) + width / 2 + pointer.nth * 13;
+  const ref = useRef<HTMLElement>(null);
+  const slide = useSliding(ref, SLIDE_MS);
+  const shownAt = useRef(x);
+  useLayoutEffect(() => {
+    if (x !== shownAt.current) slide(x - shownAt.current, x);
+    shownAt.current = x;
+  }, [x, slide]);
   return (
-    <m.i
+    <i
+      ref={ref}
       className={`pointer pointer-${pointer.kind}`}
-      style={{ '--cell': `${width}px` } as MotionStyle}
-      initial={false}
-      animate={{ x }}
-      transition={{ duration: 0.22, ease: 'easeOut' }}
+      style={{ '--cell': `${width}px`, transform: `translateX(${x}px)` } as CSSProperties}
     />
   );
 }

@@ -38,7 +38,7 @@ export function MachineView(props: PanelProps): ReactElement {
   return (
     <NodeTable
       {...props}
-      kind={scene.characters > ROOMY ? 'machines machines-crowded' : 'machines'}
+      kind={`machines${scene.characters > ROOMY ? ' machines-crowded' : ''}${scene.names.length > 2 ? ' machines-many' : ''}`}
       title="State machines"
       caption="Each state machine’s last executed position, values and client sessions"
       columns={columns}

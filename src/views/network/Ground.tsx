@@ -1,5 +1,6 @@
 /** The layer below the nodes: links, partitions and quorum outlines. */
-import { type ReactElement, useId } from 'react';
+import { type ReactElement, useId, useRef } from 'react';
+import { type Entrance, useEntrance } from '../entrance.ts';
 import { between, direction, moved, pathThrough } from '../geometry.ts';
 import { memoByShape } from '../memo.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
@@ -45,6 +46,18 @@ function Break({ link }: { readonly link: LinkShape }): ReactElement {
   );
 }
 
+const DRAWING: Entrance = {
+  keyframes: [{ strokeDasharray: '0 1' }, { strokeDasharray: '1 1' }],
+  ms: 250,
+};
+
+/** An outline that is drawn from its start to its end when it appears. */
+function DrawnLine({ path }: { readonly path: string }): ReactElement {
+  const ref = useRef<SVGPathElement>(null);
+  useEntrance(ref, DRAWING);
+  return <path ref={ref} className="loop-line" d={path} pathLength={1} />;
+}
+
 function GroundView({ width, height, links, tears, loops, selected }: Props): ReactElement {
   const hatch = useId();
   return (
@@ -83,14 +96,7 @@ function GroundView({ width, height, links, tears, loops, selected }: Props): Re
           >
             <path className="loop-fill" d={loop.path} {...(!loop.decides && { fill: `url(#${hatch})` })} />
             {loop.decides && !loop.written && !loop.isDashed ? (
-              <Moving
-                as="path"
-                className="loop-line"
-                d={loop.path}
-                initial={{ pathLength: 0 }}
-                animate={{ pathLength: 1 }}
-                transition={{ duration: 0.25, ease: 'easeOut' }}
-              />
+              <DrawnLine path={loop.path} />
             ) : (
               <path className="loop-line" d={loop.path} />
             )}

@@ -35,7 +35,7 @@ function DrawnView({ scene, layout }: DrawnProps): ReactElement {
   const frame = { width, height, viewBox: `0 0 ${width} ${height}`, 'aria-hidden': true };
   return (
     <>
-      <svg className="hulls" {...frame}>
+      <svg className={scene?.hulls.length ? 'hulls hulls-outlined' : 'hulls'} {...frame}>
         <Presence>
           {scene?.hulls.map(({ key, kind, path }) => (
             <Moving

@@ -1,5 +1,5 @@
 /** The network figure's quorum labels and heal button. */
-import type { ReactElement } from 'react';
+import { memo, type ReactElement } from 'react';
 import { Moving, Presence } from '../../ui/Moving.tsx';
 import type { NetworkLayout, NodePlace } from './layout.ts';
 import { loopClasses } from './loop-shape.ts';
@@ -21,6 +21,38 @@ function cornerOf({ width, height, places, rows }: NetworkLayout): string {
   return isFree ? 'heal-button heal-button-above' : 'heal-button heal-button-aside';
 }
 
+const LoopWords = memo(function LoopWords({
+  loops,
+  layout,
+}: Pick<NetworkScene, 'loops'> & { readonly layout: NetworkLayout }): ReactElement {
+  return (
+    <Presence>
+      {(layout.small ? [] : loops).map((loop) => (
+        <Moving
+          as="p"
+          key={loop.key}
+          data-optional
+          className={`loop-words loop-words-${loop.tone}${loop.written ? ' loop-words-written' : layout.tight ? ' loop-words-tight' : ''}`}
+          style={{
+            borderStyle: loop.isDashed ? 'dashed' : undefined,
+            left: loop.wordsAt.x,
+            top: loop.wordsAt.y,
+            maxWidth: loop.written ? layout.width - 16 : Math.min(250, layout.width * 0.4),
+            transform: `translate(${loop.written === 'start' ? '0' : loop.written === 'end' ? '-100%' : '-50%'}, ${loop.written ? '0' : '-50%'})`,
+          }}
+          initial={{ opacity: 0 }}
+          animate={{ opacity: 1 }}
+          exit={{ opacity: 0 }}
+          transition={{ duration: 0.2 }}
+        >
+          {loop.decides && <span aria-hidden="true">{loop.tone === 'bad' ? '✕' : '✓'} </span>}
+          {loop.says}
+        </Moving>
+      ))}
+    </Presence>
+  );
+});
+
 /** A compact figure has no quorum labels, so a key names its outlines if there are several. Without `onHeal` there is no heal button. */
 export function OverlayLabels(props: {
   readonly scene: NetworkScene;
@@ -31,30 +63,7 @@ export function OverlayLabels(props: {
   const torn = scene.tears.length > 0 || scene.links.some((link) => link.state.startsWith('cut'));
   return (
     <>
-      <Presence>
-        {(layout.small ? [] : scene.loops).map((loop) => (
-          <Moving
-            as="p"
-            key={loop.key}
-            data-optional
-            className={`loop-words loop-words-${loop.tone}${loop.written ? ' loop-words-written' : layout.tight ? ' loop-words-tight' : ''}`}
-            style={{
-              borderStyle: loop.isDashed ? 'dashed' : undefined,
-              left: loop.wordsAt.x,
-              top: loop.wordsAt.y,
-              maxWidth: loop.written ? layout.width - 16 : Math.min(250, layout.width * 0.4),
-              transform: `translate(${loop.written === 'start' ? '0' : loop.written === 'end' ? '-100%' : '-50%'}, ${loop.written ? '0' : '-50%'})`,
-            }}
-            initial={{ opacity: 0 }}
-            animate={{ opacity: 1 }}
-            exit={{ opacity: 0 }}
-            transition={{ duration: 0.2 }}
-          >
-            {loop.decides && <span aria-hidden="true">{loop.tone === 'bad' ? '✕' : '✓'} </span>}
-            {loop.says}
-          </Moving>
-        ))}
-      </Presence>
+      <LoopWords loops={scene.loops} layout={layout} />
       {layout.small && scene.loops.length > 1 && (
         <p className="loop-key" aria-hidden="true">
           {scene.loops.map((loop) => (

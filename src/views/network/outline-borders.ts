@@ -1,5 +1,5 @@
 /** Finds the parts of quorum outlines that show that a nearby node is not a member. */
-import { type Disc, distance, type Point } from '../geometry.ts';
+import { between, type Disc, distance, type Point } from '../geometry.ts';
 import type { Footprint } from '../arrows/placement.ts';
 import { nodePlacesIn } from '../partition/node-places.ts';
 
@@ -8,12 +8,29 @@ const SPACING = 6;
 /** A node whose center is this many radii from an outline is clearly outside it, even if the outline has a gap. */
 const CLEARLY_OUTSIDE = 3;
 
+/** Evenly spaced points on closed paths of straight pieces. `getPointAtLength` would take several ms for them. */
+export function pointsAlong(paths: string, spacing: number): readonly Point[] {
+  const points: Point[] = [];
+  let gone = 0;
+  for (const path of paths.split('M').slice(1)) {
+    const corners = [...path.matchAll(/([-\d.]+),([-\d.]+)/g)].map(([, x, y]) => ({
+      x: Number(x),
+      y: Number(y),
+    }));
+    for (const [i, a] of corners.entries()) {
+      const b = corners[(i + 1) % corners.length]!;
+      const length = distance(a, b);
+      while (points.length * spacing < gone + length)
+        points.push(between(a, b, (points.length * spacing - gone) / length));
+      gone += length;
+    }
+  }
+  return points;
+}
+
 /** For each node just outside an outline, a box around the outline's nearest point. */
 function bordersOf(outline: SVGGeometryElement, nodes: readonly Disc[]): readonly Footprint[] {
-  const points: readonly Point[] = Array.from(
-    { length: Math.ceil(outline.getTotalLength() / SPACING) },
-    (_, i) => outline.getPointAtLength(i * SPACING),
-  );
+  const points = pointsAlong(outline.getAttribute('d') ?? '', SPACING);
   return nodes.flatMap(({ at, radius }) => {
     const [nearest] = points
       .filter((point) => distance(point, at) < CLEARLY_OUTSIDE * radius)

@@ -59,6 +59,18 @@ function tearsOf(
   return tears;
 }
 
+/** The last outlines per layout, cached because a quorum stays outlined for several events. */
+const outlined = new WeakMap<
+  NetworkLayout,
+  { readonly quorums: readonly Quorum[]; readonly loops: readonly LoopShape[] }
+>();
+
+function cachedLoops(quorums: readonly Quorum[], layout: NetworkLayout): readonly LoopShape[] {
+  if (outlined.get(layout)?.quorums !== quorums)
+    outlined.set(layout, { quorums, loops: loopsOf(quorums, layout) });
+  return outlined.get(layout)!.loops;
+}
+
 export function networkScene(
   world: World,
   viewModel: ViewModel,
@@ -99,7 +111,7 @@ export function networkScene(
     flights: flightsOf(world, viewModel, layout, tears),
     links,
     tears,
-    loops: loopsOf(quorums, layout),
+    loops: cachedLoops(quorums, layout),
     groups,
   };
 }

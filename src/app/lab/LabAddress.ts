@@ -8,11 +8,18 @@ import { keepAddress } from '../shell/address.ts';
 import { writeRoute } from '../../links/route.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 
+interface LabAddressProps {
+  readonly player: Player;
+  readonly place: LabStart;
+  readonly mode: string;
+  readonly goal: string;
+}
+
 /**
  * During playback the URL would change many times a second, so it is written only while paused and after an action
- * of the user. Until then it names the run from its start.
+ * of the user. Until then it names the run from its start. It is a component so that a seek rerenders nothing else.
  */
-export function useLabAddress(player: Player, place: LabStart, mode: string, goal: string): void {
+export function LabAddress({ player, place, mode, goal }: LabAddressProps): null {
   const { playing, index, version, moment, workload } = usePlayer(player, Infinity);
   const [actions, countAction] = useReducer((count: number) => count + 1, 0);
   useEffect(
@@ -50,4 +57,5 @@ export function useLabAddress(player: Player, place: LabStart, mode: string, goa
       }),
     );
   }, [player, place, mode, goal, playing, index, version, moment, workload, actions]);
+  return null;
 }
