@@ -429,8 +429,10 @@ for (const [what, at] of [
     await changed(answer, () => answer.click());
     await expect(answer).toBeChecked();
     if (what === 'frame') return;
-    // The native bar is drawn in the system's colors.
-    await expect(page.getByRole('progressbar')).toHaveCSS('appearance', 'auto');
+    // Progress is shown by length.
+    const done = await page.getByRole('progressbar').evaluate((bar: HTMLProgressElement) => bar.position);
+    expect(done).toBeGreaterThan(0);
+    expect(done).toBeLessThan(1);
     if (what === 'presentation') return;
     const black = page.getByRole('button', { name: /^Black/ });
     await changed(black, () => page.keyboard.press('b'));

@@ -71,6 +71,9 @@ async function vote(phone: Page, name: RegExp, status = 'Your vote was counted')
   await expect(phone.getByText(status)).toBeVisible();
 }
 
+const resultsOf = (projector: Page) =>
+  projector.getByRole('region', { name: 'Results of the vote' }).getByRole('listitem');
+
 test('three phones vote in two rounds, see the answer, and choose a fault', async ({ browser }) => {
   const projector = await device(browser, 1280, 720);
   const link = await openRoom(projector);
@@ -137,8 +140,7 @@ test('three phones vote in two rounds, see the answer, and choose a fault', asyn
   ).toBe(false);
 
   await button(presenter, 'Show results').click();
-  const results = projector.getByRole('region', { name: 'Results of the vote' }).getByRole('listitem');
-  await expect(results.filter({ hasText: CORRECT }).getByRole('img')).toHaveText(['1', '3']);
+  await expect(resultsOf(projector).filter({ hasText: CORRECT }).getByRole('img')).toHaveText(['1', '3']);
   await expect(a.getByText('1 vote in round 1, 3 in round 2')).toBeVisible();
   await expect(a.getByText(WHY)).toHaveCount(0);
   await expect(button(a, 'Explore this moment')).toHaveCount(0);
@@ -200,8 +202,8 @@ test('without the server the lecture continues with hands, and the room returns 
   await start();
   await expect(phone.getByText('Your vote was counted')).toBeVisible();
   await projector.keyboard.press('i');
-  await expect(projector.getByRole('radio', { name: CORRECT })).toHaveAccessibleName(/Round 1: 2 votes/);
-  await expect(projector.getByRole('radio', { name: PENDING })).toHaveAccessibleName(/Round 1: 0 votes/);
+  await expect(resultsOf(projector).filter({ hasText: CORRECT }).getByRole('img')).toHaveText(['2']);
+  await expect(resultsOf(projector).filter({ hasText: PENDING }).getByRole('img')).toHaveText(['0']);
 
   await server.kill();
   await projector.goto('./#/lesson/paxos-four-phases');
@@ -254,8 +256,10 @@ test('reloading the only window keeps the presentation, the round and the hand c
   await expect(badge(projector)).toContainText('round 2: 0/1 voted');
   await vote(phone, CORRECT);
   await projector.keyboard.press('i');
-  await expect(projector.getByRole('radio').first()).toHaveAccessibleName(/Round 1: 1 vote/);
-  await expect(projector.getByRole('radio', { name: CORRECT })).toHaveAccessibleName(/Round 2: 1 vote/);
+  await expect(resultsOf(projector).first().getByRole('img', { name: 'Round 1: 1 vote' })).toBeVisible();
+  await expect(
+    resultsOf(projector).filter({ hasText: CORRECT }).getByRole('img', { name: 'Round 2: 1 vote' }),
+  ).toBeVisible();
 });
 
 /** Presents a lecture with its Present button, and goes to its question. */

@@ -14,14 +14,14 @@ async function expectSolved(page: Page): Promise<void> {
 
 test('a seat can be sold twice from the clients’ menus', async ({ open: page }) => {
   await goOn(page, '#/end/two-machines');
-  await submit(page, 'Ana', '12 at M1');
-  await submit(page, 'Ben', '12 at M2');
+  await submit(page, 'Ana', 'Request 12 at M1');
+  await submit(page, 'Ben', 'Request 12 at M2');
   await expectSolved(page);
 });
 
 test('a member can be suspected from another member’s menu', async ({ open: page }) => {
   await goOn(page, '#/end/process-groups');
-  await submit(page, 'P1', 'suspect P2');
+  await submit(page, 'P1', 'Suspect P2');
   await expectSolved(page);
 });
 

@@ -57,7 +57,7 @@ test('the timeline appears on request or with a what-if, and Next stays where it
   await chooseMore(page, 'Hide timeline');
   await expect(timeline).toHaveCount(0);
   await node(page, 'S1').click();
-  await page.getByRole('button', { name: 'Crash' }).click();
+  await page.getByRole('button', { name: 'Crash S1' }).click();
   await expect(timeline).toBeVisible();
   await page.getByRole('button', { name: 'End what-if' }).click();
   await expect(timeline).toHaveCount(0);
@@ -153,7 +153,7 @@ test('crashing the leader in a lesson plays the consequence at once', async ({ p
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openLesson(page, 'five-servers/two');
   await node(page, 'S3').click();
-  await page.getByRole('button', { name: 'Crash' }).click();
+  await page.getByRole('button', { name: 'Crash S3' }).click();
   await expect(page).toHaveURL(/crash\.S3/);
   await page.getByRole('button', { name: 'Heal', exact: true }).click();
   await node(page, 'S1').click();

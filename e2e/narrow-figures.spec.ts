@@ -18,6 +18,7 @@ for (const [stop, report] of [
 ] as const)
   test(`the Promise that reports ${report} keeps its label`, async ({ page }) => {
     await openLesson(page, stop);
+    await page.getByRole('button', { name: 'Network', exact: true }).click();
     await expect(
       page.locator('.flight-resting .arrow-label:not(.arrow-tip)', { hasText: report }),
     ).toBeVisible();

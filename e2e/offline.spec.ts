@@ -17,10 +17,11 @@ const types: Readonly<Record<string, string>> = {
 function madeOf(sources: RegExp): RegExp {
   const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8')) as Record<
     string,
-    { readonly file: string }
+    { readonly file: string; readonly name?: string }
   >;
-  const made = Object.entries(manifest).flatMap(([source, { file }]) =>
-    sources.test(source) ? [file.replace('assets/', '')] : [],
+  const made = Object.entries(manifest).flatMap(([source, { file, name }]) =>
+    // A chunk that is also imported statically has a name, but no source.
+    sources.test(source.startsWith('_') ? `/${name}.js` : source) ? [file.replace('assets/', '')] : [],
   );
   return new RegExp(`(^|/)(${made.join('|')})$`);
 }

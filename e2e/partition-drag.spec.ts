@@ -76,7 +76,7 @@ test('a drag may start on a general, and does not open the menu', async ({ page 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'generals/four');
   const from = await middleOf(page, 'L2');
-  await dragMouse(page, [from, { x: from.x + 40, y: from.y - 120 }]);
+  await dragMouse(page, [from, { x: from.x + 120, y: from.y - 120 }]);
   await expect(page.locator('.camp .tear')).toHaveCount(1);
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });

@@ -221,7 +221,7 @@ test('a handout prints with the stated page count, in the light theme', async ({
   await openLesson(page, 'raft-one-leader/candidate');
   await (await menuOf(page, 'S1')).getByRole('button', { name: 'Crash S1' }).click();
   await expect(page).toHaveURL(/do=[^&]*crash\.S1/);
-  const tried = new URL(page.url()).hash;
+  const tried = new URL(page.url()).hash.replace(/&at=\d+/, '');
   await page.setViewportSize({ width: 390, height: 844 });
   await arrive(page, '#/handout/raft-one-leader?seen=1');
   await expect(promise).toHaveText(/pages?, A4 or Letter/, { timeout: 60_000 });
@@ -231,5 +231,5 @@ test('a handout prints with the stated page count, in the light theme', async ({
   expect((await page.locator('article').first().boundingBox())!.width).toBeLessThan(390);
   await expect(page.locator('article .paper-tried')).toContainText('S1 crashes');
   await page.locator('article .paper-tried a').click();
-  await expect(page).toHaveURL((url) => url.hash === tried);
+  await expect(page).toHaveURL((url) => url.hash.replace(/&at=\d+/, '') === tried);
 });

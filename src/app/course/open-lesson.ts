@@ -92,7 +92,8 @@ export function addressOf(lessonPlayer: LessonPlayer): string {
     ...(isWhatIf(state) && {
       from,
       userActions: writeUserActions(world.setup.cluster, userActionsOf(branch, from)),
-      at: state.index,
+      // Without a moment, the link opens after the last action.
+      at: state.playing ? undefined : state.index,
     }),
   });
 }

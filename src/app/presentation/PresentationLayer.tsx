@@ -2,12 +2,14 @@
 import { type ReactElement, use, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
+import { isWhatIf } from '../../player/what-if.ts';
 import { Toast, Toasts } from '../../ui/Notice.tsx';
 import type { Selection } from '../../views/selection.ts';
 import { useStableCallback } from '../../views/memo.ts';
 import { presentingStore, watchFullscreen, present } from '../shell/presenting.ts';
 import { readRoute, writeRoute } from '../../links/route.ts';
 import { noteSeen } from '../share/handout/lecture-record.ts';
+import { usePlayer } from '../workbench/hooks.ts';
 import { PresentationToolbar } from './PresentationToolbar.tsx';
 import { PresentationScreen } from './PresentationScreen.tsx';
 import { PhoneVotingContext } from './phone-voting.ts';
@@ -59,9 +61,11 @@ export function PresentationLayer(props: PresentationLayerProps): ReactElement {
 
   // Record each stop for the lecture record.
   const { stopIndex } = useStore(lessonPlayer.store);
-  const { current, index, playing } = useStore(lessonPlayer.player.store);
+  const state = usePlayer(lessonPlayer.player, Infinity);
+  const { current, index, version, playing } = state;
+  const isPassing = playing && !isWhatIf(state);
   useEffect(() => {
-    if (playing || sequenceOf(lessonPlayer)) return;
+    if (isPassing || sequenceOf(lessonPlayer)) return;
     const note = setTimeout(() => {
       // The page has written its address by now.
       const step = lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!;
@@ -70,7 +74,7 @@ export function PresentationLayer(props: PresentationLayerProps): ReactElement {
     return () => {
       clearTimeout(note);
     };
-  }, [lessonPlayer, stopIndex, current, index, playing]);
+  }, [lessonPlayer, stopIndex, current, index, version, playing, isPassing]);
 
   // Leaving fullscreen ends the presentation, but changing lessons does not.
   useEffect(watchFullscreen, []);

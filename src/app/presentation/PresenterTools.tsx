@@ -65,6 +65,18 @@ export function PresenterTools({ lessonPlayer, presentation, onNext }: Presenter
             Count hands
           </Button>
         )}
+        {here.asks !== undefined && (
+          <Button
+            size="large"
+            kbd="V"
+            aria-pressed={hands?.round === 1}
+            onClick={() =>
+              vote(lessonPlayer, presentation, (was) => ({ ...was, round: was.round === 0 ? 1 : 0 }))
+            }
+          >
+            Second round
+          </Button>
+        )}
         {results && (
           <Button
             size="large"
@@ -148,16 +160,6 @@ function VoteDesk({
       <div className="abreast">
         <h2>Show of hands</h2>
         <span>{describeVoteCount(voteCount(votes, votes.round), votes.round + 1)}</span>
-        <Button
-          kbd="V"
-          disabled={!isOpen}
-          aria-pressed={votes.round === 1}
-          onClick={() =>
-            vote(lessonPlayer, presentation, (was) => ({ ...was, round: was.round === 0 ? 1 : 0 }))
-          }
-        >
-          Second round
-        </Button>
       </div>
       <ol>
         {prediction.options.map((option, i) => (

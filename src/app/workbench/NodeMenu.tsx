@@ -47,7 +47,7 @@ export function NodeMenu({ player, world, node, act, allows, state }: NodeMenuPr
     mayTurn && (isByzantine || protocol.tolerates !== undefined || protocol.viewModel.scenery === 'camp');
   // Chosen once, so that no button moves under the pointer while the run goes on.
   const [main] = useState(() =>
-    others.filter(({ isMain }) => isMain).slice(0, MAIN_ACTIONS - Number(isTurnMain)),
+    allows ? [] : others.filter(({ isMain }) => isMain).slice(0, MAIN_ACTIONS - Number(isTurnMain)),
   );
   const display = protocol.viewModel.nodeDisplay(node, world);
   const role = up

@@ -28,7 +28,7 @@ export interface Drawing {
 const ALONE = [620, 520] as const;
 const BOTH = [960, 560] as const;
 /** A sequence diagram or a table is drawn alone and this much smaller, so that its text is large enough in print. */
-const SINGLE_PICTURE = 0.68;
+const SINGLE_PICTURE = 0.8;
 
 /** Draws a lesson's figures one by one. */
 export interface FigureRenderer {
