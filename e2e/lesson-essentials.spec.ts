@@ -157,7 +157,7 @@ test('crashing the leader in a lesson plays the consequence at once', async ({ p
   await expect(page).toHaveURL(/crash\.S3/);
   await page.getByRole('button', { name: 'Heal', exact: true }).click();
   await node(page, 'S1').click();
-  await page.getByRole('button', { name: 'Crash' }).click();
+  await page.getByRole('button', { name: 'Crash S1' }).click();
   await expect(
     page.locator('.network [data-node][aria-label*=", leader, term"]:not([data-node=S1])'),
   ).toBeVisible({ timeout: 120_000 });

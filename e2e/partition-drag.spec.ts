@@ -75,6 +75,7 @@ for (const [input, drag, options] of [
 test('a drag may start on a general, and does not open the menu', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'generals/four');
+  await expect(page.locator('.heard')).toBeVisible();
   const from = await middleOf(page, 'L2');
   await dragMouse(page, [from, { x: from.x + 120, y: from.y - 120 }]);
   await expect(page.locator('.camp .tear')).toHaveCount(1);

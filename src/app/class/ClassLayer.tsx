@@ -31,6 +31,12 @@ export function ClassLayer({
     return () => revealedVotes.setState({ votes: undefined });
   }, [poll, question]);
 
+  const isPolling = room !== undefined && current?.isAsking === true;
+  useEffect(() => {
+    revealedVotes.setState({ isPolling });
+    return () => revealedVotes.setState({ isPolling: false });
+  }, [isPolling]);
+
   // Stepping back must not reopen a round whose answer the class has seen.
   const answered = isOriginal && poll?.closed?.answer && voters > 0 ? voteKey(poll) : undefined;
   useEffect(() => {
@@ -48,7 +54,7 @@ export function ClassLayer({
         keys: ['I'],
         does: 'Show the results of a vote, or reopen it',
         // Without a room, presentation mode shows the hands alone.
-        when: () => room !== undefined && current?.isAsking === true,
+        when: () => isPolling,
         run: toggleResults,
       },
     ],

@@ -7,7 +7,7 @@ import { Button } from '../../ui/Button.tsx';
 import { InlineText } from '../stop/ProseView.tsx';
 import { presentingStore, blackOut, endBlackout } from '../shell/presenting.ts';
 import { usePlayer } from '../workbench/hooks.ts';
-import { point, resize, turnEnd, vote } from './presentation-keys.ts';
+import { point, resize, toggleRound, turnEnd, vote } from './presentation-keys.ts';
 import { describeVoteCount, addVotes, type PresentationStore, voteCount, noVotes } from './presentation.ts';
 import { OptionRunButton } from '../stop/OptionRunButton.tsx';
 import { showNextPicture } from './projected-picture.ts';
@@ -70,9 +70,7 @@ export function PresenterTools({ lessonPlayer, presentation, onNext }: Presenter
             size="large"
             kbd="V"
             aria-pressed={hands?.round === 1}
-            onClick={() =>
-              vote(lessonPlayer, presentation, (was) => ({ ...was, round: was.round === 0 ? 1 : 0 }))
-            }
+            onClick={() => toggleRound(lessonPlayer, presentation)}
           >
             Second round
           </Button>

@@ -42,6 +42,12 @@ export function vote(
   presentation.setState({ votes: { ...votes, [key.key]: change(votes[key.key] ?? noVotes(key.options)) } });
 }
 
+/** Switches between the rounds of a vote. The results close, so that they sway nobody. */
+export function toggleRound(lessonPlayer: LessonPlayer, presentation: PresentationStore): void {
+  vote(lessonPlayer, presentation, (votes) => ({ ...votes, round: votes.round === 0 ? 1 : 0 }));
+  presentation.setState({ results: null });
+}
+
 /** The open question, which receives the votes. */
 export function votedOn(
   lessonPlayer: LessonPlayer,
@@ -191,8 +197,7 @@ export function presentationShortcuts(handlers: PresentationActions): readonly S
       keys: ['V'],
       does: 'Second round',
       when: isVoting,
-      run: () =>
-        vote(lessonPlayer, presentation, (votes) => ({ ...votes, round: votes.round === 0 ? 1 : 0 })),
+      run: () => toggleRound(lessonPlayer, presentation),
     },
     { keys: ['1 2 Enter'], does: 'Type a number and Enter: go to that step' },
     ...digits.map((n): Shortcut => ({

@@ -2,7 +2,12 @@
 import { createStore } from 'zustand/vanilla';
 import type { Votes } from './presentation.ts';
 
+interface RevealedVotes {
+  readonly question?: string;
+  readonly votes?: Votes | undefined;
+  /** Phones are voting on the current question, so closing their round is what shows the results. */
+  readonly isPolling?: boolean;
+}
+
 /** Hands plus phones for the question with this key, once the audience may see them. */
-export const revealedVotes = createStore<{ readonly question?: string; readonly votes?: Votes | undefined }>(
-  () => ({}),
-);
+export const revealedVotes = createStore<RevealedVotes>(() => ({}));

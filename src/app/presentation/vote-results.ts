@@ -38,6 +38,7 @@ export function currentResults(
 ): { readonly key: string; readonly isAnswered: boolean; readonly isShown: boolean } | undefined {
   const { question, isWhatIf } = currentStopView(lessonPlayer);
   if (!question || isWhatIf || !votesFor(question, presentation)) return undefined;
+  if (revealedVotes.getState().isPolling) return undefined;
   const key = resultsKey(question);
   return { key, isAnswered: question.state === 'answered', isShown: presentation.getState().results === key };
 }
