@@ -68,7 +68,7 @@ test('names each of two quorum outlines, and draws them whole with different lin
   );
   const [, right] = await project(page, 'pbft-overlap/behind?stop=settle');
   const names = right.locator('.loop-key span').filter({ visible: true });
-  await expect(names).toHaveText(['X=1 quorum', 'X=2 quorum']);
+  await expect(names).toHaveText(['X=1', 'X=2']);
   for (const lines of [right.locator('.loop-line'), names.locator('path')]) {
     await expect(lines.last()).toHaveCSS('stroke-dasharray', '4px, 7px');
     await expect(lines.first()).not.toHaveCSS('stroke-dasharray', '4px, 7px');

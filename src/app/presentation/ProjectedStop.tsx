@@ -35,18 +35,19 @@ const hasTallText = ({ blocks }: Step): boolean =>
       ),
   );
 
-/** Two runs stack a panel below each network. The ticket office and the tree of states are upright scenes. */
-function hasTallFigure(lessonPlayer: LessonPlayer): boolean {
+/** Two runs stack a panel below each network. The ticket office, the tree of states and the scope are upright. */
+function hasTallFigure(lessonPlayer: LessonPlayer, { show }: Step): boolean {
   const { scenery } = lessonPlayer.player.protocol.viewModel;
   return (
     scenery === 'theatre' ||
     scenery === 'post' ||
+    show.includes('scope') ||
     (lessonPlayer.beside !== undefined && !hasWidePair(lessonPlayer))
   );
 }
 
 export const layoutOf = (lessonPlayer: LessonPlayer, step: Step): 'bands' | 'columns' =>
-  hasTallFigure(lessonPlayer) || hasTallText(step) ? 'columns' : 'bands';
+  hasTallFigure(lessonPlayer, step) || hasTallText(step) ? 'columns' : 'bands';
 
 interface ProjectedStopProps {
   readonly lessonPlayer: LessonPlayer;

@@ -53,6 +53,13 @@ const LoopWords = memo(function LoopWords({
   );
 });
 
+/** Drops a last word that all the names share: "X=1 quorum" and "X=2 quorum" become "X=1" and "X=2". */
+function shortNames(names: readonly string[]): readonly string[] {
+  const endings = new Set(names.map((name) => / \S+$/.exec(name)?.[0]));
+  const [ending] = endings;
+  return endings.size === 1 && ending ? names.map((name) => name.slice(0, -ending.length)) : names;
+}
+
 /** A compact figure has no quorum labels, so a key names its outlines if there are several. Without `onHeal` there is no heal button. */
 export function OverlayLabels(props: {
   readonly scene: NetworkScene;
@@ -61,17 +68,18 @@ export function OverlayLabels(props: {
 }): ReactElement {
   const { scene, layout, onHeal } = props;
   const torn = scene.tears.length > 0 || scene.links.some((link) => link.state.startsWith('cut'));
+  const names = shortNames(scene.loops.map(({ says }) => says.split(':')[0]!));
   return (
     <>
       <LoopWords loops={scene.loops} layout={layout} />
       {layout.small && scene.loops.length > 1 && (
         <p className="loop-key" aria-hidden="true">
-          {scene.loops.map((loop) => (
+          {scene.loops.map((loop, i) => (
             <span key={loop.key}>
               <svg className={loopClasses(loop)} width="22" height="8">
                 <path className="loop-sample" d="M2 4H20" />
               </svg>
-              {loop.says.split(':')[0]}
+              {names[i]}
             </span>
           ))}
         </p>

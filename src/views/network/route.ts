@@ -71,19 +71,21 @@ export function wayBetween(layout: NetworkLayout, from: NodeId, to: NodeId): rea
   const ways = known.get(layout) ?? new Map<string, readonly Point[]>();
   known.set(layout, ways);
   const isLinked = areLinked(layout, from, to);
+  const [a, b] = [layout.places.get(from)!, layout.places.get(to)!];
   const way =
     ways.get(`${from} ${to}`) ??
     (isLinked && layout.rows
       ? layout.rows.way(from, to)
-      : route(
-          layout.places.get(from)!,
-          layout.places.get(to)!,
-          isLinked ? [] : obstaclesOf(layout, from, to),
-          layout,
-        ));
+      : route(a, b, isLinked ? nodesOn(layout, a, b) : obstaclesOf(layout, from, to), layout));
   ways.set(`${from} ${to}`, way);
   return way;
 }
+
+/** The nodes that stand right on a link of the ring, as cards in two rows do. The link passes close to them. */
+const nodesOn = ({ places }: NetworkLayout, a: NodePlace, b: NodePlace): readonly Disc[] =>
+  [...places.values()]
+    .filter((place) => place !== a && place !== b && distanceToSegment(place.at, a.at, b.at) < CLEARANCE)
+    .map(({ at, radius }) => ({ at, radius: radius - ROOM / 2 }));
 
 /** A node as a circular obstacle, wide enough to include a card. */
 function discOf({ at, radius, card }: NodePlace): Disc {

@@ -62,7 +62,11 @@ function FlyingArrowView(props: Props): ReactElement {
         <svg width={TIP_TARGET} height={TIP_TARGET} aria-hidden="true">
           <path className="sequence-grip" d={`M${HALF} ${HALF}h${-length}`} />
           <path className="sequence-dashes" d={`M${HALF - head} ${HALF}h${-length}`} strokeWidth={stroke} />
-          <path d={`M${HALF} ${HALF}l${-head} ${head * 0.38}v${-head * 0.76}Z`} fill="currentColor" />
+          <path
+            className="sequence-head"
+            d={`M${HALF} ${HALF}l${-head} ${head * 0.38}v${-head * 0.76}Z`}
+            fill="currentColor"
+          />
         </svg>
       </button>
     </div>

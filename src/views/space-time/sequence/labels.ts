@@ -4,6 +4,7 @@
  */
 import type { SequenceArrow } from './arrows.ts';
 import type { SequenceFrame } from './frame.ts';
+import { hidesTip } from './rest.ts';
 import { clipped, textWidth } from './text-width.ts';
 
 /** A box of one line, with its top left corner. */
@@ -113,7 +114,6 @@ function fill(lane: readonly ArrowLabel[], width: number): readonly ArrowLabel[]
 export function labelsOf(
   arrows: readonly SequenceArrow[],
   { left, right, ys, gap, fontSize, lineHeight }: SequenceFrame,
-
   only?: SequenceArrow,
 ): readonly ArrowLabel[] {
   const hasTwoLanes = gap >= 2 * (lineHeight + CLEARANCE);
@@ -122,8 +122,7 @@ export function labelsOf(
     : gap >= lineHeight + 2
       ? choose(arrows)
       : [];
-  const lanes = new Map<number, ArrowLabel[]>();
-  for (const { arrows: group, at, above } of wanted) {
+  const place = ({ arrows: group, at, above }: Wanted): ArrowLabel => {
     const { id, label, ink, fromRow, toRow, start, end } = group[0]!;
     const row = above ?? (at === 'start' ? fromRow : toRow);
     const isBelow =
@@ -137,7 +136,13 @@ export function labelsOf(
     const text = clipped(label, right - left - 2 * PADDING, fontSize);
     const width = textWidth(text, fontSize) + 2 * PADDING;
     const x = Math.max(0, at === 'start' ? start.x + PADDING : end.x - 0.7 * width);
-    lanes.set(y, [...(lanes.get(y) ?? []), { id, text, ink, x, y, width }]);
+    return { id, text, ink, x: Math.min(x, right - left - width), y, width };
+  };
+  const lanes = new Map<number, ArrowLabel[]>();
+  for (const one of wanted) {
+    const first = place(one);
+    const label = hidesTip(first, arrows, lineHeight) ? place({ arrows: one.arrows, at: 'end' }) : first;
+    lanes.set(label.y, [...(lanes.get(label.y) ?? []), label]);
   }
   return [...lanes.values()].flatMap((lane) => fill(lane, right - left));
 }

@@ -1,7 +1,13 @@
 /** Where the tip of an arrow in flight rests while the run is paused. */
 import { between, direction } from '../../geometry.ts';
 import type { SequenceArrow } from './arrows.ts';
-import type { ArrowLabel } from './labels.ts';
+
+/** A label's top left corner and width. */
+interface Place {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+}
 
 /** The side of the button around a tip, in px. */
 export const TIP_TARGET = 24;
@@ -10,17 +16,15 @@ const OVERLAP = 3;
 /** The fractions of its way at which a tip may rest. */
 const STOPS = Array.from({ length: 40 }, (_, i) => 0.16 + i * 0.02);
 
-/** The arrow at time `t`, drawn a little longer or shorter if a label would hide its tip. */
-export function resting(
-  arrow: SequenceArrow,
-  t: number,
-  labels: readonly ArrowLabel[],
+/** Tells whether the tip is clear of the labels at a fraction of the arrow's way. */
+function clearOf(
+  { start, end }: SequenceArrow,
+  labels: readonly Place[],
   lineHeight: number,
-): SequenceArrow {
-  const { start, end, sentAt, endsAt, reach } = arrow;
+): (part: number) => boolean {
   const way = direction(start, end);
   const margin = (TIP_TARGET / 2) * (Math.abs(way.x) + Math.abs(way.y)) - OVERLAP;
-  const isClear = (part: number): boolean => {
+  return (part) => {
     const { x, y } = between(start, end, part);
     return labels.every(
       (label) =>
@@ -30,6 +34,21 @@ export function resting(
         y > label.y + lineHeight + margin,
     );
   };
+}
+
+/** Whether a label leaves some arrow in flight no place to rest. */
+export const hidesTip = (label: Place, arrows: readonly SequenceArrow[], lineHeight: number): boolean =>
+  arrows.some((arrow) => arrow.state === 'in flight' && !STOPS.some(clearOf(arrow, [label], lineHeight)));
+
+/** The arrow at time `t`, drawn a little longer or shorter if a label would hide its tip. */
+export function resting(
+  arrow: SequenceArrow,
+  t: number,
+  labels: readonly Place[],
+  lineHeight: number,
+): SequenceArrow {
+  const { sentAt, endsAt, reach } = arrow;
+  const isClear = clearOf(arrow, labels, lineHeight);
   const progress = Math.min(1, Math.max(0, (t - sentAt) / Math.max(endsAt - sentAt, 0.01)));
   const part = reach[0] + (reach[1] - reach[0]) * progress;
   if (isClear(part)) return arrow;
