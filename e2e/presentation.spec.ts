@@ -54,7 +54,11 @@ test('the audience and presenter windows stay in sync through navigation, reload
   await page.keyboard.press('1');
   await expect(page.getByText('3 votes counted')).toBeVisible();
   await speaker.getByRole('button', { name: 'Remove a vote for answer 2' }).click();
+  const results = page.getByRole('region', { name: 'Results of the vote' });
+  await speaker.getByRole('button', { name: /^Results/ }).click();
+  await expect(results).toBeVisible();
   await speaker.getByRole('button', { name: 'Second round' }).click();
+  await expect(results).toBeHidden();
   await speaker.getByRole('button', { name: 'Add a vote for answer 2' }).click();
   await expect(page.getByText('1 vote counted, second round')).toBeVisible();
   await expect(page.locator('.presentation-counted')).toHaveCount(0);
