@@ -27,8 +27,10 @@ export interface Drawing {
 /** Render sizes in px, for one figure and for two side by side. */
 const ALONE = [620, 520] as const;
 const BOTH = [960, 560] as const;
-/** A sequence diagram or a table is drawn alone and this much smaller, so that its text is large enough in print. */
-const SINGLE_PICTURE = 0.8;
+/** A table is drawn alone and this much smaller, so that its text is large enough in print. */
+const SINGLE_PICTURE = 0.68;
+/** In less, a sequence diagram shows only three phases. */
+const SEQUENCE = 0.9;
 
 /** Draws a lesson's figures one by one. */
 export interface FigureRenderer {
@@ -47,7 +49,7 @@ async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> 
   const { step, show, focus, hidden } = view;
   const [width, height] = sizeFor(lesson);
   const isAlone = focus !== undefined && focus !== 'stage';
-  const scale = isAlone ? SINGLE_PICTURE : 1;
+  const scale = focus === 'sequence' ? SEQUENCE : isAlone ? SINGLE_PICTURE : 1;
   Object.assign(offscreen.element.style, { width: `${width * scale}px`, height: `${height * scale}px` });
   const scene: OffscreenScene = {
     player,
