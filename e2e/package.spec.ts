@@ -17,7 +17,7 @@ import { SITE_MANIFEST } from '../src/cli/project/sources.ts';
 import { startServer } from '../src/cli/site/server.ts';
 import { tutorial } from '../tools/package/tutorial.ts';
 import { npm, program, script } from '../tools/programs.mjs';
-import { chooseMore, mistakesOf, node } from './helpers.ts';
+import { chooseMore, labStatus, mistakesOf, node } from './helpers.ts';
 
 // One worker, so that the package is installed once.
 test.describe.configure({ mode: 'default' });
@@ -148,12 +148,10 @@ test('the tutorial works as written', async ({ page }) => {
   const found = parley(explore!, 3);
   expect(found).toContain(tutorial.outputs[0]);
   await visit(page, url + /to watch it: (\S+)/.exec(found)![1]!);
-  const properties = page.getByRole('group', { name: 'Properties' });
-  await eventually(properties).toContainText('violated');
+  await eventually(labStatus(page)).toHaveText('1 violation');
 
   save('chain.ts', tutorial.fixed);
-  await eventually(properties).toContainText('hold');
-  await expect(properties).not.toContainText('violated');
+  await eventually(labStatus(page)).toHaveText('No violation');
   expect(parley(`${exploreAgain} --seconds 180`)).toContain(tutorial.outputs[1]);
 
   await visit(page, url);

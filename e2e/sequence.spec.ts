@@ -1,7 +1,7 @@
 /** The sequence diagram as a main picture. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { faultsOf, frames } from './checks.ts';
-import { calm, goOn, mistakesOf, openLab, openLesson, test } from './helpers.ts';
+import { arrive, calm, goOn, mistakesOf, openLab, openLesson, test } from './helpers.ts';
 
 const diagram = (page: Page): Locator => page.getByRole('group', { name: 'Sequence diagram' });
 const titles = (page: Page): Locator => diagram(page).locator('.sequence-title[data-kind]');
@@ -107,8 +107,10 @@ test('two runs look the same from a viewpoint that cannot tell them apart', asyn
   await expect(diagram(page).locator('[data-badge="dagger"], [data-note]')).toHaveCount(0);
 });
 
+// A shared page may still show the result of another test's search.
 test('a counterexample plays on the diagram, up to its violation', async ({ open: page }) => {
-  await openLab(page, 'paxos/three');
+  await arrive(page, '#/lab/paxos/three?mode=paused');
+  await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
   await page.keyboard.press('x');
   await page.getByLabel('Switch a rule off…').selectOption('PSW-VALUE');
   await page.getByLabel('Property to check').selectOption('X1');
