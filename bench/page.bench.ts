@@ -213,10 +213,8 @@ try {
     ...raft,
     async start(page) {
       await raft.start(page);
-      // A style rule keeps working if React replaces the button.
-      await page.addStyleTag({
-        content:
-          '@keyframes spin { to { transform: rotate(1turn) } } .lab-present { animation: spin 2s linear infinite }',
+      await page.locator('.lab-present').evaluate((element) => {
+        element.animate({ transform: ['none', 'rotate(1turn)'] }, { duration: 2000, iterations: Infinity });
       });
     },
   };
