@@ -430,9 +430,12 @@ for (const [what, at] of [
     await expect(answer).toBeChecked();
     if (what === 'frame') return;
     // Progress is shown by length.
-    const done = await page.getByRole('progressbar').evaluate((bar: HTMLProgressElement) => bar.position);
-    expect(done).toBeGreaterThan(0);
-    expect(done).toBeLessThan(1);
+    const bar = page.getByRole('progressbar');
+    const done = (): Promise<number> => bar.evaluate((it: HTMLProgressElement) => it.position);
+    const [before, drawn] = [await done(), await bar.screenshot()];
+    await pressUntil(page, 'PageDown', '[data-state=answered]');
+    await expect.poll(done).toBeGreaterThan(before);
+    expect((await bar.screenshot()).equals(drawn)).toBe(false);
     if (what === 'presentation') return;
     const black = page.getByRole('button', { name: /^Black/ });
     await changed(black, () => page.keyboard.press('b'));
