@@ -32,7 +32,10 @@ async function importDeck(page: Page): Promise<void> {
 const drawn = (canvas: Locator) =>
   canvas.evaluate((element: HTMLCanvasElement) => {
     const { width, height } = element;
-    const pixel = width > 0 ? element.getContext('2d')!.getImageData(width - 5, height - 5, 1, 1).data : [];
+    // Repeated reads from the page's own canvas would cause a warning.
+    const copy = new OffscreenCanvas(1, 1).getContext('2d')!;
+    copy.drawImage(element, 5 - width, 5 - height);
+    const pixel = copy.getImageData(0, 0, 1, 1).data;
     return { color: [...pixel].slice(0, 3), width, height };
   });
 
@@ -61,6 +64,30 @@ test('a PDF becomes slides that are sharp at 4K and readable by a screen reader 
   }
   expect(mistakes).toEqual([]);
   await page.close();
+});
+
+test('turning pages reuses canvases, and each still shows its own page', async ({ page }) => {
+  const pages = Array.from({ length: 12 }, (_, i) => ({
+    title: `Page ${i + 1}`,
+    color: [20 * i, 0, 255] as const,
+  }));
+  await importFiles(page, pdfFile('long.pdf', pages));
+  await expect(itemTitles(page)).toHaveCount(pages.length);
+  await saved(page);
+  await page.goto(page.url().replace(/edit.*/, 'present'));
+  const canvas = projected(page).locator('canvas');
+  const first = await canvas.elementHandle();
+  const numbers = pages.map((_, i) => i);
+  for (const [key, order] of [
+    ['PageDown', numbers.slice(1)],
+    ['PageUp', numbers.slice(0, -1).reverse()],
+  ] as const)
+    for (const i of order) {
+      await page.keyboard.press(key);
+      await expect(canvas).toHaveAttribute('data-page', String(i + 1));
+      expect((await drawn(canvas)).color).toEqual(pages[i]!.color);
+    }
+  expect(await first.evaluate((element) => element.isConnected)).toBe(true);
 });
 
 test('a presentation that was started in the builder ends there, at its page', async ({ page }) => {

@@ -2,14 +2,33 @@
 import { type ReactElement, useLayoutEffect, useRef, useState } from 'react';
 import { useSize } from '../../../views/size.ts';
 import { drawnPage, drawPage, type ShownPage } from './draw-page.ts';
+import { spareCanvas } from './spare-canvas.ts';
 import './page.css';
 
 /** From this width in pixels, the neighboring pages are drawn in advance. */
 const FULL_SCREEN = 700;
 
+/** Each slide is mounted anew, and takes over the canvas of the one before. */
+const spare = spareCanvas();
+
+function copyInto(holder: HTMLElement, drawn: HTMLCanvasElement): HTMLCanvasElement {
+  const canvas = holder.querySelector('canvas') ?? holder.appendChild(spare.take(drawn));
+  const { width, height } = drawn;
+  // Setting a size, even the same one, allocates the pixels again.
+  if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
+  canvas.getContext('2d', { alpha: false })!.drawImage(drawn, 0, 0);
+  return canvas;
+}
+
+function release(holder: HTMLElement): void {
+  const canvas = holder.querySelector('canvas');
+  canvas?.remove();
+  if (canvas) spare.give(canvas);
+}
+
 export function PagePicture({ page }: { readonly page: ShownPage }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
-  const canvas = useRef<HTMLCanvasElement>(null);
+  const holder = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const [failed, setFailed] = useState<ShownPage>();
   const { deck, number } = page;
@@ -18,14 +37,11 @@ export function PagePicture({ page }: { readonly page: ShownPage }): ReactElemen
     const { width, height } = box.current!.getBoundingClientRect();
     if (!size || width * height === 0) return;
     const pixels = { width: width * devicePixelRatio, height: height * devicePixelRatio };
-    const target = canvas.current!;
+    const target = holder.current!;
     const controller = new AbortController();
     const { signal } = controller;
     const show = (drawn: HTMLCanvasElement): void => {
-      if (signal.aborted) return;
-      Object.assign(target, { width: drawn.width, height: drawn.height });
-      target.getContext('2d')!.drawImage(drawn, 0, 0);
-      target.dataset.page = String(page.number);
+      if (!signal.aborted) copyInto(target, drawn).dataset.page = String(page.number);
     };
     const ready = drawnPage(page, pixels);
     if (ready) show(ready);
@@ -41,10 +57,14 @@ export function PagePicture({ page }: { readonly page: ShownPage }): ReactElemen
       controller.abort();
     };
   }, [page, size]);
+  useLayoutEffect(() => {
+    const target = holder.current!;
+    return () => release(target);
+  }, []);
   const { text, aspect } = deck.pages[number - 1]!;
   return (
     <div ref={box} className="deck-page" style={{ aspectRatio: aspect }}>
-      <canvas ref={canvas} width={0} height={0} aria-hidden="true" />
+      <div ref={holder} aria-hidden="true" />
       {failed === page && (
         <p role="alert">This page could not be drawn. Export the slides again, and replace the PDF.</p>
       )}

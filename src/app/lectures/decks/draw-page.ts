@@ -4,6 +4,7 @@ import type { Size } from '../../../views/size.ts';
 import type { Deck } from './deck.ts';
 import type { OpenPdf } from './pdf.ts';
 import { drawPicture, imageOf } from './picture.ts';
+import { spareCanvas } from './spare-canvas.ts';
 
 /** A page of a deck. Numbers start at 1. */
 export interface ShownPage {
@@ -40,6 +41,9 @@ async function pdfOf({ name, file }: Deck): Promise<OpenPdf> {
 }
 
 const kept = new Map<string, HTMLCanvasElement>();
+const spare = spareCanvas();
+/** An SVG can make a canvas unreadable for good, so these are not used again. */
+const withImage = new WeakSet<HTMLCanvasElement>();
 
 const keyOf = (page: ShownPage, box: Size): string =>
   `${page.deck.name} ${page.number} ${fittedSize(page, box).width}`;
@@ -48,11 +52,14 @@ function keep(key: string, canvas: HTMLCanvasElement): void {
   kept.delete(key);
   kept.set(key, canvas);
   let pixels = 0;
-  for (const [i, [other, { width, height }]] of [...kept].reverse().entries()) {
+  for (const [i, [other, old]] of [...kept].reverse().entries()) {
+    const { width, height } = old;
     pixels += width * height;
     // A full-screen page counts as at least a sixth, so that a small screen does not keep many more of them than a large one.
     if (width > 1000) pixels += Math.max(0, KEPT_PIXELS / 6 - width * height);
-    if (i > 0 && (pixels > KEPT_PIXELS || i >= KEPT_PAGES)) kept.delete(other);
+    if (i === 0 || (pixels <= KEPT_PIXELS && i < KEPT_PAGES)) continue;
+    if (!withImage.has(old)) spare.give(old);
+    kept.delete(other);
   }
 }
 
@@ -64,9 +71,12 @@ export function drawnPage(page: ShownPage, box: Size): HTMLCanvasElement | undef
 }
 
 async function draw(page: ShownPage, box: Size): Promise<HTMLCanvasElement> {
-  const canvas = Object.assign(document.createElement('canvas'), fittedSize(page, box));
+  const canvas = spare.take(fittedSize(page, box));
   if (isPdfName(page.deck.name)) await (await pdfOf(page.deck)).draw(page.number, canvas);
-  else drawPicture(await imageOf(page.deck.file), canvas);
+  else {
+    drawPicture(await imageOf(page.deck.file), canvas);
+    withImage.add(canvas);
+  }
   keep(keyOf(page, box), canvas);
   return canvas;
 }
@@ -97,7 +107,7 @@ interface DrawOptions {
   readonly isAhead?: boolean;
 }
 
-/** Draws a page as large as fits a box of pixels. Large pages go before thumbnails. The canvas is shared: copy it, and do not change it. */
+/** Draws a page as large as fits a box of pixels. Large pages go before thumbnails. The canvas is shared: copy it at once, and do not change it. */
 export const drawPage = (
   page: ShownPage,
   box: Size,
