@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { faultsOf } from './checks.ts';
+import { expectDrawn } from './decks/travel-helpers.ts';
 import { mistakesOf, node, test } from './helpers.ts';
 import {
   button,
@@ -14,7 +15,8 @@ import {
   saved,
   screenTitle,
 } from './lecture-helpers.ts';
-import { addQuestion, importTwoPages, presentItem, QUESTION } from './question-helpers.ts';
+import { exit, Lms } from './lms.ts';
+import { addQuestion, importTwoPages, PAGE_COLORS, presentItem, QUESTION } from './question-helpers.ts';
 
 const WRITTEN = `## Majorities
 
@@ -216,6 +218,44 @@ test('an assignment scores the questions and not the poll', async ({ page }) => 
     { label: QUESTION.text, score: 1 },
     { label: 'Which servers can vote?', score: 0 },
   ]);
+});
+
+test('an LMS gets the score of a lecturer’s questions, and keeps the answers', async ({ page }) => {
+  const mistakes = mistakesOf(page);
+  await importTwoPages(page);
+  await addQuestion(page, QUESTION);
+  await itemTitles(page).nth(1).click();
+  await addQuestion(page, {
+    text: 'Who can vote?',
+    options: ['Leaders', 'Followers', 'Clients'],
+    correct: [1, 2],
+  });
+  await button(page, 'Export').click();
+  await page.getByRole('link', { name: 'Assign', exact: true }).click();
+  const zip = await download(page, 'SCORM package (.zip)');
+  const lms = new Lms();
+  let view = await lms.launch(page, zip, 'Ada');
+  const press = (name: string) => view.getByRole('button', { name, exact: true }).click();
+  await expectDrawn(view, PAGE_COLORS[0]);
+  await press('Next');
+  await view.getByRole('radio', { name: /Two/ }).click();
+  await press('Check answer');
+  await expect(view.getByText(QUESTION.why).first()).toBeVisible();
+  await expect
+    .poll(() => lms.records.Ada?.core)
+    .toMatchObject({ lesson_status: 'incomplete', score: { raw: '50' } });
+  await exit(page);
+
+  view = await lms.launch(page, zip, 'Ada');
+  await expect(view.locator('.option-picked.option-right')).toHaveText(/Two/);
+  await press('Next');
+  await expectDrawn(view, PAGE_COLORS[1]);
+  await press('Next');
+  for (const name of [/Leaders/, /Followers/]) await view.getByRole('checkbox', { name }).click();
+  await press('Check answer');
+  await exit(page);
+  expect(lms.records.Ada!.core).toMatchObject({ lesson_status: 'completed', score: { raw: '100' } });
+  expect(mistakes).toEqual([]);
 });
 
 test('a slide can have its image beside its text', async ({ page }) => {
