@@ -42,6 +42,8 @@ export default defineConfig(({ mode }) => ({
     target: 'es2022',
     // Fonts (and all other assets) stay files: the CSP then needs no data: scripts or styles, and pages cache well.
     assetsInlineLimit: 0,
+    // In kB. The few large chunks load on demand, and size-limit guards what a lesson needs.
+    chunkSizeWarningLimit: 1300,
     // size-limit reads the manifest to map modules to chunks.
     manifest: true,
     // A browser without module preloading only loads chunks a little later.

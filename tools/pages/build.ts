@@ -3,15 +3,11 @@ import { fork } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
-import { parseArgs } from 'node:util';
-import { EXIT } from '../../src/cli/command.ts';
 import { PAGE_FILES } from '../../src/cli/package-files.ts';
-import { readBaseUrl } from '../../src/cli/site/pages/base-url.ts';
 import type { FinishedPage } from '../../src/cli/site/pages/render.ts';
 import { pageFiles } from '../../src/cli/site/pages/site-pages.ts';
 import { RENDERER_FOLDER, store } from '../../src/cli/site/pages/stored.ts';
 import { SERVICE_WORKER } from '../../src/cli/site/precache.ts';
-import { messageOf } from '../../src/engine/words.ts';
 import { bundleRenderer } from './bundle.ts';
 import type { Share } from './render.process.ts';
 
@@ -29,16 +25,8 @@ const renderInProcess = (share: Share): Promise<readonly FinishedPage[]> =>
     child.send(share);
   });
 
-function baseUrlOption(): string | undefined {
-  try {
-    return readBaseUrl(parseArgs({ options: { 'base-url': { type: 'string' } } }).values['base-url']);
-  } catch (error) {
-    console.error(`${messageOf(error)}\nUsage: npm run build -- [--base-url URL]`);
-    return process.exit(EXIT.invalid);
-  }
-}
-
-const baseUrl = baseUrlOption();
+/** tools/build.ts has checked it. */
+const baseUrl: string | undefined = process.argv[2];
 const { code, css } = await bundleRenderer();
 rmSync(RENDERER_FOLDER, { recursive: true, force: true });
 mkdirSync(RENDERER_FOLDER);

@@ -1,0 +1,25 @@
+/** `npm run build`: the site, the single file and the static pages. */
+import { spawnSync } from 'node:child_process';
+import { EXIT } from '../src/cli/command.ts';
+import { messageOf } from '../src/engine/words.ts';
+import { buildOptions } from './pages/build-options.ts';
+import { type CommandLine, program, script } from './programs.mjs';
+
+function run([command, args]: CommandLine): void {
+  const { status } = spawnSync(command, args, { stdio: 'inherit' });
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+function options(): ReturnType<typeof buildOptions> {
+  try {
+    return buildOptions(process.argv.slice(2));
+  } catch (error) {
+    console.error(`${messageOf(error)}\nUsage: npm run build -- [--base-url URL]`);
+    return process.exit(EXIT.invalid);
+  }
+}
+
+const { baseUrl, forVite } = options();
+run(program('vite', 'build'));
+run(program('vite', 'build', '--mode', 'single', '--outDir', 'dist', '--emptyOutDir', 'false', ...forVite));
+run(script('tools/pages/build.ts', ...(baseUrl === undefined ? [] : [baseUrl])));
