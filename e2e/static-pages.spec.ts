@@ -139,6 +139,28 @@ test('a click on a figure plays the lesson from its stop', async ({ page, publis
   expect(errors).toEqual([]);
 });
 
+test('a page opens with its cover, or else with the moment that its first paragraph describes', async ({
+  page,
+}) => {
+  const figure = page.locator('figure').first();
+  await page.goto('learn/pbft-three-phases/');
+  await expect(figure.getByRole('link')).toHaveAttribute('href', /pbft-three-phases\/whole\b/);
+  await expect(figure.locator('figcaption')).toContainText('Later, in step');
+  await page.goto('learn/five-servers/');
+  await expect(page.locator('.static-opening .article-text')).toContainText('Their leader, S4');
+  await expect(figure.locator('.static-wide')).toContainText(/leader/i);
+  await expect(figure.locator('.static-wide')).not.toContainText(/crash/i);
+  await expect(page.getByText('Turn on JavaScript')).toBeHidden();
+});
+
+test('without JavaScript, a page offers no link that needs it, and says why', async ({ browser }) => {
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  await page.goto('learn/five-servers/');
+  await expect(page.getByText('Turn on JavaScript')).toBeVisible();
+  await expect(page.locator('a[href*="#/"]:visible')).toHaveCount(0);
+  await page.close();
+});
+
 test('pages fit a phone, are accessible, and follow the chosen theme', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: 'dark' });

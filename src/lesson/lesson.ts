@@ -90,6 +90,8 @@ export interface Step {
   readonly viewpoint?: string;
   /** The second run is simulated, but only the first is shown. */
   readonly hidesBeside?: true;
+  /** Its last figure heads the lesson's own page. */
+  readonly isCover?: true;
   /** The marks and properties that appear in the figure from this step on, as written. */
   readonly introduces?: readonly string[];
   /** The marks and the ids of the properties that the figure still leaves out. */

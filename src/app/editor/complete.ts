@@ -47,6 +47,7 @@ const HEADING_HELP = {
   'viewpoint=': 'Shows only what this node knows',
   'introduce=': 'Shows hidden marks or properties from this step on',
   'beside=no': 'Shows the first run alone',
+  'cover=yes': 'Puts its last figure at the top of the lesson’s page',
   'skip=yes': 'Runs the step without showing it',
 };
 
@@ -279,7 +280,17 @@ function inHeading(before: string, head: HeadWords): Completion {
   if (/(viewpoint|eyes)=\w*$/.test(before)) return words(before, head.nodes);
   return words(
     before,
-    ['time=2m', 'show=', 'focus=', 'fig=""', 'viewpoint=', 'introduce=', 'beside=no', 'skip=yes'],
+    [
+      'time=2m',
+      'show=',
+      'focus=',
+      'fig=""',
+      'viewpoint=',
+      'introduce=',
+      'beside=no',
+      'cover=yes',
+      'skip=yes',
+    ],
     HEADING_HELP,
   );
 }

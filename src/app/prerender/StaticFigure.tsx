@@ -45,7 +45,12 @@ export function StaticFigure({ caption, href, ...moment }: StaticFigureProps): R
       ))}
       <figcaption className="flow">
         <span className="aside">{caption}</span>
-        <a href={href} lang="en" aria-label={`Play from here: figure ${moment.number}`}>
+        <a
+          className="static-play"
+          href={href}
+          lang="en"
+          aria-label={`Play from here: figure ${moment.number}`}
+        >
           Play from here
         </a>
       </figcaption>

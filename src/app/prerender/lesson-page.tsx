@@ -1,4 +1,4 @@
-/** A lesson's own page: its opening question with that question's figure, and then the article. */
+/** A lesson's own page: its opening question with its key figure, and then the article. */
 import { type ReactElement } from 'react';
 import { course } from 'virtual:course';
 import { lessonsOf } from '../../lesson/course/order.ts';
@@ -11,7 +11,7 @@ import { type TermLinkProps, termRenderer } from '../glossary/TermLink.tsx';
 import { ArticleBlock } from '../reference/article/ArticleBlock.tsx';
 import { ArticleIntro } from '../reference/article/ArticleIntro.tsx';
 import { asksQuestion } from '../reference/article/passage-figures.ts';
-import { framesOf, passagesOf, showsCaption } from '../reference/article/passages.ts';
+import { captionOf, framesOf, passagesOf } from '../reference/article/passages.ts';
 import { stepHref } from '../reference/step-link.ts';
 import { TermsContext } from '../stop/LinkedTerms.tsx';
 import { InlineText, ProseView } from '../stop/ProseView.tsx';
@@ -59,38 +59,57 @@ const remainderOf = (block: Block, lesson: Lesson): Block => {
   return block === opening ? { ...opening, prose: opening.prose.slice(leadOf(opening.prose).length) } : block;
 };
 
-/** The opening paragraph describes its own stop, and a later figure could contradict it. */
-function openingStop({ lesson, stops, keyStop }: PlayedLesson): LessonStop {
+/**
+ * The stop whose figure heads the page. Unless the author chose a cover, it is the moment that the opening paragraph
+ * describes, because a later figure could contradict the text.
+ */
+function headStop({ lesson, stops, keyStop }: PlayedLesson): LessonStop {
   const opening = openingOf(lesson);
-  const hasOpening = ({ step, blocks }: LessonStop): boolean =>
-    opening !== undefined && lesson.steps[step]!.blocks.slice(...blocks).includes(opening);
-  return stops.find(hasOpening) ?? keyStop;
+  if (!opening || lesson.steps[keyStop.step]!.isCover) return keyStop;
+  const own = stops.find(({ step, blocks }) =>
+    lesson.steps[step]!.blocks.slice(...blocks).includes(opening),
+  )!;
+  // The stop's actions belong to the last paragraph before them.
+  const { blocks } = lesson.steps[own.step]!;
+  const next = blocks.slice(blocks.indexOf(opening) + 1).find(({ kind }) => kind !== 'note');
+  if (next?.kind !== 'prose' && leadOf(opening.prose).length === opening.prose.length) return own;
+  return { ...own, to: own.from, ...(own.beside && { beside: { ...own.beside, to: own.beside.from } }) };
 }
 
 function Opening(played: PlayedLesson): ReactElement {
-  const { lesson, stops } = played;
-  const keyStop = openingStop(played);
+  const { lesson } = played;
+  const shown = headStop(played);
+  const stops = played.stops.map((stop) =>
+    stop.step === shown.step && stop.stopNumber === shown.stopNumber ? shown : stop,
+  );
   const opening = openingOf(lesson);
-  const runs = runsOf(played, keyStop);
+  const runs = runsOf(played, shown);
+  const place = `step ${shown.step + 1}`;
   return (
     <div className={`${passageClass(runs)} static-opening`}>
       <div className="article-text">
         <h1>{lesson.title}</h1>
         {opening && <ProseView prose={leadOf(opening.prose)} />}
         <p className="reference-tools flow" lang="en">
-          <a className="button button-primary button-large" href={playHref(lesson, stops[0]!)}>
+          <a className="button button-primary button-large static-play" href={playHref(lesson, stops[0]!)}>
             Play the lesson
           </a>
-          <span className="aside">{lesson.minutes} minutes, or read it below.</span>
+          <span className="aside static-play">{lesson.minutes} minutes, or read it below.</span>
+          <span className="aside static-no-script">
+            The whole lesson is below. Turn on JavaScript to play its figures.
+          </span>
         </p>
       </div>
       <StaticFigure
-        {...{ lesson, runs, stops }}
-        shown={keyStop}
-        number={`from step ${keyStop.step + 1}`}
-        hidesHints={false}
-        caption={`From step ${keyStop.step + 1}: ${lesson.steps[keyStop.step]!.title}`}
-        href={playHref(lesson, keyStop)}
+        {...{ lesson, runs, stops, shown }}
+        number={`from ${place}`}
+        hidesHints={asksQuestion(lesson, [shown])}
+        caption={
+          shown.step === 0
+            ? 'Where the lesson starts'
+            : `Later, in ${place}: ${lesson.steps[shown.step]!.title}`
+        }
+        href={playHref(lesson, shown)}
       />
     </div>
   );
@@ -114,7 +133,7 @@ function StepSection({
         const shown = framesOf(stops).at(-1)!;
         const runs = runsOf(played, shown);
         const number = length > 1 ? `${index + 1}.${j + 1}` : `${index + 1}`;
-        const caption = showsCaption(stops, j === length - 1, false) ? step.fig : undefined;
+        const caption = captionOf(step, stops, j === length - 1, false);
         return (
           <div key={j} className={passageClass(runs)}>
             <div className="article-text">
@@ -127,7 +146,7 @@ function StepSection({
             <StaticFigure
               {...{ lesson, runs, stops, shown, number }}
               hidesHints={asksQuestion(lesson, stops)}
-              caption={`Fig. ${number}. ${caption ?? ''}`}
+              caption={`Fig. ${number}. ${caption}`}
               href={playHref(lesson, shown)}
             />
           </div>
@@ -151,7 +170,7 @@ function Ending({ lesson, runs }: PlayedLesson): ReactElement {
         </>
       )}
       <p className="reference-tools flow" lang="en">
-        <a className={BUTTON} href={endOf(lesson)}>
+        <a className={`${BUTTON} static-play`} href={endOf(lesson)}>
           {lesson.task ? 'Try the task' : 'Lesson summary'}
         </a>
         <a className={BUTTON} href={`#/reference/${runs[0]!.protocol.id}`}>

@@ -16,7 +16,7 @@ export interface PlayedLesson {
   readonly stops: readonly LessonStop[];
   /** Two, if it compares runs. */
   readonly runs: readonly Run[];
-  /** The last stop of the first step that makes a key point, or else of the lesson. */
+  /** The last stop of the cover step, or else of the first step that makes a key point, or else of the lesson. */
   readonly keyStop: LessonStop;
 }
 
@@ -32,9 +32,14 @@ export async function playedLesson(id: string): Promise<PlayedLesson> {
       lesson.steps.map(({ hidden }) => completeViewModel(hideMarks(run.protocol, hidden).viewModel)),
     ),
   ]);
-  const keyStep = lesson.steps.findIndex(({ blocks }) =>
-    blocks.some((block) => block.kind === 'note' && block.note === 'key'),
-  );
+  const key =
+    lesson.steps.find(({ isCover }) => isCover) ??
+    lesson.steps.find(({ blocks }) => blocks.some((block) => block.kind === 'note' && block.note === 'key'));
   const { stops } = played;
-  return { lesson, stops, runs, keyStop: stops.findLast(({ step }) => step === keyStep) ?? stops.at(-1)! };
+  return {
+    lesson,
+    stops,
+    runs,
+    keyStop: stops.findLast(({ step }) => lesson.steps[step] === key) ?? stops.at(-1)!,
+  };
 }

@@ -41,7 +41,7 @@ export function readHeading(
     attributes,
     line,
     column,
-    ['time', 'show', 'focus', 'fig', 'viewpoint', 'introduce', 'beside', 'skip'],
+    ['time', 'show', 'focus', 'fig', 'viewpoint', 'introduce', 'beside', 'skip', 'cover'],
     report,
   );
   if (title === '') report(line, 1, 'a step needs a title', 'write it after ##');
@@ -65,10 +65,29 @@ export function readHeading(
   const time = named.time && parsePlannedTime(named.time.value);
   if (named.time && time === undefined)
     report(line, named.time.column, `"${named.time.value}" is not a duration`, 'write time=90s or time=2m');
-  if (named.skip && !/^(yes|no)$/.test(named.skip.value))
-    report(line, named.skip.column, `"${named.skip.value}" is neither yes nor no`, 'write skip=yes');
-  if (named.beside && !/^(yes|no)$/.test(named.beside.value))
-    report(line, named.beside.column, `"${named.beside.value}" is neither yes nor no`, 'write beside=no');
+  for (const [said, example] of [
+    [named.skip, 'skip=yes'],
+    [named.beside, 'beside=no'],
+    [named.cover, 'cover=yes'],
+  ] as const)
+    if (said && !/^(yes|no)$/.test(said.value))
+      report(line, said.column, `"${said.value}" is neither yes nor no`, `write ${example}`);
+  const cover = named.cover?.value === 'yes' ? named.cover : undefined;
+  const otherCover = earlier.find(({ isCover }) => isCover);
+  if (cover && otherCover)
+    report(
+      line,
+      cover.column,
+      'a lesson has only one cover',
+      `remove cover=yes here or in line ${otherCover.line}`,
+    );
+  if (cover && named.skip?.value === 'yes')
+    report(
+      line,
+      cover.column,
+      'a skipped step cannot be the cover',
+      'move cover=yes to a step that is shown',
+    );
   const fig = named.fig?.value;
   return {
     id: id?.value ?? idOf(title, earlier),
@@ -81,6 +100,7 @@ export function readHeading(
     ...(named.viewpoint && { viewpoint: named.viewpoint.value }),
     ...(named.introduce && { introduces: named.introduce.value.split(/\s*,\s*/) }),
     ...(named.beside?.value === 'no' && { hidesBeside: true }),
+    ...(cover && { isCover: true }),
     skip: named.skip?.value === 'yes',
     blocks: [],
   };

@@ -15,7 +15,7 @@ import { stepHref } from '../step-link.ts';
 import { ArticleBlock } from './ArticleBlock.tsx';
 import { ArticleIntro } from './ArticleIntro.tsx';
 import { ArticleFigure } from './ArticleFigure.tsx';
-import { framesOf, passagesOf, showsCaption } from './passages.ts';
+import { captionOf, framesOf, passagesOf } from './passages.ts';
 import { asksQuestion, figuresOf } from './passage-figures.ts';
 import './article.css';
 
@@ -73,7 +73,7 @@ export function ArticlePage({
                 {...{ lesson, stops, withAnswers }}
                 runs={step.hidesBeside ? runs.slice(0, 1) : runs}
                 number={length > 1 ? `${i + 1}.${j + 1}` : `${i + 1}`}
-                caption={showsCaption(stops, j === length - 1, withAnswers) ? step.fig : undefined}
+                caption={captionOf(step, stops, j === length - 1, withAnswers)}
               />
             ))}
           </section>
@@ -106,7 +106,7 @@ interface PassageProps {
   readonly runs: readonly Run[];
   readonly stops: readonly LessonStop[];
   readonly number: string;
-  readonly caption: string | undefined;
+  readonly caption: string;
   readonly withAnswers: boolean;
 }
 

@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { lessonsOnFile } from '../../../../tools/course/lessons-on-file.ts';
 import { playLesson } from '../../../lesson/playback/playback.ts';
 import { allProtocols } from '../../../protocols/index.ts';
-import { framesOf, passagesOf, showsCaption } from './passages.ts';
+import { captionOf, framesOf, passagesOf } from './passages.ts';
 
 const protocols = await allProtocols();
 
 it.each(lessonsOnFile())(
-  'the article of $id has all its text, and shows each question’s own moment without a caption',
+  'the article of $id has all its text, and shows each question’s own moment without the author’s caption',
   ({ read }) => {
     const lesson = read();
     const { stops } = playLesson(
@@ -16,14 +16,17 @@ it.each(lessonsOnFile())(
       protocols[lesson.protocol]!,
       protocols[lesson.beside?.protocol ?? ''],
     );
-    for (const [i, { blocks }] of lesson.steps.entries()) {
-      const passages = passagesOf(stops.filter(({ step }) => step === i));
+    for (const [i, step] of lesson.steps.entries()) {
+      const { blocks, fig } = step;
+      const passages = passagesOf(stops.filter((stop) => stop.step === i));
       expect(passages.flat().flatMap((stop) => blocks.slice(...stop.blocks))).toEqual(blocks);
-      expect(showsCaption(passages.at(-1)!, true, true)).toBe(true);
+      if (fig) expect(captionOf(step, passages.at(-1)!, true, true)).toBe(fig);
+      for (const passage of passages)
+        expect(captionOf(step, passage, passage === passages.at(-1), false)).toMatch(/\w/);
       for (const passage of passages)
         for (const { to } of passage.filter(({ asks }) => asks !== undefined)) {
           expect(framesOf(passage).at(-1)!.to).toBe(to);
-          expect(showsCaption(passage, passage === passages.at(-1), false)).toBe(false);
+          expect(captionOf(step, passage, passage === passages.at(-1), false)).not.toBe(fig);
         }
     }
   },

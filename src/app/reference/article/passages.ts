@@ -1,4 +1,5 @@
 /** Divides a step into the passages of an article, each of which has one figure. */
+import type { Step } from '../../../lesson/lesson.ts';
 import type { LessonStop } from '../../../lesson/stops.ts';
 
 const isSameMoment = (a: LessonStop, b: LessonStop): boolean =>
@@ -19,12 +20,17 @@ export function passagesOf(stops: readonly LessonStop[]): readonly (readonly Les
   return passages;
 }
 
-/** A caption can give away an answer, so it goes under a step's last figure, and never beside an unanswered question. */
-export const showsCaption = (
+/** The author's caption can give away an answer, so it goes under a step's last figure, and never beside an unanswered question. */
+export function captionOf(
+  { fig, title }: Step,
   passage: readonly LessonStop[],
   isLast: boolean,
   withAnswers: boolean,
-): boolean => isLast && (withAnswers || passage.every(({ asks }) => asks === undefined));
+): string {
+  const asks = passage.some((stop) => stop.asks !== undefined);
+  if (isLast && fig !== undefined && (withAnswers || !asks)) return fig;
+  return asks ? 'The moment that the question is about.' : title;
+}
 
 /** The stops of a passage that show different moments. */
 export const framesOf = (passage: readonly LessonStop[]): readonly LessonStop[] =>
