@@ -113,3 +113,19 @@ test('switching CheckQuorum on removes the leader that hears nobody', async ({ o
   await (await fullMenuOf(page, 'S3')).getByRole('button', { name: 'Switch on' }).click();
   await expect(node(page, 'S2')).toHaveAccessibleName(/leader/, { timeout: 60_000 });
 });
+
+test('pausing the leader as the lesson says gives two crowns', async ({ open: page }) => {
+  await goOn(page, '#/lesson/raft-paused-leader/pause?stop=try');
+  await (await menuOf(page, 'S1')).getByRole('button', { name: 'Pause' }).click();
+  await expect(page.locator('.network [data-node][aria-label*=", leader,"]')).toHaveCount(2, {
+    timeout: 60_000,
+  });
+});
+
+test('crashing the server as the lesson says loses its entry', async ({ open: page }) => {
+  await goOn(page, '#/lesson/raft-lost-write/power?stop=try');
+  const entry = page.locator('.logs [data-entry="S2 1"]');
+  await expect(entry).toBeVisible();
+  await (await menuOf(page, 'S2')).getByRole('button', { name: 'Crash S2' }).click();
+  await expect(entry).toHaveCount(0);
+});
