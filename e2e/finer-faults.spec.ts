@@ -72,3 +72,26 @@ test('the generals, who assume exact rounds, are not offered these faults', asyn
   await expect(menu.getByRole('combobox').first()).toBeVisible();
   await expect(menu).not.toContainText(/Pause|Clock|Disk/);
 });
+
+test('an arrow key opens a list of faults, and only Enter applies one', async ({ page }) => {
+  await openLab(page);
+  const bug = (await fullMenuOf(page, 'S2')).getByLabel('Bug');
+  await bug.press('ArrowDown');
+  await expect(bug.and(page.locator(':open'))).toBeVisible();
+  for (const key of ['ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
+  await expect(tags(page)).toHaveCount(0);
+  await page.keyboard.press('Enter');
+  await expect(tags(page)).toHaveText(['1 rule off']);
+});
+
+test('a link’s menu opens at the link, and a slow link says that it is slow', async ({ page }) => {
+  await openLab(page);
+  const [a, b] = [(await node(page, 'S1').boundingBox())!, (await node(page, 'S2').boundingBox())!];
+  const middle = { x: (a.x + b.x + a.width) / 2, y: (a.y + b.y + a.height) / 2 };
+  await page.mouse.click(middle.x, middle.y);
+  const menu = (await page.getByRole('dialog', { name: /the link/ }).boundingBox())!;
+  expect(Math.max(menu.x - middle.x, middle.x - menu.x - menu.width)).toBeLessThan(40);
+  expect(Math.max(menu.y - middle.y, middle.y - menu.y - menu.height)).toBeLessThan(40);
+  await page.getByRole('button', { name: 'Make slow' }).click();
+  await expect(page.locator('.network .link-slow')).toHaveText('slow');
+});

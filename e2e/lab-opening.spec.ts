@@ -66,7 +66,9 @@ test('two taps crash the leader on a phone', async ({ browser, baseURL }) => {
   const page = await (await browser.newContext({ ...phone, serviceWorkers: 'block' })).newPage();
   await visitLab(page);
   await expect(
-    page.getByText('Tap a server to crash it. Drag across the network to partition it.'),
+    page.getByText(
+      'Tap a server to crash it, or a link to cut or slow it. Drag across the network to partition it.',
+    ),
   ).toBeInViewport();
   await crown(page).tap();
   await button(page, 'Crash S4').tap();

@@ -17,6 +17,9 @@ const PROMPTS: Readonly<Record<string, PromptSet>> = {
       'Partition the leader into a minority. Can it still commit? Then heal the network and watch its log.',
       'Crash a follower, wait for a few commands and restart it. How does it catch up?',
       'Crash one server after another. When does the cluster stop committing?',
+      'Pause the leader, and resume it after the next election. What does it believe at first?',
+      'Select a follower, choose More, and make its clock 10 times too fast. Can the leader stay?',
+      'Select a follower, choose More, and let its disk reply before fsync. Wait, and crash it. What is lost?',
     ],
   },
   'multi-paxos': {

@@ -53,6 +53,7 @@ export function ByzantineMenu({
           ? `Make it ${player.protocol.viewModel.scenery === 'camp' ? 'a traitor' : 'Byzantine'}`
           : 'Strategy'}
         <Select
+          isAction
           value={way ?? ''}
           choices={[
             { value: '', label: way === undefined ? 'Choose a strategy' : 'none (follows the protocol)' },
@@ -128,6 +129,7 @@ function PendingMessages({
             >
               <span>to {to}</span>
               <Select
+                isAction
                 value=""
                 choices={[
                   { value: '', label: word },
@@ -173,6 +175,7 @@ function ValueGrid({
               {isAbout && <td>{about}</td>}
               <td>
                 <Select
+                  isAction
                   aria-label={about === undefined ? `To ${to}` : `To ${to} about ${about}`}
                   value={now ?? NOTHING}
                   choices={[

@@ -35,6 +35,7 @@ function ClockChoice({ protocol, world, node, act, may }: NodeFaultsMenuProps): 
     <label>
       Clock
       <Select
+        isAction
         value={String(rate)}
         choices={[...new Set([...RATES, rate])]
           .sort((a, b) => a - b)
@@ -54,6 +55,7 @@ function DiskChoice({ protocol, world, node, act, may }: NodeFaultsMenuProps): R
       <label>
         Disk
         <Select
+          isAction
           value={node.faults?.synced === undefined ? 'sync' : 'skip'}
           choices={[
             { value: 'sync', label: 'waits for fsync' },
@@ -84,6 +86,7 @@ function RuleChoice({ protocol, world, node, act, may }: NodeFaultsMenuProps): R
         <label>
           Bug
           <Select
+            isAction
             value=""
             choices={[{ value: '', label: `switch a rule off at ${node.id} only` }, ...choices]}
             onChoose={(rule) => act(switched(rule, false))}

@@ -12,7 +12,7 @@ import { hasTimingFaults, isSlowLink, slowDown, slownessBetween } from './fault-
 import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { InspectorView } from '../../views/inspector/lazy.ts';
-import { anchorOf, placeNodeMenu } from './menu-anchor.ts';
+import { anchorOf, middleOf, placeNodeMenu } from './menu-anchor.ts';
 import { NodeMenu } from './NodeMenu.tsx';
 import './selection-menu.css';
 
@@ -115,7 +115,7 @@ export function SelectionMenu({
       const [there, back] = [isCut(world, from, to), isCut(world, to, from)];
       const isSlow = isSlowLink(world, from, to);
       return (
-        <Popover anchor={anchor} label={`Actions for the link ${from}–${to}`} onClose={onClose}>
+        <Popover anchor={middleOf(anchor)} label={`Actions for the link ${from}–${to}`} onClose={onClose}>
           <p className="menu-says said">
             {there && back
               ? `The link between ${from} and ${to} is cut.`

@@ -1,7 +1,7 @@
 /** Finds the element that a selection's menu opens beside. */
 import type { NodeId } from '../../engine/world.ts';
 import { placeClear } from '../../ui/place-clear.ts';
-import type { placeBeside } from '../../ui/placing.ts';
+import type { placeBeside, Rect } from '../../ui/placing.ts';
 import type { Selection } from '../../views/selection.ts';
 
 /** A node can be drawn several times: in the network, on a lifeline and as a name in a table. */
@@ -27,9 +27,17 @@ export function anchorOf(selection: Selection, within: string): Element | null {
       return document.querySelector(
         `${within} [data-entry="${CSS.escape(selection.node)} ${selection.index}"]`,
       );
-    case 'link':
-      return document.querySelector(`${within} .figure-stage`);
+    case 'link': {
+      const ends = [selection.from, selection.to].map((id) => `[data-link~="${CSS.escape(id)}"]`).join('');
+      return document.querySelector(`${within} ${ends}`) ?? document.querySelector(`${within} .figure-stage`);
+    }
   }
+}
+
+/** A link spans much of the figure, so its menu opens at its middle. */
+export function middleOf({ left, top, right, bottom }: Rect): Rect {
+  const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+  return { left: x, right: x, top: y, bottom: y };
 }
 
 /** Beside the node, hiding as little of the other nodes as it can. */

@@ -95,7 +95,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
         isMain: timer === ring && mark !== 'crown' && !protocol.inRounds,
       })),
       ...(isActive(node) && hasTimingFaults(protocol)
-        ? [{ key: 'pause', label: 'Pause', action: { kind: 'pause', node: id } as const, isMain: false }]
+        ? [{ key: 'pause', label: 'Pause', action: { kind: 'pause', node: id } as const, isMain: true }]
         : []),
     ],
     suggestion: takesCommands ? (fresh ?? offered[0] ?? '') : undefined,

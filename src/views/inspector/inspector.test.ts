@@ -106,3 +106,15 @@ describe('values', () => {
     expect(parts('2', '3')).toEqual([{ is: '3', was: '2' }]);
   });
 });
+
+it('says which durable fields have not reached the disk, and names a node’s faults', () => {
+  const lazy = startRun(raft, setupOf(raft, { nodes: { server: 3 }, seed: 42, timeouts }));
+  advance(lazy, 240);
+  act(lazy, { kind: 'disk', node: 'S1', syncs: false });
+  act(lazy, { kind: 'command', node: 'S1', command: 'X=3' });
+  for (const rule of ['SW-PREVOTE', 'SW-VOTE1']) act(lazy, { kind: 'switch', rule, on: false, node: 'S1' });
+  const found = inside(latest(lazy).world, undefined, protocol, { kind: 'node', id: 'S1' });
+  if (found?.kind !== 'node') throw new Error('S1 is a node');
+  expect(found.fields.filter(({ isUnsynced }) => isUnsynced).map(({ name }) => name)).toEqual(['log']);
+  expect(found.about).toBe('leader, term 1, no fsync, no PreVote, 1 rule off');
+});

@@ -55,7 +55,12 @@ function FieldRow({ field }: { readonly field: FieldLine }): ReactElement {
       </dt>
       <dd>
         <Value line={field} />
-        {field.durable && (
+        {field.isUnsynced && (
+          <span className="disk disk-unsynced" title="A crash sets it back">
+            not on disk
+          </span>
+        )}
+        {field.durable && !field.isUnsynced && (
           <span className="disk" title="Survives a crash">
             <Disk /> disk
           </span>

@@ -1,4 +1,5 @@
 /** Computes the inspector's content from the selection and the current and previous states. */
+import { unsyncedFields } from '../../engine/disk.ts';
 import { isPaused, timerTime } from '../../engine/node-faults.ts';
 import { faultLabels } from '../fault-labels.ts';
 import {
@@ -27,7 +28,10 @@ export interface InspectorLine {
 }
 
 /** A field of a node. */
-export interface FieldLine extends InspectorLine, Pick<Field, 'durable' | 'says'> {}
+export interface FieldLine extends InspectorLine, Pick<Field, 'durable' | 'says'> {
+  /** It is meant to be durable, but its latest value has not reached the disk. */
+  readonly isUnsynced?: boolean;
+}
 
 /** A timer that runs. */
 export interface TimerLine {
@@ -89,22 +93,36 @@ function inOther(node: Node, world: World, { viewModel }: Protocol): readonly Fi
     }));
 }
 
+/** A field's name can differ from the state's, and its value can be a summary, so both are compared. */
+function unsyncedNames(node: Node, world: World, protocol: Protocol): readonly string[] {
+  const state = node.faults?.synced;
+  if (state === undefined) return [];
+  const { viewModel } = protocol;
+  const onDisk = new Map(viewModel.fields({ ...node, state }, world).map(({ name, value }) => [name, value]));
+  const differing = viewModel.fields(node, world).filter(({ name, value }) => onDisk.get(name) !== value);
+  return [...differing.map(({ name }) => name), ...unsyncedFields(protocol, world, node)];
+}
+
 function inNode(node: Node, world: World, before: World | undefined, protocol: Protocol): Inside {
   const { viewModel, kinds } = protocol;
   const old = nodeNamed(before, node.id);
   const display = viewModel.nodeDisplay(node, world);
+  const unsynced = unsyncedNames(node, world, protocol);
   const oldFields =
     old && before && viewModel.fields(old, before).map(({ name, value }) => [name, value] as const);
   return {
     kind: 'node',
     id: node.id,
-    about: [node.up ? display.role : 'crashed', ...statusLine(display), ...faultLabels(node)].join(', '),
+    about: [node.up ? display.role : 'crashed', ...statusLine(display), ...faultLabels(node, viewModel)].join(
+      ', ',
+    ),
     hue: display.mark === 'client' ? hueOfTone('gold') : hueOfEpoch(display.epoch, viewModel.firstEpoch),
     up: node.up,
     fields: [
       ...viewModel.fields(node, world).map(({ name, value, durable, says }) => ({
         ...changed(name, value, oldFields),
         durable,
+        isUnsynced: durable && unsynced.includes(name),
         says,
       })),
       ...inOther(node, world, protocol),

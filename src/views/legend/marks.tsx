@@ -178,6 +178,22 @@ export const marks = {
       <path {...ink.cross} d="m28 14 8 8m0-8-8 8" />
     </Mark>
   ),
+  fault: (
+    <Mark>
+      <circle {...ink.plate} cx="32" cy="14" r="12" />
+      <rect fill="var(--bad-tint)" stroke="var(--bad)" x="6" y="20" width="52" height="15" rx="4" />
+      <text {...ink.word} fill="var(--bad)" x="32" y="31.5">
+        paused
+      </text>
+    </Mark>
+  ),
+  slow: (
+    <Mark>
+      <path {...ink.cross} strokeDasharray="1 5" d="M20 18h24" />
+      <circle {...ink.plate} cx="9" cy="18" r="8" />
+      <circle {...ink.plate} cx="55" cy="18" r="8" />
+    </Mark>
+  ),
   disk: (
     <Mark>
       <ellipse {...ink.line} cx="32" cy="9" rx="12" ry="4.5" />

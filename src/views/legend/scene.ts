@@ -83,6 +83,11 @@ function chapters(epoch: string): readonly Chapter[] {
         meaning('question', 'A question mark', 'marks a candidate. The dots count its votes.'),
         meaning('ring', 'The ring', 'shows the time left until the node’s timeout.'),
         meaning('down', 'A faded, dashed node', 'has crashed and lost its volatile state.'),
+        meaning(
+          'fault',
+          'A red label',
+          'names another fault: a pause, a wrong clock, a disk that skips fsync, or a rule that is off. Select the node to see them all.',
+        ),
         meaning('disk', 'The disk', 'marks persistent state, which survives a crash.'),
       ],
     },
@@ -90,6 +95,7 @@ function chapters(epoch: string): readonly Chapter[] {
       title: 'Partitions and quorums',
       meanings: [
         meaning('tear', 'A torn line', 'is a partition. Messages cannot cross it.'),
+        meaning('slow', 'A dotted red link', 'is slow. Its messages still arrive.'),
         meaning(
           'loop',
           'A loop',
