@@ -1,5 +1,5 @@
 /** Wraps an assignment's page in a SCORM 1.2 package with a single SCO. */
-import { strToU8, zipSync } from 'fflate';
+import { Zip, ZipDeflate } from 'fflate';
 import type { Lecture } from '../../../lecture/lecture.ts';
 import { digest } from '../../../lesson/ids/digest.ts';
 
@@ -37,10 +37,22 @@ const manifestOf = ({ id, title }: Lecture): string => `<?xml version="1.0" enco
 </manifest>
 `;
 
+/** In bytes. Slides can make the page 150 MB, and compressing it at once would freeze the tab. */
+const PIECE = 1 << 19;
+
 export async function scormPackage(lecture: Lecture, page: Blob): Promise<Blob> {
-  const files = {
-    'imsmanifest.xml': strToU8(manifestOf(lecture)),
-    'index.html': new Uint8Array(await page.arrayBuffer()),
-  };
-  return new Blob([zipSync(files)], { type: 'application/zip' });
+  const files = { 'imsmanifest.xml': new Blob([manifestOf(lecture)]), 'index.html': page };
+  const parts: Uint8Array<ArrayBuffer>[] = [];
+  const zip = new Zip((error, part) => {
+    if (error) throw error;
+    parts.push(part);
+  });
+  for (const [name, file] of Object.entries(files)) {
+    const entry = new ZipDeflate(name);
+    zip.add(entry);
+    for (let at = 0; at < file.size; at += PIECE)
+      entry.push(new Uint8Array(await file.slice(at, at + PIECE).arrayBuffer()), at + PIECE >= file.size);
+  }
+  zip.end();
+  return new Blob(parts, { type: 'application/zip' });
 }

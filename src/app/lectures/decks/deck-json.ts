@@ -2,12 +2,15 @@
 import { type EncodedDeck, fromBase64, toBase64 } from '../../../lecture/encoded-deck.ts';
 import type { Deck } from './deck.ts';
 
-export const encodedDeck = async ({ name, file, pages }: Deck): Promise<EncodedDeck> => ({
-  name,
-  type: file.type,
-  pages,
-  base64: toBase64(new Uint8Array(await file.arrayBuffer())),
-});
+/** A multiple of three, so that the pieces join. The page can respond between two. */
+const PIECE = 3 << 19;
+
+export async function encodedDeck({ name, file, pages }: Deck): Promise<EncodedDeck> {
+  let base64 = '';
+  for (let at = 0; at < file.size; at += PIECE)
+    base64 += toBase64(new Uint8Array(await file.slice(at, at + PIECE).arrayBuffer()));
+  return { name, type: file.type, pages, base64 };
+}
 
 /** Throws if the data is damaged. */
 export const decodedDeck = ({ name, type, pages, base64 }: EncodedDeck): Deck => ({
