@@ -6,7 +6,7 @@ import { groupsOf } from '../../engine/groups.ts';
 import { durableFields, unsyncedFields } from '../../engine/disk.ts';
 import { isWaiting } from '../../engine/node-faults.ts';
 import { isCut, type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { listInWords } from '../../engine/words.ts';
+import { listInWords, plural } from '../../engine/words.ts';
 
 const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10} %`;
 
@@ -48,7 +48,9 @@ function linksInWords(links: readonly Link[]): string {
   const oneWay = links.filter((link) => !both.includes(link)).map(([a, b]) => `from ${a} to ${b}`);
   const all = [...pairs, ...oneWay];
   const rest = all.length - SOME_LINKS;
-  return rest > 0 ? `${all.slice(0, SOME_LINKS).join(', ')} and on ${rest} more links` : listInWords(all);
+  return rest > 0
+    ? `${all.slice(0, SOME_LINKS).join(', ')} and on ${plural(rest, 'more link')}`
+    : listInWords(all);
 }
 
 function network(action: Extract<Action, { readonly kind: 'network' }>, world: World): string {

@@ -31,6 +31,12 @@ const titlesOf = (protocol: Protocol, run: Run) =>
 const titles = (run: Run) => titlesOf(raft, run);
 
 describe('narration', () => {
+  it('counts the links that it does not name', () => {
+    const run = begun();
+    act(run, { kind: 'cut', links: ['S2', 'S3', 'S4', 'S5'].map((from) => [from, 'S1']) });
+    expect(storyNow(run).happened).toMatch(/and on 1 more link\./);
+  });
+
   it('describes a timer and the rules it fired', () => {
     const run = begun();
     advance(run, 151);
