@@ -18,8 +18,8 @@ test('a search of VR without leases warns about the lease switch and the read pr
   await panel.getByText('5 s', { exact: true }).click();
   await panel.getByRole('button', { name: 'Start search' }).click();
   await expect(panel.getByRole('heading', { level: 1 })).toHaveText('No violation found');
-  await expect(panel).toContainText('The switch VSW-LEASE was never exercised');
-  await expect(panel).toContainText('No stale reads (LATEST) had nothing to judge');
+  await expect(panel).toContainText(/The switch “[^”]*lease[^”]*” was never exercised/);
+  await expect(panel).toContainText('“No stale reads” had nothing to judge');
   expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   await page.evaluate(() => Reflect.deleteProperty(navigator, 'hardwareConcurrency'));
 });

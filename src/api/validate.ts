@@ -166,6 +166,7 @@ const definition = object({
   requests: optionalCallback,
   waiting: optionalCallback,
   mayStall: optionalCallback,
+  isQuorum: optionalCallback,
   adminCommands: optionalCallback,
   commands: optionalCallback,
   isOrder: optionalCallback,

@@ -10,8 +10,14 @@ import type {
   SearchProgress,
   Start,
 } from '../drivers/checker/search.ts';
-import { PROGRESS } from '../drivers/checker/search-types.ts';
-import { BOUND_CAVEAT, isListed, shownTitle, STALL_TITLES } from '../drivers/checker/timed/listed-steps.ts';
+import { PROGRESS, type StallReport } from '../drivers/checker/search-types.ts';
+import {
+  BOUND_CAVEAT,
+  isListed,
+  roundTitle,
+  shownTitle,
+  STALL_TITLES,
+} from '../drivers/checker/timed/listed-steps.ts';
 import type { Guide, Protocol } from '../engine/protocol.ts';
 import { eventAt } from '../timeline/timeline.ts';
 import { printedStep } from '../views/narration/printed-step.ts';
@@ -58,6 +64,18 @@ const ENDINGS: Readonly<Record<SearchOutcome['ending'], string>> = {
   inconclusive: 'the search was inconclusive',
 };
 
+function printStall(stall: StallReport, says: string): void {
+  const { kind, why, round } = stall;
+  const lines = [
+    `${STALL_TITLES[kind]}: ${says}`,
+    why,
+    ...(kind === 'bound' ? [BOUND_CAVEAT] : []),
+    ...(round.length > 0 ? ['', `${roundTitle(stall)}:`] : []),
+    ...round.map((step, i) => `  ${i + 1}. ${step.says}`),
+  ];
+  console.log(`${lines.map(printable).join('\n')}\n`);
+}
+
 function printCounterexample(protocol: Protocol, found: Counterexample, open: Open): void {
   const { by, guide, cluster, property, length, shortest, says, start, independent, timed } = found;
   console.log(
@@ -66,11 +84,11 @@ function printCounterexample(protocol: Protocol, found: Counterexample, open: Op
   console.log(`cluster: ${cluster}${start.options && ` (${start.options})`}`);
   if (independent) console.log('this violation also occurs with all rules on');
   const stall = timed?.stall;
-  console.log(
-    stall
-      ? `${STALL_TITLES[stall.kind]}: ${says}\n${stall.why}${stall.kind === 'bound' ? `\n${BOUND_CAVEAT}` : ''}\n`
-      : `${property} is violated after ${length} steps${shortest ? ', the fewest within the bounds' : ''}: ${printable(says)}\n`,
-  );
+  if (stall) printStall(stall, says);
+  else
+    console.log(
+      `${property} is violated after ${length} steps${shortest ? ', the fewest within the bounds' : ''}: ${printable(says)}\n`,
+    );
   if (timed) console.log('Timers are punctual, and the events between these steps are left out:');
   const { branch } = open(start);
   for (let i = 1; i < branch.moments.length; i++) {

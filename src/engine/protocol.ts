@@ -155,6 +155,11 @@ export interface Protocol {
   /** Whether the protocol promises no progress in this state, so that a search does not report a stall there. */
   readonly mayStall?: (world: World) => boolean;
   /**
+   * Whether these nodes suffice for progress in this state. A search's partial partition leaves such a group
+   * connected. Default: a majority of the nodes other than clients, or all but those that `tolerates` allows.
+   */
+  readonly isQuorum?: (world: World, nodes: readonly NodeId[]) => boolean;
+  /**
    * The administrative commands possible now, such as membership changes, for random runs and the model
    * checker.
    */

@@ -5,6 +5,7 @@ import type { Fired } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { listInWords, messageOf } from '../../engine/words.ts';
 import type { Setup, World } from '../../engine/world.ts';
+import type { OptionValues } from './options-in-words.ts';
 
 export const FAULT_TYPES = [
   'reordering',
@@ -22,7 +23,7 @@ export interface Coverage {
   /** For example `4 servers and 1 client`. */
   readonly clusters: readonly string[];
   /** The values used for each option that was not always at its default. */
-  readonly options: Readonly<Record<string, readonly string[]>>;
+  readonly options: OptionValues;
   /** Fault types that were injected at least once. */
   readonly faults: readonly FaultType[];
   /** Whether some node got the reply or decision it was waiting for; null if the protocol has no `waiting`. */
@@ -37,6 +38,9 @@ export interface Coverage {
 export interface TimedCoverage {
   readonly runs: number;
   readonly clusters: readonly string[];
+  readonly options: OptionValues;
+  /** Runs that stalled with no fault left, but were not reported because they also stall with the rules on. */
+  readonly unreported: number;
   /** The faults that were made to last, if progress was checked. */
   readonly progress: readonly string[] | undefined;
   /** The faults that were injected, if safety was checked. */
@@ -126,15 +130,13 @@ export class CoverageRecorder {
   }
 }
 
+export const mergeOptionValues = (a: OptionValues, b: OptionValues): OptionValues =>
+  Object.fromEntries(Object.keys({ ...a, ...b }).map((name) => [name, union(a[name], b[name])]));
+
 /** What two searches explored between them. */
 export const mergeCoverage = (a: Coverage, b: Coverage): Coverage => ({
   clusters: union(a.clusters, b.clusters),
-  options: Object.fromEntries(
-    Object.keys({ ...a.options, ...b.options }).map((name) => [
-      name,
-      union(a.options[name], b.options[name]),
-    ]),
-  ),
+  options: mergeOptionValues(a.options, b.options),
   faults: FAULT_TYPES.filter((fault) => a.faults.includes(fault) || b.faults.includes(fault)),
   completed: a.completed === true || b.completed,
   requested: a.requested || b.requested,
@@ -144,6 +146,8 @@ export const mergeCoverage = (a: Coverage, b: Coverage): Coverage => ({
 export const mergeTimedCoverage = (a: TimedCoverage, b: TimedCoverage): TimedCoverage => ({
   runs: a.runs + b.runs,
   clusters: union(a.clusters, b.clusters),
+  options: mergeOptionValues(a.options, b.options),
+  unreported: a.unreported + b.unreported,
   progress: a.progress && union(a.progress, b.progress),
   safety: a.safety && union(a.safety, b.safety),
 });

@@ -104,8 +104,8 @@ export function writeModel(
   };
 }
 
-/** A random small cluster with random options. Small clusters and default values are favored. */
-export function drawStart(protocol: Protocol, rng: Rng): Start {
+/** A random small cluster with the `kept` options, or else random ones. Small clusters and default values are favored. */
+export function drawStart(protocol: Protocol, rng: Rng, kept?: Options): Start {
   const searchClusters = searchClustersOf(protocol);
   const sizeOf = ({ client: _, ...servers }: Protocol['searchClusters'][number]): number =>
     Object.values(servers).reduce((sum, count) => sum + count, 0);
@@ -124,6 +124,6 @@ export function drawStart(protocol: Protocol, rng: Rng): Start {
   return writeModel(
     protocol,
     'client' in nodeCounts && supportsCluster(protocol, varied) && rng.chance(0.85) ? varied : nodeCounts,
-    Object.fromEntries(options),
+    kept ?? Object.fromEntries(options),
   );
 }

@@ -3,6 +3,7 @@ import { listInWords, plural } from '../../engine/words.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Bounds } from './choices.ts';
 import { type Coverage, FAULT_TYPES, type FaultType, type TimedCoverage } from './coverage.ts';
+import { optionsInWords } from './options-in-words.ts';
 import { type ExhaustiveCoverage, PROGRESS, type Search, type SearchProgress } from './search-types.ts';
 import { fieldsKeptBy, type Unexercised } from './unexercised.ts';
 
@@ -36,18 +37,15 @@ const boundNames = ({ epoch }: Protocol): Readonly<Record<keyof Bounds, string>>
 const faultList = (faults: readonly FaultType[]): string =>
   faults.map((fault) => FAULT_NAMES[fault]).join(', ');
 
-function coverageRows({ clusters, options, faults }: Coverage): ScopeSection['rows'] {
+function coverageRows(protocol: Protocol, { clusters, options, faults }: Coverage): ScopeSection['rows'] {
   // To the nodes, a partition is a pattern of lost and delayed messages.
   const coversPartitions = faults.includes('loss') && faults.includes('reordering');
   const missing = FAULT_TYPES.filter(
     (fault) => !faults.includes(fault) && !(fault === 'partition' && coversPartitions),
   );
-  const varied = Object.entries(options).map(([name, values]) =>
-    values.length === 1 ? `${name} = ${values[0]}` : `${name} (${values.length} values)`,
-  );
   return [
     [clusters.length === 1 ? 'Cluster' : 'Clusters', clusters.toSorted().join('; ')],
-    ['Options', varied.join(', ') || 'defaults'],
+    ['Options', optionsInWords(protocol, options) || 'defaults'],
     ['Faults explored', faultList(faults) || 'none'],
     ['Not explored', faultList(missing)],
   ];
@@ -96,11 +94,15 @@ function boundRows(
   ];
 }
 
-function timedRows({ runs, clusters, progress, safety }: TimedCoverage): ScopeSection['rows'] {
+function timedRows(
+  protocol: Protocol,
+  { runs, clusters, options, progress, safety }: TimedCoverage,
+): ScopeSection['rows'] {
   const lasting = progress?.length ? `, except that some runs kept ${listInWords(progress.toSorted())}` : '';
   return [
     ['Extent', plural(runs, 'run')],
     [clusters.length === 1 ? 'Cluster' : 'Clusters', clusters.toSorted().join('; ')],
+    ['Options', optionsInWords(protocol, options) || 'defaults'],
     ['Progress', progress ? `checked after random faults had ended${lasting}` : ''],
     ['Safety', safety ? `checked under ${listInWords(safety.toSorted()) || 'no fault'}` : ''],
   ];
@@ -113,7 +115,7 @@ export function scopeOf(
 ): readonly ScopeSection[] {
   const { random, exhaustive, timed } = explored;
   const sections: ScopeSection[] = timed
-    ? [{ title: 'Runs with punctual timers', rows: timedRows(timed) }]
+    ? [{ title: 'Runs with punctual timers', rows: timedRows(protocol, timed) }]
     : [];
   if (random)
     sections.push({
@@ -123,7 +125,7 @@ export function scopeOf(
           'Extent',
           `${plural(walks - (timed?.runs ?? 0), 'run')}${timed ? '' : `, ${plural(steps, 'step')}`}; the bounds do not apply`,
         ],
-        ...coverageRows(random),
+        ...coverageRows(protocol, random),
       ],
     });
   if (exhaustive) {
@@ -136,7 +138,7 @@ export function scopeOf(
       title: 'Exhaustive search',
       rows: [
         ['Extent', `${plural(states, 'state')}, ${extent}`],
-        ...coverageRows(exhaustive),
+        ...coverageRows(protocol, exhaustive),
         ...boundRows(protocol, exhaustive),
       ],
     });
@@ -165,12 +167,15 @@ function unexercisedWarnings(protocol: Protocol, { switches, properties }: Unexe
       const isAboutCrashes = Object.values(protocol.kinds).some((kind) => fieldsKeptBy(kind, id).length > 0);
       const [reason, remedy] = isAboutCrashes
         ? ['no crash lost anything because of it', 'Allow crashes, or search longer.']
-        : ['no rule consulted it', 'It may need other options, requests or faults.'];
-      return `The switch ${id} was never exercised: it is off, but ${reason}. ${remedy}`;
+        : [
+            'no rule consulted it',
+            'Its rule may belong to an option that is off, or need other requests or faults.',
+          ];
+      return `The switch “${protocol.switches[id]?.says.replace(/\.$/, '') ?? id}” was never exercised: it is off, but ${reason}. ${remedy}`;
     }),
     ...properties.map((id) => {
       const { name, appliesWhen } = protocol.properties[id]!;
-      return `${name} (${id}) had nothing to judge. It applies when ${appliesWhen!.says}, which never happened.`;
+      return `“${name}” had nothing to judge. It applies when ${appliesWhen!.says}, which never happened.`;
     }),
   ];
 }
@@ -179,12 +184,20 @@ function unexercisedWarnings(protocol: Protocol, { switches, properties }: Unexe
 export function warningsOf(
   protocol: Protocol,
   { explored: { random, exhaustive, timed }, depth, unexercised }: SearchProgress,
-  { seek, search }: Pick<Search, 'seek' | 'search'>,
+  { seek, search, partialPartition }: Pick<Search, 'seek' | 'search' | 'partialPartition'>,
 ): readonly string[] {
   const warnings: string[] = [];
   if (seek.includes(PROGRESS) && !timed?.progress)
     warnings.push(
       `Progress was not checked, because ${protocol.inRounds ? 'this protocol ends after its last round anyway' : 'the protocol does not define `waiting`'}.`,
+    );
+  if (partialPartition && timed?.progress?.length === 0)
+    warnings.push(
+      'No partial partition was kept, because no link between servers could be cut without losing the quorum.',
+    );
+  if (timed && timed.unreported > 0)
+    warnings.push(
+      `${plural(timed.unreported, 'run')} made no progress with the rule on either. This search reports only stalls that the missing rule causes, so switch it on again to see the others.`,
     );
   if (search === 'breadth' && !exhaustive)
     warnings.push(

@@ -95,11 +95,19 @@ export interface SearchProgress {
   };
 }
 
+export interface RoundStep {
+  /** The first moment at which it happens. */
+  readonly index: number;
+  readonly says: string;
+}
+
 export interface StallReport {
   /** `deadlock`: nothing more can happen. `livelock`: a state repeats. `bound`: only the time ran out. */
   readonly kind: 'deadlock' | 'livelock' | 'bound';
   /** Why the repeating part repeats, or why nothing happens. */
   readonly why: string;
+  /** The repeating part in a few steps; none for a deadlock. */
+  readonly round: readonly RoundStep[];
   /** How long the run went on after its faults, in virtual ms. */
   readonly bound: number;
 }

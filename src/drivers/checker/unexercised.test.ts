@@ -87,9 +87,11 @@ describe('what a search never exercised', () => {
   it('includes leases and reads in VR if nobody reads', () => {
     const { warnings } = check(vr, { off: ['VSW-LEASE'] }, { epoch: 1, crashes: 0, requests: 1, depth: 6 });
     expect(warnings).toContainEqual(
-      expect.stringMatching(/VSW-LEASE was never exercised.*no rule consulted it/),
+      expect.stringMatching(
+        `“${vr.switches['VSW-LEASE']!.says.slice(0, -1)}” was never exercised.*no rule consulted it`,
+      ),
     );
-    expect(warnings).toContainEqual(expect.stringContaining('(LATEST) had nothing to judge'));
+    expect(warnings).toContainEqual(expect.stringContaining('“No stale reads” had nothing to judge'));
   });
 
   it('is what no worker exercised', () => {

@@ -68,6 +68,8 @@ interface TypedMembers<W, H> {
   readonly waiting?: (world: W) => readonly NodeId[];
   /** Whether no progress is promised in this state. */
   readonly mayStall?: (world: W) => boolean;
+  /** Whether these nodes suffice for progress in this state. */
+  readonly isQuorum?: (world: W, nodes: readonly NodeId[]) => boolean;
   readonly adminCommands?: (world: W) => readonly Action[];
   /** The commands that a node's menu offers. */
   readonly commands?: (world: W, node: NodeId) => readonly string[];

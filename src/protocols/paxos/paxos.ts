@@ -8,6 +8,7 @@ import { options } from './options.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
 import { proposer } from './proposer.ts';
+import { acceptorsOf, idsIn, proposersOf, quorumsOf } from './roles.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
 import { switches } from './switches.ts';
@@ -31,6 +32,14 @@ export const paxos = defineProtocol({
   viewModel,
   requests,
   waiting,
+  isQuorum(world, nodes) {
+    const acceptors = acceptorsOf(idsIn(world));
+    const { phase1, phase2 } = quorumsOf(world.setup.options, acceptors.length);
+    return (
+      proposersOf(idsIn(world)).some((id) => nodes.includes(id)) &&
+      acceptors.filter((id) => nodes.includes(id)).length >= Math.max(phase1, phase2)
+    );
+  },
   claims,
   verbs,
   pseudocode,

@@ -4,6 +4,7 @@ import { voters } from '../kit/members.ts';
 import { clientRetry, electionTimes, heartbeat, leaseOf } from '../kit/options.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { client } from './client.ts';
+import { isQuorum } from './configuration.ts';
 import { hasDisruptiveServer } from './disruption.ts';
 import { history } from './history.ts';
 import { isOrder } from './membership.ts';
@@ -119,6 +120,14 @@ export const raft = defineProtocol({
   requests,
   waiting,
   mayStall: hasDisruptiveServer,
+  // During a change of membership, the next leader may use any server's configuration.
+  isQuorum: (world, nodes) =>
+    world.nodes.every(
+      (node) =>
+        node.kind !== 'server' ||
+        node.state.members.voters.length === 0 ||
+        isQuorum(node.state.members, (id) => nodes.includes(id)),
+    ),
   adminCommands,
   commands,
   isOrder,

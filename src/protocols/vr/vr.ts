@@ -97,6 +97,14 @@ export const vr = defineProtocol({
   viewModel,
   scenarios,
   waiting,
+  // A reconfiguration needs a quorum of both the old and the new group.
+  isQuorum: (world, nodes) =>
+    world.nodes.every(
+      (node) =>
+        node.kind !== 'server' ||
+        node.state.members.length === 0 ||
+        node.state.members.filter((id) => nodes.includes(id)).length >= quorumOf(node.state.members.length),
+    ),
   // Recovery needs a quorum with intact state. A replaced replica that crashes before the new group starts
   // cannot recover.
   mayCrash(world) {

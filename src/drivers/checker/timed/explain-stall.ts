@@ -1,66 +1,14 @@
 /** Says what kind of stall a run is, and why its repeating part repeats. */
 import type { Protocol } from '../../../engine/protocol.ts';
-import { displayName } from '../../../engine/view-model.ts';
 import { listInWords, plural } from '../../../engine/words.ts';
-import { nodeOf, type World } from '../../../engine/world.ts';
+import type { World } from '../../../engine/world.ts';
 import type { StallReport } from '../search-types.ts';
 import type { LastingFault } from './recovery.ts';
 import { repetitionIn } from './repetition.ts';
+import { roundOf } from './round-events.ts';
+import { summaryOf } from './round-summary.ts';
+import { causeOf } from './stall-cause.ts';
 import type { Stall } from './stall.ts';
-import type { BareMoment } from './timed-run.ts';
-
-const highestEpoch = ({ viewModel }: Protocol, world: World): number =>
-  Math.max(
-    0,
-    ...world.nodes.map((node) =>
-      node.id in world.byzantine ? 0 : (viewModel.nodeDisplay(node, world).epoch?.number ?? 0),
-    ),
-  );
-
-/** One clause for each name, with the nodes to which it happened. */
-function clauses(
-  pairs: readonly (readonly [string, string])[],
-  say: (name: string, nodes: string) => string,
-): readonly string[] {
-  return [...new Set(pairs.map(([name]) => name))].map((name) =>
-    say(name, listInWords([...new Set(pairs.flatMap(([one, node]) => (one === name ? [node] : [])))].sort())),
-  );
-}
-
-/** What keeps the turn going, and what leads nowhere in it. `turn` begins with the moment before it. */
-function whyItRepeats(protocol: Protocol, turn: readonly BareMoment[]): string {
-  const name = (word: string): string => displayName(protocol.viewModel, word);
-  const timers: [string, string][] = [];
-  const lost: [string, string][] = [];
-  const useless = new Map<string, [string, string] | undefined>();
-  for (const [i, { action, message, world }] of turn.entries()) {
-    const before = turn[i - 1]?.world;
-    if (before && action?.kind === 'fire') timers.push([name(action.timer), action.node]);
-    if (!before || !message) continue;
-    const type = name(message.body.type);
-    const [was, is] = [nodeOf(before, message.to), nodeOf(world, message.to)];
-    if (action?.kind === 'lose' || !is.up) lost.push([message.from, message.to]);
-    else {
-      const key = `${type} ${message.to}`;
-      const hasEffect =
-        was.state !== is.state || was.sent !== is.sent || was.heard !== is.heard || was.timers !== is.timers;
-      useless.set(key, hasEffect || (useless.has(key) && !useless.get(key)) ? undefined : [type, message.to]);
-    }
-  }
-  const [first, last] = [turn[0]!.world, turn.at(-1)!.world];
-  const rise = highestEpoch(protocol, last) - highestEpoch(protocol, first);
-  const parts = [
-    ...clauses(timers, (timer, nodes) => `the ${timer} timer expires at ${nodes}`),
-    ...clauses(lost, (from, nodes) => `messages from ${from} do not reach ${nodes}`),
-    ...clauses(
-      [...useless.values()].filter((pair) => pair !== undefined),
-      (type, nodes) => `${type} has no effect at ${nodes}`,
-    ),
-    ...(rise > 0 ? [`a higher ${protocol.epoch} replaces the one before, and the work starts again`] : []),
-  ];
-  const period = `In each turn of about ${Math.round(last.now - first.now)} ms`;
-  return `${period}, ${parts.join('; ') || 'the same messages cause each other again'}.`;
-}
 
 function describeLasting(lasting: LastingFault | undefined, { byzantine }: World): string {
   const faulty = Object.keys(byzantine);
@@ -93,12 +41,14 @@ export function explainStall(
       says: `${who} will wait forever. ${faults}`,
       stall: {
         kind: 'deadlock',
-        why: 'No message is in flight and no timer runs, so nothing more can happen.',
+        why: 'Nothing more is sent: no message is in flight and no timer runs.',
+        round: [],
         bound,
       },
       shown: [first.index, last.index],
     };
-  const { from, to, isExact } = repetitionIn(moments, (world) => highestEpoch(protocol, world));
+  const { from, to, isExact } = repetitionIn(protocol, moments);
+  const round = roundOf(protocol, moments.slice(from, to + 1));
   const seconds = `${Math.round(bound / 100) / 10} s`;
   const what = isExact
     ? `${who || 'The cluster'} can wait forever, because the run returns to an earlier state.`
@@ -109,7 +59,8 @@ export function explainStall(
     says: `${what} ${faults}`,
     stall: {
       kind: isExact ? 'livelock' : 'bound',
-      why: whyItRepeats(protocol, moments.slice(from, to + 1)),
+      why: causeOf(protocol, round),
+      round: summaryOf(protocol, round),
       bound,
     },
     shown: [moments[from]!.index, moments[to]!.index],

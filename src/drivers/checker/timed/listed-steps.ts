@@ -9,17 +9,16 @@ export const STALL_TITLES: Readonly<Record<StallReport['kind'], string>> = {
 };
 
 /** What a time limit does not show. */
-export const BOUND_CAVEAT = 'No state repeated, so a longer run might still make progress.';
+export const BOUND_CAVEAT =
+  'This is not a proven livelock. The rounds are alike but not identical, so a longer run might still make progress.';
+
+/** The heading of the summary of the repeating part. */
+export const roundTitle = ({ kind }: StallReport): string =>
+  kind === 'livelock' ? 'This round repeats forever' : 'A typical round';
 
 /** The heading of the steps that are listed in full. */
 export const shownTitle = ({ stall }: NonNullable<Counterexample['timed']>): string =>
-  !stall
-    ? 'The last steps'
-    : stall.kind === 'deadlock'
-      ? 'After the faults'
-      : stall.kind === 'livelock'
-        ? 'These steps repeat forever'
-        : 'Steps like these repeat';
+  !stall ? 'The last steps' : stall.kind === 'deadlock' ? 'After the faults' : 'Every event of the round';
 
 /** With punctual timers, the clock's events are left out, except in the part that is shown. */
 export const isListed = ({ timed }: Counterexample, { moments }: Branch, index: number): boolean =>

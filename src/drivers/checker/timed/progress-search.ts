@@ -3,6 +3,7 @@ import type { Action } from '../../../engine/action.ts';
 import { ProtocolError } from '../../../engine/fingerprint.ts';
 import { isPaused, isWeakened } from '../../../engine/node-faults.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
+import type { NodeId } from '../../../engine/world.ts';
 import type { Moment } from '../../../timeline/timeline.ts';
 import { faultRatesOf, randomWalkFrom } from '../../random-walk.ts';
 import { after } from '../../run.ts';
@@ -10,16 +11,19 @@ import { repeatSteps, type TakenStep, stepOf } from '../../shrink.ts';
 import type { Origin } from '../random-search.ts';
 import type { Rng } from '../rng.ts';
 import { PROGRESS, type Search } from '../search-types.ts';
+import { hasConnectedQuorum } from './connected-quorum.ts';
 import { explainStall } from './explain-stall.ts';
 import { phasedPrefix } from './phased-prefix.ts';
 import {
   drawLastingFault,
+  drawTolerablePartition,
   LASTING_FAULTS,
   type LastingFault,
   type LastingKind,
   recoveryOf,
 } from './recovery.ts';
 import { BOUNDS, type Stall, stallAfter } from './stall.ts';
+import { serversOf } from './time-scale.ts';
 import {
   type Allowance,
   SHORTENING_SECONDS,
@@ -59,6 +63,8 @@ export const canCheckProgress = ({ inRounds, waiting }: Protocol): boolean =>
 export class ProgressSearch implements TimedSearch {
   readonly faults = new Set<string>();
   steps = 0;
+  /** Runs that stalled but were not reported, because they also stall with the rules on. */
+  unreported = 0;
   private readonly protocol: Protocol;
   private readonly search: Pick<Search, 'off' | 'offAt' | 'partialPartition'>;
   private readonly rng: Rng;
@@ -81,15 +87,27 @@ export class ProgressSearch implements TimedSearch {
     const kind = rng.pick(this.lastingKinds());
     const steps = this.prefix(origin.from, switchesOff(this.search.off, this.search.offAt), kind);
     const { world } = steps.at(-1)?.moment ?? origin.from;
-    const ending = { lasting: kind && drawLastingFault(kind, protocol, world, rng), asks: rng.chance(0.6) };
+    const lasting = this.search.partialPartition
+      ? drawTolerablePartition(protocol, world, rng)
+      : kind && drawLastingFault(kind, protocol, world, rng);
+    const ending = { lasting, asks: rng.chance(0.6) };
     if (ending.lasting) this.faults.add(`a lasting ${ending.lasting.kind}`);
+    const stalls = (some: readonly TakenStep[], end: Ending): boolean =>
+      this.play(origin.from, some, end, BOUNDS.quick)?.stall !== undefined;
+    // Whoever asks for a partial partition wants to see any stall under it, whether or not a rule is to blame.
+    const reportsAll = this.search.partialPartition === true;
+    const counts = (some: readonly TakenStep[], end: Ending): boolean =>
+      reportsAll || this.isBlamed(origin, some, end);
     const fails = (some: readonly TakenStep[], end: Ending): boolean =>
-      this.play(origin.from, some, end, BOUNDS.quick)?.stall !== undefined &&
-      this.isBlamed(origin, some, end);
-    if (!fails(steps, ending)) return undefined;
+      stalls(some, end) && counts(some, end);
+    if (!stalls(steps, ending)) return undefined;
+    if (!counts(steps, ending)) {
+      if (!ending.lasting) this.unreported++;
+      return undefined;
+    }
     const plain = { ...ending, lasting: undefined };
     const end = ending.lasting && fails(steps, plain) ? plain : ending;
-    if (!this.isTolerated(origin, end)) return undefined;
+    if (!reportsAll && !this.isTolerated(origin, end)) return undefined;
     return () => {
       const attempt = (fewer: readonly TakenStep[]): readonly TakenStep[] | undefined => {
         const kept = repeatSteps(protocol, origin.from, fewer);
@@ -156,12 +174,18 @@ export class ProgressSearch implements TimedSearch {
     try {
       recoveryOf(moments.at(-1)!.world, lasting).forEach(take);
       if (asks) protocol.requests(moments.at(-1)!.world).slice(0, 1).forEach(take);
-      const stall = stallAfter(protocol, moments.at(-1)!, bound, this.allow(RUN_SECONDS));
+      const start = moments.at(-1)!;
+      // A lasting fault that the search chose itself is judged by the same run with the rules on, not by its quorums.
+      const needsQuorum = this.search.partialPartition === true && lasting !== undefined;
+      const isOwedResult = (id: NodeId): boolean =>
+        !needsQuorum || !serversOf(start.world).includes(id) || hasConnectedQuorum(protocol, start.world, id);
+      const stall = stallAfter(protocol, start, bound, this.allow(RUN_SECONDS), isOwedResult);
       this.steps += stall?.moments.length ?? 0;
-      return {
-        moments,
-        stall: stall && protocol.mayStall?.(stall.moments.at(-1)!.world) ? undefined : stall,
-      };
+      const end = stall?.moments.at(-1)!.world;
+      // The membership may have changed since the fault was drawn.
+      const isExcused =
+        end && (protocol.mayStall?.(end) === true || (needsQuorum && !hasConnectedQuorum(protocol, end)));
+      return { moments, stall: isExcused ? undefined : stall };
     } catch (error) {
       if (!isWeakened(moments.at(-1)!.world) || error instanceof ProtocolError) throw error;
       return undefined;
@@ -181,23 +205,19 @@ export class ProgressSearch implements TimedSearch {
   private isBlamed({ from }: Origin, steps: readonly TakenStep[], ending: Ending): boolean {
     const { protocol, search } = this;
     if (search.off.length === 0) return true;
-    const stalls = (some: readonly TakenStep[]): boolean =>
-      this.play(from, some, ending, BOUNDS.quick)?.stall !== undefined;
-    if (
-      stalls(
-        repeatSteps(
-          protocol,
-          from,
-          steps.filter(({ action }) => action.kind !== 'switch'),
-        ),
-      )
-    )
-      return false;
+    if (this.stallsWithRulesOn(from, steps, ending)) return false;
     if (!ending.lasting) return true;
     const cured = [...steps];
     for (const rule of search.off)
       cured.push(stepOf(protocol, cured.at(-1)?.moment ?? from, { kind: 'switch', rule, on: true }));
-    return !stalls(cured);
+    return !this.play(from, cured, ending, BOUNDS.quick)?.stall;
+  }
+
+  private stallsWithRulesOn(from: Moment, steps: readonly TakenStep[], ending: Ending): boolean {
+    const others = steps.filter(({ action }) => action.kind !== 'switch');
+    return (
+      this.play(from, repeatSteps(this.protocol, from, others), ending, BOUNDS.quick)?.stall !== undefined
+    );
   }
 
   private find(origin: Origin, steps: readonly TakenStep[], ending: Ending): TimedFind | undefined {
@@ -206,6 +226,9 @@ export class ProgressSearch implements TimedSearch {
     const explained = explainStall(this.protocol, outcome.stall, ending.lasting);
     const punctual = outcome.stall.moments.slice(1).filter(({ index }) => index <= explained.shown[1]);
     const moments = [...outcome.moments.slice(1), ...punctual];
-    return { origin, moments, property: PROGRESS, independent: false, ...explained };
+    const { off, partialPartition = false } = this.search;
+    const independent =
+      partialPartition && off.length > 0 && this.stallsWithRulesOn(origin.from, steps, ending);
+    return { origin, moments, property: PROGRESS, independent, ...explained };
   }
 }

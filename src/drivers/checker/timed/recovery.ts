@@ -2,8 +2,9 @@
 import { type Action, type Link, linksBetween } from '../../../engine/action.ts';
 import { clockRateOf, isPaused } from '../../../engine/node-faults.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
-import type { NodeId, World } from '../../../engine/world.ts';
+import { indexOf, type NodeId, type World } from '../../../engine/world.ts';
 import type { Rng } from '../rng.ts';
+import { hasConnectedQuorum } from './connected-quorum.ts';
 import { serversOf, timeScale } from './time-scale.ts';
 
 /** Most protocols promise no progress under these. */
@@ -15,7 +16,10 @@ export type LastingFault =
   | { readonly kind: 'slow network'; readonly latencyMin: number; readonly latencyMax: number }
   | { readonly kind: 'crashed node'; readonly node: NodeId };
 
-/** Some server still exchanges messages with a majority. */
+/** So many partitions are drawn before the cluster counts as having no link to spare. */
+const ATTEMPTS = 20;
+
+/** Either one server hears nobody, or some pairs of servers are cut off from each other. */
 function partialPartition(servers: readonly NodeId[], rng: Rng): readonly Link[] {
   const [hub, ...others] = rng.sample(servers, servers.length);
   if (rng.chance(0.35)) return [hub!, ...others.slice(1)].map((from) => [from, others[0]!]);
@@ -38,6 +42,20 @@ export function drawLastingFault(
   if (kind === 'partial partition') return { kind, links: partialPartition(servers, rng) };
   // A crash on top of a Byzantine node may be one fault too many.
   return Object.keys(world.byzantine).length > 0 ? undefined : { kind, node: rng.pick(servers)! };
+}
+
+/** A partial partition that leaves a connected quorum once every node has restarted. */
+export function drawTolerablePartition(protocol: Protocol, world: World, rng: Rng): LastingFault | undefined {
+  const { cluster } = world.setup;
+  const nodes = world.nodes.map((node) => ({ ...node, up: true }));
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    const fault = drawLastingFault('partial partition', protocol, world, rng);
+    if (fault?.kind !== 'partial partition') break;
+    const cuts = world.cuts.map(() => 0);
+    for (const [from, to] of fault.links) cuts[indexOf(cluster, from)]! |= 1 << indexOf(cluster, to);
+    if (hasConnectedQuorum(protocol, { ...world, cuts, nodes })) return fault;
+  }
+  return undefined;
 }
 
 /** Byzantine nodes stay Byzantine, because that is what their protocols promise to tolerate. */

@@ -42,13 +42,14 @@ export function stallAfter(
   start: BareMoment,
   bound: number,
   mayGoOn: () => boolean,
+  isOwedResult: (id: NodeId) => boolean,
 ): Stall | undefined {
   const unit = timeScale(protocol, start.world);
   const timeOf = (units: number): number =>
     start.world.now + units * Math.max(unit, longestTimer(start.world) / SETTLED);
   const deadline = timeOf(bound);
   const moments = [start];
-  let waiting = waitingIn(protocol, start.world);
+  let waiting = waitingIn(protocol, start.world).filter(isOwedResult);
   let leader = leaderOf(protocol, start.world);
   let [leaders, since] = [0, start.world.now];
   for (let moment = start; ;) {

@@ -30,3 +30,12 @@ export function leaderOf({ viewModel }: Protocol, world: World): Leader | undefi
 /** The nodes other than clients. */
 export const serversOf = ({ nodes }: World): readonly NodeId[] =>
   nodes.flatMap(({ id, kind }) => (kind === 'client' ? [] : [id]));
+
+/** The highest epoch of a correct node. */
+export const highestEpoch = ({ viewModel }: Protocol, world: World): number =>
+  Math.max(
+    0,
+    ...world.nodes.map((node) =>
+      node.id in world.byzantine ? 0 : (viewModel.nodeDisplay(node, world).epoch?.number ?? 0),
+    ),
+  );

@@ -1,10 +1,12 @@
 /** The stage of a search that keeps timers punctual: it checks progress, safety under the protocol's timing assumptions, or both. */
 import { fingerprint } from '../../../engine/fingerprint.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
+import type { Options, Setup } from '../../../engine/world.ts';
 import { act, latest, type Run } from '../../run.ts';
 import { writeScenarioActions } from '../../scenario-actions.ts';
-import { clusterOf, type TimedCoverage } from '../coverage.ts';
+import { clusterOf, mergeOptionValues, type TimedCoverage } from '../coverage.ts';
 import { drawStart, type Start } from '../models.ts';
+import { optionValuesOf, type OptionValues } from '../options-in-words.ts';
 import type { Origin } from '../random-search.ts';
 import { Rng } from '../rng.ts';
 import { type Counterexample, PROGRESS, type Search } from '../search-types.ts';
@@ -24,6 +26,14 @@ export const seeksSafety = ({ seek }: Pick<Search, 'seek'>): boolean =>
 export const isPunctual = ({ punctual, faults = [] }: Pick<Search, 'punctual' | 'faults'>): boolean =>
   punctual === true || faults.length > 0;
 
+const changedOptions = (protocol: Protocol, { options }: Setup): Options =>
+  Object.fromEntries(
+    Object.entries(options).filter(([name, value]) => {
+      const spec = protocol.options[name];
+      return spec?.counts === undefined && value !== spec?.value;
+    }),
+  );
+
 export class TimedStage {
   runs = 0;
   found: Counterexample | undefined;
@@ -31,6 +41,9 @@ export class TimedStage {
   private readonly safety: PunctualSearch | undefined;
   private readonly searches: readonly TimedSearch[];
   private readonly clusters = new Set<string>();
+  private options: OptionValues = {};
+  /** Progress under a partial partition depends on the options, so other clusters get the user's own. */
+  private readonly keptOptions: Options | undefined;
   private readonly origins = new Map<string, Origin>();
   private readonly rng: Rng;
   private readonly protocol: Protocol;
@@ -41,6 +54,9 @@ export class TimedStage {
     this.protocol = protocol;
     this.search = search;
     this.open = open;
+    this.keptOptions = search.partialPartition
+      ? changedOptions(protocol, latest(open(search.start)).world.setup)
+      : undefined;
     this.rng = new Rng(search.seed * 104_729 + search.share.index);
     const allow: Allowance = (seconds) => {
       const until = clock() + 1000 * seconds;
@@ -71,6 +87,8 @@ export class TimedStage {
     return {
       runs: this.runs,
       clusters: [...this.clusters],
+      options: this.options,
+      unreported: this.progress?.unreported ?? 0,
       progress: this.progress && [...this.progress.faults],
       safety: this.safety && [...this.safety.faults],
     };
@@ -79,7 +97,9 @@ export class TimedStage {
   /** Plays one run. If it fails, the result shortens it and sets `found`. */
   run(): (() => void) | undefined {
     const origin = this.nextOrigin();
-    this.clusters.add(clusterOf(origin.from.world.setup));
+    const { setup } = origin.from.world;
+    this.clusters.add(clusterOf(setup));
+    this.options = mergeOptionValues(this.options, optionValuesOf(setup.options));
     const shorten = this.searches[this.runs++ % this.searches.length]!.run(origin);
     return (
       shorten &&
@@ -93,7 +113,7 @@ export class TimedStage {
   private nextOrigin(): Origin {
     const { protocol, rng, search, origins } = this;
     const isOwn = !search.elsewhere || rng.chance(OWN_START_SHARE);
-    const drawn = isOwn ? search.start : drawStart(protocol, rng);
+    const drawn = isOwn ? search.start : drawStart(protocol, rng, this.keptOptions);
     const script = protocol.scenarios.find(({ id }) => id === drawn.scenario)?.script;
     // Earlier actions were taken with their own seed.
     const start =
@@ -105,7 +125,7 @@ export class TimedStage {
     const givesUpProgress = Object.entries(origin.from.world.setup.options).some(([name, value]) =>
       protocol.options[name]?.mayStall?.includes(value),
     );
-    return givesUpProgress && !isOwn ? this.nextOrigin() : origin;
+    return givesUpProgress && !isOwn && !this.keptOptions ? this.nextOrigin() : origin;
   }
 
   /** Writes a find as a link, and checks that opening the link leads to the same state. */

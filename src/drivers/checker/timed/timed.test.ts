@@ -3,13 +3,17 @@ import { describe, expect, it } from 'vitest';
 import { due } from '../../../engine/enabled.ts';
 import { fingerprint } from '../../../engine/fingerprint.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
+import { isCut, type Options } from '../../../engine/world.ts';
 import { openRun } from '../../../lab/open-run.ts';
 import { allProtocols } from '../../../protocols/index.ts';
 import { latest } from '../../run.ts';
 import { USUAL_BOUNDS } from '../choices.ts';
 import { type Start, writeModel } from '../models.ts';
-import { PROGRESS, type Search } from '../search-types.ts';
+import { optionsInWords } from '../options-in-words.ts';
+import { warningsOf } from '../report.ts';
+import { PROGRESS, type Search, type SearchProgress } from '../search-types.ts';
 import { canCheckProgress } from './progress-search.ts';
+import { leaderOf } from './time-scale.ts';
 import { TimedStage } from './timed-stage.ts';
 
 const protocols = await allProtocols();
@@ -40,7 +44,7 @@ function searched(protocol: Protocol, runs: number, given: Partial<Search>) {
   const { found } = stage;
   const moments = found ? opener(protocol)(found.start).branch.moments : [];
   const faults = moments.flatMap(({ by, action }) => (by === 'user' ? [action!] : []));
-  return { found, moments, faults, kinds: faults.map(({ kind }) => kind) };
+  return { found, coverage: stage.coverage(), moments, faults, kinds: faults.map(({ kind }) => kind) };
 }
 
 describe('progress', { timeout: 600_000 }, () => {
@@ -76,15 +80,19 @@ describe('progress', { timeout: 600_000 }, () => {
     expect(fingerprint(last!)).toBe(fingerprint(first!));
     expect(last!.now).toBeGreaterThan(first!.now);
     expect(found!.says).toContain(protocol.waiting!(last!)[0]);
-    expect(found!.timed!.stall!.why).toMatch(/the leader timer expires at P\d/);
+    expect(found!.timed!.stall!.why).toMatch(/^P\d keeps sending Value/);
+    expect(found!.timed!.stall!.round[0]!.says).toMatch(/^The leader timer expires at P\d/);
   });
 
-  it('rising terms are only a bound, because no state repeats', () => {
+  it('equal timeouts are named as a split vote, and rising terms are only a bound', () => {
     const { found } = searched(raft, 1000, { off: ['SW-RANDOM'] });
     expect(found!.timed!.stall).toMatchObject({
       kind: 'bound',
-      why: expect.stringContaining('a higher term') as string,
+      why: expect.stringContaining('split vote') as string,
     });
+    expect(found!.timed!.stall!.round.map(({ says }) => says)).toContainEqual(
+      expect.stringMatching(/and S\d reject RequestVote/),
+    );
   });
 
   it('a deadlock has nothing left to happen', () => {
@@ -92,6 +100,7 @@ describe('progress', { timeout: 600_000 }, () => {
     const start = writeModel(protocol, protocol.searchClusters[0]!, { retry: false, timeouts: false });
     const { found, moments } = searched(protocol, 1000, { start });
     expect(found!.timed!.stall!.kind).toBe('deadlock');
+    expect(found!.timed!.stall!.why).toMatch(/^Nothing more is sent/);
     expect(due(moments.at(-1)!.world)).toBeUndefined();
   });
 
@@ -105,6 +114,64 @@ describe('progress', { timeout: 600_000 }, () => {
     expect(found!.says).toMatch(/^No leader settled.*the partial partition/);
     expect(moments.at(-1)!.world.cuts.some((row) => row !== 0)).toBe(true);
     expect(partial({ preVote: true, checkQuorum: true }).found).toBeUndefined();
+  });
+
+  it('a stall that also occurs with the rule on is counted, and the result warns of it', () => {
+    const protocol = protocols['two-phase-commit']!;
+    const start = writeModel(protocol, protocol.searchClusters[0]!, { retry: false, timeouts: false });
+    const { found, coverage } = searched(protocol, 200, { start, off: ['TSW-MAJORITY'] });
+    expect(found).toBeUndefined();
+    expect(coverage.unreported).toBeGreaterThan(0);
+    const standing = { explored: { timed: coverage }, depth: 0 } as SearchProgress;
+    expect(warningsOf(protocol, standing, { seek: [PROGRESS], search: 'dice' })).toEqual([
+      expect.stringContaining('made no progress with the rule on either'),
+    ]);
+  });
+});
+
+describe('a partial partition of Raft, from the lab’s default settings', { timeout: 600_000 }, () => {
+  const partial = (options: Options, runs: number, given: Partial<Search> = {}) =>
+    searched(raft, runs, {
+      partialPartition: true,
+      start: writeModel(raft, { server: 5, client: 1 }, options),
+      elsewhere: true,
+      ...given,
+    });
+
+  it.each([1, 2, 3, 4, 5, 6])('deposes leader after leader with seed %i', (seed) => {
+    const { found, moments } = partial({}, 300, { seed });
+    const { why, round } = found!.timed!.stall!;
+    const [, leader, rival] =
+      /deposed by a server that cannot hear it\. Messages from (S\d) do not reach (S\d)/.exec(why)!;
+    const { world } = moments.at(-1)!;
+    expect(isCut(world, leader!, rival!)).toBe(true);
+    expect(world.setup.options).toMatchObject({ voters: 0, preVote: false, checkQuorum: false });
+    expect(round.length).toBeLessThanOrEqual(6);
+    expect(round[0]!.says).toContain(`${leader} becomes the leader`);
+    expect(leaderOf(raft, moments[round[0]!.index]!.world)?.id).toBe(leader);
+    expect(round.map(({ says }) => says)).toContainEqual(expect.stringMatching(`^${leader} .* steps down`));
+  });
+
+  it('strands the leader with pre-vote alone', () => {
+    expect(partial({ preVote: true }, 1000).found!.timed!.stall!.why).toMatch(
+      /^S\d remains the leader although/,
+    );
+  });
+
+  it.each([0, 2, 3])('does no harm with pre-vote and check-quorum, and voters = %i', (voters) => {
+    const { found, coverage } = partial({ preVote: true, checkQuorum: true, voters }, 1000);
+    expect(found).toBeUndefined();
+    expect(coverage.progress).toEqual(['a lasting partial partition']);
+    expect(coverage.clusters.length).toBeGreaterThan(3);
+    expect(optionsInWords(raft, coverage.options)).toMatch(
+      /^On: Pre-vote, Check quorum, Catch-up\. Off: No-op/,
+    );
+  });
+
+  it('is not cured by switching off a rule, and the result says whether that rule is the cause', () => {
+    const off = ['SW-PREVOTE'];
+    expect(partial({}, 300, { off }).found?.independent).toBe(true);
+    expect(partial({ preVote: true, checkQuorum: true }, 300, { off }).found?.independent).toBe(false);
   });
 });
 

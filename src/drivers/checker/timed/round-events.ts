@@ -1,0 +1,94 @@
+/** Picks out what happens in one round of a stalled run, in terms that apply to every protocol. */
+import type { Protocol } from '../../../engine/protocol.ts';
+import { displayName } from '../../../engine/view-model.ts';
+import { type Message, type NodeId, nodeOf, type World } from '../../../engine/world.ts';
+import { highestEpoch } from './time-scale.ts';
+import type { BareMoment } from './timed-run.ts';
+
+/** `name` is that of the timer that expired or of the message that arrived. */
+export type RoundEvent = { readonly index: number; readonly node: NodeId; readonly name: string } & (
+  | /** A timeout makes the node start a new epoch or ask for votes. `isShort`: it gives up an attempt that lacked a quorum. */
+    {
+      readonly kind: 'starts';
+      readonly role: string;
+      readonly epoch: number | undefined;
+      readonly isShort: boolean;
+    }
+  | { readonly kind: 'timer'; readonly sends: readonly string[] }
+  | { readonly kind: 'elected'; readonly epoch: number | undefined }
+  | { readonly kind: 'deposed'; readonly from: NodeId | undefined }
+  | { readonly kind: 'lost' | 'refused' | 'ignored' | 'handled'; readonly from: NodeId }
+);
+
+function sentBetween(before: World, after: World): readonly Message[] {
+  const old = new Set(before.inFlight.map(({ id }) => id));
+  return after.inFlight.filter(({ id }) => !old.has(id));
+}
+
+function eventsAt(protocol: Protocol, before: World, moment: BareMoment): readonly RoundEvent[] {
+  const { viewModel } = protocol;
+  const { index, action, message, world } = moment;
+  const timer = action?.kind === 'fire' ? action : undefined;
+  const node = timer?.node ?? message?.to;
+  if (node === undefined || node in world.byzantine) return [];
+  const event = { index, node, name: displayName(viewModel, timer?.timer ?? message!.body.type) };
+  const [was, is] = [nodeOf(before, node), nodeOf(world, node)];
+  if (message && (action?.kind === 'lose' || !is.up)) return [{ ...event, kind: 'lost', from: message.from }];
+  const [old, now] = [viewModel.nodeDisplay(was, before), viewModel.nodeDisplay(is, world)];
+  const sent = sentBetween(before, world);
+  const epoch = now.epoch?.number;
+  const isNewEpoch = (epoch ?? 0) > (old.epoch?.number ?? 0);
+  const changes: RoundEvent[] = [];
+  if (old.mark === 'crown' && now.mark !== 'crown')
+    changes.push({ ...event, kind: 'deposed', from: message?.from });
+  if (timer && (isNewEpoch || (now.mark === 'question' && now.tally))) {
+    const isShort = old.tally !== undefined && old.tally.had.length < old.tally.needed;
+    changes.push({
+      ...event,
+      kind: 'starts',
+      role: now.role,
+      epoch: isNewEpoch ? epoch : undefined,
+      isShort,
+    });
+  }
+  if (now.mark === 'crown' && (old.mark !== 'crown' || isNewEpoch))
+    changes.push({ ...event, kind: 'elected', epoch });
+  if (changes.length > 0) return changes;
+  if (!message) {
+    const sends = [...new Set(sent.map(({ body }) => displayName(viewModel, body.type)))];
+    return [{ ...event, kind: 'timer', sends }];
+  }
+  const isRefused = sent.some(
+    (reply) => reply.to === message.from && viewModel.messageDisplay(reply, world).shape === 'refusal',
+  );
+  const hasEffect =
+    was.state !== is.state || sent.length > 0 || was.heard !== is.heard || was.timers !== is.timers;
+  return [{ ...event, kind: isRefused ? 'refused' : hasEffect ? 'handled' : 'ignored', from: message.from }];
+}
+
+export interface StalledRound {
+  readonly events: readonly RoundEvent[];
+  /** The state at its end. */
+  readonly world: World;
+  readonly raisesEpoch: boolean;
+}
+
+/** `moments` begins with the moment before the round. */
+export function roundOf(protocol: Protocol, moments: readonly BareMoment[]): StalledRound {
+  const { world } = moments.at(-1)!;
+  return {
+    events: moments.slice(1).flatMap((moment, i) => eventsAt(protocol, moments[i]!.world, moment)),
+    world,
+    raisesEpoch: highestEpoch(protocol, world) > highestEpoch(protocol, moments[0]!.world),
+  };
+}
+
+export const eventsOf = <K extends RoundEvent['kind']>(
+  { events }: StalledRound,
+  kind: K,
+): readonly (RoundEvent & { readonly kind: K })[] =>
+  events.filter((event): event is RoundEvent & { readonly kind: K } => event.kind === kind);
+
+/** The distinct nodes of some events, in order of their names. */
+export const nodesIn = (events: readonly RoundEvent[]): readonly NodeId[] =>
+  [...new Set(events.map(({ node }) => node))].sort();
