@@ -190,7 +190,7 @@ test('the student crashes the leader of their own Raft in the lab', async ({ pag
   await (await menuOf(page, first)).getByRole('button', { name: 'Crash' }).click();
   await expect(node(page, first)).toHaveAccessibleName(/crashed/);
   await expect(leader).toHaveCount(1, { timeout: 120_000 });
-  await expect(labStatus(page)).toHaveText('No violation');
+  await expect(labStatus(page)).toHaveText('No safety violation');
   await page.reload();
   await expect(node(page, first)).toHaveAccessibleName(/crashed/);
   await page.getByRole('link', { name: 'Edit code' }).click();

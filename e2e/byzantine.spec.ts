@@ -33,7 +33,7 @@ test('an equivocating primary splits the cluster when quorums are one too small,
 }) => {
   await openLab(page, 'pbft/two-faces');
   await pressUntil(page, ']', '[data-node="S3"], [data-node="S4"]', 'executed 2', 2);
-  await expect(labStatus(page)).toHaveText('No violation');
+  await expect(labStatus(page)).toHaveText('No safety violation');
 
   // Repeat with quorums that are one too small.
   await arrive(page, '#/lab/pbft/two-faces?mode=paused');

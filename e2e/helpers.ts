@@ -126,7 +126,7 @@ export async function expandPlayback(page: Page): Promise<void> {
 
 /** The lab's summary of its properties. */
 export const labStatus = (page: Page): Locator =>
-  page.getByRole('button', { name: /^(No|\d+) violations?$/ });
+  page.getByRole('button', { name: /^(No safety|\d+) violations?$/ });
 
 /** Expects the lab's status to report a violation, and its list to name this property as violated. */
 export async function expectViolated(page: Page, property: string): Promise<void> {

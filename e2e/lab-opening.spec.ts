@@ -290,7 +290,7 @@ for (const [width, height] of [
     for (const name of [
       /^Protocol/,
       /^Scenario/,
-      'No violation',
+      'No safety violation',
       'Setup',
       'Tools',
       'Present',

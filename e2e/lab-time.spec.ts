@@ -176,7 +176,7 @@ test('double voting violates a property, and its status shows the witness', asyn
 
 test('all properties hold with the rule on', async ({ open: page }) => {
   await openLab(page, scheduleLink(schedule.slice(0, 4)));
-  await expect(labStatus(page)).toHaveText('No violation');
+  await expect(labStatus(page)).toHaveText('No safety violation');
   await labStatus(page).click();
   const list = page.getByRole('dialog', { name: 'Properties' });
   await expect(list.locator('[data-property="I1"]')).toContainText('holds');

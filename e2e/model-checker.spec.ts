@@ -39,10 +39,10 @@ test('finds and plays a counterexample for a disabled rule', async ({ open: page
   await press(page, 'Start search');
   await expect(panel(page).getByRole('heading', { level: 1 })).toHaveText('Agreement violated');
   expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
-  await expect(labStatus(page)).toHaveText('No violation');
+  await expect(labStatus(page)).toHaveText('No safety violation');
   const steps = panel(page).locator('.checker-step');
   await expect(steps.last()).toContainText(/Accept/);
-  await expect(panel(page)).toContainText('Here PR.2 would have applied.');
+  await expect(panel(page)).toContainText(/Here the missing rule would have applied\. “[^”]+”/);
 
   // Each step pauses for reading, so speed up.
   await page.getByLabel('Speed').selectOption('8');

@@ -158,7 +158,7 @@ test('the tutorial works as written', async ({ page }) => {
   await eventually(labStatus(page)).toHaveText('1 violation');
 
   save('chain.ts', tutorial.fixed);
-  await eventually(labStatus(page)).toHaveText('No violation');
+  await eventually(labStatus(page)).toHaveText('No safety violation');
   expect(parley(`${exploreAgain} --seconds 180`)).toContain(tutorial.outputs[1]);
 
   await visit(page, url);

@@ -117,7 +117,7 @@ export const subjects: readonly Subject[] = [
         ['.network .flight-beat .arrow-shaft', 1, -1],
         ['.logs .row-common .cell >> nth=-1', 1, 0],
         ['.logs .row-leads .pointer-knows', 1, 0.5],
-        ['text=No violation', -1.4, 0],
+        ['text=No safety violation', -1.4, 0],
         ['.run-strip-track', 0.8, 0],
       ]);
       return screenshot(page);

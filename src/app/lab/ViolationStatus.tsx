@@ -1,4 +1,4 @@
-/** Says in two words whether a property is violated, and lists them all on request. */
+/** Says whether a safety property is violated, and lists them all on request. */
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import type { Player } from '../../player/player.ts';
@@ -20,7 +20,7 @@ export function ViolationStatus({
       aria-haspopup="dialog"
       onClick={onOpen}
     >
-      {count === 0 ? 'No violation' : count === 1 ? '1 violation' : `${count} violations`}
+      {count === 0 ? 'No safety violation' : count === 1 ? '1 violation' : `${count} violations`}
     </Button>
   );
 }
