@@ -1,10 +1,12 @@
 /** The model checker's searches with punctual timers, in the lab. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { faultsOf } from './checks.ts';
-import { mistakesOf, openLab, test } from './helpers.ts';
+import { chooseTool, labStatus, mistakesOf, openLab, test } from './helpers.ts';
 
 const panel = (page: Page): Locator => page.locator('.checker');
 const verdict = (page: Page): Locator => panel(page).getByRole('heading', { level: 1 });
+const round = (page: Page): Locator =>
+  panel(page).getByRole('region', { name: 'A typical round' }).getByRole('listitem');
 
 async function openChecker(page: Page, place: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -34,19 +36,63 @@ test('a rule that is there for liveness is checked for progress, and the repeati
   await expect(page.getByLabel('Property to check')).toContainText('depend on these rules: Progress');
   await panel(page).getByRole('button', { name: 'Start search' }).click();
   await expect(verdict(page)).toHaveText('No progress within this bound', { timeout: 300_000 });
-  await expect(panel(page)).toContainText(/the election timer expires at .* a longer run might still/);
-  await expect(panel(page).getByRole('heading', { name: 'Steps like these repeat' })).toBeVisible();
+  await expect(panel(page)).toContainText(/split vote.*not a proven livelock/);
+  await expect(round(page).first()).toContainText(/time.* out/);
+  await panel(page).getByText('The faults, and every event of the round').click();
+  await expect(panel(page).getByRole('heading', { name: 'Every event of the round' })).toBeVisible();
   expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   await play(page);
   expect(mistakes).toEqual([]);
 });
 
-test('a partial partition can be held in place', async ({ page }) => {
-  await openChecker(page, 'raft/three');
+async function keepPartition(page: Page, place: string): Promise<void> {
+  await openLab(page, place);
+  await page.keyboard.press('x');
   await page.getByLabel('Property to check').selectOption('PROGRESS');
   await page.getByText('Keep a partial partition').click();
+}
+
+test('under a partial partition, plain Raft loses leader after leader, also with a rule off', async ({
+  page,
+}) => {
+  await keepPartition(page, 'raft/five');
   await panel(page).getByRole('button', { name: 'Start search' }).click();
+  await expect(panel(page)).toContainText('deposed by a server that cannot hear it', { timeout: 60_000 });
+  await expect(panel(page)).toContainText('remains is the partial partition');
+  await expect(panel(page)).toContainText(/Off: [^.]*Pre-vote[^.]*Check quorum/);
+  await expect(round(page).first()).toContainText('becomes the leader');
+  await expect(labStatus(page)).toHaveText('No safety violation');
+  expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
+
+  await panel(page).getByRole('button', { name: 'Change search settings' }).click();
+  await page.getByLabel('Switch a rule off…').selectOption('SW-PREVOTE');
+  await panel(page).getByRole('button', { name: 'Start search' }).click();
+  await expect(panel(page)).toContainText('the missing rule is not the cause', { timeout: 60_000 });
+  await expect(panel(page)).not.toContainText(/SW-PREVOTE|PV\.1/);
+});
+
+test('a search that finds no stall names its options, and offers a partial partition', async ({ page }) => {
+  await openChecker(page, 'raft/three');
+  await page.getByLabel('Property to check').selectOption('PROGRESS');
+  await panel(page).getByRole('button', { name: 'Start search' }).click();
+  await expect(panel(page).locator('.checker-numbers dd').first()).toHaveText(/^[1-9]/);
+  await panel(page).getByRole('button', { name: 'Cancel' }).click();
+  await expect(panel(page).locator('.checker-options')).toContainText(/Off: [^.]*Pre-vote/);
+  await panel(page).getByRole('button', { name: 'Keep a partial partition' }).click();
   await expect(panel(page)).toContainText('remains is the partial partition', { timeout: 300_000 });
+});
+
+test('on a phone, the checker opens on the screen, and so does its form', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openLab(page, 'raft/five');
+  await chooseTool(page, 'Model checker');
+  await expect(verdict(page)).toHaveText(/violated$/, { timeout: 60_000 });
+  await expect(verdict(page)).toBeInViewport();
+  await panel(page).getByRole('button', { name: 'Change search settings' }).click();
+  await expect(page.getByLabel('Property to check')).toBeInViewport();
+  await page.goto('about:blank');
+  await openLab(page, 'raft/five?mode=find');
+  await expect(page.getByLabel('Property to check')).toBeInViewport();
 });
 
 test('with punctual timers, a search can lose writes', async ({ page }) => {

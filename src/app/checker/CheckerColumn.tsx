@@ -1,10 +1,11 @@
 /** The lab column that switches between the model checker and the adversary game. */
-import type { ReactElement } from 'react';
+import { type ReactElement, useLayoutEffect, useRef } from 'react';
 import type { Player } from '../../player/player.ts';
 import { Segmented } from '../../ui/Segmented.tsx';
 import { AdversaryPanel } from './AdversaryPanel.tsx';
 import { CheckerPanel } from './CheckerPanel.tsx';
 import type { LabStart } from './lab-start.ts';
+import { scrollToIfStacked } from './stacked-layout.ts';
 
 /** Whether the model checker or the student looks for a violation. */
 export type CheckerMode = 'find' | 'adversary';
@@ -18,8 +19,11 @@ export interface CheckerColumnProps {
 }
 
 export function CheckerColumn({ player, place, mode, goal, onMode }: CheckerColumnProps): ReactElement {
+  const root = useRef<HTMLDivElement>(null);
+  // This part loads late, so the column is still empty when the lab scrolls to it.
+  useLayoutEffect(() => scrollToIfStacked(root.current?.closest('aside')), []);
   return (
-    <div className="stack">
+    <div ref={root} className="stack">
       <Segmented
         label="Mode"
         choices={[

@@ -4,7 +4,7 @@
  */
 import { type ReactElement, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { protectedBy } from '../../drivers/checker/sought.ts';
+import { PROGRESS } from '../../drivers/checker/search-types.ts';
 import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
 import { usePlayer } from '../workbench/hooks.ts';
@@ -15,6 +15,7 @@ import { describeEffort, describeCoverage, NoViolationView, type SearchChange } 
 import { beginningOf, hereOf, type LabStart, labStartOf } from './lab-start.ts';
 import type { SharedSearch } from './search-pool.ts';
 import { ScopeDetails } from './SearchScope.tsx';
+import { scrollToIfStacked } from './stacked-layout.ts';
 import { Searching } from './Searching.tsx';
 import {
   TIME_LIMITS,
@@ -62,7 +63,9 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
   useEffect(() => {
     if (before.current === kind) return;
     before.current = kind;
-    if (document.activeElement === document.body || document.activeElement === null) title.current?.focus();
+    if (document.activeElement !== document.body && document.activeElement !== null) return;
+    title.current?.focus();
+    if (document.activeElement === title.current) scrollToIfStacked(title.current?.closest('aside'));
   }, [kind]);
 
   const find = (next: SearchOptions, rules: readonly string[]): void => {
@@ -81,6 +84,7 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
     if (to === 'rule') clearSearch();
     else if (to === 'longer')
       find({ ...settings, seconds: TIME_LIMITS.find((s) => s > settings.seconds) ?? settings.seconds }, off);
+    else if (to === 'partition') find({ ...settings, seek: [PROGRESS], partialPartition: true }, off);
     else if (to === 'elsewhere') find({ ...settings, where: 'elsewhere' }, off);
     else find({ ...settings, bounds: { ...settings.bounds, crashes: settings.bounds.crashes + 1 } }, off);
   };
@@ -115,6 +119,7 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
             protocol={protocol}
             settings={settings}
             off={off}
+            options={moment.world.setup.options}
             canGoOn={known !== undefined}
             onChange={setSettings}
             onFind={() => find(settings, off)}
@@ -174,14 +179,13 @@ function SearchSummary({
   readonly request: SharedSearch;
 }): ReactElement {
   const off = useMemo(() => offOf(request), [request]);
-  const kept = request.seek.length > 0 ? request.seek : protectedBy(protocol, off);
+  const { seek, partialPartition } = request;
   return (
     <p className="checker-sought">
       {rulesOffInWords(protocol, off)}
       {' · '}
-      {request.seek.length > 0 && kept.length > 0
-        ? `Checking: ${propertyNames(protocol, kept)}`
-        : `Checking: all properties`}
+      Checking: {seek.length > 0 ? propertyNames(protocol, seek) : 'all safety properties'}
+      {partialPartition && ' under a partial partition'}
     </p>
   );
 }

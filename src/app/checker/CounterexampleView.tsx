@@ -15,6 +15,11 @@ import { narrate } from '../../views/narration/narration.ts';
 import { featureSpan } from '../workbench/featured-span.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 import { type Route, writeRoute } from '../../links/route.ts';
+import { optionValuesOf } from '../../drivers/checker/options-in-words.ts';
+import { OptionsUsed } from './OptionsUsed.tsx';
+import { RoundSummary } from './RoundSummary.tsx';
+import { scrollToIfStacked } from './stacked-layout.ts';
+import { StepItem } from './StepItem.tsx';
 import { asLesson } from './as-lesson.ts';
 import { takeQueuedPlayback, queuePlayback } from './search-store.ts';
 import { asLineOf, type FoundRun, lineOf, openFound, withRuleOn } from './counterexample-run.ts';
@@ -40,8 +45,12 @@ export interface CounterexampleViewProps {
   readonly onAgain: () => void;
 }
 
-/** The ids of the rules that would have applied, such as `AC.2`. */
-const rulesIn = ({ rules }: RuleEffect): string => rules.map(({ rule }) => rule).join(', ');
+/** What the rules that would have applied say. */
+const rulesIn = ({ kinds }: Protocol, { rules }: RuleEffect): string =>
+  rules
+    .flatMap(({ rule }) => Object.values(kinds).find((kind) => rule in kind.rules)?.rules[rule]!.says ?? [])
+    .map((says) => `“${says}”`)
+    .join(' ');
 
 export const verdictOf = (protocol: Protocol, { property, timed }: Counterexample): string =>
   timed?.stall ? STALL_TITLES[timed.stall.kind] : `${propertyNames(protocol, [property])} violated`;
@@ -98,9 +107,7 @@ export function CounterexampleView({
     show(first);
     if (first === end) return;
     setWatching(true);
-    // In the stacked layout, scroll to the figure.
-    if (matchMedia('(max-width: 820px)').matches)
-      document.querySelector('.figure-stage')?.scrollIntoView({ block: 'start' });
+    scrollToIfStacked(document.querySelector('.figure-stage'));
     stop.current = watch(player, first, end, () => setWatching(false));
   };
   const goThere = (): void => {
@@ -137,16 +144,14 @@ export function CounterexampleView({
     window.location.hash = writeRoute({ page: 'write', own: id });
   };
 
-  return (
-    <div className="checker-found stack">
-      <p className="said">{says}</p>
-      {stall ? (
-        <p className="said">
-          {stall.why} {stall.kind === 'bound' && BOUND_CAVEAT}
-        </p>
-      ) : (
-        <p className="checker-quiet">Property: {protocol.properties[found.property]?.says ?? ''}</p>
-      )}
+  const position = { at: isShown ? index : undefined, onShow: isHere ? show : undefined };
+  const steps = <Steps found={found} opened={opened} protocol={protocol} {...position} />;
+  const origin = (
+    <>
+      <OptionsUsed
+        protocol={protocol}
+        values={optionValuesOf(run.branch.moments[end]!.world.setup.options)}
+      />
       <p className="checker-how">
         <b>{plural(found.length, 'step')}</b>
         {` with ${found.cluster}, ${METHOD_LABELS[found.by]}`}
@@ -155,11 +160,27 @@ export function CounterexampleView({
         {'. '}
         {found.guide !== undefined && `The search used a guide. ${found.guide}`} {coverage}
       </p>
-      {found.independent && <p className="checker-warning">This violation also occurs with all rules on.</p>}
       {!isHere && (
         <p className="checker-quiet">
           This counterexample uses a different cluster or seed, so it opens in a new lab.
         </p>
+      )}
+    </>
+  );
+
+  return (
+    <div className="checker-found stack">
+      <p className="said">{stall?.why ?? says}</p>
+      {found.independent && (
+        <p className="checker-warning">
+          This also happens with no rule switched off, so the missing rule is not the cause.
+        </p>
+      )}
+      {!stall && (
+        <>
+          <p className="checker-quiet">Property: {protocol.properties[found.property]?.says ?? ''}</p>
+          {origin}
+        </>
       )}
       <div className="flow">
         {watching ? (
@@ -203,14 +224,26 @@ export function CounterexampleView({
         <p className="checker-quiet">One of these steps cannot be written in the lesson language.</p>
       )}
       {isComparable && <RuleEffectLinks effects={effects} base={base} onShow={isHere ? show : undefined} />}
-      <Steps
-        found={found}
-        opened={opened}
-        protocol={protocol}
-        at={isShown ? index : undefined}
-        onShow={isHere ? show : undefined}
-      />
-      <p className="checker-end">{verdictOf(protocol, found)}</p>
+      {stall && (
+        <>
+          <RoundSummary stall={stall} {...position} />
+          <p className="said">
+            {says} {stall.kind === 'bound' && BOUND_CAVEAT}
+          </p>
+          {origin}
+        </>
+      )}
+      {stall && stall.round.length > 0 ? (
+        <details className="checker-more">
+          <summary>The faults, and every event of the round</summary>
+          {steps}
+        </details>
+      ) : (
+        <>
+          {steps}
+          <p className="checker-end">{verdictOf(protocol, found)}</p>
+        </>
+      )}
     </div>
   );
 }
@@ -293,7 +326,7 @@ function Steps({
   );
   useEffect(() => {
     const step = section.current?.querySelector<HTMLElement>('[aria-current]');
-    if (step) scrollWithin(step);
+    if (step && !step.closest('details:not([open])')) scrollWithin(step);
   }, [at]);
   const before = narrated.filter(({ index }) => index <= (found.timed?.shown[0] ?? end));
   const shown = narrated.slice(before.length);
@@ -301,27 +334,23 @@ function Steps({
     steps.length > 0 && (
       <ol className="checker-steps">
         {steps.map(({ index, says, steppedIn }) => (
-          <li
+          <StepItem
             key={index}
-            className={steppedIn.length > 0 ? 'checker-step checker-step-lit' : 'checker-step'}
-            aria-current={at === index ? 'step' : undefined}
+            index={index}
+            says={says}
+            isCurrent={at === index}
+            isLit={steppedIn.length > 0}
+            onShow={onShow}
           >
-            {onShow ? (
-              <button type="button" className="checker-step-go" onClick={() => onShow(index)}>
-                {says}
-              </button>
-            ) : (
-              <span className="checker-step-go">{says}</span>
-            )}
             {steppedIn.map((effect) => (
               <p key={effect.off} className="checker-instead">
-                <b>Here {rulesIn(effect)} would have applied.</b>{' '}
+                <b>Here the missing rule would have applied.</b> {rulesIn(protocol, effect)}{' '}
                 {effect.instead
                   ? insteadOf(protocol, effect, says, (what) => `Instead: ${what}`)
                   : 'This step would not have been possible at all.'}
               </p>
             ))}
-          </li>
+          </StepItem>
         ))}
       </ol>
     );

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react';
 import type { Protocol } from '../../engine/protocol.ts';
 import { Button } from '../../ui/Button.tsx';
+import { OptionsUsed } from './OptionsUsed.tsx';
 import type { PoolOutcome, SharedSearch } from './search-pool.ts';
 import { describeLostWorkers, numeral } from './Searching.tsx';
 import { SearchScope, SearchWarnings } from './SearchScope.tsx';
@@ -30,7 +31,7 @@ const ENDING_MESSAGES = {
 };
 
 /** What to try next. */
-export type SearchChange = 'longer' | 'elsewhere' | 'crashes' | 'rule';
+export type SearchChange = 'longer' | 'elsewhere' | 'crashes' | 'rule' | 'partition';
 
 /** Describes the search's coverage. */
 export const describeCoverage = ({ total }: PoolOutcome): string =>
@@ -56,6 +57,7 @@ export function NoViolationView({
       ? describeLostWorkers(total.lost, total.workers)
       : `The search stopped with an error: ${error}`;
   const longer = TIME_LIMITS.find((seconds) => seconds > request.seconds);
+  const { timed } = total.explored;
   const never_ = never.flatMap((id) => protocol.sometimes[id]?.says ?? []);
   if (ending === 'lost')
     return (
@@ -71,6 +73,7 @@ export function NoViolationView({
       <p className="said">
         No violation was found. That is not a proof: the search covered only what is listed below.
       </p>
+      {timed?.progress && <OptionsUsed protocol={protocol} values={timed.options} />}
       {ending !== 'found' && (
         <p className="checker-how">
           {describeEffort(describeCoverage(result), numeral(Math.max(1, total.seconds)))}{' '}
@@ -92,6 +95,9 @@ export function NoViolationView({
       <section aria-label="What to try next">
         <h2 className="label">What to try next</h2>
         <div className="flow">
+          {timed?.progress && !request.partialPartition && (
+            <Button onClick={() => onChange('partition')}>Keep a partial partition</Button>
+          )}
           {isAllOn && (
             <Button variant="primary" onClick={() => onChange('rule')}>
               Switch a rule off to see why it is needed

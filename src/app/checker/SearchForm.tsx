@@ -5,10 +5,13 @@ import { canCheckProgress } from '../../drivers/checker/timed/progress-search.ts
 import { protectedBy } from '../../drivers/checker/sought.ts';
 import { type Bounds, MOST_COUNTED } from '../../drivers/checker/choices.ts';
 import type { Protocol } from '../../engine/protocol.ts';
+import { optionValuesOf } from '../../drivers/checker/options-in-words.ts';
+import type { Options } from '../../engine/world.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { type Choice, Segmented } from '../../ui/Segmented.tsx';
 import { formatTimeLimit, TIME_LIMITS, type SearchOptions, type Where } from './search-options.ts';
 import { Select } from '../../ui/Select.tsx';
+import { OptionsUsed } from './OptionsUsed.tsx';
 import { TimingFields } from './TimingFields.tsx';
 
 const METHOD_LABELS = { both: 'Random, then exhaustive', dice: 'Random only', breadth: 'Exhaustive only' };
@@ -47,6 +50,8 @@ export interface SearchFormProps {
   readonly settings: SearchOptions;
   /** The rules that will be off. */
   readonly off: readonly string[];
+  /** The lab's options. */
+  readonly options: Options;
   /** Whether the search can start from the current state. */
   readonly canGoOn: boolean;
   readonly onChange: (settings: SearchOptions) => void;
@@ -63,7 +68,7 @@ export const propertyNames = (protocol: Protocol, ids: readonly string[]): strin
 /** Describes the rules that are off by their effect, since a switch's id means nothing to a student. */
 export const rulesOffInWords = ({ switches }: Protocol, off: readonly string[]): string =>
   off.length === 0
-    ? 'All rules on'
+    ? 'No rule switched off'
     : `${off.length === 1 ? 'Rule' : 'Rules'} off: ${off
         .map((rule) => switches[rule]?.says ?? rule)
         .join(' ')
@@ -77,7 +82,7 @@ export const rulesToChoose = ({ switches }: Protocol, rules: readonly string[]):
   });
 
 export function SearchForm(props: SearchFormProps): ReactElement {
-  const { protocol, settings, off, canGoOn, onChange, onFind } = props;
+  const { protocol, settings, off, options, canGoOn, onChange, onFind } = props;
   const id = useId();
   const kept = protectedBy(protocol, off);
   const rest = Object.keys(protocol.switches).filter((rule) => !off.includes(rule));
@@ -87,8 +92,13 @@ export function SearchForm(props: SearchFormProps): ReactElement {
       : typeof settings.seek === 'string'
         ? settings.seek
         : (settings.seek[0] ?? 'any');
+  const isProgress = seek === PROGRESS;
+  const keepsPartition = isProgress && settings.partialPartition === true;
   const places: readonly Choice<Where>[] = [
-    { value: 'elsewhere', label: 'The initial state, and other small clusters' },
+    {
+      value: 'elsewhere',
+      label: `The initial state, and other ${keepsPartition ? 'small clusters' : 'clusters and options'}`,
+    },
     { value: 'beginning', label: 'The initial state' },
     ...(canGoOn ? [{ value: 'here', label: 'The current state' } as const] : []),
   ];
@@ -168,12 +178,8 @@ export function SearchForm(props: SearchFormProps): ReactElement {
           }
         />
       </label>
-      <TimingFields
-        protocol={protocol}
-        settings={settings}
-        isProgress={seek === PROGRESS}
-        onChange={onChange}
-      />
+      <TimingFields protocol={protocol} settings={settings} isProgress={isProgress} onChange={onChange} />
+      {keepsPartition && <OptionsUsed protocol={protocol} values={optionValuesOf(options)} />}
       <label className="checker-field stack">
         <span className="label">Start from</span>
         <Select

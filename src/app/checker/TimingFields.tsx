@@ -32,11 +32,7 @@ export function TimingFields({
     return (
       <Switch
         label="Keep a partial partition"
-        says={
-          partialPartition
-            ? 'Some links stay cut, but one server still reaches a majority.'
-            : 'After random faults, everything is repaired and the timers run on time.'
-        }
+        says="Some links stay cut after the other faults end, but a quorum can still communicate."
         on={partialPartition}
         onSwitch={(on) => onChange({ ...settings, partialPartition: on })}
       />
