@@ -1,5 +1,5 @@
 /** The values of the search form, and their conversion to and from a search. */
-import type { FinerFault } from '../../drivers/checker/search-types.ts';
+import { type FinerFault, PROGRESS } from '../../drivers/checker/search-types.ts';
 import { protectedBy } from '../../drivers/checker/sought.ts';
 import { type Bounds, USUAL_BOUNDS } from '../../drivers/checker/choices.ts';
 import type { Search, Start } from '../../drivers/checker/search.ts';
@@ -56,11 +56,12 @@ export function searchOf(
 ): SharedSearch {
   const { seek, where, seconds, search, seed, bounds, punctual, faults, partialPartition } = settings;
   const { off: already, ...start } = here;
+  const sought = seek === 'named' ? protectedBy(protocol, off) : seek === 'any' ? [] : seek;
   return {
     protocol: protocol.id,
     start: where === 'here' ? start : beginning,
     off: where === 'here' ? off.filter((rule) => !already.includes(rule)) : off,
-    seek: seek === 'named' ? protectedBy(protocol, off) : seek === 'any' ? [] : seek,
+    seek: sought,
     search,
     elsewhere: where === 'elsewhere',
     bounds,
@@ -68,7 +69,7 @@ export function searchOf(
     seconds,
     states: MAX_STATES,
     ...(punctual && { punctual, faults: faults ?? [] }),
-    ...(partialPartition && { partialPartition }),
+    ...(partialPartition && sought.includes(PROGRESS) && { partialPartition }),
   };
 }
 
