@@ -199,8 +199,13 @@ test('opening the presenter view keeps the presentation, even if the browser lea
   await expect.poll(isFull).toBe(false);
   await expect(page.locator('.presentation-screen')).toBeVisible();
 
-  // Any input restores full screen. Leaving it deliberately still ends the presentation.
+  // Full screen would cover a menu, so the click that opens one does not restore it.
   await page.bringToFront();
+  await page.locator('.presentation-screen [data-node=S1]').first().click();
+  await page.getByRole('button', { name: 'Crash S1' }).click();
+  expect(await isFull()).toBe(false);
+
+  // Other input does. Leaving it deliberately still ends the presentation.
   await page.locator('.presentation-head h1').click();
   await expect.poll(isFull).toBe(true);
   await page.evaluate(() => document.exitFullscreen());

@@ -39,6 +39,14 @@ export function whilePresenting<T>(open: () => T): T {
 /** True while a fullscreen request is pending. Exit events until then belong to the previous session. */
 let isAsked = false;
 
+const TURNING_KEY = /^(Arrow\w+|Page\w+)$/;
+
+const mayOpenSomething = (event: Event): boolean =>
+  document.querySelector('dialog[open], .popover') !== null ||
+  (event instanceof KeyboardEvent
+    ? !TURNING_KEY.test(event.key) && (event.key !== ' ' || event.target !== document.body)
+    : event.target instanceof Element && event.target.closest('button, a, select, .figure') !== null);
+
 /** Ends the presentation when the user exits fullscreen. Returns an unsubscribe function. */
 export function watchFullscreen(): () => void {
   let wasOurs = false;
@@ -53,8 +61,11 @@ export function watchFullscreen(): () => void {
     // The key that opens the window may be pressed twice.
     if (/^s$/i.test(key)) return;
     const again = wasOurs && isPresenting() && !document.fullscreenElement;
-    [isOurs, wasOurs] = [false, false];
-    if (again && !/^(Escape|F5|[fh])$/i.test(key)) toggleFullscreen();
+    const isWanted = again && !/^(Escape|F5|[fh])$/i.test(key);
+    // Fullscreen would cover a menu or dialog that opens meanwhile, so it waits for an input that opens none.
+    const isPostponed = isWanted && mayOpenSomething(event);
+    [isOurs, wasOurs] = [false, isPostponed];
+    if (isWanted && !isPostponed) toggleFullscreen();
   };
   const handled = [
     ...(['fullscreenchange', 'fullscreenerror'] as const).map((type) => [document, type, left] as const),
