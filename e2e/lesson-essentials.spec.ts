@@ -59,8 +59,10 @@ test('the timeline appears on request or with a what-if, and Next stays where it
   await node(page, 'S1').click();
   await page.getByRole('button', { name: 'Crash S1' }).click();
   await expect(timeline).toBeVisible();
-  await page.getByRole('button', { name: 'End what-if' }).click();
+  await expect(page.locator('.button-primary')).toHaveText(['Return to the lesson']);
+  await page.locator('.button-primary').click();
   await expect(timeline).toHaveCount(0);
+  await expect(page.locator('.button-primary')).toHaveText(['Next']);
 });
 
 test('a property appears when the step names it or it is violated, and all are in the menu', async ({

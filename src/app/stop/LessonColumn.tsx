@@ -113,7 +113,7 @@ export function LessonColumn({
           <Button onClick={onRestart}>Restart lesson</Button>
         </p>
       )}
-      <WhatIfNotice lessonPlayer={lessonPlayer} />
+      <WhatIfNotice lessonPlayer={lessonPlayer} hasButton={false} />
       <nav className="lesson-nav" aria-label="Steps">
         <Button onClick={() => lessonPlayer.back()} disabled={stopIndex + here.step === 0}>
           Back
@@ -125,7 +125,11 @@ export function LessonColumn({
           disabled={here.to === here.from}
           onClick={() => lessonPlayer.again()}
         />
-        {isLast && !moving && onFinish ? (
+        {isWhatIf ? (
+          <Button variant="primary" aria-keyshortcuts="R" onClick={() => lessonPlayer.backOnScript()}>
+            Return to the lesson
+          </Button>
+        ) : isLast && !moving && onFinish ? (
           <Button variant="primary" className="lesson-end" onClick={onFinish}>
             Finish
           </Button>

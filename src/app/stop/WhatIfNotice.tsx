@@ -11,10 +11,16 @@ interface WhatIfNoticeProps {
   readonly lessonPlayer: LessonPlayer;
   /** The audience cannot press a button, so the projector names the key. */
   readonly isProjected?: boolean;
+  /** False where the page's own main button ends the what-if. */
+  readonly hasButton?: boolean;
 }
 
 /** Renders nothing while the figure follows the script. */
-export function WhatIfNotice({ lessonPlayer, isProjected }: WhatIfNoticeProps): ReactElement | null {
+export function WhatIfNotice({
+  lessonPlayer,
+  isProjected,
+  hasButton = true,
+}: WhatIfNoticeProps): ReactElement | null {
   if (!useStore(lessonPlayer.player.store, isWhatIf)) return null;
   return isProjected ? (
     <p className="presentation-off" role="status">
@@ -23,9 +29,11 @@ export function WhatIfNotice({ lessonPlayer, isProjected }: WhatIfNoticeProps): 
   ) : (
     <p className="lesson-off flow" role="status">
       <span>{NOTICE}</span>
-      <Button onClick={() => lessonPlayer.backOnScript()} kbd="R">
-        End what-if
-      </Button>
+      {hasButton && (
+        <Button onClick={() => lessonPlayer.backOnScript()} kbd="R">
+          End what-if
+        </Button>
+      )}
     </p>
   );
 }
