@@ -105,3 +105,15 @@ test('with punctual timers, a search can lose writes', async ({ page }) => {
   await expect(panel(page).locator('.checker-steps').first()).toContainText('stops waiting for fsync');
   await play(page);
 });
+
+test('a new setup discards the result for the old one, and keeps the search settings', async ({ page }) => {
+  await keepPartition(page, 'raft/three');
+  await panel(page).getByRole('button', { name: 'Start search' }).click();
+  await expect(verdict(page)).toHaveText(/^No progress/, { timeout: 120_000 });
+  await page.getByRole('button', { name: 'Setup', exact: true }).click();
+  const setup = page.getByRole('dialog');
+  await setup.getByText('Pre-vote', { exact: true }).click();
+  await setup.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(panel(page).getByRole('button', { name: 'Start search' })).toBeVisible();
+  await expect(page.getByLabel('Property to check')).toHaveValue('PROGRESS');
+});

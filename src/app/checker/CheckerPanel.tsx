@@ -12,7 +12,7 @@ import { clearSearch, type SearchState, searchStore, startSearch, stopSearch } f
 import { CounterexampleView, verdictOf } from './CounterexampleView.tsx';
 import { SearchForm, propertyNames, rulesOffInWords } from './SearchForm.tsx';
 import { describeEffort, describeCoverage, NoViolationView, type SearchChange } from './NoViolationView.tsx';
-import { beginningOf, hereOf, type LabStart, labStartOf } from './lab-start.ts';
+import { beginningOf, hereOf, isSamePlace, type LabStart, labStartOf } from './lab-start.ts';
 import type { SharedSearch } from './search-pool.ts';
 import { ScopeDetails } from './SearchScope.tsx';
 import { scrollToIfStacked } from './stacked-layout.ts';
@@ -53,6 +53,14 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
     search.kind === 'idle' ? defaultSearchOptions : optionsOf(search.request),
   );
   const off = settings.off ?? moment.world.off;
+
+  // A result for another setup would be taken for this one's, and Search again would repeat the old search.
+  useEffect(() => {
+    const last = searchStore.getState();
+    if (!known || last.kind !== 'over') return;
+    const starts = [last.request.start, ...(last.result.found ? [last.result.found.start] : [])];
+    if (!starts.some((start) => isSamePlace(start, known))) clearSearch();
+  }, [known]);
 
   // Unmounting stops the search but keeps its result.
   useEffect(() => stopSearch, []);

@@ -346,7 +346,7 @@ function Steps({
               <p key={effect.off} className="checker-instead">
                 <b>Here the missing rule would have applied.</b> {rulesIn(protocol, effect)}{' '}
                 {effect.instead
-                  ? insteadOf(protocol, effect, says, (what) => `Instead: ${what}`)
+                  ? insteadOf(protocol, effect, says, (what) => `With the rule on: ${what}`)
                   : 'This step would not have been possible at all.'}
               </p>
             ))}

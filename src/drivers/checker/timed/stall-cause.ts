@@ -18,8 +18,15 @@ const deposedLeader: Cause = ({ epoch }, round) => {
       (one.epoch ?? -Infinity) > (leader.epoch ?? -Infinity),
   );
   const deaf = rivals.find(({ node }) => isCut(round.world, leader.node, node));
-  if (deaf)
-    return `A leader is elected and then deposed by a server that cannot hear it. Messages from ${leader.node} do not reach ${deaf.node}, so ${deaf.node} times out and starts a higher ${epoch}.`;
+  if (deaf) {
+    const hearsNobody = serversOf(round.world).every(
+      (id) => id === deaf.node || isCut(round.world, id, deaf.node),
+    );
+    const lost = hearsNobody
+      ? `No server’s messages reach ${deaf.node}, so whoever leads,`
+      : `Messages from ${leader.node} do not reach ${deaf.node}, so`;
+    return `A leader is elected and then deposed by a server that cannot hear it. ${lost} ${deaf.node} times out and starts a higher ${epoch}.`;
+  }
   return rivals[0]
     ? `A leader is elected but does not last: ${rivals[0].node} times out and starts a higher ${epoch}, which deposes ${leader.node}.`
     : `A leader is elected but does not last: ${leader.node} is replaced in a higher ${epoch}.`;
@@ -47,9 +54,15 @@ const strandedLeader: Cause = (protocol, { world, raisesEpoch }) => {
   const reached = serversOf(world).filter(
     (id) => id === leader || (nodeOf(world, id).up && !isCut(world, id, leader) && !isCut(world, leader, id)),
   );
-  return isQuorumIn(protocol, world, reached)
-    ? undefined
-    : `${leader} remains the leader although it cannot exchange messages with a quorum. It can complete nothing, and no other node replaces it.`;
+  if (isQuorumIn(protocol, world, reached)) return undefined;
+  const loyal = serversOf(world).filter(
+    (id) => id !== leader && nodeOf(world, id).up && !isCut(world, leader, id),
+  );
+  const hearing =
+    loyal.length > 0
+      ? `, while ${listInWords(loyal)} still ${loyal.length > 1 ? 'hear' : 'hears'} from it`
+      : '';
+  return `${leader} remains the leader although it cannot exchange messages with a quorum. It can complete nothing, and no other node replaces it${hearing}.`;
 };
 
 const risingEpoch: Cause = ({ epoch }, round) => {

@@ -141,13 +141,18 @@ describe('a partial partition of Raft, from the lab’s default settings', { tim
   it.each([1, 2, 3, 4, 5, 6])('deposes leader after leader with seed %i', (seed) => {
     const { found, moments } = partial({}, 300, { seed });
     const { why, round } = found!.timed!.stall!;
-    const [, leader, rival] =
-      /deposed by a server that cannot hear it\. Messages from (S\d) do not reach (S\d)/.exec(why)!;
+    const rival = /deposed by a server that cannot hear it\. .* (S\d) times out/.exec(why)![1];
+    const leader = /S\d(?= becomes the leader)/.exec(round[0]!.says)![0];
     const { world } = moments.at(-1)!;
-    expect(isCut(world, leader!, rival!)).toBe(true);
+    const hearsNobody = world.nodes.every(
+      ({ id, kind }) => kind !== 'server' || id === rival || isCut(world, id, rival!),
+    );
+    expect(why).toContain(
+      hearsNobody ? `No server’s messages reach ${rival}` : `Messages from ${leader} do not reach ${rival}`,
+    );
+    expect(isCut(world, leader, rival!)).toBe(true);
     expect(world.setup.options).toMatchObject({ voters: 0, preVote: false, checkQuorum: false });
     expect(round.length).toBeLessThanOrEqual(6);
-    expect(round[0]!.says).toContain(`${leader} becomes the leader`);
     expect(leaderOf(raft, moments[round[0]!.index]!.world)?.id).toBe(leader);
     expect(round.map(({ says }) => says)).toContainEqual(expect.stringMatching(`^${leader} .* steps down`));
   });
