@@ -153,6 +153,18 @@ test('a page opens with its cover, or else with the moment that its first paragr
   await expect(page.getByText('Turn on JavaScript')).toBeHidden();
 });
 
+test('a figure shows the message that its text names, and an outcome has its explanation', async ({
+  page,
+}) => {
+  await page.goto('learn/raft-log-repair/');
+  const passage = (text: string) => page.locator('section > .article-passage', { hasText: text });
+  await expect(passage('is still on its way to').locator('.static-wide')).toContainText(/prevLogIndex\s*6/);
+  await page.goto('learn/five-servers/');
+  await expect(passage('Fig. 1.2.').locator('.article-text > p').first()).toContainText(
+    'More than half is a majority',
+  );
+});
+
 test('without JavaScript, a page offers no link that needs it, and says why', async ({ browser }) => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto('learn/five-servers/');

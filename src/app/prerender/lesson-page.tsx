@@ -11,7 +11,7 @@ import { type TermLinkProps, termRenderer } from '../glossary/TermLink.tsx';
 import { ArticleBlock } from '../reference/article/ArticleBlock.tsx';
 import { ArticleIntro } from '../reference/article/ArticleIntro.tsx';
 import { asksQuestion } from '../reference/article/passage-figures.ts';
-import { captionOf, framesOf, passagesOf } from '../reference/article/passages.ts';
+import { blocksOf, captionOf, framesOf, passagesOf } from '../reference/article/passages.ts';
 import { stepHref } from '../reference/step-link.ts';
 import { TermsContext } from '../stop/LinkedTerms.tsx';
 import { InlineText, ProseView } from '../stop/ProseView.tsx';
@@ -138,7 +138,7 @@ function StepSection({
           <div key={j} className={passageClass(runs)}>
             <div className="article-text">
               {stops
-                .flatMap((stop) => step.blocks.slice(...stop.blocks))
+                .flatMap((stop) => blocksOf(step, stop, stops))
                 .map((block, i) => (
                   <ArticleBlock key={i} block={remainderOf(block, lesson)} withAnswers={false} />
                 ))}
@@ -165,7 +165,7 @@ function Ending({ lesson, runs }: PlayedLesson): ReactElement {
         <>
           <h2 lang="en">Task</h2>
           <p className="reference-lead">
-            <InlineText text={lesson.task.text} />
+            <InlineText text={lesson.task.text} /> <InlineText text={lesson.task.more} />
           </p>
         </>
       )}

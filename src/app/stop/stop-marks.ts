@@ -1,4 +1,5 @@
 /** Tells the figure what a stop is about, so that it can give that priority. */
+import type { World } from '../../engine/world.ts';
 import { plainProse, quotedIn } from '../../lesson/lesson.ts';
 import type { LessonStop } from '../../lesson/stops.ts';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
@@ -34,9 +35,13 @@ export function figureMarks(
   };
 }
 
+/** The nodes and entries that a stop's sentence names. They also decide which message the logs show. */
+export const sentenceMarks = ({ lead }: StopView, { setup }: World): Marks =>
+  marksOf(plainProse(lead), quotedIn(lead), setup.cluster.ids);
+
 /** `index` is that of the stop. */
 export function stopMarks(view: StopView, lessonPlayer: LessonPlayer, index: number): Marks {
-  const { step, lead, subject, mainPanels, isWhatIf } = view;
+  const { step, subject, mainPanels, isWhatIf } = view;
   const hidesOtherProperties = !step.show.includes('properties');
   if (isWhatIf) return { ...NO_MARKS, hidesOtherProperties };
   const actions = step.blocks.flatMap((block) => (block.kind === 'do' ? block.lines : []));
@@ -45,7 +50,7 @@ export function stopMarks(view: StopView, lessonPlayer: LessonPlayer, index: num
   const stop = stops[index]!;
   return {
     ...figureMarks(view, lessonPlayer, stop),
-    ...marksOf(plainProse(lead), quotedIn(lead), branch.moments[stop.to]!.world.setup.cluster.ids),
+    ...sentenceMarks(view, branch.moments[stop.to]!.world),
     hidesOtherProperties,
     favorsRightRun: count(/^beside:/) > count(/^(?!beside:|both:)/),
     stepText: step.blocks.map(wordsOf).join(' '),

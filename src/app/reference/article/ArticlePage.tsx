@@ -15,7 +15,7 @@ import { stepHref } from '../step-link.ts';
 import { ArticleBlock } from './ArticleBlock.tsx';
 import { ArticleIntro } from './ArticleIntro.tsx';
 import { ArticleFigure } from './ArticleFigure.tsx';
-import { captionOf, framesOf, passagesOf } from './passages.ts';
+import { blocksOf, captionOf, framesOf, passagesOf } from './passages.ts';
 import { asksQuestion, figuresOf } from './passage-figures.ts';
 import './article.css';
 
@@ -84,7 +84,7 @@ export function ArticlePage({
           <>
             <h2 lang="en">Task</h2>
             <p className="reference-lead">
-              <InlineText text={task.text} />
+              <InlineText text={task.text} /> <InlineText text={task.more} />
             </p>
           </>
         )}
@@ -125,9 +125,11 @@ function Passage({ lesson, runs, stops, number, caption, withAnswers }: PassageP
             data-frame={frames.length > 1 && frames.includes(stop) ? frames.indexOf(stop) + 1 : undefined}
             data-shown={stop === shown || undefined}
           >
-            {step.blocks.slice(...stop.blocks).map((block, i) => (
-              <ArticleBlock key={i} block={block} withAnswers={withAnswers} />
-            ))}
+            {(withAnswers ? step.blocks.slice(...stop.blocks) : blocksOf(step, stop, stops)).map(
+              (block, i) => (
+                <ArticleBlock key={i} block={block} withAnswers={withAnswers} />
+              ),
+            )}
           </div>
         ))}
       </div>

@@ -4,8 +4,7 @@ import type { Lesson } from '../../../lesson/lesson.ts';
 import type { LessonStop } from '../../../lesson/stops.ts';
 import { hideMarks } from '../../../player/hide-marks.ts';
 import { stopView } from '../../../player/stop-view.ts';
-import { NO_MARKS } from '../../../views/marks.ts';
-import { spansOf } from '../../stop/stop-marks.ts';
+import { sentenceMarks, spansOf } from '../../stop/stop-marks.ts';
 import type { ArticleFigureProps } from './ArticleFigure.tsx';
 
 export interface PassageMoment {
@@ -31,13 +30,15 @@ export function figuresOf({
   number,
   hidesHints,
 }: PassageMoment): readonly ArticleFigureProps[] {
-  const { step, focus = 'stage' } = stopView(lesson, stops, { index: stops.indexOf(shown) });
+  const view = stopView(lesson, stops, { index: stops.indexOf(shown) });
+  const { step, focus = 'stage' } = view;
+  const named = sentenceMarks(view, runs[0]!.branch.moments[shown.to]!.world);
   const spans = spansOf(shown, stops);
   return runs.map((run, side) => ({
     name: `Figure ${number}`,
     run: { ...run, protocol: hideMarks(run.protocol, step.hidden) },
     step: { ...step, focus },
-    marks: { ...NO_MARKS, ...(side === 0 ? spans : spans.beside), hidesHints },
+    marks: { ...named, ...(side === 0 ? spans : spans.beside), hidesHints },
     index: side === 0 ? shown.to : shown.beside!.to,
     title:
       runs.length > 1

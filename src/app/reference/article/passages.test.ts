@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { lessonsOnFile } from '../../../../tools/course/lessons-on-file.ts';
 import { playLesson } from '../../../lesson/playback/playback.ts';
 import { allProtocols } from '../../../protocols/index.ts';
-import { captionOf, framesOf, passagesOf } from './passages.ts';
+import { blocksOf, captionOf, framesOf, passagesOf } from './passages.ts';
 
 const protocols = await allProtocols();
 
@@ -23,6 +23,17 @@ it.each(lessonsOnFile())(
       if (fig) expect(captionOf(step, passages.at(-1)!, true, true)).toBe(fig);
       for (const passage of passages)
         expect(captionOf(step, passage, passage === passages.at(-1), false)).toMatch(/\w/);
+      for (const passage of passages) {
+        const text = passage.flatMap((stop) => blocksOf(step, stop, passage));
+        expect(text.filter((block) => blocks.includes(block))).toEqual(
+          passage.flatMap((stop) => blocks.slice(...stop.blocks)),
+        );
+        // No figure stands without words.
+        expect(
+          text.some(({ kind }) => kind === 'prose' || kind === 'predict' || kind === 'note'),
+          step.id,
+        ).toBe(true);
+      }
       for (const passage of passages)
         for (const { to } of passage.filter(({ asks }) => asks !== undefined)) {
           expect(framesOf(passage).at(-1)!.to).toBe(to);

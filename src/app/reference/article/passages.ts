@@ -1,5 +1,5 @@
 /** Divides a step into the passages of an article, each of which has one figure. */
-import type { Step } from '../../../lesson/lesson.ts';
+import type { Block, Step } from '../../../lesson/lesson.ts';
 import type { LessonStop } from '../../../lesson/stops.ts';
 
 const isSameMoment = (a: LessonStop, b: LessonStop): boolean =>
@@ -30,6 +30,24 @@ export function captionOf(
   const asks = passage.some((stop) => stop.asks !== undefined);
   if (isLast && fig !== undefined && (withAnswers || !asks)) return fig;
   return asks ? 'The moment that the question is about.' : title;
+}
+
+/** The text of a stop. Where it shows the outcome of a question from an earlier passage, the explanation stands beside that figure. */
+export function blocksOf(
+  { blocks }: Step,
+  stop: LessonStop,
+  passage: readonly LessonStop[],
+): readonly Block[] {
+  const outcomes = stop.answers
+    .filter((at) => passage.every(({ asks }) => asks !== at))
+    .flatMap((at): readonly Block[] => {
+      const block = blocks[at];
+      return block?.kind === 'predict' && block.why.length > 0
+        ? [{ kind: 'prose', line: block.line, prose: [{ kind: 'paragraph', text: block.why }] }]
+        : [];
+    });
+  const [from, to] = stop.blocks;
+  return [...blocks.slice(from, stop.after), ...outcomes, ...blocks.slice(stop.after, to)];
 }
 
 /** The stops of a passage that show different moments. */
