@@ -95,7 +95,7 @@ function RuleChoice({ protocol, world, node, act, may }: NodeFaultsMenuProps): R
       )}
       {off.map((rule) => (
         <p key={rule}>
-          At {node.id}: {switches[rule]?.says}{' '}
+          A rule is off at {node.id}. {switches[rule]?.says}{' '}
           {may(switched(rule, true)) && (
             <Button size="small" onClick={() => act(switched(rule, true))}>
               Switch on
