@@ -92,6 +92,7 @@ function Chooser({
     <button
       type="button"
       aria-label={says}
+      data-pager
       disabled={to === undefined}
       onClick={() => onChoose(to === newest ? undefined : to)}
     >
