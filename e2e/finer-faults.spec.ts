@@ -84,7 +84,7 @@ test('an arrow key opens a list of faults, and only Enter applies one', async ({
   await expect(tags(page)).toHaveText(['1 rule off']);
 });
 
-test('a link’s menu opens at the link, and a slow link says that it is slow', async ({ page }) => {
+test('a link’s menu opens at the link, and makes it slow', async ({ page }) => {
   await openLab(page);
   const [a, b] = [(await node(page, 'S1').boundingBox())!, (await node(page, 'S2').boundingBox())!];
   const middle = { x: (a.x + b.x + a.width) / 2, y: (a.y + b.y + a.height) / 2 };
@@ -93,5 +93,5 @@ test('a link’s menu opens at the link, and a slow link says that it is slow', 
   expect(Math.max(menu.x - middle.x, middle.x - menu.x - menu.width)).toBeLessThan(40);
   expect(Math.max(menu.y - middle.y, middle.y - menu.y - menu.height)).toBeLessThan(40);
   await page.getByRole('button', { name: 'Make slow' }).click();
-  await expect(page.locator('.network .link-slow')).toHaveText('slow');
+  await expect(page.locator('.network .link-slow')).toHaveCount(1);
 });

@@ -1,9 +1,8 @@
 /** The layer below the nodes: links, partitions and quorum outlines. */
 import { type ReactElement, useId, useRef } from 'react';
 import { type Entrance, useEntrance } from '../entrance.ts';
-import { between, direction, moved, pathThrough, type Point } from '../geometry.ts';
+import { between, direction, moved, pathThrough } from '../geometry.ts';
 import { memoByShape } from '../memo.ts';
-import { lengthOf, poseAt } from '../path.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
 import type { LinkShape } from './link-shape.ts';
 import { loopClasses, type LoopShape } from './loop-shape.ts';
@@ -47,8 +46,6 @@ function Break({ link }: { readonly link: LinkShape }): ReactElement {
   );
 }
 
-const middleOf = ({ way }: LinkShape): Point => poseAt(way, lengthOf(way) / 2).at;
-
 const DRAWING: Entrance = {
   keyframes: [{ strokeDasharray: '0 1' }, { strokeDasharray: '1 1' }],
   ms: 250,
@@ -84,7 +81,6 @@ function GroundView({ width, height, links, tears, loops, selected }: Props): Re
         >
           <path d={pathThrough(link.way)} />
           {link.state.startsWith('cut') && <Break link={link} />}
-          {link.state === 'slow' && <text {...middleOf(link)}>slow</text>}
         </g>
       ))}
       <Tears tears={tears} />
