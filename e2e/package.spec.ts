@@ -374,8 +374,14 @@ test('the example of the handler style type-checks, and works with check, explor
   expect(parley('check .')).toBe('ok  one-election  100 random runs\n1 passed, 0 failed\n');
   const errors = mistakesOf(page);
   const url = await serve('serve .');
+  const moduleName = async () =>
+    /assets\/project-\w+\.js/.exec(await (await page.request.get(url)).text())![0];
+  const before = await moduleName();
 
   save('server.ts', read('server.ts').replace(/two leaders\.\n.*/, "\nconsole.log('asked by', from);"));
+  await expect.poll(moduleName, { timeout: 120_000 }).not.toBe(before);
+  // A page that was loading during the rebuild still gets its module.
+  expect((await page.request.get(url + before)).status()).toBe(200);
   const found = parley('explore election.ts', 3);
   expect(found).toContain('ONE-LEADER is violated');
   expect(found.match(/^logs: asked by/gm)).toHaveLength(20);

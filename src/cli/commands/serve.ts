@@ -5,7 +5,7 @@ import { printProject } from '../project/project.ts';
 import { requireFolder } from '../project/sources.ts';
 import { watchProject } from '../project/watch.ts';
 import { siteWith } from '../site/assemble.ts';
-import { withLiveReload, withoutOfflineCache } from '../site/live.ts';
+import { withLiveReload, withModulesOf, withoutOfflineCache } from '../site/live.ts';
 import { startServer } from '../site/server.ts';
 
 const DEFAULT_PORT = 4280;
@@ -23,12 +23,15 @@ Serves the course on localhost.
     if (folder !== undefined) requireFolder(folder);
 
     const prebuilt = prebuiltSite();
+    let built = prebuilt;
     let site = withoutOfflineCache(folder === undefined ? prebuilt : withLiveReload(prebuilt, ''));
     const { url } = await startServer(port, () => site);
     if (folder !== undefined)
       await watchProject(folder, (project) => {
         const errors = project.errors.map(({ text }) => text).join('\n');
-        site = withoutOfflineCache(withLiveReload(siteWith(prebuilt, project, true), errors));
+        const previous = built;
+        built = siteWith(prebuilt, project, true);
+        site = withoutOfflineCache(withLiveReload(withModulesOf(previous, built), errors));
         printProject(project, url);
         console.log('');
       });

@@ -16,6 +16,10 @@ export const withoutOfflineCache = (site: Files): Files =>
     'self.skipWaiting();\nself.onactivate = () => self.registration.unregister();\n',
   );
 
+/** A page that is loading during a rebuild still asks for the modules of the build before. It reloads once it runs. */
+export const withModulesOf = (previous: Files, site: Files): Files =>
+  new Map([...[...previous].filter(([name]) => name.startsWith('assets/')), ...site]);
+
 export function withLiveReload(site: Files, errors: string): Files {
   // The page names the project's modules by content, so it changes whenever they do.
   const version = revisionOf(site.get('index.html')!);
