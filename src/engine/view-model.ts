@@ -73,8 +73,6 @@ export interface ViewModel {
   embedded?(body: Message['body']): readonly Message['body'][];
   /** Display names of timers and message types, where they differ from the internal ones. Scripts accept both. */
   readonly names?: Readonly<Record<string, string>>;
-  /** By switch id, the name of a rule that has one. A node at which it is off is marked “no PreVote”, for example. */
-  readonly ruleNames?: Readonly<Record<string, string>>;
   /** Words a command that is not a client request, to follow the node's name: `is asked to propose cat`. */
   commandInWords?(command: string): string;
   /** The phases in which nodes agree, in order. */

@@ -395,7 +395,6 @@ function quorums(event: RunEvent, history?: unknown): readonly Quorum[] {
 
 export const viewModel: ViewModel = {
   names: { lull: 'stickiness' },
-  ruleNames: { 'SW-PREVOTE': 'PreVote', 'SW-READ-CONFIRM': 'ReadIndex' },
   nodeDisplay: (node, world) =>
     isServer(node) ? serverDisplay(node, world) : clientDisplay(node.state as ClientState),
   messageDisplay: (message, world) => messageDisplay(message as Message<RaftBody>, world),

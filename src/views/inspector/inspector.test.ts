@@ -116,5 +116,5 @@ it('says which durable fields have not reached the disk, and names a node’s fa
   const found = inside(latest(lazy).world, undefined, protocol, { kind: 'node', id: 'S1' });
   if (found?.kind !== 'node') throw new Error('S1 is a node');
   expect(found.fields.filter(({ isUnsynced }) => isUnsynced).map(({ name }) => name)).toEqual(['log']);
-  expect(found.about).toBe('leader, term 1, no fsync, no PreVote, 1 rule off');
+  expect(found.about).toBe('leader, term 1, no fsync, 2 rules off');
 });

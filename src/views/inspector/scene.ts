@@ -113,9 +113,7 @@ function inNode(node: Node, world: World, before: World | undefined, protocol: P
   return {
     kind: 'node',
     id: node.id,
-    about: [node.up ? display.role : 'crashed', ...statusLine(display), ...faultLabels(node, viewModel)].join(
-      ', ',
-    ),
+    about: [node.up ? display.role : 'crashed', ...statusLine(display), ...faultLabels(node)].join(', '),
     hue: display.mark === 'client' ? hueOfTone('gold') : hueOfEpoch(display.epoch, viewModel.firstEpoch),
     up: node.up,
     fields: [

@@ -298,7 +298,7 @@ export function logsScene(
       (p) => p.on === id && (indexes.includes(p.index) || (p.kind === 'next' && p.index === first + fit)),
     );
     const folded = foldOf(id, log);
-    const fault = up ? shortFaultLabel(nodeOf(world, id), viewModel) : undefined;
+    const fault = up ? shortFaultLabel(nodeOf(world, id)) : undefined;
     return {
       id,
       role: up ? (fault ?? display?.role ?? '') : 'down',

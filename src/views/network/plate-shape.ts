@@ -121,7 +121,7 @@ export function plateOf(
     ...statusLine(display),
     badge,
     display.tag ?? '',
-    ...faultLabels(node, viewModel),
+    ...faultLabels(node),
     log ? `log ${length} ${length === 1 ? 'entry' : 'entries'}` : '',
   ];
   const thought = node.up && display.thought && fitsBeside(display.thought, place) ? display.thought : '';
@@ -158,7 +158,7 @@ export function plateOf(
         ? badge
         : '',
     tag: display.tag,
-    fault: node.up ? shortFaultLabel(node, viewModel) : undefined,
+    fault: node.up ? shortFaultLabel(node) : undefined,
     isPaused: isPaused(node),
     clock:
       outcome !== undefined && outcome.length <= Math.max(SHORT_OUTCOME, place.radius / 5.5)
