@@ -7,7 +7,9 @@ import { dragHint, pressNode } from '../workbench/fault-hints.ts';
 export const FaultHint = ({ player }: { readonly player: Player }): ReactElement => (
   <p>
     {pressNode(player)} to {player.protocol.viewModel.scenery === 'camp' && 'make it a traitor or '}crash it
-    {hasTimingFaults(player.protocol) && ', or a link to cut or slow it'}.{' '}
-    <span className="figure-drag-hint">{dragHint(player)}</span>
+    {hasTimingFaults(player.protocol) && (
+      <span className="figure-drag-hint">, or a link to cut or slow it</span>
+    )}
+    . <span className="figure-drag-hint">{dragHint(player)}</span>
   </p>
 );

@@ -105,7 +105,7 @@ function Opening(played: PlayedLesson): ReactElement {
         number={`from ${place}`}
         hidesHints={asksQuestion(lesson, [shown])}
         caption={
-          shown.step === 0
+          shown.step === 0 && shown.stopNumber === 0
             ? 'Where the lesson starts'
             : `Later, in ${place}: ${lesson.steps[shown.step]!.title}`
         }

@@ -127,7 +127,7 @@ export function LessonColumn({
         />
         {isWhatIf ? (
           <Button variant="primary" aria-keyshortcuts="R" onClick={() => lessonPlayer.backOnScript()}>
-            Return to the lesson
+            Return to the {lectureProgress ? 'lecture' : 'lesson'}
           </Button>
         ) : isLast && !moving && onFinish ? (
           <Button variant="primary" className="lesson-end" onClick={onFinish}>
