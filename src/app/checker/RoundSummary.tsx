@@ -1,7 +1,7 @@
 /** The repeating part of a stalled run in a few steps. */
 import { type ReactElement, useId } from 'react';
 import type { StallReport } from '../../drivers/checker/search-types.ts';
-import { roundTitle } from '../../drivers/checker/timed/listed-steps.ts';
+import { roundStepAt, roundTitle } from '../../drivers/checker/timed/listed-steps.ts';
 import { StepItem } from './StepItem.tsx';
 
 export function RoundSummary({
@@ -15,7 +15,7 @@ export function RoundSummary({
   readonly onShow: ((at: number) => void) | undefined;
 }): ReactElement | null {
   const heading = useId();
-  const current = stall.round.findLast(({ index }) => index <= (at ?? -1));
+  const current = roundStepAt(stall, at ?? -1);
   return stall.round.length === 0 ? null : (
     <section aria-labelledby={heading}>
       <h2 id={heading} className="label">
@@ -23,7 +23,13 @@ export function RoundSummary({
       </h2>
       <ol className="checker-steps">
         {stall.round.map((step) => (
-          <StepItem key={step.says} {...step} isCurrent={step === current} onShow={onShow} />
+          <StepItem
+            key={step.says}
+            index={step.complete}
+            says={step.says}
+            isCurrent={step === current}
+            onShow={onShow}
+          />
         ))}
       </ol>
     </section>

@@ -98,6 +98,10 @@ export interface SearchProgress {
 export interface RoundStep {
   /** The first moment at which it happens. */
   readonly index: number;
+  /** Every moment that it stands for. Those of different steps can alternate. */
+  readonly moments: readonly number[];
+  /** The moment by which it has happened at every node that it names. */
+  readonly complete: number;
   readonly says: string;
 }
 

@@ -4,9 +4,10 @@ import { displayName, type RunEvent } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { groupsOf } from '../../engine/groups.ts';
 import { durableFields, unsyncedFields } from '../../engine/disk.ts';
+import { linksInWords } from '../../engine/links-in-words.ts';
 import { isWaiting } from '../../engine/node-faults.ts';
 import { isCut, type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { listInWords, plural } from '../../engine/words.ts';
+import { listInWords } from '../../engine/words.ts';
 
 const formatPercent = (part: number): string => `${Math.round(part * 1000) / 10} %`;
 
@@ -38,19 +39,6 @@ function partsOf(world: World): readonly (readonly NodeId[])[] {
     world.nodes.filter((node) => affected.includes(node) || kinds.includes(node.kind)).map(({ id }) => id),
     (a, b) => !areApart(a, b),
   );
-}
-
-const SOME_LINKS = 3;
-
-function linksInWords(links: readonly Link[]): string {
-  const both = links.filter(([a, b]) => links.some(([c, d]) => a === d && b === c));
-  const pairs = both.filter(([a, b]) => a < b).map(([a, b]) => `between ${a} and ${b}`);
-  const oneWay = links.filter((link) => !both.includes(link)).map(([a, b]) => `from ${a} to ${b}`);
-  const all = [...pairs, ...oneWay];
-  const rest = all.length - SOME_LINKS;
-  return rest > 0
-    ? `${all.slice(0, SOME_LINKS).join(', ')} and on ${plural(rest, 'more link')}`
-    : listInWords(all);
 }
 
 function network(action: Extract<Action, { readonly kind: 'network' }>, world: World): string {

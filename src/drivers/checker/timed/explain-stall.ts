@@ -1,4 +1,5 @@
 /** Says what kind of stall a run is, and why its repeating part repeats. */
+import { linksInWords } from '../../../engine/links-in-words.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { listInWords, plural } from '../../../engine/words.ts';
 import type { World } from '../../../engine/world.ts';
@@ -10,6 +11,9 @@ import { summaryOf } from './round-summary.ts';
 import { causeOf } from './stall-cause.ts';
 import type { Stall } from './stall.ts';
 
+/** Enough events after a round for a client to have tried every server. */
+const LATER_EVENTS = 400;
+
 function describeLasting(lasting: LastingFault | undefined, { byzantine }: World): string {
   const faulty = Object.keys(byzantine);
   const remaining = [
@@ -18,8 +22,12 @@ function describeLasting(lasting: LastingFault | undefined, { byzantine }: World
     lasting?.kind === 'crashed node' && `the crash of ${lasting.node}`,
     faulty.length > 0 && `the Byzantine behavior of ${listInWords(faulty)}`,
   ].filter((one) => typeof one === 'string');
+  const cuts =
+    lasting?.kind === 'partial partition'
+      ? ` No message passes ${linksInWords(lasting.links.toSorted(), Infinity)}.`
+      : '';
   return remaining.length > 0
-    ? `The only ${remaining.length > 1 ? 'faults that remain are' : 'fault that remains is'} ${listInWords(remaining)}.`
+    ? `The only ${remaining.length > 1 ? 'faults that remain are' : 'fault that remains is'} ${listInWords(remaining)}.${cuts}`
     : 'No fault remains.';
 }
 
@@ -48,7 +56,7 @@ export function explainStall(
       shown: [first.index, last.index],
     };
   const { from, to, isExact } = repetitionIn(protocol, moments);
-  const round = roundOf(protocol, moments.slice(from, to + 1));
+  const round = roundOf(protocol, moments.slice(from, to + 1), waiting);
   const seconds = `${Math.round(bound / 100) / 10} s`;
   const what = isExact
     ? `${who || 'The cluster'} can wait forever, because the run returns to an earlier state.`
@@ -59,7 +67,7 @@ export function explainStall(
     says: `${what} ${faults}`,
     stall: {
       kind: isExact ? 'livelock' : 'bound',
-      why: causeOf(protocol, round),
+      why: causeOf(protocol, round, roundOf(protocol, moments.slice(from, to + LATER_EVENTS), waiting)),
       round: summaryOf(protocol, round),
       bound,
     },

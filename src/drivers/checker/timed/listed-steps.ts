@@ -1,6 +1,6 @@
 /** Which steps of a counterexample a person needs to read. */
 import type { Branch } from '../../../timeline/timeline.ts';
-import type { Counterexample, StallReport } from '../search-types.ts';
+import type { Counterexample, RoundStep, StallReport } from '../search-types.ts';
 
 export const STALL_TITLES: Readonly<Record<StallReport['kind'], string>> = {
   deadlock: 'Deadlock',
@@ -15,6 +15,12 @@ export const BOUND_CAVEAT =
 /** The heading of the summary of the repeating part. */
 export const roundTitle = ({ kind }: StallReport): string =>
   kind === 'livelock' ? 'This round repeats forever' : 'A typical round';
+
+/** The step of the summary that a moment shows, or that it follows if it is a routine event. */
+export function roundStepAt({ round }: StallReport, at: number): RoundStep | undefined {
+  const latest = Math.max(...round.flatMap(({ moments }) => moments.filter((index) => index <= at)));
+  return round.findLast(({ moments }) => moments.includes(latest));
+}
 
 /** The heading of the steps that are listed in full. */
 export const shownTitle = ({ stall }: NonNullable<Counterexample['timed']>): string =>

@@ -1,6 +1,7 @@
 /** Picks out what happens in one round of a stalled run, in terms that apply to every protocol. */
 import type { Protocol } from '../../../engine/protocol.ts';
 import { displayName } from '../../../engine/view-model.ts';
+import { listInWords } from '../../../engine/words.ts';
 import { type Message, type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { highestEpoch } from './time-scale.ts';
 import type { BareMoment } from './timed-run.ts';
@@ -13,6 +14,7 @@ export type RoundEvent = { readonly index: number; readonly node: NodeId; readon
       readonly role: string;
       readonly epoch: number | undefined;
       readonly isShort: boolean;
+      readonly sends: readonly string[];
     }
   | { readonly kind: 'timer'; readonly sends: readonly string[] }
   | { readonly kind: 'elected'; readonly epoch: number | undefined }
@@ -36,6 +38,7 @@ function eventsAt(protocol: Protocol, before: World, moment: BareMoment): readon
   if (message && (action?.kind === 'lose' || !is.up)) return [{ ...event, kind: 'lost', from: message.from }];
   const [old, now] = [viewModel.nodeDisplay(was, before), viewModel.nodeDisplay(is, world)];
   const sent = sentBetween(before, world);
+  const sends = [...new Set(sent.map(({ body }) => displayName(viewModel, body.type)))];
   const epoch = now.epoch?.number;
   const isNewEpoch = (epoch ?? 0) > (old.epoch?.number ?? 0);
   const changes: RoundEvent[] = [];
@@ -49,15 +52,13 @@ function eventsAt(protocol: Protocol, before: World, moment: BareMoment): readon
       role: now.role,
       epoch: isNewEpoch ? epoch : undefined,
       isShort,
+      sends,
     });
   }
   if (now.mark === 'crown' && (old.mark !== 'crown' || isNewEpoch))
     changes.push({ ...event, kind: 'elected', epoch });
   if (changes.length > 0) return changes;
-  if (!message) {
-    const sends = [...new Set(sent.map(({ body }) => displayName(viewModel, body.type)))];
-    return [{ ...event, kind: 'timer', sends }];
-  }
+  if (!message) return [{ ...event, kind: 'timer', sends }];
   const isRefused = sent.some(
     (reply) => reply.to === message.from && viewModel.messageDisplay(reply, world).shape === 'refusal',
   );
@@ -71,14 +72,21 @@ export interface StalledRound {
   /** The state at its end. */
   readonly world: World;
   readonly raisesEpoch: boolean;
+  /** The nodes that never got their result. */
+  readonly waiting: readonly NodeId[];
 }
 
 /** `moments` begins with the moment before the round. */
-export function roundOf(protocol: Protocol, moments: readonly BareMoment[]): StalledRound {
+export function roundOf(
+  protocol: Protocol,
+  moments: readonly BareMoment[],
+  waiting: readonly NodeId[],
+): StalledRound {
   const { world } = moments.at(-1)!;
   return {
     events: moments.slice(1).flatMap((moment, i) => eventsAt(protocol, moments[i]!.world, moment)),
     world,
+    waiting,
     raisesEpoch: highestEpoch(protocol, world) > highestEpoch(protocol, moments[0]!.world),
   };
 }
@@ -92,3 +100,11 @@ export const eventsOf = <K extends RoundEvent['kind']>(
 /** The distinct nodes of some events, in order of their names. */
 export const nodesIn = (events: readonly RoundEvent[]): readonly NodeId[] =>
   [...new Set(events.map(({ node }) => node))].sort();
+
+/** The distinct senders of the messages among some events, in order of their names. */
+export const sendersIn = (events: readonly RoundEvent[]): readonly NodeId[] =>
+  [...new Set(events.flatMap((event) => ('from' in event ? (event.from ?? []) : [])))].sort();
+
+/** Some nodes and a regular verb that agrees with them: `S1 rejects`, `S1 and S2 reject`. */
+export const nodesDo = (nodes: readonly NodeId[], verb: string): string =>
+  `${listInWords(nodes)} ${verb}${nodes.length > 1 ? '' : 's'}`;

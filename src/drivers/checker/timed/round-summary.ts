@@ -2,7 +2,7 @@
 import type { Protocol } from '../../../engine/protocol.ts';
 import { listInWords } from '../../../engine/words.ts';
 import type { RoundStep } from '../search-types.ts';
-import { eventsOf, nodesIn, type RoundEvent, type StalledRound } from './round-events.ts';
+import { eventsOf, nodesIn, type RoundEvent, sendersIn, type StalledRound } from './round-events.ts';
 
 const MOST_STEPS = 6;
 
@@ -18,7 +18,7 @@ const IMPORTANCE: readonly RoundEvent['kind'][] = [
   'handled',
 ];
 
-/** The sentence for events that have the same sentence when taken alone, or that are losses at the same node. */
+/** The sentence for events that have the same sentence when taken alone, or for all losses. */
 function sentenceOf({ epoch: word }: Protocol, group: readonly RoundEvent[]): string {
   const event = group[0]!;
   const nodes = nodesIn(group);
@@ -39,12 +39,11 @@ function sentenceOf({ epoch: word }: Protocol, group: readonly RoundEvent[]): st
     case 'timer':
       return `The ${event.name} timer expires at ${who}, which ${verb('send')} ${listInWords(event.sends) || 'nothing'}.`;
     case 'lost': {
-      const senders = listInWords(
-        [...new Set(group.flatMap((one) => (one.kind === 'lost' ? one.from : [])))].sort(),
-      );
-      return group.every(({ name }) => name === event.name)
-        ? `${event.name} from ${senders} does not reach ${who}.`
-        : `Messages from ${senders} do not reach ${who}.`;
+      const senders = sendersIn(group);
+      const what = group.every(({ name }) => name === event.name) ? event.name : undefined;
+      const links = new Set(group.map((one) => `${sendersIn([one])[0]} ${one.node}`));
+      if (links.size < senders.length * nodes.length) return `Some messages to ${who} are lost.`;
+      return `${what ?? 'Messages'} from ${listInWords(senders)} ${what ? 'does' : 'do'} not reach ${who}.`;
     }
     case 'refused':
       return `${who} ${verb('reject')} ${event.name}.`;
@@ -55,20 +54,41 @@ function sentenceOf({ epoch: word }: Protocol, group: readonly RoundEvent[]): st
   }
 }
 
-/** Where leaders or epochs change, only the events that bear on that matter. */
+/** Where nodes compete to lead, only the events that bear on that matter. */
 function keyEventsOf(round: StalledRound): readonly RoundEvent[] {
-  const { events, raisesEpoch } = round;
-  if (!raisesEpoch) return events;
+  const { events } = round;
   const [leader] = eventsOf(round, 'elected');
-  const starters = nodesIn(events.filter(({ kind }) => kind === 'starts'));
+  const starts = eventsOf(round, 'starts');
+  if (leader === undefined && starts.length === 0) return events;
   return events.filter((event) => {
-    if (event.kind === 'deposed') return leader === undefined || event.node === leader.node;
-    if (event.kind === 'lost') return leader === undefined || event.from === leader.node;
-    if (event.kind === 'starts') return (event.epoch ?? Infinity) > (leader?.epoch ?? -Infinity);
-    if (event.kind === 'refused') return leader === undefined && starters.includes(event.from);
-    if (event.kind === 'timer' || event.kind === 'ignored') return false;
-    return event.kind !== 'handled' || starters.length === 0;
+    switch (event.kind) {
+      case 'elected':
+        return true;
+      case 'deposed':
+        return leader === undefined || event.node === leader.node;
+      case 'lost':
+        return leader === undefined || event.from === leader.node;
+      case 'starts':
+        return (event.epoch ?? Infinity) > (leader?.epoch ?? -Infinity);
+      case 'timer':
+        return false;
+      default:
+        return (
+          leader === undefined &&
+          starts.some(({ node, sends }) => node === event.from && sends.includes(event.name))
+        );
+    }
   });
+}
+
+function stepOf(protocol: Protocol, group: readonly RoundEvent[]): RoundStep {
+  const says = sentenceOf(protocol, group);
+  return {
+    index: group[0]!.index,
+    moments: group.map(({ index }) => index),
+    complete: group.find((_, i) => sentenceOf(protocol, group.slice(0, i + 1)) === says)!.index,
+    says,
+  };
 }
 
 export function summaryOf(protocol: Protocol, round: StalledRound): readonly RoundStep[] {
@@ -76,14 +96,12 @@ export function summaryOf(protocol: Protocol, round: StalledRound): readonly Rou
   for (const event of keyEventsOf(round)) {
     const key =
       event.kind === 'lost'
-        ? event.node
+        ? event.kind
         : sentenceOf(protocol, [{ ...event, node: '', ...(event.kind === 'starts' && { isShort: false }) }]);
     groups.set(key, [...(groups.get(key) ?? []), event]);
   }
   const all = [...groups.values()];
   const rank = ([event]: readonly RoundEvent[]): number => IMPORTANCE.indexOf(event!.kind);
   const kept = all.toSorted((a, b) => rank(a) - rank(b)).slice(0, MOST_STEPS);
-  return all
-    .filter((group) => kept.includes(group))
-    .map((group) => ({ index: group[0]!.index, says: sentenceOf(protocol, group) }));
+  return all.filter((group) => kept.includes(group)).map((group) => stepOf(protocol, group));
 }

@@ -1,12 +1,16 @@
-/** Names the reason why a stalled run repeats, from the events of one round. */
+/** Names the reason why a stalled run repeats, from the events of a round. */
 import type { Protocol } from '../../../engine/protocol.ts';
 import { listInWords } from '../../../engine/words.ts';
-import { isCut, nodeOf } from '../../../engine/world.ts';
+import { isCut, type NodeId, nodeOf } from '../../../engine/world.ts';
 import { isQuorumIn } from './connected-quorum.ts';
-import { eventsOf, nodesIn, type StalledRound } from './round-events.ts';
-import { leaderOf, serversOf } from './time-scale.ts';
+import { eventsOf, nodesDo, nodesIn, type RoundEvent, sendersIn, type StalledRound } from './round-events.ts';
+import { highestEpoch, leaderOf, serversOf } from './time-scale.ts';
 
 type Cause = (protocol: Protocol, round: StalledRound) => string | undefined;
+
+/** The running, correct servers. */
+const workingIn = ({ world }: StalledRound): readonly NodeId[] =>
+  serversOf(world).filter((id) => nodeOf(world, id).up && !(id in world.byzantine));
 
 const deposedLeader: Cause = ({ epoch }, round) => {
   const [leader] = eventsOf(round, 'elected');
@@ -27,8 +31,9 @@ const deposedLeader: Cause = ({ epoch }, round) => {
       : `Messages from ${leader.node} do not reach ${deaf.node}, so`;
     return `A leader is elected and then deposed by a server that cannot hear it. ${lost} ${deaf.node} times out and starts a higher ${epoch}.`;
   }
-  return rivals[0]
-    ? `A leader is elected but does not last: ${rivals[0].node} times out and starts a higher ${epoch}, which deposes ${leader.node}.`
+  const nodes = nodesIn(rivals);
+  return nodes.length > 0
+    ? `A leader is elected but does not last. Before ${leader.node} has finished its work, ${nodesDo(nodes, 'time')} out and ${nodes.length > 1 ? 'start' : 'starts'} a higher ${epoch}.`
     : `A leader is elected but does not last: ${leader.node} is replaced in a higher ${epoch}.`;
 };
 
@@ -45,50 +50,96 @@ const failedElection: Cause = (protocol, round) => {
   if (rivals.length > 1)
     return `The election ends in a split vote. ${listInWords(rivals)} become candidates in the same ${protocol.epoch}, so none of them collects a quorum, and they all time out and try again.`;
   const nodes = nodesIn(failed);
-  return `No attempt wins a quorum: ${listInWords(nodes)} ${nodes.length > 1 ? 'time out and start' : 'times out and starts'} again before enough nodes have agreed.`;
+  const refusers = nodesIn(eventsOf(round, 'refused').filter(({ from }) => nodes.includes(from)));
+  const refusal =
+    refusers.length > 0
+      ? `, because ${listInWords(refusers)} ${refusers.length > 1 ? 'refuse' : 'refuses'}`
+      : '';
+  return `No attempt wins a quorum${refusal}. ${nodesDo(nodes, 'time')} out and ${nodes.length > 1 ? 'try' : 'tries'} again.`;
 };
 
-const strandedLeader: Cause = (protocol, { world, raisesEpoch }) => {
+const strandedLeader: Cause = (protocol, round) => {
+  const { world } = round;
   const leader = leaderOf(protocol, world)?.id;
-  if (leader === undefined || raisesEpoch) return undefined;
+  if (leader === undefined || eventsOf(round, 'elected').length > 0) return undefined;
   const reached = serversOf(world).filter(
     (id) => id === leader || (nodeOf(world, id).up && !isCut(world, id, leader) && !isCut(world, leader, id)),
   );
   if (isQuorumIn(protocol, world, reached)) return undefined;
-  const loyal = serversOf(world).filter(
-    (id) => id !== leader && nodeOf(world, id).up && !isCut(world, leader, id),
+  const stranded = `${leader} remains the leader although it cannot exchange messages with a quorum, so it can complete nothing.`;
+  const loyal = workingIn(round).filter((id) => id !== leader && !isCut(world, leader, id));
+  if (loyal.length === 0) return `${stranded} No other node replaces it.`;
+  const starters = nodesIn(eventsOf(round, 'starts'));
+  const rivals = sendersIn(
+    [...eventsOf(round, 'refused'), ...eventsOf(round, 'ignored')].filter(
+      ({ node, from }) => loyal.includes(node) && starters.includes(from),
+    ),
   );
-  const hearing =
-    loyal.length > 0
-      ? `, while ${listInWords(loyal)} still ${loyal.length > 1 ? 'hear' : 'hears'} from it`
-      : '';
-  return `${leader} remains the leader although it cannot exchange messages with a quorum. It can complete nothing, and no other node replaces it${hearing}.`;
+  const support =
+    rivals.length > 0 ? ` and ${loyal.length > 1 ? 'do' : 'does'} not support ${listInWords(rivals)}` : '';
+  return `${stranded} No other node replaces it, while ${listInWords(loyal)} still ${loyal.length > 1 ? 'hear' : 'hears'} from it${support}.`;
 };
 
-const risingEpoch: Cause = ({ epoch }, round) => {
-  if (!round.raisesEpoch) return undefined;
+const risingEpoch: Cause = (protocol, round) => {
+  const { epoch, viewModel } = protocol;
+  const { world, raisesEpoch } = round;
+  if (!raisesEpoch) return undefined;
   const nodes = nodesIn(eventsOf(round, 'starts'));
-  const who = nodes.length > 0 ? `, after a timeout at ${listInWords(nodes)}` : '';
-  return `Each ${epoch} is abandoned for a higher one before its work is done${who}.`;
+  if (nodes.length === 0) return `Each ${epoch} is abandoned for a higher one before its work is done.`;
+  const rising = `${nodesDo(nodes, 'keep')} timing out and starting a higher ${epoch}`;
+  const behind = workingIn(round).filter(
+    (id) =>
+      !nodes.includes(id) &&
+      (viewModel.nodeDisplay(nodeOf(world, id), world).epoch?.number ?? Infinity) <
+        highestEpoch(protocol, world),
+  );
+  return behind.length > 0
+    ? `${rising}, but ${listInWords(behind)} ${behind.length > 1 ? 'do' : 'does'} not follow.`
+    : `${rising}, so no ${epoch} lasts long enough to finish its work.`;
 };
 
+const forgottenAttempt: Cause = ({ epoch, viewModel }, round) => {
+  const { world } = round;
+  const stuck = workingIn(round).filter((id) => {
+    const node = nodeOf(world, id);
+    return viewModel.nodeDisplay(node, world).mark === 'question' && Object.keys(node.timers).length === 0;
+  });
+  if (stuck.length === 0) return undefined;
+  return `${listInWords(stuck)} ${stuck.length > 1 ? 'are' : 'is'} stuck in the change to a new ${epoch}, and no timer is running that would make ${stuck.length > 1 ? 'them' : 'it'} try again.`;
+};
+
+/** Follows the message that a waiting node repeats, or else the first that any node repeats. */
 function fruitlessRetries(round: StalledRound): string {
-  const senders = eventsOf(round, 'timer').filter(({ sends }) => sends.length > 0);
-  const starters = eventsOf(round, 'starts');
-  if (round.events.every(({ kind }) => kind === 'timer') && senders.length === 0)
-    return 'Timers keep expiring, but nothing more is sent.';
-  const messages = listInWords([...new Set(senders.flatMap(({ sends }) => sends))]);
-  if (messages === '' || starters.length > 0)
-    return 'The same messages go back and forth, and none of them brings the result closer.';
-  const nodes = nodesIn(senders);
-  return `${listInWords(nodes)} ${nodes.length > 1 ? 'keep' : 'keeps'} sending ${messages}, but no node takes the step that would end the wait.`;
+  const retries = eventsOf(round, 'timer').filter(({ sends }) => sends.length > 0);
+  const name = (retries.find(({ node }) => round.waiting.includes(node)) ?? retries[0])?.sends[0];
+  if (name === undefined)
+    return round.events.every(({ kind }) => kind === 'timer')
+      ? 'Timers keep expiring, but nothing more is sent.'
+      : 'The same messages go back and forth, and none of them brings the result closer.';
+  const nodes = nodesIn(retries.filter(({ sends }) => sends.includes(name)));
+  const arrivals = round.events.filter(
+    (event) => event.name === name && sendersIn([event]).some((from) => nodes.includes(from)),
+  );
+  const at = (kind: RoundEvent['kind']): readonly NodeId[] =>
+    nodesIn(arrivals.filter((one) => one.kind === kind));
+  const [handled, refused, ignored, lost] = [at('handled'), at('refused'), at('ignored'), at('lost')];
+  const fates = [
+    handled.length > 0 && `${nodesDo(handled, 'receive')} it`,
+    refused.length > 0 && `${nodesDo(refused, 'reject')} it`,
+    ignored.length > 0 && `it changes nothing at ${listInWords(ignored)}`,
+    lost.length > 0 && `it does not reach ${listInWords(lost)}`,
+  ].filter((clause) => typeof clause === 'string');
+  return `${nodesDo(nodes, 'keep')} sending ${name}, but that does not end the wait${fates.length > 0 ? `: ${fates.join('; ')}` : ''}.`;
 }
 
-/** The first cause that fits. The more specific ones come first. */
-export function causeOf(protocol: Protocol, round: StalledRound): string {
-  for (const cause of [deposedLeader, strandedLeader, failedElection, risingEpoch]) {
+/**
+ * The first cause that fits. The more specific ones come first. `stretch` spans several rounds, because a client may try
+ * another server in each.
+ */
+export function causeOf(protocol: Protocol, round: StalledRound, stretch: StalledRound): string {
+  for (const cause of [deposedLeader, strandedLeader, failedElection, risingEpoch, forgottenAttempt]) {
     const says = cause(protocol, round);
     if (says !== undefined) return says;
   }
-  return fruitlessRetries(round);
+  return fruitlessRetries(stretch);
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { due } from '../../../engine/enabled.ts';
 import { fingerprint } from '../../../engine/fingerprint.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
-import { isCut, type Options } from '../../../engine/world.ts';
+import { isCut, nodeOf, type Options } from '../../../engine/world.ts';
 import { openRun } from '../../../lab/open-run.ts';
 import { allProtocols } from '../../../protocols/index.ts';
 import { latest } from '../../run.ts';
@@ -12,6 +12,7 @@ import { type Start, writeModel } from '../models.ts';
 import { optionsInWords } from '../options-in-words.ts';
 import { warningsOf } from '../report.ts';
 import { PROGRESS, type Search, type SearchProgress } from '../search-types.ts';
+import { roundStepAt } from './listed-steps.ts';
 import { canCheckProgress } from './progress-search.ts';
 import { leaderOf } from './time-scale.ts';
 import { TimedStage } from './timed-stage.ts';
@@ -95,6 +96,32 @@ describe('progress', { timeout: 600_000 }, () => {
     );
   });
 
+  it('a step of the summary is current only at its own events, and complete once all its nodes have acted', () => {
+    const { found, moments } = searched(raft, 1000, { off: ['SW-RANDOM'] });
+    const stall = found!.timed!.stall!;
+    for (const step of stall.round) for (const at of step.moments) expect(roundStepAt(stall, at)).toBe(step);
+    const [timeouts] = stall.round;
+    expect(roundStepAt(stall, timeouts!.index - 1)).toBeUndefined();
+    const term = Number(/term (\d+)/.exec(timeouts!.says)![1]);
+    const haveStarted = (at: number) => {
+      const { world } = moments[at]!;
+      const terms = timeouts!.says
+        .match(/S\d/g)!
+        .map((id) => raft.viewModel.nodeDisplay(nodeOf(world, id), world).epoch!.number);
+      return terms.every((one) => one === term);
+    };
+    expect([timeouts!.complete - 1, timeouts!.complete].map(haveStarted)).toEqual([false, true]);
+  });
+
+  it.each([
+    ['raft', 'SW-L6', /^S\d remains the leader although/],
+    ['tangaroa', 'TSW-CLIENTS', /timing out and starting a higher term, but .* not follow\.$/],
+    ['pbft', 'BSW-JOIN', /stuck in the change to a new view, and no timer is running/],
+    ['broadcast', 'PASS-ON', /^N\d keeps sending Data, .* it does not reach N\d/],
+  ])('names the cause in %s without %s', (id, rule, cause) => {
+    expect(searched(protocols[id]!, 3000, { off: [rule] }).found!.timed!.stall!.why).toMatch(cause);
+  });
+
   it('a deadlock has nothing left to happen', () => {
     const protocol = protocols['two-phase-commit']!;
     const start = writeModel(protocol, protocol.searchClusters[0]!, { retry: false, timeouts: false });
@@ -158,9 +185,10 @@ describe('a partial partition of Raft, from the lab’s default settings', { tim
   });
 
   it('strands the leader with pre-vote alone', () => {
-    expect(partial({ preVote: true }, 1000).found!.timed!.stall!.why).toMatch(
-      /^S\d remains the leader although/,
-    );
+    const { why, round } = partial({ preVote: true }, 1000).found!.timed!.stall!;
+    const loyal =
+      /^S\d remains the leader although.* while (S\d) still hears from it and does not support/.exec(why)![1];
+    expect(round.map(({ says }) => says)).toContain(`${loyal} rejects PreVote.`);
   });
 
   it.each([0, 2, 3])('does no harm with pre-vote and check-quorum, and voters = %i', (voters) => {
