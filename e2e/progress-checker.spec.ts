@@ -71,6 +71,35 @@ test('under a partial partition, plain Raft loses leader after leader, also with
   await expect(panel(page)).not.toContainText(/SW-PREVOTE|PV\.1/);
 });
 
+test('a stall under cut links plays in the network, and shows what its missing rule would change', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLab(page, 'raft/five');
+  await page.keyboard.press('x');
+  await page.getByLabel('Switch a rule off…').selectOption('SW-L6');
+  await panel(page).getByText('5 min').click();
+  await panel(page).getByRole('button', { name: 'Start search' }).click();
+  await expect(panel(page)).toContainText(/remains the leader although.*No message passes (between|from)/, {
+    timeout: 300_000,
+  });
+  await expect(panel(page).locator('.checker-options')).toContainText(
+    /On: [^.]*Check quorum.*this rule is off: A leader never checks for a majority/,
+  );
+  await panel(page)
+    .getByRole('button', { name: /^(Open|Play) counterexample/ })
+    .click();
+  await expect(page.locator('.network [class*="link-cut"]').first()).toBeAttached();
+  const rule = panel(page).getByRole('region', { name: 'Where the rule would have applied' });
+  await expect(rule).toContainText(/With the rule on: S\d has not heard from a majority/);
+  await rule.getByRole('button', { name: 'Show this step' }).click();
+  await expect(page.locator('.figure-sentence')).toContainText('remains leader without checking');
+  for (const step of await round(page).all()) {
+    await step.getByRole('button').click();
+    await expect(step).toHaveAttribute('aria-current', 'step');
+  }
+});
+
 test('a search that finds no stall names its options, and offers a partial partition', async ({ page }) => {
   await openChecker(page, 'raft/three');
   await page.getByLabel('Property to check').selectOption('PROGRESS');

@@ -59,8 +59,10 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
     const last = searchStore.getState();
     if (!known || last.kind !== 'over') return;
     const starts = [last.request.start, ...(last.result.found ? [last.result.found.start] : [])];
-    if (!starts.some((start) => isSamePlace(start, known))) clearSearch();
-  }, [known]);
+    const isOurs =
+      last.request.protocol === protocol.id && starts.some((start) => isSamePlace(protocol, start, known));
+    if (!isOurs) clearSearch();
+  }, [protocol, known]);
 
   // Unmounting stops the search but keeps its result.
   useEffect(() => stopSearch, []);
@@ -154,7 +156,7 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
             protocol={protocol}
             request={search.request}
             result={search.result}
-            isAllOn={offOf(search.request).length === 0}
+            off={offOf(search.request)}
             onChange={change}
           />
         ))}

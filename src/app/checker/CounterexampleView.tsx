@@ -1,17 +1,10 @@
 /** Shows a counterexample: the violated property, its steps, and ways to replay or share it. */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
-import {
-  BOUND_CAVEAT,
-  isListed,
-  shownTitle,
-  STALL_TITLES,
-} from '../../drivers/checker/timed/listed-steps.ts';
+import { BOUND_CAVEAT, STALL_TITLES } from '../../drivers/checker/timed/listed-steps.ts';
 import type { Counterexample } from '../../drivers/checker/search.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Player } from '../../player/player.ts';
-import { eventAt } from '../../timeline/timeline.ts';
 import { Button } from '../../ui/Button.tsx';
-import { narrate } from '../../views/narration/narration.ts';
 import { featureSpan } from '../workbench/featured-span.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 import { type Route, writeRoute } from '../../links/route.ts';
@@ -19,13 +12,14 @@ import { optionValuesOf } from '../../drivers/checker/options-in-words.ts';
 import { OptionsUsed } from './OptionsUsed.tsx';
 import { RoundSummary } from './RoundSummary.tsx';
 import { scrollToIfStacked } from './stacked-layout.ts';
-import { StepItem } from './StepItem.tsx';
+import { CounterexampleSteps } from './CounterexampleSteps.tsx';
+import { tellingStepOf } from './missing-rule.ts';
+import { RuleEffectExample, RuleEffectLinks } from './RuleEffects.tsx';
 import { asLesson } from './as-lesson.ts';
 import { takeQueuedPlayback, queuePlayback } from './search-store.ts';
-import { asLineOf, type FoundRun, lineOf, openFound, withRuleOn } from './counterexample-run.ts';
+import { asLineOf, lineOf, openFound, withRuleOn } from './counterexample-run.ts';
 import { propertyNames } from './SearchForm.tsx';
 import { isSamePlace, type LabStart } from './lab-start.ts';
-import type { RuleEffect } from '../workbench/rule-effects.ts';
 import { watch } from './play-counterexample.ts';
 import { plural } from '../../engine/words.ts';
 
@@ -33,8 +27,6 @@ const METHOD_LABELS = {
   dice: 'found by random search, then shortened',
   breadth: 'found by exhaustive search',
 };
-
-const RULE_STEP_LABEL = 'Where the rule would have applied';
 
 export interface CounterexampleViewProps {
   readonly player: Player;
@@ -44,13 +36,6 @@ export interface CounterexampleViewProps {
   readonly coverage: string;
   readonly onAgain: () => void;
 }
-
-/** What the rules that would have applied say. */
-const rulesIn = ({ kinds }: Protocol, { rules }: RuleEffect): string =>
-  rules
-    .flatMap(({ rule }) => Object.values(kinds).find((kind) => rule in kind.rules)?.rules[rule]!.says ?? [])
-    .map((says) => `“${says}”`)
-    .join(' ');
 
 export const verdictOf = (protocol: Protocol, { property, timed }: Counterexample): string =>
   timed?.stall ? STALL_TITLES[timed.stall.kind] : `${propertyNames(protocol, [property])} violated`;
@@ -77,17 +62,22 @@ export function CounterexampleView({
   const { index, current } = usePlayer(player);
   const opened = useMemo(() => openFound(protocol, found), [protocol, found]);
   const { run, base, end, says, effects } = opened;
+  const { world } = run.branch.moments[end]!;
   const { timed } = found;
   const stall = timed?.stall;
   // With punctual timers, most events are routine, so only the part that matters is played.
   const first = timed?.shown[0] ?? base;
-  const isHere = isSamePlace(place, found.start);
+  const isHere = useMemo(() => isSamePlace(protocol, place, found.start), [protocol, place, found]);
   const stop = useRef<() => void>(undefined);
   const [watching, setWatching] = useState(false);
   const [copied, setCopied] = useState<boolean>();
   const [hasLesson, setHasLesson] = useState(true);
   // A script or a second run cannot follow events that the clock caused.
-  const isComparable = !timed && run.branch.moments[end]!.world.off.length > 0;
+  const isComparable = !timed && world.off.length > 0;
+  const telling = useMemo(
+    () => (stall && !found.independent ? tellingStepOf(protocol, opened, first) : undefined),
+    [stall, found, protocol, opened, first],
+  );
   const line = lineOf(player, run);
   const isShown = line !== undefined && line === current;
 
@@ -101,7 +91,9 @@ export function CounterexampleView({
     const there = lineOf(player, run);
     if (there === undefined) player.adopt(asLineOf(player, run), at);
     else player.goTo(there, at);
-    featureSpan(player, { from: Math.min(at, first), to: end });
+    // Only the network shows which links a partial partition has cut.
+    const isCut = stall !== undefined && world.cuts.some((row) => row !== 0);
+    featureSpan(player, { from: Math.min(at, first), to: end, picture: isCut ? 'stage' : 'sequence' });
   };
   const watchHere = (): void => {
     show(first);
@@ -145,13 +137,10 @@ export function CounterexampleView({
   };
 
   const position = { at: isShown ? index : undefined, onShow: isHere ? show : undefined };
-  const steps = <Steps found={found} opened={opened} protocol={protocol} {...position} />;
+  const steps = <CounterexampleSteps found={found} opened={opened} protocol={protocol} {...position} />;
   const origin = (
     <>
-      <OptionsUsed
-        protocol={protocol}
-        values={optionValuesOf(run.branch.moments[end]!.world.setup.options)}
-      />
+      <OptionsUsed protocol={protocol} values={optionValuesOf(world.setup.options)} off={world.off} />
       <p className="checker-how">
         <b>{plural(found.length, 'step')}</b>
         {` with ${found.cluster}, ${METHOD_LABELS[found.by]}`}
@@ -162,7 +151,7 @@ export function CounterexampleView({
       </p>
       {!isHere && (
         <p className="checker-quiet">
-          This counterexample uses a different cluster or seed, so it opens in a new lab.
+          This counterexample has its own cluster, options or seed, so it opens in a new lab.
         </p>
       )}
     </>
@@ -227,6 +216,7 @@ export function CounterexampleView({
       {stall && (
         <>
           <RoundSummary stall={stall} {...position} />
+          {telling && <RuleEffectExample step={telling} onShow={position.onShow} />}
           <p className="said">
             {says} {stall.kind === 'bound' && BOUND_CAVEAT}
           </p>
@@ -246,131 +236,4 @@ export function CounterexampleView({
       )}
     </div>
   );
-}
-
-/** Scrolls a step into view within the panel without moving the page. */
-function scrollWithin(step: HTMLElement): void {
-  let box = step.parentElement;
-  while (box && !/auto|scroll/.test(getComputedStyle(box).overflowY)) box = box.parentElement;
-  if (!box || box === document.documentElement || box === document.body) return;
-  const [inner, outer] = [step.getBoundingClientRect(), box.getBoundingClientRect()];
-  if (inner.top < outer.top) box.scrollTop -= outer.top - inner.top + 8;
-  else if (inner.bottom > outer.bottom) box.scrollTop += inner.bottom - outer.bottom + 8;
-}
-
-/** Links to the steps at which the disabled rules would have applied. */
-function RuleEffectLinks({
-  effects,
-  base,
-  onShow,
-}: {
-  readonly effects: readonly RuleEffect[];
-  readonly base: number;
-  readonly onShow: ((at: number) => void) | undefined;
-}): ReactElement {
-  const steps = [...new Set(effects.map(({ index }) => index))];
-  return (
-    <section className="checker-stepped" aria-label={RULE_STEP_LABEL}>
-      <h2 className="label">{RULE_STEP_LABEL}</h2>
-      {steps.length === 0 ? (
-        <p className="checker-quiet">
-          The rule would not have changed any single step. It would have preserved state that was lost
-          earlier.
-        </p>
-      ) : (
-        <ul className="checker-jumps">
-          {steps.map((index) => (
-            <li key={index}>
-              {onShow ? (
-                <Button size="small" onClick={() => onShow(index)}>
-                  {`Step ${index - base}`}
-                </Button>
-              ) : (
-                `Step ${index - base}`
-              )}
-            </li>
-          ))}
-        </ul>
-      )}
-    </section>
-  );
-}
-
-/** Narrates each step, and how a disabled rule would have changed it. */
-function Steps({
-  found,
-  opened: { run, base, end, effects },
-  protocol,
-  at,
-  onShow,
-}: {
-  readonly found: Counterexample;
-  readonly opened: FoundRun;
-  readonly protocol: Protocol;
-  /** The current moment, if it belongs to the counterexample. */
-  readonly at: number | undefined;
-  readonly onShow: ((at: number) => void) | undefined;
-}): ReactElement {
-  const section = useRef<HTMLElement>(null);
-  const narrated = useMemo(
-    () =>
-      run.branch.moments
-        .slice(base + 1, end + 1)
-        .filter(({ index }) => isListed(found, run.branch, index))
-        .map(({ index }) => ({
-          index,
-          says: narrate(protocol, eventAt(run.branch, index)!).happened,
-          steppedIn: effects.filter((effect) => effect.index === index),
-        })),
-    [found, run, base, end, effects, protocol],
-  );
-  useEffect(() => {
-    const step = section.current?.querySelector<HTMLElement>('[aria-current]');
-    if (step && !step.closest('details:not([open])')) scrollWithin(step);
-  }, [at]);
-  const before = narrated.filter(({ index }) => index <= (found.timed?.shown[0] ?? end));
-  const shown = narrated.slice(before.length);
-  const list = (steps: typeof narrated): ReactElement | false =>
-    steps.length > 0 && (
-      <ol className="checker-steps">
-        {steps.map(({ index, says, steppedIn }) => (
-          <StepItem
-            key={index}
-            index={index}
-            says={says}
-            isCurrent={at === index}
-            isLit={steppedIn.length > 0}
-            onShow={onShow}
-          >
-            {steppedIn.map((effect) => (
-              <p key={effect.off} className="checker-instead">
-                <b>Here the missing rule would have applied.</b> {rulesIn(protocol, effect)}{' '}
-                {effect.instead
-                  ? insteadOf(protocol, effect, says, (what) => `With the rule on: ${what}`)
-                  : 'This step would not have been possible at all.'}
-              </p>
-            ))}
-          </StepItem>
-        ))}
-      </ol>
-    );
-  return (
-    <section aria-label="Step by step" ref={section}>
-      <h2 className="label">Step by step</h2>
-      {list(before)}
-      {found.timed && shown.length > 0 && <h2 className="label checker-shown">{shownTitle(found.timed)}</h2>}
-      {list(shown)}
-    </section>
-  );
-}
-
-/** Describes the step with the rule on, if its narration differs. */
-function insteadOf(
-  protocol: Protocol,
-  { instead }: RuleEffect,
-  says: string,
-  said: (what: string) => string,
-): string {
-  const other = instead ? narrate(protocol, instead).happened : says;
-  return other === says ? '' : said(other);
 }

@@ -41,14 +41,14 @@ export function NoViolationView({
   protocol,
   request,
   result,
-  isAllOn,
+  off,
   onChange,
 }: {
   readonly protocol: Protocol;
   readonly request: SharedSearch;
   readonly result: PoolOutcome;
-  /** Whether every rule was on. */
-  readonly isAllOn: boolean;
+  /** The switches that were off. */
+  readonly off: readonly string[];
   readonly onChange: (change: SearchChange) => void;
 }): ReactElement {
   const { total, ending, never, error } = result;
@@ -73,7 +73,7 @@ export function NoViolationView({
       <p className="said">
         No violation was found. That is not a proof: the search covered only what is listed below.
       </p>
-      {timed?.progress && <OptionsUsed protocol={protocol} values={timed.options} />}
+      {timed?.progress && <OptionsUsed protocol={protocol} values={timed.options} off={off} />}
       {ending !== 'found' && (
         <p className="checker-how">
           {describeEffort(describeCoverage(result), numeral(Math.max(1, total.seconds)))}{' '}
@@ -98,7 +98,7 @@ export function NoViolationView({
           {timed?.progress && !request.partialPartition && (
             <Button onClick={() => onChange('partition')}>Keep a partial partition</Button>
           )}
-          {isAllOn && (
+          {off.length === 0 && (
             <Button variant="primary" onClick={() => onChange('rule')}>
               Switch a rule off to see why it is needed
             </Button>

@@ -6,14 +6,19 @@ import type { Protocol } from '../../engine/protocol.ts';
 export function OptionsUsed({
   protocol,
   values,
+  off = [],
 }: {
   readonly protocol: Protocol;
   readonly values: OptionValues;
+  /** The switches that were off. One of them may undo an option that is on. */
+  readonly off?: readonly string[];
 }): ReactElement | null {
   const words = optionsInWords(protocol, values);
   return words === '' ? null : (
     <p className="checker-how checker-options">
       <b>Options.</b> {words}
+      {off.length > 0 &&
+        ` Whatever the options say, ${off.length > 1 ? 'these rules are' : 'this rule is'} off: ${off.map((id) => protocol.switches[id]?.says ?? id).join(' ')}`}
     </p>
   );
 }

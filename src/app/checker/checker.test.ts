@@ -1,5 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { type Counterexample, type Search, searching, type Start } from '../../drivers/checker/search.ts';
+import { drawStart } from '../../drivers/checker/models.ts';
+import { Rng } from '../../drivers/checker/rng.ts';
 import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import type { Action } from '../../engine/action.ts';
@@ -7,7 +9,7 @@ import { roll } from '../../engine/random.ts';
 import { parseLesson } from '../../lesson/parser/parse.ts';
 import { checkClaims } from '../../lesson/checks/check-claims.ts';
 import { createPlayer, type Player } from '../../player/player.ts';
-import { openScenario } from '../../player/scenario.ts';
+import { openScenario, writeProtocolOptions } from '../../player/scenario.ts';
 import { consensus } from '../../protocols/consensus/consensus.ts';
 import { allProtocols } from '../../protocols/index.ts';
 import { paxos } from '../../protocols/paxos/paxos.ts';
@@ -330,6 +332,22 @@ describe('a search’s starting point', () => {
     const again = openRun(paxos, { protocol: 'paxos', ...beginningOf(made) });
     expect(again.warnings).toEqual([]);
     expect(latest(again.run).world.setup.cluster.ids).toEqual(latest(three()).world.setup.cluster.ids);
-    expect(isSamePlace(made, beginningOf(made))).toBe(true);
+    expect(isSamePlace(paxos, made, beginningOf(made))).toBe(true);
+  });
+
+  it.each(protocols)('is recognized in the lab that it opens, whatever options $id draws', (protocol) => {
+    const rng = new Rng(1);
+    for (let i = 0; i < 20; i++) {
+      const start = drawStart(protocol, rng);
+      const { scenario, seed, options } = openRun(protocol, { protocol: protocol.id, ...start });
+      const lab = { scenario: scenario.id, seed, options: writeProtocolOptions(protocol, scenario, options) };
+      expect(isSamePlace(protocol, lab, start), start.options).toBe(true);
+    }
+  });
+
+  it('differs from one with another option', () => {
+    const withOptions = (options: string) => ({ scenario: 'five', seed: 1, options });
+    expect(isSamePlace(raft, withOptions('preVote:false'), withOptions(''))).toBe(true);
+    expect(isSamePlace(raft, withOptions('preVote:true'), withOptions(''))).toBe(false);
   });
 });

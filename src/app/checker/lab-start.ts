@@ -1,7 +1,10 @@
 /** Expresses a player's state as the starting point of a search. */
 import type { Start } from '../../drivers/checker/search.ts';
 import { writeModel } from '../../drivers/checker/models.ts';
+import type { Protocol } from '../../engine/protocol.ts';
+import { readSetup } from '../../lab/open-setup.ts';
 import type { Player } from '../../player/player.ts';
+import { writeProtocolOptions } from '../../player/scenario.ts';
 import { writeScenarioActions } from '../../drivers/scenario-actions.ts';
 import type { Branch } from '../../timeline/timeline.ts';
 
@@ -46,6 +49,16 @@ export function labStartOf(player: Player): LabStart {
   return { ...writeModel(protocol, nodes, proper), start: 0 };
 }
 
+type Place = Omit<Start, 'userActions'>;
+
+/** A search writes options in any order and includes defaults. A lab leaves the defaults out. */
+function canonicalOptions(protocol: Protocol, { scenario: id, options }: Place): string {
+  const scenario = protocol.scenarios.find((one) => one.id === id) ?? protocol.scenarios[0]!;
+  return writeProtocolOptions(protocol, scenario, readSetup(protocol, options)).split(',').sort().join(',');
+}
+
 /** Whether two starts have the same scenario, seed and options. */
-export const isSamePlace = (a: Omit<Start, 'userActions'>, b: Omit<Start, 'userActions'>): boolean =>
-  a.scenario === b.scenario && a.seed === b.seed && a.options === b.options;
+export const isSamePlace = (protocol: Protocol, a: Place, b: Place): boolean =>
+  a.scenario === b.scenario &&
+  a.seed === b.seed &&
+  canonicalOptions(protocol, a) === canonicalOptions(protocol, b);

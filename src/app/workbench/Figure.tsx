@@ -100,7 +100,7 @@ export function Figure(props: FigureProps): ReactElement {
   const { moment, event } = usePlayer(player);
   const off = moment.world.off.filter((rule) => !player.protocol.viewModel.hidden?.includes(rule));
   const quorums = useQuorums(player);
-  const choice = usePictureChoice(useFeaturedSpan(player) ? 'sequence' : props.focus, props.switchScope);
+  const choice = usePictureChoice(useFeaturedSpan(player)?.span.picture ?? props.focus, props.switchScope);
   const [chosenPanels, setChosenPanels] = useState<readonly Panel[]>([]);
   const act = (action: Action): void => {
     player.act(action);

@@ -1,21 +1,24 @@
-/** Lets a tool, such as the model checker, put a stretch of a run on the sequence diagram. */
+/** Lets a tool, such as the model checker, show a stretch of a run in the picture that suits it. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import type { Picture } from '../../lesson/picture.ts';
 import type { Player } from '../../player/player.ts';
 import type { MomentSpan } from '../../views/marks.ts';
+
+type PicturedSpan = MomentSpan & { readonly picture: Picture };
 
 export interface FeaturedSpan {
   /** Players that wrap one another share their store. */
   readonly store: Player['store'];
   /** The index of the branch among the player's runs. */
   readonly run: number;
-  readonly span: MomentSpan;
+  readonly span: PicturedSpan;
 }
 
 const featured = createStore<FeaturedSpan | undefined>(() => undefined);
 
 /** Features a span of the player's current branch, or none. */
-export function featureSpan({ store }: Player, span: MomentSpan | undefined): void {
+export function featureSpan({ store }: Player, span: PicturedSpan | undefined): void {
   featured.setState(span && { store, run: store.getState().current, span }, true);
 }
 
