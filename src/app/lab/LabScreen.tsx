@@ -27,6 +27,7 @@ import { useTitle } from '../workbench/hooks.ts';
 import { PlaybackControls } from '../workbench/PlaybackControls.tsx';
 import { SelectionMenu } from '../workbench/SelectionMenu.tsx';
 import { FaultHint } from './FaultHint.tsx';
+import { FaultsInEffect } from './FaultsInEffect.tsx';
 import { KeyEventDiagram } from './KeyEventDiagram.tsx';
 import { LabAddress, momentRoute } from './LabAddress.ts';
 import { LabColumn } from './LabColumn.tsx';
@@ -261,6 +262,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
                     isNumbered={hasDiagram}
                   />
                   <Progress player={player} isQuiet={isQuiet} onNext={onNext} />
+                  <FaultsInEffect player={player} />
                   <TryThis prompts={promptsOf(protocol, scenario, isCustom(lab))} />
                 </>
               }

@@ -8,7 +8,7 @@ import { listInWords } from '../../engine/words.ts';
 import type { Node, World } from '../../engine/world.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Select } from '../../ui/Select.tsx';
-import { hasTimingFaults } from './fault-choices.ts';
+import { hasTimingFaults, rateInWords } from './fault-choices.ts';
 
 interface NodeFaultsMenuProps {
   readonly protocol: Protocol;
@@ -19,13 +19,6 @@ interface NodeFaultsMenuProps {
 }
 
 const RATES = [0.1, 0.5, 1, 2, 10];
-
-const rateInWords = (rate: number): string =>
-  rate === 1
-    ? 'exact'
-    : rate > 1
-      ? `${rate} times too fast`
-      : `${Number((1 / rate).toFixed(2))} times too slow`;
 
 function ClockChoice({ protocol, world, node, act, may }: NodeFaultsMenuProps): ReactElement | null {
   const hasTimers = Object.keys(protocol.kinds[node.kind]!.timers(world.setup.options)).length > 0;

@@ -19,3 +19,10 @@ export function slowDown(world: World, a: NodeId, b: NodeId): Extract<Action, { 
   const now = slownessBetween(world, a, b);
   return { kind: 'slow', links: linksBetween([a], [b]), by: Math.min(32 * first, Math.max(first, 2 * now)) };
 }
+
+export const rateInWords = (rate: number): string =>
+  rate === 1
+    ? 'exact'
+    : rate > 1
+      ? `${rate} times too fast`
+      : `${Number((1 / rate).toFixed(2))} times too slow`;

@@ -1,0 +1,36 @@
+/** Spells out the faults that the figure only marks, and ends each with one click. */
+import { type ReactElement, useId, useRef } from 'react';
+import type { Action } from '../../engine/action.ts';
+import type { Player } from '../../player/player.ts';
+import { Button } from '../../ui/Button.tsx';
+import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
+import { finerFaultsIn } from './finer-faults.ts';
+
+export function FaultsInEffect({ player }: { readonly player: Player }): ReactElement | null {
+  const heading = useId();
+  const section = useRef<HTMLElement>(null);
+  const faults = finerFaultsIn(player.protocol, usePlayer(player, TEXT_THROTTLE_MS).moment.world);
+  if (faults.length === 0) return null;
+  const fix = (remedy: Action): void => {
+    // The button disappears with its fault.
+    section.current?.parentElement?.querySelector('h1')?.focus({ preventScroll: true });
+    player.act(remedy);
+  };
+  return (
+    <section ref={section} className="faults-in-effect" aria-labelledby={heading}>
+      <h2 id={heading} className="label">
+        Faults in effect
+      </h2>
+      <ul>
+        {faults.map(({ says, remedy }) => (
+          <li key={says}>
+            {says}
+            <Button size="small" aria-label={`Fix: ${says}`} onClick={() => fix(remedy)}>
+              Fix
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
