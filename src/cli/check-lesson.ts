@@ -1,8 +1,7 @@
 /** Checks one lesson file for `parley check`, and prints the result. */
 import { writeFileSync } from 'node:fs';
 import { courseRuleProblems } from '../lesson/checks/course-rules.ts';
-import { lint } from '../lesson/checks/lint.ts';
-import { overdueTimers } from '../lesson/checks/overdue-timers.ts';
+import { lint, warningsOf } from '../lesson/checks/lint.ts';
 import { problemLine } from '../lesson/problem.ts';
 import { checkLesson, readLesson } from '../lesson/read.ts';
 import { pacedStopsOf, pacingProblems } from '../lesson/checks/pacing.ts';
@@ -80,11 +79,11 @@ export async function checkLessonFile(
     );
   }
   if (problems.length === 0) course?.onPassed(text);
-  // The hints include the overdue timers, which an author must hear of either way.
+  // The hints include the warnings, which an author must hear of either way.
   if (args.has('lint'))
     for (const hint of lint(lesson, protocol, playback)) console.log(`${problemLine(name, hint)}   (a hint)`);
   else
-    for (const warning of overdueTimers(lesson, protocol, playback))
+    for (const warning of warningsOf(lesson, protocol, playback))
       console.log(`${problemLine(name, warning)}   (only a warning)`);
   for (const problem of problems) console.log(problemLine(name, problem));
   const wrong = claims.filter(({ holds, expected }) => holds !== expected).length;

@@ -4,7 +4,7 @@ import type { Player } from '../../player/player.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { Button } from '../../ui/Button.tsx';
-import { answers, keepsLogs } from '../../views/complete-view-model.ts';
+import { answers, keepsLogs } from '../../engine/view-model-parts.ts';
 import { InspectorView } from '../../views/inspector/lazy.ts';
 import { LegendView } from '../../views/legend/View.tsx';
 import { RulesView } from '../../views/rules/View.tsx';

@@ -29,6 +29,14 @@ describe('lint hints', () => {
     expect(hints(step('a', `\n${'word '.repeat(60)}\n`) + notes)).toEqual([]);
   });
 
+  it('name a panel that the protocol lacks', () => {
+    expect(hints(step('a', act, ' show=logs,machine') + notes)).toEqual([]);
+    for (const attribute of [' show=logs,slots', ' focus=slots'])
+      expect(hints(step('a', act, attribute) + notes)).toEqual([
+        '12: Raft has no panel "slots", so it is left out',
+      ]);
+  });
+
   it('name an action that skips a running timer', () => {
     const late = (timers: string, arrival: string): readonly string[] =>
       hints(

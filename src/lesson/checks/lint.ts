@@ -4,6 +4,7 @@ import type { World } from '../../engine/world.ts';
 import { type Block, type Lesson, plain, type Prediction, type Step } from '../lesson.ts';
 import { inOrder, type Problem, problemAt, type Report } from '../problem.ts';
 import type { Playback } from '../playback/playback.ts';
+import { missingPanels } from './missing-panels.ts';
 import { overdueTimers } from './overdue-timers.ts';
 
 /** Thresholds above which a hint is given. */
@@ -22,6 +23,10 @@ export const bounds = {
   stepMinutes: 5,
 } as const;
 
+/** The hints that an author should get without asking, because the lesson does not do what it says. */
+export const warningsOf = (lesson: Lesson, protocol: Protocol, playback: Playback): readonly Problem[] =>
+  inOrder([...overdueTimers(lesson, protocol, playback), ...missingPanels(lesson, protocol, playback)]);
+
 /** The hints in reading order. Given a playback, it also checks the figures. */
 export function lint(lesson: Lesson, protocol: Protocol, playback?: Playback): readonly Problem[] {
   const hints: Problem[] = [];
@@ -32,7 +37,7 @@ export function lint(lesson: Lesson, protocol: Protocol, playback?: Playback): r
   lintCluster(lesson, report);
   if (playback) {
     lintPictures(lesson, protocol, playback, report);
-    hints.push(...overdueTimers(lesson, protocol, playback));
+    hints.push(...warningsOf(lesson, protocol, playback));
   }
   return inOrder(hints);
 }

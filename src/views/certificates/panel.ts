@@ -1,3 +1,4 @@
+import { HAS_PANEL } from '../../engine/view-model-parts.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import type { PanelKind } from '../Panel.tsx';
 
@@ -5,6 +6,6 @@ import type { PanelKind } from '../Panel.tsx';
 export const places: PanelKind = {
   id: 'places',
   title: 'Certificates',
-  isThere: ({ phases }) => phases?.some(({ byPlace }) => byPlace) === true,
+  isThere: HAS_PANEL.places,
   View: lazyPart(async () => (await import('./View.tsx')).CertificatesView),
 };

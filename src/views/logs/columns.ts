@@ -1,7 +1,7 @@
 /** Chooses which indexes the log table shows, and how wide each column is. All lengths are in px. */
 import type { LogCell, ViewModel } from '../../engine/view-model.ts';
 import type { Moment } from '../../timeline/timeline.ts';
-import { keepsLogs } from '../complete-view-model.ts';
+import { keepsLogs } from '../../engine/view-model-parts.ts';
 import { floorOf, logsOf, rangeUpTo } from './scene.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { keepsLogs } from '../complete-view-model.ts';
+import { HAS_PANEL } from '../../engine/view-model-parts.ts';
 import type { PanelKind } from '../Panel.tsx';
 import { LogsView } from './View.tsx';
 
@@ -6,6 +6,6 @@ import { LogsView } from './View.tsx';
 export const logs: PanelKind = {
   id: 'logs',
   title: 'Logs',
-  isThere: keepsLogs,
+  isThere: HAS_PANEL.logs,
   View: LogsView,
 };

@@ -1,3 +1,4 @@
+import { HAS_PANEL } from '../../engine/view-model-parts.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import type { PanelKind } from '../Panel.tsx';
 
@@ -5,7 +6,7 @@ import type { PanelKind } from '../Panel.tsx';
 export const operations: PanelKind = {
   id: 'operations',
   title: 'Reads and writes',
-  isThere: (viewModel) => viewModel.operations !== undefined,
+  isThere: HAS_PANEL.operations,
   isLow: true,
   View: lazyPart(async () => (await import('./View.tsx')).OperationsView),
 };

@@ -1,3 +1,4 @@
+import { HAS_PANEL } from '../../engine/view-model-parts.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import type { PanelKind } from '../Panel.tsx';
 
@@ -5,6 +6,6 @@ import type { PanelKind } from '../Panel.tsx';
 export const scope: PanelKind = {
   id: 'scope',
   title: 'Signal',
-  isThere: (viewModel, world) => viewModel.scope?.(world) !== undefined,
+  isThere: HAS_PANEL.scope,
   View: lazyPart(async () => (await import('./View.tsx')).OscilloscopeView),
 };
