@@ -50,6 +50,13 @@ describe('the certificates panel', () => {
     expect(prepares()).toEqual(Array.from({ length: 4 }, () => [[4, 0]]));
   });
 
+  it('explains the circles only if there are any', () => {
+    const caption = (heard: readonly Signed[]) =>
+      certificatesScene(protocol, worldWhere({ R2: heard }, 'R4'), undefined)!.says;
+    expect(caption([toA])).toMatch(/^No vote has arrived yet/);
+    expect(caption([toA, says('R3', 'Prepare', 'a')])).toMatch(/^Each circle/);
+  });
+
   it('distinguishes committed from tentative execution', () => {
     const done = (tentative?: number) => {
       const log = {

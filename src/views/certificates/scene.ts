@@ -226,6 +226,7 @@ export function certificatesScene(
   const lies = equivocationsIn(here).filter(
     ({ provenBy }) => viewpoint === undefined || provenBy.includes(viewpoint),
   );
+  const hasVotes = rows.some(({ cells }) => cells.some(({ isWord, seals }) => !isWord && seals.length > 0));
   return {
     places,
     newest,
@@ -236,7 +237,9 @@ export function certificatesScene(
       place === 0
         ? 'No sequence number has been assigned yet.'
         : describeEquivocations(lies, viewpoint) ||
-          'Each circle is a signed message. A full set of matching messages is a certificate.',
+          (hasVotes
+            ? 'Each circle is a signed message. A full set of matching messages is a certificate.'
+            : 'No vote has arrived yet. A full set of matching signed messages is a certificate.'),
     isLie: lies.length > 0,
   };
 }
