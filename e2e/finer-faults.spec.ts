@@ -68,22 +68,23 @@ test('a rule goes off and on at one node, and a link becomes slow and heals, by 
 
 test('the column names each fault in effect, and Fix ends that one', async ({ page }) => {
   await openLab(page);
-  const faults = page.getByRole('region', { name: 'Faults in effect' }).getByRole('listitem');
+  const faults = page.getByRole('region', { name: 'Less visible faults' }).getByRole('listitem');
   await expect(faults).toHaveCount(0);
   await (await fullMenuOf(page, 'S2')).getByLabel('Bug').selectOption('SW-L6');
   await page.keyboard.press('j');
   await page.getByRole('button', { name: 'Make slow' }).press('Enter');
   await expect(faults).toHaveText([
-    /^Rule off at S2: A leader never checks for a majority\./,
+    /^Bug at S2: A leader never checks for a majority\./,
     /^Messages between S\d and S\d take 250 ms longer\./,
   ]);
   await faults.last().getByRole('button').press('Enter');
   await expect(page.locator('.network .link-slow')).toHaveCount(0);
-  await expect(page.getByRole('heading', { name: 'What happened' })).toBeFocused();
+  await expect(faults.getByRole('button')).toBeFocused();
   await expect(tags(page)).toHaveText(['1 rule off']);
   await faults.getByRole('button').click();
   await expect(tags(page)).toHaveCount(0);
   await expect(faults).toHaveCount(0);
+  await expect(page.getByRole('heading', { name: 'What happened' })).toBeFocused();
 });
 
 test('the generals, who assume exact rounds, are not offered these faults', async ({ page }) => {

@@ -11,21 +11,23 @@ export function FaultsInEffect({ player }: { readonly player: Player }): ReactEl
   const section = useRef<HTMLElement>(null);
   const faults = finerFaultsIn(player.protocol, usePlayer(player, TEXT_THROTTLE_MS).moment.world);
   if (faults.length === 0) return null;
-  const fix = (remedy: Action): void => {
+  const fix = (remedy: Action, row: number): void => {
     // The button disappears with its fault.
-    section.current?.parentElement?.querySelector('h1')?.focus({ preventScroll: true });
+    const buttons = section.current!.querySelectorAll('button');
+    const next = buttons[row + 1] ?? buttons[row - 1] ?? section.current!.parentElement?.querySelector('h1');
+    next?.focus({ preventScroll: true });
     player.act(remedy);
   };
   return (
     <section ref={section} className="faults-in-effect" aria-labelledby={heading}>
       <h2 id={heading} className="label">
-        Faults in effect
+        Less visible faults
       </h2>
       <ul>
-        {faults.map(({ says, remedy }) => (
+        {faults.map(({ says, remedy }, row) => (
           <li key={says}>
             {says}
-            <Button size="small" aria-label={`Fix: ${says}`} onClick={() => fix(remedy)}>
+            <Button size="small" aria-label={`Fix: ${says}`} onClick={() => fix(remedy, row)}>
               Fix
             </Button>
           </li>

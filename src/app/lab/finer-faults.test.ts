@@ -14,14 +14,18 @@ it('lists every fault in effect, and each remedy ends its own fault and no other
   act(run, { kind: 'switch', rule: 'SW-L6', on: false, node: 'S2' });
   act(run, { kind: 'slow', links: [['S1', 'S3']], by: 40 });
   act(run, { kind: 'slow', links: [['S3', 'S1']], by: 90 });
+  act(run, { kind: 'network', loss: 0.4, duplication: 0.05, latencyMin: 180, latencyMax: 180 });
   act(run, { kind: 'crash', node: 'S2' });
   const listed = () => finerFaultsIn(raft, latest(run).world);
   const all = listed();
   expect(all.map(({ says }) => says)).toEqual([
-    'Rule off: All election timeouts are equal.',
+    'Bug: All election timeouts are equal.',
     'S1’s clock runs 2 times too slow.',
     'S2 replies before fsync.',
-    'Rule off at S2: A leader never checks for a majority.',
+    'Bug at S2: A leader never checks for a majority.',
+    '40 % of the messages are lost.',
+    '5 % of the messages are duplicated.',
+    `Messages take 180 ms instead of at most ${latest(run).world.setup.network.latencyMax}.`,
     'Messages from S1 to S3 take 40 ms longer.',
     'Messages from S3 to S1 take 90 ms longer.',
   ]);

@@ -29,6 +29,27 @@ function slowLinks(world: World): readonly FinerFaultInEffect[] {
   );
 }
 
+const percent = (part: number): string => `${Math.round(part * 1000) / 10} %`;
+
+function networkFaults({ network, setup }: World): readonly FinerFaultInEffect[] {
+  const { loss, duplication, latencyMin: least, latencyMax: most } = network;
+  const { latencyMin, latencyMax } = setup.network;
+  const found: FinerFaultInEffect[] = [];
+  if (loss > 0)
+    found.push({ says: `${percent(loss)} of the messages are lost.`, remedy: { kind: 'network', loss: 0 } });
+  if (duplication > 0)
+    found.push({
+      says: `${percent(duplication)} of the messages are duplicated.`,
+      remedy: { kind: 'network', duplication: 0 },
+    });
+  if (most > latencyMax)
+    found.push({
+      says: `Messages take ${least < most ? 'up to ' : ''}${most} ms instead of ${latencyMin < latencyMax ? 'at most ' : ''}${latencyMax}.`,
+      remedy: { kind: 'network', latencyMin, latencyMax },
+    });
+  return found;
+}
+
 function faultsAt({ switches }: Protocol, one: Node): readonly FinerFaultInEffect[] {
   const { id: node, faults } = one;
   const found: FinerFaultInEffect[] = [];
@@ -42,7 +63,7 @@ function faultsAt({ switches }: Protocol, one: Node): readonly FinerFaultInEffec
     found.push({ says: `${node} replies before fsync.`, remedy: { kind: 'disk', node, syncs: true } });
   for (const rule of faults?.off ?? [])
     found.push({
-      says: `Rule off at ${node}: ${switches[rule]!.says}`,
+      says: `Bug at ${node}: ${switches[rule]!.says}`,
       remedy: { kind: 'switch', rule, on: true, node },
     });
   return found;
@@ -52,9 +73,10 @@ export const finerFaultsIn = (protocol: Protocol, world: World): readonly FinerF
   ...world.off
     .filter((rule) => !protocol.viewModel.hidden?.includes(rule))
     .map((rule): FinerFaultInEffect => ({
-      says: `Rule off: ${protocol.switches[rule]!.says}`,
+      says: `Bug: ${protocol.switches[rule]!.says}`,
       remedy: { kind: 'switch', rule, on: true },
     })),
   ...world.nodes.flatMap((node) => faultsAt(protocol, node)),
+  ...networkFaults(world),
   ...slowLinks(world),
 ];
