@@ -66,7 +66,7 @@ test('rule switches and unmirrored faults affect only one side', async ({ open: 
   await dialog.locator('[data-rule="RV.2a"] summary').click();
   await dialog.getByText('SW-VOTE1').click();
   await page.keyboard.press('Escape');
-  await expect(figure(page, 'right').getByRole('button', { name: '1 off: SW-VOTE1' })).toBeVisible();
+  await expect(figure(page, 'right').getByRole('button', { name: '1 rule off' })).toBeVisible();
   await expect(figure(page, 'left').getByRole('button', { name: 'Rules' })).toBeVisible();
   await page.getByText('Same faults on both').click();
   await nodeOn(page, 'left', 'S3').focus();

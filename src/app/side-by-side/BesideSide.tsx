@@ -1,5 +1,6 @@
 /** One side of the comparison: scenario, property status, figure, statistics and timeline. */
 import { type ReactElement, useEffect, useState } from 'react';
+import { plural } from '../../engine/words.ts';
 import type { Protocol, Scenario } from '../../engine/protocol.ts';
 import type { Player } from '../../player/player.ts';
 import { allProtocols, protocols } from '../../protocols/index.ts';
@@ -76,7 +77,7 @@ export function BesideSide(props: Props): ReactElement {
           <PropertyStatus player={player} compact={1} />
         </span>
         <Button size="small" onClick={onRules}>
-          {off.length === 0 ? 'Rules' : `${off.length} off: ${off.join(' ')}`}
+          {off.length === 0 ? 'Rules' : `${plural(off.length, 'rule')} off`}
         </Button>
       </div>
       <Figure
