@@ -84,14 +84,17 @@ test('a stall under cut links plays in the network, and shows what its missing r
     timeout: 300_000,
   });
   await expect(panel(page).locator('.checker-options')).toContainText(
-    /On: [^.]*Check quorum.*this rule is off: A leader never checks for a majority/,
+    /On: [^.]*Check quorum.*Whatever the options say: A leader never checks for a majority/,
   );
   await panel(page)
     .getByRole('button', { name: /^(Open|Play) counterexample/ })
     .click();
   await expect(page.locator('.network [class*="link-cut"]').first()).toBeAttached();
-  const rule = panel(page).getByRole('region', { name: 'Where the rule would have applied' });
-  await expect(rule).toContainText(/With the rule on: S\d has not heard from a majority/);
+  const rule = panel(page).getByRole('region', { name: 'Why the rule is needed' });
+  await expect(rule).toContainText(
+    /keeps sending heartbeats.*With the rule on: S\d has not heard from a majority/,
+  );
+  await rule.getByText('Where the rule would have applied').click();
   await rule.getByRole('button', { name: 'Show this step' }).click();
   await expect(page.locator('.figure-sentence')).toContainText('remains leader without checking');
   for (const step of await round(page).all()) {
@@ -117,6 +120,12 @@ test('on a phone, the checker opens on the screen, and so does its form', async 
   await chooseTool(page, 'Model checker');
   await expect(verdict(page)).toHaveText(/violated$/, { timeout: 60_000 });
   await expect(verdict(page)).toBeInViewport();
+  await panel(page)
+    .getByRole('button', { name: /^(Open|Play) counterexample/ })
+    .click();
+  await panel(page).getByRole('button', { name: 'Stop' }).click();
+  await panel(page).locator('.checker-step').last().getByRole('button').click();
+  await expect(page.locator('.figure-stage')).toBeInViewport({ ratio: 0.8 });
   await panel(page).getByRole('button', { name: 'Change search settings' }).click();
   await expect(page.getByLabel('Property to check')).toBeInViewport();
   await page.goto('about:blank');

@@ -88,7 +88,9 @@ test("the lab's suggestion starts adversary mode", async ({ open: page }) => {
   await openLab(page);
   await chooseTool(page, 'Be the adversary');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Violate: Election safety');
-  await expect(page.locator('.checker')).toContainText('Rule off: A server can vote more than once per term');
+  await expect(page.locator('.checker')).toContainText(
+    'With a rule off: A server can vote more than once per term',
+  );
   await expect(page.locator('.checker')).not.toContainText('SW-');
   await page.getByRole('button', { name: 'Back to what happened' }).click();
   await expect(happenings(page)).toHaveText([/You switched a rule off/]);

@@ -14,6 +14,7 @@ import { PROGRESS, type StallReport } from '../drivers/checker/search-types.ts';
 import {
   BOUND_CAVEAT,
   isListed,
+  reasonsFor,
   roundTitle,
   shownTitle,
   STALL_TITLES,
@@ -64,11 +65,12 @@ const ENDINGS: Readonly<Record<SearchOutcome['ending'], string>> = {
   inconclusive: 'the search was inconclusive',
 };
 
-function printStall(stall: StallReport, says: string): void {
+function printStall(stall: StallReport, says: string, reasons: readonly string[]): void {
   const { kind, why, round } = stall;
   const lines = [
     `${STALL_TITLES[kind]}: ${says}`,
     why,
+    ...reasons,
     ...(kind === 'bound' ? [BOUND_CAVEAT] : []),
     ...(round.length > 0 ? ['', `${roundTitle(stall)}:`] : []),
     ...round.map((step, i) => `  ${i + 1}. ${step.says}`),
@@ -83,14 +85,14 @@ function printCounterexample(protocol: Protocol, found: Counterexample, open: Op
   );
   console.log(`cluster: ${cluster}${start.options && ` (${start.options})`}`);
   if (independent) console.log('this violation also occurs with all rules on');
+  const { branch } = open(start);
   const stall = timed?.stall;
-  if (stall) printStall(stall, says);
+  if (stall) printStall(stall, says, reasonsFor(protocol, found, branch.moments.at(-1)!.world.off));
   else
     console.log(
       `${property} is violated after ${length} steps${shortest ? ', the fewest within the bounds' : ''}: ${printable(says)}\n`,
     );
   if (timed) console.log('Timers are punctual, and the events between these steps are left out:');
-  const { branch } = open(start);
   for (let i = 1; i < branch.moments.length; i++) {
     const event = eventAt(branch, i);
     if (timed && i === timed.shown[0] + 1 && i <= timed.shown[1]) console.log(`\n${shownTitle(timed)}:`);

@@ -15,6 +15,8 @@ export interface RuleSwitch {
   readonly rules: readonly string[];
   /** The properties that can then be violated; empty if only liveness is affected. */
   readonly breaks: readonly string[];
+  /** Why progress can stop without the rule. The model checker quotes it beside a stall that the switch causes. */
+  readonly stalls?: string;
 }
 
 /** A protocol option that users can set. */
@@ -32,6 +34,8 @@ export interface OptionSpec {
   readonly max?: number;
   /** Values that random tests try, where the bounds allow too many. */
   readonly tries?: readonly number[];
+  /** Whether other options turn this one on regardless of its value. Mention this in `says`. */
+  readonly isImplied?: (options: Options) => boolean;
   /** Values that give up liveness even after faults stop. Mention this in `says`. */
   readonly mayStall?: readonly (string | number | boolean)[];
   /**

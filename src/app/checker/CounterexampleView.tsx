@@ -1,8 +1,10 @@
 /** Shows a counterexample: the violated property, its steps, and ways to replay or share it. */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
-import { BOUND_CAVEAT, STALL_TITLES } from '../../drivers/checker/timed/listed-steps.ts';
+import { BOUND_CAVEAT, reasonsFor, STALL_TITLES } from '../../drivers/checker/timed/listed-steps.ts';
 import type { Counterexample } from '../../drivers/checker/search.ts';
 import type { Protocol } from '../../engine/protocol.ts';
+import type { World } from '../../engine/world.ts';
+import type { Picture } from '../../lesson/picture.ts';
 import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
 import { featureSpan } from '../workbench/featured-span.ts';
@@ -14,7 +16,7 @@ import { RoundSummary } from './RoundSummary.tsx';
 import { scrollToIfStacked } from './stacked-layout.ts';
 import { CounterexampleSteps } from './CounterexampleSteps.tsx';
 import { tellingStepOf } from './missing-rule.ts';
-import { RuleEffectExample, RuleEffectLinks } from './RuleEffects.tsx';
+import { RuleEffectLinks, WhyTheRule } from './RuleEffects.tsx';
 import { asLesson } from './as-lesson.ts';
 import { takeQueuedPlayback, queuePlayback } from './search-store.ts';
 import { asLineOf, lineOf, openFound, withRuleOn } from './counterexample-run.ts';
@@ -39,6 +41,10 @@ export interface CounterexampleViewProps {
 
 export const verdictOf = (protocol: Protocol, { property, timed }: Counterexample): string =>
   timed?.stall ? STALL_TITLES[timed.stall.kind] : `${propertyNames(protocol, [property])} violated`;
+
+/** A sequence diagram does not show which links are cut, and on a slow network its rounds run into one another. */
+const pictureOfStall = ({ cuts, network, setup }: World): Picture =>
+  cuts.some((row) => row !== 0) || network.latencyMax > setup.network.latencyMax ? 'stage' : 'sequence';
 
 const labRoute = (protocol: Protocol, { start }: Counterexample, at: number, mode: string): Route => ({
   page: 'lab',
@@ -91,15 +97,17 @@ export function CounterexampleView({
     const there = lineOf(player, run);
     if (there === undefined) player.adopt(asLineOf(player, run), at);
     else player.goTo(there, at);
-    // Only the network shows which links a partial partition has cut.
-    const isCut = stall !== undefined && world.cuts.some((row) => row !== 0);
-    featureSpan(player, { from: Math.min(at, first), to: end, picture: isCut ? 'stage' : 'sequence' });
+    featureSpan(player, {
+      from: Math.min(at, first),
+      to: end,
+      picture: stall ? pictureOfStall(world) : 'sequence',
+    });
+    scrollToIfStacked(document.querySelector('.figure-stage'));
   };
   const watchHere = (): void => {
     show(first);
     if (first === end) return;
     setWatching(true);
-    scrollToIfStacked(document.querySelector('.figure-stage'));
     stop.current = watch(player, first, end, () => setWatching(false));
   };
   const goThere = (): void => {
@@ -159,7 +167,7 @@ export function CounterexampleView({
 
   return (
     <div className="checker-found stack">
-      <p className="said">{stall?.why ?? says}</p>
+      <p className="said">{stall ? `${stall.what} ${stall.why}` : says}</p>
       {found.independent && (
         <p className="checker-warning">
           This also happens with no rule switched off, so the missing rule is not the cause.
@@ -216,11 +224,20 @@ export function CounterexampleView({
       {stall && (
         <>
           <RoundSummary stall={stall} {...position} />
-          {telling && <RuleEffectExample step={telling} onShow={position.onShow} />}
+          <WhyTheRule
+            reasons={reasonsFor(protocol, found, world.off)}
+            step={telling}
+            onShow={position.onShow}
+          />
           <p className="said">
-            {says} {stall.kind === 'bound' && BOUND_CAVEAT}
+            {stall.faults} {stall.kind === 'bound' && BOUND_CAVEAT}
           </p>
           {origin}
+          {world.off.length === 0 && Object.keys(protocol.options).length > 0 && (
+            <p className="checker-quiet">
+              Another option may prevent this. Change it under Setup, and search again.
+            </p>
+          )}
         </>
       )}
       {stall && stall.round.length > 0 ? (

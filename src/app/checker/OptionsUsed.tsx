@@ -18,7 +18,7 @@ export function OptionsUsed({
     <p className="checker-how checker-options">
       <b>Options.</b> {words}
       {off.length > 0 &&
-        ` Whatever the options say, ${off.length > 1 ? 'these rules are' : 'this rule is'} off: ${off.map((id) => protocol.switches[id]?.says ?? id).join(' ')}`}
+        ` Whatever the options say: ${off.map((id) => protocol.switches[id]?.says ?? id).join(' ')}`}
     </p>
   );
 }

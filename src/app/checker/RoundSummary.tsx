@@ -25,7 +25,7 @@ export function RoundSummary({
         {stall.round.map((step) => (
           <StepItem
             key={step.says}
-            index={step.complete}
+            index={step.shown}
             says={step.says}
             isCurrent={step === current}
             onShow={onShow}

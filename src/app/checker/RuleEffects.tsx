@@ -1,5 +1,5 @@
 /** Shows where a rule that is switched off would have applied in a counterexample. */
-import type { ReactElement } from 'react';
+import { type ReactElement, useId } from 'react';
 import { Button } from '../../ui/Button.tsx';
 import type { RuleEffect } from '../workbench/rule-effects.ts';
 import type { TellingStep } from './missing-rule.ts';
@@ -45,22 +45,36 @@ export function RuleEffectLinks({
 }
 
 /** A stalled run repeats itself, so one step stands for all. */
-export function RuleEffectExample({
-  step: { index, says, instead },
+export function WhyTheRule({
+  reasons,
+  step,
   onShow,
 }: {
-  readonly step: TellingStep;
+  readonly reasons: readonly string[];
+  readonly step: TellingStep | undefined;
   readonly onShow: ((at: number) => void) | undefined;
-}): ReactElement {
+}): ReactElement | null {
+  const heading = useId();
+  if (reasons.length === 0 && !step) return null;
   return (
-    <section className="checker-stepped checker-example" aria-label={RULE_STEP_LABEL}>
-      <h2 className="label">{RULE_STEP_LABEL}</h2>
-      <p>{says}</p>
-      <p>{instead}</p>
-      {onShow && (
-        <Button size="small" onClick={() => onShow(index)}>
-          Show this step
-        </Button>
+    <section className="checker-stepped checker-example" aria-labelledby={heading}>
+      <h2 id={heading} className="label">
+        Why the rule is needed
+      </h2>
+      {reasons.map((reason) => (
+        <p key={reason}>{reason}</p>
+      ))}
+      {step && (
+        <details className="checker-more">
+          <summary>{RULE_STEP_LABEL}</summary>
+          <p>{step.says}</p>
+          <p>{step.instead}</p>
+          {onShow && (
+            <Button size="small" onClick={() => onShow(step.index)}>
+              Show this step
+            </Button>
+          )}
+        </details>
       )}
     </section>
   );

@@ -69,7 +69,7 @@ export const propertyNames = (protocol: Protocol, ids: readonly string[]): strin
 export const rulesOffInWords = ({ switches }: Protocol, off: readonly string[]): string =>
   off.length === 0
     ? 'No rule switched off'
-    : `${off.length === 1 ? 'Rule' : 'Rules'} off: ${off
+    : `With ${off.length === 1 ? 'a rule' : 'rules'} off: ${off
         .map((rule) => switches[rule]?.says ?? rule)
         .join(' ')
         .replace(/\.$/, '')}`;
@@ -92,7 +92,7 @@ export function SearchForm(props: SearchFormProps): ReactElement {
       : typeof settings.seek === 'string'
         ? settings.seek
         : (settings.seek[0] ?? 'any');
-  const isProgress = seek === PROGRESS;
+  const isProgress = (seek === 'named' ? kept : [seek]).every((id) => id === PROGRESS);
   const keepsPartition = isProgress && settings.partialPartition === true;
   const places: readonly Choice<Where>[] = [
     {

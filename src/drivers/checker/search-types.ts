@@ -100,14 +100,18 @@ export interface RoundStep {
   readonly index: number;
   /** Every moment that it stands for. Those of different steps can alternate. */
   readonly moments: readonly number[];
-  /** The moment by which it has happened at every node that it names. */
-  readonly complete: number;
+  /** The moment that shows it best: the latest that adds to its sentence and precedes that of the next step. */
+  readonly shown: number;
   readonly says: string;
 }
 
 export interface StallReport {
   /** `deadlock`: nothing more can happen. `livelock`: a state repeats. `bound`: only the time ran out. */
   readonly kind: 'deadlock' | 'livelock' | 'bound';
+  /** Who waits in vain, or that no leader lasts. With `faults`, it makes up the counterexample's `says`. */
+  readonly what: string;
+  /** The faults that remain. */
+  readonly faults: string;
   /** Why the repeating part repeats, or why nothing happens. */
   readonly why: string;
   /** The repeating part in a few steps; none for a deadlock. */

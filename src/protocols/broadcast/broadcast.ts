@@ -123,6 +123,8 @@ export const broadcast = defineProtocol({
       says: 'Receivers do not relay the value.',
       rules: ['B.2'],
       breaks: [],
+      stalls:
+        'If the sender crashes or cannot reach some nodes, only the nodes that already have the value can pass it on.',
     },
   },
   ruleGroups: { B: 'All nodes' },

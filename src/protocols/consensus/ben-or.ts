@@ -39,6 +39,8 @@ export const benOr = defineProtocol({
       says: 'Instead of flipping a coin, a process adopts the report of the lowest-numbered process.',
       rules: ['BO.2'],
       breaks: [],
+      stalls:
+        'A deterministic choice lets a hostile schedule keep the processes divided in every round, as the FLP theorem predicts.',
     },
     'OSW-WAIT': {
       says: 'Each process decides its own value without waiting.',

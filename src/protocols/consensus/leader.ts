@@ -231,6 +231,8 @@ export const leader = defineProtocol({
       says: 'The leader does not answer late values.',
       rules: ['LC.4'],
       breaks: [],
+      stalls:
+        'A process that missed the decision sends its value again. If the leader stays silent, that process never decides.',
     },
   },
   viewModel: {

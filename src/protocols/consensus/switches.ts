@@ -31,5 +31,7 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'In round 1, each process waits for all the others, with no timeout.',
     rules: ['FL.3'],
     breaks: [],
+    stalls:
+      'A crashed process sends nothing. Without a timeout, one crash leaves the others waiting forever.',
   },
 };

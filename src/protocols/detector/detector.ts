@@ -131,6 +131,8 @@ export const detector = defineProtocol({
       says: 'The timeout does not grow after a false suspicion.',
       rules: ['FD.2'],
       breaks: [],
+      stalls:
+        'If heartbeats can take longer than the timeout, a correct process is suspected again and again.',
     },
     'DSW-FORGIVE': {
       says: 'A suspicion is never withdrawn.',

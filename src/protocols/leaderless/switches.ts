@@ -22,6 +22,8 @@ export const switchesOfBallots = (heard: string): Readonly<Record<string, RuleSw
     says: 'Servers vote on the 1c, skipping the 2av phase.',
     rules: [heard],
     breaks: [],
+    stalls:
+      'A later ballot shows a value to be safe by the 2av messages that servers have sent for it. Once servers have voted without them, no value may be provably safe again.',
   },
 });
 
@@ -31,10 +33,14 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'Servers do not relay proposals.',
     rules: ['LP.5'],
     breaks: [],
+    stalls:
+      'A Byzantine server can send different proposals to different servers. Without relaying, they can disagree on the 1c in every ballot, so no value gets a quorum.',
   },
   'LSW-TURN': {
     says: 'Each server prefers its own proposal.',
     rules: ['LP.6'],
     breaks: [],
+    stalls:
+      'If each server echoes its own proposal, no value gets a quorum of echoes, and the same happens in every ballot.',
   },
 };

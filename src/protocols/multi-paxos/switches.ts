@@ -6,6 +6,8 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'A new leader leaves gaps open; nothing beyond them is ever executed.',
     rules: ['MP.5'],
     breaks: [],
+    stalls:
+      'Commands are executed in slot order. An open slot holds up every later one, even those that are already chosen.',
   },
   'PSW-TAIL': {
     says: 'A new leader forgets what was reported beyond the first gap.',

@@ -62,10 +62,14 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'Acceptors accept only the first proposal that they receive.',
     rules: ['AC.2'],
     breaks: [],
+    stalls:
+      'An acceptor that has accepted once refuses every later ballot, so later proposers cannot finish. If the first proposals split the acceptors, no value is ever chosen.',
   },
   'PSW-BACKOFF': {
     says: 'Proposers retry immediately, without back-off.',
     rules: ['PR.3f', 'PR.3t'],
     breaks: [],
+    stalls:
+      'Proposers that retry at once can keep preempting each other: each new Prepare invalidates another ballot before its Accept arrives.',
   },
 };

@@ -16,6 +16,8 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'A backup accepts sequence numbers above the high water mark.',
     rules: ['PP.1', 'PP.2'],
     breaks: [],
+    stalls:
+      'A faulty primary could use up the sequence numbers by assigning a very large one, and nothing is executed across the gap.',
   },
   'BSW-PREPARED': {
     says: 'A replica is prepared with f PREPAREs instead of 2f.',
@@ -56,11 +58,15 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'A replica joins a view change only when its own timer expires.',
     rules: ['VC.2'],
     breaks: [],
+    stalls:
+      'A replica that waits for no request has no timer running. Unless it follows f + 1 others, they may never collect the 2f + 1 VIEW-CHANGE messages that the next view needs.',
   },
   'BSW-DOUBLE': {
     says: 'The view-change timeout never doubles.',
     rules: ['VC.4'],
     breaks: [],
+    stalls:
+      'If messages are slower than the timeout allows, every view is abandoned before it executes a request. Only a growing timeout eventually outlasts the delay.',
   },
   'BSW-CARRY': {
     says: 'VIEW-CHANGE messages omit the prepared certificates.',
@@ -81,6 +87,8 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'A new view does not fill gaps with the null request.',
     rules: ['NV.1', 'NV.2'],
     breaks: [],
+    stalls:
+      'Requests are executed in the order of their sequence numbers. A gap holds up every later request, so the backups time out and replace one primary after another.',
   },
   'BSW-CHECK': {
     says: 'A backup does not recompute the PRE-PREPAREs in a NEW-VIEW.',

@@ -15,6 +15,7 @@ import { server } from './server.ts';
 import { switches } from './switches.ts';
 import { claims, commands, adminCommands, requests, verbs } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
+import { readsByLog } from './shared-steps.ts';
 import { pseudocode } from './pseudocode.ts';
 
 export const raft = defineProtocol({
@@ -42,8 +43,9 @@ export const raft = defineProtocol({
     },
     noop: {
       label: 'No-op',
-      says: 'A new leader appends a no-op entry. Always on with ReadIndex.',
+      says: 'A new leader appends a no-op entry. Always on with ReadIndex, leases or follower reads.',
       value: false,
+      isImplied: (options) => !readsByLog({ options }),
     },
     preVote: {
       label: 'Pre-vote',

@@ -94,12 +94,22 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'A removed leader steps down before C_new is committed.',
     rules: ['CF.5'],
     breaks: [],
+    stalls:
+      'A removed leader may be the only server that stores C_new. If it steps down before it has replicated that entry, the others may still need its vote, which it refuses because their logs are behind.',
   },
-  'SW-RANDOM': { says: 'All election timeouts are equal.', rules: ['SRV.C1'], breaks: [] },
+  'SW-RANDOM': {
+    says: 'All election timeouts are equal.',
+    rules: ['SRV.C1'],
+    breaks: [],
+    stalls:
+      'Servers that time out together all vote for themselves. With equal timeouts they time out together again, so the split vote repeats.',
+  },
   'SW-PREVOTE': {
     says: 'Servers skip the pre-vote.',
     rules: ['PV.1'],
     breaks: [],
+    stalls:
+      'A server that cannot hear the leader keeps timing out. Without a pre-vote it raises its term each time, and the higher term deposes a working leader.',
   },
   'SW-RV3': {
     says: 'Servers vote even while a leader is active, or holds a lease.',
@@ -107,5 +117,11 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     breaks: ['I13'],
   },
   'SW-LEASE': { says: 'Leaders take no lease.', rules: ['RD.3l'], breaks: [] },
-  'SW-L6': { says: 'A leader never checks for a majority.', rules: ['SRV.L6'], breaks: [] },
+  'SW-L6': {
+    says: 'A leader never checks for a majority.',
+    rules: ['SRV.L6'],
+    breaks: [],
+    stalls:
+      'A leader without a majority keeps sending heartbeats. With pre-vote or leader stickiness, the followers that hear them refuse to elect a leader that could commit.',
+  },
 };

@@ -64,7 +64,13 @@ export const twoPhases = defineProtocol({
       rules: ['W.2'],
       breaks: ['ONE'],
     },
-    'QSW-ABORT': { says: 'A writer without a quorum never aborts.', rules: ['W.6'], breaks: [] },
+    'QSW-ABORT': {
+      says: 'A writer without a quorum never aborts.',
+      rules: ['W.6'],
+      breaks: [],
+      stalls:
+        'Two writers can each lock some of the servers. Unless one aborts and releases its locks, neither gets a quorum.',
+    },
   },
   history,
   sometimes,

@@ -31,10 +31,14 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'Servers vote at once, even while the leader is alive.',
     rules: ['RV.1'],
     breaks: [],
+    stalls:
+      'If servers vote at once, any one server can end the current term by starting an election, although the leader still works.',
   },
   'TSW-CLIENTS': {
     says: 'Servers ignore client complaints about the leader.',
     rules: ['CR.3'],
     breaks: [],
+    stalls:
+      'A leader can keep sending heartbeats while a client’s request gets nowhere. Without the client’s complaints, too few servers time out to replace that leader.',
   },
 };

@@ -49,6 +49,8 @@ export function explainStall(
       says: `${who} will wait forever. ${faults}`,
       stall: {
         kind: 'deadlock',
+        what: `${who} will wait forever.`,
+        faults,
         why: 'Nothing more is sent: no message is in flight and no timer runs.',
         round: [],
         bound,
@@ -67,6 +69,8 @@ export function explainStall(
     says: `${what} ${faults}`,
     stall: {
       kind: isExact ? 'livelock' : 'bound',
+      what,
+      faults,
       why: causeOf(protocol, round, roundOf(protocol, moments.slice(from, to + LATER_EVENTS), waiting)),
       round: summaryOf(protocol, round),
       bound,

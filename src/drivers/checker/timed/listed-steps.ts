@@ -1,4 +1,5 @@
 /** Which steps of a counterexample a person needs to read. */
+import type { Protocol } from '../../../engine/protocol.ts';
 import type { Branch } from '../../../timeline/timeline.ts';
 import type { Counterexample, RoundStep, StallReport } from '../search-types.ts';
 
@@ -11,6 +12,13 @@ export const STALL_TITLES: Readonly<Record<StallReport['kind'], string>> = {
 /** What a time limit does not show. */
 export const BOUND_CAVEAT =
   'This is not a proven livelock. The rounds are alike but not identical, so a longer run might still make progress.';
+
+/** Why the rules that are off matter for progress. None if the stall also occurs with them on. */
+export const reasonsFor = (
+  { switches }: Protocol,
+  { independent }: Counterexample,
+  off: readonly string[],
+): readonly string[] => (independent ? [] : off.flatMap((id) => switches[id]?.stalls ?? []));
 
 /** The heading of the summary of the repeating part. */
 export const roundTitle = ({ kind }: StallReport): string =>

@@ -17,7 +17,7 @@ export type RoundEvent = { readonly index: number; readonly node: NodeId; readon
       readonly sends: readonly string[];
     }
   | { readonly kind: 'timer'; readonly sends: readonly string[] }
-  | { readonly kind: 'elected'; readonly epoch: number | undefined }
+  | { readonly kind: 'elected'; readonly title: 'leader' | 'primary'; readonly epoch: number | undefined }
   | { readonly kind: 'deposed'; readonly from: NodeId | undefined }
   | { readonly kind: 'lost' | 'refused' | 'ignored' | 'handled'; readonly from: NodeId }
 );
@@ -55,8 +55,9 @@ function eventsAt(protocol: Protocol, before: World, moment: BareMoment): readon
       sends,
     });
   }
-  if (now.mark === 'crown' && (old.mark !== 'crown' || isNewEpoch))
-    changes.push({ ...event, kind: 'elected', epoch });
+  // A leader that starts a new epoch on a timeout of its own has won nothing.
+  if (now.mark === 'crown' && (old.mark !== 'crown' || (isNewEpoch && !timer)))
+    changes.push({ ...event, kind: 'elected', title: now.role === 'primary' ? 'primary' : 'leader', epoch });
   if (changes.length > 0) return changes;
   if (!message) return [{ ...event, kind: 'timer', sends }];
   const isRefused = sent.some(

@@ -31,7 +31,7 @@ function sentenceOf({ epoch: word }: Protocol, group: readonly RoundEvent[]): st
       return `${who} ${verb('time')} out${short} and ${epoch === undefined ? `${verb('ask')} for votes` : `${verb('start')} ${word} ${epoch}`}.`;
     }
     case 'elected':
-      return `${who} ${verb('become')} the leader${event.epoch === undefined ? '' : ` of ${word} ${event.epoch}`}.`;
+      return `${who} ${verb('become')} the ${event.title}${event.epoch === undefined ? '' : ` of ${word} ${event.epoch}`}.`;
     case 'deposed':
       return event.from === undefined
         ? `${who} ${verb('step')} down when the ${event.name} timer expires.`
@@ -59,7 +59,10 @@ function keyEventsOf(round: StalledRound): readonly RoundEvent[] {
   const { events } = round;
   const [leader] = eventsOf(round, 'elected');
   const starts = eventsOf(round, 'starts');
-  if (leader === undefined && starts.length === 0) return events;
+  if (leader === undefined && starts.length === 0) {
+    const refusals = eventsOf(round, 'refused');
+    return round.raisesEpoch && refusals.length > 0 ? refusals : events;
+  }
   return events.filter((event) => {
     switch (event.kind) {
       case 'elected':
@@ -70,6 +73,8 @@ function keyEventsOf(round: StalledRound): readonly RoundEvent[] {
         return leader === undefined || event.from === leader.node;
       case 'starts':
         return (event.epoch ?? Infinity) > (leader?.epoch ?? -Infinity);
+      case 'refused':
+        return leader === undefined && starts.some(({ node }) => node === event.from);
       case 'timer':
         return false;
       default:
@@ -81,14 +86,16 @@ function keyEventsOf(round: StalledRound): readonly RoundEvent[] {
   });
 }
 
-function stepOf(protocol: Protocol, group: readonly RoundEvent[]): RoundStep {
-  const says = sentenceOf(protocol, group);
-  return {
-    index: group[0]!.index,
-    moments: group.map(({ index }) => index),
-    complete: group.find((_, i) => sentenceOf(protocol, group.slice(0, i + 1)) === says)!.index,
-    says,
-  };
+/** The steps, each shown as late as its sentence needs without turning the time back for the next one. */
+function stepsOf(protocol: Protocol, groups: readonly (readonly RoundEvent[])[]): readonly RoundStep[] {
+  return groups.reduceRight<readonly RoundStep[]>((later, group) => {
+    const says = sentenceOf(protocol, group);
+    const moments = group.map(({ index }) => index);
+    const complete = moments.find((_, i) => sentenceOf(protocol, group.slice(0, i + 1)) === says)!;
+    const shown =
+      moments.findLast((at) => at <= complete && at < (later[0]?.shown ?? Infinity)) ?? moments[0]!;
+    return [{ index: moments[0]!, moments, shown, says }, ...later];
+  }, []);
 }
 
 export function summaryOf(protocol: Protocol, round: StalledRound): readonly RoundStep[] {
@@ -103,5 +110,8 @@ export function summaryOf(protocol: Protocol, round: StalledRound): readonly Rou
   const all = [...groups.values()];
   const rank = ([event]: readonly RoundEvent[]): number => IMPORTANCE.indexOf(event!.kind);
   const kept = all.toSorted((a, b) => rank(a) - rank(b)).slice(0, MOST_STEPS);
-  return all.filter((group) => kept.includes(group)).map((group) => stepOf(protocol, group));
+  return stepsOf(
+    protocol,
+    all.filter((group) => kept.includes(group)),
+  );
 }

@@ -33,8 +33,8 @@ const deposedLeader: Cause = ({ epoch }, round) => {
   }
   const nodes = nodesIn(rivals);
   return nodes.length > 0
-    ? `A leader is elected but does not last. Before ${leader.node} has finished its work, ${nodesDo(nodes, 'time')} out and ${nodes.length > 1 ? 'start' : 'starts'} a higher ${epoch}.`
-    : `A leader is elected but does not last: ${leader.node} is replaced in a higher ${epoch}.`;
+    ? `No ${leader.title} lasts. Before ${leader.node} has finished its work, ${nodesDo(nodes, 'time')} out and ${nodes.length > 1 ? 'start' : 'starts'} a higher ${epoch}.`
+    : `No ${leader.title} lasts: the ${epoch} of ${leader.node} is followed by a higher one before its work is done.`;
 };
 
 const failedElection: Cause = (protocol, round) => {
@@ -77,7 +77,7 @@ const strandedLeader: Cause = (protocol, round) => {
   );
   const support =
     rivals.length > 0 ? ` and ${loyal.length > 1 ? 'do' : 'does'} not support ${listInWords(rivals)}` : '';
-  return `${stranded} No other node replaces it, while ${listInWords(loyal)} still ${loyal.length > 1 ? 'hear' : 'hears'} from it${support}.`;
+  return `${stranded} No other node replaces it, ${rivals.length > 0 ? 'because' : 'while'} ${listInWords(loyal)} still ${loyal.length > 1 ? 'hear' : 'hears'} from it${support}.`;
 };
 
 const risingEpoch: Cause = (protocol, round) => {
@@ -87,6 +87,10 @@ const risingEpoch: Cause = (protocol, round) => {
   const nodes = nodesIn(eventsOf(round, 'starts'));
   if (nodes.length === 0) return `Each ${epoch} is abandoned for a higher one before its work is done.`;
   const rising = `${nodesDo(nodes, 'keep')} timing out and starting a higher ${epoch}`;
+  const refusals = eventsOf(round, 'refused').filter(({ from }) => nodes.includes(from));
+  const last = refusals.filter(({ name }) => name === refusals.at(-1)!.name);
+  if (last.length > 0)
+    return `${rising}, and each time ${nodesDo(nodesIn(last), 'reject')} ${last[0]!.name}.`;
   const behind = workingIn(round).filter(
     (id) =>
       !nodes.includes(id) &&

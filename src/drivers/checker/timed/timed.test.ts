@@ -96,7 +96,7 @@ describe('progress', { timeout: 600_000 }, () => {
     );
   });
 
-  it('a step of the summary is current only at its own events, and complete once all its nodes have acted', () => {
+  it('a step of the summary is current only at its own events, and shown once all its nodes have acted', () => {
     const { found, moments } = searched(raft, 1000, { off: ['SW-RANDOM'] });
     const stall = found!.timed!.stall!;
     for (const step of stall.round) for (const at of step.moments) expect(roundStepAt(stall, at)).toBe(step);
@@ -110,7 +110,7 @@ describe('progress', { timeout: 600_000 }, () => {
         .map((id) => raft.viewModel.nodeDisplay(nodeOf(world, id), world).epoch!.number);
       return terms.every((one) => one === term);
     };
-    expect([timeouts!.complete - 1, timeouts!.complete].map(haveStarted)).toEqual([false, true]);
+    expect([timeouts!.shown - 1, timeouts!.shown].map(haveStarted)).toEqual([false, true]);
   });
 
   it.each([
@@ -119,7 +119,18 @@ describe('progress', { timeout: 600_000 }, () => {
     ['pbft', 'BSW-JOIN', /stuck in the change to a new view, and no timer is running/],
     ['broadcast', 'PASS-ON', /^N\d keeps sending Data, .* it does not reach N\d/],
   ])('names the cause in %s without %s', (id, rule, cause) => {
-    expect(searched(protocols[id]!, 3000, { off: [rule] }).found!.timed!.stall!.why).toMatch(cause);
+    const { why, round } = searched(protocols[id]!, 3000, { off: [rule] }).found!.timed!.stall!;
+    expect(why).toMatch(cause);
+    const shown = round.map((step) => step.shown);
+    expect(shown).toEqual(shown.toSorted((a, b) => a - b));
+  });
+
+  it('a leader that retries with a higher ballot is not said to be replaced', () => {
+    const paxos = protocols.paxos!;
+    const start = writeModel(paxos, { proposer: 1, acceptor: 3, learner: 1 }, { leader: 'one', nack: true });
+    expect(searched(paxos, 3000, { off: ['PSW-FIRST'], start }).found!.timed!.stall!.why).toMatch(
+      /^P1 keeps .* rejects? Accept\.$/,
+    );
   });
 
   it('a deadlock has nothing left to happen', () => {
@@ -187,7 +198,9 @@ describe('a partial partition of Raft, from the lab’s default settings', { tim
   it('strands the leader with pre-vote alone', () => {
     const { why, round } = partial({ preVote: true }, 1000).found!.timed!.stall!;
     const loyal =
-      /^S\d remains the leader although.* while (S\d) still hears from it and does not support/.exec(why)![1];
+      /^S\d remains the leader although.* because (S\d) still hears from it and does not support/.exec(
+        why,
+      )![1];
     expect(round.map(({ says }) => says)).toContain(`${loyal} rejects PreVote.`);
   });
 
