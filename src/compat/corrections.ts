@@ -7,6 +7,7 @@ const correctedIn: Readonly<Record<string, number>> = {
   'byzantine-paxos': 2,
   groups: 2,
   leaderless: 2,
+  'multi-paxos': 3,
   pbft: 3,
   raft: 3,
   tangaroa: 2,

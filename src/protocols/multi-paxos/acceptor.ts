@@ -1,7 +1,4 @@
-/**
- * The acceptor role: one promise covers all slots, with a separate vote per slot. It never depends on what is
- * chosen.
- */
+/** The acceptor role: one promise covers all slots, with a separate vote per slot. */
 import { type Effect, note, send, set, start } from '../../engine/effect.ts';
 import { type Context, rulesFor } from '../../engine/rule.ts';
 import { reportsOf } from './phase1.ts';
@@ -10,6 +7,7 @@ import {
   type Accept,
   type Accepted,
   type Heartbeat,
+  isSameValue,
   knows,
   type PaxosBody,
   type Prepare,
@@ -151,6 +149,17 @@ function followed(c: Context<ServerState, PaxosBody, Accept | Heartbeat>): Plan 
 
 /** Phase 2b. */
 export const voteRules = {
+  // Votes and chosen values share the log, and learning a value does not raise np.
+  'AC.2k': onMessage('Accept', {
+    cite: `${PMS}, §2.3`,
+    says: 'Ignore a proposal that would overwrite a value known to be chosen.',
+    when: ({ self, message: { slot, entry } }) =>
+      knows(self, slot) && !isSameValue(self.log.at(slot)!.entry, entry),
+    then: () => [note('ignored', { because: 'known' })],
+    narrate: ({ id, after, message: { body } }) =>
+      `${id} ignores ${body.entry.command} for slot ${body.slot}: it knows that ${after.log.at(body.slot)?.entry.command} is chosen there.`,
+  }),
+
   'AC.2': onMessage('Accept', {
     cite: `${PMS}, §2.2, phase 2b`,
     says: 'Accept a proposal unless a higher ballot was promised. Store it and raise np before replying.',

@@ -462,6 +462,21 @@ export const phase2Rules = {
       `${id} receives a Nack from ${message.from} for ballot ${message.body.ballot}, which it has already abandoned.`,
   }),
 
+  'MP.8a': onMessage('Accepted', {
+    cite: `${PMS}, §2.4`,
+    says: 'A leader that sees an acceptance in a higher ballot steps down. Otherwise it could report a slot as chosen in which its own value has lost.',
+    continues: true,
+    when: ({ self, message }) => self.role === 'leader' && message.ballot > self.ballot,
+    then: ({ self, message }) => [
+      ...stepDown(self),
+      set<ServerState>({ heard: Math.max(self.heard, message.ballot), leader: null }),
+      start('election', self.patience),
+      note('stepped down', { at: message.ballot }),
+    ],
+    narrate: ({ id, before, message }) =>
+      `${id} learns of ballot ${message.body.ballot} from ${message.from} and stops leading ballot ${before.ballot}.`,
+  }),
+
   'LE.3': whenever({
     cite: `${PMS}, §2.4; ${PSB}, VC_Proof`,
     says: 'A leader sends heartbeats that carry its ballot and its first unchosen slot.',
