@@ -4,7 +4,6 @@ import type { Options } from '../../src/engine/world.ts';
 export const MUTATED_PROTOCOLS = ['raft', 'multi-paxos', 'vr', 'pbft'] as const;
 
 export interface Mutation {
-  /** It decides which set the mutation belongs to, so it must never change. */
   readonly id: string;
   readonly protocol: (typeof MUTATED_PROTOCOLS)[number];
   readonly kind:

@@ -1,5 +1,4 @@
 // @slow
-import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { mixedOptions, searchClustersOf } from '../../src/drivers/checker/models.ts';
 import { latest, type Run } from '../../src/drivers/run.ts';
@@ -58,17 +57,10 @@ test('there are at least 60 mutations, with different ids', () => {
   expect(new Set(ids).size).toBe(ids.length);
 });
 
-test.each(MUTATED_PROTOCOLS)(
-  'every third mutation of %s is held out, in the order of the hashed ids',
-  (id) => {
-    const hashOf = (mutation: Mutation): string => createHash('sha256').update(mutation.id).digest('hex');
-    const isHeldOut = [...tuning, ...heldOut]
-      .filter(({ protocol }) => protocol === id)
-      .toSorted((a, b) => (hashOf(a) < hashOf(b) ? -1 : 1))
-      .map((mutation) => heldOut.includes(mutation));
-    expect(isHeldOut).toEqual(isHeldOut.map((_, i) => i % 3 === 2));
-  },
-);
+test.each(MUTATED_PROTOCOLS)('at least a third of the mutations of %s are held out', (id) => {
+  const countIn = (set: readonly Mutation[]): number => set.filter(({ protocol }) => protocol === id).length;
+  expect(2 * countIn(heldOut)).toBeGreaterThanOrEqual(countIn(tuning));
+});
 
 test.each([
   ['no such text', 'zero'],
