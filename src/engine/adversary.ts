@@ -88,8 +88,8 @@ export interface Adversary<B extends Body = Body> {
     readonly clientSyntax?: Readonly<Record<string, string>>;
     /** Which of them are signed statements: all, or those that pass this test. */
     readonly signs?: true | ((body: Body) => boolean);
-    /** A finite, deterministic selection of the messages that `forge` accepts now, for menus, random runs and the model checker. */
-    suggest?(world: World, from: NodeId): readonly Forgery[];
+    /** A finite, deterministic selection of the messages that `forge` accepts now, for menus, random runs and the model checker. If `type` is given, other types may be left out. */
+    suggest?(world: World, from: NodeId, type?: string): readonly Forgery[];
     /** Parses `text` into a message. Throws a user-facing error if the node could not construct it. */
     forge(text: string, from: NodeId, to: NodeId, world: World): B;
   };

@@ -37,14 +37,17 @@ export function faults(world: World): readonly Action[] {
   return actions;
 }
 
-/** Messages that a Byzantine node can construct now; none if it is correct, paused or crashed. */
+/** Messages that a Byzantine node can construct now, of one type or all; none if it is correct, paused or crashed. */
 export const forgeries = (
   { adversary }: Pick<Protocol, 'adversary'>,
   world: World,
   node: NodeId,
+  type?: string,
 ): readonly Forgery[] =>
   node in world.byzantine && isActive(nodeOf(world, node))
-    ? (adversary?.forgery?.suggest?.(world, node) ?? [])
+    ? (adversary?.forgery?.suggest?.(world, node, type) ?? []).filter(
+        (one) => type === undefined || one.type === type,
+      )
     : [];
 
 /** The changes that a Byzantine sender can make to a message in flight. */

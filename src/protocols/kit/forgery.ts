@@ -194,13 +194,14 @@ function suggestions<S, B extends Body>(
   forms: FormTable<S, B>,
   world: World,
   id: NodeId,
+  only: string | undefined,
 ): readonly Forgery[] {
   const forger = new Forger(forms, world, id);
   if (!(id in world.byzantine)) return [];
   const peers = forger.servers.filter((server) => server !== id);
   const found = new Map<string, Forgery>();
   for (const [type, form] of Object.entries(forms))
-    for (const suggested of form.suggest(forger)) {
+    for (const suggested of only === undefined || only === type ? form.suggest(forger) : []) {
       const one = typeof suggested === 'string' ? { fields: suggested } : suggested;
       const text = `${type} ${one.fields}`;
       const key = one.to ? `${text} to ${one.to.join(' ')}` : text;
@@ -287,7 +288,7 @@ export function byzantineAdversary<S, B extends Body>(spec: {
       ...(clientForms && { clientSyntax: syntaxOf(clientForms) }),
       signs: ({ type }) => !allForms[type]!.transient,
       forge,
-      suggest: (world, id) => suggestions(formsOf(id, world), world, id),
+      suggest: (world, id, type) => suggestions(formsOf(id, world), world, id, type),
     },
   };
 }
