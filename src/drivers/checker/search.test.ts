@@ -159,8 +159,10 @@ it.each([
       guides,
     ).outcome;
     const run = openIn(protocols[id]!)(found!.start);
-    // The violation is reported as the reply is sent.
-    const reply = latest(run).world.inFlight.findLast(({ sentAt }) => sentAt === latest(run).world.now)!;
+    // The violation is reported as the reply is sent. The same step may also send messages to servers.
+    const { inFlight, now, setup } = latest(run).world;
+    const clients = setup.cluster.byKind.get('client')!;
+    const reply = inFlight.findLast(({ sentAt, to }) => sentAt === now && clients.includes(to))!;
     act(run, { kind: 'deliver', message: reply.id });
     expect(found!.says).toMatch(/stale read \(X.+\): X=\d was acknowledged/);
     expect(isLinearizable(callsIn(run.branch.moments.map(({ world }) => world)))).toBe(false);
