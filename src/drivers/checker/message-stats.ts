@@ -9,11 +9,15 @@ export class MessageStats {
   private readonly counts = new Map<string, number>();
   private total = 0;
 
-  /** Counts a delivery. Returns how much rarer its type is than the average, since rare paths are the least tested. */
-  record(type: string): number {
-    const count = (this.counts.get(type) ?? 0) + 1;
-    this.counts.set(type, count);
+  /** Counts a delivery. */
+  record(type: string): void {
+    this.counts.set(type, (this.counts.get(type) ?? 0) + 1);
     this.total += 1;
-    return Math.min(MAX_BOOST, this.total / (count * this.counts.size));
+  }
+
+  /** How much rarer a type is than the average. Rare paths are the least tested. */
+  rarityOf(type: string): number {
+    const count = this.counts.get(type);
+    return count === undefined ? MAX_BOOST : Math.min(MAX_BOOST, this.total / (count * this.counts.size));
   }
 }

@@ -110,7 +110,7 @@ export function drawStart(protocol: Protocol, rng: Rng, kept?: Options): Start {
   const sizeOf = ({ client: _, ...servers }: Protocol['searchClusters'][number]): number =>
     Object.values(servers).reduce((sum, count) => sum + count, 0);
   // Some bugs need five nodes. Byzantine protocols start at four, and their steps grow much slower with each node.
-  const draws = protocol.tolerates ? 4 : rng.pick([1, 3])!;
+  const draws = protocol.tolerates ? 4 : rng.pick([1, 1, 2])!;
   const nodeCounts = Array.from({ length: draws }, () => rng.pick(searchClusters)!).reduce((a, b) =>
     sizeOf(a) <= sizeOf(b) ? a : b,
   );

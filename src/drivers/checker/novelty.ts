@@ -9,13 +9,16 @@ import type { Protocol } from '../../engine/protocol.ts';
 import type { Node, World } from '../../engine/world.ts';
 import type { Rng } from './rng.ts';
 import { SnapshotPool } from './snapshot-pool.ts';
-import type { Snapshot } from './trial.ts';
+import type { Snapshot } from './trace.ts';
 
 /** Only the end of a long log is compared. */
 const COMPARED_ENTRIES = 8;
 
 /** The priority of a commit that one node alone knows of, or that only a minority stores. */
 const AT_RISK = 12;
+
+/** The priority of a rule. One that seldom fires counts for more than a rare combination of common ones. */
+const RULE = 4;
 
 interface Outline {
   readonly state: unknown;
@@ -77,13 +80,26 @@ function firstDifference(a: Outline, b: Outline): number {
   return lag;
 }
 
-/** Whether most servers lack an index, and no reconfiguration explains it. */
-const isOnMinority = (index: number, servers: readonly Outline[]): boolean =>
-  2 * servers.filter(({ first, cells }) => first + cells.length > index).length < servers.length &&
-  servers.every((server) => reconfigurationsFrom(server, 0) === 0);
+const textAt = ({ cells, first }: Outline, index: number): string | undefined => cells[index - first]?.text;
+
+/** Whether most servers lack the entry that is committed at an index, and no reconfiguration explains it. */
+function isOnMinority(index: number, servers: readonly Outline[]): boolean {
+  const text = textAt(
+    servers.find(({ commit }) => commit >= index)!,
+    index,
+  );
+  const holders = servers.filter(
+    (one) =>
+      one.first > index ||
+      (text === undefined ? one.first + one.cells.length > index : textAt(one, index) === text),
+  );
+  return (
+    2 * holders.length < servers.length && servers.every((server) => reconfigurationsFrom(server, 0) === 0)
+  );
+}
 
 /** A hash of the names of the fields that a step has changed. It tells the branches of a rule apart. */
-function changedFields(was: unknown, is: unknown): number {
+export function changedFields(was: unknown, is: unknown): number {
   const [before, after] = [was, is] as Readonly<Record<string, unknown>>[];
   let print = 0;
   for (const name in after) if (after[name] !== before![name]) print = fold(print, fingerprintOf(name));
@@ -95,14 +111,18 @@ export class NoveltyArchive<T extends Snapshot> {
   readonly states: SnapshotPool<T>;
   /** By what the last step did: its rules, the node's role, the fields that changed, and whether its message was late. */
   readonly steps: SnapshotPool<T>;
+  /** By the types of message that the last step sent. */
+  readonly sent: SnapshotPool<T>;
   /** The latest outline of each node, by its index. */
   private readonly outlines: Outline[] = [];
+  private minorityCommit: T | undefined;
   private readonly protocol: Protocol;
 
   constructor(protocol: Protocol, rng: Rng) {
     this.protocol = protocol;
     this.states = new SnapshotPool(rng);
     this.steps = new SnapshotPool(rng);
+    this.sent = new SnapshotPool(rng);
   }
 
   /** Files the snapshot under the rules that fired, and under how its node now differs from each correct server. */
@@ -111,6 +131,9 @@ export class NoveltyArchive<T extends Snapshot> {
     const last = fired.at(-1);
     if (!last || last.node in world.byzantine) return;
     const actor = world.setup.cluster.index.get(last.node)!;
+    if (before.nodes[actor]!.sent !== world.nodes[actor]!.sent)
+      for (const { sentAt, body } of world.inFlight)
+        if (sentAt === world.now) this.sent.file(fingerprintOf(body.type), 1, snapshot);
     if (before.nodes[actor]!.state === world.nodes[actor]!.state) return;
     const was = this.outline(before, actor);
     const mine = this.outline(world, actor);
@@ -122,6 +145,7 @@ export class NoveltyArchive<T extends Snapshot> {
     const rules = fired.slice(0, 3).reduce((print, { rule }) => fold(print, fingerprintOf(rule)), 0);
     const fields = changedFields(was.state, mine.state);
     this.steps.file(fold(fold(rules, fields), was.role + (isLate ? 1 : 0)), 1, snapshot);
+    for (const { rule } of fired) this.steps.file(fingerprintOf(rule), RULE, snapshot);
     if (isClient) {
       const isFragile = others.filter(({ commit }) => commit === highest).length === 1;
       this.states.file(
@@ -151,11 +175,22 @@ export class NoveltyArchive<T extends Snapshot> {
       reconfigurationsFrom(mine, 0) > Math.max(...[was, ...others].map((one) => reconfigurationsFrom(one, 0)))
     )
       this.states.file(fold(rules, others.length + 2), AT_RISK, snapshot);
-    if (mine.first + mine.cells.length <= highest && isOnMinority(highest, [mine, ...others]))
+    if (mine.first + mine.cells.length <= highest && isOnMinority(highest, [mine, ...others])) {
       this.states.file(fold(mine.role, -1), AT_RISK, snapshot);
+      // A server that has lost its log in a crash is expected to recover it, but not one that discards an entry.
+      if (snapshot.moment.message && was.first + was.cells.length > highest) this.minorityCommit = snapshot;
+    }
     if (mine.commit <= Math.max(highest, was.commit)) return;
+    if (isOnMinority(mine.commit, [mine, ...others])) this.minorityCommit = snapshot;
     const hasRival = others.some(({ role, epoch }) => role === mine.role && epoch !== mine.epoch);
     this.states.file(fold(conflict + (hasRival ? 2 : 0) + 4 * restarts, mine.role), AT_RISK, snapshot);
+  }
+
+  /** Hands out, once, the latest snapshot from which on only a minority stores a committed entry. */
+  takeMinorityCommit(): T | undefined {
+    const { minorityCommit } = this;
+    this.minorityCommit = undefined;
+    return minorityCommit;
   }
 
   private outline(world: World, index: number): Outline {

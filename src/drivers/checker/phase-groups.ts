@@ -1,6 +1,6 @@
 /** Chooses the group of nodes that take part in a phase of a random run. */
 import type { Protocol } from '../../engine/protocol.ts';
-import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import type { Rng } from './rng.ts';
 
 /** The nodes of the most numerous kind other than clients: those that form quorums. */
@@ -10,6 +10,9 @@ export function replicasOf({ setup }: World): readonly NodeId[] {
     if (kind !== 'client' && ids.length > most.length) most = ids;
   return most;
 }
+
+export const hasLog = ({ viewModel }: Protocol, { nodes }: World): boolean =>
+  nodes.some((node) => viewModel.log(node));
 
 /** Usually a bare majority of the replicas, with as few of `avoided` as possible. Byzantine nodes belong to every group. */
 export function drawGroup(world: World, rng: Rng, avoided: readonly NodeId[] = []): readonly NodeId[] {
@@ -28,19 +31,45 @@ export function drawGroup(world: World, rng: Rng, avoided: readonly NodeId[] = [
   ];
 }
 
-/** A bare majority, and all other nodes, without one replica. */
-export function groupWithout(excluded: NodeId | undefined, world: World, rng: Rng): readonly NodeId[] {
+/** A bare majority, and all other nodes. It leaves out as many of `avoided` as it can, starting with the first, but never `kept`. */
+export function groupWithout(
+  avoided: readonly (NodeId | undefined)[],
+  world: World,
+  rng: Rng,
+  kept?: NodeId,
+): readonly NodeId[] {
   const replicas = replicasOf(world);
   const correct = replicas.filter((id) => !(id in world.byzantine));
   const size = Math.max((replicas.length >> 1) + 1, 2 * (replicas.length - correct.length) + 1);
-  const outside = [
-    ...correct.filter((id) => id === excluded),
-    ...rng.sample(
-      correct.filter((id) => id !== excluded),
-      Infinity,
-    ),
-  ].slice(0, replicas.length - size);
+  const outside = [...new Set([...avoided, ...rng.sample(correct, Infinity)])]
+    .filter((id) => id !== kept && correct.includes(id!))
+    .slice(0, replicas.length - size);
   return world.setup.cluster.ids.filter((id) => !outside.includes(id));
+}
+
+/** The correct server that has committed most, and how far. */
+export function highestCommit(
+  { viewModel }: Protocol,
+  world: World,
+): { readonly node: NodeId; readonly index: number } {
+  const commits = world.nodes.map((node) =>
+    node.id in world.byzantine ? 0 : (viewModel.log(node)?.commit ?? 0),
+  );
+  const index = Math.max(...commits);
+  return { node: world.nodes[commits.indexOf(index)]!.id, index };
+}
+
+/** The other servers that store the last entry that this one has committed. */
+export function holdersOf({ viewModel }: Protocol, world: World, id: NodeId): readonly NodeId[] {
+  const { commit = 0 } = viewModel.log(nodeOf(world, id)) ?? {};
+  const textOf = (node: Node): string | undefined => {
+    const log = viewModel.log(node);
+    return log && log.first <= commit && commit <= log.last ? log.cell(commit)?.text : undefined;
+  };
+  const text = textOf(nodeOf(world, id));
+  return text === undefined
+    ? []
+    : world.nodes.filter((node) => node.id !== id && textOf(node) === text).map((node) => node.id);
 }
 
 /** The highest epoch of a node that considers itself leader. */

@@ -20,12 +20,14 @@ export interface PhaseRates {
   /** Per message, and higher for rare types: the receiver crashes and restarts right after it, or a copy stays in flight. */
   readonly stumble: number;
   readonly duplicate: number;
-  /** Per message. */
+  /** Per message, and higher for rare types. */
   readonly delay: number;
   /** A Byzantine node constructs a message. */
   readonly forge: number;
-  /** Byzantine nodes change their messages of one type. */
+  /** Higher for rare types: Byzantine nodes change their messages of one type. */
   readonly mutate: number;
+  /** They do so by constructing another message in its place, and not by changing a field. */
+  readonly substitutes: boolean;
   /** A seed that keeps their changes consistent throughout the run. */
   readonly story: number;
 }
@@ -45,6 +47,7 @@ export const drawRates = (rng: Rng): PhaseRates => ({
   delay: rng.pick([0, 0, 0, 0.15])!,
   forge: rng.pick([0, 0.2, 0.6])!,
   mutate: rng.pick([0, 0.3, 0.6, 1])!,
+  substitutes: rng.chance(0.5),
   story: rng.below(2 ** 31),
 });
 

@@ -8,7 +8,7 @@ import type { Rng } from './rng.ts';
 import type { Trial } from './trial.ts';
 
 /** No new phase starts after this many steps of a run. */
-const STEPS_PER_RUN = 120;
+const STEPS_PER_RUN = 80;
 
 /** The share of runs in which Byzantine nodes run as two copies. */
 const TWINS = 0.1;

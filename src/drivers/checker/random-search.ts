@@ -5,7 +5,7 @@ import type { Guide, Protocol } from '../../engine/protocol.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 import { faultRatesOf, randomWalkFrom } from '../random-walk.ts';
-import { corruptionsOf } from './byzantine.ts';
+import { corrupt } from './byzantine.ts';
 import { CoverageRecorder } from './coverage.ts';
 import { MessageStats } from './message-stats.ts';
 import type { Start } from './models.ts';
@@ -13,8 +13,10 @@ import { NoveltyArchive } from './novelty.ts';
 import { drawGroup, replicasOf } from './phase-groups.ts';
 import { PhasedRun } from './phased-run.ts';
 import { Rng } from './rng.ts';
-import { drawOpening, drawStateTactic, drawStepTactic } from './tactics.ts';
-import { type Snapshot, Trial } from './trial.ts';
+import { drawMessageTactic, drawOpening, drawStateTactic, drawStepTactic } from './tactic-weights.ts';
+import { overrule, type Tactic } from './tactics.ts';
+import type { Snapshot } from './trace.ts';
+import { Trial } from './trial.ts';
 
 /** A starting point, and the moment that opening it leads to. */
 export interface Origin {
@@ -38,14 +40,20 @@ interface Resumable extends Snapshot {
 const WALK_LENGTHS = [40, 100, 200, 400];
 
 /** The share of runs that resume from a snapshot, and the share of the others that are per-message walks. */
-const RESUMED = 0.8;
+const RESUMED = 0.72;
 const WALKS = 0.15;
 
 /** The share of runs with Byzantine nodes, where the protocol tolerates any. A resumed run also keeps those that it has. */
 const BYZANTINE = { fresh: 0.5, resumed: 0.3 };
 
-/** The share of resumed runs that start from a rare step, and not from a rare state, and the share of those that prefer an early step. */
-const RARE_STEPS = 0.4;
+/** The pools that runs resume from, each listed as often as it is to be drawn, and the tactics that suit them. */
+const POOLS = ['states', 'states', 'states', 'states', 'steps', 'steps', 'steps', 'sent'] as const;
+const TACTICS = { states: drawStateTactic, steps: drawStepTactic, sent: drawMessageTactic };
+
+/** The largest share of runs that follow up a committed entry that only a minority stores. In some protocols that is common and harmless. */
+const OVERRULING = 0.15;
+
+/** The share of runs from a rare step that prefer an early one. */
 const EARLY = 0.3;
 
 /** Longer runs are not resumed: their steps are slow and their counterexamples hard to shorten. */
@@ -100,20 +108,14 @@ export class RandomSearch {
     if (this.runs % RUNS_PER_ARCHIVE === 0) this.forget();
     // Phases assume an asynchronous network in which every fault is allowed.
     const hasPhases = !guide && !protocol.inRounds && !protocol.faults;
-    const isRareStep = hasPhases && rng.chance(RARE_STEPS);
-    const resumed =
-      hasPhases && rng.chance(RESUMED)
-        ? this.archive[isRareStep ? 'steps' : 'states'].pick(
-            isRareStep && rng.chance(EARLY) ? 'early' : 'rare',
-          )
-        : undefined;
-    const origin = resumed?.origin ?? nextOrigin(rng);
-    const first = resumed ?? { moment: origin.from, trace: undefined };
+    const resumed = hasPhases ? this.resumption() : undefined;
+    const origin = resumed?.snapshot.origin ?? nextOrigin(rng);
+    const first = resumed?.snapshot ?? { moment: origin.from, trace: undefined };
     const trial = new Trial(protocol, first, this.isSought, this.coverage, this.stats);
     if (resumed) {
-      this.corrupt(trial, BYZANTINE.resumed);
-      const run = this.inPhases({ origin, trial }, resumed.group, resumed.since);
-      (isRareStep ? drawStepTactic : drawStateTactic)(rng)(run, resumed.moment);
+      const { snapshot, tactic } = resumed;
+      if (rng.chance(BYZANTINE.resumed)) corrupt(trial, rng);
+      tactic(this.inPhases({ origin, trial }, snapshot.group, snapshot.since), snapshot.moment);
     } else {
       this.size = replicasOf(trial.world).length;
       this.coverage.recordStart(trial.world);
@@ -121,10 +123,10 @@ export class RandomSearch {
       for (const { id } of trial.world.nodes.filter(isPaused)) trial.take({ kind: 'resume', node: id });
       for (const action of this.switches)
         if (!('rule' in action && trial.world.off.includes(action.rule))) trial.take(action);
-      if (hasPhases) this.corrupt(trial, BYZANTINE.fresh);
+      if (hasPhases && rng.chance(BYZANTINE.fresh)) corrupt(trial, rng);
       if (!hasPhases || rng.chance(WALKS)) this.walk(trial, guide);
       else
-        drawOpening(rng)(
+        drawOpening(rng, this.size)(
           this.inPhases({ origin, trial }, drawGroup(trial.world, rng), trial.world.now),
           trial.moment,
         );
@@ -133,9 +135,15 @@ export class RandomSearch {
     return { origin, trial };
   }
 
-  private corrupt(trial: Trial, probability: number): void {
-    if (!this.rng.chance(probability)) return;
-    for (const action of this.rng.pick(corruptionsOf(this.protocol, trial.world)) ?? []) trial.take(action);
+  /** The snapshot that the next run resumes from, and how it goes on; undefined for a fresh run. */
+  private resumption(): { readonly snapshot: Resumable; readonly tactic: Tactic } | undefined {
+    const { archive, rng } = this;
+    const doubtful = rng.chance(OVERRULING) ? archive.takeMinorityCommit() : undefined;
+    if (doubtful) return { snapshot: doubtful, tactic: overrule };
+    if (!rng.chance(RESUMED)) return undefined;
+    const pool = rng.pick(POOLS)!;
+    const snapshot = archive[pool].pick(pool === 'steps' && rng.chance(EARLY) ? 'early' : 'rare');
+    return snapshot && { snapshot, tactic: TACTICS[pool](rng) };
   }
 
   private walk(trial: Trial, guide: Guide | undefined): void {

@@ -1,6 +1,6 @@
 /** Holds a few snapshots for each kind of situation, and hands out those of the rare ones most often. */
 import type { Rng } from './rng.ts';
-import type { Snapshot } from './trial.ts';
+import type { Snapshot } from './trace.ts';
 
 /** A situation is chosen as the best of this many random candidates. */
 const TOURNAMENT = 16;

@@ -6,22 +6,14 @@ import type { Protocol } from '../../engine/protocol.ts';
 import { indexOf, type Message, messageId, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 import { after } from '../run.ts';
+import { repeatSteps } from '../shrink.ts';
 import type { CoverageRecorder } from './coverage.ts';
 import type { MessageStats } from './message-stats.ts';
+import { type Snapshot, stepsOf, type Trace } from './trace.ts';
 
-/** The actions taken so far, newest first. */
-interface Trace {
-  readonly action: Action;
-  readonly previous: Trace | undefined;
-  /** How many of the actions are restarts. */
-  readonly restarts: number;
-}
-
-/** A point of a run, and how it was reached. */
-export interface Snapshot {
-  readonly moment: Moment;
-  readonly trace: Trace | undefined;
-}
+/** Whether two messages say the same on the same link. */
+const isCopyOf = (a: Message, b: Message): boolean =>
+  a.from === b.from && a.to === b.to && sameContent(a.body, b.body);
 
 /** The id that the next message on a link will get. */
 export function nextMessageId({ setup: { cluster }, nodes }: World, from: NodeId, to: NodeId): number {
@@ -81,9 +73,18 @@ export class Trial implements Snapshot {
   advanceTo(next: Moment): void {
     const { world, broken } = this.moment;
     this.coverage.recordStep(world, next.action!, next.world, next.fired);
-    this.moment = next;
     const restarts = (this.trace?.restarts ?? 0) + (next.action!.kind === 'restart' ? 1 : 0);
-    this.trace = { action: next.action!, previous: this.trace, restarts };
+    const actor = next.fired.at(-1)?.node;
+    this.trace = {
+      action: next.action!,
+      message: next.message,
+      start: this.trace?.start ?? this.moment,
+      time: next.world.now,
+      actor: actor === undefined ? undefined : nodeOf(next.world, actor),
+      previous: this.trace,
+      restarts,
+    };
+    this.moment = next;
     if (next.broken.length === broken.length) return;
     this.violated ??= next.broken
       .slice(broken.length)
@@ -108,13 +109,17 @@ export class Trial implements Snapshot {
     this.trace = trace;
   }
 
-  /** Whether the receiver would act on a message now, beyond storing it. The message need not be in flight. */
-  hasEffect(message: Message): boolean {
+  /** Whether the receiver would act on a message now, or with `countsStoring` at least keep it. It need not be in flight. */
+  hasEffect(message: Message, countsStoring = false): boolean {
     const { protocol, world } = this;
     try {
       const action: Action = { kind: 'deliver', message: message.id };
       const { world: next } = perform(protocol, { ...world, inFlight: [message] }, action);
-      return !sameContent(nodeOf(next, message.to).state, nodeOf(world, message.to).state);
+      const [was, is] = [nodeOf(world, message.to), nodeOf(next, message.to)];
+      return (
+        !sameContent(is.state, was.state) ||
+        (countsStoring && (is.heard?.length ?? 0) > (was.heard?.length ?? 0))
+      );
     } catch {
       // Delivering it for real reports the error.
       return true;
@@ -127,9 +132,29 @@ export class Trial implements Snapshot {
     return undefined;
   }
 
+  /**
+   * A copy of the message that is still in flight. If there is none, it rewrites the run so that the network duplicated
+   * the message before delivering it. Duplicating every message in case it is wanted later would slow down all runs.
+   */
+  copyOf(message: Message): Message | undefined {
+    const copy = this.world.inFlight.find((one) => isCopyOf(one, message));
+    if (copy ?? this.isOver) return copy;
+    const steps = stepsOf(this.trace);
+    const at = steps.findIndex((one) => one.action.kind === 'deliver' && isCopyOf(one.message!, message));
+    if (at < 0) return undefined;
+    const original = steps[at]!.message!;
+    const longer = steps.toSpliced(at, 0, {
+      action: { kind: 'duplicate', message: original.id },
+      message: original,
+    });
+    const { start } = this.trace!;
+    this.rewind({ moment: start, trace: undefined });
+    for (const { moment } of repeatSteps(this.protocol, start, longer))
+      if (!this.isOver) this.advanceTo(moment);
+    return this.world.inFlight.find((one) => isCopyOf(one, message));
+  }
+
   actions(): readonly Action[] {
-    const actions: Action[] = [];
-    for (let at = this.trace; at; at = at.previous) actions.push(at.action);
-    return actions.reverse();
+    return stepsOf(this.trace).map(({ action }) => action);
   }
 }

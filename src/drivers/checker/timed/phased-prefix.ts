@@ -1,40 +1,137 @@
 /** The faults before a progress check, played in phases and broken off in the middle of an exchange. */
+import type { Action } from '../../../engine/action.ts';
+import { fingerprintOf } from '../../../engine/fingerprint.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
+import { type Node, nodeOf, type World } from '../../../engine/world.ts';
 import type { Moment } from '../../../timeline/timeline.ts';
-import { type TakenStep, stepOf } from '../../shrink.ts';
+import { repeatSteps, type TakenStep } from '../../shrink.ts';
 import { CoverageRecorder } from '../coverage.ts';
 import { MessageStats } from '../message-stats.ts';
+import { changedFields } from '../novelty.ts';
 import { drawGroup } from '../phase-groups.ts';
 import { PhasedRun } from '../phased-run.ts';
+import type { Origin } from '../random-search.ts';
 import type { Rng } from '../rng.ts';
-import { disturb } from '../tactics.ts';
+import { SnapshotPool } from '../snapshot-pool.ts';
+import { drawDisturbance } from '../tactic-weights.ts';
+import { type Snapshot, stepsOf } from '../trace.ts';
 import { Trial } from '../trial.ts';
+import { serversOf } from './time-scale.ts';
 
-/** How often everything in flight is lost at the end, so that only timers and retransmissions can restore progress. */
+/** The share of prefixes that need no new run, and the share of new runs that go on from a saved step. */
+const REUSED = 0.6;
+const EXTENDED = 0.5;
+
+/** How often the node that acted last and some others restart, and how often everything in flight is lost, so that only timers can restore progress. */
+const RESTARTING = 0.2;
 const LOSING = 0.75;
 
-export function phasedPrefix(protocol: Protocol, from: Moment, rng: Rng): readonly TakenStep[] {
-  const start = { moment: from, trace: undefined };
-  const trial = new Trial(protocol, start, () => true, new CoverageRecorder(protocol), new MessageStats());
-  const all: TakenStep[] = [];
-  trial.onStep = () => {
-    const { moment } = trial;
-    // A trial may take back steps.
-    all.length = moment.index - from.index - 1;
-    all.push({ action: moment.action!, message: moment.message, moment });
-  };
-  disturb(new PhasedRun(trial, drawGroup(from.world, rng), from.world.now, rng), from);
-  // Every rule is equally likely to be the last, however seldom it fires.
-  const last = rng.pickBy(all, ({ moment }) => moment.fired.at(-1)?.rule);
-  const steps = all.slice(0, last ? all.indexOf(last) + 1 : 0);
-  if (!last || !rng.chance(LOSING)) return steps;
-  const latest = (): Moment => steps.at(-1)!.moment;
-  // The rest of the last multicast may still arrive, so that a whole round of replies is lost.
-  if (rng.chance(0.6))
-    for (const { id: message, body, sentAt, lost } of last.moment.world.inFlight)
-      if (body.type === last.message?.body.type && sentAt === last.message.sentAt && lost === '')
-        steps.push(stepOf(protocol, latest(), { kind: 'deliver', message }));
-  for (const { id: message } of latest().world.inFlight)
-    steps.push(stepOf(protocol, latest(), { kind: 'drop', message }));
-  return steps;
+export interface Prefix {
+  readonly origin: Origin;
+  /** The moment after the last step. */
+  readonly end: Moment;
+  /** Replays the steps, which only a run that stalls needs. */
+  steps(): readonly TakenStep[];
+}
+
+interface Saved extends Snapshot {
+  readonly origin: Origin;
+}
+
+/** How many changes of membership a node's log holds. */
+function reconfigurationsOf({ viewModel }: Protocol, node: Node): number {
+  const log = viewModel.log(node);
+  let count = 0;
+  for (let index = log?.first ?? 1; log && index <= log.last; index++)
+    if (log.cell(index)?.kind === 'members') count++;
+  return count;
+}
+
+/**
+ * Tells steps apart by their rules, by whether they change the node, and by the timers that they leave running. A second
+ * change of membership differs from the first, because it starts from another cluster.
+ */
+function kindOfStep(protocol: Protocol, before: World, { world, fired }: Moment): number | undefined {
+  const last = fired.at(-1);
+  if (!last) return undefined;
+  const [was, is] = [nodeOf(before, last.node), nodeOf(world, last.node)];
+  const changes = protocol.adminCommands ? reconfigurationsOf(protocol, is) : 0;
+  return fingerprintOf([
+    last.rule,
+    changedFields(was.state, is.state) === 0 ? '' : fired[0]!.rule,
+    Object.keys(is.timers).sort(),
+    changes > 0 && changes > reconfigurationsOf(protocol, was) ? Math.min(changes, 3) : 0,
+  ]);
+}
+
+export class PhasedPrefixes {
+  private readonly pool: SnapshotPool<Saved>;
+  private readonly stats = new MessageStats();
+  private readonly protocol: Protocol;
+  private readonly rng: Rng;
+
+  constructor(protocol: Protocol, rng: Rng) {
+    this.protocol = protocol;
+    this.rng = rng;
+    this.pool = new SnapshotPool(rng);
+  }
+
+  /** A run that ends with a kind of step that has seldom been checked. A new run begins with the `opening` actions. */
+  next(nextOrigin: () => Origin, opening: (from: Moment) => readonly Action[]): Prefix {
+    const { pool, rng } = this;
+    const fresh = (): Saved => {
+      const origin = nextOrigin();
+      const trial = this.trialFrom({ moment: origin.from, trace: undefined });
+      for (const action of opening(origin.from)) trial.take(action);
+      return { origin, moment: trial.moment, trace: trial.trace };
+    };
+    if (!rng.chance(REUSED)) this.explore((rng.chance(EXTENDED) ? pool.pick('rare') : undefined) ?? fresh());
+    const last = pool.pick('rare') ?? fresh();
+    const trial = this.trialFrom(last);
+    this.breakOff(trial);
+    const { origin } = last;
+    return {
+      origin,
+      end: trial.moment,
+      steps: () => repeatSteps(this.protocol, origin.from, stepsOf(trial.trace)),
+    };
+  }
+
+  private trialFrom(snapshot: Snapshot): Trial {
+    return new Trial(this.protocol, snapshot, () => true, new CoverageRecorder(this.protocol), this.stats);
+  }
+
+  /** Plays faults from a snapshot on, and saves each kind of step. */
+  private explore(saved: Saved): void {
+    const { rng } = this;
+    const trial = this.trialFrom(saved);
+    trial.onStep = (before) => {
+      const { moment, trace } = trial;
+      const kind = kindOfStep(this.protocol, before, moment);
+      if (kind !== undefined) this.pool.file(kind, 1, { origin: saved.origin, moment, trace });
+    };
+    drawDisturbance(rng)(
+      new PhasedRun(trial, drawGroup(trial.world, rng), trial.world.now, rng),
+      trial.moment,
+    );
+  }
+
+  private breakOff(trial: Trial): void {
+    const { rng, protocol } = this;
+    const { message: last, fired } = trial.moment;
+    const node = fired.at(-1)?.node;
+    // The rest of the last multicast may still arrive, so that a whole round of replies is lost.
+    if (rng.chance(0.5))
+      for (const { id: message, body, sentAt, lost } of trial.world.inFlight)
+        if (body.type === last?.body.type && sentAt === last.sentAt && lost === '')
+          trial.take({ kind: 'deliver', message });
+    if (rng.chance(RESTARTING))
+      for (const id of serversOf(trial.world).filter((one) => one === node || rng.chance(0.5))) {
+        if (!nodeOf(trial.world, id).up || protocol.mayCrash?.(trial.world) === false) continue;
+        trial.take({ kind: 'crash', node: id });
+        trial.take({ kind: 'restart', node: id });
+      }
+    if (rng.chance(LOSING))
+      for (const { id: message } of trial.world.inFlight) trial.take({ kind: 'drop', message });
+  }
 }

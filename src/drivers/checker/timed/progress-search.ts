@@ -13,7 +13,7 @@ import type { Rng } from '../rng.ts';
 import { PROGRESS, type Search } from '../search-types.ts';
 import { hasConnectedQuorum } from './connected-quorum.ts';
 import { explainStall } from './explain-stall.ts';
-import { phasedPrefix } from './phased-prefix.ts';
+import { PhasedPrefixes, type Prefix } from './phased-prefix.ts';
 import {
   drawLastingFault,
   drawTolerablePartition,
@@ -35,11 +35,20 @@ import {
 
 const PREFIX_LENGTHS = [0, 10, 20, 40, 80, 160];
 
-/** The share of runs without a lasting fault whose faults are played in phases, and not message by message. */
-const IN_PHASES = 0.6;
+/** The share of runs without a lasting fault whose faults are played in phases, and not message by message. Only the latter have Byzantine nodes. */
+const IN_PHASES = { crash: 0.8, byzantine: 0.5 };
 
 /** In some protocols every event takes longer than the one before. */
 const RUN_SECONDS = 1.5;
+
+/** The share of runs without a lasting fault that also wait for the leader to settle, which takes most of a run's time. */
+const SETTLING = 0.25;
+
+/** Runs without a lasting fault get this many times the steps of those with each kind of one. */
+const PLAIN_WEIGHT = 2;
+
+/** An estimate for the punctual part of a run that makes progress, whose steps are not counted. */
+const STEPS_OF_PASSING_RUN = 100;
 
 const CONTROL_RUNS = 5;
 
@@ -60,6 +69,9 @@ interface Outcome {
 export const canCheckProgress = ({ inRounds, waiting }: Protocol): boolean =>
   !inRounds && waiting !== undefined;
 
+const resumptionsIn = ({ world }: Moment): readonly Action[] =>
+  world.nodes.filter(isPaused).map(({ id }) => ({ kind: 'resume', node: id }));
+
 export class ProgressSearch implements TimedSearch {
   readonly faults = new Set<string>();
   steps = 0;
@@ -68,6 +80,9 @@ export class ProgressSearch implements TimedSearch {
   private readonly protocol: Protocol;
   private readonly search: Pick<Search, 'off' | 'offAt' | 'partialPartition'>;
   private readonly rng: Rng;
+  /** The weighted steps that runs with each lasting fault have taken. */
+  private readonly spent = new Map<LastingKind | undefined, number>();
+  private readonly phased: PhasedPrefixes;
   private readonly allow: Allowance;
 
   constructor(
@@ -79,18 +94,33 @@ export class ProgressSearch implements TimedSearch {
     this.protocol = protocol;
     this.search = search;
     this.rng = rng;
+    this.phased = new PhasedPrefixes(protocol, rng);
     this.allow = allow;
   }
 
-  run(origin: Origin): ReturnType<TimedSearch['run']> {
+  run(nextOrigin: () => Origin): ReturnType<TimedSearch['run']> {
+    const { spent, steps } = this;
+    // Under some lasting faults most runs stall whatever the rules, and they would use up the time of the others.
+    const kind = this.lastingKinds().reduce((a, b) => ((spent.get(b) ?? 0) < (spent.get(a) ?? 0) ? b : a));
+    const result = this.runWith(nextOrigin, kind);
+    spent.set(
+      kind,
+      (spent.get(kind) ?? 0) + (STEPS_OF_PASSING_RUN + this.steps - steps) / (kind ? 1 : PLAIN_WEIGHT),
+    );
+    return result;
+  }
+
+  private runWith(nextOrigin: () => Origin, kind: LastingKind | undefined): ReturnType<TimedSearch['run']> {
     const { protocol, rng } = this;
-    const kind = rng.pick(this.lastingKinds());
-    const steps = this.prefix(origin.from, switchesOff(this.search.off, this.search.offAt), kind);
-    const { world } = steps.at(-1)?.moment ?? origin.from;
+    const prefix = this.prefix(nextOrigin, kind);
+    const {
+      origin,
+      end: { world },
+    } = prefix;
     const lasting = this.search.partialPartition
       ? drawTolerablePartition(protocol, world, rng)
       : kind && drawLastingFault(kind, protocol, world, rng);
-    const ending = { lasting, asks: rng.chance(0.6) };
+    const ending = { lasting, asks: rng.chance(0.6) || protocol.waiting!(world).length === 0 };
     if (ending.lasting) this.faults.add(`a lasting ${ending.lasting.kind}`);
     const stalls = (some: readonly TakenStep[], end: Ending): boolean =>
       this.play(origin.from, some, end, BOUNDS.quick)?.stall !== undefined;
@@ -100,7 +130,9 @@ export class ProgressSearch implements TimedSearch {
       reportsAll || this.isBlamed(origin, some, end);
     const fails = (some: readonly TakenStep[], end: Ending): boolean =>
       stalls(some, end) && counts(some, end);
-    if (!stalls(steps, ending)) return undefined;
+    const settles = lasting !== undefined || rng.chance(SETTLING);
+    if (!this.play(prefix.end, [], ending, BOUNDS.quick, settles)?.stall) return undefined;
+    const steps = prefix.steps();
     if (!counts(steps, ending)) {
       if (!ending.lasting) this.unreported++;
       return undefined;
@@ -124,26 +156,34 @@ export class ProgressSearch implements TimedSearch {
   /** With a rule off, a lasting fault is fair, because the same run with the rule on is the judge. */
   private lastingKinds(): readonly (LastingKind | undefined)[] {
     if (this.search.partialPartition) return ['partial partition'];
-    return this.search.off.length > 0 && !this.protocol.faults
-      ? [undefined, undefined, ...LASTING_FAULTS]
-      : [undefined];
+    return this.search.off.length > 0 && !this.protocol.faults ? [undefined, ...LASTING_FAULTS] : [undefined];
   }
 
-  private prefix(
+  private prefix(nextOrigin: () => Origin, lasting: LastingKind | undefined): Prefix {
+    const { protocol, rng, search } = this;
+    const opening = (from: Moment): readonly Action[] => [
+      ...resumptionsIn(from),
+      ...switchesOff(search.off, search.offAt),
+    ];
+    if (lasting || protocol.faults || !rng.chance(IN_PHASES[protocol.tolerates ? 'byzantine' : 'crash'])) {
+      const origin = nextOrigin();
+      const steps = this.walk(origin.from, opening(origin.from), lasting);
+      return { origin, end: steps.at(-1)?.moment ?? origin.from, steps: () => steps };
+    }
+    const prefix = this.phased.next(nextOrigin, opening);
+    this.steps += prefix.end.index - prefix.origin.from.index;
+    return prefix;
+  }
+
+  private walk(
     from: Moment,
-    switches: readonly Action[],
+    opening: readonly Action[],
     lasting: LastingKind | undefined,
   ): readonly TakenStep[] {
     const { protocol, rng, search } = this;
     const steps: TakenStep[] = [];
     const last = (): Moment => steps.at(-1)?.moment ?? from;
-    const resumes = from.world.nodes.filter(isPaused).map(({ id }): Action => ({ kind: 'resume', node: id }));
-    for (const action of [...resumes, ...switches]) steps.push(stepOf(protocol, last(), action));
-    if (!lasting && !protocol.faults && rng.chance(IN_PHASES)) {
-      steps.push(...phasedPrefix(protocol, last(), rng));
-      this.steps += steps.length;
-      return steps;
-    }
+    for (const action of opening) steps.push(stepOf(protocol, last(), action));
     const seed = rng.below(2 ** 31);
     // A protocol with known flaws is also known to stall under a Byzantine node.
     const mayTurn = lasting !== 'crashed node' && (!protocol.unsafe || search.off.length > 0);
@@ -166,6 +206,7 @@ export class ProgressSearch implements TimedSearch {
     steps: readonly TakenStep[],
     { lasting, asks }: Ending,
     bound: number,
+    settles = true,
   ): Outcome | undefined {
     const { protocol } = this;
     const moments = [from, ...steps.map(({ moment }) => moment)];
@@ -179,7 +220,7 @@ export class ProgressSearch implements TimedSearch {
       const needsQuorum = this.search.partialPartition === true && lasting !== undefined;
       const isOwedResult = (id: NodeId): boolean =>
         !needsQuorum || !serversOf(start.world).includes(id) || hasConnectedQuorum(protocol, start.world, id);
-      const stall = stallAfter(protocol, start, bound, this.allow(RUN_SECONDS), isOwedResult);
+      const stall = stallAfter(protocol, start, bound, this.allow(RUN_SECONDS), isOwedResult, settles);
       this.steps += stall?.moments.length ?? 0;
       const end = stall?.moments.at(-1)!.world;
       // The membership may have changed since the fault was drawn.
@@ -197,7 +238,7 @@ export class ProgressSearch implements TimedSearch {
     const { lasting } = ending;
     if (!lasting || this.search.off.length === 0) return true;
     return Array.from({ length: CONTROL_RUNS }).every(
-      () => !this.play(from, this.prefix(from, [], lasting.kind), ending, BOUNDS.quick)?.stall,
+      () => !this.play(from, this.walk(from, resumptionsIn(from), lasting.kind), ending, BOUNDS.quick)?.stall,
     );
   }
 
@@ -206,18 +247,31 @@ export class ProgressSearch implements TimedSearch {
     const { protocol, search } = this;
     if (search.off.length === 0) return true;
     if (this.stallsWithRulesOn(from, steps, ending)) return false;
-    if (!ending.lasting) return true;
+    // With the rules on, the message that was lost may not have been sent yet. Losing its precursors is then the same fault.
+    if (!ending.lasting) {
+      const hasLoss = !protocol.faults && steps.some(({ action }) => action.kind === 'drop');
+      return !(hasLoss && this.stallsWithRulesOn(from, steps, ending, true));
+    }
     const cured = [...steps];
     for (const rule of search.off)
       cured.push(stepOf(protocol, cured.at(-1)?.moment ?? from, { kind: 'switch', rule, on: true }));
     return !this.play(from, cured, ending, BOUNDS.quick)?.stall;
   }
 
-  private stallsWithRulesOn(from: Moment, steps: readonly TakenStep[], ending: Ending): boolean {
+  private stallsWithRulesOn(
+    from: Moment,
+    steps: readonly TakenStep[],
+    ending: Ending,
+    losesRest = false,
+  ): boolean {
+    const { protocol } = this;
     const others = steps.filter(({ action }) => action.kind !== 'switch');
-    return (
-      this.play(from, repeatSteps(this.protocol, from, others), ending, BOUNDS.quick)?.stall !== undefined
-    );
+    const repeated = [...repeatSteps(protocol, from, others)];
+    const last = (): Moment => repeated.at(-1)?.moment ?? from;
+    if (losesRest)
+      for (const { id: message } of last().world.inFlight)
+        repeated.push(stepOf(protocol, last(), { kind: 'drop', message }));
+    return this.play(from, repeated, ending, BOUNDS.quick)?.stall !== undefined;
   }
 
   private find(origin: Origin, steps: readonly TakenStep[], ending: Ending): TimedFind | undefined {

@@ -125,7 +125,8 @@ export class PunctualSearch implements TimedSearch {
     this.allow = allow;
   }
 
-  run(origin: Origin): ReturnType<TimedSearch['run']> {
+  run(nextOrigin: () => Origin): ReturnType<TimedSearch['run']> {
+    const origin = nextOrigin();
     const { protocol, rng, search } = this;
     const run = new PlannedRun(protocol, origin.from, this.isSought);
     const unit = timeScale(protocol, run.world);

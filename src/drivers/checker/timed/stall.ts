@@ -34,8 +34,8 @@ const longestTimer = ({ nodes }: World): number =>
   );
 
 /**
- * Undefined if every request completes and one leader, or none, then lasts. It is also undefined if `mayGoOn` ends
- * the run before the quick bound.
+ * Undefined if every request completes and one leader, or none, then lasts. Without `settles`, the requests suffice.
+ * It is also undefined if `mayGoOn` ends the run before the quick bound.
  */
 export function stallAfter(
   protocol: Protocol,
@@ -43,6 +43,7 @@ export function stallAfter(
   bound: number,
   mayGoOn: () => boolean,
   isOwedResult: (id: NodeId) => boolean,
+  settles: boolean,
 ): Stall | undefined {
   const unit = timeScale(protocol, start.world);
   const timeOf = (units: number): number =>
@@ -54,7 +55,8 @@ export function stallAfter(
   let [leaders, since] = [0, start.world.now];
   for (let moment = start; ;) {
     const next = due(moment.world);
-    if (waiting.length === 0 && (next?.at ?? Infinity) - since >= SETTLED * unit) return undefined;
+    if (waiting.length === 0 && (!settles || (next?.at ?? Infinity) - since >= SETTLED * unit))
+      return undefined;
     const isLate = moments.length % 16 === 0 && !mayGoOn();
     if (isLate && moment.world.now < timeOf(BOUNDS.quick)) return undefined;
     if (!next || isLate || next.at > deadline || moments.length > bound * EVENTS_PER_UNIT)

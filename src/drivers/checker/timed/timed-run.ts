@@ -32,8 +32,8 @@ export interface TimedSearch {
   readonly faults: ReadonlySet<string>;
   /** Events so far. */
   readonly steps: number;
-  /** Plays one run. If it fails, the result confirms and shortens it. */
-  run(origin: Origin): (() => TimedFind | undefined) | undefined;
+  /** Plays one run, and calls `nextOrigin` if it starts afresh. If it fails, the result confirms and shortens it. */
+  run(nextOrigin: () => Origin): (() => TimedFind | undefined) | undefined;
 }
 
 export const switchesOff = (off: readonly string[], node: NodeId | undefined): readonly Action[] =>

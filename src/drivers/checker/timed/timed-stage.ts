@@ -17,7 +17,9 @@ import type { Allowance, TimedFind, TimedSearch } from './timed-run.ts';
 /** The seed decides latencies and timeouts, which only these searches respect. */
 const SEEDS = 16;
 const MAX_CACHED_ORIGINS = 2_000;
-const OWN_START_SHARE = 0.3;
+
+/** The given start gets the first runs, so that a common stall is shown there, and a share of the rest. */
+const OWN_START = { first: 20, share: 0.3 };
 
 export const seeksSafety = ({ seek }: Pick<Search, 'seek'>): boolean =>
   seek.length === 0 || seek.some((id) => id !== PROGRESS);
@@ -96,11 +98,9 @@ export class TimedStage {
 
   /** Plays one run. If it fails, the result shortens it and sets `found`. */
   run(): (() => void) | undefined {
-    const origin = this.nextOrigin();
-    const { setup } = origin.from.world;
-    this.clusters.add(clusterOf(setup));
-    this.options = mergeOptionValues(this.options, optionValuesOf(setup.options));
-    const shorten = this.searches[this.runs++ % this.searches.length]!.run(origin);
+    const shorten = this.searches[this.runs++ % this.searches.length]!.run(() =>
+      this.recorded(this.nextOrigin()),
+    );
     return (
       shorten &&
       (() => {
@@ -110,9 +110,16 @@ export class TimedStage {
     );
   }
 
+  private recorded(origin: Origin): Origin {
+    const { setup } = origin.from.world;
+    this.clusters.add(clusterOf(setup));
+    this.options = mergeOptionValues(this.options, optionValuesOf(setup.options));
+    return origin;
+  }
+
   private nextOrigin(): Origin {
     const { protocol, rng, search, origins } = this;
-    const isOwn = !search.elsewhere || rng.chance(OWN_START_SHARE);
+    const isOwn = !search.elsewhere || this.runs <= OWN_START.first || rng.chance(OWN_START.share);
     const drawn = isOwn ? search.start : drawStart(protocol, rng, this.keptOptions);
     const script = protocol.scenarios.find(({ id }) => id === drawn.scenario)?.script;
     // Earlier actions were taken with their own seed.

@@ -62,6 +62,7 @@ describe('progress', { timeout: 600_000 }, () => {
     ['raft', 'SW-L6'],
     ['raft', 'SW-STEPDOWN-EARLY'],
     ['paxos', 'PSW-FIRST'],
+    ['multi-paxos', 'PSW-NOOP'],
     ['pbft', 'BSW-NULL'],
     ['tangaroa', 'TSW-CLIENTS'],
     ['broadcast', 'PASS-ON'],
@@ -196,12 +197,17 @@ describe('a partial partition of Raft, from the lab’s default settings', { tim
   });
 
   it('strands the leader with pre-vote alone', () => {
-    const { why, round } = partial({ preVote: true }, 1000).found!.timed!.stall!;
-    const loyal =
-      /^S\d remains the leader although.* because (S\d) still hears from it and does not support/.exec(
-        why,
-      )![1];
-    expect(round.map(({ says }) => says)).toContain(`${loyal} rejects PreVote.`);
+    const stalls = [1, 2, 3, 4, 5, 6].map(
+      (seed) => partial({ preVote: true }, 1000, { seed }).found!.timed!.stall!,
+    );
+    for (const { why } of stalls) expect(why).toMatch(/^S\d remains the leader although/);
+    // Where every follower still hears the leader, nobody asks for a pre-vote.
+    const refusals = stalls.flatMap(({ why, round }) => {
+      const loyal = / because (S\d) still hears from it and does not support/.exec(why)?.[1];
+      return loyal === undefined ? [] : [{ loyal, steps: round.map(({ says }) => says) }];
+    });
+    expect(refusals).not.toEqual([]);
+    for (const { loyal, steps } of refusals) expect(steps).toContain(`${loyal} rejects PreVote.`);
   });
 
   it.each([0, 2, 3])('does no harm with pre-vote and check-quorum, and voters = %i', (voters) => {
