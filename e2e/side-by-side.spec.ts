@@ -155,3 +155,10 @@ test('a question about a node can be answered in either figure', async ({ page }
   await page.locator('[data-side=right] [data-node=A3]').click();
   await expect(page.getByRole('radio', { name: 'A3' })).toBeChecked();
 });
+
+test('an old link to two corrected protocols says so once', async ({ page }) => {
+  await page.goto('./#/beside/raft/five/multi-paxos/five?at=360000');
+  const notice = page.getByText('corrected after this link was made');
+  await expect(notice).toBeVisible();
+  expect((await notice.innerText()).match(/nearest moment/g)).toHaveLength(1);
+});

@@ -5,6 +5,7 @@ import { ENGINE_REVISION } from './revision.ts';
 it.each([
   ['raft', [true, true, false]],
   ['pbft', [true, true, false]],
+  ['multi-paxos', [true, true, false]],
   ['vr', [true, true, false]],
   ['tangaroa', [true, false, false]],
   ['paxos', [false, false, false]],

@@ -55,9 +55,13 @@ function* openingBeside([left, right]: Protocols, route: BesideRoute): Replay<Op
     warning = stopped ?? `a link can show at most ${MOST_MOMENTS} events`;
     t = world.now;
   }
-  const warnings = [
+  const notices = [
     ...revisionNotices(left, { ...route, ...route.left }),
     ...revisionNotices(right, { ...route, ...route.right }),
+  ];
+  const warnings = [
+    // Both sides share the moment, so one notice says that it may differ.
+    ...notices.slice(0, 1),
     ...one.warnings,
     ...(warning === undefined ? [] : [partialReplayWarning(warning)]),
   ];
