@@ -13,7 +13,7 @@ import type { PhaseRates } from './phase-rates.ts';
 import type { Rng } from './rng.ts';
 import { receivedSinceRestart } from './trace.ts';
 import type { Trial } from './trial.ts';
-import { Workload } from './workload.ts';
+import { PhaseWorkload } from './workload.ts';
 
 /** How many message types a node overhears, and how many of the latest messages of each. */
 const OVERHEARD = { types: 4, each: 6 };
@@ -31,7 +31,7 @@ export class FaultPhase {
   private readonly group: readonly NodeId[];
   private readonly hasLog: boolean;
   private readonly network: PhaseNetwork;
-  private readonly workload: Workload;
+  private readonly workload: PhaseWorkload;
 
   constructor(trial: Trial, group: readonly NodeId[], rates: PhaseRates, rng: Rng) {
     this.trial = trial;
@@ -40,7 +40,7 @@ export class FaultPhase {
     this.group = group;
     this.hasLog = hasLog(trial.protocol, trial.world);
     this.network = new PhaseNetwork(trial, group, rates, rng);
-    this.workload = new Workload(trial, group, rates, rng);
+    this.workload = new PhaseWorkload(trial, group, rates, rng);
   }
 
   play(): void {

@@ -9,7 +9,7 @@ import { after } from '../run.ts';
 import { repeatSteps } from '../shrink.ts';
 import type { CoverageRecorder } from './coverage.ts';
 import type { MessageStats } from './message-stats.ts';
-import { type Snapshot, stepsOf, type Trace } from './trace.ts';
+import { type Snapshot, stepsOf, type RunTrace } from './trace.ts';
 
 /** Whether two messages say the same on the same link. */
 const isCopyOf = (a: Message, b: Message): boolean =>
@@ -23,7 +23,7 @@ export function nextMessageId({ setup: { cluster }, nodes }: World, from: NodeId
 
 export class Trial implements Snapshot {
   moment: Moment;
-  trace: Trace | undefined;
+  trace: RunTrace | undefined;
   /** The sought property that the last step violated. */
   violated: string | undefined;
   /** True after a violation or an error. Further actions are then ignored. */

@@ -14,7 +14,7 @@ const WORKLOAD_SAMPLES = 4;
 /** Nodes refuse most administrative commands, so several are tried. */
 const ADMIN_ATTEMPTS = 4;
 
-export class Workload {
+export class PhaseWorkload {
   private readonly trial: Trial;
   private readonly rng: Rng;
   private readonly rates: PhaseRates;

@@ -26,7 +26,7 @@ const EXTENDED = 0.5;
 const RESTARTING = 0.2;
 const LOSING = 0.75;
 
-export interface Prefix {
+export interface FaultyPrefix {
   readonly origin: Origin;
   /** The moment after the last step. */
   readonly end: Moment;
@@ -77,7 +77,7 @@ export class PhasedPrefixes {
   }
 
   /** A run that ends with a kind of step that has seldom been checked. A new run begins with the `opening` actions. */
-  next(nextOrigin: () => Origin, opening: (from: Moment) => readonly Action[]): Prefix {
+  next(nextOrigin: () => Origin, opening: (from: Moment) => readonly Action[]): FaultyPrefix {
     const { pool, rng } = this;
     const fresh = (): Saved => {
       const origin = nextOrigin();

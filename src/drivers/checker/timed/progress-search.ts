@@ -13,7 +13,7 @@ import type { Rng } from '../rng.ts';
 import { PROGRESS, type Search } from '../search-types.ts';
 import { hasConnectedQuorum } from './connected-quorum.ts';
 import { explainStall } from './explain-stall.ts';
-import { PhasedPrefixes, type Prefix } from './phased-prefix.ts';
+import { PhasedPrefixes, type FaultyPrefix } from './phased-prefix.ts';
 import {
   drawLastingFault,
   drawTolerablePartition,
@@ -159,7 +159,7 @@ export class ProgressSearch implements TimedSearch {
     return this.search.off.length > 0 && !this.protocol.faults ? [undefined, ...LASTING_FAULTS] : [undefined];
   }
 
-  private prefix(nextOrigin: () => Origin, lasting: LastingKind | undefined): Prefix {
+  private prefix(nextOrigin: () => Origin, lasting: LastingKind | undefined): FaultyPrefix {
     const { protocol, rng, search } = this;
     const opening = (from: Moment): readonly Action[] => [
       ...resumptionsIn(from),
