@@ -115,8 +115,10 @@ export class PhaseNetwork {
     trial.stats.record(body.type);
     const rarity = trial.stats.rarityOf(body.type);
     if (from in byzantine) {
-      if (!changes.has(body.type)) changes.set(body.type, rng.chance(rates.mutate * rarity));
-      if (changes.get(body.type) && !rates.substitutes) mutate(trial, message, rates.story);
+      // A log's routine messages would get most of the lies. A single decision has no routine, and no positions to substitute at.
+      const weight = this.hasLog ? rarity : 1;
+      if (!changes.has(body.type)) changes.set(body.type, rng.chance(rates.mutate * weight));
+      if (changes.get(body.type) && !(rates.substitutes && this.hasLog)) mutate(trial, message, rates.story);
       else if (changes.get(body.type) && substitute(trial, message, rates.story)) return;
     } else if (signed) {
       // The sender of a vote may be the only correct node that has cast it.
