@@ -1,7 +1,7 @@
 /** How the messages of Multi-Paxos bear on a slot of their receiver's log. */
 import type { LogComparison, RunEvent, Word } from '../../engine/view-model.ts';
 import { type Body, type Message, nodeOf, type World } from '../../engine/world.ts';
-import { knows, type PaxosBody, type ServerState } from './state.ts';
+import { type Accept, knows, type PaxosBody, type ServerState } from './state.ts';
 import { slotsInWords } from './words.ts';
 
 /** The acceptor's comparison of a ballot with its promise. The rules decide, because the check may be switched off. */
@@ -10,6 +10,12 @@ function promiseCheck(ballot: number, { np }: ServerState, { fired }: RunEvent):
   const isRefused = fired.some(({ notes }) => notes.some(({ what }) => what === 'refused'));
   return { text: `ballot ${ballot} < promised ${np}${isRefused ? '' : ', but accepted'}`, tone: 'bad' };
 }
+
+/** A proposal that passes the promise check is still ignored if another value is known to be chosen. */
+const acceptOutcome = ({ ballot, slot }: Accept, self: ServerState, delivery: RunEvent): Word =>
+  delivery.fired.some(({ rule }) => rule === 'AC.2k')
+    ? { text: `${self.log.at(slot)!.entry.command} is already chosen`, tone: 'bad' }
+    : promiseCheck(ballot, self, delivery);
 
 export function comparison(
   message: Message<Body>,
@@ -48,7 +54,7 @@ export function comparison(
           ['slot', body.slot],
           ['value', body.entry.command],
         ],
-        ...(delivery && { outcome: promiseCheck(body.ballot, self, delivery) }),
+        ...(delivery && { outcome: acceptOutcome(body, self, delivery) }),
       };
     case 'Accepted': {
       const wasKnown = knows(self, body.slot);

@@ -205,6 +205,28 @@ describe('Multi-Paxos', () => {
     expect(judge(run, 'leader of ballot 4 is S1')).toBe(true);
   });
 
+  it('shows why an Accept for a chosen slot is ignored', () => {
+    const run = led(5);
+    for (const line of [
+      'write a to S1',
+      'elect S3 with S4 S5',
+      'write b to S3',
+      'accept 1 from S3 with S4 S5',
+      'heartbeat S3',
+      'deliver last Heartbeat S3->S2',
+      'deliver Learn S2->S3',
+      'deliver Decided S3->S2',
+    ])
+      say(run, line);
+    const { world } = latest(run);
+    say(run, 'deliver Accept S1->S2');
+    const { index, message } = latest(run);
+    expect(viewModel.comparison!(message!, world, eventAt(run.branch, index))!.outcome).toEqual({
+      text: 'b is already chosen',
+      tone: 'bad',
+    });
+  });
+
   it('assigns each ballot number to exactly one server', () => {
     const servers = ['S1', 'S2', 'S3'];
     expect([0, 1, 2, 3, 4].map((ballot) => ballotAfter(ballot, 2, 3))).toEqual([2, 2, 5, 5, 5]);
