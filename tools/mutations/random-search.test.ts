@@ -20,6 +20,13 @@ async function searched(id: string, maxRuns: number) {
   return { protocol, from: origin.from, violated: trial.violated, actions: trial.actions() };
 }
 
+async function expectFound(id: string, maxRuns: number) {
+  const { protocol, from, violated, actions } = await searched(id, maxRuns);
+  expect(Object.keys(protocol.properties)).toContain(violated);
+  // A run may take steps back or rewrite its past. Shortening throws unless its actions still replay the violation.
+  expect(shrink(protocol, from, actions, violated!).length).toBeLessThanOrEqual(actions.length);
+}
+
 it.each([
   ['repeats a reply', 'multi-paxos-repeated-promise', 10_000],
   ['asks a deposed leader', 'raft-read-confirmed-by-earlier-round', 10_000],
@@ -29,20 +36,14 @@ it.each([
   ['cuts an election short', 'multi-paxos-stale-accepted', 1_000],
   ['follows up a commit by a minority', 'raft-stale-append-reply', 1_000],
   ['asks a replica that is behind', 'raft-follower-read-does-not-wait', 1_000],
-  ['makes a follower lead', 'raft-configuration-not-rolled-back', 3_000],
-  ['fires timers between two rounds', 'pbft-prepares-during-view-change', 1_000],
   ['lets a Byzantine leader equivocate', 'pbft-prepare-of-primary-counts', 1_000],
-  ['tries malformed messages', 'pbft-view-changes-of-another-view', 1_000],
-])(
-  'random search %s, and so finds %s',
-  async (_, id, maxRuns) => {
-    const { protocol, from, violated, actions } = await searched(id, maxRuns);
-    expect(Object.keys(protocol.properties)).toContain(violated);
-    // A run may take steps back or rewrite its past. Shortening throws unless its actions still replay the violation.
-    expect(shrink(protocol, from, actions, violated!).length).toBeLessThanOrEqual(actions.length);
-  },
-  600_000,
-);
+])('random search %s, and so finds %s', (_, id, maxRuns) => expectFound(id, maxRuns), 600_000);
+
+it.each([
+  ['raft-configuration-not-rolled-back', 3_000],
+  ['pbft-prepares-during-view-change', 1_000],
+  ['pbft-view-changes-of-another-view', 1_000],
+])('random search finds %s within %i runs', (id, maxRuns) => expectFound(id, maxRuns), 600_000);
 
 it('random search finds the same run again with the same seed', async () => {
   const first = await searched('vr-stale-prepare-ok', 1_000);
