@@ -35,6 +35,8 @@ export default defineConfig({
       executablePath: process.env.PARLEY_CHROMIUM,
       args: [
         '--disable-gpu',
+        // Text then has the same width in the headless shell as in the full browser.
+        '--font-render-hinting=slight',
         // Pages are short-lived and draw little, so these flags save CPU time.
         '--js-flags=--no-opt',
         '--in-process-gpu',

@@ -9,15 +9,10 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import { program } from '../programs.mjs';
 
-/** In order of preference. The headless shell is the fastest. */
-const names = [
-  'chromium-headless-shell',
-  'chromium',
-  'chromium-browser',
-  'google-chrome',
-  'google-chrome-stable',
-  'chrome',
-];
+/** It needs much less processor time than a full browser. */
+const HEADLESS_SHELL = 'chromium-headless-shell';
+/** In order of preference. */
+const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome'];
 const macPaths = [
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
@@ -49,10 +44,14 @@ function ofPlaywright() {
 }
 
 /** @returns {string | undefined} */
-function ofTheSystem() {
+function installed() {
   const folders = [...(process.env.PATH ?? '').split(delimiter), '/usr/bin', '/usr/local/bin', '/snap/bin'];
-  const candidates = [...folders.flatMap((folder) => names.map((name) => join(folder, name))), ...macPaths];
-  return candidates.find(isProgram);
+  const pathsOf = (/** @type {string} */ name) => folders.map((folder) => join(folder, name));
+  return (
+    pathsOf(HEADLESS_SHELL).find(isProgram) ??
+    ofPlaywright() ??
+    [...names.flatMap(pathsOf), ...macPaths].find(isProgram)
+  );
 }
 
 /**
@@ -83,12 +82,12 @@ function install() {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return;
   console.error('The download failed. Installing Chromium for the whole system with apt-get instead.');
   attempt(['apt-get', ['update']], 180);
-  for (const name of ['chromium-headless-shell', 'chromium'])
+  for (const name of [HEADLESS_SHELL, 'chromium'])
     if (attempt(['apt-get', ['install', '-y', '--no-install-recommends', name]], 600)) return;
 }
 
 /**
- * The path of a Chromium: the one PARLEY_CHROMIUM names, Playwright's own, the system's, or a fresh one.
+ * The path of a Chromium: the one PARLEY_CHROMIUM names, the headless shell, Playwright's own, the system's, or a fresh one.
  * @returns {string}
  */
 export function findChromium() {
@@ -97,11 +96,11 @@ export function findChromium() {
     if (isProgram(named)) return named;
     throw new Error(`PARLEY_CHROMIUM is ${named}, which is not a program that can be run.`);
   }
-  const found = ofPlaywright() ?? ofTheSystem();
+  const found = installed();
   if (found) return found;
   install();
-  const installed = ofPlaywright() ?? ofTheSystem();
-  if (installed) return installed;
+  const fresh = installed();
+  if (fresh) return fresh;
   throw new Error(advice);
 }
 
