@@ -1,9 +1,11 @@
 /*
- * Enforces the layer table in ARCHITECTURE.md. Tests and their models may import anything, but only tests may
+ * Enforces the layer table in ARCHITECTURE.md. Tests may import anything, but only tests may
  * import them.
  */
 
-const test = '\\.test\\.tsx?$|/test-models/';
+const { readdirSync } = process.getBuiltinModule('node:fs');
+
+const test = '\\.test\\.tsx?$';
 const layer = (name) => `^src/${name}/`;
 const registry = '^src/protocols/index\\.ts$';
 /** A package, or its types. */
@@ -14,10 +16,17 @@ const nodeModules =
   '^(child_process|crypto|events|fs|fs/promises|http|module|net|os|path|url|util|vm|worker_threads|zlib)$';
 const onNode = layer('(cli|class-server)');
 
+/** A rule file is a module of a protocol that has a text module of the same name. */
+const ruleFiles = readdirSync(`${__dirname}/src/protocols`, { recursive: true })
+  .map((path) => /^([^/]+)\/text\/([^/]+)\.ts$/.exec(String(path).replaceAll('\\', '/')))
+  .flatMap((found) => (found ? [`^src/protocols/${found[1]}/${found[2]}\\.ts$`] : []));
+
 const layers = [
   { name: 'engine', from: layer('engine'), to: [layer('engine')] },
+  { name: 'encoding', from: layer('encoding'), to: [layer('encoding'), npm('fflate')] },
   { name: 'timeline', from: layer('timeline'), to: [layer('timeline'), layer('engine')] },
   { name: 'drivers', from: layer('drivers'), to: [layer('drivers'), layer('engine'), layer('timeline')] },
+  { name: 'checker', from: layer('checker'), to: [layer('(checker|drivers|timeline|engine)')] },
   {
     name: 'protocols/X',
     from: '^src/protocols/([^/]+)/',
@@ -32,6 +41,7 @@ const layers = [
       layer('engine'),
       layer('timeline'),
       layer('drivers'),
+      '^src/encoding/base64\\.ts$',
       registry,
       npm('(mdast-util|micromark-extension)-[^/]+'),
       npm('image-meta'),
@@ -49,7 +59,7 @@ const layers = [
     name: 'exercise',
     from: layer('exercise'),
     to: [
-      layer('(exercise|api|engine|timeline|drivers)'),
+      layer('(exercise|api|engine|timeline|drivers|checker)'),
       layer('protocols/kit'),
       npm('(@jitl/quickjs-[^/]+|quickjs-emscripten-core|sucrase)'),
     ],
@@ -64,6 +74,7 @@ const layers = [
     from: layer('lecture'),
     to: [
       layer('lecture'),
+      layer('encoding'),
       layer('engine'),
       layer('lesson'),
       layer('compat'),
@@ -76,8 +87,8 @@ const layers = [
     name: 'voting',
     from: layer('voting'),
     to: [
-      layer('(voting|engine|timeline|drivers|lesson|player)'),
-      npm('(fflate|socket\\.io-client|valibot|zustand)'),
+      layer('(voting|encoding|engine|timeline|drivers|lesson|player)'),
+      npm('(socket\\.io-client|valibot|zustand)'),
     ],
   },
   { name: 'compat', from: layer('compat'), to: [layer('compat'), layer('engine'), layer('lesson')] },
@@ -130,16 +141,12 @@ const layers = [
   {
     name: 'lab',
     from: layer('lab'),
-    to: [
-      layer('(lab|engine|timeline|drivers|protocols|lesson|compat|player)'),
-      npm('fflate'),
-      npm('valibot'),
-    ],
+    to: [layer('(lab|encoding|engine|timeline|drivers|protocols|lesson|compat|player)'), npm('valibot')],
   },
   {
     name: 'links',
     from: layer('links'),
-    to: [layer('(links|engine|drivers|lesson|compat|lab)'), npm('fflate')],
+    to: [layer('(links|encoding|engine|drivers|lesson|compat|lab)'), npm('fflate')],
   },
   {
     name: 'class-server',
@@ -155,7 +162,7 @@ const layers = [
     from: layer('cli'),
     to: [
       layer(
-        '(cli|engine|timeline|drivers|protocols|api|exercise|lesson|compat|lecture|player|voting|lab|links|class-server)',
+        '(cli|engine|timeline|drivers|checker|protocols|api|exercise|lesson|compat|lecture|player|voting|lab|links|class-server)',
       ),
       layer('views/(narration|pseudocode)'),
       npm('(@resvg/resvg-wasm|esbuild|image-meta|pdfjs-dist|valibot)'),
@@ -229,9 +236,38 @@ module.exports = {
       to: {},
     },
     {
+      name: 'no-wording-in-rules',
+      severity: 'error',
+      comment:
+        'A rule records what happened in notes. Its text module words them, and the node kind joins the two.',
+      from: { path: [...ruleFiles, '^src/protocols/[^/]+/[^/]+-steps\\.ts$'] },
+      to: { path: ['^src/protocols/[^/]+/text/', '/(words|byzantine-narration)\\.ts$'] },
+    },
+    {
+      name: 'no-view-model-in-logic',
+      severity: 'error',
+      comment: 'Logic reads facts, so that rewording cannot change behavior.',
+      from: {
+        path: [
+          layer('(checker|drivers|lab)'),
+          '^src/timeline/(key-events|evidence|waits)\\.ts$',
+          '^src/protocols/.*(facts|key-events)\\.ts$',
+        ],
+        pathNot: test,
+      },
+      to: { path: ['view-model', 'display\\.ts$', '^src/protocols/[^/]+/text/'] },
+    },
+    {
+      name: 'adapter-only-at-the-boundary',
+      severity: 'error',
+      comment: 'Only users’ protocols get their facts from a view model. Built-in ones declare them.',
+      from: { pathNot: [test, '^src/api/index\\.ts$', '^src/protocols/kit/protocol\\.ts$'] },
+      to: { path: 'view-model-adapter\\.ts$' },
+    },
+    {
       name: 'no-test-imports',
       severity: 'error',
-      comment: 'A test may import anything, and nothing else may import a test or its models.',
+      comment: 'A test may import anything, and nothing else may import a test.',
       from: { pathNot: test },
       to: { path: test },
     },

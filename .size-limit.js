@@ -24,9 +24,9 @@ function figureOf(played) {
   const folder = dirname(played);
   const others = readdirSync(folder).map((file) => `${folder}/${file}`);
   const figure = [played, ...others.filter((file) => file.endsWith('.ts') && !manifest[file])]
-    .map((file) => /\bscenery: '(\w+)'/.exec(readFileSync(file, 'utf8'))?.[1])
+    .map((file) => /\bscenery: '([\w-]+)'/.exec(readFileSync(file, 'utf8'))?.[1])
     .find(Boolean);
-  return `src/views/${figure === 'post' ? 'valency' : (figure ?? 'network')}/View.tsx`;
+  return `src/views/${figure ?? 'network'}/View.tsx`;
 }
 
 /** @param {string} played the protocol's manifest key @param {string} figure its figure's key */

@@ -23,6 +23,7 @@ const impure = [
 /** @param {readonly string[]} names @param {string} message */
 const without = (names, message) => ['error', ...names.map((name) => ({ name, message }))];
 
+const noViewModel = { property: 'viewModel', message: 'Logic reads protocol.facts, never the view model.' };
 const noRandom = { object: 'Math', property: 'random', message: 'Use roll() from src/engine/random.ts.' };
 const noClock = { object: 'globalThis', property: 'Date', message: 'Time is virtual here.' };
 
@@ -108,7 +109,7 @@ export default defineConfig({
   overrides: [
     {
       // These layers must be deterministic.
-      files: ['src/{engine,timeline,drivers,protocols}/**/*.ts'],
+      files: ['src/{engine,timeline,drivers,checker,protocols}/**/*.ts'],
       excludeFiles: ['**/*.test.ts'],
       rules: {
         'no-restricted-globals': without(
@@ -119,8 +120,13 @@ export default defineConfig({
       },
     },
     {
+      files: ['src/{checker,drivers,lab}/**/*.ts', 'src/timeline/{key-events,evidence,waits}.ts'],
+      excludeFiles: ['**/*.test.ts'],
+      rules: { 'no-restricted-properties': ['error', noRandom, noClock, noViewModel] },
+    },
+    {
       // Searches have real time limits. Their counterexamples still replay deterministically.
-      files: ['src/drivers/checker/*.ts'],
+      files: ['src/checker/**/*.ts'],
       rules: {
         'no-restricted-globals': without(
           impure.filter((name) => name !== 'performance'),

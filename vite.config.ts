@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
+import { LOAD_TYPESCRIPT, SIMULATOR_MODULES } from './tools/test/native-modules.ts';
 import { DomLastSequencer } from './tools/test/sequencer.ts';
 import { chunks } from './tools/vite/chunks.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
@@ -12,6 +13,8 @@ import { offline } from './tools/vite/offline.ts';
 import { jpeg2000Decoder } from './tools/vite/pdf-js.ts';
 import { quickJsForBrowsers } from './tools/vite/quickjs.ts';
 import { singleFile } from './tools/vite/single-file.ts';
+
+const isTier = process.env.PARLEY_TIER !== undefined;
 
 export default defineConfig(({ mode }) => ({
   // Relative addresses, so that dist/ works from any folder of any server.
@@ -68,7 +71,8 @@ export default defineConfig(({ mode }) => ({
     unstubGlobals: true,
     // Tests allocate millions of short-lived states. A larger young generation (in MB) reduces garbage
     // collection.
-    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=128'],
+    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=128', ...(isTier ? [LOAD_TYPESCRIPT] : [])],
+    server: { deps: { external: isTier ? [SIMULATOR_MODULES] : [] } },
     // `npx vitest scenes` plays a scene again as soon as it is saved.
     watchTriggerPatterns: [
       { pattern: /\/scenes\/[^/]+\.txt$/, testsToRun: () => 'src/protocols/scenes.test.ts' },

@@ -11,9 +11,9 @@ import {
   designs,
   nativeProgram,
   references,
-  type Subject,
+  type SampleProgram,
   wrongPrograms,
-} from '../tools/exercises/subjects.ts';
+} from '../tools/exercises/sample-programs.ts';
 import { cpuMilliseconds, type Figure, median, report } from './measure.ts';
 
 const { PARLEY_PART, PARLEY_ONLY = '', PARLEY_SEEDS = '100', PARLEY_EFFORT = '0.02' } = process.env;
@@ -23,14 +23,14 @@ if (!(Number.isInteger(seeds) && seeds > 0))
   throw new Error(`PARLEY_SEEDS must be a positive whole number, not "${PARLEY_SEEDS}".`);
 if (!(effort > 0)) throw new Error(`PARLEY_EFFORT must be a positive number, not "${PARLEY_EFFORT}".`);
 
-const selected = <S extends Subject>(subjects: readonly S[]): readonly S[] =>
+const selected = <S extends SampleProgram>(subjects: readonly S[]): readonly S[] =>
   subjects.filter(({ name }) => new RegExp(PARLEY_ONLY).test(name));
 
 const NONE = { is: 'at most', number: 0 } as const;
 
 /** Tests each program at its stage as the page does, from loading the file to shortening the failing run. */
 async function timed(
-  subjects: readonly (Subject & { readonly stage: number })[],
+  subjects: readonly (SampleProgram & { readonly stage: number })[],
 ): Promise<readonly (TestReport & { readonly seconds: number })[]> {
   const results = [];
   for (const { name, exercise, source, stage } of selected(subjects)) {

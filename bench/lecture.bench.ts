@@ -31,7 +31,7 @@ async function moveTo(index: number): Promise<number> {
   } while (
     document.querySelector('h1')?.textContent !== `Item ${index}` ||
     !document.querySelector('.lecture-slide, .figure') ||
-    document.querySelector('.figure-logs:empty, .panels:empty')
+    document.querySelector('.figure-panels:empty, .panels:empty')
   );
   await new Promise((resolve) => setTimeout(resolve));
   return performance.now() - start;

@@ -40,12 +40,12 @@ try {
   await page.locator('h1').waitFor();
   const opening = await measure(async () => {
     await page.keyboard.press('Control+k');
-    await page.locator('.finder input').fill('quorum');
-    await page.locator('.found-link').first().waitFor();
+    await page.locator('.search input').fill('quorum');
+    await page.locator('.search-result-link').first().waitFor();
   });
   const times: number[] = [];
   for (const query of queries) {
-    await page.locator('.finder input').selectText();
+    await page.locator('.search input').selectText();
     times.push(await measure(() => page.keyboard.insertText(query)));
   }
   const target = { is: 'at most', number: 50 } as const;

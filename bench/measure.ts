@@ -5,7 +5,7 @@ import { act, latest, type Run, startRun } from '../src/drivers/run.ts';
 import { setupOf } from '../src/drivers/setup.ts';
 import type { Action } from '../src/engine/action.ts';
 import { due } from '../src/engine/enabled.ts';
-import { genesis, perform } from '../src/engine/perform.ts';
+import { initialWorld, perform } from '../src/engine/perform.ts';
 import type { World } from '../src/engine/world.ts';
 import { raft } from '../src/protocols/raft/raft.ts';
 
@@ -29,7 +29,7 @@ function createWorkload(): (world: World) => { readonly at: number; readonly act
 /** Runs five Raft servers and a client, keeping only the latest state. */
 export function playWorlds(events: number): World {
   const next = createWorkload();
-  let world = genesis(raft, setup);
+  let world = initialWorld(raft, setup);
   for (let i = 0; i < events; i++) {
     const { at, action } = next(world);
     ({ world } = perform(raft, world, action, at));

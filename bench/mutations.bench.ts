@@ -6,7 +6,7 @@
  */
 import type { Arguments } from '../src/cli/command.ts';
 import { searchOf } from '../src/cli/search-request.ts';
-import { searching } from '../src/drivers/checker/search.ts';
+import { searching } from '../src/checker/search.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { messageOf } from '../src/engine/words.ts';
 import { openRun } from '../src/lab/open-run.ts';

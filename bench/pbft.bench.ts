@@ -1,8 +1,8 @@
 /** Complete searches of the shipped PBFT with four replicas and one request. Times are CPU seconds of all threads. */
 import { openRun } from '../src/lab/open-run.ts';
-import { type Bounds, USUAL_BOUNDS } from '../src/drivers/checker/choices.ts';
-import { writeModel } from '../src/drivers/checker/models.ts';
-import { type Search, searching } from '../src/drivers/checker/search.ts';
+import { type Bounds, DEFAULT_BOUNDS } from '../src/checker/exhaustive/bounds.ts';
+import { writeModel } from '../src/checker/models.ts';
+import { type Search, searching } from '../src/checker/search.ts';
 import { pbft } from '../src/protocols/pbft/pbft.ts';
 import { cpuMilliseconds, type Figure, report } from './measure.ts';
 
@@ -12,10 +12,10 @@ function complete(name: string, bounds: Partial<Bounds>): Figure {
     start: writeModel(pbft, { server: 4, client: 1 }, {}),
     off: [],
     seek: [],
-    search: 'breadth',
+    search: 'exhaustive',
     elsewhere: false,
     // The scenario submits the request.
-    bounds: { ...USUAL_BOUNDS, depth: Infinity, requests: 0, crashes: 0, lies: 0, ...bounds },
+    bounds: { ...DEFAULT_BOUNDS, depth: Infinity, requests: 0, crashes: 0, lies: 0, ...bounds },
     seed: 1,
     seconds: 300,
     states: Infinity,
@@ -32,7 +32,7 @@ function complete(name: string, bounds: Partial<Bounds>): Figure {
   while (!step.done) step = running.next();
   const {
     ending,
-    standing: { states, seconds, explored },
+    progress: { states, seconds, explored },
   } = step.value;
   if (ending !== 'exhausted') throw new Error(`${name}: ended with "${ending}" after ${states} states`);
   if (!explored.exhaustive?.completed) throw new Error(`${name}: the request never completed`);

@@ -4,8 +4,8 @@
  */
 import type { Arguments } from '../src/cli/command.ts';
 import { searchOf } from '../src/cli/search-request.ts';
-import { searching } from '../src/drivers/checker/search.ts';
-import { STALL_TITLES } from '../src/drivers/checker/timed/listed-steps.ts';
+import { searching } from '../src/checker/search.ts';
+import { STALL_TITLES } from '../src/checker/timed/listed-steps.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { openRun } from '../src/lab/open-run.ts';
 import { allProtocols } from '../src/protocols/index.ts';
@@ -24,10 +24,10 @@ function row(protocol: Protocol, rule: string): readonly string[] {
   );
   let step = running.next();
   while (!step.done) step = running.next();
-  const { found, standing } = step.value;
+  const { found, progress } = step.value;
   const stall = found?.timed?.stall;
   return stall
-    ? [standing.seconds.toFixed(1), STALL_TITLES[stall.kind], found.says.replace(/^.*?\. (?=[A-Z])/, '')]
+    ? [progress.seconds.toFixed(1), STALL_TITLES[stall.kind], found.says.replace(/^.*?\. (?=[A-Z])/, '')]
     : ['**not found**', '', ''];
 }
 

@@ -4,9 +4,9 @@
  * PARLEY_SEED chooses the seed, and PARLEY_ONLY is a regular expression that selects rows by `protocol switch`.
  */
 import { openRun } from '../src/lab/open-run.ts';
-import { USUAL_BOUNDS } from '../src/drivers/checker/choices.ts';
-import { writeModel } from '../src/drivers/checker/models.ts';
-import { type Search, searching } from '../src/drivers/checker/search.ts';
+import { DEFAULT_BOUNDS } from '../src/checker/exhaustive/bounds.ts';
+import { writeModel } from '../src/checker/models.ts';
+import { type Search, searching } from '../src/checker/search.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { allProtocols } from '../src/protocols/index.ts';
 import { cpuMilliseconds, type Figure, median, report } from './measure.ts';
@@ -21,9 +21,9 @@ function timeToFind(protocol: Protocol, off: readonly string[], seek: readonly s
     start: writeModel(protocol, protocol.searchClusters[0]!, {}),
     off,
     seek,
-    search: 'dice',
+    search: 'random',
     elsewhere: true,
-    bounds: USUAL_BOUNDS,
+    bounds: DEFAULT_BOUNDS,
     seed: Number(process.env.PARLEY_SEED ?? 1),
     seconds: LIMIT_SECONDS,
     states: 0,

@@ -1,6 +1,6 @@
 /** The state spaces that the checker benchmark searches, in both Node and the browser. */
-import { BreadthFirst } from '../src/drivers/checker/breadth-first.ts';
-import { type Bounds, USUAL_BOUNDS } from '../src/drivers/checker/choices.ts';
+import { BreadthFirst } from '../src/checker/exhaustive/breadth-first.ts';
+import { type Bounds, DEFAULT_BOUNDS } from '../src/checker/exhaustive/bounds.ts';
 import { latest, startRun } from '../src/drivers/run.ts';
 import { setupOf } from '../src/drivers/setup.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
@@ -72,7 +72,7 @@ export function beginSearch(name: SpaceName): BreadthFirst {
   return new BreadthFirst(protocol, latest(startRun(protocol, setupOf(protocol, { nodes, options }))), {
     off: [],
     isSought: () => checksProperties,
-    bounds: { ...USUAL_BOUNDS, ...bounds },
+    bounds: { ...DEFAULT_BOUNDS, ...bounds },
     states,
     memory: 4e9,
     seen: new Set(Object.keys(protocol.sometimes)),
@@ -84,7 +84,7 @@ export function beginSearch(name: SpaceName): BreadthFirst {
 /** Runs a search to completion. */
 export function searchAll(breadth: BreadthFirst): SearchStats {
   const began = performance.now();
-  while (breadth.goOn(1000));
+  while (breadth.searchFor(1000));
   const { states, tried, depth, bytes, ending, find } = breadth;
   if (find) throw new Error(`a property was violated while measuring: ${find.property}`);
   return { states, tried, depth, bytes, ending: ending!, seconds: (performance.now() - began) / 1000 };

@@ -5,13 +5,13 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import {
   MAY_FLASH,
-  awkward,
+  awkwardControls,
   faultsOf,
   expectStill,
   flashesIn,
   frames,
   listenIn,
-  lost,
+  hiddenContent,
   running,
   shapeOf,
   slowMotions,
@@ -22,7 +22,7 @@ import { hasLeader, momentWhere } from './links.ts';
 import {
   arrive,
   fullMenuOf,
-  goOn,
+  navigate,
   liesOf,
   menuOf,
   mistakesOf,
@@ -66,14 +66,14 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
     at: '#/',
     sign: '[data-testid="dare"]',
   },
-  'search page': { at: '#/search?q=split+vote', sign: '.found-link', title: /^Search · Parley$/ },
+  'search page': { at: '#/search?q=split+vote', sign: '.search-result-link', title: /^Search · Parley$/ },
   'search dialog': {
     at: '#/lab/raft/three?mode=paused',
     enter: async (page) => {
       await page.getByRole('button', { name: 'Search the course' }).click();
       await page.getByRole('searchbox').fill('quorum');
     },
-    sign: '.found-link',
+    sign: '.search-result-link',
     within: 'dialog[open]',
   },
   glossary: { at: '#/glossary', sign: '.reference-list' },
@@ -97,9 +97,9 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
   },
   'end of a lesson': {
     at: '#/end/raft-terms-and-votes',
-    sign: '.end-can li',
+    sign: '.summary-can li',
     title: /^Summary · Terms, randomized timeouts and persistent votes · Parley$/,
-    prose: ['.end-main', 'en'],
+    prose: ['.summary-main', 'en'],
   },
   lab: { at: `#/lab/${withLeader}`, sign: '.network [data-node]' },
   'menu of a node': {
@@ -156,11 +156,11 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
     within: '.lab-column',
   },
   answer: { at: '#/lesson/raft-log-repair/short?stop=settle', sign: '.question-why' },
-  notebook: {
+  'quorum progress': {
     at: '#/lab/paxos/9001',
     enter: (page) => showBelow(page, 'Quorum progress'),
-    sign: '.notebooks',
-    within: '.figure-logs',
+    sign: '.quorum-progress',
+    within: '.figure-panels',
   },
   'traitor menu': {
     at: '#/lab/generals/four?mode=paused',
@@ -168,7 +168,7 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
     sign: '.popover select',
     isBrief: true,
   },
-  signal: { at: '#/lab/shuttle/history?at=90', sign: '.scope', within: '.figure-logs' },
+  signal: { at: '#/lab/shuttle/history?at=90', sign: '.signal', within: '.figure-panels' },
   'two runs': {
     at: '#/beside/raft/five/multi-paxos/five?at=360000',
     sign: '[data-side="right"] .network [data-node]',
@@ -200,10 +200,10 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
   'presenter view': {
     at: '#/speaker/0123456789abcdef01234567/raft-diverging-logs/nap',
     enter: (page) => expect(page.getByText('No presentation window')).toBeVisible(),
-    sign: '.speaker-frame [data-node]',
-    without: '.speaker-frame',
+    sign: '.presenter-frame [data-node]',
+    without: '.presenter-frame',
     title: /^Presenter view · How logs come to differ · Parley$/,
-    prose: ['.speaker-scroll', 'en'],
+    prose: ['.presenter-scroll', 'en'],
     moves: 'PageDown',
   },
   handout: {
@@ -248,7 +248,7 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
   },
   'quorums page': {
     at: '#/quorums/7/13.37.22.81.98.76.50',
-    sign: '.quorums-apart',
+    sign: '.quorums-disjoint',
     title: /^Design a quorum system · Parley$/,
   },
   lectures: { at: '#/lectures', sign: '.lecture-page', title: /^Lectures · Parley$/ },
@@ -260,7 +260,7 @@ const screens: Readonly<Record<string, ScreenSpec>> = {
   'assignment results': { at: '#/assign/results', sign: '.assign-drop', title: /^Collect results · Parley$/ },
   'practice topics': { at: '#/practice', sign: '.practice-topics', title: /^Practice problems · Parley$/ },
   'practice problem': { at: '#/practice/raft-repair/1', sign: '.problem', title: /problem 1 · Parley$/ },
-  'worked solution': { at: '#/practice/raft-commit/3/solution', sign: '.figure-stage [data-node]' },
+  'worked solution': { at: '#/practice/raft-commit/3/solution', sign: '.figure-main [data-node]' },
   worksheet: { at: '#/practice/worksheet/1/1', sign: '.worksheet-key', title: /^Worksheet · Parley$/ },
   exercise: {
     at: '#/build/raft/commitment',
@@ -300,15 +300,15 @@ for (const [what, screen] of Object.entries(screens)) {
   }) => {
     const mistakes = mistakesOf(page);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await goOn(page, at);
+    await navigate(page, at);
     if (enter) {
       await expect(page.locator('[data-node], .write-gallery, .build-task').first()).toBeVisible();
       await enter(page);
     }
     await expect(page.locator(sign).first()).toBeVisible({ timeout: 60_000 });
-    await expect(page.locator('.figure-logs:empty')).toHaveCount(0);
+    await expect(page.locator('.figure-panels:empty')).toHaveCount(0);
     expect(await faultsOf(page, { within, without })).toEqual([]);
-    expect(await awkward(page, within)).toEqual([]);
+    expect(await awkwardControls(page, within)).toEqual([]);
 
     if (title) {
       await expect(page).toHaveTitle(title);
@@ -319,12 +319,12 @@ for (const [what, screen] of Object.entries(screens)) {
       expect(there).toMatchObject(whole);
       expect(there.stops).toBeGreaterThan(2);
       await page.emulateMedia({ forcedColors: 'active' });
-      expect(await tabRound(page, 'Shift+Tab'), 'backwards, in the colours of the system').toMatchObject(
+      expect(await tabRound(page, 'Shift+Tab'), 'backwards, in the colors of the system').toMatchObject(
         whole,
       );
       await page.emulateMedia({ forcedColors: 'none' });
       await spaceOut(page, true);
-      expect(await lost(page, within), 'letters set further apart').toEqual([]);
+      expect(await hiddenContent(page, within), 'letters set further apart').toEqual([]);
       await spaceOut(page, false);
     }
     await page.evaluate(() => Object.assign(document.documentElement.dataset, { theme: 'night' }));
@@ -334,7 +334,7 @@ for (const [what, screen] of Object.entries(screens)) {
     for (const [width, height] of isBrief ? [] : title && what !== 'lesson' ? sizes : sizes.slice(0, 1)) {
       await page.setViewportSize({ width, height });
       await frames(page, 3);
-      expect(await lost(page, within), `at ${width} × ${height}`).toEqual([]);
+      expect(await hiddenContent(page, within), `at ${width} × ${height}`).toEqual([]);
     }
     if (moves) {
       await page.setViewportSize({ width: 1280, height: 720 });

@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { expectStill, frames, listenIn, running, slowMotions } from './checks.ts';
 import { hasLeader, momentWhere } from './links.ts';
-import { expandPlayback, leader, node, openLab, seen, sentence, test } from './helpers.ts';
+import { expandPlayback, leader, node, openLab, figureSnapshot, sentence, test } from './helpers.ts';
 
 const withLeader = momentWhere('five', (moment) => hasLeader(moment) && moment.world.inFlight.length >= 3);
 
@@ -23,7 +23,7 @@ test('reduced motion disables autoplay and long animations, and shows the same s
   const after = async () => {
     await openLab(page, withLeader);
     for (let i = 0; i < 6; i++) await page.keyboard.press(']');
-    return await seen(page);
+    return await figureSnapshot(page);
   };
   const usual = await after();
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -1,7 +1,7 @@
 /** Any URL gives a working page or a helpful error, and never runs injected code. */
 import { expect, type Page } from '@playwright/test';
 import { scheduleLink, scheduleWithout } from './links.ts';
-import { arrive, fullMenuOf, goOn, mistakesOf, openLab, test } from './helpers.ts';
+import { arrive, fullMenuOf, navigate, mistakesOf, openLab, test } from './helpers.ts';
 
 const real = `#/lab/${scheduleLink(scheduleWithout('SW-VOTE1'), 'SW-VOTE1')}`;
 const script = '<img src=x onerror="window.injected=1"><script>window.injected=1</script>';
@@ -136,7 +136,7 @@ for (const [what, hashes] of Object.entries(addresses)) {
     });
     for (const hash of hashes) {
       await test.step(hash.slice(0, 60), async () => {
-        await goOn(page, hash);
+        await navigate(page, hash);
         await isUsable(page);
         expect(await page.evaluate(() => 'injected' in window)).toBe(false);
         expect(await page.locator('img, iframe, object, embed, body script').count()).toBe(0);
@@ -148,7 +148,7 @@ for (const [what, hashes] of Object.entries(addresses)) {
 }
 
 test('the not-found page links to the home page', async ({ open: page }) => {
-  await goOn(page, '#/no/where');
+  await navigate(page, '#/no/where');
   await page.getByRole('link', { name: 'Go to the home page' }).click();
   await expect(page.getByTestId('dare')).toBeVisible();
 });
@@ -161,7 +161,7 @@ test('a damaged link keeps its valid actions and reports the rest', async ({ ope
 });
 
 test('a long replay shows progress and can be stopped', async ({ open: page }) => {
-  await goOn(page, '#/lab/raft/three?at=250000');
+  await navigate(page, '#/lab/raft/three?at=250000');
   await expect(page.getByText(/\d events so far/)).toBeVisible();
   await page.getByRole('button', { name: 'Stop here' }).click();
   await expect(page.getByRole('alert')).toContainText('stopped at event');

@@ -1,6 +1,11 @@
 /** A student's code is contained, both in the tests' worker and on the page, where failures and the lab run it. */
 import { expect, type Page } from '@playwright/test';
-import { escapingCode, mockServer, raftThatRuns, RUNAWAYS } from '../tools/browser/escaping-code.mjs';
+import {
+  escapingCode,
+  mockServer,
+  raftThatRuns,
+  ENDLESS_STATEMENTS,
+} from '../tools/browser/escaping-code.mjs';
 import { runTests, savedCode, write } from './build-helpers.ts';
 import { labStatus, mistakesOf, test } from './helpers.ts';
 
@@ -37,6 +42,6 @@ test('the code reaches neither the network, nor the storage, nor the page', asyn
   }
 });
 
-for (const [statement, says] of RUNAWAYS)
+for (const [statement, says] of ENDLESS_STATEMENTS)
   test(`runaway code ends with “${says}”, and the work is kept`, ({ page }) =>
     expectInTestsAndLab(page, raftThatRuns(statement!), says!));

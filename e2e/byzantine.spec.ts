@@ -63,7 +63,7 @@ test('a Byzantine client constructs a request', async ({ open: page }) => {
 
 test('side-by-side certificate tables stay on the same sequence number', async ({ open: page }) => {
   await arrive(page, '#/lesson/pbft-faster/read-quorum?stop=first');
-  const headings = page.locator('.places-chooser b');
+  const headings = page.locator('.certificates-chooser b');
   await expect(headings).toHaveText(['seq. 1', 'seq. 1']);
   await page.getByRole('button', { name: 'Next sequence number' }).first().click();
   await expect(headings).toHaveText(['seq. 2', 'seq. 2']);

@@ -1,14 +1,14 @@
 /** Reusable accessibility checks: keyboard, small screens, color and motion. */
 import axe from 'axe-core';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { calm } from './helpers.ts';
+import { waitForAnimations } from './helpers.ts';
 
 /** Runs axe after fades have finished. `looks` runs only the rules that depend on theme or size. */
 export async function faultsOf(
   page: Page,
   asked: { readonly within?: string; readonly without?: string | undefined; readonly looks?: boolean } = {},
 ): Promise<readonly string[]> {
-  await calm(page);
+  await waitForAnimations(page);
   // Inject axe once per page. Frames are not checked.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
   const options = {
@@ -132,11 +132,11 @@ export async function listenIn(
 /**
  * Finds controls that are smaller than 24 px, unnamed or unfocusable, and elements that only look clickable.
  */
-export const awkward = (page: Page, within = 'body'): Promise<readonly string[]> =>
+export const awkwardControls = (page: Page, within = 'body'): Promise<readonly string[]> =>
   page.evaluate((root) => {
     const all = (selector: string) =>
       [...document.querySelector(root)!.querySelectorAll<HTMLElement>(selector)].filter(
-        (element) => element.checkVisibility() && !element.closest('[inert], .speaker-frame'),
+        (element) => element.checkVisibility() && !element.closest('[inert], .presenter-frame'),
       );
     const short = ({ outerHTML }: Element) => outerHTML.slice(0, 100);
     const faults = all(
@@ -162,7 +162,7 @@ export const awkward = (page: Page, within = 'body'): Promise<readonly string[]>
       (element) =>
         /^(pointer|zoom-in)$/.test(getComputedStyle(element).cursor) &&
         !element.closest(
-          'button, a, select, summary, label, input, [role=slider], .space-time-plot, :is(.network, .camp, .theatre, .post)',
+          'button, a, select, summary, label, input, [role=slider], .space-time-plot, :is(.network, .camp, .ticket-office, .valency)',
         ),
     );
     return [...faults, ...strays.map((element) => `only looks pressable: ${short(element)}`)];
@@ -241,7 +241,7 @@ export async function tabRound(page: Page, key: 'Tab' | 'Shift+Tab' = 'Tab'): Pr
           element.tabIndex >= 0 &&
           element.checkVisibility({ visibilityProperty: true }) &&
           !element.matches(':disabled, dialog') &&
-          !element.closest('[inert], .offstage, details:not([open]) > :not(summary)'),
+          !element.closest('[inert], .offscreen, details:not([open]) > :not(summary)'),
       );
       // A radio group is a single tab stop.
       for (const element of met)
@@ -266,7 +266,7 @@ export async function tabRound(page: Page, key: 'Tab' | 'Shift+Tab' = 'Tab'): Pr
 }
 
 /** Finds content that is clipped, covered or needs horizontal scrolling. */
-export async function lost(page: Page, within = 'body'): Promise<readonly string[]> {
+export async function hiddenContent(page: Page, within = 'body'): Promise<readonly string[]> {
   return await page.evaluate(async (selector) => {
     const root = document.querySelector<HTMLElement>(selector)!;
     const found: string[] = [];
@@ -278,9 +278,10 @@ export async function lost(page: Page, within = 'body'): Promise<readonly string
     const over = scroller.scrollWidth - scroller.clientWidth;
     if (over > 0) found.push(`all of it is ${over} px wider than its place`);
     // Two-dimensional content may scroll in both directions.
-    const flat = '.network, .camp, .logs, .space-time, .heard, .scope, .ledger, .notebooks, table, pre, svg';
+    const flat =
+      '.network, .camp, .logs, .space-time, .received, .signal, .ledger, .quorum-progress, table, pre, svg';
     const isUnseen = (element: Element) =>
-      element.closest('.visually-hidden, .unseen, .skip, .offstage, .tooltip, .handout-measure') !== null;
+      element.closest('.visually-hidden, .skip, .offscreen, .tooltip, .handout-measure') !== null;
     const elements = [...root.querySelectorAll<HTMLElement>('*')].filter(
       (element) =>
         element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isUnseen(element),

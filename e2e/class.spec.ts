@@ -110,7 +110,7 @@ test('three phones vote in two rounds, see the answer, and choose a fault', asyn
   await vote(c, CORRECT);
   await expect(badge(projector)).toContainText('3/3 voted');
   await expect
-    .poll(async () => (await presenter.locator('.class-desk td').allTextContents()).sort())
+    .poll(async () => (await presenter.locator('.class-presenter td').allTextContents()).sort())
     .toEqual(['0', '1', '2']);
   expect(await faultsOf(c)).toEqual([]);
 

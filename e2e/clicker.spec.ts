@@ -1,6 +1,6 @@
 /** A presenter's clicker sends PageDown and PageUp, which must work wherever the focus is. */
 import { expect, type Page } from '@playwright/test';
-import { needle, node, openLesson, placeOf, test } from './helpers.ts';
+import { playhead, node, openLesson, placeOf, test } from './helpers.ts';
 
 const start = 'raft-log-repair/lost?stop=danger';
 const counter = (page: Page) => page.getByRole('button', { name: /^Step \d+ of/ });
@@ -34,7 +34,7 @@ test.describe('a clicker works', () => {
       page.getByRole('button', { name: 'Partition' }),
       node(page, 'S1'),
       page.locator('[data-entry][tabindex="0"]'),
-      needle(page),
+      playhead(page),
     ]) {
       await there.focus();
       await expect(there).toBeFocused();

@@ -154,10 +154,12 @@ test('nothing overlaps on the course map', async ({ open: page }) => {
     await page.getByRole('button', { name: 'Prerequisite map' }).click();
     await expect(page.locator('.map-drawing [data-lesson]')).toHaveCount(lessonsOnFile().length);
     const faults = await page.evaluate(() => {
-      const boxes = [...document.querySelectorAll('.map-name, .map-lets, [data-lesson]')].map((element) => ({
-        what: element.textContent || element.getAttribute('data-lesson')!,
-        box: element.getBoundingClientRect(),
-      }));
+      const boxes = [...document.querySelectorAll('.map-name, .map-objective, [data-lesson]')].map(
+        (element) => ({
+          what: element.textContent || element.getAttribute('data-lesson')!,
+          box: element.getBoundingClientRect(),
+        }),
+      );
       const beyond = boxes.filter(({ box }) => box.left < 0 || box.right > innerWidth || box.width < 5);
       const over = boxes.flatMap((a, i) =>
         boxes

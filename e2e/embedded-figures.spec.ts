@@ -1,6 +1,6 @@
 /** What an embedded lesson draws. `layout.spec.ts` checks every stop, and `embedding.spec.ts` the hosts. */
 import { expect, type Page } from '@playwright/test';
-import { faultsOf, lost } from './checks.ts';
+import { faultsOf, hiddenContent } from './checks.ts';
 import { menuOf, node, sentence, test } from './helpers.ts';
 
 async function embed(page: Page, place: string, width = 390, height = 640): Promise<void> {
@@ -10,10 +10,10 @@ async function embed(page: Page, place: string, width = 390, height = 640): Prom
 
 test('a small frame shows the panel that a stop is about, and lets the reader switch', async ({ page }) => {
   await embed(page, 'leader-collects/known?stop=ask-known');
-  const table = page.locator('.heard table');
+  const table = page.locator('.received table');
   await expect(table).toBeInViewport({ ratio: 1 });
   await expect(node(page, 'P1')).toBeHidden();
-  expect([...(await faultsOf(page)), ...(await lost(page))]).toEqual([]);
+  expect([...(await faultsOf(page)), ...(await hiddenContent(page))]).toEqual([]);
   await page.getByRole('button', { name: 'Show: Network' }).click();
   await expect(node(page, 'P1')).toBeVisible();
   await expect(table).toHaveCount(0);

@@ -1,6 +1,16 @@
 /** Pauses, clocks, disks, slow links and one node's bug, caused by clicking in the lab. */
 import { expect, type Page } from '@playwright/test';
-import { arrive, fullMenuOf, happenings, menuOf, mistakesOf, node, openLab, pause, test } from './helpers.ts';
+import {
+  arrive,
+  fullMenuOf,
+  listedEvents,
+  menuOf,
+  mistakesOf,
+  node,
+  openLab,
+  pause,
+  test,
+} from './helpers.ts';
 
 const crown = (page: Page) => page.locator('.network [data-node][aria-label*=", leader,"]');
 const tags = (page: Page) => page.locator('.network .node-fault');
@@ -17,7 +27,7 @@ test('a paused leader is replaced, keeps its crown, and steps down when it resum
   const id = await runningLab(page);
   await (await fullMenuOf(page, id)).getByRole('button', { name: 'Pause' }).click();
   await expect(tags(page)).toHaveText(['paused']);
-  await expect(happenings(page)).toContainText([`You paused ${id}.`, /leads term/]);
+  await expect(listedEvents(page)).toContainText([`You paused ${id}.`, /leads term/]);
   await expect(crown(page)).toHaveCount(2);
   await pause(page);
   await expect(page).toHaveURL(/pause/);

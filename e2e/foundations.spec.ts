@@ -1,6 +1,6 @@
 /** The tasks that need commands from a node's menu, and the timeline of reads and writes. */
 import { expect, type Page } from '@playwright/test';
-import { goOn, test } from './helpers.ts';
+import { navigate, test } from './helpers.ts';
 
 async function submit(page: Page, id: string, command: string): Promise<void> {
   await page.locator(`button[data-node="${id}"], .network [data-node="${id}"]`).first().click();
@@ -13,7 +13,7 @@ async function expectSolved(page: Page): Promise<void> {
 }
 
 test('a seat can be sold twice from the client’s menu', async ({ open: page }) => {
-  await goOn(page, '#/end/two-machines');
+  await navigate(page, '#/end/two-machines');
   await submit(page, 'Ben', 'Request 12 at M1');
   await page.getByText('List available moves').click();
   for (const name of ['Deliver Ben’s ClientRequest to M1', 'Deliver M1’s ClientReply to Ben'])
@@ -22,13 +22,13 @@ test('a seat can be sold twice from the client’s menu', async ({ open: page })
 });
 
 test('a member can be suspected from another member’s menu', async ({ open: page }) => {
-  await goOn(page, '#/end/process-groups');
+  await navigate(page, '#/end/process-groups');
   await submit(page, 'P1', 'Suspect P2');
   await expectSolved(page);
 });
 
 test('an operation that starts earlier is drawn further left', async ({ open: page }) => {
-  await goOn(page, '#/lab/register/five?mode=paused');
+  await navigate(page, '#/lab/register/five?mode=paused');
   const leftOf = async (text: string): Promise<number> =>
     (await page.locator('.operation', { hasText: text }).boundingBox())!.x;
   expect(await leftOf('write 7')).toBeLessThan(await leftOf('write 8'));

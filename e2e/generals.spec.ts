@@ -5,7 +5,7 @@ import { momentWhere } from './links.ts';
 import {
   expectViolated,
   fullMenuOf,
-  goOn,
+  navigate,
   liesOf,
   menuOf,
   messages,
@@ -54,7 +54,7 @@ test(
 );
 
 test('the commander task accepts a silent commander', async ({ open: page }) => {
-  await goOn(page, '#/end/generals-treacherous-commander');
+  await navigate(page, '#/end/generals-treacherous-commander');
   const menu = await menuOf(page, 'C');
   await menu.getByRole('combobox').first().selectOption('silent');
   await page.keyboard.press('Escape');
@@ -63,7 +63,7 @@ test('the commander task accepts a silent commander', async ({ open: page }) => 
 });
 
 test('a task does not offer the search that would solve it', async ({ open: page }) => {
-  await goOn(page, '#/end/generals-camp');
+  await navigate(page, '#/end/generals-camp');
   const menu = await menuOf(page, 'L3');
   await expect(menu.getByRole('table', { name: 'What it will send' })).toBeVisible();
   await expect(menu.getByRole('button', { name: 'Find the worst lies' })).toHaveCount(0);
@@ -194,7 +194,7 @@ test('vote counts cannot be mistaken for the bits being voted on', async ({ open
   const row = page.getByRole('region', { name: 'Values received' }).getByRole('row', { name: /^GPC4/ });
   // Four readings and the input.
   await expect(row.locator('.chip')).toHaveText(['1', '1', '1', '0', '1']);
-  await expect(row.locator('.heard-bar')).toHaveText('');
-  await expect(row.locator('.heard-vote')).toHaveCount(4);
+  await expect(row.locator('.received-bar')).toHaveText('');
+  await expect(row.locator('.received-vote')).toHaveCount(4);
   await expect(row).toContainText('3 of 4 read 1');
 });

@@ -1,9 +1,9 @@
 /** Handouts and QR codes. */
 import { expect } from '@playwright/test';
-import { arrive, goOn, openLesson, test } from './helpers.ts';
+import { arrive, navigate, openLesson, test } from './helpers.ts';
 
 test('a handout fills its sheets and keeps answers for the last ones', async ({ open: page }) => {
-  await goOn(page, '#/handout/raft-one-leader');
+  await navigate(page, '#/handout/raft-one-leader');
   await expect(page.getByTestId('pages')).toHaveText(/pages, A4 or Letter/, { timeout: 60_000 });
   const steps = page.locator('article .part:has(.paper-picture)');
   await expect(steps).toHaveCount(11);

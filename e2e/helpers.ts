@@ -8,18 +8,47 @@ async function keepPicture(page: Page, test: TestInfo): Promise<void> {
 }
 
 /**
+ * Leaves the page as on a first visit, while its service worker is being installed. If the worker were refused instead,
+ * every page would preload all its lazy parts, which takes three times as long as opening it. Runs in the page.
+ */
+function postponeServiceWorker(): void {
+  if (window.origin !== 'null' && 'serviceWorker' in navigator)
+    Object.defineProperty(navigator.serviceWorker, 'register', {
+      get: () => () => new Promise(() => {}),
+      set() {},
+      configurable: true,
+    });
+}
+
+interface Fixtures {
+  readonly open: Page;
+  /** A blocked service worker is refused, and not just postponed. */
+  readonly refusesServiceWorker: boolean;
+}
+
+/**
  * The `open` fixture reuses a loaded page between tests, which is much faster than reloading. A page is
  * discarded if its test failed or it stored settings.
  */
-export const test = base.extend<{ readonly open: Page }, { readonly last: { page?: Page | undefined } }>({
-  // `npm test` reuses contexts, and Playwright does not undo `setOffline` between tests.
-  context: async ({ context }, give) => {
+export const test = base.extend<Fixtures, { readonly last: { page?: Page | undefined } }>({
+  refusesServiceWorker: [false, { option: true }],
+  context: async ({ context, serviceWorkers, refusesServiceWorker }, give) => {
+    const script =
+      serviceWorkers === 'block' && !refusesServiceWorker
+        ? await context.addInitScript(postponeServiceWorker)
+        : undefined;
     await give(context);
+    // `npm test` reuses contexts.
+    await script?.dispose();
     await context.setOffline(false);
   },
   last: [async ({ browserName: _ }, give) => await give({}), { scope: 'worker' }],
   open: async ({ browser, last, viewport, colorScheme }, give, test) => {
-    const page = (last.page ??= await browser.newPage());
+    if (!last.page) {
+      last.page = await browser.newPage();
+      await last.page.addInitScript(postponeServiceWorker);
+    }
+    const { page } = last;
     await page.setViewportSize(viewport!);
     await page.emulateMedia({
       colorScheme: colorScheme!,
@@ -77,7 +106,7 @@ export async function pauseClock(page: Page): Promise<void> {
 }
 
 /** Navigates within the app, and waits for the previous page to disappear. */
-export async function goOn(page: Page, hash: string): Promise<void> {
+export async function navigate(page: Page, hash: string): Promise<void> {
   await page.evaluate(() => document.querySelector('main, .loading')?.setAttribute('data-left', ''));
   await page.goto(`./${hash}`);
   await expect(page.locator('[data-left]')).toHaveCount(0);
@@ -85,8 +114,8 @@ export async function goOn(page: Page, hash: string): Promise<void> {
 
 /** Opens a page of the program and waits for its figure. */
 async function open(page: Page, hash: string): Promise<void> {
-  await goOn(page, hash);
-  await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
+  await navigate(page, hash);
+  await expect(page.locator('.figure-main [data-node]').first()).toBeVisible();
 }
 
 /** Opens the lab as its links do, which for most scenarios is running, and waits for its figure. */
@@ -103,10 +132,10 @@ export const openLab = (page: Page, place = 'raft/five'): Promise<void> =>
 export async function pause(page: Page): Promise<void> {
   // Checked and pressed in one task, because the run may end by itself.
   await page.evaluate(() => {
-    const button = document.querySelector<HTMLElement>('.transport-play');
+    const button = document.querySelector<HTMLElement>('.playback-play');
     if (button?.textContent === 'Pause') button.click();
   });
-  await expect(page.locator('.transport-play')).toHaveText('Play');
+  await expect(page.locator('.playback-play')).toHaveText('Play');
 }
 
 /** Chooses an item of the lab's Tools menu. */
@@ -139,14 +168,14 @@ export async function expectViolated(page: Page, property: string): Promise<void
 }
 
 /** The sentences of the lab's "What happened". */
-export const happenings = (page: Page): Locator => page.locator('.happened button');
+export const listedEvents = (page: Page): Locator => page.locator('.happened button');
 
 /** Opens a lesson and waits for its figure. */
 export const openLesson = (page: Page, place: string): Promise<void> => open(page, `#/lesson/${place}`);
 
 /** A node in the figure. */
 export const node = (page: Page, id: string): Locator =>
-  page.locator(`:is(.network, .camp, .figure-stage) [data-node="${id}"]`);
+  page.locator(`:is(.network, .camp, .figure-main) [data-node="${id}"]`);
 
 /** The messages in flight. */
 export const messages = (page: Page): Locator => page.locator(':is(.network, .camp) [data-message]');
@@ -155,7 +184,7 @@ export const messages = (page: Page): Locator => page.locator(':is(.network, .ca
 export const sentence = (page: Page): Locator => page.getByTestId('sentence');
 
 /** The playhead of the timeline. */
-export const needle = (page: Page): Locator => page.getByRole('slider', { name: 'Time' });
+export const playhead = (page: Page): Locator => page.getByRole('slider', { name: 'Time' });
 
 /** The menu of a node, opened with the pointer. */
 export async function menuOf(page: Page, id: string): Promise<Locator> {
@@ -181,13 +210,13 @@ export async function liesOf(page: Page, id: string): Promise<Locator> {
 export const entriesOf = (page: Page, id: string): Locator => page.locator(`.logs [data-entry^="${id} "]`);
 
 /** Takes a snapshot of the figure. */
-export async function seen(page: Page): Promise<Picture> {
+export async function figureSnapshot(page: Page): Promise<Picture> {
   return await page.evaluate(() => {
     const labels = (selector: string): string[] =>
       [...document.querySelectorAll(selector)].map((element) => element.getAttribute('aria-label') ?? '');
     const text = (id: string): string => document.querySelector(`[data-testid="${id}"]`)?.textContent ?? '';
     return {
-      nodes: labels(':is(.network, .camp, .figure-stage) [data-node]'),
+      nodes: labels(':is(.network, .camp, .figure-main) [data-node]'),
       messages: labels(':is(.network, .camp) [data-message]').sort(),
       logs: labels('.logs [data-entry]'),
       sentence: text('sentence'),
@@ -202,8 +231,8 @@ export async function settled(page: Page): Promise<Picture> {
   const look = async (): Promise<boolean> => {
     const before = last;
     // Panels load on demand. Checked first, or they could arrive between the snapshot and the check.
-    const isWhole = (await page.locator('.figure-logs:empty, .panels:empty').count()) === 0;
-    last = JSON.stringify(await seen(page));
+    const isWhole = (await page.locator('.figure-panels:empty, .panels:empty').count()) === 0;
+    last = JSON.stringify(await figureSnapshot(page));
     return isWhole && last === before && !last.includes('"nodes":[]');
   };
   await expect.poll(look, { intervals: [300] }).toBe(true);
@@ -211,7 +240,7 @@ export async function settled(page: Page): Promise<Picture> {
 }
 
 /** Waits for animations and fades to finish. */
-export async function calm(page: Page): Promise<void> {
+export async function waitForAnimations(page: Page): Promise<void> {
   let inARow = 0;
   const look = async (): Promise<number> => {
     const restless = await page.evaluate(
@@ -231,7 +260,7 @@ export async function calm(page: Page): Promise<void> {
 export async function leader(
   page: Page,
 ): Promise<{ readonly id: string; readonly term: number } | undefined> {
-  const { nodes } = await seen(page);
+  const { nodes } = await figureSnapshot(page);
   return nodes
     .map((label) => /^(\w+), leader, term (\d+)/.exec(label))
     .flatMap((found) => (found ? [{ id: found[1]!, term: Number(found[2]) }] : []))

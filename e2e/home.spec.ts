@@ -1,14 +1,14 @@
 /** The home page: its live cluster, the course list, and the absence of external requests. */
 import { expect } from '@playwright/test';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
-import { goOn, messages, mistakesOf, node, seen, test } from './helpers.ts';
+import { navigate, messages, mistakesOf, node, figureSnapshot, test } from './helpers.ts';
 
 test('the cluster runs without input', async ({ open: page }) => {
-  await goOn(page, '#/');
+  await navigate(page, '#/');
   await expect(node(page, 'S1')).toBeVisible();
   const pictures = new Set<string>();
   await expect
-    .poll(async () => pictures.add(JSON.stringify((await seen(page)).messages)).size)
+    .poll(async () => pictures.add(JSON.stringify((await figureSnapshot(page)).messages)).size)
     .toBeGreaterThan(3);
 });
 
@@ -17,7 +17,7 @@ test(
   { tag: '@smoke' },
   async ({ open: page }) => {
     const mistakes = mistakesOf(page);
-    await goOn(page, '#/');
+    await navigate(page, '#/');
     const dare = page.getByTestId('dare');
     await expect(dare).toContainText(/^S\d is the leader/);
     const first = /^(S\d)/.exec((await dare.textContent())!)![1]!;
@@ -35,7 +35,7 @@ test(
 );
 
 test('Pause stops the cluster, and Play resumes it', async ({ open: page }) => {
-  await goOn(page, '#/');
+  await navigate(page, '#/');
   const dare = page.getByTestId('dare');
   await dare.getByRole('button', { name: 'Pause' }).click();
   await expect(dare.getByRole('button', { name: 'Play' })).toBeVisible();
@@ -50,7 +50,7 @@ test('Pause stops the cluster, and Play resumes it', async ({ open: page }) => {
 
 test('every lesson is listed under its topic, at its address, and opens', async ({ open: page }) => {
   const lessons = lessonsOnFile();
-  await goOn(page, '#/');
+  await navigate(page, '#/');
   const course = page.getByRole('region', { name: 'The course' });
   const links = course.locator('a[href^="#/lesson/"]:visible');
   await expect(links.first()).toBeVisible();

@@ -1,6 +1,6 @@
 /** In the lessons on real incidents, the student causes the failure and applies the fix by clicking. */
 import { expect, type Page } from '@playwright/test';
-import { fullMenuOf, goOn, menuOf, mistakesOf, node, test } from './helpers.ts';
+import { fullMenuOf, navigate, menuOf, mistakesOf, node, test } from './helpers.ts';
 
 let mistakes: readonly string[] = [];
 test.beforeEach(({ open: page }) => {
@@ -13,7 +13,7 @@ test.afterEach(() => {
 /** The moves of a lesson's task. Each waits until the page has counted it. */
 async function openTask(page: Page, lesson: string) {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await goOn(page, `#/end/${lesson}`);
+  await navigate(page, `#/end/${lesson}`);
   const task = page.locator('.task');
   const says = task.locator('.task-says');
   await task.locator('summary', { hasText: 'List available moves' }).click();
@@ -95,7 +95,7 @@ test('a crash loses a committed write, until the disk waits for fsync', async ({
 });
 
 test('cutting the link that the lesson names deposes the leader', async ({ open: page }) => {
-  await goOn(page, '#/lesson/raft-partial-partition/outage?stop=try');
+  await navigate(page, '#/lesson/raft-partial-partition/outage?stop=try');
   await expect(node(page, 'S3')).toHaveAccessibleName(/leader/);
   const centerOf = async (id: string) => {
     const { x, y, width, height } = (await node(page, id).boundingBox())!;
@@ -111,14 +111,14 @@ test('cutting the link that the lesson names deposes the leader', async ({ open:
 });
 
 test('switching CheckQuorum on removes the leader that hears nobody', async ({ open: page }) => {
-  await goOn(page, '#/lesson/raft-partial-partition/check-quorum?stop=try-fix');
+  await navigate(page, '#/lesson/raft-partial-partition/check-quorum?stop=try-fix');
   await expect(node(page, 'S3')).toHaveAccessibleName(/leader/);
   await (await fullMenuOf(page, 'S3')).getByRole('button', { name: 'Switch on' }).click();
   await expect(node(page, 'S2')).toHaveAccessibleName(/leader/, { timeout: 60_000 });
 });
 
 test('pausing the leader as the lesson says gives two crowns', async ({ open: page }) => {
-  await goOn(page, '#/lesson/raft-paused-leader/pause?stop=try');
+  await navigate(page, '#/lesson/raft-paused-leader/pause?stop=try');
   await (await menuOf(page, 'S1')).getByRole('button', { name: 'Pause' }).click();
   await expect(page.locator('.network [data-node][aria-label*=", leader,"]')).toHaveCount(2, {
     timeout: 60_000,
@@ -126,7 +126,7 @@ test('pausing the leader as the lesson says gives two crowns', async ({ open: pa
 });
 
 test('crashing the server as the lesson says loses its entry', async ({ open: page }) => {
-  await goOn(page, '#/lesson/raft-lost-write/power?stop=try');
+  await navigate(page, '#/lesson/raft-lost-write/power?stop=try');
   const entry = page.locator('.logs [data-entry="S2 1"]');
   await expect(entry).toBeVisible();
   await (await menuOf(page, 'S2')).getByRole('button', { name: 'Crash S2' }).click();

@@ -9,7 +9,7 @@ import {
   openLesson,
   placeOf,
   pressUntil,
-  seen,
+  figureSnapshot,
   test,
   untilSomebodyLeads,
 } from './helpers.ts';
@@ -78,12 +78,12 @@ test('single-key shortcuts can be disabled, and stay off after a reload', async 
   await page.getByRole('checkbox').or(page.getByRole('switch')).first().uncheck({ force: true });
   await page.keyboard.press('Escape');
   for (let round = 0; round < 2; round++) {
-    const before = await seen(page);
+    const before = await figureSnapshot(page);
     await node(page, 'S1').focus();
     for (const key of ['c', 'j', 'd', 'n', 'k', ']', '.', '1', '?']) await page.keyboard.press(key);
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'paper');
-    expect(await seen(page)).toEqual(before);
+    expect(await figureSnapshot(page)).toEqual(before);
     await page.reload();
     await expect(node(page, 'S1')).toBeVisible();
   }

@@ -8,7 +8,7 @@ import {
   chooseTool,
   entriesOf,
   fullMenuOf,
-  happenings,
+  listedEvents,
   leader,
   menuOf,
   messages,
@@ -31,7 +31,7 @@ const event = async (page: Page): Promise<number> =>
 
 async function expectTakeover(page: Page): Promise<void> {
   await expect(node(page, 'S4')).toHaveAccessibleName(/crashed/);
-  await expect(happenings(page)).toContainText(['You crashed S4.', /^S[1235] leads term \d/]);
+  await expect(listedEvents(page)).toContainText(['You crashed S4.', /^S[1235] leads term \d/]);
 }
 
 /** The distance between two elements in px, which is negative if they overlap. */
@@ -112,7 +112,7 @@ test('a message holds still while its menu is open, and playback resumes when it
   await expect(button(page, 'Play')).toBeVisible();
   await drop.click();
   await expect(button(page, 'Pause')).toBeVisible();
-  await expect(happenings(page)).toContainText([/^You dropped /]);
+  await expect(listedEvents(page)).toContainText([/^You dropped /]);
 });
 
 test('the protocol menu leads to every lab, and each opens running', async ({ open: page }) => {
@@ -164,12 +164,12 @@ test('the workload writes distinct commands, and links reproduce its run', async
   await expect(entriesOf(page, 'S1')).toContainText(['X=4']);
   await pause(page);
   const shown = await settled(page);
-  const told = await happenings(page).allTextContents();
+  const told = await listedEvents(page).allTextContents();
   const { hash } = new URL(page.url());
   for (const link of [pack(hash), hash]) {
     await arrive(page, link);
     expect(await settled(page)).toEqual(shown);
-    await expect(happenings(page)).toHaveText(told);
+    await expect(listedEvents(page)).toHaveText(told);
     await expect(page).toHaveURL(/workload=on/);
     await expect(page.getByRole('alert')).toHaveCount(0);
   }
@@ -198,7 +198,7 @@ test('the opening screen has at most twenty controls', async ({ open: page }) =>
     const counted = all
       .filter((one) => one.checkVisibility({ visibilityProperty: true }))
       .filter(
-        (one) => !one.matches('.skip, [data-node], [data-message], [data-entry], .kept-name, .happening'),
+        (one) => !one.matches('.skip, [data-node], [data-message], [data-entry], .panel-name, .listed-event'),
       )
       .map((one) => one.closest('.picture-switch') ?? one);
     return [...new Set(counted)].map((one) => one.getAttribute('aria-label') ?? one.textContent);
@@ -222,18 +222,18 @@ for (const [width, height] of [
       'ben-or/coin',
     ]) {
       await openLab(page, place);
-      await expect(page.locator('.figure-logs:empty, .panels:empty')).toHaveCount(0);
-      for (const one of await page.locator('.figure-stage [data-node]').all())
+      await expect(page.locator('.figure-panels:empty, .panels:empty')).toHaveCount(0);
+      for (const one of await page.locator('.figure-main [data-node]').all())
         await expectMenuBeside(page, one, (await one.getAttribute('data-node'))!);
     }
     await openLab(page, 'raft/diverged');
     await expectMenuBeside(
       page,
-      page.locator('.figure-logs').getByRole('button', { name: /^S2/ }).first(),
+      page.locator('.figure-panels').getByRole('button', { name: /^S2/ }).first(),
       'S2',
     );
     await button(page, 'Sequence').click();
-    await expectMenuBeside(page, page.locator('[data-main=sequence] .figure-stage [data-node="S3"]'), 'S3');
+    await expectMenuBeside(page, page.locator('[data-main=sequence] .figure-main [data-node="S3"]'), 'S3');
   });
 
 test('nodes and an open menu hold still while the lab runs', async ({ open: page }) => {
@@ -261,7 +261,7 @@ test('a sentence seeks to its moment, and a stall is explained', async ({ open: 
   await page.getByRole('button', { name: /^Cut \d/ }).click();
   await expect(page.locator('.lab-stall')).toContainText(`${id} needs 2 servers to commit and can reach 1`);
   await button(page, 'Heal').click();
-  await happenings(page)
+  await listedEvents(page)
     .filter({ hasText: `You isolated ${id}.` })
     .click();
   await expect(button(page, 'Play')).toBeVisible();

@@ -5,7 +5,7 @@ import {
   arrive,
   entriesOf,
   expandPlayback,
-  happenings,
+  listedEvents,
   menuOf,
   mistakesOf,
   node,
@@ -114,7 +114,7 @@ test('a setup sets the size and the network, and undo restores the previous run'
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'pbft/four');
   await (await menuOf(page, 'S2')).getByRole('button', { name: 'Crash S2' }).click();
-  await expect(happenings(page).last()).toContainText('X=1 is pre-prepared');
+  await expect(listedEvents(page).last()).toContainText('X=1 is pre-prepared');
   const before = await settled(page);
   await button(page, 'Setup').click();
   await dialog(page).getByLabel('Servers').selectOption('6');
@@ -128,13 +128,13 @@ test('a setup sets the size and the network, and undo restores the previous run'
   await button(page, 'Undo setup change').click();
   expect(await settled(page)).toEqual(before);
   await next(page);
-  await expect(happenings(page).last()).toContainText('X=1 is prepared');
+  await expect(listedEvents(page).last()).toContainText('X=1 is prepared');
 });
 
 test('Next key event follows a reply and every recovery', async ({ open: page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'vr/three');
-  const last = happenings(page).last();
+  const last = listedEvents(page).last();
   for (const text of ['X=1 is committed', 'C1 has its result']) {
     await next(page);
     await expect(last).toContainText(text);
@@ -143,7 +143,7 @@ test('Next key event follows a reply and every recovery', async ({ open: page })
     for (const name of ['Crash S3', 'Restart S3'])
       await (await menuOf(page, 'S3')).getByRole('button', { name }).click();
     // With reduced motion, the lab goes straight to the consequence.
-    await expect(happenings(page).nth(-2)).toHaveText('You restarted S3.');
+    await expect(listedEvents(page).nth(-2)).toHaveText('You restarted S3.');
     await expect(last).toHaveText('S3 recovers.');
   }
 });

@@ -3,15 +3,15 @@ import { expect, type Page } from '@playwright/test';
 import { hasLeader, momentWhere, scheduleLink, scheduleWithout } from './links.ts';
 import {
   expandPlayback,
-  happenings,
+  listedEvents,
   labStatus,
   leader,
-  needle,
+  playhead,
   node,
   openLab,
   pause,
   placeOf,
-  seen,
+  figureSnapshot,
   sentence,
   settled,
   test,
@@ -30,15 +30,15 @@ for (const [unit, forward, back] of [
 ] as const) {
   test(`stepping forward and back by ${unit} restores identical states`, async ({ open: page }) => {
     await openLab(page, withLeader);
-    const pictures = [await seen(page)];
+    const pictures = [await figureSnapshot(page)];
     for (let i = 0; i < 12; i++) {
       await page.keyboard.press(forward);
-      pictures.push(await seen(page));
+      pictures.push(await figureSnapshot(page));
     }
     expect(new Set(pictures.map(({ time }) => time)).size).toBe(13);
     for (let i = 11; i >= 0; i--) {
       await page.keyboard.press(back);
-      expect(await seen(page)).toEqual(pictures[i]);
+      expect(await figureSnapshot(page)).toEqual(pictures[i]);
     }
   });
 }
@@ -47,7 +47,7 @@ test('an action in the past creates a branch and keeps the original', async ({ o
   await openLab(page, 'raft/five?at=60');
   const end = await settled(page);
   await expandPlayback(page);
-  await needle(page).focus();
+  await playhead(page).focus();
   for (let i = 0; i < 8; i++) await page.keyboard.press('ArrowLeft');
   const fork = await settled(page);
   expect(fork.time).not.toBe(end.time);
@@ -73,7 +73,7 @@ test('the playhead follows drags and clicks on the space-time diagram', async ({
   await chooseTool(page, 'Show the space-time diagram');
   await expect(page.locator('.space-time-knob')).toBeVisible();
   const before = await millis(page);
-  const knob = (await needle(page).boundingBox())!;
+  const knob = (await playhead(page).boundingBox())!;
   const [x, y] = [knob.x + knob.width / 2, knob.y + knob.height / 2];
   await page.mouse.move(x, y);
   await page.mouse.down();
@@ -125,7 +125,7 @@ test('the seed can be changed and determines the run', async ({ open: page }) =>
   const at20 = async (): Promise<string> => {
     for (let i = 0; i < 20; i++) await page.keyboard.press('Shift+ArrowRight');
     await expect(time(page)).toContainText('event 20');
-    return JSON.stringify(await seen(page));
+    return JSON.stringify(await figureSnapshot(page));
   };
   const restart = async (from: number, to: number): Promise<void> => {
     await chooseTool(page, `Change the seed (${from})`);
@@ -166,7 +166,7 @@ const schedule = scheduleWithout('SW-VOTE1');
 
 test('double voting violates a property, and its status shows the witness', async ({ open: page }) => {
   await openLab(page, scheduleLink(schedule, 'SW-VOTE1'));
-  await expect(happenings(page).last()).toContainText('Election safety is violated');
+  await expect(listedEvents(page).last()).toContainText('Election safety is violated');
   await labStatus(page).click();
   const witness = page.getByRole('dialog', { name: 'Properties' }).locator('[data-property="I1"]');
   await expect(witness).toContainText(/S1.*S2|S2.*S1/);

@@ -12,7 +12,7 @@ import {
   openLab,
   placeOf,
   pressUntil,
-  seen,
+  figureSnapshot,
   sentence,
   settled,
   test,
@@ -23,7 +23,7 @@ const withLeader = momentWhere('five', hasLeader);
 const withInFlight = momentWhere('five', (moment) => hasLeader(moment) && moment.world.inFlight.length >= 4);
 
 const leaders = async (page: Page): Promise<number> =>
-  (await seen(page)).nodes.filter((label) => label.includes(', leader,')).length;
+  (await figureSnapshot(page)).nodes.filter((label) => label.includes(', leader,')).length;
 
 const sides = (page: Page): Locator => page.getByRole('dialog', { name: 'Partition the network' });
 
@@ -138,9 +138,9 @@ test('a message can be duplicated', async ({ open: page }) => {
   const says = await firstMessage(page);
   await page.getByRole('button', { name: 'Duplicate' }).click();
   await expect(messages(page)).toHaveCount(count + 1);
-  expect((await seen(page)).messages.filter((label) => label.startsWith(says)).length).toBeGreaterThanOrEqual(
-    2,
-  );
+  expect(
+    (await figureSnapshot(page)).messages.filter((label) => label.startsWith(says)).length,
+  ).toBeGreaterThanOrEqual(2);
 });
 
 test('a message can be delayed', async ({ open: page }) => {

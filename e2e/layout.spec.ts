@@ -4,6 +4,9 @@ import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
 import { mistakesOf, openLesson, test } from './helpers.ts';
 import { walk } from './walk-stops.ts';
 
+// The page then preloads its lazy parts after a few seconds. One that loads on demand can arrive too late to be measured.
+test.use({ refusesServiceWorker: true });
+
 const SCREENS = [
   { name: 'projector', size: [1280, 720] },
   { name: 'projector', size: [1024, 768] },
@@ -16,8 +19,8 @@ const SCREENS = [
   { name: 'frame', size: [390, 640] },
 ] as const;
 
-/** Lessons per test, to keep reruns short. */
-const AT_ONCE = 4;
+/** Lessons per test. The first few are slower, because the page has yet to load and compile its code. */
+const AT_ONCE = 12;
 /** `PARLEY_LESSONS=pbft,raft/figure-8` limits the run to these topics or files. */
 const wanted = (process.env.PARLEY_LESSONS ?? '').split(',');
 const all = lessonsOnFile().filter(({ file }) => wanted.some((name) => file.includes(`lessons/${name}`)));
@@ -44,9 +47,9 @@ for (let from = 0; from < all.length; from += AT_ONCE)
         // A small frame may begin with a panel in place of the network.
         const picture = isPresented
           ? '.presentation-screen [data-node]'
-          : '.figure-stage [data-node], [data-shown=panel] .panels';
+          : '.figure-main [data-node], [data-shown=panel] .panels';
         await expect(page.locator(picture).filter({ visible: true }).first()).toBeVisible();
-        await expect(page.locator('.figure-logs:empty')).toHaveCount(0);
+        await expect(page.locator('.figure-panels:empty')).toHaveCount(0);
         found.push(...(await page.evaluate(walk, size)));
       }
       expect(found).toEqual([]);

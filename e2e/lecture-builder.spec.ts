@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page } from '@playwright/test';
-import { faultsOf, lost } from './checks.ts';
+import { faultsOf, hiddenContent } from './checks.ts';
 import { mistakesOf, stayInWindow, test } from './helpers.ts';
 import {
   button,
@@ -97,7 +97,7 @@ test('a lecture with four protocols is built, given in two windows, and opened o
     await expect(screenTitle(other)).toHaveText(title);
     await expect(other.locator('.presentation-screen [data-node]').first()).toBeVisible();
   }
-  await expect(presenter.locator('.speaker-clock')).toContainText(/of 9:30.*this step: 7:00 to 8:30/);
+  await expect(presenter.locator('.presenter-clock')).toContainText(/of 9:30.*this step: 7:00 to 8:30/);
   await expect(presenter.getByText('PRIVATE: wait for hands.')).toBeVisible();
   await expect(page.getByText('PRIVATE')).toHaveCount(0);
   await clickTo(presenter, 'Summary');
@@ -207,7 +207,9 @@ for (const [colorScheme, width, height] of [
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     const check = async (sign: string, within = 'body') => {
       await expect(page.locator(sign).first()).toBeVisible();
-      expect.soft([...(await faultsOf(page, { within })), ...(await lost(page, within))], sign).toEqual([]);
+      expect
+        .soft([...(await faultsOf(page, { within })), ...(await hiddenContent(page, within))], sign)
+        .toEqual([]);
     };
     const address = await importLecture(page);
     await check('.builder-form');

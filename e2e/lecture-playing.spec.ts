@@ -16,7 +16,7 @@ import {
 test.use({ viewport: { width: 1280, height: 720 } });
 
 const NAP = 'A follower falls behind';
-const clock = (page: Page) => page.locator('.speaker-clock');
+const clock = (page: Page) => page.locator('.presenter-clock');
 
 test('the position, votes, clock and what-if survive a detour and reloads', async ({ page }) => {
   const mistakes = mistakesOf(page);
@@ -72,7 +72,7 @@ test('Enter opens the best match of a detour, and the palette finds the export',
   await page.goto(`${await importLecture(page)}/present/nap`);
   const presenter = await openPresenter(page);
   await presenter.setViewportSize({ width: 1280, height: 640 });
-  await expect(presenter.locator('.speaker-next .still')).toBeInViewport({ ratio: 1 });
+  await expect(presenter.locator('.presenter-next .still')).toBeInViewport({ ratio: 1 });
   await presenter.close();
   await page.keyboard.press('e');
   await expect(field(page, 'Search steps')).toBeFocused();

@@ -33,7 +33,7 @@ for (const place of [
         all
           .filter(
             (one) =>
-              !one.closest('.figure-stage > :not(.figure-hint), .kept, .lesson-prose, .step-notes, .skip'),
+              !one.closest('.figure-main > :not(.figure-hint), .panel, .lesson-prose, .step-notes, .skip'),
           )
           // The switch is one control.
           .filter((one) => !one.matches('.picture-switch > * + *'))
@@ -84,10 +84,10 @@ test('the reader’s picture lasts for the step, and the arrow keys go on turnin
   await openLesson(page, 'raft-log-repair/probe');
   const chosen = page.getByRole('group', { name: 'Picture' }).getByRole('button', { pressed: true });
   await expect(chosen).toHaveText('Logs');
-  await expect(page.locator('.figure-logs')).toHaveCount(0);
+  await expect(page.locator('.figure-panels')).toHaveCount(0);
   await page.getByRole('button', { name: 'Network', exact: true }).click();
   await expect(node(page, 'S1')).toBeVisible();
-  await expect(page.locator('.figure-logs .logs')).toBeVisible();
+  await expect(page.locator('.figure-panels .logs')).toBeVisible();
   await page.keyboard.press('ArrowDown');
   await expect(page.locator('.lesson-prose')).toContainText('This is the consistency check');
   await expect(chosen).toHaveText('Network');

@@ -186,21 +186,21 @@ const walkedHere = [
 ].map((id) => lessons.find((lesson) => lesson.id === id)!);
 
 /** Lessons that share one page load. */
-const AT_A_SITTING = 3;
+const BATCH_SIZE = 3;
 
-for (let first = 0; first < walkedHere.length; first += AT_A_SITTING) {
-  const sitting = walkedHere.slice(first, first + AT_A_SITTING);
-  test(`${sitting.map(({ id }) => id).join(', ')}: can be traversed by keyboard with correct and incorrect answers`, async ({
+for (let first = 0; first < walkedHere.length; first += BATCH_SIZE) {
+  const batch = walkedHere.slice(first, first + BATCH_SIZE);
+  test(`${batch.map(({ id }) => id).join(', ')}: can be traversed by keyboard with correct and incorrect answers`, async ({
     page,
   }) => {
     const mistakes = mistakesOf(page);
-    for (const [i, { id, read }] of sitting.entries())
+    for (const [i, { id, read }] of batch.entries())
       await test.step(id, async () => {
         const lesson = read();
         if (i === 0) await openHeld(page, lesson);
         else {
           await page.goto(`./#/lesson/${lesson.id}`);
-          await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
+          await expect(page.locator('.figure-main [data-node]').first()).toBeVisible();
           await pauseClock(page);
         }
         await walkLesson(page, lesson, i % 2 === 1);
@@ -259,7 +259,7 @@ test(
   async ({ open: page }) => {
     await openLesson(page, 'five-servers/two');
     const script = await settled(page);
-    await page.locator('.figure-stage [data-node="S1"]').focus();
+    await page.locator('.figure-main [data-node="S1"]').focus();
     await page.keyboard.press('c');
     await expect(page.getByText('This is a what-if run.')).toBeVisible();
     await page.getByRole('button', { name: 'Pause' }).click();

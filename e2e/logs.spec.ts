@@ -1,6 +1,6 @@
 /** The log table where space is short: on a phone and on the projector. */
 import { expect, type Page } from '@playwright/test';
-import { calm, openLesson, settled, test } from './helpers.ts';
+import { waitForAnimations, openLesson, settled, test } from './helpers.ts';
 
 test('a phone shows a joint configuration in full', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -33,7 +33,7 @@ test('a phone shows the whole Members table during joint consensus', async ({ pa
   await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, 'raft-membership/new?stop=deliver-appendentries');
   await page.getByText('Members', { exact: true }).first().click();
-  const frame = page.locator('.members .kept-frame');
+  const frame = page.locator('.members .panel-frame');
   await expect(frame).toContainText('S1 S2 S3 and S3 S4 S5');
   await expect.poll(() => frame.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
 });
@@ -71,7 +71,7 @@ for (const place of ['raft-log-repair/lost?stop=beat-s1', 'raft-reading/cut?stop
         ...[...panel.querySelectorAll('.pointer-next')].map((it) => it.getBoundingClientRect().right),
       ) - panel.getBoundingClientRect().right;
     await settled(page);
-    await calm(page);
+    await waitForAnimations(page);
     expect(await logs.evaluate(overhang)).toBeLessThan(0.5);
   });
 

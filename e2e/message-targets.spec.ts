@@ -18,7 +18,7 @@ test('a click on a waiting message of a task delivers that one', { tag: '@smoke'
     await expect(page.locator('.flight-resting')).toHaveCount(3);
     const message = messages(page).and(page.getByRole('button', { name: new RegExp(`^P3 to ${to}`) }));
     await page.mouse.click(...(await pointOn(message, 10)));
-    await expect(page.locator(`.figure-stage [data-node="${to}"]`)).toContainText('promised 3');
+    await expect(page.locator(`.figure-main [data-node="${to}"]`)).toContainText('promised 3');
     await page.getByRole('button', { name: 'Undo' }).click();
   }
 });
@@ -29,7 +29,7 @@ for (const picture of ['Network', 'Sequence'])
       page,
     }) => {
       await openLab(page, picture === 'Network' ? 'paxos/duel' : 'pbft');
-      const all = page.locator('.figure-stage [data-message]');
+      const all = page.locator('.figure-main [data-message]');
       while ((await all.count()) < 6) await page.getByRole('button', { name: 'Step', exact: true }).click();
       if (isPresented) await page.getByRole('button', { name: 'Present' }).click();
       await page.getByRole('group', { name: 'Picture' }).getByRole('button', { name: picture }).click();

@@ -53,7 +53,7 @@ test('finds and plays a counterexample for a disabled rule', async ({ open: page
   // The rule card highlights where the disabled rule would have applied.
   await panel(page).locator('.checker-jumps').getByRole('button').first().click();
   await chooseTool(page, 'Rules');
-  await expect(page.locator('.rule-lit.rule-weak[data-rule="PR.2"]').first()).toBeVisible();
+  await expect(page.locator('.rule-highlighted.rule-weak[data-rule="PR.2"]').first()).toBeVisible();
   await page.keyboard.press('x');
 
   // With the rule on, the same actions violate nothing.
@@ -102,7 +102,7 @@ test('an exhaustive result lists its cluster, bounds and faults, and warns about
 }) => {
   await openLab(page, 'pbft/four?mode=find');
   await panel(page).getByText('Strategy and bounds').click();
-  await panel(page).locator('.checker-more select').selectOption('breadth');
+  await panel(page).locator('.checker-more select').selectOption('exhaustive');
   await page.getByLabel('Maximum steps').fill('2');
   await page.getByLabel('Byzantine actions').fill('0');
   await press(page, 'Start search');

@@ -6,10 +6,10 @@ test.beforeEach(({ page }) => page.setViewportSize({ width: 390, height: 844 }))
 
 test('a narrow figure has a button that heals the partition in both runs', async ({ page }) => {
   await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
-  const tears = page.locator('.network .tear');
-  await expect(tears).toHaveCount(2);
+  const partitionLines = page.locator('.network .partition-line');
+  await expect(partitionLines).toHaveCount(2);
   await page.locator('.network').last().getByRole('button', { name: 'Heal' }).click();
-  await expect(tears).toHaveCount(0);
+  await expect(partitionLines).toHaveCount(0);
 });
 
 for (const [stop, report] of [

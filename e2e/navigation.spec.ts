@@ -1,11 +1,11 @@
 /** Someone who starts at the home page, and only follows links, reaches every kind of page. */
 import { expect, type Page } from '@playwright/test';
 import { readRoute, type Route } from '../src/links/route.ts';
-import { goOn, stayInWindow, test } from './helpers.ts';
+import { navigate, stayInWindow, test } from './helpers.ts';
 
 /** Why no link leads to a page, or `true` if one must. A new kind of route has to be added here. */
 const PAGES: Record<Route['page'], true | string> = {
-  front: true,
+  home: true,
   lesson: true,
   end: true,
   article: true,
@@ -30,7 +30,7 @@ const PAGES: Record<Route['page'], true | string> = {
   search: 'the search button opens the same box as a dialog',
   speaker: 'it opens in a second window',
   short: 'it stands for another address',
-  lost: 'it reports a broken address',
+  'not-found': 'it reports a broken address',
 };
 
 /** Pages under one route that are different tools. */
@@ -75,13 +75,13 @@ for (const [name, width, height] of [
   test(`links from the home page reach every kind of page on a ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    const found = new Map([['front', '#/']]);
+    const found = new Map([['home', '#/']]);
     await page.goto('./#/');
     // A map's iterator also visits the entries that are added meanwhile.
     for (const [kind, hash] of found) {
       if (kind === 'lectures/present') continue;
-      await goOn(page, hash);
-      await expect(page.locator('main:not(.lost)'), hash).toBeVisible();
+      await navigate(page, hash);
+      await expect(page.locator('main:not(.error-page)'), hash).toBeVisible();
       if (kind === 'lectures') await expect(page.getByRole('link', { name: 'Read' }).first()).toBeVisible();
       const links = await linksOn(page);
       if (kind !== 'handout' && kind !== 'lectures/handout')
@@ -92,7 +92,7 @@ for (const [name, width, height] of [
     }
     const wanted = Object.entries(PAGES).flatMap(([kind, why]) => (why === true ? kind : []));
     expect([...wanted, ...TOOLS].filter((kind) => !found.has(kind))).toEqual([]);
-    expect(found.get('lost')).toBeUndefined();
+    expect(found.get('not-found')).toBeUndefined();
   });
 
 test('Learn opens the list of lessons, and Teach presents the chosen lesson @smoke', async ({ page }) => {

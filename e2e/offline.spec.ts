@@ -92,7 +92,7 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => site.close());
 
-const figure = (page: Page) => page.locator('.figure-stage [data-node]').first();
+const figure = (page: Page) => page.locator('.figure-main [data-node]').first();
 
 test.describe('with the service worker', () => {
   test.use({ serviceWorkers: 'allow' });
@@ -161,6 +161,8 @@ const dialogs = [
 ] as const;
 
 test.describe('without the service worker', () => {
+  test.use({ refusesServiceWorker: true });
+
   test('an open page prefetches enough to survive a deployment', async ({ page }) => {
     const mistakes = mistakesOf(page);
     // A nested lazy chunk, which is among the last to load.

@@ -4,7 +4,7 @@ import { packLesson } from '../src/links/short-link.ts';
 import { arrive, mistakesOf, node, test } from './helpers.ts';
 
 const text = (page: Page): Locator => page.getByRole('textbox', { name: 'Lesson source' });
-const saved = (page: Page): Locator => page.locator('.write-kept', { hasText: /^Saved/ });
+const saved = (page: Page): Locator => page.locator('.write-saved', { hasText: /^Saved/ });
 
 /** Starts from a gallery template and returns its URL. */
 async function begin(page: Page): Promise<string> {

@@ -173,7 +173,7 @@ test('the tutorial works as written', async ({ page }) => {
   await eventually(page.locator('.reference-rules').first()).toBeVisible();
   await page.keyboard.press('Control+k');
   await page.getByRole('searchbox').fill('chain ordering');
-  await eventually(page.locator('.found-link[data-kind=lesson]').first()).toContainText(
+  await eventually(page.locator('.search-result-link[data-kind=lesson]').first()).toContainText(
     'Ordering in a chain',
   );
   expect(parley(check!)).not.toContain('warning');

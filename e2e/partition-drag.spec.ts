@@ -8,7 +8,7 @@ interface Spot {
 }
 
 async function middleOf(page: Page, id: string): Promise<Spot> {
-  const { x, y, width, height } = (await page.locator(`.figure-stage [data-node="${id}"]`).boundingBox())!;
+  const { x, y, width, height } = (await page.locator(`.figure-main [data-node="${id}"]`).boundingBox())!;
   return { x: x + width / 2, y: y + height / 2 };
 }
 
@@ -61,23 +61,23 @@ for (const [input, drag, options] of [
         await openLab(page, place);
         await expect(page.locator('[data-tearable]')).toBeVisible();
         await drag(page, await lineBetween(page, one, other));
-        const tears = page.locator('.figure-stage .tear');
-        await expect(tears.first()).toBeVisible({ timeout: 4000 });
+        const partitionLines = page.locator('.figure-main .partition-line');
+        await expect(partitionLines.first()).toBeVisible({ timeout: 4000 });
         await page.keyboard.press('j');
         const isOnSideA = (id: string) => page.getByRole('radio', { name: `${id} on side A` }).isChecked();
         expect(await isOnSideA(one)).toBe(!(await isOnSideA(other)));
         await page.keyboard.press('Escape');
-        await page.locator('.figure-stage').getByRole('button', { name: /^Heal/ }).click();
-        await expect(tears).toHaveCount(0);
+        await page.locator('.figure-main').getByRole('button', { name: /^Heal/ }).click();
+        await expect(partitionLines).toHaveCount(0);
       });
   });
 
 test('a drag may start on a general, and does not open the menu', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'generals/four');
-  await expect(page.locator('.heard')).toBeVisible();
+  await expect(page.locator('.received')).toBeVisible();
   const from = await middleOf(page, 'L2');
   await dragMouse(page, [from, { x: from.x + 120, y: from.y - 120 }]);
-  await expect(page.locator('.camp .tear')).toHaveCount(1);
+  await expect(page.locator('.camp .partition-line')).toHaveCount(1);
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });

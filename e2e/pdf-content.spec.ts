@@ -31,7 +31,8 @@ async function inkEnd(container: Locator, from: number, to: number): Promise<num
         copy.drawImage(canvas, 0, -top * height);
         const { data } = copy.getImageData(0, 0, width, copy.canvas.height);
         let end = 0;
-        for (let i = 0; i < data.length; i += 4) if (data[i]! < 200) end = Math.max(end, (i / 4) % width);
+        for (let i = 0; i < data.length; i += 4)
+          if (data[i]! < 200) end = Math.max(end, ((i / 4) % width) + 1);
         return end / width;
       },
       [from, to] as const,

@@ -33,7 +33,7 @@ test('a link shows its question although the panel above it loads late', async (
   release();
   await expectInSight(page.locator('.message-list').last());
   await expectInSight(page.locator('.question'));
-  await expectInSight(page.locator('.figure-stage').last());
+  await expectInSight(page.locator('.figure-main').last());
 });
 
 test(
@@ -54,7 +54,7 @@ test(
 
 test('a violation is not announced during a question', async ({ page }) => {
   await openLesson(page, 'leader-collects/known?stop=ask-known');
-  await expectInSight(page.locator('[data-panel=heard]'));
+  await expectInSight(page.locator('[data-panel=received]'));
   await expect(page.locator('.violation-banner')).toBeHidden();
   await page.getByRole('button', { name: /Show answer/ }).tap();
   await expect(page.locator('.violation-banner')).toBeVisible();
@@ -82,7 +82,7 @@ test('both camps show their decisions beside the sentence that compares them', a
   const camps = page.locator('.camp');
   await expect(camps.first().locator('.camp-decided')).toHaveText(['R', 'R', 'R']);
   await expect(camps.last().locator('.camp-decided')).toHaveText(['A', 'A', 'A', 'A']);
-  for (const part of [camps.first(), camps.last(), page.locator('.telling')]) await expectInSight(part);
+  for (const part of [camps.first(), camps.last(), page.locator('.narration')]) await expectInSight(part);
   await expect(page.locator('.violation-banner .status-badge')).toHaveAccessibleName(/left.*IC2/);
 });
 
@@ -96,16 +96,16 @@ test('the review page keeps the question, and then the verdict, in sight with a 
   });
   await arrive(page, '#/again');
   await expectInSight(page.locator('.question'));
-  await expectInSight(page.locator('.figure-stage'));
+  await expectInSight(page.locator('.figure-main'));
   await page.getByRole('radio', { name: /No value/ }).tap();
   await pressUntil(page, 'PageDown', '.question-why');
   await expectInSight(page.locator('.question-why'));
-  await expectInSight(page.locator('.figure-stage'));
+  await expectInSight(page.locator('.figure-main'));
 });
 
 test('a worked solution about logs pins them', async ({ page }) => {
   await arrive(page, '#/practice/raft-commit/3/solution');
-  await expect(page.locator('.figure-logs')).toHaveCSS('position', 'sticky');
+  await expect(page.locator('.figure-panels')).toHaveCSS('position', 'sticky');
   await expectInSight(page.locator('.logs table'));
-  await expectInSight(page.locator('.telling').last());
+  await expectInSight(page.locator('.narration').last());
 });

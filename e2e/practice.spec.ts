@@ -13,7 +13,7 @@ test('each kind is solved on a phone, and its solution plays to the end', async 
     await expect(page.locator('.problem [role=status]')).toHaveText(/^(\d) of \1 parts correct/);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
     await page.getByRole('link', { name: 'Show solution' }).click();
-    await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
+    await expect(page.locator('.figure-main [data-node]').first()).toBeVisible();
     await pressUntil(page, 'PageDown', '.lesson-end');
     // A solution is not in the catalog, so it has no article or summary to link to.
     await expect(page.locator('a[href^="#/article/"], a[href^="#/end/"]')).toHaveCount(0);

@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import {
   arrive,
-  goOn,
+  navigate,
   mistakesOf,
   pauseClock,
   placeOf,
@@ -16,7 +16,7 @@ import {
 /** Opens a lesson in presentation mode. */
 async function present(page: Page, place: string, inWindow = false): Promise<void> {
   await arrive(page, `#/lesson/${place}`);
-  await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
+  await expect(page.locator('.figure-main [data-node]').first()).toBeVisible();
   if (inWindow) await stayInWindow(page);
   await page.getByRole('button', { name: 'Present' }).click();
   await expect(page.locator('.presentation-screen')).toBeVisible();
@@ -64,7 +64,7 @@ test('the audience and presenter windows stay in sync through navigation, reload
   await expect(page.locator('.presentation-counted')).toHaveCount(0);
 
   // Only the presenter sees the answer. The timer is based on wall-clock time.
-  await expect(speaker.locator('.speaker-answer')).toContainText('A majority is enough');
+  await expect(speaker.locator('.presenter-answer')).toContainText('A majority is enough');
   await expect(page.getByText('A majority is enough')).toHaveCount(0);
   await speaker.keyboard.press('t');
   await expect(speaker.getByRole('button', { name: /^Stop/ })).toBeVisible();
@@ -125,7 +125,7 @@ test('the audience and presenter windows stay in sync through navigation, reload
 
   // The preview matches the next stop.
   const next = await speaker
-    .locator('.speaker-next [data-node]')
+    .locator('.presenter-next [data-node]')
     .evaluateAll((nodes) => nodes.map((node) => node.getAttribute('aria-label')));
   await page.keyboard.press('PageDown');
   await expect
@@ -167,7 +167,7 @@ test('the pointer stays while the mouse rests, whichever window placed it', asyn
   await expect(dot).toHaveCSS('--x', /^25\./);
 
   // Moving off the presenter's copy removes it.
-  await speaker.locator('.speaker-head').hover({ force: true });
+  await speaker.locator('.presenter-head').hover({ force: true });
   await expect(dot).toHaveCount(0);
 
   // It does not reappear where it was last used.
@@ -294,7 +294,7 @@ async function tooSmall(
     while (walk.nextNode()) {
       const text = walk.currentNode as Text;
       const element = text.parentElement!;
-      if (text.data.trim() === '' || element.closest('.visually-hidden, .unseen, option')) continue;
+      if (text.data.trim() === '' || element.closest('.visually-hidden, option')) continue;
       if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       const range = document.createRange();
       range.selectNodeContents(text);
@@ -307,7 +307,7 @@ async function tooSmall(
       if (px < least - 0.2) small.add(`${text.data.trim().slice(0, 24)}: ${px.toFixed(1)} px`);
     }
     const tight = [...root.querySelectorAll('button, select, [role=button]')]
-      .filter((it) => it.checkVisibility() && !it.closest('.logs, .heard, .scope, [data-message]'))
+      .filter((it) => it.checkVisibility() && !it.closest('.logs, .received, .signal, [data-message]'))
       .filter((it) => {
         const { width: wide, height: high } = it.getBoundingClientRect();
         return wide > 1 && Math.min(wide, high) < 43.5;
@@ -333,7 +333,7 @@ test('text and targets are large enough for a projector', async ({ page }) => {
     'consensus-problem',
     'raft-membership/joint',
   ]) {
-    await goOn(page, `#/lesson/${place}`);
+    await navigate(page, `#/lesson/${place}`);
     await expect(page.locator('.presentation-screen [data-node]').first()).toBeVisible();
     for (const [width, height, floor] of [
       [1280, 720, 24],
@@ -446,7 +446,7 @@ test('a presentation key pressed before its code has loaded takes effect afterwa
     await route.fulfill({ response });
   });
   await arrive(page, '#/lesson/raft-diverging-logs');
-  await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
+  await expect(page.locator('.figure-main [data-node]').first()).toBeVisible();
   await page.keyboard.press('h');
   await expect.poll(() => isHeld).toBe(true);
   await expect(page.locator('.presentation-screen')).toHaveCount(0);
@@ -545,7 +545,7 @@ test('the presenter view gives its room to the notes', async ({ page }) => {
   await page.goto(`./#/speaker/${'0'.repeat(24)}/paxos-four-phases/bound`);
   const notes = page.getByRole('region', { name: 'Notes' });
   await expect(notes.getByText('Students often object')).toBeInViewport({ ratio: 1 });
-  await expect(notes.locator('.speaker-answer')).toBeInViewport({ ratio: 1 });
+  await expect(notes.locator('.presenter-answer')).toBeInViewport({ ratio: 1 });
   const { width, height } = (await notes.boundingBox())!;
   expect(width * height).toBeGreaterThan((1280 * 800) / 3);
   await expect(page.getByRole('region', { name: 'Show of hands' })).toHaveCount(0);

@@ -125,7 +125,7 @@ test('on a phone, the checker opens on the screen, and so does its form', async 
     .click();
   await panel(page).getByRole('button', { name: 'Stop' }).click();
   await panel(page).locator('.checker-step').last().getByRole('button').click();
-  await expect(page.locator('.figure-stage')).toBeInViewport({ ratio: 0.8 });
+  await expect(page.locator('.figure-main')).toBeInViewport({ ratio: 0.8 });
   await panel(page).getByRole('button', { name: 'Change search settings' }).click();
   await expect(page.getByLabel('Property to check')).toBeInViewport();
   await page.goto('about:blank');

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { gradedQuestionsOf } from '../src/lesson/questions.ts';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
 import { faultsOf } from './checks.ts';
-import { arrive, goOn, node, openLesson, test } from './helpers.ts';
+import { arrive, navigate, node, openLesson, test } from './helpers.ts';
 
 const NAP = 'raft-diverging-logs/nap?stop=crash-s4';
 
@@ -22,7 +22,7 @@ test('a wrong answer gets its reason, and a run that shows when it would be true
   await expect(page).toHaveURL(/crash\.S2/, { timeout: 60_000 });
   await arrive(page, new URL(page.url()).hash);
   await expect(node(page, 'S2')).toHaveAccessibleName(/crashed/);
-  await goOn(page, '#/end/raft-diverging-logs');
+  await navigate(page, '#/end/raft-diverging-logs');
   await expect(page.locator('.missed .still')).toHaveCount(2);
 });
 
@@ -43,7 +43,7 @@ test(
 test('the summary has every key point', async ({ page }) => {
   const source = readFileSync('lessons/raft/replication.md', 'utf8');
   await arrive(page, '#/end/raft-replication');
-  await expect(page.locator('.end-keys p')).toHaveCount(source.match(/^> \[!key\]/gm)!.length);
+  await expect(page.locator('.summary-keys p')).toHaveCount(source.match(/^> \[!key\]/gm)!.length);
 });
 
 test('the summary shows three missed questions, and the others on request', async ({ page }) => {
@@ -79,7 +79,7 @@ test('options have the same shuffled order on screen and on paper', async ({ ope
   const order = [/rejects it/, /cannot commit it yet/, /commits it without S4/];
   await openLesson(page, NAP);
   await expect(page.locator('.option')).toHaveText(order);
-  await goOn(page, '#/handout/raft-diverging-logs');
+  await navigate(page, '#/handout/raft-diverging-logs');
   await expect(page.locator('article .paper-question').first().locator('li')).toHaveText(order, {
     timeout: 60_000,
   });
@@ -118,7 +118,7 @@ test('a phone shows the logs together with the verdict on a question about them'
   await openLesson(page, 'raft-six-followers/both?stop=backtrack');
   await page.locator('.question-why').evaluate((why) => why.scrollIntoView({ block: 'end' }));
   await expect(page.locator('.logs table')).toBeInViewport({ ratio: 0.9 });
-  await expect(page.locator('.figure-stage:has(.logs)')).toHaveCSS('position', 'sticky');
+  await expect(page.locator('.figure-main:has(.logs)')).toHaveCSS('position', 'sticky');
 });
 
 test('a step that shows only the properties lists each with its status', async ({ page }) => {

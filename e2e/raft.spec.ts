@@ -7,10 +7,10 @@ test('the Raft panels show configurations, electable servers, quorum progress an
 }) => {
   const mistakes = mistakesOf(page);
   await openLab(page, 'raft/five?seed=1&o=voters%3A3');
-  const key = page.locator('.network .hull-key');
+  const key = page.locator('.network .set-outline-key');
   await expect(key).toContainText('members: quorum 2 of S1 S2 S3');
   await expect(key).toContainText('not members: S4 S5');
-  await expect(page.locator('.network .hull')).toHaveCount(1);
+  await expect(page.locator('.network .set-outline')).toHaveCount(1);
 
   const open = async (name: string): Promise<void> => {
     await showBelow(page, name);
@@ -23,15 +23,17 @@ test('the Raft panels show configurations, electable servers, quorum progress an
   const rows = page.locator('.electable tbody tr');
   await expect(rows.first()).toContainText('3, 2 needed');
   await expect(rows.last()).toContainText('non-member');
-  await page.locator('.electable .kept-name', { hasText: 'S1' }).click();
-  await expect(page.locator('.electable .kept-says')).toContainText('S4 and S5 are not in its configuration');
+  await page.locator('.electable .panel-name', { hasText: 'S1' }).click();
+  await expect(page.locator('.electable .panel-summary')).toContainText(
+    'S4 and S5 are not in its configuration',
+  );
 
   await open('Quorum progress');
-  await expect(page.locator('.notebooks')).toContainText('No node is collecting replies.');
+  await expect(page.locator('.quorum-progress')).toContainText('No node is collecting replies.');
   await page.locator('body').click({ position: { x: 5, y: 5 } });
-  await pressUntil(page, ']', '.notebooks .page');
-  await expect(page.locator('.notebooks .page')).toContainText('candidate in term 1');
-  await expect(page.locator('.notebooks .page')).toContainText('1 of 2');
+  await pressUntil(page, ']', '.quorum-progress .progress-card');
+  await expect(page.locator('.quorum-progress .progress-card')).toContainText('candidate in term 1');
+  await expect(page.locator('.quorum-progress .progress-card')).toContainText('1 of 2');
   await expect(messages(page).first()).toBeVisible();
 
   await open('State machines');

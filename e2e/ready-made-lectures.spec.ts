@@ -5,6 +5,9 @@ import { parseLecture } from '../src/lecture/parse.ts';
 import { mistakesOf, test } from './helpers.ts';
 import { walk } from './walk-stops.ts';
 
+// The page then preloads its lazy parts after a few seconds. One that loads on demand can arrive too late to be measured.
+test.use({ refusesServiceWorker: true });
+
 test.use({ viewport: { width: 1280, height: 720 } });
 
 /** Runs in the page. Returns the ids of the items on the way, each with the fault of its slide if it has one. */

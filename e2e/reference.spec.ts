@@ -34,7 +34,7 @@ test('the arrow keys reach a step, which opens in its lesson', { tag: '@smoke' }
   await arrive(page, '#/');
   await page.getByRole('button', { name: /^Search/ }).click();
   await field(page).fill('which logs can win an election');
-  const step = page.locator('.found-link[data-kind=step]').first();
+  const step = page.locator('.search-result-link[data-kind=step]').first();
   const name = await step.locator('b').textContent();
   await expect(async () => {
     await page.keyboard.press('ArrowDown');
@@ -49,7 +49,7 @@ test('a question about a state leads to the lab’s Setup', async ({ page }) => 
   await arrive(page, '#/');
   await page.keyboard.press('Control+k');
   await field(page).fill('is this paxos acceptor state valid');
-  await page.locator('.found-link[data-kind=tool]').first().click();
+  await page.locator('.search-result-link[data-kind=tool]').first().click();
   await expect(page.getByRole('dialog', { name: 'Setup' })).toContainText('acceptor');
   await expect(page).toHaveURL(/lab\/paxos/);
 });
@@ -151,7 +151,7 @@ test('a summary prints its five parts without controls, and marks guarantees tha
 
 async function expectAllPages(page: Page, base: string): Promise<void> {
   for (const [hash, sign] of Object.entries({
-    'search?q=lease': '.found-link',
+    'search?q=lease': '.search-result-link',
     glossary: 'dd',
     'reference/vr': '.reference-rules',
     'article/paxos-duel': '.term-link',

@@ -40,7 +40,7 @@ async function faultsAtStops(): Promise<readonly string[]> {
       const { x, y } = flight.getBoundingClientRect();
       // A link across a partition is not drawn.
       if (
-        !network.querySelector('.tear, .link-cut') &&
+        !network.querySelector('.partition-line, .link-cut') &&
         links.every((p) => Math.hypot(p.x - x, p.y - y) > 24 * scale)
       )
         yield `the arrow of “${flight.textContent}” is off its link`;
@@ -158,7 +158,7 @@ for (const stop of [
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openLesson(page, stop);
     // The figure has its final size only once the panel below it has loaded.
-    await expect(page.locator('.figure-logs table').first()).toBeVisible();
+    await expect(page.locator('.figure-panels table').first()).toBeVisible();
     await expect(page.locator('.loop-words[style*="translate:"]').first()).toBeVisible();
     await expect.poll(() => page.evaluate(hiddenBorders)).toEqual([]);
   });

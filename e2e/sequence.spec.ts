@@ -1,7 +1,7 @@
 /** The sequence diagram as a main picture. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { faultsOf, frames } from './checks.ts';
-import { arrive, calm, goOn, mistakesOf, openLab, openLesson, test } from './helpers.ts';
+import { arrive, waitForAnimations, navigate, mistakesOf, openLab, openLesson, test } from './helpers.ts';
 
 const diagram = (page: Page): Locator => page.getByRole('group', { name: 'Sequence diagram' });
 const titles = (page: Page): Locator => diagram(page).locator('.sequence-title[data-kind]');
@@ -110,7 +110,7 @@ test('two runs look the same from a viewpoint that cannot tell them apart', asyn
 // A shared page may still show the result of another test's search.
 test('a counterexample plays on the diagram, up to its violation', async ({ open: page }) => {
   await arrive(page, '#/lab/paxos/three?mode=paused');
-  await expect(page.locator('.figure-stage [data-node]').first()).toBeVisible();
+  await expect(page.locator('.figure-main [data-node]').first()).toBeVisible();
   await page.keyboard.press('x');
   await page.getByLabel('Switch a rule off…').selectOption('PSW-VALUE');
   await page.getByLabel('Property to check').selectOption('X1');
@@ -129,7 +129,7 @@ test('a counterexample plays on the diagram, up to its violation', async ({ open
 test('on a phone no text is smaller than 13 px or outside the picture', async ({ open: page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, 'paxos-four-phases/accepted');
-  await calm(page);
+  await waitForAnimations(page);
   await frames(page, 2);
   const texts = await diagram(page).evaluate((root) => {
     const outer = root.getBoundingClientRect();
@@ -147,7 +147,7 @@ test('on a phone no text is smaller than 13 px or outside the picture', async ({
 });
 
 test('a handout prints the diagram, without the description for screen readers', async ({ open: page }) => {
-  await goOn(page, '#/handout/pbft-cost');
+  await navigate(page, '#/handout/pbft-cost');
   await expect(page.getByTestId('pages')).toHaveText(/pages?, A4 or Letter/, { timeout: 60_000 });
   const picture = page.locator('.paper-picture > svg').nth(1);
   await expect(picture).toContainText('pre-prepare');

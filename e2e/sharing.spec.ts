@@ -1,8 +1,8 @@
 /** Sharing by link, QR code, image, video and handout. */
 import { readFileSync } from 'node:fs';
-import { type Download, expect, type Locator, type Page, test } from '@playwright/test';
+import { type Download, expect, type Locator, type Page } from '@playwright/test';
 import jsQR from 'jsqr';
-import { arrive, calm, menuOf, openLesson } from './helpers.ts';
+import { arrive, waitForAnimations, menuOf, openLesson, test } from './helpers.ts';
 
 /** A decoded image. */
 interface Pixels {
@@ -48,11 +48,11 @@ function differing(a: Pixels, b: Pixels): number {
 }
 
 /** Counts distinct colors after quantization. */
-const coloursOf = ({ data }: Pixels): number => {
-  const colours = new Set<number>();
+const colorsOf = ({ data }: Pixels): number => {
+  const colors = new Set<number>();
   for (let i = 0; i < data.length; i += 4)
-    colours.add(((data[i]! >> 4) << 8) | ((data[i + 1]! >> 4) << 4) | (data[i + 2]! >> 4));
-  return colours.size;
+    colors.add(((data[i]! >> 4) << 8) | ((data[i + 1]! >> 4) << 4) | (data[i + 2]! >> 4));
+  return colors.size;
 };
 
 /** Clicks a button and returns its download. */
@@ -89,7 +89,7 @@ test('a moment is shared as a link, a QR code, an image and a video', async ({ p
   await openLesson(page, 'raft-log-repair/probe?stop=heartbeat-s1');
   await expect(page.locator('.logs [data-entry]').first()).toBeVisible();
   await page.evaluate(() => document.fonts.ready);
-  await calm(page);
+  await waitForAnimations(page);
   const figure = page.locator('main .figure');
   const shot = await pixelsOf(page, asData(await stillOf(figure), 'image/png'));
   await page.keyboard.press('q');
@@ -124,7 +124,7 @@ test('a moment is shared as a link, a QR code, an image and a video', async ({ p
   await openLesson(page, 'raft-one-leader/candidate');
   await page.keyboard.press('q');
   const before = page.url();
-  const told = page.locator('.share-film [role=status]');
+  const told = page.locator('.share-video [role=status]');
   const [, promised] = /(\d+) s of video/.exec(await told.innerText()) ?? [];
   const gif = await saved(page, button(page, 'GIF'));
   const webm = await saved(page, button(page, 'WebM'));
@@ -136,7 +136,7 @@ test('a moment is shared as a link, a QR code, an image and a video', async ({ p
   await button(page, 'GIF').click();
   await page.keyboard.press('Escape');
   expect(page.url()).toBe(before);
-  await expect(page.locator('.offstage')).toHaveCount(0);
+  await expect(page.locator('.offscreen')).toHaveCount(0);
   const cinema = await (await browser.newContext({ bypassCSP: true })).newPage();
   await cinema.goto(baseURL!);
   const frames = await cinema.evaluate(
@@ -176,7 +176,7 @@ test('a moment is shared as a link, a QR code, an image and a video', async ({ p
   expect(Math.abs(film.seconds - Number(promised))).toBeLessThan(1);
   const still = await pixelsOf(cinema, film.picture);
   expect([still.width, still.height]).toEqual([1280, 720]);
-  expect(coloursOf(still)).toBeGreaterThan(12);
+  expect(colorsOf(still)).toBeGreaterThan(12);
   await cinema.context().close();
 
   // The link opens the moment. Damaged and newer links give clear errors.

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { protocols } from '../src/protocols/index.ts';
 import { frames } from './checks.ts';
-import { expandPlayback, goOn, mistakesOf, openLesson, pressUntil, test } from './helpers.ts';
+import { expandPlayback, navigate, mistakesOf, openLesson, pressUntil, test } from './helpers.ts';
 
 type Side = 'left' | 'right';
 const sides = ['left', 'right'] as const;
@@ -21,7 +21,7 @@ async function seenOn(page: Page): Promise<Readonly<Record<Side, readonly string
 }
 
 async function openBeside(page: Page, place: string): Promise<void> {
-  await goOn(page, `#/beside/${place}`);
+  await navigate(page, `#/beside/${place}`);
   for (const side of sides) await expect(nodeOn(page, side, 'S1')).toBeVisible();
 }
 
@@ -86,7 +86,7 @@ test('the second protocol can be changed, and an invalid URL falls back with a n
   await pick.selectOption('paxos duel');
   await expect(figure(page, 'right').getByRole('heading', { name: 'Paxos' })).toBeVisible();
   await expect(figure(page, 'left').getByRole('heading', { name: 'Raft' })).toBeVisible();
-  await goOn(page, '#/beside/nonsense/x/raft/<script>?o=a:b&vdo=%25%25&at=99');
+  await navigate(page, '#/beside/nonsense/x/raft/<script>?o=a:b&vdo=%25%25&at=99');
   await expect(page.getByRole('alert')).toContainText('does not know the protocol “nonsense”');
   await expect(page.getByRole('alert')).toContainText('cannot be read');
   await expect(nodeOn(page, 'right', 'S1')).toBeVisible();
@@ -104,12 +104,12 @@ test('on a phone, the panel tabs of a side-by-side lesson do not cover its logs'
   await expect(page).toHaveURL(/write\/own-/);
   await page.goto(page.url().replace('write', 'lesson'));
   const logs = page.locator('.workbench .logs').first();
-  const tabs = (await logs.locator('.kept-head').boundingBox())!;
+  const tabs = (await logs.locator('.panel-head').boundingBox())!;
   expect((await logs.locator('table').boundingBox())!.y).toBeGreaterThanOrEqual(tabs.y + tabs.height);
 });
 
 for (const [stop, evidence] of [
-  ['paxos-two-leaders/broken?stop=deliver-accept', '.figure-stage'],
+  ['paxos-two-leaders/broken?stop=deliver-accept', '.figure-main'],
   ['raft-peace/finish?stop=write-b', '.logs table'],
 ] as const)
   test(`a phone shows both runs of ${stop} left and right, above the sentence`, async ({ page }) => {
@@ -117,12 +117,12 @@ for (const [stop, evidence] of [
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openLesson(page, stop);
     const [left, right] = [page.locator(evidence).first(), page.locator(evidence).last()];
-    await expect(page.locator('.figure-logs table')).toHaveCount(2);
-    const sentence = page.locator('.telling').last();
+    await expect(page.locator('.figure-panels table')).toHaveCount(2);
+    const sentence = page.locator('.narration').last();
     await sentence.evaluate((text) => text.scrollIntoView({ block: 'end' }));
     for (const part of [left, right, sentence]) await expect(part).toBeInViewport({ ratio: 0.9 });
     const titles = await page
-      .locator('.figure > :is(.figure-stage, .figure-logs)')
+      .locator('.figure > :is(.figure-main, .figure-panels)')
       .evaluateAll((parts) => parts.map((part) => getComputedStyle(part, '::before').content));
     expect(titles).toHaveLength(4);
     for (const [i, title] of titles.entries())

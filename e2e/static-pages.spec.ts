@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { test as base, expect, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { imageMeta } from 'image-meta';
 import { startServer } from '../src/cli/site/server.ts';
 import { plain, textsIn } from '../src/lesson/lesson.ts';
@@ -10,7 +10,7 @@ import { protocols } from '../src/protocols/index.ts';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
 import { script } from '../tools/programs.mjs';
 import { faultsOf } from './checks.ts';
-import { mistakesOf } from './helpers.ts';
+import { mistakesOf, test as base } from './helpers.ts';
 
 /** `publish` serves a folder below a path, and returns its address. */
 const test = base.extend<{ readonly publish: (folder: string, below: string) => Promise<string> }>({
@@ -45,7 +45,7 @@ const contentOf = (page: Page) =>
     figures: document.querySelectorAll('figure').length,
     // What a view leaves behind if it has no size, or if its code has not loaded.
     unfinished: document.querySelectorAll(
-      'template, [aria-busy], :is(.network, .camp, .sequence, .theatre, .post, .figure-logs, .figure-stage):empty, details[open]',
+      'template, [aria-busy], :is(.network, .camp, .sequence, .ticket-office, .valency, .figure-panels, .figure-main):empty, details[open]',
     ).length,
   }));
 

@@ -2,8 +2,8 @@
 import { expect, type Page } from '@playwright/test';
 import {
   expandPlayback,
-  goOn,
-  happenings,
+  navigate,
+  listedEvents,
   leader,
   menuOf,
   messages,
@@ -26,7 +26,7 @@ test(
   'a task is solved on the figure, and the page reports the move count',
   { tag: '@smoke' },
   async ({ open: page }) => {
-    await goOn(page, '#/end/raft-replication');
+    await navigate(page, '#/end/raft-replication');
     const task = page.getByRole('region', { name: /^Replicate K=1/ });
     const says = task.locator('.task-says');
     // Too early: the entry has not been replicated.
@@ -47,7 +47,7 @@ test(
 );
 
 test('the list of moves opens the menu in which a strategy is chosen', async ({ open: page }) => {
-  await goOn(page, '#/end/generals-three');
+  await navigate(page, '#/end/generals-three');
   await page.getByText('List available moves').click();
   await page.getByRole('button', { name: 'More moves for L2…' }).click();
   await expect(node(page, 'L2')).toHaveAttribute('aria-pressed', 'true');
@@ -61,27 +61,27 @@ test('the lab lists key events and navigates between them', { tag: '@smoke' }, a
   await openLab(page);
   await expandPlayback(page);
   await next(page).click();
-  await expect(happenings(page)).toHaveText([/^S\d leads term 1, with 3 votes of 5\.$/]);
+  await expect(listedEvents(page)).toHaveText([/^S\d leads term 1, with 3 votes of 5\.$/]);
   const first = (await leader(page))!;
   // With no key event ahead, the lab suggests an action.
   await next(page).click();
   await page.getByRole('button', { name: `Crash ${first.id}` }).click();
-  await expect(happenings(page)).toHaveText([
+  await expect(listedEvents(page)).toHaveText([
     /leads/,
     `You crashed ${first.id}.`,
     /^S\d (leads|is not elected)/,
   ]);
-  await happenings(page).first().click();
+  await listedEvents(page).first().click();
   await expect(node(page, first.id)).toHaveAccessibleName(/leader/);
-  await expect(happenings(page).first()).toHaveAttribute('aria-current', 'step');
+  await expect(listedEvents(page).first()).toHaveAttribute('aria-current', 'step');
   // The same numbers appear on the space-time diagram.
   await chooseTool(page, 'Show the space-time diagram');
-  await expect(happenings(page).nth(2)).toHaveText(/^3S/);
-  const third = page.locator('.space-time-turns b', { hasText: '3' });
+  await expect(listedEvents(page).nth(2)).toHaveText(/^3S/);
+  const third = page.locator('.space-time-key-events b', { hasText: '3' });
   await expect(third).toBeVisible();
   const { x, y, width, height } = (await third.boundingBox())!;
   await page.mouse.click(x + width / 2, y + height / 2);
-  await expect(happenings(page).nth(2)).toHaveAttribute('aria-current', 'step');
+  await expect(listedEvents(page).nth(2)).toHaveAttribute('aria-current', 'step');
 });
 
 test("the lab's suggestion starts adversary mode", async ({ open: page }) => {
@@ -93,5 +93,5 @@ test("the lab's suggestion starts adversary mode", async ({ open: page }) => {
   );
   await expect(page.locator('.checker')).not.toContainText('SW-');
   await page.getByRole('button', { name: 'Back to what happened' }).click();
-  await expect(happenings(page)).toHaveText([/You switched a rule off/]);
+  await expect(listedEvents(page)).toHaveText([/You switched a rule off/]);
 });

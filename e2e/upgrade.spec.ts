@@ -140,7 +140,7 @@ test('an imported lesson that the database refuses is marked as not saved, and s
   await arrive(page, '#/write');
   await upload(page, 'lesson.md', stored('11bb933').markdown);
   for (let reloads = 0; reloads < 3; reloads++) {
-    await expect(page.locator('.write-kept-refused')).toBeVisible();
+    await expect(page.locator('.write-saved-refused')).toBeVisible();
     await expect(page.locator('.cm-content')).toContainText('an-election');
     await page.reload();
   }

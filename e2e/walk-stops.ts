@@ -45,7 +45,7 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       y: Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top),
     });
 
-    for (const stage of presentation ? root.querySelectorAll('.figure-stage') : [root]) {
+    for (const stage of presentation ? root.querySelectorAll('.figure-main') : [root]) {
       const nodes = [...stage.querySelectorAll<HTMLElement>('[data-node]')].map((element) => ({
         id: element.dataset.node,
         box: element.getBoundingClientRect(),
@@ -69,7 +69,7 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       const element = text.parentElement!;
       if (
         text.data.trim() === '' ||
-        element.closest('.unseen, .visually-hidden, option, .space-time-sheet') ||
+        element.closest('.visually-hidden, option, .space-time-sheet') ||
         element.closest('[data-message]:not(.flight *, .exchange *)')
       )
         continue;
@@ -104,13 +104,13 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       }
     });
     for (const cover of root.querySelectorAll(
-      '[data-message]:not(.flight *, .sequence-flight), .sequence-head, .arrow-label, .exchange-card, .loop-words, .mark > *, .heal-button, .node-tag, .plate, .figure-eyes, .camp-thought, .camp-banner',
+      '[data-message]:not(.flight *, .sequence-flight), .sequence-head, .arrow-label, .exchange-card, .loop-words, .mark > *, .heal-button, .node-tag, .node-body, .figure-viewpoint, .camp-thought, .camp-banner',
     )) {
       if (!cover.checkVisibility({ visibilityProperty: true })) continue;
       if (lookOf(cover).isFaint || lookOf(cover.parentElement!).isFaint) continue;
       const box = cover.getBoundingClientRect();
       // The corners of a round node's box are empty.
-      const slack = cover.matches('.plate') ? box.height / 6 : 4;
+      const slack = cover.matches('.node-body') ? box.height / 6 : 4;
       for (const text of texts) {
         const { x, y } = over(box, text.box);
         if (
@@ -133,10 +133,10 @@ export async function walk([width, height]: readonly [number, number]): Promise<
   /** Labels that the highlight of another node is painted over. */
   function* highlightsOver(network: Element, labels: readonly Label[]): Generator<string> {
     for (const node of network.querySelectorAll('.node-marked, .node-pickable, .node-shared')) {
-      const plate = node.querySelector<HTMLElement>('.plate')!;
+      const nodeShape = node.querySelector<HTMLElement>('.node-body')!;
       const [own, behind] = [
-        getComputedStyle(plate),
-        getComputedStyle(plate.querySelector('.plate-highlight') ?? plate),
+        getComputedStyle(nodeShape),
+        getComputedStyle(nodeShape.querySelector('.node-highlight') ?? nodeShape),
       ];
       const isBelow =
         Number(behind.zIndex) < 0 && own.zIndex === 'auto' && getComputedStyle(node).zIndex === 'auto';
@@ -145,8 +145,8 @@ export async function walk([width, height]: readonly [number, number]): Promise<
         0,
         ...[...shadows.matchAll(/([\d.]+)px(?:,|$|rgb|color|none)/g)].map(([, px]) => Number(px)),
       );
-      const { x, y, width: wide, height: high } = plate.getBoundingClientRect();
-      const scale = wide / plate.offsetWidth;
+      const { x, y, width: wide, height: high } = nodeShape.getBoundingClientRect();
+      const scale = wide / nodeShape.offsetWidth;
       const corner = own.borderRadius.includes('%') ? wide / 2 : parseFloat(own.borderRadius) * scale;
       for (const { in: element, box, says } of labels) {
         const dx = Math.max(0, box.left - (x + wide - corner), x + corner - box.right);
@@ -159,7 +159,7 @@ export async function walk([width, height]: readonly [number, number]): Promise<
           !node.contains(element) &&
           Math.hypot(dx, dy) < corner + spread * scale - 2
         )
-          yield `the highlight of ${plate.dataset.node} covers “${says}”`;
+          yield `the highlight of ${nodeShape.dataset.node} covers “${says}”`;
       }
     }
   }
@@ -192,7 +192,9 @@ export async function walk([width, height]: readonly [number, number]): Promise<
 
   /** Outlines that cross a label, and partition lines that cross a client. */
   function* crossings(network: Element, labels: readonly Label[]): Generator<string> {
-    const outlines = [...network.querySelectorAll<SVGGeometryElement>('.hull path, .loop-line, .tear-hole')];
+    const outlines = [
+      ...network.querySelectorAll<SVGGeometryElement>('.set-outline path, .loop-line, .partition-line-hole'),
+    ];
     // Outlines lie below the labels, so an opaque background hides them.
     const isBacked = (element: Element): boolean =>
       element !== network &&
@@ -200,8 +202,8 @@ export async function walk([width, height]: readonly [number, number]): Promise<
     for (const label of outlines.length > 0 ? labels : [])
       if (!isBacked(label.in) && outlines.some((outline) => crosses(outline, label.box)))
         yield `an outline crosses “${label.says}”`;
-    for (const line of outlines.filter((outline) => outline.matches('.tear-hole')))
-      for (const client of network.querySelectorAll<HTMLElement>('.node-client .plate'))
+    for (const line of outlines.filter((outline) => outline.matches('.partition-line-hole')))
+      for (const client of network.querySelectorAll<HTMLElement>('.node-client .node-body'))
         if (crosses(line, client.getBoundingClientRect()))
           yield `a partition line crosses ${client.dataset.node}`;
   }
@@ -234,17 +236,17 @@ export async function walk([width, height]: readonly [number, number]): Promise<
     // Lessons refer only to the four newest ballots, which is all that the projector shows.
     for (const row of document.querySelectorAll<HTMLElement>('.ledger-row:nth-child(-n + 4)')) {
       const { top, bottom } = row.getBoundingClientRect();
-      const frames = ['.kept-frame', '.figure-logs'].map((name) =>
+      const frames = ['.panel-frame', '.figure-panels'].map((name) =>
         row.closest(name)!.getBoundingClientRect(),
       );
       if (frames.some((box) => top < box.top || bottom > box.bottom + 2))
         yield `ballot ${row.dataset.ballot} is scrolled out of view`;
     }
-    for (const frame of document.querySelectorAll('.heard .kept-frame'))
+    for (const frame of document.querySelectorAll('.received .panel-frame'))
       if (frame.scrollWidth > frame.clientWidth + 2)
         yield 'a column of received values is scrolled out of view';
     for (const panel of document.querySelectorAll(
-      '.figure-logs:has(.logs, .heard), .logs, .heard .kept-frame',
+      '.figure-panels:has(.logs, .received), .logs, .received .panel-frame',
     )) {
       const last = panel.querySelector('.logs-legend > :last-child') ?? panel.querySelector('table');
       const excess =
@@ -276,10 +278,10 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       return element.contains(document.elementFromPoint(box.left + Math.min(box.width / 2, 150), y));
     };
     const isWhole = (element: Element): boolean => isInSight(element, 'top') && isInSight(element, 'bottom');
-    const pictures = [...document.querySelectorAll('.figure-stage, .figure-logs')].filter(isWhole);
+    const pictures = [...document.querySelectorAll('.figure-main, .figure-panels')].filter(isWhole);
     const runs = document.querySelectorAll('.figure').length;
     if (
-      !['.figure-stage', '.figure-logs'].some(
+      !['.figure-main', '.figure-panels'].some(
         (kind) => pictures.filter((it) => it.matches(kind)).length === runs,
       )
     )
@@ -304,11 +306,12 @@ export async function walk([width, height]: readonly [number, number]): Promise<
   // Only the final layout matters. A transparent page is laid out but not painted, which saves a third of the time.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync('*, ::before, ::after { transition: none !important } html { opacity: 0 }');
-  document.adoptedStyleSheets.push(sheet);
+  document.adoptedStyleSheets = [sheet];
   let hasChanged = false;
-  new MutationObserver(() => {
+  const observer = new MutationObserver(() => {
     hasChanged = true;
-  }).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+  });
+  observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
   /** Resizing cascades through renders, so wait for two frames without changes. */
   const settle = async (): Promise<void> => {
     for (let [still, frames] = [0, 0]; still < 2; still++) {
@@ -335,12 +338,12 @@ export async function walk([width, height]: readonly [number, number]): Promise<
   const look = async (): Promise<void> => {
     await settle();
     // A step may be the first to use a view or panel that loads on demand.
-    const isLoaded = () => !document.querySelector('.figure-stage:not(:has([data-node])), .panels:empty');
+    const isLoaded = () => !document.querySelector('.figure-main:not(:has([data-node])), .panels:empty');
     if (!isLoaded()) await until(isLoaded).then(settle);
     for (const { textContent } of document.querySelectorAll('.presentation-words :is(p, li)[hidden]'))
       all.push(`${window.location.hash} at ${width} × ${height}: no room for “${textContent.slice(0, 30)}”`);
     // The lesson page scrolls, so only its figures must fit.
-    const roots = [...document.querySelectorAll(presentation ? '.presentation-screen' : '.figure-stage')];
+    const roots = [...document.querySelectorAll(presentation ? '.presentation-screen' : '.figure-main')];
     const inFigures = roots.filter((root) => root.checkVisibility()).flatMap(faults);
     const onPage = presentation ? [] : [...surroundings(), ...(width <= 820 && !embed ? outOfSight() : [])];
     for (const fault of [...inFigures, ...onPage, ...clippedTimelineLabels(), ...clippedShapes()])
@@ -378,6 +381,7 @@ export async function walk([width, height]: readonly [number, number]): Promise<
     await until(isOver);
     await look();
   }
+  observer.disconnect();
   sheet.deleteRule(1);
   return all;
 }

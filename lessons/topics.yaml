@@ -2,12 +2,12 @@
 # core lessons first, and any others in the folder come after them.
 - id: start
   title: Start here
-  motto: Five servers, and somebody keeps crashing them.
-  lets: describe how a cluster survives crashes and partitions
+  description: Five servers, and somebody keeps crashing them.
+  objective: describe how a cluster survives crashes and partitions
 - id: foundations
   title: Foundations
-  motto: Replication, failure detection, the consensus problem and its limits.
-  lets: define consensus and explain why it is hard
+  description: Replication, failure detection, the consensus problem and its limits.
+  objective: define consensus and explain why it is hard
   lessons:
     [
       two-machines,
@@ -23,13 +23,13 @@
     ]
 - id: quorums
   title: Quorums
-  motto: You do not need every replica, as long as quorums intersect.
-  lets: build a linearizable register from quorums
+  description: You do not need every replica, as long as quorums intersect.
+  objective: build a linearizable register from quorums
   lessons: [whom, linearizability, reading, your-own, two-phases]
 - id: raft
   title: Raft
-  motto: Leader election, log replication and the rules that keep them safe.
-  lets: replicate a log despite crashes and partitions
+  description: Leader election, log replication and the rules that keep them safe.
+  objective: replicate a log despite crashes and partitions
   lessons:
     [
       one-leader,
@@ -55,8 +55,8 @@
     ]
 - id: paxos
   title: Paxos
-  motto: Choosing one value despite competing proposers, and then a whole log.
-  lets: explain why a chosen value never changes
+  description: Choosing one value despite competing proposers, and then a whole log.
+  objective: explain why a chosen value never changes
   lessons:
     [
       four-phases,
@@ -73,8 +73,8 @@
     ]
 - id: vr
   title: Viewstamped Replication
-  motto: A primary, its backups, and view changes when the primary fails.
-  lets: replace a primary without losing operations
+  description: A primary, its backups, and view changes when the primary fails.
+  objective: replace a primary without losing operations
   lessons:
     [
       primary,
@@ -90,25 +90,25 @@
     ]
 - id: two-phase-commit
   title: Two-phase commit
-  motto: Atomic commitment, and why a coordinator failure blocks it.
-  lets: commit a transaction everywhere or nowhere
+  description: Atomic commitment, and why a coordinator failure blocks it.
+  objective: commit a transaction everywhere or nowhere
 - id: generals
   title: The Byzantine generals
-  motto: Attack or retreat. Not both, please.
-  lets: reach agreement despite traitors
+  description: Attack or retreat. Not both, please.
+  objective: reach agreement despite traitors
   lessons: [camp, signed, shuttle, om-zero, treacherous-commander, three-generals, seven]
 - id: pbft
   title: PBFT
-  motto: State machine replication that tolerates f Byzantine replicas out of 3f + 1.
-  lets: replicate a service despite Byzantine faults
+  description: State machine replication that tolerates f Byzantine replicas out of 3f + 1.
+  objective: replicate a service despite Byzantine faults
   lessons: [one-lies, overlap, three-phases, new-view, forgetting, answers, silent, cost, faster, beside]
 - id: leaderless
   title: Byzantine Paxos
-  motto: Paxos for Byzantine faults, first with a leader and then with a virtual one.
-  lets: replace the leader with a virtual leader
+  description: Paxos for Byzantine faults, first with a leader and then with a virtual one.
+  objective: replace the leader with a virtual leader
   lessons: [from-paxos, trouble, together, clocks]
 - id: tangaroa
   title: Tangaroa
-  motto: An attempt at a Byzantine fault-tolerant Raft, and where it fails.
-  lets: find the flaws in a proposed protocol
+  description: An attempt at a Byzantine fault-tolerant Raft, and where it fails.
+  objective: find the flaws in a proposed protocol
   lessons: [can-raft, proofs, deposing, broken, crash-faults]

@@ -9,28 +9,33 @@ const file = 'ARCHITECTURE.md';
 const start = '<!-- layers:start -->';
 const end = '<!-- layers:end -->';
 
-/** From the lowest layer up, which is also the order of the edges. */
-const layers = [
-  'engine',
-  'timeline',
-  'drivers',
-  'protocols',
-  'lesson',
-  'compat',
-  'ui',
-  'views',
-  'player',
-  'lab',
-  'links',
-  'app',
-];
+/**
+ * The folders of `src` in each layer, from the top.
+ * @type {Record<string, string[]>}
+ */
+const layers = {
+  Pages: ['app', 'offline'],
+  Commands: ['cli', 'class-server'],
+  Playback: ['player', 'lab', 'links', 'voting'],
+  Views: ['views', 'ui'],
+  Content: ['lesson', 'lecture', 'practice', 'exercise', 'api', 'compat'],
+  Runs: ['timeline', 'drivers', 'checker'],
+  Protocols: ['protocols'],
+  Core: ['engine', 'encoding'],
+};
+const names = Object.keys(layers);
 
 /** @param {string} path */
-const layerOf = (path) => /^src\/([^/]+)\//.exec(path)?.[1];
+function layerOf(path) {
+  const folder = /^src\/([^/]+)\//.exec(path)?.[1];
+  const layer = folder && names.find((name) => layers[name]?.includes(folder));
+  if (folder && !layer) throw new Error(`Add src/${folder} to a layer in tools/diagram.mjs, and to ${file}.`);
+  return layer;
+}
 
 /**
- * The layers that contain modules, and the imports between them; tests do not count.
- * @returns {{ present: string[], edges: [string, string][], forbidden: string[] }}
+ * The imports between layers; tests do not count.
+ * @returns {{ edges: [string, string][], forbidden: string[] }}
  */
 function survey() {
   const { stdout, stderr, status } = spawnSync(
@@ -47,37 +52,45 @@ function survey() {
    */
   const { modules, summary } = JSON.parse(stdout);
   /** @type {Set<string>} */
-  const seen = new Set();
-  /** @type {Set<string>} */
   const found = new Set();
   for (const { source, dependencies } of modules) {
     const from = layerOf(source);
-    if (!from || /\.test\.tsx?$|\/test-models\//.test(source)) continue;
-    seen.add(from);
+    if (!from || /\.test\.tsx?$/.test(source)) continue;
     for (const { resolved } of dependencies) {
       const to = layerOf(resolved);
       if (to && to !== from) found.add(`${from} ${to}`);
     }
   }
-  const unlisted = [...seen].filter((layer) => !layers.includes(layer)).sort();
-  const all = [...layers, ...unlisted];
-  const present = all.filter((layer) => seen.has(layer));
   /** @type {[string, string][]} */
   const edges = [];
-  for (const from of present)
-    for (const to of present) if (found.has(`${from} ${to}`)) edges.push([from, to]);
+  for (const from of names) for (const to of names) if (found.has(`${from} ${to}`)) edges.push([from, to]);
   const forbidden = summary.violations.map(({ from, to, rule }) => `${rule.name}: ${from} → ${to}`);
-  return { present, edges, forbidden };
+  for (const [from, to] of edges)
+    if (names.indexOf(from) > names.indexOf(to)) forbidden.push(`a layer above: ${from} → ${to}`);
+  return { edges, forbidden };
 }
 
-const { present, edges, forbidden } = survey();
+const { edges, forbidden } = survey();
+
+/**
+ * Whether a layer can be reached through another one, so that its own arrow would add nothing.
+ * @param {[string, string]} edge
+ * @returns {boolean}
+ */
+const isImplied = ([from, to]) =>
+  edges.some(
+    ([origin, via]) =>
+      origin === from &&
+      names.indexOf(via) > names.indexOf(from) &&
+      (edges.some(([a, b]) => a === via && b === to) || isImplied([via, to])),
+  );
 
 function draw() {
   return [
     '```mermaid',
-    'flowchart BT',
-    ...present.map((layer) => `  ${layer}["${layer}"]`),
-    ...edges.map(([from, to]) => `  ${from} --> ${to}`),
+    'flowchart TB',
+    ...names.map((name) => `  ${name}["<b>${name}</b><br>${layers[name]?.join(', ')}"]`),
+    ...edges.filter((edge) => !isImplied(edge)).map(([from, to]) => `  ${from} --> ${to}`),
     '```',
   ].join('\n');
 }

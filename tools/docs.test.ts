@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { subjects } from './manual/subjects.ts';
+import { screenshots } from './manual/screenshots.ts';
 
 const pages = [
   ...readdirSync('.'),
@@ -52,7 +52,7 @@ it('links every page of the manual from the README', () => {
 
 it('shows exactly the pictures that the script takes', () => {
   const shown = pages.flatMap((page) => captures(proseOf(page), /[("](?:docs\/)?pictures\/([\w.-]+)/g));
-  const taken = subjects.map(({ file }) => file).sort();
+  const taken = screenshots.map(({ file }) => file).sort();
   expect([...new Set(shown)].sort()).toEqual(taken);
   expect(readdirSync('docs/pictures').sort()).toEqual(taken);
 });

@@ -3,6 +3,8 @@ import type { Action } from '../engine/action.ts';
 import { withCurrentNames, withOldNames } from '../engine/old-names.ts';
 import { type NodeId, nodeOf as findNode, type World } from '../engine/world.ts';
 import { defineProtocol as withDefaults } from '../protocols/kit/protocol.ts';
+import { withFactsFromViewModel } from '../protocols/kit/view-model-adapter.ts';
+import { checkedKeyEvent, withCheckedDeclarations } from './checked-declarations.ts';
 import { validateDefinition } from './validate.ts';
 import { formatObject } from './format.ts';
 import { checkedInvariant } from './checked-invariant.ts';
@@ -15,13 +17,13 @@ export { type Effect, forget, note, send, set, start, sendSigned, stop } from '.
 export { type Happening, type Portrait, state } from '../engine/old-names.ts';
 export { kindFromHandlers } from './handlers/kind.ts';
 export type { HandlerNode, Handlers, HandlerState } from './handlers/types.ts';
+export type { KeyEvent } from '../engine/key-event.ts';
 export { Log } from '../engine/log.ts';
 export type { RunEvent, ViewModel } from '../engine/view-model.ts';
 export type { History, Property } from '../engine/property.ts';
 export type { Protocol, Scenario } from '../engine/protocol.ts';
 export { atLeast, compare, type Procedure, pseudocodeFor } from '../engine/pseudocode.ts';
-export { type Context, type Rule, rulesFor } from '../engine/rule.ts';
-export type { DeclaringKind as Kind } from './declarations.ts';
+export { type Context, type Kind, type Rule, rulesFor } from '../engine/rule.ts';
 export { Certificate } from '../engine/statements.ts';
 export type { Node, Signed } from '../engine/world.ts';
 export type { Invariant, ProtocolDefinition, WorldOf } from '../protocols/kit/definition.ts';
@@ -31,22 +33,26 @@ export type { Action, NodeId, World };
 
 /** Builds a protocol, with defaults for the optional parts. Throws an error that lists the definition's mistakes. */
 export const defineProtocol: typeof withDefaults = (written) => {
-  const definition = withCurrentNames(written);
-  validateDefinition(definition);
+  const current = withCurrentNames(written);
+  validateDefinition(current);
+  const definition = { ...current, ...(current.keyEvent && { keyEvent: checkedKeyEvent(current.keyEvent) }) };
   const properties = Object.fromEntries(
     Object.entries(definition.properties).map(([id, one]) => [
       id,
       'violation' in one ? checkedInvariant(id, one) : one,
     ]),
   );
-  const protocol = withDefaults({ formatObject, ...definition, properties });
+  const kinds = Object.fromEntries(
+    Object.entries(definition.kinds).map(([name, kind]) => [name, withCheckedDeclarations(name, kind)]),
+  ) as typeof definition.kinds;
+  const protocol = withDefaults({ formatObject, ...definition, kinds, properties });
   const spec = definition as unknown as ProtocolSpec;
   const viewModel = {
-    ...withDeclarations(spec, protocol.viewModel),
+    ...withDeclarations(spec, protocol),
     fields: handlerFields(spec, protocol.viewModel),
     messageDisplay: spec.viewModel?.messageDisplay ?? styledMessages(protocol, spec.formatObject),
   };
-  return withOldNames({ ...protocol, viewModel });
+  return withOldNames(withFactsFromViewModel(spec, { ...protocol, viewModel }));
 };
 
 /** The action that submits a command to a node, for use in `requests`. */

@@ -70,11 +70,14 @@ const kind = object({
   recover: optionalCallback,
   given: optionalCallback,
   role: declaration('role'),
+  leads: declaration('isLeader'),
+  isElecting: declaration('isCandidate'),
   epoch: declaration('term'),
   log: declaration('log'),
   committed: declaration('commitIndex'),
   vote: declaration('accepted'),
   decision: declaration('decision'),
+  quorums: optionalCallback,
 });
 
 const property = v.pipe(
@@ -161,6 +164,8 @@ const definition = object({
   claims: phrases,
   verbs: phrases,
   viewModel: unchecked,
+  keyEvent: optionalCallback,
+  isRefusal: optionalCallback,
   adversary: unchecked,
   inRounds: unchecked,
   requests: optionalCallback,

@@ -66,7 +66,7 @@ export const renderer: Renderer = {
       Object.assign(lessons, {
         [lesson.id]: { protocol: lesson.protocol, load: () => Promise.resolve({ lesson }) },
       });
-    Object.assign(course, { shelves: [{ ...added.topic, isAdded: true }, ...course.shelves] });
+    Object.assign(course, { topics: [{ ...added.topic, isAdded: true }, ...course.topics] });
     return pagesOf(
       jobsFor(
         added.lessons.map(({ id }) => id),

@@ -70,12 +70,14 @@ export async function checkLessonFile(
   ];
   if (args.has('beats')) {
     const stops = pacedStopsOf(lesson, protocol, playback);
-    for (const { line, told, words, isMontage, stop } of stops)
+    for (const { line, timing, words, isMontage, stop } of stops)
       console.log(
-        `${name}:${line}  ${stop.step + 1}.${stop.stopNumber + 1}  ${String(told.moves).padStart(2)} moves ${(told.ms / 1000).toFixed(1).padStart(5)} s${isMontage ? ' montage' : ''}  ${words.slice(0, 90)}`,
+        `${name}:${line}  ${stop.step + 1}.${stop.stopNumber + 1}  ${String(timing.moves).padStart(2)} moves ${(timing.ms / 1000).toFixed(1).padStart(5)} s${isMontage ? ' montage' : ''}  ${words.slice(0, 90)}`,
       );
     totals.eventsPerStop.push(
-      ...stops.filter(({ told, isMontage }) => told.moves > 0 && !isMontage).map(({ told }) => told.moves),
+      ...stops
+        .filter(({ timing, isMontage }) => timing.moves > 0 && !isMontage)
+        .map(({ timing }) => timing.moves),
     );
   }
   if (problems.length === 0) course?.onPassed(text);

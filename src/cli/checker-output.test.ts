@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { printOutcome, progressLine, withAliases } from './checker-output.ts';
 import { act, startRun } from '../drivers/run.ts';
 import { setupOf } from '../drivers/setup.ts';
-import type { Search, SearchOutcome, SearchProgress } from '../drivers/checker/search.ts';
+import type { Search, SearchOutcome, SearchProgress } from '../checker/search.ts';
 import { raft } from '../protocols/raft/raft.ts';
 
 it('reports states for an exhaustive search, and runs for a random one', () => {
@@ -18,9 +18,9 @@ it('reports states for an exhaustive search, and runs for a random one', () => {
       seconds: 9.2,
       ...more,
     } as SearchProgress);
-  expect(line({ doing: 'breadth' })).toBe('  9 s  exhaustive here: 34,000 states, 6/s, depth 7, 8 MB');
-  expect(line({ doing: 'dice' })).toBe('  9 s  random here: 1 run, 1,200 steps, 6/s');
-  expect(line({ doing: 'dice', walks: 2, best: 0 })).toMatch(/2 runs.*; shortest so far 0$/);
+  expect(line({ doing: 'exhaustive' })).toBe('  9 s  exhaustive here: 34,000 states, 6/s, depth 7, 8 MB');
+  expect(line({ doing: 'random' })).toBe('  9 s  random here: 1 run, 1,200 steps, 6/s');
+  expect(line({ doing: 'random', walks: 2, best: 0 })).toMatch(/2 runs.*; shortest so far 0$/);
 });
 
 it('repeats renamed fields under their earlier names', () => {
@@ -42,7 +42,7 @@ function printed(search: Partial<Search>, found?: object): string {
   const outcome = {
     found,
     ending: 'time',
-    standing: { seconds: 2, explored: {} },
+    progress: { seconds: 2, explored: {} },
     never: [],
     warnings: ['little'],
   } as unknown as SearchOutcome;
@@ -60,7 +60,7 @@ it('prints a counterexample with its cluster, steps and link', () => {
   const text = printed(
     { off: ['A', 'B'], offAt: 'S1' },
     {
-      by: 'breadth',
+      by: 'exhaustive',
       cluster: '3 servers',
       property: 'P',
       length: 1,
@@ -79,4 +79,18 @@ it('prints a counterexample with its cluster, steps and link', () => {
   ])
     expect(text).toContain(part);
   expect(text).not.toMatch(/found nothing|all rules on|punctual/);
+});
+
+it('writes the kinds of search in JSON as they were released', () => {
+  const result = {
+    found: { by: 'random' },
+    progress: { doing: 'exhaustive' },
+    settings: { search: 'random' },
+  };
+  expect(JSON.parse(JSON.stringify(result, withAliases))).toMatchObject({
+    found: { by: 'dice' },
+    progress: { doing: 'breadth' },
+    settings: { search: 'dice' },
+    wish: { search: 'dice' },
+  });
 });

@@ -1,16 +1,16 @@
 /** What the model checker prints on the command line. */
 import { writeRoute } from '../links/route.ts';
-import type { Bounds } from '../drivers/checker/choices.ts';
-import { scopeOf } from '../drivers/checker/report.ts';
+import type { Bounds } from '../checker/exhaustive/bounds.ts';
+import { scopeOf } from '../checker/report.ts';
 import type {
   Counterexample,
-  Open,
+  OpenStart,
   Search,
   SearchOutcome,
   SearchProgress,
   Start,
-} from '../drivers/checker/search.ts';
-import { PROGRESS, type StallReport } from '../drivers/checker/search-types.ts';
+} from '../checker/search.ts';
+import { PROGRESS, type StallReport } from '../checker/search-types.ts';
 import {
   BOUND_CAVEAT,
   isListed,
@@ -18,7 +18,7 @@ import {
   roundTitle,
   shownTitle,
   STALL_TITLES,
-} from '../drivers/checker/timed/listed-steps.ts';
+} from '../checker/timed/listed-steps.ts';
 import type { Guide, Protocol } from '../engine/protocol.ts';
 import { plural } from '../engine/words.ts';
 import { eventAt } from '../timeline/timeline.ts';
@@ -40,11 +40,17 @@ export function progressLine({
   best,
 }: SearchProgress): string {
   const how =
-    doing === 'breadth'
+    doing === 'exhaustive'
       ? `exhaustive ${where}: ${inDigits(states)} states, ${inDigits(rate)}/s, depth ${depth}, ${inDigits(bytes / 1e6)} MB`
-      : `${doing === 'dice' ? 'random' : 'shrinking'} ${where}: ${inDigits(walks)} ${walks === 1 ? 'run' : 'runs'}, ${inDigits(steps)} steps, ${inDigits(rate)}/s`;
+      : `${doing === 'random' ? 'random' : 'shrinking'} ${where}: ${inDigits(walks)} ${walks === 1 ? 'run' : 'runs'}, ${inDigits(steps)} steps, ${inDigits(rate)}/s`;
   return `${seconds.toFixed(0).padStart(3)} s  ${how}${best === undefined ? '' : `; shortest so far ${best}`}`;
 }
+
+/** The JSON keeps the released names of the kinds of search, because a value cannot have an alias. */
+const RELEASED_KINDS = new Map<unknown, string>([
+  ['random', 'dice'],
+  ['exhaustive', 'breadth'],
+]);
 
 /** JSON replacer that repeats renamed fields under their earlier names, which scripts may still read. */
 export function withAliases(key: string, value: unknown): unknown {
@@ -54,6 +60,7 @@ export function withAliases(key: string, value: unknown): unknown {
   }
   if (key === 'start') return { ...(value as Start), deeds: (value as Start).userActions };
   if (key === 'bounds') return { ...(value as Bounds), errands: (value as Bounds).adminCommands };
+  if (key === 'search' || key === 'doing' || key === 'by') return RELEASED_KINDS.get(value) ?? value;
   return value;
 }
 
@@ -79,11 +86,9 @@ function printStall(stall: StallReport, says: string, reasons: readonly string[]
   console.log(`${lines.map(printable).join('\n')}\n`);
 }
 
-function printCounterexample(protocol: Protocol, found: Counterexample, open: Open): void {
+function printCounterexample(protocol: Protocol, found: Counterexample, open: OpenStart): void {
   const { by, guide, cluster, property, length, shortest, says, start, independent, timed } = found;
-  console.log(
-    `found by ${by === 'dice' ? 'random' : 'exhaustive'} search, ${guide ? `along a guide: ${guide}` : 'without a guide'}`,
-  );
+  console.log(`found by ${by} search, ${guide ? `along a guide: ${guide}` : 'without a guide'}`);
   console.log(`cluster: ${cluster}${start.options && ` (${start.options})`}`);
   if (independent) console.log('this violation also occurs with all rules on');
   const { branch } = open(start);
@@ -109,17 +114,17 @@ function printCounterexample(protocol: Protocol, found: Counterexample, open: Op
 export function printOutcome(
   protocol: Protocol,
   { off, offAt, seek }: Search,
-  { found, ending, standing, never, warnings }: SearchOutcome,
-  open: Open,
+  { found, ending, progress, never, warnings }: SearchOutcome,
+  open: OpenStart,
   unused: readonly Guide[],
 ): void {
   console.log(
     `${protocol.title}${off.length > 0 ? ` without ${off.join(', ')}${offAt ? ` at ${offAt}` : ''}` : ', all rules on'}`,
   );
   console.log(
-    `checked ${(seek.length > 0 ? seek : Object.keys(protocol.properties)).join(', ')} for ${standing.seconds.toFixed(1)} s`,
+    `checked ${(seek.length > 0 ? seek : Object.keys(protocol.properties)).join(', ')} for ${progress.seconds.toFixed(1)} s`,
   );
-  for (const { title, rows } of scopeOf(protocol, standing)) {
+  for (const { title, rows } of scopeOf(protocol, progress)) {
     console.log(`\n${title}`);
     for (const [label, text] of rows) console.log(`  ${label.padEnd(16)} ${text}`);
   }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { USUAL_BOUNDS } from '../drivers/checker/choices.ts';
-import { PROGRESS } from '../drivers/checker/search-types.ts';
+import { DEFAULT_BOUNDS } from '../checker/exhaustive/bounds.ts';
+import { PROGRESS } from '../checker/search-types.ts';
 import { raft } from '../protocols/raft/raft.ts';
 import type { Arguments } from './command.ts';
 import { guidesFor, searchOf } from './search-request.ts';
@@ -16,16 +16,18 @@ it('searches every cluster in both ways unless the flags say otherwise', () => {
   expect(searchWith({})).toMatchObject({
     search: 'both',
     elsewhere: true,
-    bounds: USUAL_BOUNDS,
+    bounds: DEFAULT_BOUNDS,
     seed: 1,
     seconds: 20,
     faults: [],
     punctual: false,
     unreduced: false,
   });
-  expect(['random', 'exhaustive'].map((search) => searchWith({ search }).search)).toEqual([
-    'dice',
-    'breadth',
+  expect(['random', 'exhaustive', 'dice', 'breadth'].map((search) => searchWith({ search }).search)).toEqual([
+    'random',
+    'exhaustive',
+    'random',
+    'exhaustive',
   ]);
   expect(searchWith({ nodes: '5', seed: '0', seek: 'a' })).toMatchObject({
     elsewhere: false,

@@ -1,18 +1,18 @@
 /** Turns the flags of `parley explore` into the settings of a search. */
-import { FINER_FAULTS, type FinerFault } from '../drivers/checker/search-types.ts';
-import { protectedBy, withProgress } from '../drivers/checker/sought.ts';
-import { ACCOUNTS, type Bounds, MOST_COUNTED, USUAL_BOUNDS } from '../drivers/checker/choices.ts';
-import { writeModel } from '../drivers/checker/models.ts';
-import type { Search, Start } from '../drivers/checker/search.ts';
+import { FINER_FAULTS, type FinerFault } from '../checker/search-types.ts';
+import { protectedBy, withProgress } from '../checker/sought.ts';
+import { BUDGETS, type Bounds, MOST_COUNTED, DEFAULT_BOUNDS } from '../checker/exhaustive/bounds.ts';
+import { writeModel } from '../checker/models.ts';
+import type { Search, Start } from '../checker/search.ts';
 import type { Guide, Protocol } from '../engine/protocol.ts';
 import { guidesOf } from '../protocols/guides.ts';
 import { type Arguments, UsageError } from './command.ts';
 
 const SEARCH_KINDS = new Map<string, Search['search']>([
-  ['random', 'dice'],
-  ['dice', 'dice'],
-  ['exhaustive', 'breadth'],
-  ['breadth', 'breadth'],
+  ['random', 'random'],
+  ['dice', 'random'],
+  ['exhaustive', 'exhaustive'],
+  ['breadth', 'exhaustive'],
   ['both', 'both'],
 ]);
 
@@ -30,10 +30,13 @@ export function requireKnown(
 }
 
 function boundsOf({ last }: Arguments): Bounds {
-  const bounds = { ...USUAL_BOUNDS, adminCommands: Number(last('errands') ?? USUAL_BOUNDS.adminCommands) };
+  const bounds = {
+    ...DEFAULT_BOUNDS,
+    adminCommands: Number(last('errands') ?? DEFAULT_BOUNDS.adminCommands),
+  };
   for (const name of Object.keys(bounds) as (keyof Bounds)[])
     bounds[name] = Number(last(name) ?? bounds[name]);
-  for (const name of ACCOUNTS) bounds[name] = Math.min(bounds[name], MOST_COUNTED);
+  for (const name of BUDGETS) bounds[name] = Math.min(bounds[name], MOST_COUNTED);
   return bounds;
 }
 

@@ -126,7 +126,7 @@ describe.each([
     expect(
       questionsOf(after).map((one) => lessonPlayer.store.getState().picks[pickKey(one, one.block)]),
     ).toEqual([[1], undefined, [1]]);
-    expect([view.standing().step, observe(lessonPlayer.player)]).toEqual(['failure', seen]);
+    expect([view.progress().step, observe(lessonPlayer.player)]).toEqual(['failure', seen]);
   });
 
   it('keeps every link', async () => {

@@ -52,7 +52,7 @@ export async function releasedStep(target: string, release: string): Promise<Ste
 }
 
 /** Today's ids for the content that a release had at `lesson/step`. */
-export function stepMeant(
+export function currentStepIds(
   target: string,
   release: string = UNRECORDED[0],
 ): readonly [lesson: string, step: string] {

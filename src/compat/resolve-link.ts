@@ -5,7 +5,8 @@ import type { World } from '../engine/world.ts';
 import type { LessonStop } from '../lesson/stops.ts';
 import { isOwn, plainId } from '../lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../lesson/lesson.ts';
-import { type Playback, playLesson } from '../lesson/playback/playback.ts';
+import type { Playback } from '../lesson/playback/playback.ts';
+import { playbackOf } from '../lesson/playback/recent-playbacks.ts';
 import { archivedId, archivedLesson } from './archived-lesson.ts';
 import { findReleased, UNVERSIONED } from './archives.ts';
 import { correctionNotice } from './corrections.ts';
@@ -19,7 +20,7 @@ import { momentCheck } from './revision.ts';
 export interface LessonLink {
   readonly lesson: string;
   readonly step: string;
-  readonly beat?: number | undefined;
+  readonly stopNumber?: number | undefined;
   readonly stop?: string | undefined;
   readonly rev?: string | undefined;
   /** False for a link that names only a step, and so always opens the current lesson. */
@@ -32,7 +33,7 @@ export interface ResolvedLink {
   /** The current lesson, or the archived script if only that contains the moment. */
   readonly lesson: Lesson;
   readonly step: string;
-  readonly beat: number;
+  readonly stopNumber: number;
   /** Whether the link's what-if branches can be replayed on `lesson`. */
   readonly keepsBranches: boolean;
   /** Set if the moment is not, or may not be, the one that was linked. */
@@ -47,18 +48,14 @@ interface Played extends Playback {
   readonly protocols: readonly Protocol[];
 }
 
-/** A handout of everything shown in a lecture resolves many links into one lesson. */
-const playbacks = new WeakMap<Lesson, Playback>();
-
 async function play(lesson: Lesson | undefined, source: LessonSource): Promise<Played | undefined> {
   const protocol = lesson && (await source.protocol(lesson.protocol));
   if (!lesson || !protocol) return undefined;
   const second = lesson.beside && (await source.protocol(lesson.beside.protocol));
-  if (!playbacks.has(lesson)) playbacks.set(lesson, playLesson(lesson, protocol, second));
   return {
     lesson,
     protocols: second ? [protocol, second] : [protocol],
-    ...playbacks.get(lesson)!,
+    ...playbackOf(lesson, protocol, second),
   };
 }
 
@@ -84,7 +81,7 @@ const resolved = (
 ): ResolvedLink => ({
   lesson,
   step: lesson.steps[step]!.id,
-  beat: stopNumber,
+  stopNumber,
   keepsBranches,
   notice,
 });
@@ -121,11 +118,11 @@ async function resolveUnarchived(link: LessonLink, source: LessonSource): Promis
   const found = await follow(link, source);
   if (!found) return undefined;
   const { current, stops, named } = found;
-  const { rev, forks, beat = 0 } = link;
-  const stop = named ?? stops[beat] ?? stops[0];
+  const { rev, forks, stopNumber = 0 } = link;
+  const stop = named ?? stops[stopNumber] ?? stops[0];
   // The page reports a step that does not exist.
   if (!stop)
-    return { lesson: current.lesson, step: link.step, beat, keepsBranches: false, notice: undefined };
+    return { lesson: current.lesson, step: link.step, stopNumber, keepsBranches: false, notice: undefined };
   const corrected = forks.length > 0 ? noticeFor(current, rev) : undefined;
   if (rev === undefined) return resolved(current, stop, true, corrected);
   const [, script, check] = rev.split('.');
@@ -152,7 +149,7 @@ async function resolveArchived(
 ): Promise<ResolvedLink | undefined> {
   const stepIndex = stepCalled(released, link.step);
   const step = released.steps[stepIndex]!;
-  const stopNumber = step.stops[link.beat ?? 0] ? (link.beat ?? 0) : 0;
+  const stopNumber = step.stops[link.stopNumber ?? 0] ? (link.stopNumber ?? 0) : 0;
   const stop = step.stops[stopNumber]!;
   const found = await follow({ ...link, step: step.id, stop: stop.id }, source);
   if (!found) return undefined;
@@ -170,7 +167,7 @@ async function resolveArchived(
   if (!old || !linked) return resolved(current, nearest, false, corrected ?? CHANGED);
 
   // The archive can confirm a stop of the script, but not a run that the user took part in.
-  const isUsersRun = link.forks.length > 0 || old.lesson.begun !== undefined;
+  const isUsersRun = link.forks.length > 0 || old.lesson.priorRun !== undefined;
   const isConfirmed = !isUsersRun && trafficHash(worldsAt(old, linked)) === stop.traffic;
   const notice = isConfirmed ? undefined : corrected;
   const wanted = hashOf(worldsAt(old, linked));

@@ -2,13 +2,14 @@
 import { fingerprint, fold } from '../engine/fingerprint.ts';
 import type { World } from '../engine/world.ts';
 import type { Lesson } from '../lesson/lesson.ts';
+import { withReleasedFields } from './state-fields.ts';
 
 /** Increases when a released protocol or scenario changes its behavior; see `corrections.ts`. Links without one have 1. */
 export const ENGINE_REVISION = 4;
 
 /** Lets a later version tell whether it shows the same moment, even if it has no archive of the lesson's script. */
 export const momentCheck = (world: World): string =>
-  (fold(fingerprint(world), world.now) % 36 ** 3).toString(36);
+  (fold(fingerprint(withReleasedFields(world)), world.now) % 36 ** 3).toString(36);
 
 /** The prefix that all links into this version of a lesson share. */
 const prefixOf = ({ script = '' }: Lesson): string => `${ENGINE_REVISION}.${script}.`;

@@ -9,7 +9,7 @@ import { emptyLecture, newItem } from '../lecture/lecture.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import { questionsOf } from '../lesson/questions.ts';
 import { currentOption, currentQuestion } from './redirects.ts';
-import { stepMeant } from './released-steps.ts';
+import { currentStepIds } from './released-steps.ts';
 import { outlineOf } from './step-outline.ts';
 
 const outlines = new Map([...course].map(([id, lesson]) => [id, outlineOf(lesson)]));
@@ -55,7 +55,7 @@ it.each([
       for (const [step, then] of contentOf(lesson)) {
         const item = { ...newItem('step', `${lesson.id}/${step}`), release };
         if ((await changesIn({ ...emptyLecture(''), items: [item] }, library)).length > 0) continue;
-        const [id, current] = stepMeant(item.target, release);
+        const [id, current] = currentStepIds(item.target, release);
         const now = today.get(id)!.get(current);
         compared++;
         if (now !== then) silent.push(`${item.target}: ${then} is now ${now}`);

@@ -45,7 +45,7 @@ export interface Walk {
 
 export interface RandomWalkOptions {
   readonly off?: readonly string[];
-  readonly wildness?: FaultRates;
+  readonly faultRates?: FaultRates;
   readonly visit?: (moment: Moment) => void;
   /** Sees the error that ends a walk with a switch off. */
   readonly onError?: (error: unknown) => void;
@@ -77,7 +77,7 @@ export function randomWalkFrom(
   steps: number,
   {
     off = [],
-    wildness = DEFAULT_RATES,
+    faultRates = DEFAULT_RATES,
     visit,
     onError,
     until = ({ broken }) => broken.length > 0,
@@ -102,14 +102,14 @@ export function randomWalkFrom(
   };
   for (const rule of off) take({ kind: 'switch', rule, on: false });
   for (let n = 0; n < steps && !isLost && !until(moment); n++) {
-    if (wildness.sweep && roll(seed, n, 5) < wildness.sweep && !protocol.faults) {
+    if (faultRates.sweep && roll(seed, n, 5) < faultRates.sweep && !protocol.faults) {
       for (const { id } of moment.world.inFlight) {
         const lost: Action = { kind: 'drop', message: id };
         if (allows(lost, moment.world)) take(lost);
       }
       continue;
     }
-    const action = choice(protocol, moment.world, seed, n, wildness, allows);
+    const action = choice(protocol, moment.world, seed, n, faultRates, allows);
     if (action) take(action);
   }
   return { actions, last: moment, broken: moment.broken };
@@ -163,11 +163,20 @@ function isByzantineStep({ byzantine }: World, seed: number, n: number, fault: n
 
 /** The lies of one action kind or message type, so that a type with hundreds of variants does not crowd out the others. */
 function ofOneSort(actions: readonly Action[], random: number): readonly Action[] {
-  const sortOf = (action: Action): string =>
-    action.kind === 'forge' ? action.text.split(' ', 1)[0]! : action.kind;
-  const sorts = [...new Set(actions.map(sortOf))];
-  const chosen = sorts[Math.floor(random * sorts.length)];
-  return actions.filter((action) => sortOf(action) === chosen);
+  const sorts = new Map<string, Action[]>();
+  let [previous, members]: [string, Action[]] = ['', []];
+  for (const action of actions) {
+    // A forged message is listed once for each receiver.
+    const text = action.kind === 'forge' ? action.text : action.kind;
+    if (text !== previous) {
+      const end = text.indexOf(' ');
+      const sort = end < 0 ? text : text.slice(0, end);
+      sorts.set(sort, (members = sorts.get(sort) ?? []));
+      previous = text;
+    }
+    members.push(action);
+  }
+  return [...sorts.values()][Math.floor(random * sorts.size)] ?? [];
 }
 
 /** Picks one of the earliest timers. */

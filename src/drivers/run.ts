@@ -1,8 +1,8 @@
 /** Extends a run one action at a time, recording each moment and checking its properties. */
 import type { Action } from '../engine/action.ts';
 import { due } from '../engine/enabled.ts';
-import { genesis, perform } from '../engine/perform.ts';
-import type { RunEvent } from '../engine/view-model.ts';
+import { initialWorld, perform } from '../engine/perform.ts';
+import type { RunEvent } from '../engine/event.ts';
 import type { Property, Violation } from '../engine/property.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import type { Setup } from '../engine/world.ts';
@@ -16,7 +16,7 @@ export interface Run {
 
 /** Creates a run that holds only the initial state. */
 export function startRun(protocol: Protocol, setup: Setup): Run {
-  const world = genesis(protocol, setup);
+  const world = initialWorld(protocol, setup);
   const history = protocol.history.start({ after: world });
   const first: Moment = {
     index: 0,

@@ -4,9 +4,9 @@ import { raft } from '../protocols/raft/raft.ts';
 import type { Action } from './action.ts';
 import type { Adversary } from './adversary.ts';
 import { fingerprint } from './fingerprint.ts';
-import { genesis, perform } from './perform.ts';
+import { initialWorld, perform } from './perform.ts';
 import type { Protocol } from './protocol.ts';
-import { twoFaced } from './two-faced.ts';
+import { equivocatingAdversary } from './equivocation.ts';
 import type { Body, Message, World } from './world.ts';
 
 /** A Raft message that carries a term. */
@@ -28,9 +28,9 @@ const byzantineRaft: Protocol = {
       if (kind === 'hush') return to === what ? undefined : body;
       return { ...body, term: Number(what) } as Termed;
     },
-    scrolls: {
-      words: () => ['1', '9'],
-      reword: ({ body }, text) => ({ ...body, term: Number(text) }) as Termed,
+    tampering: {
+      replacements: () => ['1', '9'],
+      rewrite: ({ body }, text) => ({ ...body, term: Number(text) }) as Termed,
     },
     forgery: { example: '4', forge: (text) => ({ type: 'AppendEntries', term: Number(text) }) as Termed },
     statements: () => [],
@@ -39,7 +39,7 @@ const byzantineRaft: Protocol = {
 };
 
 const start = (): World =>
-  genesis(byzantineRaft, setupOf(byzantineRaft, { nodes: { server: 3 }, seed: 5, held: true }));
+  initialWorld(byzantineRaft, setupOf(byzantineRaft, { nodes: { server: 3 }, seed: 5, held: true }));
 const after = (world: World, ...actions: readonly Action[]): World =>
   actions.reduce((now, action) => perform(byzantineRaft, now, action).world, world);
 const campaign: Action = { kind: 'fire', node: 'S1', timer: 'election' };
@@ -169,7 +169,7 @@ describe('the generic adversary', () => {
   it('offers a choice per receiver that yields a new strategy', () => {
     const { byzantine, nodes } = in3(turn('says nothing to S2'));
     expect([byzantine.S1, nodes[0]!.other]).toEqual(['stays silent to S2', undefined]);
-    const rows = twoFaced.statements(in3(turn('says nothing to S2')), 'S1');
+    const rows = equivocatingAdversary.statements(in3(turn('says nothing to S2')), 'S1');
     expect(rows.map(({ to, now }) => [to, now])).toEqual([
       ['S2', undefined],
       ['S3', 'version 1'],

@@ -6,7 +6,7 @@
 import type { Body, Message, NodeId, Setup, World } from './world.ts';
 
 /** A Byzantine strategy offered in menus. */
-export interface Way {
+export interface StrategyOption {
   /** As it is written in lessons and links: `silent`, `says EAT`, `flip`. */
   readonly text: string;
   /** One sentence that describes the strategy. */
@@ -14,7 +14,7 @@ export interface Way {
 }
 
 /** One cell of the strategy table: the value that a Byzantine node sends to one receiver. */
-export interface Statement {
+export interface StrategyCell {
   readonly to: NodeId;
   /** A short label for the subject, such as `its order`. If absent, the cell covers all messages. */
   readonly about?: string;
@@ -27,7 +27,7 @@ export interface Statement {
 }
 
 /** The result of a search for the most damaging strategies. */
-export interface Plot {
+export interface WorstCase {
   /** Whether the strategies violate a property. */
   readonly breaks: boolean;
   /** The strategy of each Byzantine node; the best attempt if no violation was found. */
@@ -57,7 +57,7 @@ export interface Forgery {
 /** A protocol's Byzantine behavior. `B` is the union of its message types. */
 export interface Adversary<B extends Body = Body> {
   /** The strategies offered for a node. */
-  ways(node: NodeId, setup: Setup): readonly Way[];
+  ways(node: NodeId, setup: Setup): readonly StrategyOption[];
   /** Returns the canonical spelling of a strategy. Throws a user-facing error if it is invalid. */
   read(text: string, node: NodeId, setup: Setup): string;
   /** The message sent under strategy `way` in place of `body`; undefined to withhold it. */
@@ -70,13 +70,13 @@ export interface Adversary<B extends Body = Body> {
    * Enables tampering with messages in flight. A signed message can be changed only if its sender is
    * Byzantine, and may quote only signatures that the adversary knows.
    */
-  readonly scrolls?: {
+  readonly tampering?: {
     /** Every message is authenticated, signed statement or not: only those of Byzantine senders can be changed. */
     readonly authenticated?: true;
     /** The replacement values to offer; empty if the message cannot be changed. */
-    words(message: Message<B>, world: World): readonly string[];
+    replacements(message: Message<B>, world: World): readonly string[];
     /** Returns the body rewritten with `text`. Throws a user-facing error if that is impossible. */
-    reword(message: Message<B>, text: string, world: World): B;
+    rewrite(message: Message<B>, text: string, world: World): B;
   };
   /** Enables Byzantine nodes to construct messages that no rule would send. */
   readonly forgery?: {
@@ -94,10 +94,10 @@ export interface Adversary<B extends Body = Body> {
     forge(text: string, from: NodeId, to: NodeId, world: World): B;
   };
   /** The cells of the node's strategy table; empty when it has nothing left to send. */
-  statements(world: World, node: NodeId): readonly Statement[];
+  statements(world: World, node: NodeId): readonly StrategyCell[];
   /**
    * Searches, from the start of the run, for strategies with which the current Byzantine nodes violate a
    * property. If absent, the model checker is used.
    */
-  worst?(world: World): Plot;
+  worst?(world: World): WorstCase;
 }

@@ -14,7 +14,7 @@ import {
   withoutFirings,
 } from './transition.ts';
 import { takeTurn, NodeTurn } from './turn.ts';
-import { adversaryOf } from './two-faced.ts';
+import { adversaryOf } from './equivocation.ts';
 import { indexOf, type Message, type NodeId, type World } from './world.ts';
 
 /** Gives a node a Byzantine strategy. The empty strategy makes it correct again. */
@@ -38,10 +38,13 @@ export function tamper(
   action: Extract<Action, { kind: 'tamper' }>,
 ): Performed {
   const message = messageInFlight(world, action.message);
-  const { scrolls } = adversaryOf(protocol);
-  if (!scrolls || ((message.signed ?? scrolls.authenticated) && world.byzantine[message.from] === undefined))
+  const { tampering } = adversaryOf(protocol);
+  if (
+    !tampering ||
+    ((message.signed ?? tampering.authenticated) && world.byzantine[message.from] === undefined)
+  )
     throw new Error(`${message.from} has signed it, and the signature cannot be forged`);
-  const body = scrolls.reword(message, action.text, world);
+  const body = tampering.rewrite(message, action.text, world);
   requireSignatures(world, message.from, body);
   const { meant = message.body, ...rest } = message;
   const changedTo = { ...rest, body, ...(!sameContent(body, meant) && { meant }) };

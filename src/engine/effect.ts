@@ -16,14 +16,14 @@ export type Effect<S = unknown, B extends Body = Body> =
   | { readonly do: 'forget'; isNeedless(this: void, said: B): boolean }
   /**
    * Start or restart a timer. It runs for `length` (default: the kind's) multiplied by `times` (default 1). With
-   * `undiced`, a randomized timer uses its minimum length.
+   * `atMinimum`, a randomized timer uses its minimum length.
    */
   | {
       readonly do: 'start';
       readonly timer: string;
       readonly length?: TimerLength;
       readonly times?: number;
-      readonly undiced?: true;
+      readonly atMinimum?: true;
     }
   | { readonly do: 'stop'; readonly timer: string }
   /** Record a decision or its reason, for narration and lesson claims. */
@@ -58,7 +58,11 @@ export const forget = <B extends Body>(isNeedless: (said: B) => boolean): Effect
 export const start = (timer: string, times = 1): Effect<never, never> =>
   times === 1 ? { do: 'start', timer } : { do: 'start', timer, times };
 /** Starts a randomized timer with its minimum length. */
-export const startUndiced = (timer: string): Effect<never, never> => ({ do: 'start', timer, undiced: true });
+export const startAtMinimum = (timer: string): Effect<never, never> => ({
+  do: 'start',
+  timer,
+  atMinimum: true,
+});
 export const stop = (timer: string): Effect<never, never> => ({ do: 'stop', timer });
 export const note = (what: string, rest: Omit<Note, 'what'> = {}): Effect<never, never> => ({
   do: 'note',

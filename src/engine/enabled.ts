@@ -4,7 +4,7 @@ import type { Forgery } from './adversary.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import { isActive, isPaused, isWaiting } from './node-faults.ts';
 import type { Protocol } from './protocol.ts';
-import { adversaryOf, isClient } from './two-faced.ts';
+import { adversaryOf, isClient } from './equivocation.ts';
 import { type Message, type NodeId, nodeOf, type World } from './world.ts';
 
 /** The normal actions possible now, ignoring timing: one per message in flight and one per running timer, except at paused nodes. */
@@ -57,7 +57,7 @@ export const mutations = (
   message: Message,
 ): readonly Action[] =>
   message.from in world.byzantine && message.lost === ''
-    ? (adversary?.scrolls?.words(message, world) ?? []).map((text) => ({
+    ? (adversary?.tampering?.replacements(message, world) ?? []).map((text) => ({
         kind: 'tamper',
         message: message.id,
         text,
@@ -81,12 +81,11 @@ export function lies(protocol: Pick<Protocol, 'adversary' | 'tolerates'>, world:
           : [];
     return ways.map((way) => ({ kind: 'turn', node, way }));
   });
-  const forged = Object.keys(byzantine).flatMap((node) =>
-    forgeries(protocol, world, node).flatMap(({ text, to }) =>
-      to.map((receiver): Action => ({ kind: 'forge', node, to: receiver, text })),
-    ),
-  );
-  return [...turns, ...inFlight.flatMap((message) => mutations(protocol, world, message)), ...forged];
+  const actions = [...turns, ...inFlight.flatMap((message) => mutations(protocol, world, message))];
+  for (const node of Object.keys(byzantine))
+    for (const { text, to: receivers } of forgeries(protocol, world, node))
+      for (const to of receivers) actions.push({ kind: 'forge', node, to, text });
+  return actions;
 }
 
 /** Makes a client Byzantine, if the protocol tolerates that. The first client stays correct, so that there are replies to check. */
@@ -106,7 +105,7 @@ export const benignFaults = (protocol: Protocol, world: World): readonly Action[
   faults(world).filter(({ kind }) => kind !== 'crash' || (protocol.mayCrash?.(world) ?? true));
 
 /** The protocol's own fault list, or else all benign and Byzantine faults. */
-export const mishaps = (protocol: Protocol, world: World): readonly Action[] =>
+export const faultActions = (protocol: Protocol, world: World): readonly Action[] =>
   protocol.faults?.(world) ?? [...benignFaults(protocol, world), ...lies(protocol, world)];
 
 /** When the first of all running timers is due, virtual ms; Infinity if none runs. */

@@ -4,7 +4,7 @@ import { raft } from '../protocols/raft/raft.ts';
 import { partitionLinks } from './action.ts';
 import { due } from './enabled.ts';
 import { fingerprint, fingerprintOf } from './fingerprint.ts';
-import { genesis, perform } from './perform.ts';
+import { initialWorld, perform } from './perform.ts';
 import { roll } from './random.ts';
 import { messageId, messageName, nodeOf, parseMessageName, type Setup, type World } from './world.ts';
 
@@ -33,7 +33,7 @@ describe('random numbers', () => {
   });
 
   it('are unaffected by dropping a message', () => {
-    const world = campaign(genesis(raft, setup({ held: true })));
+    const world = campaign(initialWorld(raft, setup({ held: true })));
     const dropped = perform(raft, world, { kind: 'drop', message: world.inFlight[0]!.id }).world;
     const arrivals = (w: World) => Object.fromEntries(w.inFlight.map(({ id, endsAt }) => [id, endsAt]));
     const { [world.inFlight[0]!.id]: _, ...rest } = arrivals(world);
@@ -43,7 +43,7 @@ describe('random numbers', () => {
 
 describe('the network', () => {
   it('keeps latency within the configured range', () => {
-    const world = campaign(genesis(raft, setup({ network: { latencyMin: 10, latencyMax: 20 } })));
+    const world = campaign(initialWorld(raft, setup({ network: { latencyMin: 10, latencyMax: 20 } })));
     for (const { sentAt, endsAt } of world.inFlight) expect(endsAt - sentAt).toBeGreaterThanOrEqual(10);
     for (const { sentAt, endsAt } of world.inFlight) expect(endsAt - sentAt).toBeLessThan(20);
   });
@@ -51,7 +51,7 @@ describe('the network', () => {
   it('loses messages in transit at the configured rate', () => {
     let lost = 0;
     for (let seed = 0; seed < 400; seed++) {
-      const world = campaign(genesis(raft, setup({ seed, held: true, network: { loss: 0.25 } })));
+      const world = campaign(initialWorld(raft, setup({ seed, held: true, network: { loss: 0.25 } })));
       lost += world.inFlight.filter((message) => message.lost === 'loss').length;
     }
     expect(lost / 800).toBeGreaterThan(0.2);
@@ -59,7 +59,9 @@ describe('the network', () => {
   });
 
   it('loses messages at a new partition unless they are past the midpoint', () => {
-    const world = campaign(genesis(raft, setup({ held: true, network: { latencyMin: 10, latencyMax: 10 } })));
+    const world = campaign(
+      initialWorld(raft, setup({ held: true, network: { latencyMin: 10, latencyMax: 10 } })),
+    );
     const links = partitionLinks([['S1'], ['S2', 'S3']]);
     const early = perform(raft, world, { kind: 'cut', links }, 2).world;
     const late = perform(raft, world, { kind: 'cut', links }, 8).world;
@@ -71,13 +73,13 @@ describe('the network', () => {
   });
 
   it('does not let a partition change a message that is already marked as lost', () => {
-    const world = campaign(genesis(raft, setup({ held: true, network: { loss: 1 } })));
+    const world = campaign(initialWorld(raft, setup({ held: true, network: { loss: 1 } })));
     const links = partitionLinks([['S1'], ['S2', 'S3']]);
     expect(perform(raft, world, { kind: 'cut', links }, 1).world.inFlight).toEqual(world.inFlight);
   });
 
   it('supports one-way cuts', () => {
-    const world = perform(raft, genesis(raft, setup({ held: true })), {
+    const world = perform(raft, initialWorld(raft, setup({ held: true })), {
       kind: 'cut',
       links: [['S1', 'S2']],
     }).world;
@@ -94,7 +96,7 @@ describe('the network', () => {
   });
 
   it('gives duplicates their own id, and delays messages unchanged', () => {
-    const world = campaign(genesis(raft, setup({ held: true })));
+    const world = campaign(initialWorld(raft, setup({ held: true })));
     const [first] = world.inFlight;
     const doubled = perform(raft, world, { kind: 'duplicate', message: first!.id }).world;
     expect(doubled.inFlight).toHaveLength(3);
@@ -118,7 +120,7 @@ describe('the network', () => {
 
 describe('crashes', () => {
   it('keep what is on disk and lose the rest', () => {
-    const world = run(genesis(raft, setup()), 30);
+    const world = run(initialWorld(raft, setup()), 30);
     const leader = world.nodes.find(({ state }) => (state as { role: string }).role === 'leader')!;
     const written = perform(raft, world, { kind: 'command', node: leader.id, command: 'x=1' }).world;
     const down = nodeOf(perform(raft, written, { kind: 'crash', node: leader.id }).world, leader.id);
@@ -131,7 +133,7 @@ describe('crashes', () => {
   });
 
   it('reject impossible actions with a clear error', () => {
-    const world = genesis(raft, setup());
+    const world = initialWorld(raft, setup());
     expect(() => perform(raft, world, { kind: 'restart', node: 'S1' })).toThrow('S1 is running');
     expect(() => perform(raft, world, { kind: 'crash', node: 'S9' })).toThrow('no node is called S9');
     expect(() => perform(raft, world, { kind: 'fire', node: 'S1', timer: 'heartbeat' })).toThrow(
@@ -143,7 +145,7 @@ describe('crashes', () => {
 
 describe('a reset', () => {
   it('restores the initial state except for time, message counters and switches', () => {
-    const start = genesis(raft, setup());
+    const start = initialWorld(raft, setup());
     const late = run(start, 60);
     const torn = perform(raft, late, { kind: 'cut', links: [['S1', 'S2']] }).world;
     const weak = perform(raft, torn, { kind: 'switch', rule: 'SW-MIN', on: false }).world;
@@ -162,7 +164,7 @@ describe('a reset', () => {
 
 describe('time', () => {
   it('pauses and resumes timers', () => {
-    const world = genesis(raft, setup({ held: true }));
+    const world = initialWorld(raft, setup({ held: true }));
     expect(due(world)).toBeUndefined();
     const later = perform(raft, world, { kind: 'hold', held: false }, 1000).world;
     for (const [i, node] of later.nodes.entries()) {
@@ -172,7 +174,7 @@ describe('time', () => {
   });
 
   it('uses preset timeouts before random ones', () => {
-    const world = genesis(raft, setup({ timeouts: { S1: [77] } }));
+    const world = initialWorld(raft, setup({ timeouts: { S1: [77] } }));
     expect(world.nodes[0]!.timers.election!.dueAt).toBe(77);
     expect(world.nodes[1]!.timers.election!.dueAt).toBeGreaterThanOrEqual(150);
   });
@@ -186,7 +188,7 @@ describe('fingerprints', () => {
   });
 
   it('ignore time but include every message', () => {
-    const world = campaign(genesis(raft, setup({ held: true })));
+    const world = campaign(initialWorld(raft, setup({ held: true })));
     expect(fingerprint(perform(raft, world, { kind: 'wait', until: 500 }).world)).toBe(fingerprint(world));
     expect(
       fingerprint(perform(raft, world, { kind: 'drop', message: world.inFlight[0]!.id }).world),
@@ -194,7 +196,7 @@ describe('fingerprints', () => {
   });
 
   it('differ between the states of a run', () => {
-    let world = genesis(raft, setup({ nodes: { server: 5, client: 1 } }));
+    let world = initialWorld(raft, setup({ nodes: { server: 5, client: 1 } }));
     const seen = new Set<number>();
     for (let n = 0; n < 300; n++) {
       world = run(world, 1);

@@ -21,7 +21,7 @@ export function fold(into: number, value: number): number {
 }
 
 /** Adds one more number to a fingerprint; order does not matter. Exact, where a plain sum would round. */
-export function gather(into: number, value: number): number {
+export function addUnordered(into: number, value: number): number {
   const room = 2 ** 53 - value;
   return into >= room ? into - room : into + value;
 }
@@ -93,13 +93,13 @@ function ofObject(value: object, hash: (part: unknown) => number): number {
   if (value.constructor !== Object) {
     if ('fingerprint' in value) return (value as Fingerprinted).fingerprint;
     if (value instanceof Set || value instanceof Map) {
-      for (const item of value) print = gather(print, fold(41, hash(item)));
+      for (const item of value) print = addUnordered(print, fold(41, hash(item)));
       return fold(value instanceof Set ? 41 : 53, print);
     }
   }
   for (const key of Object.keys(value)) {
     const item = (value as Record<string, unknown>)[key];
-    if (item !== undefined) print = gather(print, fold(ofText(key), hash(item)));
+    if (item !== undefined) print = addUnordered(print, fold(ofText(key), hash(item)));
   }
   return print;
 }
@@ -169,7 +169,7 @@ export function fingerprint(world: World): number {
   let print = 31;
   for (const node of world.nodes) print = fold(print, ofNode(node));
   let bag = 0;
-  for (const message of world.inFlight) bag = gather(bag, ofMessage(message));
+  for (const message of world.inFlight) bag = addUnordered(bag, ofMessage(message));
   print = fold(print, bag);
   for (const cuts of world.cuts) print = fold(print, cuts);
   if (world.network.slow) print = fold(print, fingerprintOf(world.network.slow));

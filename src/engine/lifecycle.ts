@@ -12,7 +12,7 @@ import { indexOf, type Node, type NodeId, type Setup, type Timer, type World } f
 const NO_BYZANTINE: World['byzantine'] = {};
 
 /** The initial global state, just after every node has booted. */
-export function genesis(protocol: Protocol, setup: Setup): World {
+export function initialWorld(protocol: Protocol, setup: Setup): World {
   return bootAll(protocol, {
     setup,
     now: 0,

@@ -38,7 +38,7 @@ export function dispatch(
 }
 
 /** Whether the network duplicates the n-th message on a link. */
-export function isDoubled(
+export function isDuplicated(
   setup: Setup,
   network: Setup['network'],
   from: number,
@@ -62,7 +62,7 @@ export function endsBefore(a: Message, b: Message): boolean {
 }
 
 /** Applies new cuts: a message that has not passed the midpoint of a cut link is lost there. */
-export function sever(world: World, cuts: readonly number[], now: number): readonly Message[] {
+export function applyCuts(world: World, cuts: readonly number[], now: number): readonly Message[] {
   const { index } = world.setup.cluster;
   const result: Message[] = [];
   for (const message of world.inFlight) {

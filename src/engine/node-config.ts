@@ -4,7 +4,7 @@ import type { Protocol } from './protocol.ts';
 import { type RuleIndex, rulesOf } from './rule-index.ts';
 import type { TimerLength } from './effect.ts';
 import type { Kind } from './rule.ts';
-import { adversaryOf } from './two-faced.ts';
+import { adversaryOf } from './equivocation.ts';
 import { indexOf, type NodeId, type Setup } from './world.ts';
 
 /** The kind of that name; throws if the protocol has none. */

@@ -1,9 +1,10 @@
 /**
- * The names that the protocol API had up to 0.8.0, which keep working. This is the only module that knows them;
+ * The names that the protocol API had in earlier releases, which keep working. This is the only module that knows them;
  * `old-name-types.d.ts` declares them for users' type checkers.
  */
 import type { Protocol, ScriptDriver } from './protocol.ts';
 import type { Context } from './rule.ts';
+import type { ViewModel } from './view-model.ts';
 import type { Body, Setup, World } from './world.ts';
 
 export { sendSigned as state } from './effect.ts';
@@ -19,7 +20,43 @@ const DEFINITION: Names = {
   bears: 'tolerates',
   alike: 'symmetric',
 };
-const VIEW_MODEL: Names = { face: 'nodeDisplay', capsule: 'messageDisplay', stage: 'scenery' };
+const VIEW_MODEL: Names = {
+  face: 'nodeDisplay',
+  capsule: 'messageDisplay',
+  stage: 'scenery',
+  further: 'lazy',
+  position: 'positionName',
+  matter: 'instanceOf',
+  bound: 'faultBound',
+  leftOut: 'absentNode',
+  notebooks: 'quorumProgress',
+  candidacies: 'electable',
+  heard: 'received',
+  outlook: 'valency',
+  scope: 'signal',
+};
+const SIGNATURES: Names = { seals: 'signatures', by: 'signer', good: 'isValid', instead: 'original' };
+/** The keys, at any depth, of what each member of a view model is or returns. */
+const RESULTS: Readonly<Record<string, Names>> = {
+  nodeDisplay: { heard: 'received', ring: 'timer' },
+  messageDisplay: { ...SIGNATURES, word: 'value' },
+  log: { folded: 'snapshot' },
+  decided: { told: 'repliedTo' },
+  phases: { byPlace: 'perSequenceNumber' },
+  instanceOf: { on: 'label', place: 'sequenceNumber', word: 'value' },
+  quorumProgress: { answers: 'responses' },
+  electable: { bars: 'ineligible', ballots: 'votes', had: 'granted' },
+  received: { ...SIGNATURES, said: 'value', also: 'moreValues', counts: 'majority', below: 'relayed' },
+  operations: { clashes: 'violates' },
+  valency: {
+    starts: 'initialStates',
+    says: 'inputs',
+    ends: 'reachable',
+    open: 'bivalentChance',
+    here: 'values',
+  },
+};
+const SCENERIES: Names = { theatre: 'ticket-office', post: 'valency' };
 const RULE: Names = { tells: 'narrate' };
 
 /** The base of a rule's context. Methods on the prototype cost protocols nothing unless they call them. */
@@ -147,13 +184,40 @@ const currentRule = (rule: unknown): unknown =>
 const currentKind = (kind: unknown): unknown =>
   mapValues(kind, (value, key) => (key === 'rules' ? mapValues(value, currentRule) : value));
 
+/** Lets a user's code read `to` by the old names. They are not enumerable, so copies lack them. */
+function addOldNames(to: object, names: Names): object {
+  const present = Object.entries(names).filter(([, name]) => name in to);
+  for (const [old, name] of present) Object.defineProperty(to, old, { value: (to as Table)[name] });
+  return to;
+}
+
+function currentResult(result: unknown, names: Names): unknown {
+  if (Array.isArray(result)) return result.map((one) => currentResult(one, names));
+  if (typeof result === 'function')
+    return function (this: unknown, ...args: readonly unknown[]): unknown {
+      return currentResult(result.apply(this, args), names);
+    };
+  if (!isTable(result)) return result;
+  const current = mapValues(renamed(result, names), (value, key) =>
+    key === 'shape' && value === 'beat' ? 'heartbeat' : currentResult(value, names),
+  );
+  return addOldNames(current as object, names);
+}
+
+const currentAdversary = (adversary: unknown): unknown =>
+  mapValues(renamed(adversary, { scrolls: 'tampering' }), (value, key) =>
+    key === 'tampering' ? renamed(value, { words: 'replacements', reword: 'rewrite' }) : value,
+  );
+
 function currentViewModel(viewModel: unknown): unknown {
   return mapValues(renamed(viewModel, VIEW_MODEL), (value, key) => {
-    if (key !== 'further' || !isTable(value)) return withOldArguments(value);
-    const further = value as unknown as { answers: readonly string[]; load(): Promise<unknown> };
+    if (key === 'scenery') return SCENERIES[value as string] ?? value;
+    if (key !== 'lazy' || !isTable(value))
+      return RESULTS[key] ? currentResult(withOldArguments(value), RESULTS[key]) : withOldArguments(value);
+    const lazy = renamed(value, { answers: 'queries' }) as NonNullable<ViewModel['lazy']>;
     return {
-      answers: further.answers.map((name) => VIEW_MODEL[name] ?? name),
-      load: async () => currentViewModel(await further.load()),
+      queries: lazy.queries.map((name) => VIEW_MODEL[name] ?? name),
+      load: async () => currentViewModel(await lazy.load()),
     };
   });
 }
@@ -162,15 +226,13 @@ function currentViewModel(viewModel: unknown): unknown {
 export const withCurrentNames = <D>(definition: D): D =>
   mapValues(renamed(definition, DEFINITION), (value, key) => {
     if (key === 'kinds') return mapValues(value, currentKind);
+    if (key === 'adversary') return withOldArguments(currentAdversary(value));
     return key === 'viewModel' ? currentViewModel(value) : withOldArguments(value);
   }) as D;
 
-/** Lets a user's code read a finished protocol by the old names. They are not enumerable, so copies lack them. */
-export function withOldNames(protocol: Protocol): Protocol {
-  const add = (to: object, names: Names): object => {
-    const present = Object.entries(names).filter(([, name]) => name in to);
-    for (const [old, name] of present) Object.defineProperty(to, old, { value: (to as Table)[name] });
-    return to;
-  };
-  return add({ ...protocol, viewModel: add({ ...protocol.viewModel }, VIEW_MODEL) }, DEFINITION) as Protocol;
-}
+/** Lets a user's code read a finished protocol by the old names. */
+export const withOldNames = (protocol: Protocol): Protocol =>
+  addOldNames(
+    { ...protocol, viewModel: addOldNames({ ...protocol.viewModel }, VIEW_MODEL) },
+    DEFINITION,
+  ) as Protocol;

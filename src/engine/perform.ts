@@ -2,7 +2,7 @@
 import type { Action, Link } from './action.ts';
 import { forge, respond, setByzantine, tamper } from './byzantine.ts';
 import { crashed, given, reset } from './lifecycle.ts';
-import { dispatch, enqueue, sever, withSlowLinks } from './network.ts';
+import { dispatch, enqueue, applyCuts, withSlowLinks } from './network.ts';
 import {
   isPaused,
   pause,
@@ -27,10 +27,16 @@ import {
 } from './transition.ts';
 import { indexOf, type Message, type NodeId, type World } from './world.ts';
 
-export { genesis } from './lifecycle.ts';
+export { initialWorld } from './lifecycle.ts';
 export type { Performed } from './transition.ts';
 /** @public Also available here, for protocols that import them from this module. */
-export { fireOccasion as seize, guards, type Occasion, occasionsOf, quotasOf } from './rule-queries.ts';
+export {
+  fireQuorumRule as seize,
+  guards,
+  type QuorumFiring,
+  quorumFiringsOf,
+  quotasOf,
+} from './rule-queries.ts';
 /** @public */
 export { kindOf } from './node-config.ts';
 
@@ -94,7 +100,7 @@ export function perform(protocol: Protocol, before: World, action: Action, at = 
       return withoutFirings({ ...world, network: withSlowLinks(world, action.links, action.by) });
     case 'cut': {
       const cuts = changedLinks(world, action.links, (bits, bit) => bits | bit);
-      return withoutFirings({ ...world, cuts, inFlight: sever(world, cuts, world.now) });
+      return withoutFirings({ ...world, cuts, inFlight: applyCuts(world, cuts, world.now) });
     }
     case 'heal':
       return withoutFirings({

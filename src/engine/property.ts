@@ -9,6 +9,8 @@ export interface Violation {
   readonly says: string;
   /** The nodes involved. */
   readonly nodes: readonly NodeId[];
+  /** The nodes and values whose earlier key events led to it, if those are not just `nodes`. */
+  readonly subjects?: readonly string[];
   /** The log index involved. */
   readonly index?: number;
   /** The run cannot usefully go on, so its clock stops. */

@@ -1,7 +1,9 @@
-/** The definition of a protocol: node kinds, properties, view model and lesson vocabulary. */
+/** The definition of a protocol: node kinds, properties, facts, view model and lesson vocabulary. */
 import type { Action } from './action.ts';
 import type { Adversary } from './adversary.ts';
-import type { Fired, ViewModel } from './view-model.ts';
+import type { Fired } from './event.ts';
+import type { Facts } from './facts.ts';
+import type { ViewModel } from './view-model.ts';
 import type { History, Property, Sometimes } from './property.ts';
 import type { Procedure } from './pseudocode.ts';
 import type { Kind } from './rule.ts';
@@ -146,6 +148,11 @@ export interface Protocol {
   readonly properties: Readonly<Record<string, Property>>;
   /** Reachability conditions by id. The model checker reports those that it never reached. */
   readonly sometimes: Readonly<Record<string, Sometimes>>;
+  /** What its states and events mean. */
+  readonly facts: Facts;
+  /** The second names of timers and message types, which text uses and scripts accept. */
+  readonly names: Readonly<Record<string, string>>;
+  /** How it is drawn and worded. Only views and pages may read it. */
   readonly viewModel: ViewModel;
   /** The wire form of a message, for example with a digest in place of a request. Default: the whole body. */
   readonly onWire?: (body: Body) => unknown;

@@ -7,22 +7,22 @@ import { finishTurn, NodeTurn } from './turn.ts';
 import type { NodeId, Signed, World } from './world.ts';
 
 /** A `whenEnough` rule with a set of statements that would trigger it. */
-export interface Occasion {
+export interface QuorumFiring {
   readonly named: NamedRule;
   readonly proof: readonly Signed[];
 }
 
 /** Every rule and minimal quorum that could fire if the node had received the statements in `heard`. */
-export function occasionsOf(
+export function quorumFiringsOf(
   protocol: Protocol,
   world: World,
   id: NodeId,
   heard: readonly Signed[],
-): readonly Occasion[] {
+): readonly QuorumFiring[] {
   const config = configOf(protocol, world.setup, id);
   const turn = new NodeTurn(world, world.nodes[config.index]!, config, { on: 'boot' });
   return config.rules.whenever.flatMap((named) =>
-    [...turn.proofsFor(named.rule, heard)].map((proof) => ({ named, proof })),
+    turn.proofsFor(named.rule, heard).map((proof) => ({ named, proof })),
   );
 }
 
@@ -40,11 +40,11 @@ export function quotasOf(protocol: Protocol, world: World, id: NodeId): Readonly
 }
 
 /** Fires a rule on the given proof, whether or not the node has received those statements. */
-export function fireOccasion(
+export function fireQuorumRule(
   protocol: Protocol,
   world: World,
   id: NodeId,
-  { named, proof }: Occasion,
+  { named, proof }: QuorumFiring,
 ): Performed {
   const config = configOf(protocol, world.setup, id);
   const turn = new NodeTurn(world, world.nodes[config.index]!, config, { on: 'boot' });

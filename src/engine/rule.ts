@@ -1,4 +1,5 @@
 /** Rules, node kinds, and the typed builders for rules. */
+import type { Declarations } from './declarations.ts';
 import type { Effect, TimerLength } from './effect.ts';
 import type { Fired } from './event.ts';
 import type { Body, Message, Node, NodeId, Options, Signed, World } from './world.ts';
@@ -83,7 +84,7 @@ export interface NarrationInput<S, B extends Body> {
   readonly world: World<S, B>;
 }
 
-type Spec<S, B extends Body, M extends B> = Omit<
+export type Spec<S, B extends Body, M extends B> = Omit<
   Rule<S, B>,
   'stimulus' | 'when' | 'then' | keyof Narrated<never>
 > &
@@ -93,7 +94,7 @@ type Spec<S, B extends Body, M extends B> = Omit<
   };
 
 /** The quorum condition of a `whenEnough` rule. */
-interface Enough<S, B extends Body, M extends B> extends Narrated<
+export interface QuorumCondition<S, B extends Body, M extends B> extends Narrated<
   Omit<NarrationInput<S, B>, 'fired'> & { readonly fired: Fired & { readonly proof: readonly Signed<M>[] } }
 > {
   /** The number of distinct signers required. Default: 1. */
@@ -129,14 +130,14 @@ export function rulesFor<S, B extends Body>() {
         needed = () => 1,
         same = itself,
         ...spec
-      }: Omit<Spec<S, B, Of<T>>, keyof Narrated<never>> & Enough<S, B, Of<T>>,
+      }: Omit<Spec<S, B, Of<T>>, keyof Narrated<never>> & QuorumCondition<S, B, Of<T>>,
     ) =>
       make({ on: 'enough', type, needed, same } as unknown as Stimulus, spec as unknown as Spec<S, B, Of<T>>),
   };
 }
 
-/** A kind of node, such as server or client: its initial and durable state, timers and ordered rules. */
-export interface Kind<S = unknown, B extends Body = Body> {
+/** A kind of node, such as server or client: its state, timers and ordered rules, and what its state means. */
+export interface Kind<S = unknown, B extends Body = Body> extends Declarations<S> {
   /** The prefix of node ids: `S` gives S1, S2, … */
   readonly letter: string;
   /** There is only one such node, and its id is the bare letter: `C`. */

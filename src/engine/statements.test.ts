@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { juryModel } from '../drivers/checker/test-models/jury.ts';
-import { twoPhaseModel } from '../drivers/checker/test-models/two-phase-commit.ts';
+import { juryModel } from '../../tools/testing/models/jury.ts';
+import { twoPhaseModel } from '../../tools/testing/models/two-phase-commit.ts';
 import { setupOf } from '../drivers/setup.ts';
 import type { Action } from './action.ts';
 import { fingerprint } from './fingerprint.ts';
-import { genesis, perform } from './perform.ts';
+import { initialWorld, perform } from './perform.ts';
 import type { Protocol } from './protocol.ts';
-import { quorumsAmong, withStatement } from './statements.ts';
+import { someQuorum, withStatement } from './statements.ts';
 import { type Body, nodeOf, type Signed, type World } from './world.ts';
 
-const jury = (): World => genesis(juryModel, setupOf(juryModel, { nodes: { juror: 3 }, held: true }));
+const jury = (): World => initialWorld(juryModel, setupOf(juryModel, { nodes: { juror: 3 }, held: true }));
 const then = (world: World, ...actions: readonly Action[]): World =>
   actions.reduce((now, action) => perform(juryModel, now, action).world, world);
 const speaks = (node: string): Action => ({ kind: 'fire', node, timer: 'speak' });
@@ -64,7 +64,7 @@ it('a crash or a forget effect discards stored statements', () => {
 
 it('an early statement is kept until a rule can use it', () => {
   const setup = setupOf(twoPhaseModel, { nodes: { coordinator: 1, participant: 2 }, held: true });
-  let world = genesis(twoPhaseModel, setup);
+  let world = initialWorld(twoPhaseModel, setup);
   const act = (action: Action): void => void ({ world } = perform(twoPhaseModel, world, action));
   const phase = (): unknown => nodeOf(world, 'P2').state;
   act({ kind: 'switch', rule: 'ALL', on: false });
@@ -97,8 +97,16 @@ it('enumerates all minimal quorums, including each statement of an equivocating 
   const known = [vote('A', 1), vote('B', 1), vote('C', 1), vote('C', 2), vote('D', 4)].reduce<
     readonly Signed[]
   >(withStatement, []);
+  function quorums(same: (said: Body) => unknown) {
+    const all: (readonly Signed[])[] = [];
+    someQuorum(known, 'Vote', 2, same, (quorum) => {
+      all.push(quorum);
+      return false;
+    });
+    return all;
+  }
   const found = (same: (said: Body) => unknown): readonly string[] =>
-    [...quorumsAmong(known, 'Vote', 2, same)]
+    quorums(same)
       .map((quorum) =>
         quorum
           .map(({ by, body }) => `${by}${(body as unknown as { value: number }).value}`)

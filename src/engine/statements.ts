@@ -26,12 +26,17 @@ export class Certificate<B extends Body = Body> {
 /** Inserts a statement in fingerprint order. Returns the same list if it is already present. */
 export function withStatement(known: readonly Signed[], statement: Signed): readonly Signed[] {
   const print = fingerprintOf(statement);
-  const at = known.findIndex((other) => fingerprintOf(other) >= print);
-  if (at >= 0 && fingerprintOf(known[at]) === print) return known;
-  const more = at < 0 ? [...known, statement] : known.toSpliced(at, 0, statement);
-  const sorted = recent.get(known);
-  if (sorted)
-    remember(more, new Map([...sorted].filter(([key]) => !key.startsWith(`${statement.body.type} `))));
+  let at = 0;
+  for (let end = known.length; at < end;) {
+    const middle = (at + end) >> 1;
+    const other = fingerprintOf(known[middle]);
+    if (other === print) return known;
+    if (other < print) at = middle + 1;
+    else end = middle;
+  }
+  const more = known.toSpliced(at, 0, statement);
+  const unaffected = recent.get(known)?.filter(({ type }) => type !== statement.body.type);
+  if (unaffected) remember(more, unaffected);
   return more;
 }
 
@@ -41,27 +46,28 @@ type Selector = (statement: Body) => unknown;
 /** Matching statements, grouped by signer. */
 type BySigner = readonly (readonly Signed[])[];
 
-/** Groups of matching statements, keyed by type and selector. */
-type Groups = Map<string, readonly BySigner[]>;
-
-/** Caches recent groupings, which every step needs. It is bounded because timelines keep all lists alive. */
-const recent = new Map<readonly Signed[], Groups>();
-const MAX_RECENT = 64;
-
-function remember(known: readonly Signed[], sorted: Groups): Groups {
-  if (recent.size >= MAX_RECENT) recent.delete(recent.keys().next().value!);
-  recent.set(known, sorted);
-  return sorted;
+interface Grouping {
+  readonly type: string;
+  readonly same: Selector;
+  readonly groups: readonly BySigner[];
 }
 
-const names = new Map<Selector, number>();
-const nameOf = (same: Selector): number => names.get(same) ?? names.set(same, names.size).size - 1;
+/** Caches recent groupings, which every step needs. It is bounded because timelines keep all lists alive. */
+const recent = new Map<readonly Signed[], Grouping[]>();
+const MAX_RECENT = 64;
 
-function cachedGroups(known: readonly Signed[], type: string, same: Selector): readonly BySigner[] {
-  const sorted = recent.get(known) ?? remember(known, new Map());
-  const key = `${type} ${nameOf(same)}`;
-  let groups = sorted.get(key);
-  if (!groups) sorted.set(key, (groups = groupStatements(known, type, same)));
+function remember(known: readonly Signed[], groupings: Grouping[]): Grouping[] {
+  if (recent.size >= MAX_RECENT) recent.delete(recent.keys().next().value!);
+  recent.set(known, groupings);
+  return groupings;
+}
+
+/** The statements of a type, in groups that could form a quorum. */
+export function matchingGroups(known: readonly Signed[], type: string, same: Selector): readonly BySigner[] {
+  const groupings = recent.get(known) ?? remember(known, []);
+  for (const one of groupings) if (one.same === same && one.type === type) return one.groups;
+  const groups = groupStatements(known, type, same);
+  groupings.push({ type, same, groups });
   return groups;
 }
 
@@ -79,23 +85,38 @@ function groupStatements(known: readonly Signed[], type: string, same: Selector)
   return [...groups.values()].map((signers) => [...signers.values()]);
 }
 
+type QuorumTest = (quorum: readonly Signed[]) => boolean;
+
 /**
- * Yields every set of `needed` matching statements from distinct signers. If a Byzantine signer has several
- * matching statements, each is tried.
+ * Tests sets of `needed` matching statements from distinct signers until one passes. If a Byzantine signer has several
+ * matching statements, each is tried. It runs for every quorum rule at every step, which is too often for a generator.
  */
-export function* quorumsAmong(
+export function someQuorum(
   known: readonly Signed[],
   type: string,
   needed: number,
   same: Selector,
-): Generator<readonly Signed[]> {
-  for (const signers of cachedGroups(known, type, same)) yield* choices(signers, Math.max(1, needed));
+  test: QuorumTest,
+): boolean {
+  for (const signers of matchingGroups(known, type, same))
+    if (someExtension([], signers, 0, Math.max(1, needed), test)) return true;
+  return false;
 }
 
-/** Yields every choice of one statement each from `needed` signers (at least 1). */
-function* choices(signers: readonly (readonly Signed[])[], needed: number): Generator<readonly Signed[]> {
-  for (let i = 0; i + needed <= signers.length; i++)
-    for (const statement of signers[i]!)
-      if (needed === 1) yield [statement];
-      else for (const others of choices(signers.slice(i + 1), needed - 1)) yield [statement, ...others];
+/** Tries each way to add one statement each of `missing` signers, from the one at index `first` on. */
+function someExtension(
+  chosen: Signed[],
+  signers: BySigner,
+  first: number,
+  missing: number,
+  test: QuorumTest,
+): boolean {
+  if (missing === 0) return test(chosen.slice());
+  for (let i = first; i + missing <= signers.length; i++)
+    for (const statement of signers[i]!) {
+      chosen.push(statement);
+      if (someExtension(chosen, signers, i + 1, missing - 1, test)) return true;
+      chosen.pop();
+    }
+  return false;
 }

@@ -4,14 +4,14 @@ import type { Effect, Note } from './effect.ts';
 import { sameContent } from './fingerprint.ts';
 import type { Fired } from './event.ts';
 import { internFirings } from './intern-firings.ts';
-import { dispatch, endsBefore, isDoubled } from './network.ts';
+import { dispatch, endsBefore, isDuplicated } from './network.ts';
 import { configOf, type NodeConfig } from './node-config.ts';
 import { clockRateOf, isEnabledAt, localTime } from './node-faults.ts';
 import type { Protocol } from './protocol.ts';
 import { roll } from './random.ts';
 import { type Incoming, type NamedRule, rulesFor } from './rule-index.ts';
 import type { Context, Rule } from './rule.ts';
-import { quorumsAmong, withStatement } from './statements.ts';
+import { someQuorum, withStatement } from './statements.ts';
 import { type Performed, updatedWorld } from './transition.ts';
 import {
   type Body,
@@ -121,18 +121,36 @@ export class NodeTurn extends OldContextNames implements Context<unknown, Body> 
     this.message = proof[0]!.body;
   }
 
-  /** Yields each minimal quorum that satisfies the guard, after setting it as the current proof. */
-  *proofsFor({ stimulus, when }: Rule, heard = this.heard): Generator<readonly Signed[]> {
-    if (stimulus.on !== 'enough' || !heard) return;
-    const { type, needed, same } = stimulus;
-    for (const proof of quorumsAmong(heard, type, needed(this), same)) {
-      this.setProof(proof);
-      if (!when || when(this)) yield proof;
-    }
+  /** Each minimal quorum that satisfies the guard. */
+  proofsFor(rule: Rule, heard: readonly Signed[]): readonly (readonly Signed[])[] {
+    const proofs: (readonly Signed[])[] = [];
+    this.someQuorumOf(rule, heard, (proof) => {
+      if (this.satisfies(rule, proof)) proofs.push(proof);
+      return false;
+    });
+    return proofs;
   }
 
+  /** Leaves the first such quorum as the current proof. */
   private hasProof(rule: Rule): boolean {
-    return this.proofsFor(rule).next().done !== true;
+    return (
+      this.heard !== undefined && this.someQuorumOf(rule, this.heard, (proof) => this.satisfies(rule, proof))
+    );
+  }
+
+  private someQuorumOf(
+    { stimulus }: Rule,
+    heard: readonly Signed[],
+    test: (proof: readonly Signed[]) => boolean,
+  ): boolean {
+    return (
+      stimulus.on === 'enough' && someQuorum(heard, stimulus.type, stimulus.needed(this), stimulus.same, test)
+    );
+  }
+
+  private satisfies({ when }: Rule, proof: readonly Signed[]): boolean {
+    this.setProof(proof);
+    return !when || when(this);
   }
 
   applyEffects(named: NamedRule, plan: readonly Effect[]): void {
@@ -191,9 +209,9 @@ export class NodeTurn extends OldContextNames implements Context<unknown, Body> 
   private lengthOf(effect: Extract<Effect, { readonly do: 'start' }>): number {
     const declared = this.config.lengths[effect.timer];
     if (declared === undefined) throw new Error(`a ${this.node.kind} has no timer called ${effect.timer}`);
-    const { length = declared, undiced } = effect;
+    const { length = declared, atMinimum } = effect;
     if (typeof length === 'number') return length;
-    if (undiced) return length.min;
+    if (atMinimum) return length.min;
     const { seed, timeouts } = this.world.setup;
     const n = this.draws++;
     return (
@@ -228,7 +246,7 @@ export class NodeTurn extends OldContextNames implements Context<unknown, Body> 
       if (this.sent === this.node.sent) this.sent = this.node.sent.slice();
       (this.sent as number[])[to] = n + 1;
       outbox.push(signed ? signedMessage(message, meant) : meant ? { ...message, meant } : message);
-      if (copy === 0 && isDoubled(world.setup, world.network, me, to, n)) copies = 2;
+      if (copy === 0 && isDuplicated(world.setup, world.network, me, to, n)) copies = 2;
     }
   }
 

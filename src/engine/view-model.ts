@@ -1,14 +1,15 @@
 /** The view model that a protocol provides. Views never branch on the protocol; they query its view model. */
 import type { RunEvent } from './event.ts';
-import type { Ledger, Notebook } from './view-model/ballots.ts';
-import type { ClientSession, Decided, LogComparison, LogPicture, Pointer } from './view-model/logs.ts';
-import type { Candidacy, Membership } from './view-model/membership.ts';
-import type { Bound, MessageDisplay, NodeDisplay, Field, Headline, Quorum } from './view-model/network.ts';
+import type { KeyEvent } from './key-event.ts';
+import type { Ledger, QuorumProgress } from './view-model/ballots.ts';
+import type { ClientSession, Decided, LogComparison, LogDisplay, Pointer } from './view-model/logs.ts';
+import type { Electability, Membership } from './view-model/membership.ts';
+import type { FaultBound, MessageDisplay, NodeDisplay, Field, Quorum } from './view-model/network.ts';
 import type { Operations } from './view-model/operations.ts';
-import type { Scope } from './view-model/oscilloscope.ts';
-import type { Matter, Phase } from './view-model/phases.ts';
-import type { Heard } from './view-model/received.ts';
-import type { Outlook } from './view-model/valency.ts';
+import type { Signal } from './view-model/signal.ts';
+import type { AgreementInstance, Phase } from './view-model/phases.ts';
+import type { Received } from './view-model/received.ts';
+import type { Valency } from './view-model/valency.ts';
 import type { Body, Message, Node, NodeId, World } from './world.ts';
 
 export type * from './event.ts';
@@ -17,17 +18,27 @@ export type * from './view-model/logs.ts';
 export type * from './view-model/membership.ts';
 export type * from './view-model/network.ts';
 export type * from './view-model/operations.ts';
-export type * from './view-model/oscilloscope.ts';
+export type * from './view-model/signal.ts';
 export type * from './view-model/phases.ts';
 export type * from './view-model/received.ts';
 export type * from './view-model/valency.ts';
+
+/** The illustrated scenes. An interface, so that `old-name-types.d.ts` can add their earlier names. */
+export interface Sceneries {
+  /** The generals' camp. */
+  readonly camp: true;
+  /** Ticket machines and their customers. */
+  readonly 'ticket-office': true;
+  /** Three processes whose messages the user delivers, with the decisions that are still reachable. */
+  readonly valency: true;
+}
 
 /** The queries that views make of a protocol. All must be pure functions. */
 export interface ViewModel {
   nodeDisplay(node: Node, world: World): NodeDisplay;
   messageDisplay(message: Message<Body>, world: World): MessageDisplay;
   /** The node's log, or undefined for kinds that keep none. */
-  log(node: Node): LogPicture | undefined;
+  log(node: Node): LogDisplay | undefined;
   /**
    * The committed log as a global observer sees it. `history` is the value kept by the protocol's `History`.
    */
@@ -46,27 +57,27 @@ export interface ViewModel {
    * matters. `history` is the value kept by the protocol's `History` after the event.
    */
   quorums(event: RunEvent, history?: unknown): readonly Quorum[];
-  /** Summarizes the event if it is a key event. `is` and `was` are the history after and before it. */
-  headline?(event: RunEvent, is: unknown, was: unknown): Headline | undefined;
+  /** The sentence for a key event, or undefined for the default. `is` and `was` are the history after and before it. */
+  keyEventText?(key: KeyEvent, event: RunEvent, is: unknown, was: unknown): string | undefined;
   /** Arranges all nodes in rows, from the top. By default the main kind forms a ring. */
   rows?(world: World): readonly (readonly NodeId[])[] | undefined;
   /** The table of ballots, if any. With `viewer`, it is limited to what that node can know. */
   ledger?(world: World, history: unknown, viewer?: NodeId): Ledger | undefined;
   /** The responses that each node has counted, in cluster order. */
-  notebooks?(world: World): readonly Notebook[];
+  quorumProgress?(world: World): readonly QuorumProgress[];
   /** The client sessions in the node's state machine. */
   sessions?(node: Node): readonly ClientSession[];
   /** The cluster configurations; undefined if all nodes have always been members. */
   membership?(world: World): Membership | undefined;
   /** Whether each node could win an election now, in cluster order. */
-  candidacies?(world: World): readonly Candidacy[];
+  electable?(world: World): readonly Electability[];
   /** Queries that only some panels need: their names, and a function that loads them on demand. */
-  readonly further?: {
-    readonly answers: readonly (keyof ViewModel)[];
+  readonly lazy?: {
+    readonly queries: readonly (keyof ViewModel)[];
     load(): Promise<Partial<ViewModel>>;
   };
   /** What the protocol calls a position in its log: `slot`, `op-number`. Default: `entry`. */
-  readonly position?: string;
+  readonly positionName?: string;
   /** The epoch that gets the first color; earlier ones are neutral. Default: 1. */
   readonly firstEpoch?: number;
   /** The sender's own messages inside this one, such as the PRE-PREPAREs in a NEW-VIEW. */
@@ -75,30 +86,32 @@ export interface ViewModel {
   readonly names?: Readonly<Record<string, string>>;
   /** Words a command that is not a client request, to follow the node's name: `is asked to propose cat`. */
   commandInWords?(command: string): string;
+  /** The item of a node's menu that gives it a new command. Default: `Request X=1`. */
+  commandLabel?(command: string): string;
   /** The phases in which nodes agree, in order. */
   readonly phases?: readonly Phase[];
   /** The title of the message's column in the sequence diagram. Default: its phase, or else its type. */
   phaseOf?(message: Message): string | undefined;
   /** The request or epoch change that a message belongs to, if any. */
-  matter?(said: Pick<Message, 'from' | 'to' | 'body'>): Matter | undefined;
-  /** Replaces the network figure with the generals' camp, a ticket theater or a post office. */
-  readonly scenery?: 'camp' | 'theatre' | 'post';
+  instanceOf?(message: Pick<Message, 'from' | 'to' | 'body'>): AgreementInstance | undefined;
+  /** Replaces the network figure with an illustrated scene. */
+  readonly scenery?: keyof Sceneries;
   /** Whether the run is within the protocol's fault bound. */
-  bound?(world: World, history?: unknown): Bound | undefined;
+  faultBound?(world: World, history?: unknown): FaultBound | undefined;
   /** The nodes that the properties do not cover, including those that failed earlier and look correct now. */
   faulty?(world: World, history?: unknown): readonly NodeId[];
   /** A node that takes no part in the run. The camp does not draw it. */
-  leftOut?(world: World): NodeId | undefined;
+  absentNode?(world: World): NodeId | undefined;
   /** The values that each node received, by sender. With `history`, it includes discarded messages. */
-  heard?(world: World, history?: unknown): Heard | undefined;
+  received?(world: World, history?: unknown): Received | undefined;
   /** The history of client operations on a register. */
   operations?(world: World, history: unknown): Operations | undefined;
   /** The decisions that are still reachable. */
-  outlook?(world: World): Outlook | undefined;
+  valency?(world: World): Valency | undefined;
   /** The marks and the ids of the properties that a lesson keeps out of the figure. Protocols do not set it. */
   readonly hidden?: readonly string[];
   /** The analog signal and each node's reading of it. */
-  scope?(world: World): Scope | undefined;
+  signal?(world: World): Signal | undefined;
 }
 
 /** The violations that a figure shows. */

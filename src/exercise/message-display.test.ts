@@ -17,7 +17,7 @@ it.each([
   [{ type: 'VoteReply', granted: true }, { shape: 'success' }],
   [{ type: 'VoteReply', granted: false }, { shape: 'refusal' }],
   [{ type: 'VoteReply', granted: true, pre: false }, { shape: 'request' }],
-  [{ type: 'Append', entries: [] }, { shape: 'beat' }],
+  [{ type: 'Append', entries: [] }, { shape: 'heartbeat' }],
   [
     { type: 'Append', entries: [1] },
     { shape: 'request', glyph: 'A' },

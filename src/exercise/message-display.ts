@@ -11,7 +11,13 @@ export const contentsOf = ({ type: _, ...fields }: Body): string =>
     .map(([name, value]) => `${name} ${formatValue(value)}`)
     .join(', ');
 
-/** A reply with one boolean field is drawn as a success or a refusal. `epoch` names the field that colors a request. */
+/** The answer of a reply that has exactly one boolean field. */
+export function verdictOf({ type, ...fields }: Body): boolean | undefined {
+  const [verdict, second] = Object.values<unknown>(fields).filter((value) => typeof value === 'boolean');
+  return type.endsWith('Reply') && second === undefined ? verdict : undefined;
+}
+
+/** `epoch` names the field that colors a request. */
 export function messageDisplay({ handlers, timers }: Program, epoch: string): ViewModel['messageDisplay'] {
   const others = ['onStart', 'onCommand', ...Object.keys(timers).map(timeoutHandler)];
   const requests = handlers
@@ -27,14 +33,14 @@ export function messageDisplay({ handlers, timers }: Program, epoch: string): Vi
       says: `${from} to ${to}: ${[type, contents].filter(Boolean).join(', ')}.`,
       ...(Number.isInteger(number) && { epoch: number as number }),
     };
-    const [verdict, second] = Object.values(fields).filter((value) => typeof value === 'boolean');
-    if (type.endsWith('Reply') && verdict !== undefined && second === undefined)
+    const verdict = verdictOf(body);
+    if (verdict !== undefined)
       return verdict
         ? { ...common, label: '✓ yes', glyph: '✓', shape: 'success', tone: 'ok' }
         : { ...common, label: '✕ no', glyph: '✕', shape: 'refusal', tone: 'bad' };
     const tone = common.epoch === undefined ? 'accent' : 'epoch';
     if (Array.isArray(fields.entries) && fields.entries.length === 0)
-      return { ...common, label: '♥', glyph: '♥', shape: 'beat', tone };
+      return { ...common, label: '♥', glyph: '♥', shape: 'heartbeat', tone };
     return {
       ...common,
       label: type,

@@ -4,11 +4,9 @@ import { CodeError, type Program, type Variables } from '../api/handlers/program
 import type { HandlerState, Records } from '../api/handlers/types.ts';
 import type { Property } from '../engine/property.ts';
 import type { Protocol } from '../engine/protocol.ts';
-import type { ViewModel } from '../engine/view-model.ts';
 import { listInWords } from '../engine/words.ts';
-import type { ProtocolSpec } from '../protocols/kit/definition.ts';
+import type { OwnViewModel, ProtocolSpec } from '../protocols/kit/definition.ts';
 import { field } from '../protocols/kit/field.ts';
-import { decision, leadership, settlement } from '../protocols/kit/headlines.ts';
 import { changedNode, propertyOf } from '../protocols/kit/judging.ts';
 import { buildProtocol } from '../protocols/kit/protocol.ts';
 import type { BuildExercise } from './exercise.ts';
@@ -55,9 +53,9 @@ const flood = propertyOf<never>(
 
 export interface StudentProtocol<S> extends Pick<
   ProtocolSpec,
-  'cite' | 'epoch' | 'history' | 'requests' | 'commands'
+  'cite' | 'epoch' | 'history' | 'requests' | 'commands' | 'keyEvent' | 'isRefusal'
 > {
-  readonly viewModel: Partial<ViewModel> & Pick<ViewModel, 'nodeDisplay'>;
+  readonly viewModel: OwnViewModel;
   readonly server: ProgramOptions<S> & { readonly check: (state: Variables) => string | undefined };
   /** What a step achieved, each to follow the server's name: `becomes leader of term 2`. */
   readonly achievements: (before: HandlerState<S>, after: HandlerState<S>) => readonly string[];
@@ -115,8 +113,6 @@ export function studentProtocol<S>(
         const { $applied } = state as Records;
         return $applied.length > 0 ? [['applied', $applied.map(formatValue).join(' ')]] : [];
       },
-      headline: (event, is, was) =>
-        leadership(viewModel, event) ?? decision(viewModel, event) ?? settlement(viewModel, event, is, was),
       ...viewModel,
     },
   });

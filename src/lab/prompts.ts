@@ -181,5 +181,5 @@ export function promptsOf({ id }: Protocol, scenario: Scenario, isCustom: boolea
 const GAMES = ['generals/play-four', 'generals/play-three'];
 
 /** Whether a scenario sets the stage for the user's move, which playback or a workload would spoil. */
-export const isStaged = (protocol: Protocol, { id, held }: Scenario): boolean =>
+export const awaitsUserMove = (protocol: Protocol, { id, held }: Scenario): boolean =>
   held === true || GAMES.includes(`${protocol.id}/${id}`);

@@ -165,7 +165,7 @@ describe.each([raft, vr, paxos] as readonly Protocol[])(
       const cluster = protocol === raft ? { server: nodes!.server! } : nodes!;
       const setup = setupOf(protocol, { nodes: cluster, seed, options: optionsOf(seed) });
       return randomWalk(fixedMembers, setup, seed, protocol === paxos ? 120 : 400, {
-        wildness: seed % 4 < 2 ? faultRatesOf(seed) : FEW_FAULTS,
+        faultRates: seed % 4 < 2 ? faultRatesOf(seed) : FEW_FAULTS,
         visit,
       }).last;
     }
@@ -301,7 +301,7 @@ describe('roles, votes, commit indexes and crashes', () => {
         seed,
         300,
         {
-          wildness: seed % 2 ? faultRatesOf(seed) : FEW_FAULTS,
+          faultRates: seed % 2 ? faultRatesOf(seed) : FEW_FAULTS,
           visit({ world }) {
             const model = stateModelOf(raft)!;
             const grid = model.gridOf(world).map(([log, term], row) => {

@@ -2,10 +2,10 @@
  * A run up to one moment as the value of a lab option, with which a lesson is continued in the lab. It holds the setup
  * and the actions, so the link outlasts edits to the lesson and works for lessons that only its sender has.
  */
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import { MOST_AT_ONCE } from '../drivers/replay.ts';
 import { act, latest, type Run, startRun, tick } from '../drivers/run.ts';
+import { compressJson, decompressJson, type Format } from '../encoding/deflate.ts';
 import { due } from '../engine/enabled.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { setupOfLesson } from '../lesson/playback/setup.ts';
@@ -15,7 +15,7 @@ import { MAX_LATENCY } from './network-options.ts';
 
 export const RECORDED_RUN = 'lab.run';
 
-const MAX_JSON_BYTES = 200_000;
+const FORMAT: Format = { alphabet: 'url', maxBytes: 200_000 };
 
 const between = (least: number, most: number): v.GenericSchema<number> =>
   v.pipe(v.number(), v.minValue(least), v.maxValue(most));
@@ -50,21 +50,13 @@ export function writeRecordedRun({ moments }: Branch, end: number): string {
     .flatMap((moment, after) =>
       isDue(moments[after]!, moment) ? [] : [{ after, at: moment.world.now, action: moment.action! }],
     );
-  const recording = { seed, options, network, held, timeouts, end };
-  const json = JSON.stringify({
-    ...recording,
-    nodes: cluster.ids,
-    actions: writeUserActions(cluster, actions),
-  });
-  const base64 = btoa(strFromU8(deflateSync(strToU8(json)), true));
-  return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  const recording = { seed, options, network, held, timeouts, end, nodes: cluster.ids };
+  return compressJson({ ...recording, actions: writeUserActions(cluster, actions) }, FORMAT);
 }
 
 function decode(text: string): v.InferOutput<typeof Recording> {
   try {
-    const bytes = strToU8(atob(text.replaceAll('-', '+').replaceAll('_', '/')), true);
-    const json = strFromU8(inflateSync(bytes, { out: new Uint8Array(MAX_JSON_BYTES) }));
-    return v.parse(Recording, JSON.parse(json));
+    return v.parse(Recording, decompressJson(text, FORMAT));
   } catch (cause) {
     throw new Error('the lesson’s run is damaged or cut off; copy the whole link again', { cause });
   }

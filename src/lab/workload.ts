@@ -3,6 +3,7 @@
  * link replays them without it.
  */
 import { type DueAction, latest, type Run, type Workload } from '../drivers/run.ts';
+import { type Leader, leadersOf, newestOf } from '../engine/facts.ts';
 import { isActive } from '../engine/node-faults.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../engine/world.ts';
@@ -46,14 +47,8 @@ const FILTERS: Readonly<Record<string, RequestFilter | null>> = {
 const ELECTING = ['raft', 'multi-paxos', 'tangaroa'];
 
 /** The leader of the highest epoch among the running nodes. */
-export function leaderIn({ viewModel }: Protocol, world: World): { id: NodeId; epoch: number } | undefined {
-  return world.nodes
-    .flatMap((node) => {
-      const display = isActive(node) ? viewModel.nodeDisplay(node, world) : undefined;
-      return display?.mark === 'crown' ? [{ id: node.id, epoch: display.epoch?.number ?? 0 }] : [];
-    })
-    .sort((a, b) => b.epoch - a.epoch)[0];
-}
+export const leaderIn = ({ facts }: Protocol, world: World): Leader | undefined =>
+  newestOf(leadersOf(facts, world).filter(({ id }) => isActive(nodeOf(world, id))));
 
 /** Whether the protocol has yet to elect its first leader. */
 const awaitsFirstLeader = ({ protocol, branch }: Run, world: World): boolean =>

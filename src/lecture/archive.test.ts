@@ -1,9 +1,10 @@
 import { strFromU8, strToU8, zipSync } from 'fflate';
 import { expect, it, vi } from 'vitest';
+import { toBase64 } from '../encoding/base64.ts';
 import type { LessonFile } from '../lesson/files/file.ts';
 import { unpackLectureFile, writeArchive } from './archive.ts';
 import { fileNamed } from './deck-files.ts';
-import { decksElement, fromBase64, toBase64 } from './encoded-deck.ts';
+import { decksElement } from './encoded-deck.ts';
 import { DECK_LIMITS } from './pages.ts';
 
 const PDF = Uint8Array.from({ length: 30_001 }, (_, i) => i % 256);
@@ -51,12 +52,6 @@ it('takes the decks out of an exported page, also inside a SCORM package', async
   const scorm = zipSync({ 'imsmanifest.xml': strToU8('<a/>'), 'index.html': page });
   expect(Object.values(await contents(fileOf('a.zip', scorm)))).toEqual(expected);
   expect(await unpackLectureFile(fileOf('plain.html', strToU8('<p></p>')))).toBeUndefined();
-});
-
-it.each([0, 1, 2, 12_288, 12_289])('encodes %i bytes as standard base64', (length) => {
-  const bytes = PDF.slice(0, length);
-  expect(toBase64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
-  expect(fromBase64(toBase64(bytes))).toEqual(bytes);
 });
 
 it.each(['a.zip', 'a.html'])('refuses an oversized %s without reading it', async (name) => {

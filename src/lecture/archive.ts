@@ -1,8 +1,9 @@
 /** A lecture and its decks as one file: a ZIP archive with the Markdown beside the decks, or an exported page. */
 import { strToU8, zipSync } from 'fflate';
+import { fromBase64 } from '../encoding/base64.ts';
 import type { LessonFile } from '../lesson/files/file.ts';
 import { limits } from '../lesson/limits.ts';
-import { fromBase64, splitPage } from './encoded-deck.ts';
+import { splitPage } from './encoded-deck.ts';
 import { DECK_LIMITS, isPdfName } from './pages.ts';
 import { zipEntries, type ZipEntry } from './zip.ts';
 

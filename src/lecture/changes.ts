@@ -4,7 +4,7 @@ import {
   compareReleases,
   CURRENT_RELEASE,
   releasedStep,
-  stepMeant,
+  currentStepIds,
   UNRECORDED,
 } from '../compat/released-steps.ts';
 import type { LessonOutline, StepOutline } from '../compat/step-outline.ts';
@@ -24,7 +24,7 @@ export interface StepChange {
   readonly isRedundant?: boolean;
 }
 
-const placeOf = ({ target, release }: LectureItem): string => stepMeant(target, release).join('/');
+const placeOf = ({ target, release }: LectureItem): string => currentStepIds(target, release).join('/');
 
 /** Each is a predicate, such as "asks a new question". */
 function differences(then: StepOutline, now: StepOutline): readonly string[] {

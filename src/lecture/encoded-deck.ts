@@ -23,24 +23,6 @@ export interface EncodedDeck {
 
 export const isEncodedDeck = (value: unknown): value is EncodedDeck => v.is(schema, value);
 
-/** A multiple of three, so that no piece but the last is padded. */
-const PIECE = 3 * 4096;
-
-export function toBase64(bytes: Uint8Array): string {
-  const pieces: string[] = [];
-  for (let at = 0; at < bytes.length; at += PIECE)
-    pieces.push(btoa(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + PIECE)) as string));
-  return pieces.join('');
-}
-
-/** Throws if the text is not base64. */
-export function fromBase64(base64: string): Uint8Array<ArrayBuffer> {
-  const binary = atob(base64);
-  const bytes = new Uint8Array(binary.length);
-  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
-  return bytes;
-}
-
 /** The id of the script element that holds the decks of an exported page. */
 export const DECKS_ELEMENT = 'decks';
 

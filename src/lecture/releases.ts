@@ -3,7 +3,7 @@ import {
   compareReleases,
   CURRENT_RELEASE,
   releasedStep,
-  stepMeant,
+  currentStepIds,
   UNRECORDED,
 } from '../compat/released-steps.ts';
 import type { Report } from '../lesson/problem.ts';
@@ -50,7 +50,7 @@ interface Evidence {
   /** The only release that the item can be from. */
   readonly proves: string | undefined;
   /** Whether the two releases mean different things by it. */
-  readonly matters: boolean;
+  readonly isAmbiguous: boolean;
 }
 
 /** An id that only one release had proves that release, and so does its title, which the builder copies into the item. */
@@ -58,10 +58,12 @@ async function evidenceIn({ target, title }: LectureItem): Promise<Evidence> {
   const steps = await Promise.all(UNRECORDED.map((release) => releasedStep(target, release)));
   const known = UNRECORDED.filter((_, i) => steps[i]);
   const titled = UNRECORDED.filter((_, i) => steps[i]?.title === title);
-  const readings = UNRECORDED.map((release, i) => JSON.stringify([steps[i], stepMeant(target, release)]));
+  const readings = UNRECORDED.map((release, i) =>
+    JSON.stringify([steps[i], currentStepIds(target, release)]),
+  );
   return {
     proves: [known, titled].find(({ length }) => length === 1)?.[0],
-    matters: new Set(readings).size > 1 && known.length > 0,
+    isAmbiguous: new Set(readings).size > 1 && known.length > 0,
   };
 }
 
@@ -74,8 +76,8 @@ export async function withInferredReleases(lecture: Lecture): Promise<Lecture> {
   // Steps that were added after an upgrade give evidence of both.
   const [whole] = proven.size === 1 ? proven : [];
   const inferred = new Map<LectureItem, LectureItem>();
-  for (const [i, { proves, matters }] of evidence.entries()) {
-    const release = proves ?? whole ?? (matters ? undefined : UNRECORDED[0]);
+  for (const [i, { proves, isAmbiguous }] of evidence.entries()) {
+    const release = proves ?? whole ?? (isAmbiguous ? undefined : UNRECORDED[0]);
     if (release !== undefined) inferred.set(open[i]!, { ...open[i]!, release });
   }
   return inferred.size === 0

@@ -1,5 +1,5 @@
 /** Finds the step or practice problem that an item refers to. Each function throws an error for the author if there is none. */
-import { stepMeant } from '../compat/released-steps.ts';
+import { currentStepIds } from '../compat/released-steps.ts';
 import { didYouMean } from '../engine/spelling.ts';
 import { budgets, type TimedLesson } from '../lesson/budgets.ts';
 import { isKindId, isSeed, type KindId, kindIds, MAX_SEED } from '../practice/catalog.ts';
@@ -15,7 +15,7 @@ export async function findStep<L extends TimedLesson>(
   { target, release }: Pick<LectureItem, 'target' | 'release'>,
   { ids, load }: LessonLibrary<L>,
 ): Promise<{ readonly lesson: L; readonly index: number; readonly seconds: number }> {
-  const [id, step] = stepMeant(target.slice(0, 200), release);
+  const [id, step] = currentStepIds(target.slice(0, 200), release);
   if (!ids.includes(id))
     throw new Error(`there is no lesson "${id}"; ${didYouMean(id, ids) ?? 'replace or remove this item'}`);
   const lesson = await load(id);

@@ -2,7 +2,7 @@
 import { strToU8, type UnzipFileInfo, unzipSync } from 'fflate';
 
 /** Folders, and the files that operating systems add to them. */
-export const isClutter = (path: string): boolean =>
+export const isSystemEntry = (path: string): boolean =>
   /[/\\]$|(^|[/\\])(__MACOSX[/\\]|\._|(\.DS_Store|Thumbs\.db|desktop\.ini)$)/i.test(path);
 
 export interface ZipEntry {
@@ -42,5 +42,5 @@ export function zipEntries(archive: Uint8Array): readonly ZipEntry[] {
         return unzipSync(archive, { filter: () => position++ === index })[name]!;
       },
     }))
-    .filter(({ name }) => !isClutter(name));
+    .filter(({ name }) => !isSystemEntry(name));
 }

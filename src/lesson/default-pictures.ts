@@ -17,22 +17,22 @@ type Vocabulary = Readonly<Partial<Record<Picture, RegExp>>>;
 
 /** The English words for what each panel shows. */
 const ENGLISH: Vocabulary = {
-  places: /\b(certificate|prepared|execut|sequence number|column)/i,
+  certificates: /\b(certificate|prepared|execut|sequence number|column)/i,
   logs: /\b(logs?|entry|entries|slots?|op-number|commit(ted)?|ribbon|row)\b|index/i,
   machine: /\b(execut|appl[iy]|state machine|session|counter|balance)/i,
-  heard: /\btable\b/i,
-  scope: /\b(signal|threshold|level)/i,
+  received: /\btable\b/i,
+  signal: /\b(signal|threshold|level)/i,
   members: /configuration/i,
 };
 
 /** The claims that each panel is evidence for. Claims are written the same way in every language. */
 const CLAIMS: Vocabulary = {
-  places: /\b((pre)?prepared|executed|stable)\b/i,
+  certificates: /\b((pre)?prepared|executed|stable)\b/i,
   operations: /\bhas (read|written)\b/i,
   logs: /\b(log|entry|entries|slots?|commands|snapshot|op-number|commit(ted)?)\b|index/i,
   machine: /\b(machine|executed|lastApplied)\b/i,
   ledger: /\b(chosen|accepted|promised)\b/i,
-  heard: /\b(holds|received)\b/i,
+  received: /\b(holds|received)\b/i,
   electable: /\belectable\b/i,
   members: /\bmembers\b/i,
 };
@@ -57,7 +57,7 @@ function panelsOfQuestion(
   if (claims !== '') return panelsIn(claims, CLAIMS);
   // The only evidence left is that the author asked for a panel.
   return pictures.filter(
-    (picture) => picture !== 'stage' && picture !== 'sequence' && show.includes(picture),
+    (picture) => picture !== 'network' && picture !== 'sequence' && show.includes(picture),
   );
 }
 

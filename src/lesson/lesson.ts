@@ -28,7 +28,7 @@ export interface Lesson {
   /** The closing exercise. */
   readonly task?: TaskBlock;
   /** A user's run that replaces the setup actions of the first step. */
-  readonly begun?: PriorRun;
+  readonly priorRun?: PriorRun;
   /** The hash of its action script, which links carry. Set by `identify`, as are the ids of stops, questions and options. */
   readonly script?: string;
   /** The name under which answers and grades are saved, where `id` is only an address in this browser. */
@@ -97,7 +97,7 @@ export interface Step {
   /** The marks and the ids of the properties that the figure still leaves out. */
   readonly hidden?: readonly string[];
   /** Preceding skipped steps, which are simulated but not shown. */
-  readonly unseen?: readonly Step[];
+  readonly skippedSteps?: readonly Step[];
   readonly blocks: readonly Block[];
   /** The id of each of its stops, unique within the step. */
   readonly stops?: readonly string[];
@@ -108,7 +108,7 @@ export const FIGURE_MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'fields',
 
 /** All steps in order, including skipped ones. */
 export const allSteps = ({ steps }: Pick<Lesson, 'steps'>): readonly Step[] =>
-  steps.flatMap((step) => [...(step.unseen ?? []), step]);
+  steps.flatMap((step) => [...(step.skippedSteps ?? []), step]);
 
 /** Index of the step with that id or, if none has it, that number (from 1); -1 if there is none. */
 export function stepCalled({ steps }: { readonly steps: readonly Pick<Step, 'id'>[] }, name: string): number {
@@ -118,19 +118,19 @@ export function stepCalled({ steps }: { readonly steps: readonly Pick<Step, 'id'
 
 /** The panels a step may ask for. */
 export const panels = [
-  'stage',
-  'places',
+  'network',
+  'certificates',
   'operations',
   'logs',
-  'rules',
+  'algorithm',
   'space-time',
   'inspector',
   'properties',
   'machine',
   'ledger',
-  'notebook',
-  'heard',
-  'scope',
+  'quorum-progress',
+  'received',
+  'signal',
   'electable',
   'members',
   'messages',
@@ -308,7 +308,7 @@ export interface TaskBlock {
   readonly cases?: readonly TaskCase[];
   readonly hints: readonly (readonly Inline[])[];
   /** A reference solution, which proves the task solvable and supplies move hints. */
-  readonly way: readonly ScriptLine[];
+  readonly solution: readonly ScriptLine[];
   /** The explanation shown once it is solved. */
   readonly why: readonly Inline[];
   /** The panels to show, in order; empty: those of the last step. */

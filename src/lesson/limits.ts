@@ -160,7 +160,7 @@ export function tooLarge(lesson: Lesson): readonly Problem[] {
   }
   const { task } = lesson;
   if (task) {
-    actions += task.begin.length + task.way.length;
+    actions += task.begin.length + task.solution.length;
     claims += task.claims.length;
     const pieces = [task.text, task.more, task.why, ...task.hints].reduce(
       (sum, text) => sum + count(text),

@@ -1,19 +1,34 @@
-/** The views that can be a stop's main picture: the network (`stage`), the sequence diagram, or one of the panels. */
+/** The views that can be a stop's main picture: the network, the sequence diagram, or one of the panels. */
 export const pictures = [
-  'stage',
+  'network',
   'sequence',
-  'places',
+  'certificates',
   'operations',
   'logs',
   'properties',
   'machine',
   'ledger',
-  'notebook',
-  'heard',
-  'scope',
+  'quorum-progress',
+  'received',
+  'signal',
   'electable',
   'members',
   'messages',
 ] as const;
 
 export type Picture = (typeof pictures)[number];
+
+/** Earlier names of panels, which lessons, archives, class journals and saved presentations still contain. */
+const EARLIER_PANELS: ReadonlyMap<string, string> = new Map([
+  ['stage', 'network'],
+  ['places', 'certificates'],
+  ['slots', 'certificates'],
+  ['notebook', 'quorum-progress'],
+  ['progress', 'quorum-progress'],
+  ['heard', 'received'],
+  ['scope', 'signal'],
+  ['rules', 'algorithm'],
+  ['score', 'space-time'],
+]);
+
+export const currentPanelName = (name: string): string => EARLIER_PANELS.get(name) ?? name;

@@ -1,7 +1,7 @@
 /** Reads and writes the lesson that a single-file export embeds in its HTML. */
 
 /** The id of the embedded lesson. */
-export const ENCLOSED = 'own-in-this-file';
+export const EMBEDDED_LESSON_ID = 'own-in-this-file';
 
 /** How an assignment is handed in: through an LMS, or as a results file. */
 export type AssignmentFormat = 'scorm' | 'page';

@@ -3,8 +3,8 @@ import { roll } from '../engine/random.ts';
 import { readRoute, type Route, writeRoute } from './route.ts';
 
 const routes: readonly Route[] = [
-  { page: 'front' },
-  { page: 'front', isAtCourse: true },
+  { page: 'home' },
+  { page: 'home', isAtCourse: true },
   { page: 'teach' },
   { page: 'short', link: '1.wxFB4LIAajwA.kAIz' },
   { page: 'handout', lesson: 'raft-log-repair', notes: false, seen: false },
@@ -37,7 +37,7 @@ const routes: readonly Route[] = [
     page: 'lesson',
     lesson: 'raft-log-repair',
     step: 'probe',
-    beat: 1,
+    stopNumber: 1,
     from: undefined,
     userActions: '',
     at: undefined,
@@ -46,7 +46,7 @@ const routes: readonly Route[] = [
     page: 'lesson',
     lesson: 'raft-log-repair',
     step: 'probe',
-    beat: 0,
+    stopNumber: 0,
     from: 12,
     userActions: '12.3.crash.S1',
     at: 40,
@@ -69,12 +69,12 @@ describe('a route', () => {
   });
 
   it('explains why it is invalid', () => {
-    expect(readRoute('#/nowhere')).toEqual({ page: 'lost', why: 'There is no page called “nowhere”.' });
+    expect(readRoute('#/nowhere')).toEqual({ page: 'not-found', why: 'There is no page called “nowhere”.' });
     expect(readRoute('#/lab/raft/five?seed=abc')).toMatchObject({
-      page: 'lost',
+      page: 'not-found',
       why: 'In this address, seed=abc is not a number.',
     });
-    expect(readRoute(`#/${'x'.repeat(100_000)}`)).toMatchObject({ page: 'lost' });
+    expect(readRoute(`#/${'x'.repeat(100_000)}`)).toMatchObject({ page: 'not-found' });
   });
 
   it('puts a run beside itself when it names only one', () => {
@@ -100,7 +100,7 @@ describe('a route', () => {
         roll(n, 3) < 0.2
           ? base.slice(0, at)
           : base.slice(0, at) + odd + base.slice(at + Math.floor(roll(n, 4) * 4));
-      expect(['front', 'lab', 'lesson', 'beside', 'short', 'handout', 'lost']).toContain(
+      expect(['home', 'lab', 'lesson', 'beside', 'short', 'handout', 'not-found']).toContain(
         readRoute(hash).page,
       );
     }

@@ -51,7 +51,7 @@ describe('a short link', () => {
             page: 'lesson',
             lesson: lesson.id,
             step: lesson.steps[step]!.id,
-            beat: stopNumber,
+            stopNumber,
           });
           const link = pack(hash);
           lengths.push(link.length);

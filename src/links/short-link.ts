@@ -2,10 +2,11 @@
  * Short links: `#/s/<version>.<packed>.<checksum>`. Version 1 holds the route after `#/`, deflated with a
  * preset dictionary. Version 2 also holds the source of a user's lesson. All input is untrusted.
  */
-import { deflateSync, strFromU8, strToU8 } from 'fflate';
+import { strFromU8, strToU8 } from 'fflate';
+import { compress, compressText, decompress, decompressText, type Format } from '../encoding/deflate.ts';
 import { limits } from '../lesson/limits.ts';
+import { checksum } from './checksum.ts';
 import { TOKENS_1, WORDS_1 } from './dictionary.ts';
-import { check, fromBase64, inflated, toBase64 } from './packing.ts';
 
 /** The format versions for a route and for a lesson. Both must always stay readable. */
 const ADDRESS = 1;
@@ -32,19 +33,25 @@ const NEXT = '\xfe';
 /** Marks the next byte as a literal. */
 const ESCAPE = '\xff';
 
-const words = written(WORDS_1);
+const ADDRESS_FORMAT: Format = {
+  alphabet: 'url',
+  level: 9,
+  mem: 8,
+  dictionary: tokenize(WORDS_1),
+  maxBytes: LONGEST_UNPACKED,
+};
+const LESSON_FORMAT: Format = { alphabet: 'url', level: 9, maxBytes: 4 * limits.characters };
 
 /** Packs an address (`#/lesson/…`) into a short one (`#/s/1.…`). */
 export function pack(hash: string): string {
   const text = hash.replace(/^#\/?/, '');
-  const packed = deflateSync(written(text), { level: 9, mem: 8, dictionary: words });
-  return `#/s/${ADDRESS}.${toBase64(packed)}.${check(text)}`;
+  return `#/s/${ADDRESS}.${compress(tokenize(text), ADDRESS_FORMAT)}.${checksum(text)}`;
 }
 
 /** Packs a lesson's Markdown and a position (`#/lesson/ID/step?beat=1`) into a self-contained link. */
 export function packLesson(hash: string, markdown: string): string {
   const text = `${hash.replace(/^#\/lesson\/[^/?]+\/?/, '')}\n${markdown}`;
-  return `#/s/${LESSON}.${toBase64(deflateSync(strToU8(text), { level: 9 }))}.${check(text)}`;
+  return `#/s/${LESSON}.${compressText(text, LESSON_FORMAT)}.${checksum(text)}`;
 }
 
 /** Unpacks the part after `#/s/`. Never throws. */
@@ -54,9 +61,8 @@ export function unpack(link: string): Unpacked {
   const version = Number(/^(\d{1,6})(?:\.|$)/.exec(link)?.[1] ?? ADDRESS);
   if (version > LESSON) return { ok: false, why: 'newer' };
   if (!match || version < ADDRESS) return DAMAGED;
-  const packed = fromBase64(match[2]!);
-  const text = version === LESSON ? lessonIn(packed) : addressIn(packed);
-  if (text === undefined || check(text) !== match[3]) return DAMAGED;
+  const text = version === LESSON ? lessonIn(match[2]!) : addressIn(match[2]!);
+  if (text === undefined || checksum(text) !== match[3]) return DAMAGED;
   if (version === ADDRESS) return { ok: true, hash: `#/${text}` };
   const end = text.indexOf('\n');
   return { ok: true, place: text.slice(0, end), markdown: text.slice(end + 1) };
@@ -65,12 +71,12 @@ export function unpack(link: string): Unpacked {
 const DAMAGED: Unpacked = { ok: false, why: 'damaged' };
 
 /** The packed route; undefined if it is invalid or too long. */
-function addressIn(packed: Uint8Array): string | undefined {
-  const bytes = inflated(packed, LONGEST_UNPACKED, words);
+function addressIn(packed: string): string | undefined {
+  const bytes = decompress(packed, ADDRESS_FORMAT);
   if (!bytes) return undefined;
   try {
     // Reject nested short links and control characters.
-    const text = read(bytes);
+    const text = detokenize(bytes);
     return text.length > LONGEST_UNPACKED || /^s\/|[\p{Cc}\ufffd]/u.test(text) ? undefined : text;
   } catch {
     return undefined;
@@ -78,9 +84,8 @@ function addressIn(packed: Uint8Array): string | undefined {
 }
 
 /** The packed position and Markdown; undefined if invalid. */
-function lessonIn(packed: Uint8Array): string | undefined {
-  const bytes = inflated(packed, 4 * limits.characters);
-  const text = bytes && strFromU8(bytes);
+function lessonIn(packed: string): string | undefined {
+  const text = decompressText(packed, LESSON_FORMAT);
   return text !== undefined && /^[^\p{Cc}\ufffd]*\n/u.test(text) ? text : undefined;
 }
 
@@ -92,7 +97,7 @@ function nextNumber(before: string): number | undefined {
 }
 
 /** Encodes text as UTF-8 with one-byte tokens, escaping bytes that collide with them. */
-function written(text: string): Uint8Array {
+function tokenize(text: string): Uint8Array {
   const plain = strFromU8(strToU8(text), true);
   let short = '';
   for (let at = 0; at < plain.length;) {
@@ -114,7 +119,7 @@ function written(text: string): Uint8Array {
 }
 
 /** Decodes tokenized text. Throws on an unknown token or excessive length. */
-function read(bytes: Uint8Array): string {
+function detokenize(bytes: Uint8Array): string {
   const short = strFromU8(bytes, true);
   let plain = '';
   for (let at = 0; at < short.length && plain.length <= LONGEST_UNPACKED; at++) {

@@ -13,26 +13,26 @@ function hideInComparison({ comparison }: Partial<ViewModel>, hidden: readonly s
       const whole = comparison(...of);
       if (!whole?.outcome) return whole;
       const { outcome, ...rest } = whole;
-      return hidden.some((mark) => outcome.text.startsWith(`${mark} `)) ? rest : whole;
+      return outcome.mark !== undefined && hidden.includes(outcome.mark) ? rest : whole;
     },
   };
 }
 
 function hideIn(viewModel: ViewModel, hidden: readonly string[]): ViewModel {
-  const { further } = viewModel;
+  const { lazy } = viewModel;
   return {
     ...viewModel,
     ...hideInComparison(viewModel, hidden),
-    ...(further && {
-      further: {
-        ...further,
+    ...(lazy && {
+      lazy: {
+        ...lazy,
         load: async () => {
-          const loaded = await further.load();
+          const loaded = await lazy.load();
           return { ...loaded, ...hideInComparison(loaded, hidden) };
         },
       },
     }),
-    ...(hidden.includes('bound') && { bound: () => undefined }),
+    ...(hidden.includes('bound') && { faultBound: () => undefined }),
     hidden,
     pointers: (world) => viewModel.pointers(world).filter(({ kind }) => !hidden.includes(`${kind}Index`)),
     messageDisplay(message, world) {

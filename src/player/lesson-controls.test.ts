@@ -42,7 +42,7 @@ describe('moving', () => {
 
   it('replays a stop from its start', () => {
     walk.go(STOPS.elected);
-    walk.again();
+    walk.replayStop();
     expect([state().moving, walk.player.moment().index]).toEqual([true, walk.currentStop().from]);
     time.pass(60_000);
     expect([state().moving, walk.player.moment().index]).toEqual([false, walk.currentStop().to]);

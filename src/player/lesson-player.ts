@@ -4,7 +4,8 @@ import type { Action } from '../engine/action.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import type { StopOutline, LessonStop } from '../lesson/stops.ts';
 import { type Lesson, plainProse, type Prediction, takesMany } from '../lesson/lesson.ts';
-import { type Playback, playLesson } from '../lesson/playback/playback.ts';
+import type { Playback } from '../lesson/playback/playback.ts';
+import { playbackOf } from '../lesson/playback/recent-playbacks.ts';
 import { hideMarks } from './hide-marks.ts';
 import type { createPair } from './pair.ts';
 import { createPlayer, type Player } from './player.ts';
@@ -56,7 +57,7 @@ export interface LessonPlayer {
   /** Toggles autoplay, or normal playback when off script. */
   toggle(): void;
   /** Replays the current stop. */
-  again(): void;
+  replayStop(): void;
   /** Resumes a stop's animation at virtual time `t`, to match another window. */
   resume(stopIndex: number, t: number): void;
   /** Leaves the what-if branch and returns to the current stop. */
@@ -92,7 +93,7 @@ export function createLessonPlayer(
   second?: SecondRun,
   [from, to]: StepRange = [0, whole.steps.length - 1],
 ): LessonPlayer {
-  const played = playLesson(whole, protocol, second?.protocol);
+  const played = playbackOf(whole, protocol, second?.protocol);
   const lesson = { ...whole, steps: whole.steps.slice(from, to + 1) };
   const shown = played.stops.filter(({ step }) => step >= from && step <= to);
   const playback = { ...played, stops: shown.map((stop) => ({ ...stop, step: stop.step - from })) };
@@ -244,7 +245,7 @@ export function playRecording(
         } else autoAdvance();
       }
     },
-    again() {
+    replayStop() {
       stop();
       if (isOff()) self.backOnScript();
       if (currentStop().to > currentStop().from) move(currentStop());

@@ -1,8 +1,10 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { replay } from '../drivers/replay.ts';
 import { advance, startRun } from '../drivers/run.ts';
 import { setupOf } from '../drivers/setup.ts';
 import { raft } from '../protocols/raft/raft.ts';
 import { indexAt } from '../timeline/timeline.ts';
+import { readUserActions, userActionsOf, writeUserActions } from '../timeline/user-actions.ts';
 import { type FakeTime, fakeTime } from '../../tools/testing/fake-time.ts';
 import { createPlayer, type Player } from './player.ts';
 import { uniformSchedule } from './uniform-schedule.ts';
@@ -101,6 +103,23 @@ describe('the player', () => {
     expect(done).toHaveBeenCalledOnce();
     expect(p.moment().index).toBe(200);
     expect(p.store.getState().playing).toBe(false);
+  });
+
+  it('can drop a message that is still shown, if it paused before a late frame delivered it', () => {
+    const { branch } = player().run();
+    const arrival = branch.moments.find(({ action }) => action?.kind === 'deliver')!;
+    const p = player(arrival.index - 1);
+    p.seekIndex(arrival.index - 1);
+    p.playOut(uniformSchedule(branch, p.head.t, arrival.index + 5, 1), undefined, 0, branch);
+    time.stall(1000);
+    p.pause();
+    expect(p.act({ kind: 'drop', message: arrival.message!.id })).toBe(true);
+    expect(p.moment().index).toBe(arrival.index);
+    const { setup } = p.moment().world;
+    const linked = startRun(raft, setup);
+    const text = writeUserActions(setup.cluster, userActionsOf(p.run().branch));
+    expect(replay(linked, readUserActions(setup.cluster, text))).toBeUndefined();
+    expect(linked.branch.moments[arrival.index]!.action).toEqual(p.moment().action);
   });
 
   it('requests frames only when an event is due', () => {

@@ -47,7 +47,7 @@ it.each([
 
 it('hides the fault bound until it is introduced', async () => {
   const lessonPlayer = await open();
-  const bound = () => lessonPlayer.player.protocol.viewModel.bound!(lessonPlayer.player.moment().world);
+  const bound = () => lessonPlayer.player.protocol.viewModel.faultBound!(lessonPlayer.player.moment().world);
   expect(bound()).toBeUndefined();
   lessonPlayer.goToStep(1);
   expect(bound()).toMatchObject({ holds: true });

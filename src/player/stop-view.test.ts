@@ -144,8 +144,8 @@ ${question('Which entry?', LOGS, 'focus=messages')}
 => settle
 `);
     const named = (position = {}) => views(lesson, position).map(({ focus }) => focus);
-    expect(named()).toEqual(['machine', 'stage', 'messages', 'messages']);
-    expect(named({ isMoving: true })).toEqual(['machine', 'stage', 'logs', 'messages']);
+    expect(named()).toEqual(['machine', 'network', 'messages', 'messages']);
+    expect(named({ isMoving: true })).toEqual(['machine', 'network', 'logs', 'messages']);
     // The words no longer count.
     expect(main(lesson)).toEqual(['', '', '', '']);
   });

@@ -2,7 +2,7 @@
 import { advance, latest, upcoming } from '../drivers/run.ts';
 import { due } from '../engine/enabled.ts';
 import type { World } from '../engine/world.ts';
-import { PACE, type Schedule, standing } from '../timeline/schedule.ts';
+import { PACE, type Schedule, positionAfter } from '../timeline/schedule.ts';
 import { indexAt, type Branch } from '../timeline/timeline.ts';
 import { type Clock, createClock } from './clock.ts';
 import { type Cursor, LONGEST } from './cursor.ts';
@@ -10,6 +10,9 @@ import type { Player } from './player-types.ts';
 
 /** Limits the work per frame, so that fast playback does not block the page. */
 const MAX_EVENTS_PER_FRAME = 400;
+
+/** In virtual ms. */
+const JUST_BEFORE = 0.01;
 
 /** The playback controls, and the clock operations that navigation and branching need. */
 export interface Transport {
@@ -41,7 +44,7 @@ export function createTransport(
   /** The position in the schedule, in real ms at speed 1. */
   const scheduleClock = createClock(1, (ms) => {
     if (!scheduled) return Infinity;
-    const { t, rate, index: next, next: again } = standing(scheduled.schedule, scheduled.branch, ms);
+    const { t, rate, index: next, next: again } = positionAfter(scheduled.schedule, scheduled.branch, ms);
     if (again === Infinity) {
       controls.finish();
       return Infinity;
@@ -128,6 +131,13 @@ export function createTransport(
     endSchedule();
   }
 
+  /** While a frame is late, the clock passes events that are not shown yet. An action would then come after them. */
+  function holdBeforeNextEvent(): void {
+    clock.pause();
+    const next = state().index === lineEnd() ? upcoming(run(), state().workload) : undefined;
+    if (next && clock.t >= next.at) clock.seek(Math.max(moment().world.now, next.at - JUST_BEFORE));
+  }
+
   const controls: Transport['controls'] = {
     play() {
       if (state().playing) return;
@@ -138,6 +148,7 @@ export function createTransport(
     pause() {
       // Catch up on events since the last frame, so that a link created now shows the same moment.
       if (state().playing && !followed) onFrame(clock.t);
+      if (scheduled && !followed) holdBeforeNextEvent();
       stop();
     },
     finish() {
@@ -160,7 +171,7 @@ export function createTransport(
         return;
       }
       scheduled = { schedule, done, branch };
-      const { t, rate } = standing(schedule, branch, ms);
+      const { t, rate } = positionAfter(schedule, branch, ms);
       clock.seek(t);
       clock.setRate(rate * state().speed);
       clock.play();

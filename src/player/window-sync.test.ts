@@ -55,7 +55,7 @@ function wired(count: number): {
       read: () => saveLessonState(lessonPlayer),
       put: (state) => restoreLessonState(lessonPlayer, state),
       check: (state) => readLessonState(state, lessonPlayer.playback.stops.length),
-      sign: lessonStateKey,
+      changeKey: lessonStateKey,
       onPointer: () => undefined,
       onOtherWindow: () => undefined,
     });

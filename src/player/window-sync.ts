@@ -14,7 +14,7 @@ export interface WindowSyncOptions<State> {
   /** Validates a remote state. */
   readonly check: (state: unknown) => State | undefined;
   /** A key for change detection, which should ignore a running clock. */
-  readonly sign: (state: State) => string;
+  readonly changeKey: (state: State) => string;
   readonly onPointer: (at: readonly [x: number, y: number] | undefined) => void;
   /** Called for each hello or state message from another window. */
   readonly onOtherWindow: () => void;
@@ -36,9 +36,9 @@ export interface WindowSync {
 
 /** Joins the windows of a session. */
 export function syncWindows<State>(options: WindowSyncOptions<State>): WindowSync {
-  const { me, read, put, check, sign, keep } = options;
+  const { me, read, put, check, changeKey, keep } = options;
   let latest: SyncedState<State> | undefined = options.last;
-  let signature = latest ? sign(latest.state) : undefined;
+  let signature = latest ? changeKey(latest.state) : undefined;
   let isPutting = false;
   const channels = options.transports.flatMap((open): readonly Channel[] => {
     const channel = open(options.session, onMessage);
@@ -77,7 +77,7 @@ export function syncWindows<State>(options: WindowSyncOptions<State>): WindowSyn
     } finally {
       isPutting = false;
     }
-    signature = sign(read());
+    signature = changeKey(read());
     keep?.(latest);
   }
 
@@ -85,7 +85,7 @@ export function syncWindows<State>(options: WindowSyncOptions<State>): WindowSyn
     changed() {
       if (isPutting) return;
       const state = read();
-      const now = sign(state);
+      const now = changeKey(state);
       if (now === signature) return;
       signature = now;
       latest = { rev: (latest?.rev ?? 0) + 1, by: me, state };

@@ -27,7 +27,7 @@ it('files each action once, under the step or paragraph that follows it', () => 
   expect(steps).toMatchObject([
     {
       id: 'the-start',
-      show: ['stage', 'logs'],
+      show: ['network', 'logs'],
       blocks: [
         { lines: [{ text: 'timeout S1' }] },
         { kind: 'prose' },

@@ -104,7 +104,7 @@ export class Recorder<S, B extends Body> {
       id: idFrom(title),
       title,
       line: 1,
-      ...(isMain ? { show: [panel], focus: panel as Picture } : { show: ['stage', panel] }),
+      ...(isMain ? { show: [panel], focus: panel as Picture } : { show: ['network', panel] }),
       blocks: this.#takeActions(),
     });
     return this;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { playLines, runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../drivers/checker/models.ts';
+import { mixedOptions } from '../checker/models.ts';
 import { faultRatesOf, randomWalk } from '../drivers/random-walk.ts';
 import { replay } from '../drivers/replay.ts';
 import { act, latest, type Run, startRun } from '../drivers/run.ts';
@@ -36,7 +36,8 @@ function walk(protocol: Protocol, seed: number, off: readonly string[] = []): Ru
     options: mixedOptions(protocol, seed),
   });
   const run = startRun(protocol, setup);
-  for (const action of randomWalk(protocol, setup, seed, 150, { off, wildness: faultRatesOf(seed) }).actions)
+  for (const action of randomWalk(protocol, setup, seed, 150, { off, faultRates: faultRatesOf(seed) })
+    .actions)
     act(run, action, 'user', latest(run).world.now + 1);
   return run;
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { callsIn, isLinearizable } from '../../tools/testing/client-history.ts';
 import { BATCH_TIMEOUT, RUNS, seedBatches } from '../../tools/testing/random-runs.ts';
 import { timedRun } from '../../tools/testing/timed-runs.ts';
-import { mixedOptions } from '../drivers/checker/models.ts';
+import { mixedOptions } from '../checker/models.ts';
 import { latest, type Run } from '../drivers/run.ts';
 import { setupOf } from '../drivers/setup.ts';
 import type { Protocol } from '../engine/protocol.ts';

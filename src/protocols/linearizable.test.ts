@@ -9,7 +9,7 @@ import {
 } from '../../tools/testing/client-history.ts';
 import { BATCH_TIMEOUT, RUNS, seedBatches } from '../../tools/testing/random-runs.ts';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../drivers/checker/models.ts';
+import { mixedOptions } from '../checker/models.ts';
 import { randomWalk } from '../drivers/random-walk.ts';
 import { act, latest, type Run, tick } from '../drivers/run.ts';
 import { setupOf } from '../drivers/setup.ts';
@@ -85,7 +85,7 @@ function check(protocol: Protocol, seed: number) {
   };
   const worlds: World[] = [];
   const { last } = randomWalk({ ...protocol, requests }, setup, seed, 300, {
-    wildness: { fault: 0.02, request: 0.15, cut: 0.01 },
+    faultRates: { fault: 0.02, request: 0.15, cut: 0.01 },
     visit: ({ world }) => worlds.push(world),
     until: () => false,
   });

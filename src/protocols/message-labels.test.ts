@@ -2,7 +2,7 @@
 // @slow It collects the messages of many runs.
 import { expect, it } from 'vitest';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../drivers/checker/models.ts';
+import { mixedOptions } from '../checker/models.ts';
 import { faultRatesOf, randomWalk } from '../drivers/random-walk.ts';
 import { setupOf } from '../drivers/setup.ts';
 import type { Protocol } from '../engine/protocol.ts';
@@ -21,7 +21,7 @@ function runsOf(protocol: Protocol): readonly (readonly Moment[])[] {
     const setup = setupOf(protocol, { nodes, seed, options: mixedOptions(protocol, seed) });
     const moments: Moment[] = [];
     randomWalk(protocol, setup, seed, 200, {
-      wildness: faultRatesOf(seed),
+      faultRates: faultRatesOf(seed),
       visit: (moment) => moments.push(moment),
     });
     return moments;

@@ -2,14 +2,16 @@
 // @slow It narrates random runs with every switch off in turn.
 import { expect, it } from 'vitest';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../drivers/checker/models.ts';
+import { mixedOptions } from '../checker/models.ts';
 import { faultRatesOf, randomWalk } from '../drivers/random-walk.ts';
 import { setupOf } from '../drivers/setup.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { eventAt, type Moment } from '../timeline/timeline.ts';
-import { completeViewModel } from '../views/complete-view-model.ts';
 import { sentencesOf } from '../views/narration/narration.ts';
 import { allProtocols } from './index.ts';
+import { explainedEventAt } from '../timeline/evidence.ts';
+import { keyEventsOf } from '../timeline/key-events.ts';
+import { keyEventText } from '../views/narration/key-event-text.ts';
 
 const protocols = await allProtocols();
 
@@ -69,7 +71,7 @@ function sentencesWithout(protocol: Protocol, off: string | undefined, walks: nu
       200,
       {
         off: off === undefined ? [] : [off],
-        wildness: faultRatesOf(seed),
+        faultRates: faultRatesOf(seed),
         visit: (moment) => moments.push(moment),
       },
     );
@@ -108,21 +110,16 @@ it.each(Object.keys(protocols))(
   180_000,
 );
 
-it('gives the real reason why a Raft leader steps down', async () => {
+it('gives the real reason why a Raft leader steps down', () => {
   const raft = protocols.raft!;
-  const viewModel = await completeViewModel(raft.viewModel);
   const reasons = new Set<string>();
   for (const scene of scenesOf(raft)) {
     const { branch } = runOf(scene, true);
-    for (const { index, history, fired } of branch.moments.slice(1)) {
-      const headline = viewModel.headline!(
-        eventAt(branch, index)!,
-        history,
-        branch.moments[index - 1]!.history,
-      );
-      const cause = fired.find(({ rule }) => ['SRV.A2', 'SRV.L6', 'CF.5'].includes(rule));
-      if (headline?.sign === 'falls' && cause)
-        reasons.add(`${cause.rule}: ${headline.more!.replace(/\d+/, 'N')}`);
+    for (const event of keyEventsOf({ protocol: raft, branch, start: 0 }).events) {
+      if (event.kind !== 'deposed') continue;
+      const { rule } = explainedEventAt(raft, branch, event.index)!;
+      const [, reason] = keyEventText(raft, branch, event).slice(0, -1).split(': ');
+      reasons.add(`${rule}: ${reason?.replace(/\d+/, 'N')}`);
     }
   }
   expect([...reasons].sort()).toEqual([

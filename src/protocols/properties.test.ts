@@ -36,7 +36,7 @@ const afterRule =
     rule === id ? [...plan, set(change(c.self as S))] : plan;
 
 const decidesAtRandom = onWrite('decisions', () => ({ decisions: ['99'] }));
-const stopsUndecided = onWrite('decisions', () => ({ decisions: [], over: true }));
+const stopsUndecided = onWrite('decisions', () => ({ decisions: [], hasHalted: true }));
 const decidesAgain: Bug = (plan, c) => {
   const { decisions } = c.self as { decisions: string[] };
   return decisions.length === 1 ? [...plan, set({ decisions: [...decisions, '99'] })] : plan;
@@ -69,7 +69,7 @@ const bugs: Record<string, Record<string, Bug>> = {
   pbft: { ASKED: garblesRequests },
   tangaroa: { ONCE: executesTwice },
   tickets: { ONCE: executesTwice },
-  leader: { ...consensusBugs, TERM: afterRule('LC.2', () => ({ over: true })) },
+  leader: { ...consensusBugs, TERM: afterRule('LC.2', () => ({ hasHalted: true })) },
   'ben-or': consensusBugs,
   broadcast: { INTEGRITY: afterRule('B.3', () => ({ news: 'a rumour' })) },
   generals: { RELAY: onSend('Order', ({ value }) => ({ value: value === 'ATTACK' ? 'RETREAT' : 'ATTACK' })) },

@@ -4,12 +4,12 @@ import { BATCH_TIMEOUT, RUNS, sampled, seedBatches } from '../../tools/testing/r
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
 import { shrink } from '../drivers/shrink.ts';
 import { faultRatesOf, randomWalk } from '../drivers/random-walk.ts';
-import { mixedOptions } from '../drivers/checker/models.ts';
+import { mixedOptions } from '../checker/models.ts';
 import { replay } from '../drivers/replay.ts';
 import { act, advance, latest, startRun } from '../drivers/run.ts';
 import { setupOf } from '../drivers/setup.ts';
 import { fingerprint } from '../engine/fingerprint.ts';
-import { genesis, perform } from '../engine/perform.ts';
+import { initialWorld, perform } from '../engine/perform.ts';
 import type { Violation } from '../engine/property.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { roll } from '../engine/random.ts';
@@ -25,7 +25,7 @@ const firedInScenes = (protocol: Protocol): readonly string[] =>
 
 /** The boot rules, which fire before a random run's first step. */
 function firedAtStart(protocol: Protocol): readonly string[] {
-  const world = genesis(protocol, setupOf(protocol, { nodes: protocol.searchClusters[0]! }));
+  const world = initialWorld(protocol, setupOf(protocol, { nodes: protocol.searchClusters[0]! }));
   return world.nodes.flatMap(({ id: node }) => {
     const down = perform(protocol, world, { kind: 'crash', node }).world;
     return perform(protocol, down, { kind: 'restart', node }).fired.map(({ rule }) => rule);
@@ -42,7 +42,7 @@ function counterexampleIn(
   const setup = setupOf(protocol, { nodes, seed, options: mixedOptions(protocol, seed) });
   const isUnexpected = ({ property }: Violation): boolean => !protocol.unsafe?.includes(property);
   const { last, actions } = randomWalk(protocol, setup, seed, 200, {
-    wildness: faultRatesOf(seed),
+    faultRates: faultRatesOf(seed),
     until: (moment) => moment.broken.some(isUnexpected),
     ...(visit && { visit }),
   });

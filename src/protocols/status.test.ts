@@ -34,7 +34,7 @@ it.each(Object.values(protocols).filter(({ viewModel }) => 'heard' in viewModel)
     fc.assert(
       fc.property(fc.nat(20), moves, (choice, list) => {
         const { world, history, broken } = play(protocol, choice, list).at(-1)!;
-        const says = protocol.viewModel.heard!(world, history)?.says ?? '';
+        const says = protocol.viewModel.received!(world, history)?.says ?? '';
         if (broken.length === 0) expect(says).not.toMatch(/disagree|violated|but every loyal/);
       }),
       { seed: 1, numRuns: 150 },
@@ -48,7 +48,7 @@ it.each(['generals', 'signed'])('%s blames crashes on generals, never on links',
     fc.property(moves, (list) => {
       const { world, history } = play(protocol, 0, list).at(-1)!;
       const faulty = protocol.viewModel.faulty!(world, history).length;
-      expect(protocol.viewModel.bound!(world, history)!.says).toMatch(
+      expect(protocol.viewModel.faultBound!(world, history)!.says).toMatch(
         new RegExp(`there (is|are) ${faulty || 'none'}( faulty generals?)?[.,]`),
       );
     }),
@@ -70,17 +70,16 @@ it('marks a lieutenant that restarted as faulty in the table, the fault count an
   const [was, { world, history, broken, action, fired }] = [run.branch.moments.at(-2)!, latest(run)];
   expect(broken).toEqual([]);
   expect(viewModel.faulty!(world, history)).toEqual(['L1']);
-  expect(viewModel.heard!(world, history)!.says).toMatch(
+  expect(viewModel.received!(world, history)!.says).toMatch(
     /^Both loyal lieutenants decide ATTACK.* L1 failed earlier, so IC1 does not cover it\.$/,
   );
-  expect(viewModel.bound!(world, history)!.says).toBe(
+  expect(viewModel.faultBound!(world, history)!.says).toBe(
     '4 generals tolerate 1 traitor; there is 1 faulty general.',
   );
-  expect(
-    viewModel.headline!({ before: was.world, after: world, action: action!, fired }, history, was.history),
-  ).toEqual({
-    sign: 'progress',
-    says: 'L1 decides RETREAT',
-    more: 'faulty, so IC1 does not cover it',
-  });
+  const event = { before: was.world, after: world, action: action!, fired };
+  const key = protocol.facts.keyEvent(event, history, was.history)!;
+  expect(key).toEqual({ kind: 'decided while faulty', subject: 'L1', value: 'RETREAT' });
+  expect(viewModel.keyEventText!(key, event, history, was.history)).toBe(
+    'L1 decides RETREAT: faulty, so IC1 does not cover it.',
+  );
 });

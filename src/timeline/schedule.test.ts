@@ -3,7 +3,7 @@ import { latest, startRun } from '../drivers/run.ts';
 import { setupOf } from '../drivers/setup.ts';
 import { raft } from '../protocols/raft/raft.ts';
 import { playLines } from '../../tools/testing/scenes.ts';
-import { MAX_MOVES, reachedAt, type Schedule, schedule, standing } from './schedule.ts';
+import { MAX_MOVES, reachedAt, type Schedule, schedule, positionAfter } from './schedule.ts';
 
 /** Schedules a script on three servers led by S1. */
 function told(...lines: readonly string[]) {
@@ -26,8 +26,8 @@ describe('a schedule', () => {
 
   it('starts with reading time and ends at the last moment', () => {
     const { branch, from, to, told: crash } = told('crash S1');
-    expect(standing(crash, branch, 0)).toMatchObject({ index: from, rate: 0 });
-    expect(standing(crash, branch, crash.ms)).toMatchObject({ index: to, next: Infinity });
+    expect(positionAfter(crash, branch, 0)).toMatchObject({ index: from, rate: 0 });
+    expect(positionAfter(crash, branch, crash.ms)).toMatchObject({ index: to, next: Infinity });
     expect(crash.moves).toBe(1);
   });
 
@@ -47,7 +47,7 @@ describe('a schedule', () => {
     const { branch, told: sent } = told('write X=1 to S1', 'settle');
     let last = -1;
     for (let ms = 0; ms < sent.ms; ms += 40) {
-      const { t, next } = standing(sent, branch, ms);
+      const { t, next } = positionAfter(sent, branch, ms);
       expect(t).toBeGreaterThanOrEqual(last);
       expect(next).toBeGreaterThan(ms);
       expect(reachedAt(sent, t)).toBeLessThanOrEqual(ms + 0.001);

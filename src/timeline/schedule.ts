@@ -89,8 +89,7 @@ function eventsOf({ protocol, branch, from, to }: Stretch, isMain: boolean): rea
   return branch.moments.slice(from + 1, to + 1).map(({ index, world, action, by, message }): Event => {
     const before = branch.moments[index - 1]!.world;
     const kind = action?.kind ?? 'wait';
-    const isRefusal =
-      message !== undefined && protocol.viewModel.messageDisplay(message, before).shape === 'refusal';
+    const isRefusal = message !== undefined && protocol.facts.isRefusal(message, before);
     const isNews =
       isRefusal ||
       world.nodes.some(
@@ -184,7 +183,7 @@ export interface SchedulePosition {
 }
 
 /** The position after `ms` real milliseconds. */
-export function standing({ legs }: Schedule, branch: Branch, ms: number): SchedulePosition {
+export function positionAfter({ legs }: Schedule, branch: Branch, ms: number): SchedulePosition {
   let began = 0;
   for (const leg of legs) {
     const { from, to, index, rest } = leg;

@@ -3,7 +3,7 @@
  * moments. Branches are append-only.
  */
 import type { Action } from '../engine/action.ts';
-import type { Fired, RunEvent } from '../engine/view-model.ts';
+import type { Fired, RunEvent } from '../engine/event.ts';
 import type { Violation } from '../engine/property.ts';
 import type { Message, World } from '../engine/world.ts';
 

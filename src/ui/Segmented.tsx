@@ -20,13 +20,13 @@ function SegmentedView<V extends string>(props: Props<V>): ReactElement {
   const group = useId();
   return (
     <fieldset className="segmented">
-      <legend className={props.labelled ? 'label' : 'unseen'}>{props.label}</legend>
+      <legend className={props.labelled ? 'label' : 'visually-hidden'}>{props.label}</legend>
       <div className="segmented-row">
         {props.choices.map(({ value, label }) => (
           <label key={value} className={value === props.value ? 'segment segment-chosen' : 'segment'}>
             <input
               type="radio"
-              className="unseen"
+              className="visually-hidden"
               name={group}
               value={value}
               checked={value === props.value}

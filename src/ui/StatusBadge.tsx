@@ -32,7 +32,7 @@ export const StatusBadge = memo(function StatusBadge({
         <Icon name={GLYPHS[state]} size={12} />
       </span>
       <span>{children}</span>
-      <span className="unseen">
+      <span className="visually-hidden">
         {state === 'holds' ? 'holds' : state === 'broken' ? 'is violated' : (why ?? 'is pending')}
       </span>
     </>

@@ -13,7 +13,7 @@ export function Switch(props: {
       <input
         type="checkbox"
         role="switch"
-        className="unseen"
+        className="visually-hidden"
         checked={props.on}
         aria-checked={props.on}
         onChange={(event) => {

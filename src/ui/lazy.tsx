@@ -21,13 +21,13 @@ import { Dialog } from './Dialog.tsx';
 export class LoadError extends Error {}
 
 /** A lazy component that can be prefetched. */
-export type Fetched<P extends object> = ComponentType<P> & {
+export type Fetched<P extends object> = ((props: P) => ReactNode) & {
   /** Prefetches it. Errors are reported when it renders. */
   readonly fetch: () => Promise<void>;
 };
 
 /** The default loading placeholder. */
-export const Waiting = (): ReactElement => <p className="loading">Loading…</p>;
+export const Loading = (): ReactElement => <p className="loading">Loading…</p>;
 
 /**
  * Loads a component on first render and shows it immediately, avoiding the 300 ms delay of React's `lazy`.
@@ -35,7 +35,7 @@ export const Waiting = (): ReactElement => <p className="loading">Loading…</p>
  */
 export function fetched<P extends object>(
   load: () => Promise<ComponentType<P>>,
-  waiting: ReactNode = <Waiting />,
+  waiting: ReactNode = <Loading />,
 ): Fetched<P> {
   let here: ComponentType<P> | undefined;
   let coming: Promise<unknown> | undefined;
@@ -88,7 +88,7 @@ export function lazyPart<P extends object>(
     const close = onClose ?? ('onClose' in props ? (props.onClose as () => void) : undefined);
     const instead = (error: Error): ReactNode => {
       if (!isWanted(props)) return null;
-      const missing = <Missing error={error} />;
+      const missing = <LoadFailureNotice error={error} />;
       return close ? (
         <Dialog title="This part could not be loaded" onClose={close}>
           {missing}
@@ -115,7 +115,7 @@ export async function preloadLazyParts(): Promise<void> {
 }
 
 /** Explains a failure and offers a reload, which is safe because the URL holds the position. */
-export function Missing({ error }: { readonly error?: Error }): ReactElement {
+export function LoadFailureNotice({ error }: { readonly error?: Error }): ReactElement {
   const isBroken = error !== undefined && !(error instanceof LoadError);
   return (
     <div className="missing" role="alert">

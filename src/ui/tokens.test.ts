@@ -18,9 +18,9 @@ function tokensOf(theme: 'paper' | 'night'): Map<string, string> {
 }
 
 /** Relative luminance, as WCAG 2.2 defines it. */
-function luminance(colour: string): number {
+function luminance(color: string): number {
   const linear = [1, 3, 5].map((start) => {
-    const channel = parseInt(colour.slice(start, start + 2), 16) / 255;
+    const channel = parseInt(color.slice(start, start + 2), 16) / 255;
     return channel <= 0.04045 ? channel / 12.92 : ((channel + 0.055) / 1.055) ** 2.4;
   });
   const [red = 0, green = 0, blue = 0] = linear;
@@ -61,10 +61,10 @@ const shapePairs: Pair[] = [
   ['line-strong', 'panel'],
 ];
 
-function colourOf(tokens: Map<string, string>, name: string): string {
+function colorOf(tokens: Map<string, string>, name: string): string {
   const value = tokens.get(`--${name}`);
   if (value === undefined) throw new Error(`tokens.css does not say --${name}.`);
-  if (!/^#[0-9a-f]{6}$/i.test(value)) throw new Error(`--${name} is ${value}, not a six-digit hex colour.`);
+  if (!/^#[0-9a-f]{6}$/i.test(value)) throw new Error(`--${name} is ${value}, not a six-digit hex color.`);
   return value;
 }
 
@@ -74,7 +74,7 @@ function tooFaint(tokens: Map<string, string>, pairs: Pair[], floor: number): st
     .map(([front, back]) => ({
       front,
       back,
-      ratio: contrast(colourOf(tokens, front), colourOf(tokens, back)),
+      ratio: contrast(colorOf(tokens, front), colorOf(tokens, back)),
     }))
     .filter(({ ratio }) => ratio < floor)
     .map(({ front, back, ratio }) => `--${front} on --${back} is ${ratio.toFixed(2)}, below ${floor}`);
@@ -134,8 +134,8 @@ test('detects missing and low-contrast tokens', () => {
 });
 
 test('the dark theme overrides every color', () => {
-  const colours = (theme: 'paper' | 'night') =>
+  const colors = (theme: 'paper' | 'night') =>
     [...tokensOf(theme)].filter(([, value]) => value.startsWith('#')).map(([name]) => name);
   const night = css.slice(css.indexOf("[data-theme='night']"));
-  expect(colours('paper').filter((name) => !night.includes(`${name}:`))).toEqual([]);
+  expect(colors('paper').filter((name) => !night.includes(`${name}:`))).toEqual([]);
 });

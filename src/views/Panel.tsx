@@ -58,7 +58,7 @@ export interface PanelKind {
   readonly id: string;
   /** Its tab label. */
   readonly title: string;
-  readonly isThere: (viewModel: ViewModel, world: World) => boolean;
+  readonly isAvailable: (viewModel: ViewModel, world: World) => boolean;
   /** It is never the only panel, unless a lesson asks for it. */
   readonly isExtra?: true;
   /** It appears only if a lesson asks for it and for no other panel. */
@@ -110,11 +110,11 @@ export function Panel(
   return (
     <section
       ref={ref}
-      className={`kept ${kind}`}
+      className={`panel ${kind}`}
       style={style}
       aria-label={of === undefined ? title : `${title}, ${of}`}
     >
-      {Boolean(head) && <div className="kept-head">{head}</div>}
+      {Boolean(head) && <div className="panel-head">{head}</div>}
       <Names value={names}>{children}</Names>
     </section>
   );
@@ -124,7 +124,7 @@ export function Panel(
 export function Scrolling(props: { readonly label: string; readonly children: ReactNode }): ReactElement {
   return (
     // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region
-    <div className="kept-frame" tabIndex={0} role="group" aria-label={props.label}>
+    <div className="panel-frame" tabIndex={0} role="group" aria-label={props.label}>
       {props.children}
     </div>
   );
@@ -147,11 +147,11 @@ export function NodeTable(
 ): ReactElement {
   const { kind, title, caption, columns, rows, says, ...rest } = props;
   return (
-    <Panel {...rest} kind={rows.length > MANY ? `${kind} kept-many` : kind} title={title}>
+    <Panel {...rest} kind={rows.length > MANY ? `${kind} panel-many` : kind} title={title}>
       {rows.length > 0 && (
         <Scrolling label={title}>
           <table>
-            <caption className="unseen">{caption}</caption>
+            <caption className="visually-hidden">{caption}</caption>
             <thead>
               <tr>{columns}</tr>
             </thead>
@@ -177,7 +177,7 @@ export function NodeName({
   return (
     <button
       type="button"
-      className="kept-name"
+      className="panel-name"
       data-node={isMain ? id : undefined}
       aria-pressed={selected === id}
       onClick={() => press(id)}

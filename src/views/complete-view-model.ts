@@ -8,7 +8,7 @@ const asked = new WeakMap<ViewModel, Promise<ViewModel>>();
 export function completeViewModel(viewModel: ViewModel): Promise<ViewModel> {
   const known = asked.get(viewModel);
   if (known) return known;
-  const fetched: Promise<ViewModel> = (viewModel.further?.load() ?? Promise.resolve({})).then((rest) => {
+  const fetched: Promise<ViewModel> = (viewModel.lazy?.load() ?? Promise.resolve({})).then((rest) => {
     const value = { ...viewModel, ...rest };
     // React's `use` reads these fields, and then does not suspend.
     return Object.assign(fetched, { status: 'fulfilled', value }).value;
@@ -20,4 +20,4 @@ export function completeViewModel(viewModel: ViewModel): Promise<ViewModel> {
 
 /** Suspends until the full view model has loaded. */
 export const useCompleteViewModel = (viewModel: ViewModel): ViewModel =>
-  viewModel.further ? use(completeViewModel(viewModel)) : viewModel;
+  viewModel.lazy ? use(completeViewModel(viewModel)) : viewModel;

@@ -2,7 +2,7 @@
 import type { Cluster, Node, NodeId, World } from '../engine/world.ts';
 
 /** `nodeIs` overrides fields of each node, and `change` those of the global state. */
-export function quietWorld(
+export function emptyWorld(
   cluster: Cluster,
   nodeIs: (id: NodeId) => Partial<Node>,
   change: Partial<World> = {},

@@ -32,7 +32,7 @@ function hold(animation: Animation, ms: number): void {
 /** With reduced motion, only opacity is animated. */
 function play(element: Element, { keyframes, ms }: Entrance): Animation | undefined {
   // Exports are taken from an offscreen figure, which must be complete at once.
-  if (element.closest('.offstage')) return undefined;
+  if (element.closest('.offscreen')) return undefined;
   const [from, to] = keyframes;
   const timing = { duration: ms, easing: 'ease-out' };
   if (prefersReducedMotion())

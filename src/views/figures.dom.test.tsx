@@ -12,17 +12,18 @@ import { NetworkView } from './network/View.tsx';
 import type { PanelProps } from './Panel.tsx';
 import { QuorumSystemView } from './quorum-system/View.tsx';
 import { spaceTimeFrame } from './space-time/frame.ts';
-import { Paper } from './space-time/Paper.tsx';
+import { StaticLayer } from './space-time/StaticLayer.tsx';
 import { spaceTimeScene } from './space-time/scene.ts';
 import { SequenceView } from './space-time/sequence/View.tsx';
 import { strokesOf } from './space-time/strokes.ts';
 import { SpaceTimeView } from './space-time/View.tsx';
-import { TheatreView } from './theatre/View.tsx';
+import { TicketOfficeView } from './ticket-office/View.tsx';
 
 withCleanPage();
 
 const figureProps = (props: PanelProps): PanelProps & NetworkProps => ({
   ...props,
+  facts: props.protocol.facts,
   playhead: still(props.moment.world.now),
   quorums: [],
   onAct: () => undefined,
@@ -45,12 +46,12 @@ it('draws the network with its roles, votes, crashes and cut links', () =>
     agree('crashes', nodesIn('.node-down'), crashedIn(world).sort());
     agree(
       'leaders',
-      all('.mark-crown').map((crown) => text('.plate-name', crown.closest('.node')!)),
+      all('.mark-crown').map((crown) => text('.node-name', crown.closest('.node')!)),
       up.filter(({ mark }) => mark === 'crown').map(({ id }) => id),
     );
     agree(
       'votes',
-      all('.tally').map((tally) => all('.pip-had', tally).length),
+      all('.tally').map((tally) => all('.pip-filled', tally).length),
       up.flatMap(({ tally }) => tally?.had.length ?? []),
     );
     agree('heal', texts('.heal-button'), world.cuts.some(Boolean) ? ['Heal the network'] : []);
@@ -76,7 +77,7 @@ it('draws the generals with their decisions and traitors', () =>
   atMomentsOf(['generals/treacherous-commander', 'generals/camp'], async (props, agree) => {
     const { world } = props.moment;
     await show(<CampView {...figureProps(props)} />);
-    const shown = world.nodes.filter(({ id }) => id !== props.viewModel.leftOut?.(world));
+    const shown = world.nodes.filter(({ id }) => id !== props.viewModel.absentNode?.(world));
     agree('generals', nodesIn('.camp-general'), shown.map(({ id }) => id).sort());
     agree('traitors', nodesIn('.camp-traitor'), Object.keys(world.byzantine).sort());
     const loyal = shown.filter(({ id }) => !(id in world.byzantine));
@@ -85,7 +86,7 @@ it('draws the generals with their decisions and traitors', () =>
       texts('.camp-general:not(.camp-traitor) .camp-banner'),
       loyal.flatMap((node) => props.viewModel.nodeDisplay(node, world).decision?.text ?? []),
     );
-    const bound = props.viewModel.bound?.(world, props.moment.history);
+    const bound = props.viewModel.faultBound?.(world, props.moment.history);
     agree('bound', texts('.camp-bound'), bound ? [`${bound.holds ? '✓' : '✕'} ${bound.says}`] : []);
     expect(nodesIn('.camp-down')).toEqual(crashedIn(world));
   }));
@@ -93,17 +94,17 @@ it('draws the generals with their decisions and traitors', () =>
 it('draws the ticket machines with the seats that they have sold', () =>
   atMomentsOf(['foundations/two-machines', 'foundations/same-order'], async (props, agree) => {
     const { world } = props.moment;
-    await show(<TheatreView {...figureProps(props)} />);
-    agree('nodes', nodesIn('.theatre'), world.setup.cluster.ids.toSorted());
-    agree('crashes', nodesIn('.theatre-down'), crashedIn(world).sort());
-    expect(texts('.theatre-machine > span').map((status) => status === 'down')).toEqual(
-      all('.theatre-machine').map((machine) => machine.matches('.theatre-down')),
+    await show(<TicketOfficeView {...figureProps(props)} />);
+    agree('nodes', nodesIn('.ticket-office'), world.setup.cluster.ids.toSorted());
+    agree('crashes', nodesIn('.ticket-office-down'), crashedIn(world).sort());
+    expect(texts('.ticket-office-machine > span').map((status) => status === 'down')).toEqual(
+      all('.ticket-office-machine').map((machine) => machine.matches('.ticket-office-down')),
     );
     const books = world.nodes
-      .filter(({ id, up }) => up && nodesIn('.theatre-machine').includes(id))
+      .filter(({ id, up }) => up && nodesIn('.ticket-office-machine').includes(id))
       .map((node) => props.viewModel.machine(node).toSorted().join());
     if (books.length === 2 && world.inFlight.length === 0)
-      agree('difference', texts('.theatre-differ'), books[0] === books[1] ? [] : ['≠']);
+      agree('difference', texts('.ticket-office-differ'), books[0] === books[1] ? [] : ['≠']);
   }));
 
 it('draws the lifelines with their crashes, leaders and messages in flight', () =>
@@ -131,7 +132,7 @@ it('draws the lifelines with their crashes, leaders and messages in flight', () 
 describe.each([
   ['network', NetworkView, 'raft/terms-and-votes'],
   ['camp', CampView, 'generals/treacherous-commander'],
-  ['theater', TheatreView, 'foundations/two-machines'],
+  ['theater', TicketOfficeView, 'foundations/two-machines'],
   ['sequence diagram', SequenceView, 'raft/terms-and-votes'],
 ])('the %s', (_, View, file) => {
   async function busyProps() {
@@ -175,13 +176,13 @@ describe('the timeline', () => {
     ['each message', Infinity],
     ['the density of messages', 0],
   ])('draws only losses, crashes and partitions in red when it shows %s', async (_, limit) => {
-    const { branch, viewModel, moment } = (await momentsOf('raft/old-leaders'))[0]!;
+    const { branch, protocol, moment } = (await momentsOf('raft/old-leaders'))[0]!;
     const stretch = { from: 0, to: tip(branch).world.now };
     const frame = spaceTimeFrame(moment.world.setup.cluster.ids, 160);
     const scale = 900 / stretch.to;
-    const strokes = strokesOf(branch, viewModel, stretch, scale, frame, limit);
-    const scene = spaceTimeScene({ branch, viewModel, stretch, span: stretch.to, scale, frame, present: 0 });
-    await show(<Paper scene={{ ...scene, strokes }} frame={frame} left={0} right={900} now={0} />);
+    const strokes = strokesOf(branch, protocol.viewModel, stretch, scale, frame, limit);
+    const scene = spaceTimeScene({ branch, protocol, stretch, span: stretch.to, scale, frame, present: 0 });
+    await show(<StaticLayer scene={{ ...scene, strokes }} frame={frame} left={0} right={900} now={0} />);
     const drawnIn = (color: string) =>
       attributes(`path[stroke="var(--${color})"]:not([stroke-opacity="0.5"])`, 'd').filter(Boolean);
     const lost = strokes.density?.lost ?? strokes.crosses;
@@ -189,14 +190,14 @@ describe('the timeline', () => {
       .filter(({ ink, quiet }) => ink === 'var(--bad)' && !quiet)
       .map(({ d }) => d);
     expect(lost).not.toBe('');
-    expect(drawnIn('bad')).toEqual([...refusals, lost, scene.crashes, scene.tears].filter(Boolean));
+    expect(drawnIn('bad')).toEqual([...refusals, lost, scene.crashes, scene.partitions].filter(Boolean));
     if (strokes.density) expect(drawnIn('accent')).toContain(strokes.density.arrived);
     expect(attributes('path', 'd')).toEqual(
       expect.arrayContaining([
         scene.rows,
-        scene.downs,
-        strokes.unheard,
-        ...[...strokes.batches, ...scene.reigns].map(({ d }) => d),
+        scene.downtimes,
+        strokes.undeliverable,
+        ...[...strokes.batches, ...scene.leaderships].map(({ d }) => d),
       ]),
     );
     expect(texts('text')).toEqual(scene.words.map((word) => word.text));

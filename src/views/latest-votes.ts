@@ -11,7 +11,7 @@ export interface LatestVotes {
   /** Each correct node's votes by value, its own value first, and how many more of that it needs. */
   readonly rows: readonly {
     readonly node: NodeId;
-    readonly seals: readonly Signatures[];
+    readonly signatures: readonly Signatures[];
     readonly missing: number;
   }[];
 }
@@ -24,22 +24,28 @@ export function latestVotes(
 ): LatestVotes | undefined {
   const table = certificatesScene(protocol, world, undefined, { viewpoint });
   const rows = table?.rows.filter(({ cells }) => cells.length > 0) ?? [];
-  const phases = protocol.viewModel.phases?.filter(({ byPlace }) => byPlace) ?? [];
+  const phases = protocol.viewModel.phases?.filter(({ perSequenceNumber }) => perSequenceNumber) ?? [];
   const isCast = (phase: number): boolean =>
-    rows.some(({ cells }) => !cells[phase]!.isWord && cells[phase]!.seals.length > 0);
+    rows.some(({ cells }) => !cells[phase]!.isProposal && cells[phase]!.signatures.length > 0);
   // A node votes as soon as it completes a phase, which stays the subject until all have, or until that vote arrives.
   const hasBegun = (phase: number): boolean =>
     !isCast(phase - 1) ||
-    rows.every(({ cells }) => cells[phase]!.seals.length > 0) ||
-    rows.some(({ node, cells }) => cells[phase]!.seals.some(({ by }) => by.some(({ id }) => id !== node)));
+    rows.every(({ cells }) => cells[phase]!.signatures.length > 0) ||
+    rows.some(({ node, cells }) =>
+      cells[phase]!.signatures.some(({ by }) => by.some(({ id }) => id !== node)),
+    );
   const phase = phases.findLastIndex((_, i) => isCast(i) && (i === 0 || hasBegun(i)));
   const type = phases[phase]?.types[0];
   if (type === undefined) return undefined;
   return {
     name: displayName(protocol.viewModel, type),
     rows: rows.map(({ node, cells }) => {
-      const { seals } = cells[phase]!;
-      return { node, seals, missing: seals[0]?.missing ?? quotasOf(protocol, world, node).get(type) ?? 0 };
+      const { signatures } = cells[phase]!;
+      return {
+        node,
+        signatures,
+        missing: signatures[0]?.missing ?? quotasOf(protocol, world, node).get(type) ?? 0,
+      };
     }),
   };
 }

@@ -86,7 +86,7 @@ export function usePlaying(playhead: Playhead): boolean {
 }
 
 /** The playhead's time while paused; undefined while playing. */
-export function useStanding(playhead: Playhead): number | undefined {
+export function usePausedTime(playhead: Playhead): number | undefined {
   return useSyncExternalStore(
     (listener) => playhead.onChange(listener),
     () => (playhead.playing ? undefined : playhead.t),

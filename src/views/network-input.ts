@@ -3,6 +3,7 @@
  */
 import { type KeyboardEvent, type RefObject, useState } from 'react';
 import type { Action } from '../engine/action.ts';
+import type { Facts } from '../engine/facts.ts';
 import type { RunEvent, ViewModel, Quorum } from '../engine/view-model.ts';
 import { findInFlight, type NodeId } from '../engine/world.ts';
 import type { Playhead } from '../timeline/playhead.ts';
@@ -17,11 +18,12 @@ export interface Pickable {
   readonly onPick: (node: NodeId) => void;
 }
 
-/** The props of a main view. Protocol-specific content comes from `viewModel`. */
+/** The props of a main view. Protocol-specific content comes from `facts` and `viewModel`. */
 export interface NetworkProps {
   readonly moment: Moment;
   /** The event that led to the moment. */
   readonly event: RunEvent | undefined;
+  readonly facts: Facts;
   readonly viewModel: ViewModel;
   readonly playhead: Playhead;
   readonly selection: Selection | undefined;
@@ -46,7 +48,7 @@ export interface NetworkInput {
   readonly press: (node: NodeId) => void;
   readonly walk: (node: NodeId, event: KeyboardEvent) => void;
   readonly pressMessage: (message: number) => void;
-  readonly takeAway: (message: number) => void;
+  readonly dropMessage: (message: number) => void;
 }
 
 const WALK: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
@@ -64,7 +66,7 @@ export function useNetworkInput(
   }: Pick<NetworkProps, 'moment' | 'selection' | 'onSelect' | 'onAct' | 'pickable'>,
 ): NetworkInput {
   const [tabStop, setTabStop] = useState<NodeId>();
-  const plateOf = (id: NodeId): HTMLElement | null | undefined =>
+  const nodeShapeOf = (id: NodeId): HTMLElement | null | undefined =>
     root.current?.querySelector<HTMLElement>(`[data-node="${CSS.escape(id)}"]`);
   const press = useStableCallback((id: NodeId) => {
     setTabStop(id);
@@ -81,19 +83,19 @@ export function useNetworkInput(
     const next = order[(at + order.length) % order.length];
     if (next === undefined) return;
     setTabStop(next);
-    plateOf(next)?.focus();
+    nodeShapeOf(next)?.focus();
   });
   const pressMessage = useStableCallback((id: number) => {
     onSelect(selection?.kind === 'message' && selection.id === id ? undefined : { kind: 'message', id });
   });
-  const takeAway = useStableCallback((message: number) => {
+  const dropMessage = useStableCallback((message: number) => {
     // Move focus to another message, or to this one's sender.
     const all = [...(root.current?.querySelectorAll<HTMLElement>('[data-message]') ?? [])];
     const at = all.findIndex(({ dataset }) => dataset.message === String(message));
-    const next = all[at + 1] ?? all[at - 1] ?? plateOf(findInFlight(moment.world, message)?.from ?? '');
+    const next = all[at + 1] ?? all[at - 1] ?? nodeShapeOf(findInFlight(moment.world, message)?.from ?? '');
     next?.focus();
     onAct({ kind: 'drop', message });
   });
   const stop = tabStop !== undefined && order.includes(tabStop) ? tabStop : order[0];
-  return { stop, press, walk, pressMessage, takeAway };
+  return { stop, press, walk, pressMessage, dropMessage };
 }

@@ -46,8 +46,8 @@ function showPanel(id: string, props: PanelProps, hidesHints = false): Promise<v
 const rowsWith = (selector: string): string[] =>
   all(selector).map((element) =>
     textOf(
-      element.closest('tr')!.querySelector('.kept-name b') ??
-        element.closest('tr')!.querySelector('.kept-name'),
+      element.closest('tr')!.querySelector('.panel-name b') ??
+        element.closest('tr')!.querySelector('.panel-name'),
     ),
   );
 
@@ -60,14 +60,20 @@ it('draws each log with its entries, leader, crashes, conflicts and committed pr
     const { moment, event, viewModel } = props;
     await showPanel('logs', props);
     const indexes = texts('th.index').map(Number);
-    const { rows, decided, longest } = logsScene(moment, event, viewModel, indexes[0]!, indexes.length);
+    const { rows, decided, longest } = logsScene(
+      moment,
+      event,
+      { viewModel, facts: props.protocol.facts },
+      indexes[0]!,
+      indexes.length,
+    );
     const cells = rows.flatMap(({ id, cells: own }) =>
       own.flatMap((cell) => (typeof cell === 'object' ? { ...cell, at: `${id} ${cell.index}` } : [])),
     );
     const ids = (which: typeof rows): string[] => which.map(({ id }) => id);
     agree(
       'entries',
-      all('button.cell:not(.cell-folded)').map((cell) => [
+      all('button.cell:not(.cell-snapshot)').map((cell) => [
         cell.dataset.entry,
         text('.cell-epoch', cell),
         text('.cell-text', cell),
@@ -98,16 +104,20 @@ it('draws each log with its entries, leader, crashes, conflicts and committed pr
     );
     agree(
       'snapshots',
-      attributes('button.cell-folded', 'aria-label'),
-      rows.flatMap(({ folded }) => folded?.says ?? []),
+      attributes('button.cell-snapshot', 'aria-label'),
+      rows.flatMap(({ snapshot }) => snapshot?.says ?? []),
     );
-    agree('committed', texts('.fact .cell-text'), decided?.cells.flatMap((cell) => cell?.text ?? []) ?? []);
+    agree(
+      'committed',
+      texts('.cell-decided .cell-text'),
+      decided?.cells.flatMap((cell) => cell?.text ?? []) ?? [],
+    );
     agree(
       'unused indexes',
       texts('.index-beyond').map(Number),
       indexes.filter((index) => index > longest),
     );
-    for (const kind of ['knows', 'next', 'match'])
+    for (const kind of ['commit', 'next', 'match'])
       agree(
         `${kind} pointers`,
         rowsWith(`tr .pointer-${kind}`),
@@ -128,7 +138,7 @@ it('selects and deselects entries and nodes, and walks the logs with the arrow k
   await showPanel('logs', { ...(await lastOf('raft/figure-8')), onSelect, selection });
   const entry = (at: string): HTMLElement => all(`[data-entry="${at}"]`)[0]!;
   expect(attributes('[aria-pressed=true]', 'data-entry')).toEqual(['S2 1']);
-  await click(entry('S2 1'), entry('S3 1'), all('.kept-name')[0]!);
+  await click(entry('S2 1'), entry('S3 1'), all('.panel-name')[0]!);
   expect(onSelect.mock.calls).toEqual([
     [undefined],
     [{ ...selection, node: 'S3' }],
@@ -175,7 +185,7 @@ it('draws each ballot with its votes and outcome', () =>
     );
     agree(
       'cells',
-      all('.ledger-cell').map((cell) => [cell.classList[1], text('.unseen', cell)]),
+      all('.ledger-cell').map((cell) => [cell.classList[1], text('.visually-hidden', cell)]),
       rows.flatMap(({ cells }) => cells.map(({ state, says }) => [`ledger-${state}`, says])),
     );
   }));
@@ -187,16 +197,22 @@ it('limits the ledger to what the chosen node knows', async () => {
   await fill('as known by', viewer);
   const { rows } = ledgerScene(props.moment, props.before, props.viewModel, viewer)!;
   expect(text('caption')).toContain(`as known by ${viewer}`);
-  expect(texts('.ledger-cell .unseen')).toEqual(rows.flatMap(({ cells }) => cells.map(({ says }) => says)));
+  expect(texts('.ledger-cell .visually-hidden')).toEqual(
+    rows.flatMap(({ cells }) => cells.map(({ says }) => says)),
+  );
 });
 
 it('counts the replies that each node has collected', () =>
   atMomentsOf(['paxos/already-chosen', 'paxos/dies-in-accept'], async (props, agree) => {
-    await showPanel('notebook', props);
+    await showPanel('quorum-progress', props);
     const pages = quorumProgressScene(props.moment.world, props.event?.before, props.viewModel);
     const tallies = pages.flatMap((page) => page.tallies);
-    const answers = tallies.flatMap((tally) => tally.answers);
-    agree('nodes', texts('.page:not(.mute) .kept-name'), nodesOf(pages.filter(({ up }) => up)));
+    const responses = tallies.flatMap((tally) => tally.responses);
+    agree(
+      'nodes',
+      texts('.quorum-progress .progress-card:not(.mute) .panel-name'),
+      nodesOf(pages.filter(({ up }) => up)),
+    );
     agree(
       'counts',
       texts('.tally-count'),
@@ -204,59 +220,63 @@ it('counts the replies that each node has collected', () =>
     );
     agree(
       'pips',
-      all('.tally-pips i').map((pip) => pip.matches('.had')),
+      all('.tally-pips i').map((pip) => pip.matches('.filled')),
       tallies.flatMap(({ pips }) => pips),
     );
     agree(
       'replies',
       texts('.answer b'),
-      answers.map(({ from }) => from),
+      responses.map(({ from }) => from),
     );
     agree(
       'decisive replies',
       texts('.answer-decisive b'),
-      answers.filter((one) => one.decisive).map(({ from }) => from),
+      responses.filter((one) => one.decisive).map(({ from }) => from),
     );
-    agree('verdicts', texts('.page-verdict'), pages.map(({ verdict }) => verdict).filter(Boolean));
+    agree('verdicts', texts('.progress-card-verdict'), pages.map(({ verdict }) => verdict).filter(Boolean));
   }));
 
 it('tells complete certificates from partial ones', () =>
   atMomentsOf(['pbft/three-phases', 'pbft/overlap'], async (props, agree) => {
-    await showPanel('places', props);
-    const place = Number(/\d+/.exec(text('.places-chooser b'))?.[0]);
-    const scene = certificatesScene(props.protocol, props.moment.world, props.before?.world, { place });
+    await showPanel('certificates', props);
+    const sequenceNumber = Number(/\d+/.exec(text('.certificates-chooser b'))?.[0]);
+    const scene = certificatesScene(props.protocol, props.moment.world, props.before?.world, {
+      sequenceNumber,
+    });
     const rows = scene?.rows ?? [];
-    const honest = rows.filter(({ stories }) => !stories);
-    const seals = honest.flatMap(({ cells }) => cells.flatMap((cell) => (cell.isWord ? [] : cell.seals)));
+    const honest = rows.filter(({ sentValues }) => !sentValues);
+    const signatures = honest.flatMap(({ cells }) =>
+      cells.flatMap((cell) => (cell.isProposal ? [] : cell.signatures)),
+    );
     agree(
       'counts',
-      texts('.seals-count'),
-      seals.map(({ isCertificate, by, missing }) =>
+      texts('.signatures-count'),
+      signatures.map(({ isCertificate, by, missing }) =>
         isCertificate ? '✓' : `${by.length}/${by.length + missing}`,
       ),
     );
     agree(
       'certificates',
-      texts('.seals-whole > .unseen'),
-      seals.filter((one) => one.isCertificate).map(({ says }) => `${says}: a certificate`),
+      texts('.signatures-whole > .visually-hidden'),
+      signatures.filter((one) => one.isCertificate).map(({ says }) => `${says}: a certificate`),
     );
     agree(
       'signers',
-      texts('.seal:not(.seal-missing)'),
-      seals.flatMap(({ by }) => by.map(({ id }) => id)),
+      texts('.signature:not(.signature-missing)'),
+      signatures.flatMap(({ by }) => by.map(({ id }) => id)),
     );
     agree(
       'empty places',
-      all('.seals').map((row) => all('.seal-missing', row).length),
-      seals.map((one) => (one.isConflicting ? 0 : one.missing)),
+      all('.signatures').map((row) => all('.signature-missing', row).length),
+      signatures.map((one) => (one.isConflicting ? 0 : one.missing)),
     );
-    agree('liars', rowsWith('.places-stories'), nodesOf(rows.filter(({ stories }) => stories)));
+    agree('liars', rowsWith('.certificates-sent'), nodesOf(rows.filter(({ sentValues }) => sentValues)));
     agree(
       'executed',
       texts('td:last-child > .chip'),
       honest.flatMap(({ executed }) => executed?.text ?? []),
     );
-    expect(rowsWith('.kept-row-down')).toEqual(nodesOf(rows.filter(({ up }) => !up)));
+    expect(rowsWith('.panel-row-down')).toEqual(nodesOf(rows.filter(({ up }) => !up)));
   }));
 
 it('draws each state machine, and says whether they have diverged', () =>
@@ -274,8 +294,8 @@ it('draws each state machine, and says whether they have diverged', () =>
       texts('.machine-text'),
       rows.flatMap((row) => [...row.values, ...row.sessions].map((place) => place.text || '–')),
     );
-    agree('crashes', rowsWith('.kept-row-down .kept-down'), nodesOf(rows.filter(({ up }) => !up)));
-    expect(text('.kept-says').includes('diverged')).toBe(apart.length > 0);
+    agree('crashes', rowsWith('.panel-row-down .panel-down'), nodesOf(rows.filter(({ up }) => !up)));
+    expect(text('.panel-summary').includes('diverged')).toBe(apart.length > 0);
     expect(rowsWith('.machine-differs').length).toBe(text('tbody').split('≠').length - 1);
   }));
 
@@ -295,7 +315,7 @@ it('draws each configuration, and whether it is committed', () =>
     );
     agree('leaders', rowsWith('.members-leads'), nodesOf(rows.filter(({ leads }) => leads)));
     expect(texts('td .bad')).toEqual(rows.map(({ differs }) => differs).filter(Boolean));
-    expect(rowsWith('.kept-row-down')).toEqual(nodesOf(rows.filter(({ up }) => !up)));
+    expect(rowsWith('.panel-row-down')).toEqual(nodesOf(rows.filter(({ up }) => !up)));
   }));
 
 it('shows who could win an election, and why', () =>
@@ -306,13 +326,13 @@ it('shows who could win an election, and why', () =>
     agree('winners', rowsWith('.electable-wins'), nodesOf(rows.filter(({ wins }) => wins)));
     agree(
       'results',
-      texts('.electable-result > .unseen'),
+      texts('.electable-result > .visually-hidden'),
       standing.map(({ wins }) => (wins ? ': could win' : ': could not')),
     );
     agree(
       'counts',
       texts('.electable-brief'),
-      standing.flatMap(({ counts }) => counts.map(({ had, needed }) => `${had}/${needed}`)),
+      standing.flatMap(({ counts }) => counts.map(({ granted, needed }) => `${granted}/${needed}`)),
     );
     agree(
       'votes',
@@ -326,39 +346,39 @@ it('shows who could win an election, and why', () =>
 it('shows what each general received and decided', () =>
   atMomentsOf(['generals/treacherous-commander', 'generals/signed'], async (props, agree) => {
     const { moment, before, viewModel } = props;
-    await showPanel('heard', props);
+    await showPanel('received', props);
     const { rows } = receivedScene(moment.world, before?.world, viewModel, undefined, '', moment.history)!;
     const cells = rows.flatMap((row) => row.cells.flatMap((cell) => cell ?? []));
     agree(
       'values',
-      texts('.heard-said > .unseen'),
+      texts('.received-value > .visually-hidden'),
       cells.map(({ says }) => says),
     );
     agree(
       'orders',
-      texts('.heard-said .chip:not(.heard-discarded)'),
-      cells.flatMap(({ said }) => said?.text ?? []),
+      texts('.received-value .chip:not(.received-discarded)'),
+      cells.flatMap(({ value }) => value?.text ?? []),
     );
     agree(
       'decisions',
-      texts('.heard-result .chip'),
+      texts('.received-result .chip'),
       rows.flatMap(({ result }) => result?.text ?? []),
     );
     agree(
       'traitors',
-      texts('.heard-row-traitor .kept-name'),
+      texts('.received-row-traitor .panel-name'),
       rows.filter((row) => row.traitor).map(({ label }) => label),
     );
     agree(
       'signatures',
-      all('.heard-seal').map((seal) => !seal.matches('.heard-seal-bad')),
+      all('.received-signature').map((seal) => !seal.matches('.received-signature-bad')),
       cells.flatMap((cell) =>
-        [cell, ...cell.discarded].flatMap(({ seals }) => seals.map(({ good }) => good)),
+        [cell, ...cell.discarded].flatMap(({ signatures }) => signatures.map(({ isValid }) => isValid)),
       ),
     );
     agree(
       'majorities',
-      all('.heard-share-won').map((share) => share.children.length),
+      all('.received-share-won').map((share) => share.children.length),
       rows.flatMap(({ votes, result }) =>
         votes.filter((vote) => vote.text === result?.text).map(({ count }) => count),
       ),
@@ -374,11 +394,11 @@ it('marks operations that cannot be linearized, except while a question is open'
     await showPanel('operations', props);
     agree('operations', texts('.operation').sort(), labels(shown));
     agree('unfinished', texts('.operation-open').sort(), labels(shown.filter(({ to }) => to === undefined)));
-    agree('clashes', texts('.operation-clashes').sort(), labels(shown.filter(({ clashes }) => clashes)));
-    expect(text('.kept-says')).toBe(says);
+    agree('clashes', texts('.operation-violates').sort(), labels(shown.filter(({ violates }) => violates)));
+    expect(text('.panel-summary')).toBe(says);
     await showPanel('operations', props, true);
-    expect(all('.operation-clashes, .bad, li > i')).toEqual([]);
-    expect(text('.kept-says')).toBe('Time runs from left to right.');
+    expect(all('.operation-violates, .bad, li > i')).toEqual([]);
+    expect(text('.panel-summary')).toBe('Time runs from left to right.');
   }));
 
 it('lists the senders of the messages in flight', () =>
@@ -396,20 +416,20 @@ it('lists the senders of the messages in flight', () =>
 
 it('draws the samples of the signal, and what each computer read', () =>
   atMomentsOf(['generals/shuttle'], async (props, agree) => {
-    await showPanel('scope', props);
-    const states = texts('td.scope-state .chip');
+    await showPanel('signal', props);
+    const states = texts('td.signal-state .chip');
     agree(
       'computers',
-      texts('tbody .kept-name'),
-      props.viewModel.scope!(props.moment.world)?.states.map(({ node }) => node) ?? [],
+      texts('tbody .panel-name'),
+      props.viewModel.signal!(props.moment.world)?.states.map(({ node }) => node) ?? [],
     );
     agree(
       'levels',
-      texts('.scope-sample text'),
-      texts('thead .unseen').flatMap((label) => /level (.+)/.exec(label)?.[1] ?? []),
+      texts('.signal-sample text'),
+      texts('thead .visually-hidden').flatMap((label) => /level (.+)/.exec(label)?.[1] ?? []),
     );
-    expect(text('.scope-split').endsWith('split')).toBe(text('.scope-split b').includes('-'));
-    expect(text('.scope-split').endsWith('no states yet')).toBe(states.length === 0);
+    expect(text('.signal-split').endsWith('split')).toBe(text('.signal-split b').includes('-'));
+    expect(text('.signal-split').endsWith('no states yet')).toBe(states.length === 0);
   }));
 
 it('names the violated properties in the panel, the badges and their list', () =>
@@ -474,7 +494,7 @@ it('lists the rules that fired and those that are switched off, each once', () =
     await show(<RulesView {...{ protocol, event, off }} mode="fired" />);
     agree('fired', attributes('.rule', 'data-rule').sort(), fired);
     await show(<RulesView {...{ protocol, event, off }} mode="card" onSwitch={() => undefined} />);
-    agree('highlighted', attributes('.rule-lit', 'data-rule').sort(), fired);
+    agree('highlighted', attributes('.rule-highlighted', 'data-rule').sort(), fired);
     agree(
       'weakened',
       attributes('.rule-weak', 'data-rule').sort(),

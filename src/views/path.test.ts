@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { asideOf, fractionUntil, lengthOf, poseAt, stretchOf } from './path.ts';
+import { offsetPath, fractionUntil, lengthOf, poseAt, subpath } from './path.ts';
 
 const xy = (x: number, y: number) => ({ x, y });
 const corner = [xy(0, 0), xy(10, 0), xy(10, 30)];
@@ -16,13 +16,13 @@ it('measures along a path, and extends it at both ends', () => {
 });
 
 it('keeps a corner only in a stretch that goes round it', () => {
-  expect(stretchOf(corner, 5, 25)).toEqual([xy(5, 0), xy(10, 0), xy(10, 15)]);
-  expect(stretchOf(corner, 10, 25)).toEqual([xy(10, 0), xy(10, 15)]);
-  expect(stretchOf(corner, 0, 10)).toEqual([xy(0, 0), xy(10, 0)]);
+  expect(subpath(corner, 5, 25)).toEqual([xy(5, 0), xy(10, 0), xy(10, 15)]);
+  expect(subpath(corner, 10, 25)).toEqual([xy(10, 0), xy(10, 15)]);
+  expect(subpath(corner, 0, 10)).toEqual([xy(0, 0), xy(10, 0)]);
 });
 
 it('offsets to the right of the direction of travel', () => {
-  expect(asideOf(corner, 2)).toMatchObject([xy(0, 2), {}, xy(8, 30)]);
+  expect(offsetPath(corner, 2)).toMatchObject([xy(0, 2), {}, xy(8, 30)]);
 });
 
 it('finds the earliest crossing', () => {

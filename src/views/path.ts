@@ -20,7 +20,7 @@ export function poseAt(path: readonly Point[], gone: number): Pose {
 }
 
 /** The part of a path between two distances from its start. */
-export function stretchOf(path: readonly Point[], from: number, to: number): readonly Point[] {
+export function subpath(path: readonly Point[], from: number, to: number): readonly Point[] {
   let gone = 0;
   const corners = path.filter((p, i) => {
     gone += distance(p, path[i - 1] ?? p);
@@ -30,7 +30,7 @@ export function stretchOf(path: readonly Point[], from: number, to: number): rea
 }
 
 /** Offsets a path to the right of its direction. */
-export function asideOf(path: readonly Point[], lane: number): readonly Point[] {
+export function offsetPath(path: readonly Point[], lane: number): readonly Point[] {
   return path.map((p, i) => {
     const way = direction(path[i - 1] ?? p, path[i + 1] ?? p);
     return { x: p.x - way.y * lane, y: p.y + way.x * lane };

@@ -11,10 +11,10 @@ export function quorumsAt(viewModel: ViewModel, branch: Branch, index: number): 
   return at(index).map((quorum) => {
     const violations = (i: number): number =>
       branch.moments[i]!.broken.filter(({ property }) => quorum.subjectTo?.includes(property) ?? true).length;
-    const isThere = (i: number): boolean => at(i).some(({ says }) => says === quorum.says);
+    const isAvailable = (i: number): boolean => at(i).some(({ says }) => says === quorum.says);
     // Some outlines stay, so look for a violation with which this one appeared.
     for (let i = index; quorum.decides && i > 0 && violations(i) > 0; i--)
-      if (violations(i) > violations(i - 1) && isThere(i) && !isThere(i - 1))
+      if (violations(i) > violations(i - 1) && isAvailable(i) && !isAvailable(i - 1))
         return { tone: 'bad', ...quorum };
     return quorum;
   });

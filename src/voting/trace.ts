@@ -2,8 +2,8 @@
  * A run up to one moment, as compressed text. Phones replay it instead of loading the lesson, which holds the
  * answers, the notes and the rest of the run.
  */
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { act, type Run, startRun } from '../drivers/run.ts';
+import { compressJson, decompressJson, type Format } from '../encoding/deflate.ts';
 import type { Action } from '../engine/action.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import type { NetworkSettings } from '../engine/world.ts';
@@ -13,7 +13,7 @@ import type { Moment } from '../timeline/timeline.ts';
 import { MAX_TRACE_LENGTH } from './messages.ts';
 
 const MAX_EVENTS = 3000;
-const MAX_JSON_BYTES = 1_000_000;
+const FORMAT: Format = { alphabet: 'standard', maxBytes: 1_000_000 };
 
 interface Trace {
   readonly protocol: string;
@@ -32,7 +32,7 @@ export function writeTrace({ protocol, branch: { moments } }: Run, index: number
     network,
     events: moments.slice(1, index + 1).map(({ action, by, world }) => [action!, by, world.now]),
   };
-  const text = btoa(strFromU8(deflateSync(strToU8(JSON.stringify(trace))), true));
+  const text = compressJson(trace, FORMAT);
   return text.length > MAX_TRACE_LENGTH ? '' : text;
 }
 
@@ -41,8 +41,7 @@ export async function readTrace(
   text: string,
   load: (id: string) => Promise<Protocol | undefined>,
 ): Promise<Run> {
-  const json = inflateSync(strToU8(atob(text), true), { out: new Uint8Array(MAX_JSON_BYTES) });
-  const { protocol: id, cluster, network, events } = JSON.parse(strFromU8(json)) as Trace;
+  const { protocol: id, cluster, network, events } = decompressJson(text, FORMAT) as Trace;
   const protocol = await load(id);
   if (!protocol || events.length > MAX_EVENTS) throw new Error('the trace cannot be played');
   const setup = setupOfLesson({ id, cluster }, protocol, (_line, _column, message) => {

@@ -52,7 +52,7 @@ export const escapingCode = (address) =>
   throw new Error(reached + ' of ' + 2 * attempts.length + ' attempts got through.');`);
 
 /** Statements that never end by themselves, and what the page says about each. */
-export const RUNAWAYS = [
+export const ENDLESS_STATEMENTS = [
   ['for (;;) try { while (true); } catch {}', 'did not finish'],
   ['const all = []; for (;;) all.push(new Uint8Array(1e6));', 'out of memory'],
   ['onElectionTimeout(node);', 'too many calls'],

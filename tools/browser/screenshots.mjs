@@ -161,7 +161,7 @@ const settle = (page) =>
       for (const motion of document.getAnimations())
         if (motion.playState === 'running' && Number.isFinite(motion.effect?.getComputedTiming().endTime))
           motion.finish();
-      const isWhole = !document.querySelector('.figure-logs:empty, .panels-waiting');
+      const isWhole = !document.querySelector('.figure-panels:empty, .panels-waiting');
       const now = document.body.innerHTML;
       calm = isWhole && now === last ? calm + 1 : 0;
       last = now;
@@ -187,7 +187,7 @@ async function take(dist, folder, wanted) {
       try {
         await page.goto(`${address}${at}`);
         await page
-          .locator(at.includes('handout') ? 'article.sheet .paper-picture svg' : '#main, .embed, .speaker')
+          .locator(at.includes('handout') ? 'article.sheet .paper-picture svg' : '#main, .embed, .presenter')
           .first()
           .waitFor();
         await settle(page);

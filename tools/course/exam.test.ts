@@ -6,9 +6,9 @@ import { readExam, readExams } from './exam-files.ts';
 
 const lessons = [...course.values()];
 const exams = readExams('lessons', lessons);
-const core = lessonsOnPath(plan.ways[0]!);
+const core = lessonsOnPath(plan.learningPaths[0]!);
 
-it.each(plan.shelves)(
+it.each(plan.topics)(
   '$id ends with exam questions, which its core lessons answer if it has any',
   ({ id, lessons }) => {
     expect(exams[id]?.length).toBeGreaterThanOrEqual(3);

@@ -33,18 +33,18 @@ function figures(path: string, side: 'player' | 'beside' = 'player') {
       moment,
       world,
       quorums,
-      logs: logsScene(moment, undefined, viewModel, 1, 8),
-      plate: (node: string) => network.plates.find((plate) => plate.id === node)!,
+      logs: logsScene(moment, undefined, protocol, 1, 8),
+      nodeShape: (node: string) => network.nodeShapes.find((nodeShape) => nodeShape.id === node)!,
     };
   });
 }
 const last = (...where: Parameters<typeof figures>) => figures(...where).at(-1)!;
 
 it.each(['five-servers', 'tangaroa-crash-faults'])('%s counts votes out of all servers', (lesson) => {
-  const candidates = figures(lesson).flatMap(({ plates, world }) =>
-    plates
+  const candidates = figures(lesson).flatMap(({ nodeShapes, world }) =>
+    nodeShapes
       .filter(({ role }) => role === 'candidate')
-      .map((plate) => ({ ...plate, size: world.setup.cluster.byKind.get('server')!.length })),
+      .map((nodeShape) => ({ ...nodeShape, size: world.setup.cluster.byKind.get('server')!.length })),
   );
   expect(candidates.length).toBeGreaterThan(0);
   for (const { badge, tally, size } of candidates) {
@@ -67,15 +67,15 @@ describe('Raft', () => {
   });
 
   it('does not show a full tally for a candidate that has only one of two majorities', () => {
-    const candidates = figures('raft-membership/go-on').flatMap(({ plates }) =>
-      plates.filter(({ up, role }) => up && role === 'candidate'),
+    const candidates = figures('raft-membership/go-on').flatMap(({ nodeShapes }) =>
+      nodeShapes.filter(({ up, role }) => up && role === 'candidate'),
     );
     expect(candidates.length).toBeGreaterThan(0);
     for (const { tally } of candidates) expect(tally!.had).toBeLessThan(tally!.needed);
   });
 
   it('does not call a server that the leader has just added a non-member', () => {
-    expect(figures('raft-one-at-a-time/chair')[0]!.plate('S4').badge).toBe('not yet informed');
+    expect(figures('raft-one-at-a-time/chair')[0]!.nodeShape('S4').badge).toBe('not yet informed');
   });
 
   it('shows the term that deposes a stale leader', () => {
@@ -132,14 +132,13 @@ describe('Paxos', () => {
 
 describe('PBFT and VR', () => {
   it('draws the view-change timer once it starts', () => {
-    expect(figures('pbft-silent/waiting').map(({ plate }) => plate('S2').timer !== undefined)).toEqual([
-      false,
-      true,
-    ]);
+    expect(
+      figures('pbft-silent/waiting').map(({ nodeShape }) => nodeShape('S2').timer !== undefined),
+    ).toEqual([false, true]);
   });
 
   it('shows the reply that a client received', () => {
-    expect(last('vr-primary/client-table').plate('C1').badge).toBe('got A=1');
+    expect(last('vr-primary/client-table').nodeShape('C1').badge).toBe('got A=1');
   });
 
   it('describes two accomplices in one sentence', () => {
@@ -157,15 +156,15 @@ describe('PBFT and VR', () => {
 
   it('shows signers even if one PREPARE is enough', () => {
     const { protocol, world } = last('pbft-overlap/behind', 'beside');
-    expect(certificatesScene(protocol, world, undefined)!.rows[1]!.cells.map(({ isWord }) => isWord)).toEqual(
-      [true, false, false],
-    );
+    expect(
+      certificatesScene(protocol, world, undefined)!.rows[1]!.cells.map(({ isProposal }) => isProposal),
+    ).toEqual([true, false, false]);
   });
 
   it('draws leases, and no partition line between clients and a primary that they reach', () => {
-    const { plate, tears, links } = figures('vr-faster/clock')[0]!;
-    expect(['S1', 'S2', 'S3'].map((id) => plate(id).tag)).toEqual(['lease', 'granted', undefined]);
-    expect(tears).toEqual([]);
+    const { nodeShape, partitionLines, links } = figures('vr-faster/clock')[0]!;
+    expect(['S1', 'S2', 'S3'].map((id) => nodeShape(id).tag)).toEqual(['lease', 'granted', undefined]);
+    expect(partitionLines).toEqual([]);
     expect(links.filter(({ state }) => state === 'cut').map(({ key }) => key)).toEqual(['S1 S2', 'S1 S3']);
   });
 
@@ -178,7 +177,7 @@ describe('PBFT and VR', () => {
 describe('the generals', () => {
   it('count a lost message as a fault', () => {
     const { viewModel, world, moment } = last('generals-om-zero/fault');
-    expect(viewModel.bound!(world, moment.history)).toEqual({
+    expect(viewModel.faultBound!(world, moment.history)).toEqual({
       holds: false,
       says: 'OM(0) tolerates no traitor; there is 1 link fault.',
     });
@@ -186,15 +185,18 @@ describe('the generals', () => {
 
   it('show a second signed order in a collapsed cell', () => {
     const { viewModel, world } = last('generals-signed/round', 'beside');
-    expect(receivedScene(world, undefined, viewModel, 'L3', '')!.rows[0]!.cells[2]!.also).toMatchObject([
-      { text: 'RETREAT' },
-    ]);
+    expect(receivedScene(world, undefined, viewModel, 'L3', '')!.rows[0]!.cells[2]!.moreValues).toMatchObject(
+      [{ text: 'RETREAT' }],
+    );
   });
 });
 
 it('marks a ticket machine as the leader only while it orders the commands', () => {
-  expect(figures('same-order')[0]!.plate('M1').role).toBe('machine');
-  expect(['M1', 'M2'].map((id) => last('same-order/order').plate(id).role)).toEqual(['leader', 'machine']);
+  expect(figures('same-order')[0]!.nodeShape('M1').role).toBe('machine');
+  expect(['M1', 'M2'].map((id) => last('same-order/order').nodeShape(id).role)).toEqual([
+    'leader',
+    'machine',
+  ]);
 });
 
 it('tells Ben-Or’s reports from proposals', () => {
@@ -220,11 +222,11 @@ it('keeps the color of a value when a process loses its input', () => {
 });
 
 it('shows that a process is excluded, and the view in which one crashed', () => {
-  expect(last('process-groups/slow').plate('P4').role).toBe('excluded');
-  expect(last('process-groups/shrink').plate('P2')).toMatchObject({ up: false, clock: 'view 4' });
+  expect(last('process-groups/slow').nodeShape('P4').role).toBe('excluded');
+  expect(last('process-groups/shrink').nodeShape('P2')).toMatchObject({ up: false, clock: 'view 4' });
   expect(last('process-groups/shrink').logs.rows[1]!.cells[0]).toMatchObject({ text: 'lost' });
 });
 
 it('keeps the shape of a crashed client', () => {
-  expect(last('quorums-two-phases/worst').plate('C1')).toMatchObject({ up: false, mark: 'client' });
+  expect(last('quorums-two-phases/worst').nodeShape('C1')).toMatchObject({ up: false, mark: 'client' });
 });

@@ -46,7 +46,7 @@ describe.each(lessons)('%s', (lesson) => {
     let read = '';
     for (const { step, text } of stops(lesson)) {
       read += text;
-      if (step.show.find((panel) => panel !== 'stage') === 'logs' && text.includes(variable))
+      if (step.show.find((panel) => panel !== 'network') === 'logs' && text.includes(variable))
         expect(read.includes(mark), step.id).toBe(true);
     }
   });

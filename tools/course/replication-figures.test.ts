@@ -40,7 +40,7 @@ function diagramOf({ player }: LessonPlayer): SpaceTimeScene {
   const { now, setup } = player.moment().world;
   return spaceTimeScene({
     branch: player.run().branch,
-    viewModel: player.protocol.viewModel,
+    protocol: player.protocol,
     stretch: { from: now - 50, to: now },
     span: 50,
     scale: 5,

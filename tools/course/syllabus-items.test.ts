@@ -30,8 +30,8 @@ describe('the topics', () => {
     );
     expect(found).toEqual([
       '2:3 unknown key "titel"',
-      '1:3 this topic has no motto',
-      '1:3 this topic has no lets',
+      '1:3 this topic has no description',
+      '1:3 this topic has no objective',
     ]);
   });
 

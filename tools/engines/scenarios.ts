@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { makePdf } from '../../e2e/decks/make-pdf.ts';
 import { raft } from '../../src/exercise/raft/raft.ts';
-import { escapingCode, mockServer, raftThatRuns, RUNAWAYS } from '../browser/escaping-code.mjs';
+import { escapingCode, mockServer, raftThatRuns, ENDLESS_STATEMENTS } from '../browser/escaping-code.mjs';
 import { startClass, unusedPort } from '../testing/processes.ts';
 import type { Defer, Size } from './driver.ts';
 import { type Box, KEYS, middleOf, type Page } from './page.ts';
@@ -17,7 +17,7 @@ export type Scenario = (tools: {
   readonly defer: Defer;
 }) => Promise<void>;
 
-const node = (id: string): string => `.figure-stage [data-node="${id}"]`;
+const node = (id: string): string => `.figure-main [data-node="${id}"]`;
 
 const gapBetween = (a: Box, b: Box): number =>
   Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
@@ -37,7 +37,7 @@ const SLACK = 4;
 async function crash(page: Page, id: string): Promise<void> {
   await page.see(node(id));
   // The nodes move once more when the panels have loaded.
-  await page.seeNo('.figure-logs:empty');
+  await page.seeNo('.figure-panels:empty');
   await page.click(node(id));
   await page.see('.popover button', `Crash ${id}`);
   const menu = await page.see('.popover');
@@ -158,7 +158,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     // Firefox includes the stroke's width in the box.
     assert.ok(overhang(line, drawn) < 30, 'the line is not at the pointer');
     await page.mouse('up');
-    await page.see('.figure-stage .tear');
+    await page.see('.figure-main .partition-line');
     await crash(page, 'S2');
   },
 
@@ -244,6 +244,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
 
   'runaway code ends with a message': async ({ open }) => {
     const page = await open();
-    for (const [statement = '', says = ''] of RUNAWAYS) await seeFailure(page, raftThatRuns(statement), says);
+    for (const [statement = '', says = ''] of ENDLESS_STATEMENTS)
+      await seeFailure(page, raftThatRuns(statement), says);
   },
 };

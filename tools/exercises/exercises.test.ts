@@ -15,7 +15,7 @@ import {
   type TestOptions,
   testStage,
 } from '../../src/exercise/testing/run-tests.ts';
-import { nativeProgram, wrongPrograms } from './subjects.ts';
+import { nativeProgram, wrongPrograms } from './sample-programs.ts';
 import { withOwnLengths, withPassiveServer, withTicks } from './variations.ts';
 
 const test = (exercise: BuildExercise, source: string, stage: number, options?: TestOptions): TestReport =>
@@ -93,6 +93,10 @@ describe('a failure', () => {
     expect([failure.says, failure.steps.length]).toEqual([says, steps]);
     const { broken } = latest(runOf(exercise.protocol(nativeProgram(source), stage), failure));
     expect(broken.map((one) => one.says)).toContain(says);
+    // The page links to the key events of the subjects.
+    expect(new Set(broken.find((one) => one.says === says)!.subjects)).toEqual(
+      new Set(says.match(/\b([AS]\d|cat|dog)\b/g)),
+    );
   });
 
   it('of a wait leaves out the heartbeats that changed nothing', () => {

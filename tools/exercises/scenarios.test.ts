@@ -1,7 +1,7 @@
 /** A sample of verdicts.test.ts: the scripted tests alone, without the model checker and the sandbox. */
 import { expect, it } from 'vitest';
 import { type TestReport, testStage } from '../../src/exercise/testing/run-tests.ts';
-import { nativeProgram, references, wrongPrograms } from './subjects.ts';
+import { nativeProgram, references, wrongPrograms } from './sample-programs.ts';
 
 function scriptedVerdict({ exercise, source, stage }: (typeof references)[number]): TestReport {
   const stages = exercise.stages.map((one) => ({

@@ -5,7 +5,7 @@ import { containedProgram } from '../../src/exercise/sandbox/contained-program.t
 import { wasmEngine } from '../../src/exercise/sandbox/wasm-engine.ts';
 import { runOf } from '../../src/exercise/testing/failure.ts';
 import { type TestReport, testStage } from '../../src/exercise/testing/run-tests.ts';
-import { designs, nativeProgram, references, wrongPrograms } from './subjects.ts';
+import { designs, nativeProgram, references, wrongPrograms } from './sample-programs.ts';
 
 const stages = designs.flatMap((design) =>
   design.exercise.stages.map((_, i) => ({ ...design, stage: i + 1 })),

@@ -3,15 +3,15 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { findChromium } from '../browser/chromium.mjs';
 import { serve } from '../browser/serve.mjs';
-import { subjects } from './subjects.ts';
+import { screenshots } from './screenshots.ts';
 
 const names = process.argv.slice(2);
-const unknown = names.find((name) => !subjects.some(({ file }) => file === name));
+const unknown = names.find((name) => !screenshots.some(({ file }) => file === name));
 if (unknown !== undefined || !existsSync('dist/index.html')) {
   console.error(
     unknown === undefined
       ? 'There is no site in dist. Run npm run build first.'
-      : `There is no picture ${unknown}. Choose from: ${subjects.map(({ file }) => file).join(' ')}`,
+      : `There is no picture ${unknown}. Choose from: ${screenshots.map(({ file }) => file).join(' ')}`,
   );
   process.exit(2);
 }
@@ -22,7 +22,7 @@ const browser = await chromium.launch({
   args: ['--disable-gpu', '--disable-lcd-text'],
 });
 try {
-  for (const { file, viewport = { width: 1280, height: 720 }, take } of subjects) {
+  for (const { file, viewport = { width: 1280, height: 720 }, take } of screenshots) {
     if (names.length > 0 && !names.includes(file)) continue;
     const page = await browser.newPage({
       baseURL: address,

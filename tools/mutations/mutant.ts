@@ -11,12 +11,16 @@ type Edit = Pick<Mutation, 'id' | 'protocol' | 'replacements'>;
 
 const PROTOCOLS = fileURLToPath(new URL('../../src/protocols', import.meta.url));
 
+/** Any white space matches any other, so that a mutation survives when a line is wrapped. */
+const patternOf = (text: string): RegExp =>
+  new RegExp(text.replace(/[^\w\s]/g, '\\$&').replace(/(?<=\S)\s+(?=\S)/g, '\\s+'));
+
 /** The text of each changed file, by path. */
 function mutatedSources({ id, protocol, replacements }: Edit): ReadonlyMap<string, string> {
   const sources = new Map<string, string>();
   for (const { file, from, to } of replacements) {
     const path = join(PROTOCOLS, protocol, file);
-    const parts = (sources.get(path) ?? readFileSync(path, 'utf8')).split(from);
+    const parts = (sources.get(path) ?? readFileSync(path, 'utf8')).split(patternOf(from));
     if (parts.length !== 2)
       throw new Error(
         `The mutation ${id} expects this text once in src/protocols/${protocol}/${file}, but it occurs ${parts.length - 1} times. ` +

@@ -25,7 +25,7 @@ export interface Mutation {
 export interface Replacement {
   /** A file in the protocol's folder. */
   readonly file: string;
-  /** It must occur exactly once. */
+  /** It must occur exactly once, however its lines are wrapped. */
   readonly from: string;
   readonly to: string;
 }

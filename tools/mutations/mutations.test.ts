@@ -1,6 +1,6 @@
 // @slow
 import { describe, expect, test } from 'vitest';
-import { mixedOptions, searchClustersOf } from '../../src/drivers/checker/models.ts';
+import { mixedOptions, searchClustersOf } from '../../src/checker/models.ts';
 import { latest, type Run } from '../../src/drivers/run.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { protocolCalled } from '../../src/protocols/index.ts';

@@ -1,7 +1,7 @@
 // @slow
 import { expect, it } from 'vitest';
-import { writeModel } from '../../src/drivers/checker/models.ts';
-import { RandomSearch } from '../../src/drivers/checker/random-search.ts';
+import { writeModel } from '../../src/checker/models.ts';
+import { RandomSearch } from '../../src/checker/random/random-search.ts';
 import { latest } from '../../src/drivers/run.ts';
 import { shrink } from '../../src/drivers/shrink.ts';
 import { openRun } from '../../src/lab/open-run.ts';

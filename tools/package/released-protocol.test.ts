@@ -18,7 +18,7 @@ const root = mkdtempSync(join(tmpdir(), 'parley-'));
 const broadcastIn = (folder: string) => join(root, folder, 'protocols/broadcast/broadcast.ts');
 const undeclared = (...keys: readonly string[]): readonly unknown[] =>
   keys.map((key): unknown => expect.stringContaining(`no ${key} is declared`));
-const users = ['tendermint.ts', 'old-names.ts'];
+const users = ['tendermint.ts', 'old-names.ts', 'old-view-model.ts'];
 
 beforeAll(() => {
   // The template imports the engine by relative paths: it runs beside the sources, and is checked beside their declarations.

@@ -9,6 +9,7 @@ import { hueOfTone } from '../../src/views/epoch.ts';
 import { printedStep } from '../../src/views/narration/printed-step.ts';
 import { declaredTendermint, protocolIn } from './tendermint.ts';
 import { tutorial } from './tutorial.ts';
+import { keyEventTitle } from '../../src/views/narration/key-event-text.ts';
 
 const tendermint = await protocolIn(declaredTendermint);
 const INPUTS = ['submit a to V1', 'submit b to V2', 'submit a to V3', 'submit b to V4'];
@@ -75,21 +76,24 @@ describe('the default drawing', () => {
   });
 
   it('reports decisions, appends and commits as key events', async () => {
-    const headlinesOf = (protocol: Protocol, script: readonly string[]) => {
+    const titlesOf = (protocol: Protocol, script: readonly string[]) => {
       const { branch } = play(protocol, script);
-      return branch.moments
-        .slice(1)
-        .flatMap((_, i) => protocol.viewModel.headline!(eventAt(branch, i + 1)!, null, null)?.says ?? []);
+      return branch.moments.slice(1).flatMap(({ index }) => {
+        const event = protocol.facts.keyEvent(eventAt(branch, index)!, null, null);
+        return event ? [keyEventTitle(protocol, branch, index, event)] : [];
+      });
     };
-    expect(headlinesOf(tendermint, [...INPUTS, 'settle']).toSorted()).toEqual(
+    expect(titlesOf(tendermint, [...INPUTS, 'settle']).toSorted()).toEqual(
       ['V1', 'V2', 'V3', 'V4'].map((id) => `${id} decides a`),
     );
     const chain = await protocolIn(
       tutorial.fixed.replace('epoch: null', 'committed: (state) => state.acked'),
     );
-    expect(headlinesOf(chain, ['submit a to S1', 'deliver Update S1 -> S2', 'deliver Ack S2 -> S1'])).toEqual(
-      ['S1 appends a', 'S2 appends a', 'S1 commits a'],
-    );
+    expect(titlesOf(chain, ['submit a to S1', 'deliver Update S1 -> S2', 'deliver Ack S2 -> S1'])).toEqual([
+      'S1 appends a',
+      'S2 appends a',
+      'S1 commits a',
+    ]);
   });
 
   it('gives each message type its own glyph and color', () => {

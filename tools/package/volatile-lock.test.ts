@@ -1,9 +1,9 @@
 /** Random search finds a deep bug in a user's protocol that has declarations and no view model. */
 // @slow It runs whole searches.
 import { expect, it } from 'vitest';
-import { outcomeOf } from '../../src/drivers/checker/test-models/harness.ts';
+import { outcomeOf } from '../testing/models/harness.ts';
 import { latest } from '../../src/drivers/run.ts';
-import type { Start } from '../../src/drivers/checker/search.ts';
+import type { Start } from '../../src/checker/search.ts';
 import { openRun } from '../../src/lab/open-run.ts';
 import { declaredTendermint, protocolIn } from './tendermint.ts';
 
@@ -13,7 +13,7 @@ it.each([1, 2, 3])(
     const protocol = await protocolIn(declaredTendermint.replace("'locked', 'lockedRound', ", ''));
     const open = (start: Start) => openRun(protocol, { protocol: protocol.id, ...start }).run;
     // The harness's clock allows at most 100 runs a second.
-    const { found } = outcomeOf(protocol, open, { search: 'dice', seed, seconds: 100 });
+    const { found } = outcomeOf(protocol, open, { search: 'random', seed, seconds: 100 });
     expect(found?.property).toBe('AGREE');
     const run = open(found!.start);
     expect(latest(run).broken).toHaveLength(1);

@@ -43,7 +43,7 @@ export async function browserStorage(page: Page, site: string, markdown: string)
   const exportedElement = /<script type="application\/json" id="lesson">.*?<\/script>/.exec(html)![0];
 
   await page.goto(`${site}#/`);
-  await page.locator('.front-footer').waitFor();
+  await page.locator('.home-footer').waitFor();
   const exportButton = page.getByRole('button', { name: /Take it along|Export progress/ });
   const progressFile =
     (await exportButton.count()) > 0 ? String(await download(page, exportButton)) : undefined;

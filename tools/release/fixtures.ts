@@ -152,7 +152,7 @@ export function lmsRecords({ play, embeddedLesson }: Checkout, lesson: Lesson): 
     return {
       lesson: lesson.id,
       ...(part && { part }),
-      step: view.standing().step!,
+      step: view.progress().step!,
       score: view.score() ?? 0,
       state: view.state(),
     };

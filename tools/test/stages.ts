@@ -35,7 +35,7 @@ function unitTests(
     name: 'unit tests',
     // The list is too long for the command line on Windows, so vite.config.ts reads it from the environment.
     command: program('vitest', 'run', ...reporters, ...args),
-    env: { ...env, PARLEY_UNIT_FILES: files.join(',') },
+    env: { ...env, PARLEY_TIER: '1', PARLEY_UNIT_FILES: files.join(',') },
     after: ['redis'],
     report: () => vitestReport(report),
   };

@@ -3,7 +3,7 @@
  * hashing, interning or caching.
  */
 import { after } from '../../src/drivers/run.ts';
-import type { Bounds } from '../../src/drivers/checker/choices.ts';
+import type { Bounds } from '../../src/checker/exhaustive/bounds.ts';
 import type { Action } from '../../src/engine/action.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import type { World } from '../../src/engine/world.ts';
@@ -56,8 +56,8 @@ function wordsOf({ moment, crashes, duplicates, requests }: State, names: Names)
   return [crashes, duplicates, requests, nodes.sort(), flights.sort(), written(history, names)].join('|');
 }
 
-function epochOf({ viewModel }: Protocol, world: World): number {
-  return Math.max(...world.nodes.map((node) => viewModel.nodeDisplay(node, world).epoch?.number ?? 0));
+function epochOf({ facts }: Protocol, world: World): number {
+  return Math.max(...world.nodes.map((node) => facts.node(node, world).epoch ?? 0));
 }
 
 /** The enabled actions, each with its updated budget counters. */

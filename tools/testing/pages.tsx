@@ -18,7 +18,7 @@ export async function openPage(hash: string): Promise<void> {
 
 /** The main button below a lesson's text. */
 export const nextButton = (): HTMLElement =>
-  all('nav[aria-label=Steps] .button-primary, .speaker-tools .button-primary')[0]!;
+  all('nav[aria-label=Steps] .button-primary, .presenter-tools .button-primary')[0]!;
 
 /** Goes forward by some stops, skipping their animations. */
 export async function next(stops = 1): Promise<void> {

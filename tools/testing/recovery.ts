@@ -1,5 +1,5 @@
 /** Random runs whose faults have ended, for the liveness tests. */
-import { mixedOptions } from '../../src/drivers/checker/models.ts';
+import { mixedOptions } from '../../src/checker/models.ts';
 import { randomWalk } from '../../src/drivers/random-walk.ts';
 import { act, latest, type Run } from '../../src/drivers/run.ts';
 import { setupOf } from '../../src/drivers/setup.ts';

@@ -1,5 +1,5 @@
 /** Random runs in which every timer fires exactly when it is due, for protocols that rely on clocks. */
-import { Rng } from '../../src/drivers/checker/rng.ts';
+import { Rng } from '../../src/checker/rng.ts';
 import { act, latest, type Run, startRun, tick } from '../../src/drivers/run.ts';
 import { type Action, linksBetween } from '../../src/engine/action.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
@@ -20,9 +20,8 @@ type Disturbance = (world: World, protocol: Protocol, rng: Rng) => readonly Acti
 const serversIn = ({ setup }: World): readonly NodeId[] => setup.cluster.byKind.get('server')!;
 
 /** A server that believes that it leads, or else any server. */
-const someLeader = (world: World, { viewModel }: Protocol, rng: Rng): NodeId =>
-  rng.pick(world.nodes.filter((node) => viewModel.nodeDisplay(node, world).mark === 'crown'))?.id ??
-  rng.pick(serversIn(world))!;
+const someLeader = (world: World, { facts }: Protocol, rng: Rng): NodeId =>
+  rng.pick(world.nodes.filter((node) => facts.node(node, world).leads))?.id ?? rng.pick(serversIn(world))!;
 
 const request =
   (commandAt: (now: number) => string): Disturbance =>
@@ -99,8 +98,7 @@ export function timedRun(protocol: Protocol, setup: Setup, duration: number, off
 
   /** When a node enters a new term or view, old messages reach it, and the leader may be kept from finding out. */
   function surprise(before: World, node: NodeId): void {
-    const epochIn = (one: World): number | undefined =>
-      protocol.viewModel.nodeDisplay(nodeOf(one, node), one).epoch?.number;
+    const epochIn = (one: World): number | undefined => protocol.facts.node(nodeOf(one, node), one).epoch;
     if (epochIn(before) === epochIn(world())) return;
     const leader = someLeader(world(), protocol, rng);
     if (leader !== node && rng.chance(secrecy))

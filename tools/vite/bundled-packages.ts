@@ -8,7 +8,7 @@ interface LockedPackage {
 }
 
 /** Tests and their models are not shipped. */
-const isShipped = (file: string): boolean => /\.(tsx?|css)$/.test(file) && !/\.test\.|test-models/.test(file);
+const isShipped = (file: string): boolean => /\.(tsx?|css)$/.test(file) && !file.includes('.test.');
 
 /** The folders, such as `node_modules/react`, of the development dependencies that `src` imports and of all that they need. */
 export function bundledPackages(root: string): readonly string[] {

@@ -11,7 +11,7 @@ const WORKBENCH = new RegExp(
     '/src/drivers/(run|replay|setup|script)\\.ts',
     '/src/player/(player|clock|cursor|transport|navigation|branching)\\.ts',
     // Small helpers that nearly all protocols use.
-    '/src/protocols/kit/(protocol|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options)\\.ts',
+    '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options)\\.ts',
     // Helpers that only panels use are left to load with the panels.
     '/src/views/Dagger\\.tsx',
     '/src/views/((?!membership|abbreviate|placement|complete-view-model|panels)[a-z-]+\\.ts|narration/(?!key-events|title))',

@@ -89,18 +89,18 @@ export function lessonModule(file: string): Generated {
 }
 
 /** Generates an index. Claims are checked later, when each lesson is loaded. */
-export function catalogue(root: string, list: List): Generated {
+export function catalog(root: string, list: List): Generated {
   const problems: Problem[] = [];
   const report: Report = (line, column, message, hint) =>
     problems.push(problemAt(line, column, message, hint));
-  const [topicsFile, pathsFile] = [join(root, 'topics.yaml'), join(root, 'ways.yaml')];
+  const [topicsFile, pathsFile] = [join(root, 'topics.yaml'), join(root, 'learning-paths.yaml')];
   const topics = readTopics(readFileSync(topicsFile, 'utf8'), report);
   const files = lessonFiles(root);
   const stray = files.find((file) => !topics.some(({ id }) => id === topicOf(file)));
   if (stray !== undefined)
     problems.push(problemAt(1, 1, `no topic has the folder of ${relative(root, stray)}`));
   if (problems.length > 0) return { file: topicsFile, problems };
-  const ways = readPaths(readFileSync(pathsFile, 'utf8'), report);
+  const learningPaths = readPaths(readFileSync(pathsFile, 'utf8'), report);
   if (problems.length > 0) return { file: pathsFile, problems };
   const duplicate = repeatedId(files);
   if (duplicate)
@@ -110,13 +110,13 @@ export function catalogue(root: string, list: List): Generated {
     };
   if (list === 'virtual:lessons') return { code: `export const lessons = {\n${entries(files)}\n};\n` };
   const course = {
-    shelves: topics.map((topic) =>
+    topics: topics.map((topic) =>
       courseTopicOf(
         topic,
         files.filter((file) => topicOf(file) === topic.id),
       ),
     ),
-    ways,
+    learningPaths,
   };
   // Prerequisites can be checked only if every lesson's id is known.
   const [orderProblem] = files.every((file) => idIn(file) !== undefined) ? orderProblemsOf(course) : [];
@@ -177,14 +177,21 @@ function courseTopicOf({ lessons, ...topic }: Topic, files: readonly string[]): 
     const previous = before === undefined ? [] : [before];
     // A broken lesson is reported where it is loaded.
     if (!parsed.ok) {
-      const unread = { id: name, title: name, level: 'beginner', minutes: 1, lets: '', steps: 0 } as const;
+      const unread = {
+        id: name,
+        title: name,
+        level: 'beginner',
+        minutes: 1,
+        objective: '',
+        steps: 0,
+      } as const;
       cards.push({ ...unread, topic: topic.id, after: previous });
       continue;
     }
     const { id, title, level, minutes, objectives, after, steps } = parsed.lesson;
-    const [lets = ''] = objectives;
+    const [objective = ''] = objectives;
     const rest = { after: after ?? previous, steps: steps.length };
-    cards.push({ id, title, topic: topic.id, level, minutes, lets, ...rest });
+    cards.push({ id, title, topic: topic.id, level, minutes, objective, ...rest });
   }
   return { ...topic, lessons: cards };
 }

@@ -14,7 +14,8 @@ const MODULES = [...LISTS, ...REFERENCE];
 const resolved = (list: string): string => `\0${list}`;
 
 /** Sources that affect how lessons run or are indexed. A change reloads the page. */
-const SIMULATOR = /\/src\/(engine|timeline|drivers|protocols|lesson|app\/(search|reference))\/.*\.ts$/;
+const SIMULATOR =
+  /\/src\/(engine|timeline|drivers|checker|protocols|lesson|app\/(search|reference))\/.*\.ts$/;
 
 let generator: Promise<typeof LessonModules> | undefined;
 
@@ -49,11 +50,15 @@ export function lessons(folder = 'lessons'): Plugin {
       const file = id.split('?')[0] ?? id;
       const list = LISTS.find((name) => resolved(name) === id);
       if (!list && (!isLesson(file) || !file.endsWith('.md') || id.includes('?'))) return undefined;
-      const { catalogue, lessonFiles, lessonModule, overlay } = await loadGenerator();
+      const { catalog, lessonFiles, lessonModule, overlay } = await loadGenerator();
       if (list)
-        for (const watched of [join(root, 'topics.yaml'), join(root, 'ways.yaml'), ...lessonFiles(root)])
+        for (const watched of [
+          join(root, 'topics.yaml'),
+          join(root, 'learning-paths.yaml'),
+          ...lessonFiles(root),
+        ])
           this.addWatchFile(watched);
-      const module = list ? catalogue(root, list) : lessonModule(file);
+      const module = list ? catalog(root, list) : lessonModule(file);
       return 'code' in module ? module.code : this.error(overlay(module));
     },
     configureServer(server) {

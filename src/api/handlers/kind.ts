@@ -1,9 +1,9 @@
 /** Turns a file of handlers into a kind of node, with one rule for each handler. */
+import type { Declarations } from '../../engine/declarations.ts';
 import { type Effect, note, send, stop } from '../../engine/effect.ts';
 import { ProtocolError } from '../../engine/fingerprint.ts';
-import { type Context, type NarrationInput, type Rule, rulesFor } from '../../engine/rule.ts';
+import { type Context, type Kind, type NarrationInput, type Rule, rulesFor } from '../../engine/rule.ts';
 import type { Body } from '../../engine/world.ts';
-import type { Declarations, DeclaringKind } from '../declarations.ts';
 import {
   codec,
   missingHandler,
@@ -74,10 +74,7 @@ const effectOf = (call: Call): Effect<State> | undefined =>
         ? stop(call[1])
         : undefined;
 
-export function kindOfProgram<S>(
-  program: Program,
-  options: ProgramOptions<S>,
-): DeclaringKind<HandlerState<S>> {
+export function kindOfProgram<S>(program: Program, options: ProgramOptions<S>): Kind<HandlerState<S>> {
   const {
     letter = 'S',
     sendsTo = [],
@@ -177,7 +174,7 @@ export function kindOfProgram<S>(
     }),
   );
 
-  const kind: DeclaringKind<State> = {
+  const kind: Kind<State> = {
     ...(declarations as Declarations<State>),
     letter,
     initial: (id, peers) => ({ ...program.initial(id, peers), ...NO_RECORDS }),
@@ -189,11 +186,11 @@ export function kindOfProgram<S>(
       [UNHANDLED]: unhandled,
     },
   };
-  return kind as unknown as DeclaringKind<HandlerState<S>>;
+  return kind as unknown as Kind<HandlerState<S>>;
 }
 
 /** A kind of node from plain handlers, such as `import * as server from './server.ts'`. */
 export const kindFromHandlers = <S>(
   handlers: Handlers<S>,
   options: HandlerOptions<NoInfer<S>> = {},
-): DeclaringKind<HandlerState<S>> => kindOfProgram(trustedProgram(handlers), options);
+): Kind<HandlerState<S>> => kindOfProgram(trustedProgram(handlers), options);

@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useState } from 'react';
 import type { BuildExercise } from '../../exercise/exercise.ts';
 import { exerciseCalled, exercises } from '../../exercise/index.ts';
-import { Missing, Waiting } from '../../ui/lazy.tsx';
+import { LoadFailureNotice, Loading } from '../../ui/lazy.tsx';
 import { StageScreen } from './StageScreen.tsx';
 import { stageIn } from './work/work-store.ts';
 
@@ -17,16 +17,16 @@ export function BuildPage({
   }, [id]);
   if (exercise === 'failed')
     return (
-      <main className="lost" id="main">
+      <main className="error-page" id="main">
         <h1>This exercise could not be loaded</h1>
-        <Missing />
+        <LoadFailureNotice />
       </main>
     );
-  if (!exercise && Object.hasOwn(exercises, id)) return <Waiting />;
+  if (!exercise && Object.hasOwn(exercises, id)) return <Loading />;
   const stage = exercise && stageIn(exercise, stageId);
   if (exercise && stage) return <Opened {...{ exercise, stage, linked }} />;
   return (
-    <main className="lost" id="main">
+    <main className="error-page" id="main">
       <h1>Page not found</h1>
       <p role="alert">{`There is no ${exercise ? 'stage' : 'exercise'} called “${(exercise ? stageId! : id).slice(0, 40)}”.`}</p>
       <p>

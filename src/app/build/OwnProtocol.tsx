@@ -4,7 +4,7 @@ import { CodeError } from '../../api/handlers/program.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { messageOf } from '../../engine/words.ts';
 import { exerciseCalled } from '../../exercise/index.ts';
-import { Waiting } from '../../ui/lazy.tsx';
+import { Loading } from '../../ui/lazy.tsx';
 import { withFigure } from '../workbench/NetworkFigure.tsx';
 import { protocolOnPage } from './page-protocol.ts';
 import { workIn } from './work/saved-work.ts';
@@ -39,10 +39,10 @@ export function OwnProtocol({ exercise, page }: Props): ReactElement {
       isCurrent = false;
     };
   }, [exercise]);
-  if (protocol === undefined) return <Waiting />;
+  if (protocol === undefined) return <Loading />;
   if (typeof protocol !== 'string') return page(protocol);
   return (
-    <main className="lost" id="main">
+    <main className="error-page" id="main">
       <h1>Your code cannot run</h1>
       <p role="alert">{protocol}</p>
       <p>

@@ -17,8 +17,8 @@ import { ScopeDetails } from './SearchScope.tsx';
 import { describeCoverage } from './NoViolationView.tsx';
 import { describeLostWorkers } from './Searching.tsx';
 import type { PoolOutcome } from './search-pool.ts';
-import { hereOf, type LabStart } from './lab-start.ts';
-import { useKeptFocus } from './useKeptFocus.ts';
+import { startAtMoment, type LabStart } from './lab-start.ts';
+import { usePreservedFocus } from './usePreservedFocus.ts';
 import { useSolution, type Solution } from './useSolution.ts';
 import { watch } from './play-counterexample.ts';
 import { Select } from '../../ui/Select.tsx';
@@ -38,7 +38,7 @@ const gaveUpText = (coverage: string): string =>
 export interface AdversaryPanelProps {
   /** A manual player, whose clock never triggers events. */
   readonly player: Player;
-  readonly place: LabStart;
+  readonly labStart: LabStart;
   /** The goal's id; empty if none is chosen yet. */
   readonly goal: string;
   readonly onGoal: (goal: string) => void;
@@ -48,24 +48,24 @@ export interface AdversaryPanelProps {
 const HINT_SECONDS = 5;
 const CHECK_SECONDS = 20;
 
-export function AdversaryPanel({ player, place, goal: id, onGoal }: AdversaryPanelProps): ReactElement {
+export function AdversaryPanel({ player, labStart, goal: id, onGoal }: AdversaryPanelProps): ReactElement {
   const goal = goalOf(player.protocol, id);
   return goal ? (
-    <Play key={goal.id} player={player} place={place} goal={goal} onLeave={() => onGoal('')} />
+    <Play key={goal.id} player={player} labStart={labStart} goal={goal} onLeave={() => onGoal('')} />
   ) : (
-    <ChooseGoal player={player} place={place} onGoal={onGoal} />
+    <ChooseGoal player={player} labStart={labStart} onGoal={onGoal} />
   );
 }
 
-const goalInWords = ({ kind, called }: Goal): string =>
-  kind === 'break' ? `Violate: ${called}` : `Reach: ${called}`;
+const goalInWords = ({ kind, label }: Goal): string =>
+  kind === 'break' ? `Violate: ${label}` : `Reach: ${label}`;
 
 /** Lets the student choose a goal and a rule to switch off. */
 function ChooseGoal({
   player,
-  place,
+  labStart,
   onGoal,
-}: Pick<AdversaryPanelProps, 'player' | 'place' | 'onGoal'>): ReactElement {
+}: Pick<AdversaryPanelProps, 'player' | 'labStart' | 'onGoal'>): ReactElement {
   const { protocol } = player;
   const heading = useId();
   const goals = useMemo(() => goalsOf(protocol), [protocol]);
@@ -76,7 +76,7 @@ function ChooseGoal({
   const [chosen, setChosen] = useState<string>();
   const picked = chosen ?? named ?? violations[0]?.id ?? '';
   const begin = (): void => {
-    beginWithout(player, place, off);
+    beginWithout(player, labStart, off);
     onGoal(picked);
   };
   return (
@@ -84,7 +84,7 @@ function ChooseGoal({
       <h1 id={heading} className="checker-title">
         Be the adversary
       </h1>
-      <p className="said">
+      <p className="prose-text">
         You control every event: which messages are delivered, which timers fire, which nodes crash and what
         clients request.
       </p>
@@ -119,7 +119,7 @@ function ChooseGoal({
               <optgroup label="Warm-up goals">
                 {warmUps.map((goal) => (
                   <option key={goal.id} value={goal.id}>
-                    {goal.called}
+                    {goal.label}
                   </option>
                 ))}
               </optgroup>
@@ -163,12 +163,12 @@ const describeFailure = (result: PoolOutcome, describeResult: (coverage: string)
 /** A game in progress or won. */
 function Play({
   player,
-  place,
+  labStart,
   goal,
   onLeave,
 }: {
   readonly player: Player;
-  readonly place: LabStart;
+  readonly labStart: LabStart;
   readonly goal: Goal;
   readonly onLeave: () => void;
 }): ReactElement {
@@ -176,9 +176,9 @@ function Play({
   const heading = useId();
   const { index, moment, current } = usePlayer(player);
   const { branch } = player.run();
-  const game = gameAt(protocol, branch, place.start, index, goal);
+  const game = gameAt(protocol, branch, labStart.start, index, goal);
   const isAllOn = moment.world.off.length === 0;
-  const { isLooking, ask, stop } = useSolution(protocol, goal.id);
+  const { isSearching, ask, stop } = useSolution(protocol, goal.id);
   const [purpose, setPurpose] = useState<'hint' | 'check' | 'measure'>('hint');
   /** Known solutions, newest first. While the branch follows one, a hint needs no new search. */
   const [solutions, setSolutions] = useState<readonly Solution[]>([]);
@@ -201,7 +201,7 @@ function Play({
       return;
     }
     setPurpose('hint');
-    const answer = await ask(hereOf(place, branch, index), HINT_SECONDS);
+    const answer = await ask(startAtMoment(labStart, branch, index), HINT_SECONDS);
     if (!answer) return;
     if (answer.solution) {
       const { solution: found } = answer;
@@ -217,7 +217,7 @@ function Play({
   };
   const check = async (): Promise<void> => {
     setPurpose('check');
-    const answer = await ask(hereOf(place, branch, game.base), CHECK_SECONDS);
+    const answer = await ask(startAtMoment(labStart, branch, game.base), CHECK_SECONDS);
     if (!answer) return;
     if (answer.solution) {
       learnt(answer.solution.length);
@@ -236,7 +236,7 @@ function Play({
   useEffect(() => {
     measure.current = async () => {
       setPurpose('measure');
-      const answer = await ask(hereOf(place, branch, game.base), HINT_SECONDS);
+      const answer = await ask(startAtMoment(labStart, branch, game.base), HINT_SECONDS);
       learnt(Math.min(answer?.solution?.length ?? Infinity, game.steps));
     };
   });
@@ -247,7 +247,7 @@ function Play({
   }, [wonAt]);
 
   const root = useRef<HTMLElement>(null);
-  useKeptFocus(root, game.won === undefined ? '.choices h2' : 'h1', `${here} ${said?.at ?? ''}`);
+  usePreservedFocus(root, game.won === undefined ? '.choices h2' : 'h1', `${here} ${said?.at ?? ''}`);
 
   const next = said?.solution && said.at !== 'check' ? nextOf(said.solution, branch, index) : undefined;
   const isSaidHere = said !== undefined && (said.at === here || said.at === 'check' || next !== undefined);
@@ -256,8 +256,8 @@ function Play({
     player.seekIndex(game.base);
   };
   const showWay = (solution: Solution): void => {
-    player.adopt(asLineOf(player, solution.run), baseOf(branch, place.start));
-    watch(player, baseOf(solution.run.branch, place.start), latest(solution.run).index);
+    player.adopt(asLineOf(player, solution.run), baseOf(branch, labStart.start));
+    watch(player, baseOf(solution.run.branch, labStart.start), latest(solution.run).index);
   };
 
   return (
@@ -283,9 +283,9 @@ function Play({
       </p>
       {game.won !== undefined && (
         <Won
-          says={moment.broken.find(({ property }) => property === goal.id)?.says ?? goal.called}
+          says={moment.broken.find(({ property }) => property === goal.id)?.says ?? goal.label}
           steps={game.steps}
-          shortest={isLooking && purpose === 'measure' ? undefined : known}
+          shortest={isSearching && purpose === 'measure' ? undefined : known}
           onAgain={() => {
             watch(player, game.base, game.won!);
           }}
@@ -300,12 +300,12 @@ function Play({
           Reset
         </Button>
         {game.won === undefined && (
-          <Button onClick={() => void hint()} disabled={isLooking}>
+          <Button onClick={() => void hint()} disabled={isSearching}>
             Hint
           </Button>
         )}
         {game.won === undefined && isAllOn && (
-          <Button onClick={() => void check()} disabled={isLooking}>
+          <Button onClick={() => void check()} disabled={isSearching}>
             Give up
           </Button>
         )}
@@ -314,7 +314,7 @@ function Play({
         </Button>
       </div>
       <div className="checker-hint" role="status">
-        {isLooking && purpose !== 'measure' && (
+        {isSearching && purpose !== 'measure' && (
           <p>
             {purpose === 'check' ? 'Searching for a solution from the start…' : 'Searching for a solution…'}{' '}
             <Button size="small" onClick={stop}>
@@ -322,7 +322,7 @@ function Play({
             </Button>
           </p>
         )}
-        {!isLooking && game.won === undefined && isSaidHere && (
+        {!isSearching && game.won === undefined && isSaidHere && (
           <p>
             {next ? hintText(choiceInWords(protocol, moment.world, next.action), next.left) : said.says}{' '}
             {next && (
@@ -338,7 +338,7 @@ function Play({
           </p>
         )}
       </div>
-      {!isLooking && game.won === undefined && isSaidHere && said.result && (
+      {!isSearching && game.won === undefined && isSaidHere && said.result && (
         <ScopeDetails protocol={protocol} result={said.result} />
       )}
       {game.won === undefined && <ChoiceList player={player} />}
@@ -362,7 +362,7 @@ function Won({
 }): ReactElement {
   return (
     <div className="checker-won" role="status">
-      <p className="said">{says}</p>
+      <p className="prose-text">{says}</p>
       <p className="checker-how">
         {`You needed ${plural(steps, 'step')}.`}{' '}
         {shortest === undefined

@@ -12,13 +12,13 @@ export type CheckerMode = 'find' | 'adversary';
 
 export interface CheckerColumnProps {
   readonly player: Player;
-  readonly place: LabStart;
+  readonly labStart: LabStart;
   readonly mode: CheckerMode;
   readonly goal: string;
   readonly onMode: (mode: CheckerMode, goal: string) => void;
 }
 
-export function CheckerColumn({ player, place, mode, goal, onMode }: CheckerColumnProps): ReactElement {
+export function CheckerColumn({ player, labStart, mode, goal, onMode }: CheckerColumnProps): ReactElement {
   const root = useRef<HTMLDivElement>(null);
   // This part loads late, so the column is still empty when the lab scrolls to it.
   useLayoutEffect(() => scrollToIfStacked(root.current?.closest('aside')), []);
@@ -34,11 +34,11 @@ export function CheckerColumn({ player, place, mode, goal, onMode }: CheckerColu
         onChoose={(next: CheckerMode) => onMode(next, next === 'adversary' ? goal : '')}
       />
       {mode === 'find' ? (
-        <CheckerPanel player={player} place={place} />
+        <CheckerPanel player={player} labStart={labStart} />
       ) : (
         <AdversaryPanel
           player={player}
-          place={place}
+          labStart={labStart}
           goal={goal}
           onGoal={(chosen) => onMode('adversary', chosen)}
         />

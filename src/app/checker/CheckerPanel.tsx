@@ -4,7 +4,7 @@
  */
 import { type ReactElement, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { PROGRESS } from '../../drivers/checker/search-types.ts';
+import { PROGRESS } from '../../checker/search-types.ts';
 import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
 import { usePlayer } from '../workbench/hooks.ts';
@@ -12,7 +12,7 @@ import { clearSearch, type SearchState, searchStore, startSearch, stopSearch } f
 import { CounterexampleView, verdictOf } from './CounterexampleView.tsx';
 import { SearchForm, propertyNames, rulesOffInWords } from './SearchForm.tsx';
 import { describeEffort, describeCoverage, NoViolationView, type SearchChange } from './NoViolationView.tsx';
-import { beginningOf, hereOf, isSamePlace, type LabStart, labStartOf } from './lab-start.ts';
+import { beginningOf, startAtMoment, isSameStart, type LabStart, labStartOf } from './lab-start.ts';
 import type { SharedSearch } from './search-pool.ts';
 import { ScopeDetails } from './SearchScope.tsx';
 import { scrollToIfStacked } from './stacked-layout.ts';
@@ -32,7 +32,7 @@ export interface CheckerPanelProps {
    * The lab's starting point. By default the search starts from a new cluster with the same nodes and
    * options.
    */
-  readonly place?: LabStart | undefined;
+  readonly labStart?: LabStart | undefined;
 }
 
 /** The search state, or idle if the search belongs to another protocol. */
@@ -41,12 +41,12 @@ function useSearch(protocol: string): SearchState {
   return search.kind === 'idle' || search.request.protocol !== protocol ? { kind: 'idle' } : search;
 }
 
-export function CheckerPanel({ player, place: known }: CheckerPanelProps): ReactElement {
+export function CheckerPanel({ player, labStart: known }: CheckerPanelProps): ReactElement {
   const { protocol } = player;
   const heading = useId();
   const title = useRef<HTMLHeadingElement>(null);
   const { moment } = usePlayer(player);
-  const [place] = useState(() => known ?? labStartOf(player));
+  const [labStart] = useState(() => known ?? labStartOf(player));
   const search = useSearch(protocol.id);
   // Reopening the panel restores the last search's options.
   const [settings, setSettings] = useState(() =>
@@ -60,7 +60,7 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
     if (!known || last.kind !== 'over') return;
     const starts = [last.request.start, ...(last.result.found ? [last.result.found.start] : [])];
     const isOurs =
-      last.request.protocol === protocol.id && starts.some((start) => isSamePlace(protocol, start, known));
+      last.request.protocol === protocol.id && starts.some((start) => isSameStart(protocol, start, known));
     if (!isOurs) clearSearch();
   }, [protocol, known]);
 
@@ -85,8 +85,8 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
     const { index } = player.store.getState();
     startSearch(
       searchOf(protocol, next, rules, {
-        beginning: beginningOf(place),
-        here: { ...hereOf(place, branch, index), off: player.moment().world.off },
+        beginning: beginningOf(labStart),
+        here: { ...startAtMoment(labStart, branch, index), off: player.moment().world.off },
       }),
     );
   };
@@ -121,7 +121,7 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
       </h1>
       {search.kind === 'idle' ? (
         <>
-          <p className="said">
+          <p className="prose-text">
             The model checker searches for a run that violates a safety property or makes no progress. It
             shortens the counterexample and plays it.
           </p>
@@ -143,7 +143,7 @@ export function CheckerPanel({ player, place: known }: CheckerPanelProps): React
         (search.result.found ? (
           <CounterexampleView
             player={player}
-            place={place}
+            labStart={labStart}
             found={search.result.found}
             coverage={describeEffort(
               describeCoverage(search.result),

@@ -65,7 +65,7 @@ export function ChoiceList({
       <h2 className="label" tabIndex={-1}>
         Available moves
       </h2>
-      <p className="checker-quiet">
+      <p className="checker-note">
         {nodes.length > 0
           ? 'You can also click a message in the figure to deliver it, or a node to see its moves.'
           : empty}
@@ -83,9 +83,9 @@ export function ChoiceList({
         <section key={node} className="choices-node" aria-label={`Moves for ${node}`}>
           <h3>
             {node}
-            {!up && <span className="checker-quiet"> crashed</span>}
+            {!up && <span className="checker-note"> crashed</span>}
           </h3>
-          <div className="choices-things stack">
+          <div className="choices-items stack">
             {arrivals.map(({ message, says, actions: fates }) => (
               <div key={message.id} className="choices-message">
                 <span className="choices-says">{says}</span>

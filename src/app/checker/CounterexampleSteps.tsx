@@ -1,13 +1,13 @@
 /** Lists the steps of a counterexample. */
 import { type ReactElement, useEffect, useMemo, useRef } from 'react';
-import type { Counterexample } from '../../drivers/checker/search.ts';
-import { isListed, shownTitle } from '../../drivers/checker/timed/listed-steps.ts';
+import type { Counterexample } from '../../checker/search.ts';
+import { isListed, shownTitle } from '../../checker/timed/listed-steps.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { eventAt } from '../../timeline/timeline.ts';
 import { narrate } from '../../views/narration/narration.ts';
 import type { RuleEffect } from '../workbench/rule-effects.ts';
 import type { FoundRun } from './counterexample-run.ts';
-import { insteadOf } from './missing-rule.ts';
+import { outcomeWithRule } from './missing-rule.ts';
 import { StepItem } from './StepItem.tsx';
 
 /** What the rules that would have applied say. */
@@ -70,13 +70,13 @@ export function CounterexampleSteps({
             index={index}
             says={says}
             isCurrent={at === index}
-            isLit={steppedIn.length > 0}
+            isHighlighted={steppedIn.length > 0}
             onShow={onShow}
           >
             {steppedIn.map((effect) => (
               <p key={effect.off} className="checker-instead">
                 <b>Here the missing rule would have applied.</b> {rulesIn(protocol, effect)}{' '}
-                {insteadOf(protocol, effect, says)}
+                {outcomeWithRule(protocol, effect, says)}
               </p>
             ))}
           </StepItem>

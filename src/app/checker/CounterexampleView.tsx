@@ -1,7 +1,7 @@
 /** Shows a counterexample: the violated property, its steps, and ways to replay or share it. */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
-import { BOUND_CAVEAT, reasonsFor, STALL_TITLES } from '../../drivers/checker/timed/listed-steps.ts';
-import type { Counterexample } from '../../drivers/checker/search.ts';
+import { BOUND_CAVEAT, reasonsFor, STALL_TITLES } from '../../checker/timed/listed-steps.ts';
+import type { Counterexample } from '../../checker/search.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
 import type { Picture } from '../../lesson/picture.ts';
@@ -10,29 +10,29 @@ import { Button } from '../../ui/Button.tsx';
 import { featureSpan } from '../workbench/featured-span.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 import { type Route, writeRoute } from '../../links/route.ts';
-import { optionValuesOf } from '../../drivers/checker/options-in-words.ts';
+import { optionValuesOf } from '../../checker/options-in-words.ts';
 import { OptionsUsed } from './OptionsUsed.tsx';
 import { RoundSummary } from './RoundSummary.tsx';
 import { scrollToIfStacked } from './stacked-layout.ts';
 import { CounterexampleSteps } from './CounterexampleSteps.tsx';
-import { tellingStepOf } from './missing-rule.ts';
-import { RuleEffectLinks, WhyTheRule } from './RuleEffects.tsx';
+import { revealingStepOf } from './missing-rule.ts';
+import { RuleEffectLinks, RuleExplanation } from './RuleEffects.tsx';
 import { asLesson } from './as-lesson.ts';
 import { takeQueuedPlayback, queuePlayback } from './search-store.ts';
 import { asLineOf, lineOf, openFound, withRuleOn } from './counterexample-run.ts';
 import { propertyNames } from './SearchForm.tsx';
-import { isSamePlace, type LabStart } from './lab-start.ts';
+import { isSameStart, type LabStart } from './lab-start.ts';
 import { watch } from './play-counterexample.ts';
 import { plural } from '../../engine/words.ts';
 
 const METHOD_LABELS = {
-  dice: 'found by random search, then shortened',
-  breadth: 'found by exhaustive search',
+  random: 'found by random search, then shortened',
+  exhaustive: 'found by exhaustive search',
 };
 
 export interface CounterexampleViewProps {
   readonly player: Player;
-  readonly place: LabStart;
+  readonly labStart: LabStart;
   readonly found: Counterexample;
   /** A description of the search's coverage. */
   readonly coverage: string;
@@ -44,7 +44,7 @@ export const verdictOf = (protocol: Protocol, { property, timed }: Counterexampl
 
 /** A sequence diagram does not show which links are cut, and on a slow network its rounds run into one another. */
 const pictureOfStall = ({ cuts, network, setup }: World): Picture =>
-  cuts.some((row) => row !== 0) || network.latencyMax > setup.network.latencyMax ? 'stage' : 'sequence';
+  cuts.some((row) => row !== 0) || network.latencyMax > setup.network.latencyMax ? 'network' : 'sequence';
 
 const labRoute = (protocol: Protocol, { start }: Counterexample, at: number, mode: string): Route => ({
   page: 'lab',
@@ -59,7 +59,7 @@ const labRoute = (protocol: Protocol, { start }: Counterexample, at: number, mod
 
 export function CounterexampleView({
   player,
-  place,
+  labStart,
   found,
   coverage,
   onAgain,
@@ -73,7 +73,7 @@ export function CounterexampleView({
   const stall = timed?.stall;
   // With punctual timers, most events are routine, so only the part that matters is played.
   const first = timed?.shown[0] ?? base;
-  const isHere = useMemo(() => isSamePlace(protocol, place, found.start), [protocol, place, found]);
+  const isHere = useMemo(() => isSameStart(protocol, labStart, found.start), [protocol, labStart, found]);
   const stop = useRef<() => void>(undefined);
   const [watching, setWatching] = useState(false);
   const [copied, setCopied] = useState<boolean>();
@@ -81,7 +81,7 @@ export function CounterexampleView({
   // A script or a second run cannot follow events that the clock caused.
   const isComparable = !timed && world.off.length > 0;
   const telling = useMemo(
-    () => (stall && !found.independent ? tellingStepOf(protocol, opened, first) : undefined),
+    () => (stall && !found.independent ? revealingStepOf(protocol, opened, first) : undefined),
     [stall, found, protocol, opened, first],
   );
   const line = lineOf(player, run);
@@ -102,7 +102,7 @@ export function CounterexampleView({
       to: end,
       picture: stall ? pictureOfStall(world) : 'sequence',
     });
-    scrollToIfStacked(document.querySelector('.figure-stage'));
+    scrollToIfStacked(document.querySelector('.figure-main'));
   };
   const watchHere = (): void => {
     show(first);
@@ -158,7 +158,7 @@ export function CounterexampleView({
         {found.guide !== undefined && `The search used a guide. ${found.guide}`} {coverage}
       </p>
       {!isHere && (
-        <p className="checker-quiet">
+        <p className="checker-note">
           This counterexample has its own cluster, options or seed, so it opens in a new lab.
         </p>
       )}
@@ -167,7 +167,7 @@ export function CounterexampleView({
 
   return (
     <div className="checker-found stack">
-      <p className="said">{stall ? `${stall.what} ${stall.why}` : says}</p>
+      <p className="prose-text">{stall ? `${stall.what} ${stall.why}` : says}</p>
       {found.independent && (
         <p className="checker-warning">
           This also happens with no rule switched off, so the missing rule is not the cause.
@@ -175,7 +175,7 @@ export function CounterexampleView({
       )}
       {!stall && (
         <>
-          <p className="checker-quiet">Property: {protocol.properties[found.property]?.says ?? ''}</p>
+          <p className="checker-note">Property: {protocol.properties[found.property]?.says ?? ''}</p>
           {origin}
         </>
       )}
@@ -218,23 +218,23 @@ export function CounterexampleView({
         )}
       </div>
       {!hasLesson && (
-        <p className="checker-quiet">One of these steps cannot be written in the lesson language.</p>
+        <p className="checker-note">One of these steps cannot be written in the lesson language.</p>
       )}
       {isComparable && <RuleEffectLinks effects={effects} base={base} onShow={isHere ? show : undefined} />}
       {stall && (
         <>
           <RoundSummary stall={stall} {...position} />
-          <WhyTheRule
+          <RuleExplanation
             reasons={reasonsFor(protocol, found, world.off)}
             step={telling}
             onShow={position.onShow}
           />
-          <p className="said">
+          <p className="prose-text">
             {stall.faults} {stall.kind === 'bound' && BOUND_CAVEAT}
           </p>
           {origin}
           {world.off.length === 0 && Object.keys(protocol.options).length > 0 && (
-            <p className="checker-quiet">
+            <p className="checker-note">
               Another option may prevent this. Change it under Setup, and search again.
             </p>
           )}

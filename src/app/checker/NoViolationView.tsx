@@ -62,7 +62,7 @@ export function NoViolationView({
   if (ending === 'lost')
     return (
       <div className="checker-nothing stack">
-        <p className="said">{failure}</p>
+        <p className="prose-text">{failure}</p>
         <Button variant="primary" icon="restart" onClick={() => window.location.reload()}>
           Reload
         </Button>
@@ -70,7 +70,7 @@ export function NoViolationView({
     );
   return (
     <div className="checker-nothing stack">
-      <p className="said">
+      <p className="prose-text">
         No violation was found. That is not a proof: the search covered only what is listed below.
       </p>
       {timed?.progress && <OptionsUsed protocol={protocol} values={timed.options} off={off} />}

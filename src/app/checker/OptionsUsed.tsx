@@ -1,6 +1,6 @@
 /** The options that a search or a counterexample ran with. */
 import type { ReactElement } from 'react';
-import { optionsInWords, type OptionValues } from '../../drivers/checker/options-in-words.ts';
+import { optionsInWords, type OptionValues } from '../../checker/options-in-words.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 
 export function OptionsUsed({

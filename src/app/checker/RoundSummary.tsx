@@ -1,7 +1,7 @@
 /** The repeating part of a stalled run in a few steps. */
 import { type ReactElement, useId } from 'react';
-import type { StallReport } from '../../drivers/checker/search-types.ts';
-import { roundStepAt, roundTitle } from '../../drivers/checker/timed/listed-steps.ts';
+import type { StallReport } from '../../checker/search-types.ts';
+import { roundStepAt, roundTitle } from '../../checker/timed/listed-steps.ts';
 import { StepItem } from './StepItem.tsx';
 
 export function RoundSummary({

@@ -2,7 +2,7 @@
 import { type ReactElement, useId } from 'react';
 import { Button } from '../../ui/Button.tsx';
 import type { RuleEffect } from '../workbench/rule-effects.ts';
-import type { TellingStep } from './missing-rule.ts';
+import type { RevealingStep } from './missing-rule.ts';
 
 const RULE_STEP_LABEL = 'Where the rule would have applied';
 
@@ -21,7 +21,7 @@ export function RuleEffectLinks({
     <section className="checker-stepped" aria-label={RULE_STEP_LABEL}>
       <h2 className="label">{RULE_STEP_LABEL}</h2>
       {steps.length === 0 ? (
-        <p className="checker-quiet">
+        <p className="checker-note">
           The rule would not have changed any single step. It would have preserved state that was lost
           earlier.
         </p>
@@ -45,13 +45,13 @@ export function RuleEffectLinks({
 }
 
 /** A stalled run repeats itself, so one step stands for all. */
-export function WhyTheRule({
+export function RuleExplanation({
   reasons,
   step,
   onShow,
 }: {
   readonly reasons: readonly string[];
-  readonly step: TellingStep | undefined;
+  readonly step: RevealingStep | undefined;
   readonly onShow: ((at: number) => void) | undefined;
 }): ReactElement | null {
   const heading = useId();

@@ -1,20 +1,24 @@
 /** The model checker's form: rules, properties, starting point and limits. */
 import { type ReactElement, useId } from 'react';
-import { PROGRESS } from '../../drivers/checker/search-types.ts';
-import { canCheckProgress } from '../../drivers/checker/timed/progress-search.ts';
-import { protectedBy } from '../../drivers/checker/sought.ts';
-import { type Bounds, MOST_COUNTED } from '../../drivers/checker/choices.ts';
+import { PROGRESS } from '../../checker/search-types.ts';
+import { canCheckProgress } from '../../checker/timed/progress-search.ts';
+import { protectedBy } from '../../checker/sought.ts';
+import { type Bounds, MOST_COUNTED } from '../../checker/exhaustive/bounds.ts';
 import type { Protocol } from '../../engine/protocol.ts';
-import { optionValuesOf } from '../../drivers/checker/options-in-words.ts';
+import { optionValuesOf } from '../../checker/options-in-words.ts';
 import type { Options } from '../../engine/world.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { type Choice, Segmented } from '../../ui/Segmented.tsx';
-import { formatTimeLimit, TIME_LIMITS, type SearchOptions, type Where } from './search-options.ts';
+import { formatTimeLimit, TIME_LIMITS, type SearchOptions, type StartChoice } from './search-options.ts';
 import { Select } from '../../ui/Select.tsx';
 import { OptionsUsed } from './OptionsUsed.tsx';
 import { TimingFields } from './TimingFields.tsx';
 
-const METHOD_LABELS = { both: 'Random, then exhaustive', dice: 'Random only', breadth: 'Exhaustive only' };
+const METHOD_LABELS = {
+  both: 'Random, then exhaustive',
+  random: 'Random only',
+  exhaustive: 'Exhaustive only',
+};
 
 const LIVENESS_ONLY = 'Affects liveness only, not safety.';
 
@@ -94,7 +98,7 @@ export function SearchForm(props: SearchFormProps): ReactElement {
         : (settings.seek[0] ?? 'any');
   const isProgress = (seek === 'named' ? kept : [seek]).every((id) => id === PROGRESS);
   const keepsPartition = isProgress && settings.partialPartition === true;
-  const places: readonly Choice<Where>[] = [
+  const places: readonly Choice<StartChoice>[] = [
     {
       value: 'elsewhere',
       label: `The initial state, and other ${keepsPartition ? 'small clusters' : 'clusters and options'}`,
@@ -115,7 +119,7 @@ export function SearchForm(props: SearchFormProps): ReactElement {
           Rules that are off
         </h2>
         {off.length === 0 && (
-          <p className="checker-quiet">None. With all rules on, every safety property should hold.</p>
+          <p className="checker-note">None. With all rules on, every safety property should hold.</p>
         )}
         <ul className="checker-off stack">
           {off.map((rule) => {
@@ -211,7 +215,7 @@ export function SearchForm(props: SearchFormProps): ReactElement {
           <Select
             className="checker-select"
             value={settings.search}
-            choices={(['both', 'dice', 'breadth'] as const).map((value) => ({
+            choices={(['both', 'random', 'exhaustive'] as const).map((value) => ({
               value,
               label: METHOD_LABELS[value],
             }))}
@@ -224,7 +228,7 @@ export function SearchForm(props: SearchFormProps): ReactElement {
           range={[0, MAX_SEED]}
           onChange={(seed) => onChange({ ...settings, seed })}
         />
-        <p className="checker-quiet">These bounds apply to exhaustive search only.</p>
+        <p className="checker-note">These bounds apply to exhaustive search only.</p>
         {Object.entries(BOUNDS).map(([name, range]) => (
           <NumberField
             key={name}
@@ -251,7 +255,7 @@ function NumberField({
   readonly onChange: (value: number) => void;
 }): ReactElement {
   return (
-    <label className="checker-number abreast">
+    <label className="checker-number hstack">
       <span>{label}</span>
       <input
         type="number"

@@ -1,7 +1,7 @@
 /** The clusters, bounds and fault types that a search explored. */
 import type { ReactElement } from 'react';
-import { scopeOf, warningsOf } from '../../drivers/checker/report.ts';
-import type { SearchProgress } from '../../drivers/checker/search.ts';
+import { scopeOf, warningsOf } from '../../checker/report.ts';
+import type { SearchProgress } from '../../checker/search.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { PoolOutcome, SharedSearch } from './search-pool.ts';
 

@@ -10,7 +10,7 @@ export const describeLostWorkers = (lost: number, all: number): string =>
     ? 'No search worker is running, so nothing was checked. Reload the page, or choose a shorter time limit.'
     : `${lost} of ${plural(all, 'worker')} stopped, probably out of memory. The others continued.`;
 
-const ACTIVITY_LABELS = { dice: 'at random', shrink: 'shrinking', breadth: 'exhaustively' };
+const ACTIVITY_LABELS = { random: 'at random', shrink: 'shrinking', exhaustive: 'exhaustively' };
 
 const ORIGIN_LABELS = { here: 'from the start', elsewhere: 'in other clusters', guided: 'along a guide' };
 
@@ -44,7 +44,7 @@ export function Searching({
     }, ANNOUNCE_MS);
     return () => clearInterval(timer);
   }, []);
-  const isWide = total.doing === 'breadth' || total.states > 0;
+  const isWide = total.doing === 'exhaustive' || total.states > 0;
   const rows: readonly (readonly [string, string])[] = [
     ['Random walks', numeral(total.walks)],
     ['Random steps', numeral(total.steps)],
@@ -57,7 +57,7 @@ export function Searching({
   ];
   return (
     <div className="checker-searching stack">
-      <p className="checker-doing">
+      <p className="checker-activity">
         {total.best !== undefined
           ? `Found a counterexample of ${plural(total.best, 'step')}; searching for a shorter one`
           : total.doing === 'shrink'
@@ -85,7 +85,7 @@ export function Searching({
         ))}
       </dl>
       <Pace rates={rates} />
-      {total.lost > 0 && <p className="checker-quiet">{describeLostWorkers(total.lost, total.workers)}</p>}
+      {total.lost > 0 && <p className="checker-note">{describeLostWorkers(total.lost, total.workers)}</p>}
       <Button size="large" icon="close" className="checker-find" onClick={stopSearch}>
         Cancel
       </Button>

@@ -5,20 +5,20 @@ export function StepItem({
   index,
   says,
   isCurrent,
-  isLit = false,
+  isHighlighted = false,
   onShow,
   children,
 }: {
   readonly index: number;
   readonly says: string;
   readonly isCurrent: boolean;
-  readonly isLit?: boolean;
+  readonly isHighlighted?: boolean;
   readonly onShow: ((at: number) => void) | undefined;
   readonly children?: ReactNode;
 }): ReactElement {
   return (
     <li
-      className={isLit ? 'checker-step checker-step-lit' : 'checker-step'}
+      className={isHighlighted ? 'checker-step checker-step-highlighted' : 'checker-step'}
       aria-current={isCurrent ? 'step' : undefined}
     >
       {onShow ? (

@@ -1,6 +1,6 @@
 /** The search form's choices about time: a lasting partition for progress, and punctual timers for safety. */
 import type { ReactElement } from 'react';
-import { FINER_FAULTS, type FinerFault } from '../../drivers/checker/search-types.ts';
+import { FINER_FAULTS, type FinerFault } from '../../checker/search-types.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { Select } from '../../ui/Select.tsx';
 import { Switch } from '../../ui/Switch.tsx';

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
-import { type Counterexample, type Search, searching, type Start } from '../../drivers/checker/search.ts';
-import { drawStart } from '../../drivers/checker/models.ts';
-import { Rng } from '../../drivers/checker/rng.ts';
+import { type Counterexample, type Search, searching, type Start } from '../../checker/search.ts';
+import { drawStart } from '../../checker/models.ts';
+import { Rng } from '../../checker/rng.ts';
 import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import type { Action } from '../../engine/action.ts';
@@ -21,14 +21,14 @@ import { choiceInWords, choicesAt } from './choices.ts';
 import { lineOf, openFound, withRuleOn } from './counterexample-run.ts';
 import { baseOf, gameAt } from './adversary-game.ts';
 import { goalOf, goalsOf, isReached, withGoals } from './goal.ts';
-import { beginningOf, hereOf, isSamePlace, labStartOf } from './lab-start.ts';
+import { beginningOf, startAtMoment, isSameStart, labStartOf } from './lab-start.ts';
 import { ruleEffectsAt, ruleEffectsOf } from '../workbench/rule-effects.ts';
-import { protectedBy } from '../../drivers/checker/sought.ts';
+import { protectedBy } from '../../checker/sought.ts';
 import { defaultSearchOptions, searchOf } from './search-options.ts';
 
 const protocols = Object.values(await allProtocols());
 
-const place = { scenario: 'three', seed: 1, options: '', start: 0 };
+const labStart = { scenario: 'three', seed: 1, options: '', start: 0 };
 const three = (): Run =>
   openScenario(
     paxos,
@@ -39,9 +39,9 @@ const three = (): Run =>
 /** Searches Paxos with this rule off, using a fake clock. */
 function findWithout(rule: string, seek: readonly string[]): Counterexample {
   const request: Search = {
-    ...searchOf(paxos, { ...defaultSearchOptions, seek, search: 'dice', where: 'beginning' }, [rule], {
-      beginning: beginningOf(place),
-      here: { ...beginningOf(place), off: [] },
+    ...searchOf(paxos, { ...defaultSearchOptions, seek, search: 'random', where: 'beginning' }, [rule], {
+      beginning: beginningOf(labStart),
+      here: { ...beginningOf(labStart), off: [] },
     }),
     share: { index: 0, of: 1 },
   };
@@ -220,7 +220,7 @@ describe('a game', () => {
     expect(goalsOf(reaching)[0]).toMatchObject({
       id: 'sometimes:asked',
       kind: 'reach',
-      called: 'somebody asks',
+      label: 'somebody asks',
     });
     expect(goalsOf(paxos).map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(paxos.properties)));
     const run = three();
@@ -230,7 +230,7 @@ describe('a game', () => {
     expect(isReached(reaching, asked, latest(run))).toBe(true);
     // The search treats the goal as an invariant that it is never reached.
     const sought = withGoals(reaching, ['sometimes:asked']);
-    const again = openRun(sought, { protocol: 'paxos', ...beginningOf(place) }).run;
+    const again = openRun(sought, { protocol: 'paxos', ...beginningOf(labStart) }).run;
     act(again, { kind: 'command', node: 'P1', command: 'cat' });
     expect(latest(again).broken.map(({ property }) => property)).toEqual(['sometimes:asked']);
   });
@@ -293,9 +293,9 @@ describe('the manual player', () => {
 
 describe('search options', () => {
   it('switch off only the rules that are still on', () => {
-    const here = { ...beginningOf(place), userActions: '0.0.switch.PSW-MAJ.off', off: ['PSW-MAJ'] };
+    const here = { ...beginningOf(labStart), userActions: '0.0.switch.PSW-MAJ.off', off: ['PSW-MAJ'] };
     const both = ['PSW-MAJ', 'PSW-CHECK'];
-    const beginning = beginningOf(place);
+    const beginning = beginningOf(labStart);
     expect(
       searchOf(paxos, { ...defaultSearchOptions, where: 'here' }, both, { beginning, here }).off,
     ).toEqual(['PSW-CHECK']);
@@ -321,7 +321,7 @@ describe('a search’s starting point', () => {
     advance(run, 300, 25);
     const own = { scenario: raft.scenarios[0]!.id, seed: 4, options: '', start };
     const { index, world } = latest(run);
-    const again = openRun(raft, { protocol: 'raft', ...hereOf(own, run.branch, index) });
+    const again = openRun(raft, { protocol: 'raft', ...startAtMoment(own, run.branch, index) });
     expect(again.warnings).toEqual([]);
     expect(latest(again.run).world.now).toBe(world.now);
     expect(latest(again.run).world.nodes).toEqual(world.nodes);
@@ -332,7 +332,7 @@ describe('a search’s starting point', () => {
     const again = openRun(paxos, { protocol: 'paxos', ...beginningOf(made) });
     expect(again.warnings).toEqual([]);
     expect(latest(again.run).world.setup.cluster.ids).toEqual(latest(three()).world.setup.cluster.ids);
-    expect(isSamePlace(paxos, made, beginningOf(made))).toBe(true);
+    expect(isSameStart(paxos, made, beginningOf(made))).toBe(true);
   });
 
   it.each(protocols)('is recognized in the lab that it opens, whatever options $id draws', (protocol) => {
@@ -341,13 +341,13 @@ describe('a search’s starting point', () => {
       const start = drawStart(protocol, rng);
       const { scenario, seed, options } = openRun(protocol, { protocol: protocol.id, ...start });
       const lab = { scenario: scenario.id, seed, options: writeProtocolOptions(protocol, scenario, options) };
-      expect(isSamePlace(protocol, lab, start), start.options).toBe(true);
+      expect(isSameStart(protocol, lab, start), start.options).toBe(true);
     }
   });
 
   it('differs from one with another option', () => {
     const withOptions = (options: string) => ({ scenario: 'five', seed: 1, options });
-    expect(isSamePlace(raft, withOptions('preVote:false'), withOptions(''))).toBe(true);
-    expect(isSamePlace(raft, withOptions('preVote:true'), withOptions(''))).toBe(false);
+    expect(isSameStart(raft, withOptions('preVote:false'), withOptions(''))).toBe(true);
+    expect(isSameStart(raft, withOptions('preVote:true'), withOptions(''))).toBe(false);
   });
 });

@@ -1,7 +1,7 @@
 /** Lists the adversary's available moves, grouped by node. */
 import { isPaused } from '../../engine/node-faults.ts';
 import type { Action } from '../../engine/action.ts';
-import { enabled, mayHappen, mishaps } from '../../engine/enabled.ts';
+import { enabled, mayHappen, faultActions } from '../../engine/enabled.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { findInFlight, nodeOf, type Message, type NodeId, type World } from '../../engine/world.ts';
 import { displayName } from '../../engine/view-model.ts';
@@ -48,7 +48,7 @@ export function choicesAt(
     ...(protocol.adminCommands?.(world) ?? []),
     ...extra,
     // Suggested forgeries run into the hundreds: the node's menu offers them by type.
-    ...mishaps(protocol, world).filter(
+    ...faultActions(protocol, world).filter(
       ({ kind }) => kind !== 'forge' || !protocol.adversary?.forgery?.suggest,
     ),
   ].filter(

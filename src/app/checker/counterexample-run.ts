@@ -1,11 +1,12 @@
 /** Opens a counterexample as a run in the same way as its link, so that both show the same thing. */
-import type { Counterexample } from '../../drivers/checker/search.ts';
+import type { Counterexample } from '../../checker/search.ts';
 import { latest, type Run } from '../../drivers/run.ts';
 import { fingerprint } from '../../engine/fingerprint.ts';
 import type { Protocol } from '../../engine/protocol.ts';
+import type { SideRoute } from '../../links/pages.ts';
 import type { Player } from '../../player/player.ts';
 import { openRun } from '../../lab/open-run.ts';
-import type { Route, SideRoute } from '../../links/route.ts';
+import type { Route } from '../../links/route.ts';
 import { replayWithRuleOn } from './replay-with-rule.ts';
 import { type RuleEffect, ruleEffectsOf } from '../workbench/rule-effects.ts';
 

@@ -10,7 +10,7 @@ export interface Goal {
   readonly id: string;
   readonly kind: 'break' | 'reach';
   /** The display name. */
-  readonly called: string;
+  readonly label: string;
   /** The property's description; empty for a reachability goal. */
   readonly says: string;
 }
@@ -21,13 +21,13 @@ export function goalsOf({ properties, sometimes }: Protocol): readonly Goal[] {
     ...Object.entries(sometimes).map(([id, { says }]): Goal => ({
       id: `${SOMETIMES}${id}`,
       kind: 'reach',
-      called: says,
+      label: says,
       says: '',
     })),
     ...Object.entries(properties).map(([id, { name, says }]): Goal => ({
       id,
       kind: 'break',
-      called: name,
+      label: name,
       says,
     })),
   ];
@@ -54,16 +54,16 @@ export function isReached(
 export function withGoals(protocol: Protocol, seek: readonly string[]): Protocol {
   const wanted = goalsOf(protocol).filter(({ id, kind }) => kind === 'reach' && seek.includes(id));
   if (wanted.length === 0) return protocol;
-  const properties = wanted.map(({ id, called }) => {
+  const properties = wanted.map(({ id, label }) => {
     const condition = protocol.sometimes[id.slice(SOMETIMES.length)]!;
     return [
       id,
       {
-        name: called,
-        says: called,
+        name: label,
+        says: label,
         cite: '',
         judge: ({ after }: { readonly after: Moment['world'] }, is: unknown) =>
-          condition.test(after, is) ? { property: id, says: called, nodes: [] } : undefined,
+          condition.test(after, is) ? { property: id, says: label, nodes: [] } : undefined,
       },
     ] as const;
   });

@@ -1,6 +1,6 @@
 /** Expresses a player's state as the starting point of a search. */
-import type { Start } from '../../drivers/checker/search.ts';
-import { writeModel } from '../../drivers/checker/models.ts';
+import type { Start } from '../../checker/search.ts';
+import { writeModel } from '../../checker/models.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { readSetup } from '../../lab/open-setup.ts';
 import type { Player } from '../../player/player.ts';
@@ -27,14 +27,14 @@ export const beginningOf = ({ scenario, seed, options }: LabStart): Start => ({
 });
 
 /** Starts from a moment of a branch. A zero-length wait pins the clock events since the last user action. */
-export function hereOf(place: LabStart, branch: Branch, index: number): Start {
+export function startAtMoment(labStart: LabStart, branch: Branch, index: number): Start {
   const { world, by } = branch.moments[index]!;
-  const isClocked = index > Math.min(place.start, branch.firstFork ?? Infinity) && by === 'clock';
+  const isClocked = index > Math.min(labStart.start, branch.firstFork ?? Infinity) && by === 'clock';
   const wait = { after: index, at: world.now, action: { kind: 'wait', until: world.now } } as const;
   const past = { ...branch, moments: branch.moments.slice(0, index + 1) };
   return {
-    ...beginningOf(place),
-    userActions: writeScenarioActions(past, place.start, isClocked ? [wait] : []),
+    ...beginningOf(labStart),
+    userActions: writeScenarioActions(past, labStart.start, isClocked ? [wait] : []),
   };
 }
 
@@ -58,7 +58,7 @@ function canonicalOptions(protocol: Protocol, { scenario: id, options }: Place):
 }
 
 /** Whether two starts have the same scenario, seed and options. */
-export const isSamePlace = (protocol: Protocol, a: Place, b: Place): boolean =>
+export const isSameStart = (protocol: Protocol, a: Place, b: Place): boolean =>
   a.scenario === b.scenario &&
   a.seed === b.seed &&
   canonicalOptions(protocol, a) === canonicalOptions(protocol, b);

@@ -1,5 +1,5 @@
 /** A player in which only the user triggers events, never the clock. */
-import { momentFor } from '../../drivers/checker/paced.ts';
+import { momentFor } from '../../drivers/paced.ts';
 import { act, forkRun, latest, type Run } from '../../drivers/run.ts';
 import { mayHappen } from '../../engine/enabled.ts';
 import { messageOf } from '../../engine/words.ts';

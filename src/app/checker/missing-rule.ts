@@ -8,7 +8,7 @@ import type { FoundRun } from './counterexample-run.ts';
 const sentencesOf = (text: string): readonly string[] => text.split(/(?<=\.) /);
 
 /** How a step that reads `says` would have ended with the rule on. Empty if its narration would be the same. */
-export function insteadOf(protocol: Protocol, { instead }: RuleEffect, says: string): string {
+export function outcomeWithRule(protocol: Protocol, { instead }: RuleEffect, says: string): string {
   if (!instead) return 'This step would not have been possible at all.';
   const [without, withRule] = [sentencesOf(says), sentencesOf(narrate(protocol, instead).happened)];
   const differs = withRule.findIndex((sentence, i) => sentence !== without[i]);
@@ -16,23 +16,23 @@ export function insteadOf(protocol: Protocol, { instead }: RuleEffect, says: str
   return withRule.length < without.length ? `With the rule on, only this happens: ${withRule.join(' ')}` : '';
 }
 
-export interface TellingStep {
+export interface RevealingStep {
   readonly index: number;
   readonly says: string;
   readonly instead: string;
 }
 
 /** The step of a correct node that best shows the missing rule: the first after moment `from`, or else the last before it. */
-export function tellingStepOf(
+export function revealingStepOf(
   protocol: Protocol,
   { run, effects }: FoundRun,
   from: number,
-): TellingStep | undefined {
-  const steps = effects.flatMap((effect): readonly TellingStep[] => {
+): RevealingStep | undefined {
+  const steps = effects.flatMap((effect): readonly RevealingStep[] => {
     const event = eventAt(run.branch, effect.index)!;
     if (effect.rules.some(({ node }) => node in event.after.byzantine)) return [];
     const says = narrate(protocol, event).happened;
-    const instead = insteadOf(protocol, effect, says);
+    const instead = outcomeWithRule(protocol, effect, says);
     return instead === '' ? [] : [{ index: effect.index, says, instead }];
   });
   return steps.find(({ index }) => index > from) ?? steps.at(-1);

@@ -1,8 +1,8 @@
 /** The values of the search form, and their conversion to and from a search. */
-import { type FinerFault, PROGRESS } from '../../drivers/checker/search-types.ts';
-import { protectedBy } from '../../drivers/checker/sought.ts';
-import { type Bounds, USUAL_BOUNDS } from '../../drivers/checker/choices.ts';
-import type { Search, Start } from '../../drivers/checker/search.ts';
+import { type FinerFault, PROGRESS } from '../../checker/search-types.ts';
+import { protectedBy } from '../../checker/sought.ts';
+import { type Bounds, DEFAULT_BOUNDS } from '../../checker/exhaustive/bounds.ts';
+import type { Search, Start } from '../../checker/search.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { SharedSearch } from './search-pool.ts';
 
@@ -10,7 +10,7 @@ import type { SharedSearch } from './search-pool.ts';
 export const formatTimeLimit = (s: number): string => (s < 60 ? `${s} s` : `${s / 60} min`);
 
 /** Where the search starts. */
-export type Where = 'here' | 'beginning' | 'elsewhere';
+export type StartChoice = 'here' | 'beginning' | 'elsewhere';
 
 /** The values of the search form. */
 export interface SearchOptions {
@@ -18,7 +18,7 @@ export interface SearchOptions {
   readonly off: readonly string[] | undefined;
   /** `named`: the properties that the disabled rules protect. Otherwise `any`, or property ids. */
   readonly seek: 'named' | 'any' | readonly string[];
-  readonly where: Where;
+  readonly where: StartChoice;
   readonly seconds: number;
   readonly search: Search['search'];
   readonly seed: number;
@@ -41,7 +41,7 @@ export const defaultSearchOptions: SearchOptions = {
   seconds: 20,
   search: 'both',
   seed: 1,
-  bounds: USUAL_BOUNDS,
+  bounds: DEFAULT_BOUNDS,
 };
 
 /** Builds the search. `here` is the lab's current state, with the rules that are already off in it. */

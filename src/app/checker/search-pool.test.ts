@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Counterexample, Search, SearchOutcome, SearchProgress } from '../../drivers/checker/search.ts';
-import { USUAL_BOUNDS } from '../../drivers/checker/choices.ts';
+import type { Counterexample, Search, SearchOutcome, SearchProgress } from '../../checker/search.ts';
+import { DEFAULT_BOUNDS } from '../../checker/exhaustive/bounds.ts';
 import type { SearchWorkerMessage } from './search.worker.ts';
 import {
   combineProgress,
@@ -12,7 +12,7 @@ import {
   shortestOf,
 } from './search-pool.ts';
 
-const standing = (part: Partial<SearchProgress> = {}): SearchProgress => ({
+const progress = (part: Partial<SearchProgress> = {}): SearchProgress => ({
   ...NOTHING,
   seconds: 1,
   ...part,
@@ -23,7 +23,7 @@ const found = (length: number, shortest = false): Counterexample => ({
   says: 'two values are chosen',
   start: { scenario: 'three', seed: 1, options: '', userActions: '' },
   length,
-  by: 'dice',
+  by: 'random',
   guide: undefined,
   shortest,
   cluster: '3 acceptors',
@@ -33,7 +33,7 @@ const found = (length: number, shortest = false): Counterexample => ({
 const outcome = (part: Partial<SearchOutcome> = {}): SearchOutcome => ({
   found: undefined,
   ending: 'time',
-  standing: standing(),
+  progress: progress(),
   never: [],
   warnings: [],
   ...part,
@@ -46,7 +46,7 @@ const request: SharedSearch = {
   seek: [],
   search: 'both',
   elsewhere: true,
-  bounds: USUAL_BOUNDS,
+  bounds: DEFAULT_BOUNDS,
   seed: 1,
   seconds: 20,
   states: 1000,
@@ -107,15 +107,21 @@ describe('combining worker results', () => {
   it('sums counters and takes other fields from the first or furthest worker', () => {
     const total = combineProgress(
       [
-        standing({ doing: 'breadth', walks: 3, steps: 30, states: 500, rate: 90, depth: 7, seen: ['a'] }),
-        standing({ walks: 4, steps: 50, rate: 200, seconds: 2, best: 9, seen: ['a', 'b'] }),
-        standing({ walks: 5, steps: 60, rate: 100, best: 6 }),
+        progress({ doing: 'exhaustive', walks: 3, steps: 30, states: 500, rate: 90, depth: 7, seen: ['a'] }),
+        progress({ walks: 4, steps: 50, rate: 200, seconds: 2, best: 9, seen: ['a', 'b'] }),
+        progress({ walks: 5, steps: 60, rate: 100, best: 6 }),
       ],
       3,
       0,
     );
     expect(total).toMatchObject({ walks: 12, steps: 140, states: 500, depth: 7, seconds: 2, best: 6 });
-    expect(total).toMatchObject({ rate: 300, stateRate: 90, doing: 'breadth', seen: ['a', 'b'], workers: 3 });
+    expect(total).toMatchObject({
+      rate: 300,
+      stateRate: 90,
+      doing: 'exhaustive',
+      seen: ['a', 'b'],
+      workers: 3,
+    });
   });
 
   it('gives zeros before any worker has reported', () => {
@@ -143,7 +149,7 @@ describe('a pool', () => {
       { index: 2, of: 3 },
     ]);
     running.cancel();
-    expect(fakePool(3, { ...request, search: 'breadth' }).made).toHaveLength(1);
+    expect(fakePool(3, { ...request, search: 'exhaustive' }).made).toHaveLength(1);
     expect(fakePool(40).made).toHaveLength(8);
   });
 
@@ -166,7 +172,7 @@ describe('a pool', () => {
 
   it('ends immediately when canceled and reports its progress', async () => {
     const { made, running } = fakePool(2);
-    made[0]!.say({ kind: 'standing', standing: standing({ walks: 40 }) });
+    made[0]!.say({ kind: 'progress', progress: progress({ walks: 40 }) });
     running.cancel();
     const result = await running.done;
     expect(result).toMatchObject({ ending: 'cancelled', found: undefined, total: { walks: 40 } });
@@ -199,15 +205,15 @@ describe('a pool', () => {
 
   it('times out a worker that never reports an outcome', async () => {
     const { made, running } = fakePool(1);
-    made[0]!.say({ kind: 'standing', standing: standing({ walks: 3 }) });
+    made[0]!.say({ kind: 'progress', progress: progress({ walks: 3 }) });
     vi.advanceTimersByTime(60_000);
     expect((await running.done).found).toBeUndefined();
   });
 
   it('reports a condition as unreached only if no worker reached it', async () => {
     const { made, running } = fakePool(2);
-    made[0]!.ends({ never: ['a', 'b'], standing: standing() });
-    made[1]!.ends({ never: ['b'], standing: standing({ seen: ['a'] }) });
+    made[0]!.ends({ never: ['a', 'b'], progress: progress() });
+    made[1]!.ends({ never: ['b'], progress: progress({ seen: ['a'] }) });
     expect((await running.done).never).toEqual(['b']);
   });
 });
@@ -216,12 +222,12 @@ it('reports what all workers explored between them', () => {
   const base = { options: {}, error: null };
   const { explored } = combineProgress(
     [
-      standing({
+      progress({
         explored: {
           random: { ...base, clusters: ['3 servers'], faults: ['crash'], completed: true, requested: true },
         },
       }),
-      standing({
+      progress({
         explored: {
           random: { ...base, clusters: ['5 servers'], faults: ['loss'], completed: false, requested: true },
         },

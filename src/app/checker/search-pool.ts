@@ -2,15 +2,15 @@
  * Runs one search on several workers with different seeds. The first counterexample ends it, after a grace
  * period for a shorter one. If a worker dies, the others continue.
  */
-import { mergeCoverage, mergeTimedCoverage } from '../../drivers/checker/coverage.ts';
+import { mergeCoverage, mergeTimedCoverage } from '../../checker/coverage.ts';
 import type {
   SearchEnding,
   Counterexample,
   Search,
   SearchOutcome,
   SearchProgress,
-} from '../../drivers/checker/search.ts';
-import { mergeUnexercised } from '../../drivers/checker/unexercised.ts';
+} from '../../checker/search.ts';
+import { mergeUnexercised } from '../../checker/unexercised.ts';
 import type { SearchWorkerMessage } from './search.worker.ts';
 
 /** A search before it is divided among workers. */
@@ -68,7 +68,7 @@ export const defaultWorkerCount = (): number =>
 
 /** A worker's progress before its first report. */
 export const NOTHING: SearchProgress = {
-  doing: 'dice',
+  doing: 'random',
   where: 'here',
   seconds: 0,
   walks: 0,
@@ -91,12 +91,12 @@ export function combineProgress(
   lost: number,
 ): PoolProgress {
   const [first = NOTHING] = standings;
-  const sum = (of: (standing: SearchProgress) => number): number =>
-    standings.reduce((all, standing) => all + of(standing), 0);
+  const sum = (of: (progress: SearchProgress) => number): number =>
+    standings.reduce((all, progress) => all + of(progress), 0);
   const lengths = standings.flatMap(({ best }) => best ?? []);
   const random = standings.flatMap(({ explored }) => explored.random ?? []);
   const timed = standings.flatMap(({ explored }) => explored.timed ?? []);
-  const unexercised = standings.flatMap((standing) => standing.unexercised ?? []);
+  const unexercised = standings.flatMap((progress) => progress.unexercised ?? []);
   return {
     ...first,
     ...(unexercised.length > 0 && { unexercised: unexercised.reduce(mergeUnexercised) }),
@@ -112,8 +112,8 @@ export function combineProgress(
     states: sum(({ states }) => states),
     waiting: sum(({ waiting }) => waiting),
     tried: sum(({ tried }) => tried),
-    rate: sum(({ doing, rate }) => (doing === 'breadth' ? 0 : rate)),
-    stateRate: sum(({ doing, rate }) => (doing === 'breadth' ? rate : 0)),
+    rate: sum(({ doing, rate }) => (doing === 'exhaustive' ? 0 : rate)),
+    stateRate: sum(({ doing, rate }) => (doing === 'exhaustive' ? rate : 0)),
     depth: Math.max(0, ...standings.map(({ depth }) => depth)),
     bytes: sum(({ bytes }) => bytes),
     best: lengths.length > 0 ? Math.min(...lengths) : undefined,
@@ -144,7 +144,7 @@ export function searchInPool(
   count = defaultWorkerCount(),
 ): RunningSearch {
   // Breadth-first search runs on a single worker.
-  const workers = request.search === 'breadth' ? 1 : Math.min(Math.max(count, 1), MAX_WORKERS);
+  const workers = request.search === 'exhaustive' ? 1 : Math.min(Math.max(count, 1), MAX_WORKERS);
   const standings: SearchProgress[] = [];
   const outcomes: (SearchOutcome | undefined)[] = [];
   const hunters: (SearchWorker | undefined)[] = [];
@@ -157,7 +157,7 @@ export function searchInPool(
 
   const total = (): PoolProgress =>
     combineProgress(
-      standings.filter((standing) => standing !== undefined),
+      standings.filter((progress) => progress !== undefined),
       workers,
       lost.size,
     );
@@ -197,13 +197,13 @@ export function searchInPool(
       error ??= said.why;
       return lose(index);
     }
-    if (said.kind === 'standing') {
-      standings[index] = said.standing;
+    if (said.kind === 'progress') {
+      standings[index] = said.progress;
       return;
     }
     const hadFind = ended().some(({ found }) => found);
     outcomes[index] = said.outcome;
-    standings[index] = said.outcome.standing;
+    standings[index] = said.outcome.progress;
     if (isAllIn() || said.outcome.found?.shortest) end();
     else if (said.outcome.found && !hadFind) setTimer(GRACE_MS);
   };

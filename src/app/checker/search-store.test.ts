@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Counterexample } from '../../drivers/checker/search.ts';
+import type { Counterexample } from '../../checker/search.ts';
 import { NOTHING, type SharedSearch } from './search-pool.ts';
 import {
   clearSearch,
@@ -10,7 +10,7 @@ import {
   takeQueuedPlayback,
 } from './search-store.ts';
 
-const request = (seed: number) => ({ search: 'breadth', seconds: 20, seed }) as SharedSearch;
+const request = (seed: number) => ({ search: 'exhaustive', seconds: 20, seed }) as SharedSearch;
 class IdleWorker {
   static running = new Set<IdleWorker>();
   postMessage(): void {
@@ -20,7 +20,7 @@ class IdleWorker {
     IdleWorker.running.delete(this);
   }
   addEventListener(type: string, listener: (event: object) => void): void {
-    if (type === 'message') listener({ data: { kind: 'standing', standing: { ...NOTHING, rate: 7 } } });
+    if (type === 'message') listener({ data: { kind: 'progress', progress: { ...NOTHING, rate: 7 } } });
   }
 }
 beforeEach(() => {

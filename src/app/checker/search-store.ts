@@ -3,7 +3,7 @@
  * another lab.
  */
 import { createStore } from 'zustand/vanilla';
-import type { Counterexample } from '../../drivers/checker/search.ts';
+import type { Counterexample } from '../../checker/search.ts';
 import {
   type PoolOutcome,
   type PoolProgress,

@@ -5,8 +5,8 @@ import { searchOf, defaultSearchOptions } from './search-options.ts';
 import { startSearch } from './search-store.ts';
 
 /** Searches for a violation of the properties that this rule protects, with the rule off. */
-export function searchWithout(protocol: Protocol, place: LabStart, rule: string): void {
-  const beginning = beginningOf(place);
+export function searchWithout(protocol: Protocol, labStart: LabStart, rule: string): void {
+  const beginning = beginningOf(labStart);
   startSearch(
     searchOf(protocol, defaultSearchOptions, [rule], { beginning, here: { ...beginning, off: [] } }),
   );

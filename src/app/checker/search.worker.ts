@@ -1,10 +1,5 @@
 /** Runs a search off the main thread. */
-import {
-  type Search,
-  searching,
-  type SearchOutcome,
-  type SearchProgress,
-} from '../../drivers/checker/search.ts';
+import { type Search, searching, type SearchOutcome, type SearchProgress } from '../../checker/search.ts';
 import { messageOf } from '../../engine/words.ts';
 import { guidesOf } from '../../protocols/guides.ts';
 import { protocolCalled } from '../../protocols/index.ts';
@@ -14,7 +9,7 @@ import { loadProject } from '../project/project.ts';
 
 /** Periodic progress reports, followed by the outcome. */
 export type SearchWorkerMessage =
-  | { readonly kind: 'standing'; readonly standing: SearchProgress }
+  | { readonly kind: 'progress'; readonly progress: SearchProgress }
   | { readonly kind: 'outcome'; readonly outcome: SearchOutcome }
   | { readonly kind: 'failed'; readonly why: string };
 
@@ -41,7 +36,7 @@ async function search(request: Search): Promise<void> {
     const now = performance.now();
     if (now - reportedAt < REPORT_MS) continue;
     reportedAt = now;
-    say({ kind: 'standing', standing: next.value });
+    say({ kind: 'progress', progress: next.value });
   }
 }
 

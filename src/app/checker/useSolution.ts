@@ -1,7 +1,7 @@
 /** Searches for solutions to the adversary game, for hints and comparison. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { USUAL_BOUNDS } from '../../drivers/checker/choices.ts';
-import type { Start } from '../../drivers/checker/search.ts';
+import { DEFAULT_BOUNDS } from '../../checker/exhaustive/bounds.ts';
+import type { Start } from '../../checker/search.ts';
 import type { Run } from '../../drivers/run.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { openRun } from '../../lab/open-run.ts';
@@ -29,11 +29,11 @@ export function useSolution(
   protocol: Protocol,
   goal: string,
 ): {
-  readonly isLooking: boolean;
+  readonly isSearching: boolean;
   readonly ask: (start: Start, seconds: number, seed?: number) => Promise<SolutionResult | undefined>;
   readonly stop: () => void;
 } {
-  const [isLooking, setLooking] = useState(false);
+  const [isSearching, setLooking] = useState(false);
   const active = useRef<RunningSearch>(undefined);
   const stop = useCallback(() => {
     const last = active.current;
@@ -59,7 +59,7 @@ export function useSolution(
         seek: [goal],
         search: 'both',
         elsewhere: false,
-        bounds: USUAL_BOUNDS,
+        bounds: DEFAULT_BOUNDS,
         seed,
         seconds,
         states: STATES,
@@ -81,5 +81,5 @@ export function useSolution(
     },
     [protocol, goal, stop],
   );
-  return { isLooking, ask, stop };
+  return { isSearching, ask, stop };
 }

@@ -5,7 +5,7 @@ import { createStore, useStore } from 'zustand';
 import { CODE_LENGTH, roomCode } from '../../voting/messages.ts';
 import { joinRoom, type Phone, type PhoneStorage } from '../../voting/phone.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Waiting } from '../../ui/lazy.tsx';
+import { Loading } from '../../ui/lazy.tsx';
 import { Header } from '../shell/Header.tsx';
 import { recall, remember } from '../shell/local-storage.ts';
 import { isTable } from '../shell/stored-table.ts';
@@ -99,7 +99,7 @@ function Connection({ code }: { readonly code: string }): ReactElement {
       connected.setState({ phone: undefined });
     };
   }, [code]);
-  return phone ? <Room phone={phone} code={code} /> : <Waiting />;
+  return phone ? <Room phone={phone} code={code} /> : <Loading />;
 }
 
 function Room({ phone, code }: { readonly phone: Phone; readonly code: string }): ReactElement {

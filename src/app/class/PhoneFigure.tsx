@@ -1,12 +1,13 @@
 /** Replays the lecturer's run on a phone, and draws its last moment. */
 import { type ReactElement, useEffect, useState } from 'react';
 import { currentPanels } from '../../compat/panels.ts';
+import { currentPanelName, type Picture } from '../../lesson/picture.ts';
 import type { ClassScreen } from '../../voting/messages.ts';
 import { readTrace } from '../../voting/trace.ts';
 import { latest, type Run } from '../../drivers/run.ts';
 import { createPlayer, type Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
-import { ErrorBoundary, Waiting } from '../../ui/lazy.tsx';
+import { ErrorBoundary, Loading } from '../../ui/lazy.tsx';
 import { loadWithFigure } from '../course/loaded-lesson.ts';
 import { Announcer } from '../workbench/Announcer.tsx';
 import { MarksContext, NO_MARKS } from '../../views/marks.ts';
@@ -41,7 +42,7 @@ export function PhoneFigure({
   }, [trace]);
   const player = shown?.player;
   useEffect(() => () => player?.close(), [player]);
-  if (!player) return shown ? UNAVAILABLE : <Waiting />;
+  if (!player) return shown ? UNAVAILABLE : <Loading />;
   const to = player.moment().index;
   const marks = {
     ...NO_MARKS,
@@ -53,7 +54,7 @@ export function PhoneFigure({
       <ErrorBoundary key={shown.trace} instead={() => UNAVAILABLE}>
         <MarksContext value={marks}>
           <Figure
-            focus={focus}
+            focus={focus && (currentPanelName(focus) as Picture)}
             player={player}
             selection={undefined}
             onSelect={() => undefined}
@@ -62,7 +63,7 @@ export function PhoneFigure({
             show={currentPanels(show)}
             viewpoint={eyes}
             quiet
-            wired
+            locksLinks
           />
         </MarksContext>
         <Announcer player={player} title={title} />

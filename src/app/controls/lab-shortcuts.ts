@@ -1,6 +1,6 @@
 /** The lab's keyboard shortcuts. */
 import type { Shortcut } from '../shell/keyboard.ts';
-import { common, type CommonActions } from './shortcuts.ts';
+import { commonShortcuts, type CommonActions } from './shortcuts.ts';
 
 /** The lab's keyboard shortcuts. */
 export function labShortcuts(
@@ -51,6 +51,6 @@ export function labShortcuts(
           },
         ]
       : []),
-    ...common(handlers),
+    ...commonShortcuts(handlers),
   ];
 }

@@ -13,7 +13,7 @@ function page() {
   const lesson = samplePlayer();
   const [onSelect, onNext, onCrashLeader, ignore] = [vi.fn(), vi.fn(), vi.fn(), vi.fn()];
   const selection = { kind: 'node', id: 'S3' } as const;
-  const common = {
+  const commonShortcuts = {
     player: lesson.player,
     selection,
     onSelect,
@@ -29,8 +29,8 @@ function page() {
     onSelect,
     onNext,
     onCrashLeader,
-    inLesson: pressIn(lessonShortcuts({ ...common, lesson, onNext, onOverview: ignore })),
-    inLab: pressIn(labShortcuts({ ...common, onReset: ignore, onCrashLeader })),
+    inLesson: pressIn(lessonShortcuts({ ...commonShortcuts, lesson, onNext, onOverview: ignore })),
+    inLab: pressIn(labShortcuts({ ...commonShortcuts, onReset: ignore, onCrashLeader })),
   };
 }
 

@@ -23,7 +23,7 @@ export interface CommonActions {
 }
 
 /** The shortcuts shared by lessons and the lab. */
-export function common({
+export function commonShortcuts({
   player,
   selection,
   onSelect,
@@ -107,9 +107,9 @@ export function lessonShortcuts(
     {
       keys: ['R'],
       does: 'Replay, or return from a what-if',
-      run: () => (isWhatIf(lesson.player.store.getState()) ? lesson.backOnScript() : lesson.again()),
+      run: () => (isWhatIf(lesson.player.store.getState()) ? lesson.backOnScript() : lesson.replayStop()),
     },
     { keys: ['O', 'G'], does: 'All steps', run: onOverview },
-    ...common({ ...handlers, onFill: fillForAudience }),
+    ...commonShortcuts({ ...handlers, onFill: fillForAudience }),
   ];
 }

@@ -15,8 +15,8 @@ import {
   formulaOf,
   isCounted,
   SIZES,
-  type Subject,
-  subjects,
+  type CostScenario,
+  costScenarios,
 } from './costs.ts';
 import { plural } from '../../engine/words.ts';
 import './cost.css';
@@ -52,8 +52,8 @@ const SHORT_NAMES = {
 const [LEAST, MOST] = SIZES;
 const FAULTS: readonly Fault[] = ['none', 'backup', 'leader'];
 
-const nameOf = ({ protocol }: Subject): string => SHORT_NAMES[protocol] ?? protocols[protocol]!.title;
-const inkOf = (subject: Subject): string => `var(--epoch-${subjects.indexOf(subject) + 1}-ink)`;
+const nameOf = ({ protocol }: CostScenario): string => SHORT_NAMES[protocol] ?? protocols[protocol]!.title;
+const inkOf = (scenario: CostScenario): string => `var(--epoch-${costScenarios.indexOf(scenario) + 1}-ink)`;
 
 /** Counts by protocol, then by n; they arrive one by one. */
 type Counts = Readonly<Record<string, Readonly<Record<number, Cost>>>>;
@@ -82,7 +82,7 @@ export function CostPage(): ReactElement {
   const [fault, setFault] = useState<Fault>('none');
   const counts = useCounts(fault);
   useTitle('Protocol costs');
-  const here = subjects.filter((subject) => isCounted(subject, n, fault));
+  const here = costScenarios.filter((scenario) => isCounted(scenario, n, fault));
   return (
     <>
       <Header section="Lab" crumbs={['Protocol costs']} />
@@ -93,8 +93,13 @@ export function CostPage(): ReactElement {
               {diagramTitle(n)} <em className="aside">each line is a message; time runs to the right</em>
             </h2>
             <ul className="cost-fans">
-              {here.map((subject) => (
-                <Fan key={subject.protocol} subject={subject} n={n} cost={counts[subject.protocol]?.[n]} />
+              {here.map((scenario) => (
+                <Fan
+                  key={scenario.protocol}
+                  scenario={scenario}
+                  n={n}
+                  cost={counts[scenario.protocol]?.[n]}
+                />
               ))}
             </ul>
           </section>
@@ -108,7 +113,7 @@ export function CostPage(): ReactElement {
           <p className="cost-lead">
             {INTRODUCTION[0]} <mark>{INTRODUCTION[1]}</mark>
           </p>
-          <p className="abreast cost-sizes" role="group" aria-label="Cluster size">
+          <p className="hstack cost-sizes" role="group" aria-label="Cluster size">
             <Button onClick={() => setN(n - 1)} disabled={n === LEAST} aria-label="One fewer">
               −
             </Button>
@@ -139,25 +144,25 @@ export function CostPage(): ReactElement {
 }
 
 interface FanProps {
-  readonly subject: Subject;
+  readonly scenario: CostScenario;
   readonly n: number;
   readonly cost: Cost | undefined;
 }
 
 /** A small space-time diagram of one command. */
-function Fan({ subject, n, cost }: FanProps): ReactElement {
+function Fan({ scenario, n, cost }: FanProps): ReactElement {
   const [width, height] = [260, 112];
   const x = scaleLinear([0, Math.max(6, cost?.delays ?? 0)], [2, width - 2]);
   const y = scaleLinear([0, (cost?.nodeIds.length ?? 2) - 1], [4, height - 4]);
   const row = (id: string): number => y(cost!.nodeIds.indexOf(id));
   return (
-    <li style={{ color: inkOf(subject) }}>
+    <li style={{ color: inkOf(scenario) }}>
       <h3>
-        <b>{cost?.messages.toLocaleString('en') ?? '…'}</b> {nameOf(subject)}
+        <b>{cost?.messages.toLocaleString('en') ?? '…'}</b> {nameOf(scenario)}
       </h3>
       <p>
         {cost ? `${plural(cost.delays, 'delay')}, ` : ''}
-        {`f = ${subject.tolerates(n)} (${subject.faults === 'crash' ? 'crash' : 'Byzantine'})`}
+        {`f = ${scenario.tolerates(n)} (${scenario.faults === 'crash' ? 'crash' : 'Byzantine'})`}
       </p>
       <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
         {cost?.nodeIds.map((id) => (
@@ -193,27 +198,29 @@ function Plot({ counts, n }: PlotProps): ReactElement {
   const y = scaleLog([4, 5000], [height - 30, 10]);
   const sizes = Array.from({ length: MOST - LEAST + 1 }, (_, i) => LEAST + i);
   const step = x(LEAST + 1) - x(LEAST);
-  const lines = subjects.map((subject) => {
+  const lines = costScenarios.map((scenario) => {
     const points = sizes.flatMap((size) => {
-      const cost = counts[subject.protocol]?.[size];
+      const cost = counts[scenario.protocol]?.[size];
       return cost ? [{ size, messages: cost.messages }] : [];
     });
-    return { subject, points, end: points.at(-1) };
+    return { scenario, points, end: points.at(-1) };
   });
   // Place labels at the ends of their lines without overlap. Equal lines share a label.
   const names: { readonly y: number; readonly names: string[]; readonly ink: string; readonly at: number }[] =
     [];
-  for (const { subject, end } of [...lines].sort((a, b) => (b.end?.messages ?? 0) - (a.end?.messages ?? 0))) {
+  for (const { scenario, end } of [...lines].sort(
+    (a, b) => (b.end?.messages ?? 0) - (a.end?.messages ?? 0),
+  )) {
     if (!end) continue;
     const last = names.at(-1);
     const at = y(end.messages);
-    if (last?.at === at) last.names.push(nameOf(subject));
+    if (last?.at === at) last.names.push(nameOf(scenario));
     else
       names.push({
         at,
         y: Math.max(at, (last?.y ?? 0) + NAME),
-        names: [nameOf(subject)],
-        ink: inkOf(subject),
+        names: [nameOf(scenario)],
+        ink: inkOf(scenario),
       });
   }
   return (
@@ -228,8 +235,8 @@ function Plot({ counts, n }: PlotProps): ReactElement {
             </text>
           </g>
         ))}
-        {lines.map(({ subject, points }) => (
-          <g key={subject.protocol} style={{ color: inkOf(subject) }}>
+        {lines.map(({ scenario, points }) => (
+          <g key={scenario.protocol} style={{ color: inkOf(scenario) }}>
             <path
               className="cost-curve"
               d={points.map(({ size, messages }, i) => `${i ? 'L' : 'M'}${x(size)} ${y(messages)}`).join('')}
@@ -299,16 +306,16 @@ function Table({ counts, n }: PlotProps): ReactElement {
               {FAULT_MODEL_LABELS[faults]}
             </th>
           </tr>
-          {subjects
-            .filter((subject) => subject.faults === faults)
-            .map((subject) => {
-              const known = counts[subject.protocol] ?? {};
+          {costScenarios
+            .filter((scenario) => scenario.faults === faults)
+            .map((scenario) => {
+              const known = counts[scenario.protocol] ?? {};
               const sizes = Object.keys(known).map(Number);
               const cost = known[n];
               return (
-                <tr key={subject.protocol}>
-                  <th scope="row" style={{ color: inkOf(subject) }}>
-                    {nameOf(subject)}
+                <tr key={scenario.protocol}>
+                  <th scope="row" style={{ color: inkOf(scenario) }}>
+                    {nameOf(scenario)}
                   </th>
                   <td>{cost?.messages.toLocaleString('en') ?? '–'}</td>
                   <td className="cost-formula">

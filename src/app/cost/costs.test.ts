@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { allProtocols } from '../../protocols/index.ts';
-import { costOf, type Fault, formulaOf, isCounted, subjects } from './costs.ts';
+import { costOf, type Fault, formulaOf, isCounted, costScenarios } from './costs.ts';
 
 const protocols = await allProtocols();
 const cost = (id: string, n: number, fault: Fault = 'none') =>
   costOf(
     protocols[id]!,
-    subjects.find(({ protocol }) => protocol === id)!,
+    costScenarios.find(({ protocol }) => protocol === id)!,
     n,
     fault,
   );
@@ -40,17 +40,17 @@ describe('what one command costs', () => {
   });
 
   it('counts a request’s text once per recipient, because votes carry its digest', () => {
-    const subject = subjects.find(({ protocol }) => protocol === 'pbft')!;
+    const scenario = costScenarios.find(({ protocol }) => protocol === 'pbft')!;
     const bytes = (value: string) =>
-      costOf(protocols.pbft!, { ...subject, asks: `tell C1 X=${value}` }, 4, 'none').bytes;
+      costOf(protocols.pbft!, { ...scenario, command: `tell C1 X=${value}` }, 4, 'none').bytes;
     // C1 sends it to S1, S1 to three backups, and all four include it in their replies.
     expect(bytes('1'.repeat(101)) - bytes('1')).toBe(100 * (1 + 3 + 4));
   });
 
   it('is measured for each protocol to which the fault applies', () => {
     const asked = (fault: Fault) =>
-      subjects.filter((subject) => isCounted(subject, 7, fault)).map(({ protocol }) => protocol);
+      costScenarios.filter((scenario) => isCounted(scenario, 7, fault)).map(({ protocol }) => protocol);
     expect(asked('leader')).toEqual(['raft', 'multi-paxos', 'vr', 'tangaroa', 'pbft']);
-    expect(asked('none')).toHaveLength(subjects.length);
+    expect(asked('none')).toHaveLength(costScenarios.length);
   });
 });

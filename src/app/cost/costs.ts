@@ -9,7 +9,7 @@ import { languageOf } from '../../lesson/language/script.ts';
 export type Fault = 'none' | 'backup' | 'leader';
 
 /** How to run one command in a protocol. */
-export interface Subject {
+export interface CostScenario {
   /** Its id in the registry. */
   readonly protocol: string;
   /** The nodes and options for a cluster of size n. */
@@ -18,7 +18,7 @@ export interface Subject {
   /** Setup in the lesson language, which is not counted. */
   readonly before?: (n: number) => readonly string[];
   /** The command; absent if every node starts with an input value. */
-  readonly asks?: string;
+  readonly command?: string;
   /** The script line that runs it to completion: `settle`, unless the protocol uses rounds. */
   readonly then?: string;
   /** How many faults n nodes tolerate. */
@@ -66,7 +66,7 @@ const third = (n: number): number => Math.floor((n - 1) / 3);
 /** Crash-tolerant servers and a client that knows the leader. */
 const replicated = {
   nodes: (n: number) => ({ server: n, client: 1 }),
-  asks: 'tell C1 X=1',
+  command: 'tell C1 X=1',
   tolerates: minority,
   faults: 'crash',
 } as const;
@@ -74,14 +74,14 @@ const elected = { ...replicated, before: () => ['elect S1', 'settle', 'tell C1 X
 const generals = {
   nodes: (n: number) => ({ commander: 1, lieutenant: n - 1 }),
   options: (n: number) => ({ m: third(n) }),
-  asks: 'begin',
+  command: 'begin',
   then: 'finish',
   tolerates: third,
   faults: 'lie',
 } as const;
 
 /** Crash-tolerant protocols, then Byzantine ones. */
-export const subjects: readonly Subject[] = [
+export const costScenarios: readonly CostScenario[] = [
   { ...elected, protocol: 'raft' },
   { ...elected, protocol: 'multi-paxos' },
   { ...replicated, protocol: 'vr' },
@@ -90,7 +90,7 @@ export const subjects: readonly Subject[] = [
     protocol: 'paxos',
     nodes: (n) => ({ server: n }),
     options: () => ({ learn: 'distinguished' }),
-    asks: 'propose X=1 by S1',
+    command: 'propose X=1 by S1',
   },
   {
     ...replicated,
@@ -117,11 +117,11 @@ export const subjects: readonly Subject[] = [
   },
 ];
 
-const hasClient = ({ nodes }: Subject): boolean => 'client' in nodes(4);
+const hasClient = ({ nodes }: CostScenario): boolean => 'client' in nodes(4);
 
 /** Whether the case applies: n must tolerate a fault, and a leader crash needs a waiting client. */
-export const isCounted = (subject: Subject, n: number, fault: Fault): boolean =>
-  subject.tolerates(n) > 0 && (fault !== 'leader' || hasClient(subject));
+export const isCounted = (scenario: CostScenario, n: number, fault: Fault): boolean =>
+  scenario.tolerates(n) > 0 && (fault !== 'leader' || hasClient(scenario));
 
 function play(run: Run, text: string): void {
   const line = languageOf(run.protocol).action(text, { nodes: latest(run).world.setup.cluster.ids });
@@ -130,21 +130,21 @@ function play(run: Run, text: string): void {
 }
 
 /** Measures one command on n nodes. */
-export function costOf(protocol: Protocol, subject: Subject, n: number, fault: Fault): Cost {
+export function costOf(protocol: Protocol, scenario: CostScenario, n: number, fault: Fault): Cost {
   const run = startRun(
     protocol,
     setupOf(protocol, {
-      nodes: subject.nodes(n),
-      options: subject.options?.(n) ?? {},
+      nodes: scenario.nodes(n),
+      options: scenario.options?.(n) ?? {},
       network: { latencyMin: DELAY, latencyMax: DELAY },
-      held: subject.asks !== undefined,
+      held: scenario.command !== undefined,
     }),
   );
-  for (const line of subject.before?.(n) ?? []) play(run, line);
+  for (const line of scenario.before?.(n) ?? []) play(run, line);
   const { ids, kinds } = latest(run).world.setup.cluster;
   if (fault === 'backup') play(run, `crash ${ids.findLast((_, i) => kinds[i] !== 'client')}`);
   const since = latest(run);
-  if (subject.asks) play(run, subject.asks);
+  if (scenario.command) play(run, scenario.command);
   if (fault === 'leader') {
     play(run, `wait ${DELAY}ms`);
     play(run, `crash ${ids[0]}`);
@@ -155,11 +155,11 @@ export function costOf(protocol: Protocol, subject: Subject, n: number, fault: F
       return client.pending !== null && now < since.world.now + TIMEOUT_MS;
     };
     while (isWaiting() && tick(run));
-  } else play(run, subject.then ?? 'settle');
+  } else play(run, scenario.then ?? 'settle');
   const said = new Map<number, Message>();
   for (const { world } of run.branch.moments.slice(since.index))
     for (const message of world.inFlight) said.set(message.id, message);
-  if (subject.asks) for (const { id } of since.world.inFlight) said.delete(id);
+  if (scenario.command) for (const { id } of since.world.inFlight) said.delete(id);
   // Messages still in flight at the end are not counted.
   const end = latest(run).world.now;
   const messages = [...said.values()].filter(({ endsAt }) => endsAt <= end);

@@ -114,7 +114,7 @@ const AT_ONCE = 3;
 export const missedBefore = (
   answers: SavedAnswers<StoredAnswer>,
   now: number,
-  isThere: (lesson: string) => boolean,
+  isAvailable: (lesson: string) => boolean,
 ): readonly string[] =>
   Object.entries(answers)
     .filter(
@@ -122,7 +122,7 @@ export const missedBefore = (
         !right &&
         when + WEEK <= now &&
         redirects.questions.get(name) !== null &&
-        isThere(name.split('/')[0]!),
+        isAvailable(name.split('/')[0]!),
     )
     .sort(([, a], [, b]) => a.when - b.when)
     .slice(0, AT_ONCE)

@@ -6,9 +6,9 @@ import { recall, remember } from '../shell/local-storage.ts';
 const isText = (value: unknown): value is string => typeof value === 'string';
 
 /** The chosen path, or else the first, which is the core course. */
-export function chosenPath({ ways }: CoursePlan): LearningPath {
+export function chosenPath({ learningPaths }: CoursePlan): LearningPath {
   const chosen = recall('way', isText);
-  return ways.find(({ id }) => id === chosen) ?? ways[0]!;
+  return learningPaths.find(({ id }) => id === chosen) ?? learningPaths[0]!;
 }
 
 /** Saves the path's id; undefined clears it. */

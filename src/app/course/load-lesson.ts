@@ -10,7 +10,7 @@ import { namesMoment, type Route } from '../../links/route.ts';
 import { type LoadedLesson, loadWithFigure, withRuns } from './loaded-lesson.ts';
 
 /** An address of any page that shows a lesson. */
-export type AnyLessonRoute = Extract<Route, { page: 'lesson' | 'end' | 'article' | 'handout' | 'speaker' }>;
+export type AnyLessonRoute = Extract<Route, { lesson: string }>;
 
 /** The catalog entry of a bundled lesson, by its current or former id. */
 export function entryOf(id: string): LessonEntry | undefined {

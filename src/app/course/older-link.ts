@@ -26,11 +26,18 @@ export async function translateRoute(
     mayReplay,
   );
   if (!found) return [undefined, route];
-  const { lesson, step, beat, notice, keepsBranches } = found;
+  const { lesson, step, stopNumber, notice, keepsBranches } = found;
   const branches = keepsBranches ? {} : { userActions: '', also: '' };
   return [
     lesson,
-    { ...route, lesson: lesson.id, step, beat, notice: route.isResumed ? undefined : notice, ...branches },
+    {
+      ...route,
+      lesson: lesson.id,
+      step,
+      stopNumber,
+      notice: route.isResumed ? undefined : notice,
+      ...branches,
+    },
   ];
 }
 

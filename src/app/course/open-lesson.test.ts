@@ -14,8 +14,8 @@ function openedAt(place: Partial<LessonRoute>, part?: readonly [number, number])
   return [lessonPlayer.store.getState().stopIndex, warning];
 }
 it('opens at the stop in the address, or else at the start of its step or of the lesson', () => {
-  expect(openedAt({ step: 'crash', beat: 1 })).toEqual([STOPS.answersOne, undefined]);
-  expect(openedAt({ step: 'crash', beat: 9, notice: 'Moved.' })).toEqual([STOPS.asksOne, 'Moved.']);
+  expect(openedAt({ step: 'crash', stopNumber: 1 })).toEqual([STOPS.answersOne, undefined]);
+  expect(openedAt({ step: 'crash', stopNumber: 9, notice: 'Moved.' })).toEqual([STOPS.asksOne, 'Moved.']);
   expect(openedAt({ step: 'gone' })).toEqual([STOPS.start, expect.stringContaining('no step “gone”')]);
   expect(openedAt({ step: 'survivors' }, [1, 2])).toEqual([STOPS.asksMany - STOPS.asksOne, undefined]);
 });

@@ -43,7 +43,7 @@ export function openLesson(
     const called = stepCalled(whole, route.step);
     const step = called - (part?.[0] ?? 0);
     const stopIndex = stops.findIndex(
-      (candidate) => candidate.step === step && candidate.stopNumber === (route.beat ?? 0),
+      (candidate) => candidate.step === step && candidate.stopNumber === (route.stopNumber ?? 0),
     );
     if (called < 0) warning = unknownStepWarning(route.step.slice(0, 40));
     lessonPlayer.go(
@@ -86,7 +86,7 @@ export function addressOf(lessonPlayer: LessonPlayer): string {
     page: 'lesson',
     lesson: lesson.id,
     step: id,
-    beat: stopNumber,
+    stopNumber,
     stop: stops?.[stopNumber],
     rev: revisionAt(lesson, world),
     ...(isWhatIf(state) && {

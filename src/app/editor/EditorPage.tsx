@@ -1,5 +1,6 @@
 /** The lesson editor: source, findings and live preview. */
 import { type ReactElement, useCallback, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { titleIn } from '../../lesson/files/title.ts';
 import { messageOf } from '../../engine/words.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -7,6 +8,7 @@ import { Notice } from '../../ui/Notice.tsx';
 import { Segmented } from '../../ui/Segmented.tsx';
 import { BackupOffer } from '../shell/BackupOffer.tsx';
 import { Header } from '../shell/Header.tsx';
+import { SAVE_STATUS_TEXT } from '../shell/autosave.ts';
 import { present } from '../shell/presenting.ts';
 import { useTitle } from '../workbench/hooks.ts';
 import { writeRoute } from '../../links/route.ts';
@@ -14,6 +16,7 @@ import { Findings } from './Findings.tsx';
 import { Preview } from './Preview.tsx';
 import { TextPane } from './TextPane.tsx';
 import { addIdsIn } from './add-ids.ts';
+import { createEditedLesson } from './edited-lesson.ts';
 import type { Editor } from './editor.ts';
 import { saveFile } from '../own-lessons/files.ts';
 import { imageEdit, isImageFile } from './image-files.ts';
@@ -21,7 +24,6 @@ import { importFiles, importWarning } from './import-files.ts';
 import type { OwnLesson } from '../own-lessons/own-lessons.ts';
 import { exportHtml } from '../own-lessons/single-file.ts';
 import { DROP_HINT, useFileDrop } from './useFileDrop.ts';
-import { useAutosave } from './useAutosave.ts';
 import { useLessonCheck } from './useLessonCheck.ts';
 
 export interface EditorPageProps {
@@ -37,7 +39,9 @@ interface StatusMessage {
 }
 
 export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
-  const [text, setText] = useState(own.markdown);
+  const [{ store, edit: setText, saveNow, watchPage }] = useState(() => createEditedLesson(own));
+  const { id, text, status } = useStore(store);
+  useEffect(() => watchPage(), [watchPage]);
   const [line, setLine] = useState(1);
   const [tab, setTab] = useState<'text' | 'preview'>('text');
   const [news, setNews] = useState<StatusMessage | undefined>(() => {
@@ -45,8 +49,6 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
     return says === '' ? undefined : { tone: 'plain', says };
   });
   const editor = useRef<Editor>(undefined);
-  const undo = useCallback(() => editor.current?.undo(), []);
-  const { kept, flush, id } = useAutosave(own, text, undo);
   const { outcome, isReading, good } = useLessonCheck(text);
   const title = titleIn(text) ?? 'Untitled';
   useTitle(`${title} · Write a lesson`);
@@ -70,11 +72,11 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
       else
         void importFiles(
           files,
-          (markdown) => void flush().then(() => onImported(markdown)),
+          (markdown) => void saveNow().then(() => onImported(markdown)),
           (says) => setNews({ tone: 'bad', says }),
         );
     },
-    [addImages, flush, onImported],
+    [addImages, saveNow, onImported],
   );
   const isOver = useFileDrop(bring);
 
@@ -102,7 +104,7 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
   };
   const isTrue = outcome?.problems.length === 0 && !isReading;
   const show = async (): Promise<void> => {
-    await flush();
+    await saveNow();
     present(true, true);
     window.location.hash = writeRoute({ page: 'lesson', lesson: id });
   };
@@ -154,11 +156,7 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
           </a>,
           title,
         ]}
-        middle={
-          <span className={`write-kept write-kept-${kept}`}>
-            {kept === 'saved' ? 'Saved in this browser' : kept === 'saving' ? 'Saving…' : 'Not saved'}
-          </span>
-        }
+        middle={<span className={`write-saved write-saved-${status}`}>{SAVE_STATUS_TEXT[status]}</span>}
         actions={actions}
       />
       <main className="write-main" id="main">
@@ -177,7 +175,7 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
         <TextPane
           text={own.markdown}
           undo={own.undo}
-          onText={setText}
+          onText={(typed) => setText(typed, () => editor.current?.undo())}
           onLine={setLine}
           onImages={addImages}
           onAddIds={() => void addIds()}
@@ -191,8 +189,8 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
               {news.says}
             </Notice>
           )}
-          {kept !== 'refused' && <BackupOffer id={id} subject="this lesson" />}
-          {kept === 'refused' && (
+          {status !== 'refused' && <BackupOffer id={id} subject="this lesson" />}
+          {status === 'refused' && (
             <Notice tone="gold">
               This browser’s storage is full or blocked. Save the lesson as a file before you leave.
             </Notice>

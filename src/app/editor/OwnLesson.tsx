@@ -1,6 +1,6 @@
 /** Opens a user's lesson, or one embedded in the file, after checking all its claims. */
 import { type ReactElement, useEffect, useState } from 'react';
-import { Waiting } from '../../ui/lazy.tsx';
+import { Loading } from '../../ui/lazy.tsx';
 import { type LoadedLesson, withRuns } from '../course/loaded-lesson.ts';
 import { LESSON_NOT_FOUND, ownLesson } from '../own-lessons/own-lessons.ts';
 import { createLessonChecker } from './lesson-checker.ts';
@@ -33,11 +33,11 @@ export function OwnLessonPage({ id, page }: OwnLessonPageProps): ReactElement {
       checker.close();
     };
   }, [id]);
-  if (!found) return <Waiting />;
+  if (!found) return <Loading />;
   if (found.is === 'here') return page(found.loaded);
   const problems = found.is === 'broken' ? found.outcome.problems : [];
   return (
-    <main className="lost" id="main">
+    <main className="error-page" id="main">
       <h1>{found.is === 'none' ? 'Page not found' : 'This lesson has errors'}</h1>
       {found.is === 'none' && <p role="alert">{LESSON_NOT_FOUND}</p>}
       {problems.length > 0 && (

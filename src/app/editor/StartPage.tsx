@@ -14,7 +14,7 @@ import {
   type OwnLesson,
   ownLessons,
 } from '../own-lessons/own-lessons.ts';
-import { ourLessons, sourceOf, type StartingPoint, startingPoints } from './templates.ts';
+import { bundledLessons, sourceOf, type StartingPoint, startingPoints } from './templates.ts';
 import { DROP_HINT, useFileDrop } from './useFileDrop.ts';
 import { Select } from '../../ui/Select.tsx';
 
@@ -24,7 +24,7 @@ export function StartPage({ onImported }: { readonly onImported: (markdown: stri
   const [points, setPoints] = useState<readonly StartingPoint[]>([]);
   const [wrong, setWrong] = useState<string>();
   const [removed, setRemoved] = useState<OwnLesson>();
-  const [chosen, setChosen] = useState(() => ourLessons()[0]?.id ?? '');
+  const [chosen, setChosen] = useState(() => bundledLessons()[0]?.id ?? '');
   const input = useRef<HTMLInputElement>(null);
   useTitle('Write a lesson');
   useEffect(() => {
@@ -42,7 +42,7 @@ export function StartPage({ onImported }: { readonly onImported: (markdown: stri
     setOwn(await ownLessons());
   };
   const takeCopy = async (): Promise<void> => {
-    const card = ourLessons().find(({ id }) => id === chosen);
+    const card = bundledLessons().find(({ id }) => id === chosen);
     const markdown = card && (await sourceOf(card));
     if (markdown !== undefined) onImported(markdown);
   };
@@ -95,7 +95,7 @@ export function StartPage({ onImported }: { readonly onImported: (markdown: stri
             ))}
           </ul>
         </section>
-        <div className="write-ways">
+        <div className="write-starts">
           <section aria-labelledby="write-ours">
             <h2 id="write-ours">Or copy a course lesson</h2>
             <p className="mute">You get a copy; the original stays as it is.</p>
@@ -103,7 +103,7 @@ export function StartPage({ onImported }: { readonly onImported: (markdown: stri
               <Select
                 aria-label="Course lesson"
                 value={chosen}
-                choices={ourLessons().map(({ id, title }) => ({ value: id, label: title }))}
+                choices={bundledLessons().map(({ id, title }) => ({ value: id, label: title }))}
                 onChoose={setChosen}
               />
               <Button onClick={() => void takeCopy()}>Make a copy</Button>
@@ -115,7 +115,7 @@ export function StartPage({ onImported }: { readonly onImported: (markdown: stri
               </span>
               <input
                 ref={input}
-                className="unseen"
+                className="visually-hidden"
                 type="file"
                 accept=".md,.markdown,.txt,.html,text/markdown,image/*"
                 multiple

@@ -4,7 +4,7 @@ import { Button } from '../../ui/Button.tsx';
 import { createEditor, type Editor, type EditorEvents, vocabulariesOf } from './editor.ts';
 import { KEYBOARD_HELP } from './editor-basics.ts';
 import { phraseOf } from './phrases.ts';
-import { headWordsOf, lineContextOf } from './line-context.ts';
+import { frontMatterFieldsOf, lineContextOf } from './line-context.ts';
 
 /** `text` and `undo` are initial values. Later changes go through the `Editor`. */
 export interface TextPaneProps extends EditorEvents {
@@ -115,7 +115,7 @@ async function helpFor(text: string, line: number): Promise<Help | undefined> {
   const vocabulary = side?.[1] === 'beside' ? beside : main;
   if (!vocabulary) return undefined;
   const entries = place.in === 'do' ? vocabulary.verbs : vocabulary.claims;
-  const { nodes } = headWordsOf(lines, vocabulary.nodes);
+  const { nodes } = frontMatterFieldsOf(lines, vocabulary.nodes);
   const found = phraseOf(entries, claim ?? said.slice(side?.[0].length ?? 0), nodes);
   return found && { pattern: found.phrase.pattern, says: found.says };
 }

@@ -1,10 +1,10 @@
 /** Routes to the editor for a lesson id, or to the start page without one. */
 import { type ReactElement, useCallback, useEffect, useState } from 'react';
-import { Waiting } from '../../ui/lazy.tsx';
+import { Loading } from '../../ui/lazy.tsx';
 import { writeRoute } from '../../links/route.ts';
 import { EditorPage } from './EditorPage.tsx';
 import { StartPage } from './StartPage.tsx';
-import { ENCLOSED } from '../../links/embedded-source.ts';
+import { EMBEDDED_LESSON_ID } from '../../links/embedded-source.ts';
 import {
   LESSON_NOT_FOUND,
   saveLesson,
@@ -21,7 +21,7 @@ export function WritePage({ own: id }: { readonly own: string | undefined }): Re
     let isCurrent = true;
     void ownLesson(id).then(async (found) => {
       // The lesson embedded in the file is read-only, so edit a copy.
-      const mine = found?.id === ENCLOSED ? await saveAsNew(found.markdown) : found;
+      const mine = found?.id === EMBEDDED_LESSON_ID ? await saveAsNew(found.markdown) : found;
       if (!isCurrent) return;
       if (mine && mine.id !== id) history.replaceState(null, '', writeRoute({ page: 'write', own: mine.id }));
       setOwn(mine ?? 'none');
@@ -38,7 +38,7 @@ export function WritePage({ own: id }: { readonly own: string | undefined }): Re
   if (id === undefined) return <StartPage onImported={bring} />;
   if (own === 'none')
     return (
-      <main className="lost" id="main">
+      <main className="error-page" id="main">
         <h1>Page not found</h1>
         <p role="alert">{LESSON_NOT_FOUND}</p>
         <p>
@@ -46,7 +46,7 @@ export function WritePage({ own: id }: { readonly own: string | undefined }): Re
         </p>
       </main>
     );
-  return own ? <EditorPage own={own} onImported={bring} /> : <Waiting />;
+  return own ? <EditorPage own={own} onImported={bring} /> : <Loading />;
 }
 
 /** Creates a new lesson from the text, even if the browser cannot save it. */

@@ -87,7 +87,7 @@ describe('completions', () => {
     expect(at(`${head}## Two {#two show=lo¦}`).labels).toContain('logs');
     for (const line of ['## Two {#two focus=lo¦}', '```predict focus=¦', 'A sentence. {focus=l¦}']) {
       expect(at(head + line).labels).toEqual(
-        expect.arrayContaining(['network', 'sequence', 'logs', 'slots']),
+        expect.arrayContaining(['network', 'sequence', 'logs', 'certificates']),
       );
       expect(at(head + line).labels).not.toContain('algorithm');
     }

@@ -2,7 +2,7 @@
 import { moveSpellings, panelSpellings, pictureSpellings } from '../../lesson/parser/spellings.ts';
 import { protocols } from '../../protocols/index.ts';
 import { continuationsOf, type Suggestion } from './phrases.ts';
-import { type HeadWords, headWordsOf, lineContextOf } from './line-context.ts';
+import { type FrontMatterFields, frontMatterFieldsOf, lineContextOf } from './line-context.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 const FRONT_MATTER_HELP = {
@@ -118,7 +118,7 @@ export function complete(
 ): Completion {
   const before = (lines[at] ?? '').slice(0, column);
   const place = lineContextOf(lines, at);
-  const head = headWordsOf(lines, main?.nodes);
+  const head = frontMatterFieldsOf(lines, main?.nodes);
   // An inline action after a sentence or in a task.
   if ((place.in === 'prose' || place.in === 'task') && /^\s*=>\s/.test(before))
     return inScript(before, 'do', head, { main, beside });
@@ -208,7 +208,7 @@ const parts: readonly Suggestion[] = [
   { label: '> [!source]', template: '> [!source]\n> ${1}', info: NOTE_HELP.source },
 ];
 
-function inHead(before: string, main: Vocabulary | undefined, head: HeadWords): Completion {
+function inHead(before: string, main: Vocabulary | undefined, head: FrontMatterFields): Completion {
   const key = /^(\w+):\s/.exec(before)?.[1];
   switch (key) {
     case undefined:
@@ -266,7 +266,7 @@ function underKey(
   }
 }
 
-function inHeading(before: string, head: HeadWords): Completion {
+function inHeading(before: string, head: FrontMatterFields): Completion {
   if (!/\{[^}]*$/.test(before))
     return before.endsWith(' ')
       ? {
@@ -298,7 +298,7 @@ function inHeading(before: string, head: HeadWords): Completion {
 function inScript(
   before: string,
   block: 'do' | 'check',
-  { nodes }: HeadWords,
+  { nodes }: FrontMatterFields,
   { main, beside }: Vocabularies,
 ): Completion {
   const side = /^\s*(?:=>\s*)?(beside|both):\s*/.exec(before);
@@ -321,7 +321,7 @@ function inScript(
 /** Completes the claim after `:=`; undefined if there is none. */
 function afterClaimSign(
   before: string,
-  { nodes }: HeadWords,
+  { nodes }: FrontMatterFields,
   main: Vocabulary | undefined,
 ): Completion | undefined {
   const claim = /^.*:=\s*([^;]*)$/.exec(before);
@@ -333,7 +333,7 @@ function afterClaimSign(
   };
 }
 
-function inTask(before: string, head: HeadWords, main: Vocabulary | undefined): Completion {
+function inTask(before: string, head: FrontMatterFields, main: Vocabulary | undefined): Completion {
   const claim = afterClaimSign(before, head, main);
   if (claim || !/^\s*(=|:|H?i?n?t?|W?h?y?)$/.test(before)) return claim ?? none(before.length);
   return {
@@ -347,7 +347,7 @@ function inTask(before: string, head: HeadWords, main: Vocabulary | undefined): 
   };
 }
 
-function inQuestion(before: string, head: HeadWords, main: Vocabulary | undefined): Completion {
+function inQuestion(before: string, head: FrontMatterFields, main: Vocabulary | undefined): Completion {
   const claim = afterClaimSign(before, head, main);
   if (claim) return claim;
   if (/^\s*-\s+\[.?\]\s+\S.*\s$/.test(before))

@@ -17,7 +17,7 @@ import { editorBasics } from './editor-basics.ts';
 import { lessonHighlighting } from './lesson-language.ts';
 import { foldImages } from './fold-images.ts';
 import { type ImageEdit, isImageFile } from './image-files.ts';
-import { headWordsOf, lineContextOf, paragraphBreakAfter } from './line-context.ts';
+import { frontMatterFieldsOf, lineContextOf, paragraphBreakAfter } from './line-context.ts';
 import { type Vocabulary, vocabularyOf } from './vocabulary.ts';
 
 export interface EditorEvents {
@@ -177,7 +177,7 @@ export function vocabularyCalled(id: string): Promise<Vocabulary | undefined> {
 
 /** Loads the vocabularies of the protocols that the lesson names. */
 export async function vocabulariesOf(lines: readonly string[]): Promise<Vocabularies> {
-  const head = headWordsOf(lines);
+  const head = frontMatterFieldsOf(lines);
   const [main, beside] = await Promise.all([
     vocabularyCalled(head.protocol),
     head.beside === undefined ? undefined : vocabularyCalled(head.beside),

@@ -15,7 +15,7 @@ export interface LessonChecker {
   readonly close: () => void;
 }
 
-interface Waiting {
+interface Loading {
   readonly id: number;
   readonly done: (outcome: CheckOutcome | undefined) => void;
   readonly timer: ReturnType<typeof setTimeout>;
@@ -24,7 +24,7 @@ interface Waiting {
 /** The worker starts with the first request. */
 export function createLessonChecker(timeoutMs = TIMEOUT_MS): LessonChecker {
   let worker: Worker | undefined;
-  let waiting: Waiting | undefined;
+  let waiting: Loading | undefined;
   let count = 0;
 
   const settle = (outcome: CheckOutcome | undefined): void => {

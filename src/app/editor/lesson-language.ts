@@ -81,7 +81,7 @@ const lessonLanguage = StreamLanguage.define<State>({
   },
 });
 
-const colours = HighlightStyle.define([
+const colors = HighlightStyle.define([
   { tag: tags.heading, color: 'var(--ink)', fontWeight: '700' },
   { tag: tags.strong, color: 'var(--ok)', fontWeight: '700' },
   { tag: tags.emphasis, fontStyle: 'italic' },
@@ -94,4 +94,4 @@ const colours = HighlightStyle.define([
 ]);
 
 /** The highlighting extension. */
-export const lessonHighlighting: Extension = [lessonLanguage, syntaxHighlighting(colours)];
+export const lessonHighlighting: Extension = [lessonLanguage, syntaxHighlighting(colors)];

@@ -12,7 +12,7 @@ export type LineContext =
   | { readonly in: 'prose' };
 
 /** The front matter fields that completion needs. */
-export interface HeadWords {
+export interface FrontMatterFields {
   readonly protocol: string;
   readonly beside: string | undefined;
   /** Nodes and clients, by name. */
@@ -76,7 +76,10 @@ function keyOver(lines: readonly string[], at: number): string | undefined {
 }
 
 /** Reads the front matter leniently. `usual` supplies the default nodes. */
-export function headWordsOf(lines: readonly string[], usual: readonly string[] = []): HeadWords {
+export function frontMatterFieldsOf(
+  lines: readonly string[],
+  usual: readonly string[] = [],
+): FrontMatterFields {
   const end = headEnd(lines);
   const head = lines[0]?.trim() === '---' ? lines.slice(1, end < 0 ? 40 : end) : [];
   const said = (key: string): string | undefined =>

@@ -43,7 +43,7 @@ export async function startingPoints(): Promise<readonly StartingPoint[]> {
 }
 
 /** The bundled lessons, by topic. */
-export const ourLessons = (): readonly LessonCard[] => lessonsOf(course);
+export const bundledLessons = (): readonly LessonCard[] => lessonsOf(course);
 
 /** Loads the source of a bundled lesson. */
 export async function sourceOf({ id, topic }: Pick<LessonCard, 'id' | 'topic'>): Promise<string | undefined> {

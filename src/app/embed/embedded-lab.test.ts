@@ -25,7 +25,7 @@ it('goes only to moments that exist', () => {
     true,
     true,
   ]);
-  expect(lab.standing()).toMatchObject({ number: 10, count: 11, first: false, last: false });
+  expect(lab.progress()).toMatchObject({ number: 10, count: 11, first: false, last: false });
 });
 
 it('accepts only states of the same protocol and scenario', () => {

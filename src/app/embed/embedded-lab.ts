@@ -22,7 +22,7 @@ export function embeddedLab(
   const requested = window.location.hash;
   let opened: string | undefined;
   const state = (): EmbeddedState => ({ v: 1, place, hash: address.getState().hash });
-  const standing = (): EmbeddedProgress => {
+  const progress = (): EmbeddedProgress => {
     const { index, playing } = player.store.getState();
     const count = player.run().branch.moments.length;
     // A lab can always advance, so `last` is never true.
@@ -45,7 +45,7 @@ export function embeddedLab(
       opened ??= hash;
       address.setState({ hash });
     },
-    standing,
+    progress,
     next: () => {
       player.stepMessage(1);
       return true;
@@ -82,7 +82,7 @@ export function embeddedLab(
       )
         open(hash);
     },
-    sign: ({ hash }) => String(hash),
+    changeKey: ({ hash }) => String(hash),
     score: () => undefined,
     listen: (onChange) => {
       const stops = [address.subscribe(onChange), player.store.subscribe(onChange)];

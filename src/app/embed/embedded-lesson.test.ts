@@ -23,7 +23,7 @@ it('moves within the lesson, and tells the host when it cannot', () => {
   const { view } = embed();
   expect([view.back(), view.goTo('missing', 0, 0), view.goTo('crash', 9, 0)]).toEqual([false, false, false]);
   expect(view.goTo('survivors', 0, 0)).toBe(true);
-  expect(view.standing()).toMatchObject({
+  expect(view.progress()).toMatchObject({
     step: 'survivors',
     number: 3,
     count: 3,
@@ -87,7 +87,7 @@ describe('the grade', () => {
     expect(view.read(before.saved())).toBeUndefined();
     view.put((await view.migrate(before.saved()))!);
     expect(view.score()).toBe(0.5);
-    expect(view.standing().step).toBe('crash');
+    expect(view.progress().step).toBe('crash');
   });
 
   it('is not taken from another lesson', async () => {

@@ -28,7 +28,7 @@ export function embeddedLesson(
   /** A restored position may reveal the answer to a question that was added since. That is not an attempt. */
   let restoredStop = -1;
 
-  function standing(): EmbeddedProgress {
+  function progress(): EmbeddedProgress {
     const { stopIndex, moving } = lessonPlayer.store.getState();
     const here = stops[stopIndex]!;
     const step = lesson.steps[here.step]!;
@@ -93,14 +93,14 @@ export function embeddedLesson(
     place,
     title: lesson.title,
     steps: lesson.steps.map(({ id, title }) => ({ id, title })),
-    standing,
+    progress,
     next: () => {
-      if (standing().last) return false;
+      if (progress().last) return false;
       lessonPlayer.next();
       return true;
     },
     back: () => {
-      if (standing().first) return false;
+      if (progress().first) return false;
       lessonPlayer.back();
       return true;
     },
@@ -147,7 +147,7 @@ export function embeddedLesson(
       restoredStop = record.stage.cue;
       isRestoring = false;
     },
-    sign: (of) => {
+    changeKey: (of) => {
       const record = of as LessonRecord;
       return lessonStateKey(record.stage) + JSON.stringify([record.firsts, record.grade?.earned]);
     },

@@ -43,7 +43,7 @@ export interface EmbeddedView {
   /** Title, and the steps there are, for a host's own table of contents. */
   readonly title: string;
   readonly steps: readonly { readonly id: string; readonly title: string }[];
-  readonly standing: () => EmbeddedProgress;
+  readonly progress: () => EmbeddedProgress;
   /** Move by one stop; false at either end. */
   readonly next: () => boolean;
   readonly back: () => boolean;
@@ -61,7 +61,7 @@ export interface EmbeddedView {
   /** Restores a state. */
   readonly put: (state: EmbeddedState) => void;
   /** A key for change detection that ignores the running clock. */
-  readonly sign: (state: EmbeddedState) => string;
+  readonly changeKey: (state: EmbeddedState) => string;
   /** The share of questions correct at the first attempt, 0 to 1; undefined without questions. */
   readonly score: () => number | undefined;
   /** Subscribes to changes and answers. Returns an unsubscribe function. */

@@ -12,7 +12,7 @@ it('restores a frame that was unloaded with its slide, but not one of another se
   function visit(session: string) {
     const view = embeddedLesson(samplePlayer());
     const sync = syncFrames(view, session);
-    const { step } = view.standing();
+    const { step } = view.progress();
     view.goTo('crash', 0, 0);
     sync.changed();
     sync.close();

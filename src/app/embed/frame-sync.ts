@@ -27,7 +27,7 @@ export function syncFrames(embedded: EmbeddedView, session: string): Pick<Window
     read: embedded.state,
     put: embedded.put,
     check: embedded.read,
-    sign: embedded.sign,
+    changeKey: embedded.changeKey,
     onPointer: () => undefined,
     onOtherWindow: () => undefined,
     last,

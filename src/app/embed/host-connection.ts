@@ -47,13 +47,13 @@ export function connectHost(
     box.post({ parley: VERSION, type, ...(id !== undefined && { id }), ...rest });
   const sayState = (id?: MessageId): void => {
     const state = embedded.state();
-    lastStateKey = embedded.sign(state);
+    lastStateKey = embedded.changeKey(state);
     say('state', id, { state, score: embedded.score() });
   };
   const sayStep = (id?: MessageId): void => {
-    const standing = embedded.standing();
-    lastProgress = JSON.stringify(standing);
-    say('step', id, { ...standing });
+    const progress = embedded.progress();
+    lastProgress = JSON.stringify(progress);
+    say('step', id, { ...progress });
   };
   const refuse = (id: MessageId, refusal: HostCommandError): void => say('error', id, { ...refusal });
 
@@ -133,7 +133,7 @@ export function connectHost(
 
   function onSlide(isOurs: boolean): void {
     if (!isOurs) {
-      isStopped = embedded.standing().playing;
+      isStopped = embedded.progress().playing;
       embedded.pause();
       return;
     }
@@ -165,9 +165,9 @@ export function connectHost(
   function changed(): void {
     copies?.changed();
     splice?.changed();
-    const standing = JSON.stringify(embedded.standing());
-    if (standing !== lastProgress) sayStep();
-    if (!embedded.standing().playing && embedded.sign(embedded.state()) !== lastStateKey) sayState();
+    const progress = JSON.stringify(embedded.progress());
+    if (progress !== lastProgress) sayStep();
+    if (!embedded.progress().playing && embedded.changeKey(embedded.state()) !== lastStateKey) sayState();
   }
 
   let isDue = false;

@@ -10,13 +10,13 @@ const ON: readonly string[] = ['PageDown', 'ArrowRight', 'ArrowDown', ' ', 'Ente
 const BACK: readonly string[] = ['PageUp', 'ArrowLeft', 'ArrowUp', 'Backspace', 'p'];
 
 /** The slide change that a key requests. */
-export type Turn = 'next' | 'prev' | undefined;
+export type PageTurn = 'next' | 'prev' | undefined;
 
 /** The fields of a key event that are forwarded. */
 export type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey'>;
 
 /** Which way a key turns the page. */
-export function pageTurnOf({ key, shiftKey }: Press): Turn {
+export function pageTurnOf({ key, shiftKey }: Press): PageTurn {
   if (key === ' ' && shiftKey) return 'prev';
   if (ON.includes(key)) return 'next';
   return BACK.includes(key) ? 'prev' : undefined;

@@ -51,7 +51,7 @@ async function migratedPosition(
     const source = { lesson: () => Promise.resolve(whole), protocol: protocolCalled };
     const [, route] = await translateRoute(old, source, false);
     cue = playback.stops.findIndex(
-      ({ step, stopNumber }) => lesson.steps[step]!.id === route.step && stopNumber === route.beat,
+      ({ step, stopNumber }) => lesson.steps[step]!.id === route.step && stopNumber === route.stopNumber,
     );
     if (!route.userActions) whatIf = null;
   }

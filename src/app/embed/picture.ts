@@ -26,7 +26,7 @@ export function usePicture(lessonPlayer: LessonPlayer, isLow: boolean): Embedded
   const isPanel = offered.length > 0 && (chosen?.isPanel ?? isAboutPanels(offered, marks.mainPanels));
   return {
     shown: isPanel ? 'panel' : isLow ? 'network' : 'both',
-    other: isPanel ? (focus && focus !== 'stage' ? 'Main picture' : 'Network') : offered[0]?.title,
+    other: isPanel ? (focus && focus !== 'network' ? 'Main picture' : 'Network') : offered[0]?.title,
     swap: () => setChosen({ stopIndex, isPanel: !isPanel }),
   };
 }

@@ -28,7 +28,7 @@ function interpret(
   );
   const { cue, whatIf, index, picks } = record.stage;
   const stop = steps.flatMap((step) =>
-    step.stops.map(({ moment }, stopNumber) => ({ step: step.id, beat: stopNumber, moment })),
+    step.stops.map(({ moment }, stopNumber) => ({ step: step.id, stopNumber, moment })),
   )[cue];
   if (!stop || keysOf(record).some((key) => !questions.has(key))) return undefined;
 
@@ -45,7 +45,7 @@ function interpret(
     page: 'lesson',
     lesson,
     step: stop.step,
-    beat: stop.beat,
+    stopNumber: stop.stopNumber,
     rev: `1.${released.script}`,
     ...(whatIf && { from: whatIf.from, userActions: whatIf.deeds, at: index }),
   });

@@ -57,7 +57,7 @@ it('reports nothing until a slow host replies, then merges both attempts', async
   expect(now.posted.length).toBeGreaterThan(1);
   await now.reply({ state: halfDone() });
   expect(await now.scores()).toEqual([1]);
-  expect(now.view.standing().step).toBe('b');
+  expect(now.view.progress().step).toBe('b');
   expect(now.onBlocked).toHaveBeenLastCalledWith(undefined);
 });
 
@@ -101,7 +101,7 @@ it('reports to a silent host once told that there is no record, and still merges
 it('reports an answer while its animation is still playing', async () => {
   const now = student();
   await now.reply({});
-  vi.spyOn(now.view, 'standing').mockReturnValue({ ...now.view.standing(), playing: true });
+  vi.spyOn(now.view, 'progress').mockReturnValue({ ...now.view.progress(), playing: true });
   now.answer(0, 0);
   for (let frame = 0; frame < 30; frame++) {
     now.splice.changed();

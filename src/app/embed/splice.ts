@@ -49,7 +49,7 @@ export function beginSplice(
   onBlocked: (blocker: SaveBlocker | undefined) => void,
 ): Splice {
   const request = newSession();
-  const signature = (): string => view.sign(view.state());
+  const signature = (): string => view.changeKey(view.state());
   const initial = signature();
   let reported = initial;
   let phase: 'requesting' | 'reading' | 'settled' | 'closed' = 'requesting';

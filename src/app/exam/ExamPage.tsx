@@ -8,7 +8,7 @@ import { useTitle } from '../workbench/hooks.ts';
 import type { ExamQuestion } from './exam.ts';
 import './exam.css';
 
-const topics = course.shelves.filter(({ id }) => Object.hasOwn(exams, id));
+const topics = course.topics.filter(({ id }) => Object.hasOwn(exams, id));
 
 function Question({ question, answer, steps }: ExamQuestion): ReactElement {
   return (

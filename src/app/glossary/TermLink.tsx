@@ -93,7 +93,7 @@ function TermLink({ meanings, lesson, children }: TermLinkProps): ReactElement {
                 <p>
                   <b>{entry.term}</b> <span className="detail">{entry.scope}</span>
                 </p>
-                <p id={`definition-${entry.id}`} className="said">
+                <p id={`definition-${entry.id}`} className="prose-text">
                   {entry.means}
                 </p>
                 {hasLinks && (

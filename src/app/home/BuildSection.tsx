@@ -6,12 +6,12 @@ import { EXERCISE_TITLES } from '../shell/exercises.ts';
 export function BuildSection(): ReactElement | null {
   if (Object.keys(EXERCISE_TITLES).length === 0) return null;
   return (
-    <section className="front-lab inked" aria-labelledby="build-title">
+    <section className="home-lab inverted" aria-labelledby="build-title">
       <header>
         <h2 id="build-title">Build it</h2>
         <p className="aside">Write the protocol yourself, and watch the run that breaks it.</p>
       </header>
-      <ul className="front-doors">
+      <ul className="home-doors">
         {BUILD_PAGES.map(({ title, says, href }) => (
           <li key={title}>
             <a href={href}>

@@ -8,7 +8,7 @@ import type { AllProgress } from '../course/progress.ts';
 /** A topic, or one meeting of a learning path. */
 export interface ContentsChapter {
   readonly title: string;
-  readonly motto?: string;
+  readonly description?: string;
   readonly lessons: readonly LessonCard[];
   /** For a topic: its id, and its lessons outside the core. */
   readonly topic?: string;
@@ -37,13 +37,13 @@ interface LessonListProps extends Omit<ContentsProps, 'chapters'> {
 function LessonList({ lessons, progress, next, isNumbered }: LessonListProps): ReactElement {
   return (
     <ol className="lessons-list">
-      {lessons.map(({ id, title, lets, minutes, level, steps }, i) => {
+      {lessons.map(({ id, title, objective, minutes, level, steps }, i) => {
         const { done = false, furthest = 0 } = progress[id] ?? {};
         return (
           <li key={id}>
             <a
               href={`#/lesson/${id}`}
-              title={`${lets} (${level})`}
+              title={`${objective} (${level})`}
               className={id === next ? 'lesson-link lesson-next' : 'lesson-link'}
             >
               <span className={done ? 'lesson-mark ok' : 'lesson-mark'} aria-hidden="true">
@@ -76,11 +76,11 @@ function LessonList({ lessons, progress, next, isNumbered }: LessonListProps): R
 export function Contents({ chapters, progress, next }: ContentsProps): ReactElement {
   return (
     <ol className="contents">
-      {chapters.map(({ title, motto, lessons, topic, further = [] }, i) => (
+      {chapters.map(({ title, description, lessons, topic, further = [] }, i) => (
         <li key={i}>
           <header>
             <h3>{title}</h3>
-            {motto && <p className="aside">{motto}</p>}
+            {description && <p className="aside">{description}</p>}
             {lessons.length > 0 && <p className="detail">{describeLessons(lessons, progress)}</p>}
           </header>
           <div>

@@ -3,6 +3,7 @@ import { type MouseEvent, type PointerEvent, type ReactElement, useMemo, useRef 
 import type { CoursePlan, CourseTopic } from '../../lesson/course/catalog.ts';
 import { pathTo } from '../../lesson/course/order.ts';
 import { useSize } from '../../views/size.ts';
+import { textWidth } from '../../views/text-width.ts';
 import { type LessonBlock, type CourseMap as Map_, mapOf, scaleOf } from './course-map.ts';
 import { HEIGHT, LINE_HEIGHT, TopicLine, type TopicLineProps } from './TopicLine.tsx';
 import { plural } from '../../engine/words.ts';
@@ -17,7 +18,7 @@ const describePath = (count: number, minutes: number): string =>
     ? 'You have completed the prerequisites.'
     : `With prerequisites: ${plural(count, 'lesson')}, ${formatMinutes(minutes)}`;
 
-export interface CourseMapProps extends Pick<TopicLineProps, 'walked' | 'next' | 'pointed'> {
+export interface CourseMapProps extends Pick<TopicLineProps, 'progressOf' | 'next' | 'pointed'> {
   readonly course: CoursePlan;
   readonly done: ReadonlySet<string>;
   /** The lessons of the displayed learning path, if any. */
@@ -30,27 +31,26 @@ export interface CourseMapProps extends Pick<TopicLineProps, 'walked' | 'next' |
 const ROW = 36;
 const BASE = (ROW + LINE_HEIGHT) / 2 - 2;
 const NAMES = 232;
-/** Character width of the caption after a line, and the gap before it. */
-const CHAR_WIDTH = 6.4;
+/** The gap before the caption that follows a line. */
 const BEHIND = 26;
 
-const behind = ({ lets }: CourseTopic): number => lets.length * CHAR_WIDTH + BEHIND;
+const behind = ({ objective }: CourseTopic): number => textWidth(objective, 'sans', 12) + BEHIND;
 
 /** A visual aid for mouse users. The lists below it offer the same content accessibly. */
 export function CourseMap(props: CourseMapProps): ReactElement {
-  const { course, done, chosen, next, pointed, walked, onOpen, onPoint } = props;
+  const { course, done, chosen, next, pointed, progressOf, onOpen, onPoint } = props;
   const root = useRef<HTMLDivElement>(null);
   const width = (useSize(root)?.width ?? 1200) - NAMES;
   const map = useMemo(() => mapOf(course), [course]);
   const scale = scaleOf(map, width, behind);
-  const way = pointed === undefined ? [] : pathTo(course, pointed, done);
-  const isOnWay = (id: string): boolean => way.some((card) => card.id === id);
-  const standing: TopicLineProps['standing'] = (id) => {
-    if (pointed !== undefined && isOnWay(id)) return 'way';
-    if (pointed === undefined && chosen?.has(id) === false) return 'aside';
+  const prerequisites = pointed === undefined ? [] : pathTo(course, pointed, done);
+  const isPrerequisite = (id: string): boolean => prerequisites.some((card) => card.id === id);
+  const statusOf: TopicLineProps['statusOf'] = (id) => {
+    if (pointed !== undefined && isPrerequisite(id)) return 'highlighted';
+    if (pointed === undefined && chosen?.has(id) === false) return 'dimmed';
     if (done.has(id)) return 'done';
-    if (pointed !== undefined) return 'aside';
-    return chosen ? 'way' : 'open';
+    if (pointed !== undefined) return 'dimmed';
+    return chosen ? 'highlighted' : 'open';
   };
   const blockAt = ({ currentTarget, clientX }: MouseEvent<HTMLElement>): LessonBlock | undefined => {
     const at = (clientX - currentTarget.getBoundingClientRect().left - NAMES) / scale;
@@ -70,26 +70,26 @@ export function CourseMap(props: CourseMapProps): ReactElement {
   };
   return (
     <div className="map" ref={root} onPointerLeave={() => onPoint(undefined)}>
-      {map.lines.map(({ shelf, blocks }, i) => (
-        <h3 key={shelf.id} style={{ height: ROW }}>
+      {map.lines.map(({ topic, blocks }, i) => (
+        <h3 key={topic.id} style={{ height: ROW }}>
           <button
             type="button"
             className="map-topic"
             data-line={i}
             onPointerMove={listener}
             onPointerDown={listener}
-            onClick={(event) => press(event, shelf.id)}
+            onClick={(event) => press(event, topic.id)}
           >
             <span className="map-name" style={{ width: NAMES }}>
-              {shelf.title}
+              {topic.title}
             </span>
             <span
-              className="aside map-lets"
+              className="aside map-objective"
               style={{ left: NAMES + blocks.at(-1)!.to * scale + BEHIND / 2 - 4 }}
             >
-              {shelf.lets}
+              {topic.objective}
             </span>
-            <span className="unseen">
+            <span className="visually-hidden">
               {describeTopic(blocks.length, blocks.filter(({ card }) => done.has(card.id)).length)}
             </span>
           </button>
@@ -105,20 +105,27 @@ export function CourseMap(props: CourseMapProps): ReactElement {
         <Messages
           map={map}
           scale={scale}
-          isLit={(id) => isOnWay(id) || (way.length > 0 && done.has(id))}
-          isAside={way.length > 0 || chosen !== undefined}
+          isHighlighted={(id) => isPrerequisite(id) || (prerequisites.length > 0 && done.has(id))}
+          isDimmed={prerequisites.length > 0 || chosen !== undefined}
         />
-        {map.lines.map(({ shelf, blocks }, i) => (
+        {map.lines.map(({ topic, blocks }, i) => (
           <TopicLine
-            key={shelf.id}
-            {...{ blocks, scale, standing, walked, next, pointed }}
+            key={topic.id}
+            {...{ blocks, scale, statusOf, progressOf, next, pointed }}
             y={i * ROW + BASE}
-            colour={(i % 8) + 1}
+            color={(i % 8) + 1}
           />
         ))}
       </svg>
       {pointed !== undefined && (
-        <Card map={map} lesson={pointed} scale={scale} width={width} way={way} isDone={done.has(pointed)} />
+        <Card
+          map={map}
+          lesson={pointed}
+          scale={scale}
+          width={width}
+          prerequisites={prerequisites}
+          isDone={done.has(pointed)}
+        />
       )}
     </div>
   );
@@ -128,14 +135,14 @@ export function CourseMap(props: CourseMapProps): ReactElement {
 function Messages({
   map: { messages },
   scale,
-  isLit,
-  isAside,
+  isHighlighted,
+  isDimmed,
 }: {
   readonly map: Map_;
   readonly scale: number;
-  readonly isLit: (lesson: string) => boolean;
+  readonly isHighlighted: (lesson: string) => boolean;
   /** Dims the arrows that are not highlighted. */
-  readonly isAside: boolean;
+  readonly isDimmed: boolean;
 }): ReactElement {
   return (
     <g className="map-messages">
@@ -143,9 +150,12 @@ function Messages({
         const [x, y] = [to.from * scale, b * ROW + BASE + (b > a ? -HEIGHT[to.card.level] : 1)];
         const [fromX, fromY] = [from.to * scale, a * ROW + BASE];
         const angle = (Math.atan2(y - fromY, x - fromX) * 180) / Math.PI;
-        const lit = isLit(from.card.id) && isLit(to.card.id);
+        const lit = isHighlighted(from.card.id) && isHighlighted(to.card.id);
         return (
-          <g key={`${from.card.id} ${to.card.id}`} className={lit ? 'map-lit' : isAside ? 'map-aside' : ''}>
+          <g
+            key={`${from.card.id} ${to.card.id}`}
+            className={lit ? 'map-highlighted' : isDimmed ? 'map-dimmed' : ''}
+          >
             <path d={`M${fromX} ${fromY}L${x} ${y}`} />
             <path
               className="map-head"
@@ -168,20 +178,20 @@ function Card({
   lesson,
   scale,
   width,
-  way,
+  prerequisites,
   isDone,
 }: {
   readonly map: Map_;
   readonly lesson: string;
   readonly scale: number;
   readonly width: number;
-  readonly way: ReturnType<typeof pathTo>;
+  readonly prerequisites: ReturnType<typeof pathTo>;
   readonly isDone: boolean;
 }): ReactElement | null {
   const line = map.lines.findIndex(({ blocks }) => blocks.some(({ card }) => card.id === lesson));
   const block = map.lines[line]?.blocks.find(({ card }) => card.id === lesson);
   if (!block) return null;
-  const { title, minutes, lets } = block.card;
+  const { title, minutes, objective } = block.card;
   const middle = ((block.from + block.to) / 2) * scale;
   const left = Math.max(0, Math.min(width - CARD, middle - CARD / 4));
   return (
@@ -193,13 +203,13 @@ function Card({
       <p className="map-card-title">
         <b>{title}</b> <span className="detail">{formatMinutes(minutes)}</span>
       </p>
-      <p className="aside map-card-lets">{lets}</p>
-      <p className="map-card-way">
+      <p className="aside map-card-objective">{objective}</p>
+      <p className="map-card-prerequisites">
         {isDone
           ? 'Done'
           : describePath(
-              way.length,
-              way.reduce((sum, card) => sum + card.minutes, 0),
+              prerequisites.length,
+              prerequisites.reduce((sum, card) => sum + card.minutes, 0),
             )}
       </p>
     </div>

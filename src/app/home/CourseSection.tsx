@@ -30,30 +30,30 @@ export interface CourseSectionProps {
   /** The recommended next lesson. */
   readonly next: LessonCard | undefined;
   /** The user's learning path. */
-  readonly way: LearningPath;
-  readonly onPath: (way: LearningPath) => void;
+  readonly path: LearningPath;
+  readonly onPath: (path: LearningPath) => void;
   /** Shown beside the lessons: the review prompt. */
   readonly children?: ReactNode;
 }
 
 const chaptersOf = (
-  { title, sittings }: LearningPath,
+  { title, meetings }: LearningPath,
   all: readonly LessonCard[],
 ): readonly ContentsChapter[] =>
-  sittings.map((sitting, i) => ({
-    title: sittings.length > 1 ? [`Week ${i + 1}`, sitting.title].filter(Boolean).join(': ') : title,
-    lessons: sitting.lessons.flatMap((id) => all.find((card) => card.id === id) ?? []),
+  meetings.map((meeting, i) => ({
+    title: meetings.length > 1 ? [`Week ${i + 1}`, meeting.title].filter(Boolean).join(': ') : title,
+    lessons: meeting.lessons.flatMap((id) => all.find((card) => card.id === id) ?? []),
   }));
 
 /** Each topic with its core lessons, and its other lessons as further reading. A project's lessons are all shown. */
 function topicChapters(course: CoursePlan): readonly ContentsChapter[] {
   const core = lessonsOnPath(corePath(course));
-  return course.shelves.map(({ id, title, motto, lessons, isAdded }) =>
+  return course.topics.map(({ id, title, description, lessons, isAdded }) =>
     isAdded
-      ? { title, motto, lessons }
+      ? { title, description, lessons }
       : {
           title,
-          motto,
+          description,
           topic: id,
           lessons: lessons.filter((card) => core.includes(card.id)),
           further: lessons.filter((card) => !core.includes(card.id)),
@@ -65,7 +65,7 @@ export function CourseSection({
   course,
   progress,
   next,
-  way,
+  path,
   onPath,
   children,
 }: CourseSectionProps): ReactElement {
@@ -75,15 +75,15 @@ export function CourseSection({
   const [pointed, setPointed] = useState<string>();
   const [hasMap, setHasMap] = useState(false);
   const chapters: readonly ContentsChapter[] =
-    way === corePath(course) ? topicChapters(course) : chaptersOf(way, all);
-  const walked = (id: string): number => {
+    path === corePath(course) ? topicChapters(course) : chaptersOf(path, all);
+  const progressOf = (id: string): number => {
     const steps = all.find((card) => card.id === id)?.steps ?? 1;
     return done.has(id) ? 1 : Math.min(1, (progress[id]?.furthest ?? 0) / steps);
   };
   const showTopic = (id: string): void => {
     flushSync(() => onPath(corePath(course)));
     const chapter =
-      document.querySelectorAll('.contents > li')[course.shelves.findIndex((topic) => topic.id === id)];
+      document.querySelectorAll('.contents > li')[course.topics.findIndex((topic) => topic.id === id)];
     chapter?.scrollIntoView();
     chapter?.querySelector<HTMLElement>('a, summary')?.focus();
   };
@@ -98,12 +98,12 @@ export function CourseSection({
           )}
         </p>
         <div className="flow" role="group" aria-label="Learning path">
-          {course.ways.map((one) => (
+          {course.learningPaths.map((one) => (
             <button
               key={one.id}
               type="button"
-              className="course-way"
-              aria-pressed={one === way}
+              className="course-path"
+              aria-pressed={one === path}
               onClick={() => onPath(one)}
             >
               {one.title}
@@ -113,7 +113,7 @@ export function CourseSection({
         {isWide && (
           <button
             type="button"
-            className="course-way course-map-toggle"
+            className="course-path course-map-toggle"
             aria-expanded={hasMap}
             onClick={() => setHasMap(!hasMap)}
           >
@@ -124,9 +124,9 @@ export function CourseSection({
       {isWide && hasMap && (
         <>
           <CourseMap
-            {...{ course, done, walked, pointed }}
+            {...{ course, done, progressOf, pointed }}
             next={next?.id}
-            chosen={new Set(lessonsOnPath(way))}
+            chosen={new Set(lessonsOnPath(path))}
             onOpen={showTopic}
             onPoint={setPointed}
           />
@@ -145,7 +145,7 @@ export function CourseSection({
       <nav className="course-aids" aria-label="Study aids">
         {STUDY_PAGES.map(({ title, says, href }) => (
           <a key={href} href={href}>
-            <b>{title}</b> <span className="said">{says}</span>
+            <b>{title}</b> <span className="prose-text">{says}</span>
           </a>
         ))}
       </nav>
@@ -157,7 +157,7 @@ export function CourseSection({
 /** What the marks of the map mean. */
 function Legend(): ReactElement {
   const block = (kind: string, height: number): ReactElement => (
-    <svg width="18" height="20" aria-hidden="true" className={`topic-line topic-colour-2 topic-${kind}`}>
+    <svg width="18" height="20" aria-hidden="true" className={`topic-line topic-color-2 topic-${kind}`}>
       <rect y={19 - height} width="18" height={height} rx="1.5" />
     </svg>
   );

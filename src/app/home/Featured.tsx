@@ -151,7 +151,7 @@ export function Featured({ lessons }: { readonly lessons: readonly LessonCard[] 
               <svg viewBox="0 0 320 120" aria-hidden="true">
                 {sketch}
               </svg>
-              <p className="said">{says}</p>
+              <p className="prose-text">{says}</p>
             </a>
           )
         );

@@ -1,11 +1,12 @@
 /** The home page: an interactive cluster above the course. */
 import { type MouseEvent, type ReactElement, useEffect, useRef, useState } from 'react';
+import { leadersOf, newestOf } from '../../engine/facts.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { NodeId } from '../../engine/world.ts';
 import { continuationId, lastHealthyMoment } from '../../lesson/playback/prior-run.ts';
 import { corePath, lessonsOf, lessonsOnPath, nextLesson } from '../../lesson/course/order.ts';
 import type { LearningPath } from '../../lesson/course/topics.ts';
-import { createPlayer, type Player } from '../../player/player.ts';
+import { createPlayer } from '../../player/player.ts';
 import { course } from 'virtual:course';
 import { Button } from '../../ui/Button.tsx';
 import { NetworkView } from '../../views/network/View.tsx';
@@ -28,16 +29,6 @@ import { LabSection } from './LabSection.tsx';
 import { openDemoCluster } from './demo-cluster.ts';
 import './home.css';
 import { SelectionMenu } from '../workbench/lazy-parts.ts';
-
-/** The current leader, if any. */
-function currentLeader(player: Player): NodeId | undefined {
-  const { world } = player.moment();
-  const crowned = world.nodes
-    .map((node) => ({ id: node.id, display: player.protocol.viewModel.nodeDisplay(node, world) }))
-    .filter(({ display }) => display.mark === 'crown')
-    .sort((a, b) => (b.display.epoch?.number ?? 0) - (a.display.epoch?.number ?? 0));
-  return crowned[0]?.id;
-}
 
 interface HomePageProps {
   readonly protocol: Protocol;
@@ -64,35 +55,27 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
   }, [player]);
 
   const { viewModel } = player.protocol;
-  const leader = currentLeader(player);
-  const epoch = leader
-    ? viewModel.nodeDisplay(
-        moment.world.nodes.find(({ id }) => id === leader)!,
-        moment.world,
-      ).epoch
-    : undefined;
+  const { id: leader, epoch = 0 } = newestOf(leadersOf(protocol.facts, moment.world)) ?? {};
   const crash = (id: NodeId): void => {
-    if (player.act({ kind: 'crash', node: id })) setFallen({ who: id, epoch: epoch?.number ?? 0 });
+    if (player.act({ kind: 'crash', node: id })) setFallen({ who: id, epoch });
     player.play();
   };
   const back = fallen && moment.world.nodes.find(({ id }) => id === fallen.who);
   const successor =
-    fallen && leader !== undefined && leader !== fallen.who && (epoch?.number ?? 0) > fallen.epoch
-      ? leader
-      : undefined;
+    fallen && leader !== undefined && leader !== fallen.who && epoch > fallen.epoch ? leader : undefined;
   const [progress, setProgress] = useState(allProgress);
   const [again, setAgain] = useState(reviewCount);
-  const [way, setWay] = useState(() => chosenPath(course));
+  const [path, setPath] = useState(() => chosenPath(course));
   const follow = (chosen: LearningPath): void => {
     choosePath(chosen.id);
-    setWay(chosen);
+    setPath(chosen);
   };
   const recollect = (): void => {
     setProgress(allProgress());
-    setWay(chosenPath(course));
+    setPath(chosenPath(course));
     setAgain(reviewCount());
   };
-  const next = lessonToResume(progress, way);
+  const next = lessonToResume(progress, path);
   const first = lessonsOnPath(corePath(course))[0]!;
   const start = (event: MouseEvent): void => {
     const begun = lastHealthyMoment(player.run());
@@ -102,13 +85,13 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
   };
 
   return (
-    <div className="front">
-      <header className="front-header">
+    <div className="home">
+      <header className="home-header">
         <a className="header-name" href="#/">
           Parley
         </a>
         <Navigation />
-        <div className="front-tools">
+        <div className="home-tools">
           <Button icon="search" kbd="Ctrl K" onClick={() => searchStore.setState(true)}>
             Search
           </Button>
@@ -155,10 +138,11 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
             )}
           </div>
           <div className="hero-figure">
-            <div className="hero-stage" ref={figure}>
+            <div className="hero-network" ref={figure}>
               <NetworkView
                 moment={moment}
                 event={event}
+                facts={protocol.facts}
                 viewModel={viewModel}
                 playhead={player.head}
                 selection={selection}
@@ -167,11 +151,11 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
                 onAct={(action) => void player.act(action)}
               />
             </div>
-            <div className="hero-dare" data-testid="dare">
+            <div className="hero-challenge" data-testid="dare">
               {successor !== undefined ? (
                 <>
-                  <p>{`${successor} was elected leader in ${epoch?.word} ${epoch?.number}, with no outside help.`}</p>
-                  <div className="hero-dare-buttons">
+                  <p>{`${successor} was elected leader in ${protocol.epoch} ${epoch}, with no outside help.`}</p>
+                  <div className="hero-challenge-buttons">
                     <Button onClick={() => crash(successor)}>Crash {successor} as well</Button>
                     {back && !back.up && (
                       <Button onClick={() => player.act({ kind: 'restart', node: back.id })}>
@@ -185,7 +169,7 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
               ) : leader !== undefined ? (
                 <>
                   <p>{leader} is the leader. Crash it and see who takes over.</p>
-                  <div className="hero-dare-buttons">
+                  <div className="hero-challenge-buttons">
                     <Button onClick={() => crash(leader)}>Crash {leader}</Button>
                   </div>
                 </>
@@ -199,13 +183,13 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
           </div>
         </section>
         <Featured lessons={lessonsOf(course)} />
-        <CourseSection {...{ course, progress, next, way }} onPath={follow}>
+        <CourseSection {...{ course, progress, next, path }} onPath={follow}>
           <ProgressControls hasAny={Object.keys(progress).length > 0} onChange={recollect} />
         </CourseSection>
         <LabSection />
         <BuildSection />
       </main>
-      <footer className="front-footer">
+      <footer className="home-footer">
         <p>
           Everything here runs on your machine. Nothing is sent anywhere. <a href="#/notices">Licenses</a>
           {document.getElementById('parley-pages') && (
@@ -228,13 +212,13 @@ const reviewCount = (): number =>
   missedBefore(allAnswers(), Date.now(), (id) => lessonsOf(course).some((card) => card.id === id)).length;
 
 /** The last unfinished lesson, or the next one on the path or map; undefined for a new user. */
-function lessonToResume(progress: AllProgress, way: LearningPath): ReturnType<typeof nextLesson> {
+function lessonToResume(progress: AllProgress, path: LearningPath): ReturnType<typeof nextLesson> {
   const [last] = Object.entries(progress).sort(([, a], [, b]) => (b.when ?? 0) - (a.when ?? 0));
   if (!last) return undefined;
   const [id, { done }] = last;
   const finished = Object.keys(progress).filter((lesson) => progress[lesson]?.done);
   return (
     (done ? undefined : lessonsOf(course).find((card) => card.id === id)) ??
-    nextLesson(course, finished, id, way)
+    nextLesson(course, finished, id, path)
   );
 }

@@ -49,12 +49,12 @@ const tools: readonly {
 
 export function LabSection(): ReactElement {
   return (
-    <section className="front-lab inked" aria-labelledby="lab-title">
+    <section className="home-lab inverted" aria-labelledby="lab-title">
       <header>
         <h2 id="lab-title">The lab</h2>
         <p className="aside">Experiment freely with any protocol.</p>
       </header>
-      <ul className="front-doors">
+      <ul className="home-doors">
         {tools.map(({ icon, title, says, href }) => (
           <li key={title}>
             <a href={href}>
@@ -65,7 +65,7 @@ export function LabSection(): ReactElement {
           </li>
         ))}
       </ul>
-      <ul className="front-protocols flow" aria-label="Protocols in the lab">
+      <ul className="home-protocols flow" aria-label="Protocols in the lab">
         {Object.entries(protocols).map(([id, { title, scenario }]) => (
           <li key={id}>
             <a href={`#/lab/${id}/${scenario}`}>{title}</a>

@@ -12,7 +12,7 @@ export function OfflineMark(): ReactElement | null {
   }, []);
   if (keeping !== 'ready') return null;
   return (
-    <span className="front-offline" role="status">
+    <span className="home-offline" role="status">
       <span aria-hidden="true">✓</span>{' '}
       {isNewer ? (
         <>

@@ -34,7 +34,7 @@ export function ProgressControls({
     setConfirming(!isConfirming);
   };
   return (
-    <section className="learnt flow" aria-label="Saved progress">
+    <section className="completed flow" aria-label="Saved progress">
       <p>Parley keeps your progress, answers, code, own lessons and lectures in this browser only.</p>
       <Button size="small" onClick={() => void downloadProgress().catch(messageOf).then(setStatus)}>
         Export progress
@@ -43,7 +43,7 @@ export function ProgressControls({
         Import progress
         <input
           type="file"
-          className="unseen"
+          className="visually-hidden"
           accept="application/json,.json"
           onChange={(event) => void importFrom(event.target)}
         />

@@ -10,8 +10,8 @@ export const HEIGHT: Readonly<Record<Level, number>> = { beginner: 7, intermedia
 /** The tallest block plus the next-lesson marker. */
 export const LINE_HEIGHT = HEIGHT.advanced + 10;
 
-/** A block's appearance. `way` marks prerequisites of the hovered lesson. */
-export type LessonLook = 'done' | 'way' | 'aside' | 'open';
+/** A block's appearance. `prerequisites` marks prerequisites of the hovered lesson. */
+export type LessonStatus = 'done' | 'highlighted' | 'dimmed' | 'open';
 
 export interface TopicLineProps {
   readonly blocks: readonly LessonBlock[];
@@ -20,28 +20,28 @@ export interface TopicLineProps {
   /** The baseline. */
   readonly y: number;
   /** One of eight colors. */
-  readonly colour: number;
-  readonly standing: (lesson: string) => LessonLook;
+  readonly color: number;
+  readonly statusOf: (lesson: string) => LessonStatus;
   /** The completed fraction of a lesson. */
-  readonly walked: (lesson: string) => number;
+  readonly progressOf: (lesson: string) => number;
   /** The recommended lesson and the hovered one. */
   readonly next?: string | undefined;
   readonly pointed?: string | undefined;
 }
 
 export function TopicLine(props: TopicLineProps): ReactElement {
-  const { blocks, scale, y, colour, standing, walked, next, pointed } = props;
+  const { blocks, scale, y, color, statusOf, progressOf, next, pointed } = props;
   const [first, last] = [blocks[0], blocks.at(-1)];
   return (
-    <g className={`topic-line topic-colour-${colour}`}>
+    <g className={`topic-line topic-color-${color}`}>
       {first && last && (
         <path className="topic-time" d={`M${first.from * scale - 8} ${y}H${last.to * scale + 8}`} />
       )}
       {blocks.map(({ card: { id, level }, from, to }) => {
         const [x, width, height] = [from * scale, Math.max(2, (to - from) * scale), HEIGHT[level]];
-        const part = standing(id) === 'done' ? 0 : walked(id);
+        const part = statusOf(id) === 'done' ? 0 : progressOf(id);
         return (
-          <g key={id} className={`topic-block topic-${standing(id)}`} data-lesson={id}>
+          <g key={id} className={`topic-block topic-${statusOf(id)}`} data-lesson={id}>
             <rect x={x} y={y - height} width={width} height={height} rx={1.5} />
             {part > 0 && (
               <rect

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { catalogue } from '../../../tools/vite/lesson-modules.ts';
+import { catalog } from '../../../tools/vite/lesson-modules.ts';
 import type { CoursePlan } from '../../lesson/course/catalog.ts';
 import { lessonsOf, lessonsOnPath, orderProblemsOf } from '../../lesson/course/order.ts';
 import { mapOf, scaleOf } from './course-map.ts';
 
-const made = catalogue('lessons', 'virtual:course');
+const made = catalog('lessons', 'virtual:course');
 if (!('code' in made)) throw new Error('the course cannot be read');
 const course = JSON.parse(/^export const course = (.*);\s*$/s.exec(made.code)![1]!) as CoursePlan;
 
@@ -31,9 +31,9 @@ describe('the map of the course', () => {
   });
 
   it.each([760, 1100])('fits in %i px including captions, with every lesson visible', (width) => {
-    const scale = scaleOf(map, width, ({ lets }) => lets.length * 6);
-    for (const { shelf, blocks: line } of map.lines)
-      expect(line.at(-1)!.to * scale + shelf.lets.length * 6).toBeLessThanOrEqual(width + 0.01);
+    const scale = scaleOf(map, width, ({ objective }) => objective.length * 6);
+    for (const { topic, blocks: line } of map.lines)
+      expect(line.at(-1)!.to * scale + topic.objective.length * 6).toBeLessThanOrEqual(width + 0.01);
     expect(Math.min(...blocks.map(({ from, to }) => (to - from) * scale))).toBeGreaterThan(width / 200);
   });
 });
@@ -48,22 +48,22 @@ describe('learning paths', () => {
     ['lecture', 35, 45],
     ['term', 40, 90],
   ])('%s: a session takes %i to %i minutes', (id, least, most) => {
-    const { sittings } = course.ways.find((way) => way.id === id)!;
-    const outside = sittings.filter(({ lessons }) => minutesOf(lessons) < least || minutesOf(lessons) > most);
+    const { meetings } = course.learningPaths.find((path) => path.id === id)!;
+    const outside = meetings.filter(({ lessons }) => minutesOf(lessons) < least || minutesOf(lessons) > most);
     expect(outside).toEqual([]);
   });
 
-  const core = lessonsOnPath(course.ways[0]!);
+  const core = lessonsOnPath(course.learningPaths[0]!);
 
   it('the core comes first, takes about seven hours, and needs no other lesson', () => {
-    expect(course.ways[0]!.id).toBe('core');
+    expect(course.learningPaths[0]!.id).toBe('core');
     expect(Math.abs(minutesOf(core) - 7 * 60)).toBeLessThan(30);
     expect(core).toEqual([...cards.keys()].filter((id) => core.includes(id)));
     expect(core.flatMap((id) => cards.get(id)!.after).filter((id) => !core.includes(id))).toEqual([]);
   });
 
   it('the short paths are part of the core, and the semester contains it', () => {
-    const [halfHour, lecture, term] = course.ways.slice(1).map(lessonsOnPath);
+    const [halfHour, lecture, term] = course.learningPaths.slice(1).map(lessonsOnPath);
     expect(core).toEqual(expect.arrayContaining([...halfHour!, ...lecture!]));
     expect(term).toEqual(expect.arrayContaining([...core]));
   });
@@ -78,7 +78,7 @@ describe('learning paths', () => {
 
   it('the semester path covers every topic with prerequisites first', () => {
     const taught = new Set<string>();
-    for (const id of lessonsOnPath(course.ways.find((way) => way.id === 'term')!)) {
+    for (const id of lessonsOnPath(course.learningPaths.find((path) => path.id === 'term')!)) {
       expect(
         cards.get(id)!.after.filter((first) => !taught.has(first)),
         id,
@@ -86,6 +86,6 @@ describe('learning paths', () => {
       taught.add(id);
     }
     const topics = new Set([...taught].map((id) => cards.get(id)!.topic));
-    expect(course.shelves.filter(({ id }) => !topics.has(id))).toEqual([]);
+    expect(course.topics.filter(({ id }) => !topics.has(id))).toEqual([]);
   });
 });

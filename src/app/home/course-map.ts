@@ -14,7 +14,7 @@ export interface LessonBlock {
 
 /** A topic. */
 export interface MapLine {
-  readonly shelf: CourseTopic;
+  readonly topic: CourseTopic;
   readonly blocks: readonly LessonBlock[];
 }
 
@@ -36,10 +36,10 @@ const FLIGHT = 9;
 
 /** Lays the course out. Topics without a lesson are left out until they have one. */
 export function mapOf(course: CoursePlan): CourseMap {
-  const shelves = course.shelves.filter(({ lessons }) => lessons.length > 0);
-  const lineOf = (card: LessonCard): number => shelves.findIndex(({ id }) => id === card.topic);
+  const topics = course.topics.filter(({ lessons }) => lessons.length > 0);
+  const lineOf = (card: LessonCard): number => topics.findIndex(({ id }) => id === card.topic);
   const placed = new Map<string, LessonBlock>();
-  const ends = shelves.map(() => 0);
+  const ends = topics.map(() => 0);
   const messages: Prerequisite[] = [];
   for (const card of inLearningOrder(course).order) {
     const line = lineOf(card);
@@ -54,17 +54,17 @@ export function mapOf(course: CoursePlan): CourseMap {
     for (const first of before) messages.push({ from: first, to: block, lines: [lineOf(first.card), line] });
   }
   return {
-    lines: shelves.map((shelf) => ({
-      shelf,
-      blocks: shelf.lessons.flatMap(({ id }) => placed.get(id) ?? []),
+    lines: topics.map((topic) => ({
+      topic,
+      blocks: topic.lessons.flatMap(({ id }) => placed.get(id) ?? []),
     })),
     messages,
   };
 }
 
 /** Pixels per minute at which every line fits in `width`, leaving `behind` px after its end. */
-export function scaleOf({ lines }: CourseMap, width: number, behind: (shelf: CourseTopic) => number): number {
-  const scales = lines.map(({ shelf, blocks }) => (width - behind(shelf)) / (blocks.at(-1)?.to ?? 1));
+export function scaleOf({ lines }: CourseMap, width: number, behind: (topic: CourseTopic) => number): number {
+  const scales = lines.map(({ topic, blocks }) => (width - behind(topic)) / (blocks.at(-1)?.to ?? 1));
   return Math.max(0.2, Math.min(MAX_SCALE, ...scales));
 }
 

@@ -45,7 +45,7 @@ describe('the first lesson', () => {
       const continued = continueFrom(lesson, raft, begun)!;
       const story = JSON.stringify(continued.steps[0]);
       expect(story).toContain('"crash S4"');
-      if (continued.begun!.at !== begun.at) return [];
+      if (continued.priorRun!.at !== begun.at) return [];
       expect(story).toContain(`"run until ${next} is leader"`);
       return next;
     });
@@ -66,7 +66,7 @@ describe('the first lesson', () => {
     'has one candidate when it continues from %i',
     (at) => {
       const continued = continuationOf(`five-servers~${at}`, lesson, raft);
-      expect(continued.begun?.at).toBeGreaterThanOrEqual(at);
+      expect(continued.priorRun?.at).toBeGreaterThanOrEqual(at);
       const { branch, stops } = playLesson(continued, raft);
       const first = stops.filter(({ step }) => step === 0);
       const timeouts = branch.moments
@@ -83,7 +83,7 @@ describe('the first lesson', () => {
       const begun = lastHealthyMoment(run)!;
       const continued = continueFrom(lesson, raft, begun);
       if (!continued) own.push(seed);
-      else expect(priorRunIn(continued.id)).toEqual({ ...begun, at: continued.begun!.at });
+      else expect(priorRunIn(continued.id)).toEqual({ ...begun, at: continued.priorRun!.at });
     }
     expect(own).toEqual([]);
   });

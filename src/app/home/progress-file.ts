@@ -35,7 +35,7 @@ import {
 /** Large enough for many lessons with images. */
 const MAX_MEGABYTES = 200;
 
-const storedWay = (): string | undefined => recall('way', (value) => typeof value === 'string');
+const storedPath = (): string | undefined => recall('way', (value) => typeof value === 'string');
 
 /** The localStorage keys that are damaged or in a newer format. */
 export const unreadKeys = (): readonly string[] => [
@@ -62,7 +62,7 @@ export async function exportProgress(leftOut: string[] = []): Promise<string> {
     progress: storedProgress().entries,
     answers: storedAnswers().entries,
     practice: storedAttempts().entries,
-    way: storedWay(),
+    way: storedPath(),
     code: storedWork().entries,
     codeHistory: storedHistories().entries,
     lessons: (await ownLessons()).map(({ id, markdown, changed }) => ({ id, markdown, changed })),
@@ -161,7 +161,7 @@ export async function importProgress(file: File): Promise<string> {
   mergeInto(storedAttempts(), practice, mergedAttempt);
   for (const [exercise, work] of Object.entries(code))
     importWork(exercise, work, histories.get(exercise) ?? []);
-  if (storedWay() === undefined && typeof data.way === 'string') choosePath(data.way);
+  if (storedPath() === undefined && typeof data.way === 'string') choosePath(data.way);
   const ids: string[] = [];
   for (const lesson of Object.values(lessons)) ids.push(await importLesson(lesson));
   for (const deck of decks) await saveDeck((await savedDeck(deck.name)) ?? deck);

@@ -11,5 +11,5 @@ export function KeyEventDiagram({
   readonly player: Player;
   readonly start: number;
 }): ReactElement {
-  return <SpaceTimeDiagram player={player} turns={useKeyEvents(player, start)} />;
+  return <SpaceTimeDiagram player={player} keyEvents={useKeyEvents(player, start)} />;
 }

@@ -11,7 +11,7 @@ import type { LabRoute } from './open-lab.ts';
 
 interface LabAddressProps {
   readonly player: Player;
-  readonly place: LabStart;
+  readonly labStart: LabStart;
   readonly mode: string;
   readonly goal: string;
 }
@@ -29,7 +29,7 @@ export const momentRoute = (player: Player, { start, ...setup }: LabStart): LabR
  * During playback the URL would change many times a second, so it is written only while paused and after an action
  * of the user. Until then it names the run from its start. It is a component so that a seek rerenders nothing else.
  */
-export function LabAddress({ player, place, mode, goal }: LabAddressProps): null {
+export function LabAddress({ player, labStart, mode, goal }: LabAddressProps): null {
   const { playing, index, version, moment, workload } = usePlayer(player, Infinity);
   const [actions, countAction] = useReducer((count: number) => count + 1, 0);
   useEffect(
@@ -49,7 +49,7 @@ export function LabAddress({ player, place, mode, goal }: LabAddressProps): null
     written.current = { actions, store: player.store };
     return keepAddress(
       writeRoute({
-        ...momentRoute(player, place),
+        ...momentRoute(player, labStart),
         at: isFresh ? undefined : state.index,
         mode,
         goal,
@@ -62,6 +62,6 @@ export function LabAddress({ player, place, mode, goal }: LabAddressProps): null
               : 'off',
       }),
     );
-  }, [player, place, mode, goal, playing, index, version, moment, workload, actions]);
+  }, [player, labStart, mode, goal, playing, index, version, moment, workload, actions]);
   return null;
 }

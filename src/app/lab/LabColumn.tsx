@@ -4,19 +4,19 @@ import type { Player } from '../../player/player.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { Button } from '../../ui/Button.tsx';
-import { answers, keepsLogs } from '../../engine/view-model-parts.ts';
+import { hasQuery, drawsLogs } from '../../engine/view-model-parts.ts';
 import { InspectorView } from '../../views/inspector/lazy.ts';
 import { LegendView } from '../../views/legend/View.tsx';
 import { RulesView } from '../../views/rules/View.tsx';
 import type { Selection } from '../../views/selection.ts';
 import { titleOf } from '../../views/narration/title.ts';
 import { RuleCard } from '../workbench/RuleCard.tsx';
-import { TEXT_THROTTLE_MS, usePlayer, useStory } from '../workbench/hooks.ts';
-import { useKeptFocus } from '../checker/useKeptFocus.ts';
+import { TEXT_THROTTLE_MS, usePlayer, useNarration } from '../workbench/hooks.ts';
+import { usePreservedFocus } from '../checker/usePreservedFocus.ts';
 
 const RunningAlgorithm = lazyPart(async () => (await import('./RunningAlgorithm.tsx')).RunningAlgorithm);
 
-export type LabPanel = 'story' | 'ask' | 'now' | 'algorithm' | 'card' | 'legend' | 'break';
+export type LabPanel = 'events' | 'ask' | 'now' | 'algorithm' | 'rules' | 'legend' | 'checker';
 
 export interface LabColumnProps {
   readonly player: Player;
@@ -28,7 +28,7 @@ export interface LabColumnProps {
   /** Returns to "What happened". */
   readonly onBack: () => void;
   /** The contents of "What happened". */
-  readonly story: ReactNode;
+  readonly events: ReactNode;
   /** The checker panel. Once opened it stays mounted, so a search continues while it is hidden. */
   readonly checker: ReactNode;
   /** The questions about the state, if the protocol has any. */
@@ -50,14 +50,14 @@ function nodeToShow(
 
 /** Only the panels subscribe to the current moment, so playback does not rerender the column. */
 export function LabColumn(props: LabColumnProps): ReactElement {
-  const { player, selection, warning, notice, panel, onBack, story, checker, questions, onUndo } = props;
+  const { player, selection, warning, notice, panel, onBack, events, checker, questions, onUndo } = props;
   const { viewModel } = player.protocol;
   const root = useRef<HTMLElement>(null);
-  useKeptFocus(root, '.story h1', panel);
+  usePreservedFocus(root, '.lab-narration h1', panel);
   const shown = useRef(panel);
   // On a phone the column is below the figure, where a new panel would go unnoticed.
   useEffect(() => {
-    if (shown.current !== panel && panel !== 'story') root.current?.scrollIntoView({ block: 'nearest' });
+    if (shown.current !== panel && panel !== 'events') root.current?.scrollIntoView({ block: 'nearest' });
     shown.current = panel;
   }, [panel]);
   return (
@@ -69,7 +69,7 @@ export function LabColumn(props: LabColumnProps): ReactElement {
       )}
       {notice}
       <div className="lab-back">
-        {panel !== 'story' && (
+        {panel !== 'events' && (
           <Button size="small" onClick={onBack}>
             ‹ Back to what happened
           </Button>
@@ -81,12 +81,12 @@ export function LabColumn(props: LabColumnProps): ReactElement {
         )}
       </div>
       {panel === 'ask' && questions}
-      {panel === 'story' && (
-        <div className="story">
+      {panel === 'events' && (
+        <div className="lab-narration">
           <h1 className="label" tabIndex={-1}>
             What happened
           </h1>
-          {story}
+          {events}
         </div>
       )}
       {panel === 'now' && <Now player={player} selection={selection} />}
@@ -96,14 +96,14 @@ export function LabColumn(props: LabColumnProps): ReactElement {
           <RunningAlgorithm player={player} />
         </div>
       )}
-      {panel === 'card' && (
+      {panel === 'rules' && (
         <div className="lab-scroll">
           <h1 className="visually-hidden">All rules</h1>
           <Card player={player} selection={selection} />
         </div>
       )}
       {checker !== undefined && (
-        <div className="lab-scroll" hidden={panel !== 'break'}>
+        <div className="lab-scroll" hidden={panel !== 'checker'}>
           {checker}
         </div>
       )}
@@ -113,10 +113,10 @@ export function LabColumn(props: LabColumnProps): ReactElement {
           <LegendView
             protocol={player.protocol}
             parts={{
-              logs: keepsLogs(viewModel, player.moment().world),
+              logs: drawsLogs(viewModel, player.moment().world),
               ledger: viewModel.ledger !== undefined,
               phases: viewModel.phases !== undefined,
-              members: answers(viewModel, 'membership'),
+              members: hasQuery(viewModel, 'membership'),
             }}
           />
         </div>
@@ -128,12 +128,14 @@ export function LabColumn(props: LabColumnProps): ReactElement {
 /** The current event, the rules that fired, and the selection's state. */
 function Now({ player, selection }: Pick<LabColumnProps, 'player' | 'selection'>): ReactElement {
   const { event, moment } = usePlayer(player, TEXT_THROTTLE_MS);
-  const story = useStory(player, TEXT_THROTTLE_MS);
+  const narration = useNarration(player, TEXT_THROTTLE_MS);
   const { protocol } = player;
   return (
     <div className="lab-scroll">
       <h1 className="lab-title">{event ? titleOf(protocol, event) : 'Nothing has happened yet'}</h1>
-      <p className="lab-happened">{story?.happened ?? 'Continue the run, or click a node to act on it.'}</p>
+      <p className="lab-happened">
+        {narration?.happened ?? 'Continue the run, or click a node to act on it.'}
+      </p>
       <RulesView protocol={protocol} event={event} off={moment.world.off} mode="fired" />
       {[selection?.kind === 'entry' ? selection : undefined, nodeToShow(moment, selection)].map(
         (each) =>

@@ -6,7 +6,7 @@ import { protocols } from '../../protocols/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Menu, MenuItem } from '../../ui/Menu.tsx';
 import type { PageState } from '../controls/usePage.ts';
-import { exerciseBehind } from '../shell/exercises.ts';
+import { exerciseOfProtocol } from '../shell/exercises.ts';
 import { Header } from '../shell/Header.tsx';
 import { isCustom, type Lab, scenarioTitle } from './open-lab.ts';
 import { protocolGroups } from './protocol-groups.ts';
@@ -34,7 +34,7 @@ export function LabHeader({
   onPresent,
 }: LabHeaderProps): ReactElement {
   const { protocol, scenario } = lab;
-  const exercise = exerciseBehind(protocol.id);
+  const exercise = exerciseOfProtocol(protocol.id);
   return (
     <Header
       section="Lab"

@@ -42,7 +42,7 @@ function LabSwitcher({ first }: { readonly first: Lab }): ReactElement {
   useEffect(() => () => present(false), []);
   const open = ({ scenario, seed, options, by }: LabChange): void => {
     // Keep the checker mode.
-    const place = readRoute(window.location.hash);
+    const labStart = readRoute(window.location.hash);
     const { playing, workload } = lab.player.store.getState();
     const opened = atOnce(
       openingLab(lab.protocol, {
@@ -52,7 +52,7 @@ function LabSwitcher({ first }: { readonly first: Lab }): ReactElement {
         seed,
         options: writeProtocolOptions(lab.protocol, scenario, options),
         userActions: '',
-        mode: place.page === 'lab' && place.mode !== 'setup' ? (place.mode ?? '') : '',
+        mode: labStart.page === 'lab' && labStart.mode !== 'setup' ? (labStart.mode ?? '') : '',
         workload: by === 'reset' ? (workload ? 'on' : 'off') : undefined,
       }),
     );

@@ -7,12 +7,12 @@ import { present, watchFullscreen } from '../shell/presenting.ts';
 import { useShortcuts } from '../shell/keyboard.ts';
 import { useFeaturedSpan } from '../workbench/featured-span.ts';
 import { Figure, type FigureProps, NETWORK_ALONE } from '../workbench/Figure.tsx';
-import { TEXT_THROTTLE_MS, usePlayer, useStory } from '../workbench/hooks.ts';
+import { TEXT_THROTTLE_MS, usePlayer, useNarration } from '../workbench/hooks.ts';
 import { PictureSwitch } from '../workbench/lazy-figure-parts.ts';
 import { magnificationOf } from '../workbench/magnification.ts';
 import { usePictureChoice } from '../workbench/picture-choice.ts';
 import { missingQuorum } from './stall.ts';
-import { useHappenings } from './useHappenings.ts';
+import { useEventList } from './useEventList.ts';
 import './lab-presentation.css';
 
 interface LabPresentationProps {
@@ -33,10 +33,10 @@ function Sentence({
   start,
   title,
 }: Pick<LabPresentationProps, 'player' | 'start' | 'title'>): ReactElement {
-  const { happenings, current } = useHappenings(player, start);
+  const { listed, current } = useEventList(player, start);
   const { playing, moment } = usePlayer(player, TEXT_THROTTLE_MS);
-  const story = useStory(player, TEXT_THROTTLE_MS);
-  const latest = happenings[current];
+  const narration = useNarration(player, TEXT_THROTTLE_MS);
+  const latest = listed[current];
   const isStepping = !playing && moment.index > (latest?.index ?? start);
   const violation = moment.broken.at(-1);
   const name = violation && (player.protocol.properties[violation.property]?.name ?? violation.property);
@@ -45,7 +45,7 @@ function Sentence({
       <h1>{latest?.text ?? title}</h1>
       <p>
         {name && <b>{name} is violated. </b>}
-        {isStepping ? story?.happened : missingQuorum(player.protocol, moment.world)}
+        {isStepping ? narration?.happened : missingQuorum(player.protocol, moment.world)}
       </p>
     </header>
   );

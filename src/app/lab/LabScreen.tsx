@@ -11,14 +11,13 @@ import { stateModelOf } from '../../protocols/state-models.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
-import { completeViewModel } from '../../views/complete-view-model.ts';
 import { useStableCallback } from '../../views/memo.ts';
 import type { Selection } from '../../views/selection.ts';
 import { manualPlayer } from '../checker/manual-player.ts';
 import { labShortcuts } from '../controls/lab-shortcuts.ts';
 import { PageDialogs } from '../controls/PageDialogs.tsx';
 import { usePage } from '../controls/usePage.ts';
-import { exerciseBehind } from '../shell/exercises.ts';
+import { exerciseOfProtocol } from '../shell/exercises.ts';
 import { useShortcuts } from '../shell/keyboard.ts';
 import { present, presentingStore } from '../shell/presenting.ts';
 import { Announcer } from '../workbench/Announcer.tsx';
@@ -66,7 +65,7 @@ interface LabScreenProps {
 
 export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
   const { protocol, scenario, seed, options, player: clocked, start, warning } = lab;
-  const place = useMemo(
+  const labStart = useMemo(
     () => ({
       scenario: scenario.id,
       seed,
@@ -75,7 +74,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
     }),
     [protocol, scenario, seed, options, start],
   );
-  const panels = useLabPanels(lab, place);
+  const panels = useLabPanels(lab, labStart);
   const { panel, checker, setChecker, onPanel, onChecker } = panels;
   const goal = checker?.mode === 'adversary' ? checker.goal : '';
   const isManual = goal !== '';
@@ -87,18 +86,14 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
     // An offer in the column and the fault that it causes may both ask.
     if (isManual || isAdvancing.current) return;
     isAdvancing.current = true;
-    // Key events need the lazily loaded part of the view model.
-    void completeViewModel(protocol.viewModel)
-      .then(
-        (viewModel) =>
-          setQuietAt(paced.playToNext(viewModel, start) ? undefined : paced.store.getState().version),
-        () => undefined,
-      )
-      .finally(() => (isAdvancing.current = false));
+    queueMicrotask(() => {
+      isAdvancing.current = false;
+      setQuietAt(paced.playToNext(start) ? undefined : paced.store.getState().version);
+    });
   });
   const showConsequence = useStableCallback(() => {
     // These panels are about the state on screen, which must hold still.
-    if (panel === 'ask' || panel === 'break') return;
+    if (panel === 'ask' || panel === 'checker') return;
     if (prefersReducedMotion()) onNext();
     else paced.play();
   });
@@ -146,12 +141,12 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
   };
   const takeMoment = (): string => {
     player.pause();
-    return writeRoute(momentRoute(player, place));
+    return writeRoute(momentRoute(player, labStart));
   };
   const onBack = (): void => {
     // The adversary game stops the clock, so leaving its panel ends it.
-    if (isManual && panel === 'break') setChecker({ mode: 'adversary', goal: '' });
-    onPanel('story');
+    if (isManual && panel === 'checker') setChecker({ mode: 'adversary', goal: '' });
+    onPanel('events');
   };
   const onReset = (): void => {
     page.onSelect(undefined);
@@ -166,7 +161,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
   useShortcuts(
     labShortcuts({
       ...page.handlers,
-      ...(exerciseBehind(protocol.id) === undefined && { onChecker }),
+      ...(exerciseOfProtocol(protocol.id) === undefined && { onChecker }),
       onReset,
       onNext,
       onCrashLeader,
@@ -234,7 +229,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
           <main
             className="lab-main"
             id="main"
-            data-tool={panel !== 'story' || undefined}
+            data-tool={panel !== 'events' || undefined}
             data-diagram={hasDiagram || undefined}
           >
             <Figure
@@ -252,7 +247,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
               {...{ player, selection, warning, panel, onUndo }}
               onBack={onBack}
               notice={request && <lectures.Request request={request} takeMoment={takeMoment} />}
-              story={
+              events={
                 <>
                   <WhatHappened
                     player={player}
@@ -270,7 +265,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
                 checker && (
                   <CheckerPane
                     player={player}
-                    place={place}
+                    labStart={labStart}
                     {...checker}
                     onMode={(mode, wanted) => setChecker({ mode, goal: wanted })}
                   />
@@ -290,8 +285,8 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
         </div>
       )}
       <LabAddress
-        {...{ player, place, goal }}
-        mode={panel === 'break' || isManual ? (checker?.mode ?? '') : ''}
+        {...{ player, labStart, goal }}
+        mode={panel === 'checker' || isManual ? (checker?.mode ?? '') : ''}
       />
       <Announcer player={player} />
       <PageDialogs page={page} player={player} />

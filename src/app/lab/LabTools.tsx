@@ -7,7 +7,7 @@ import { writeProtocolOptions } from '../../player/scenario.ts';
 import { stateModelOf } from '../../protocols/state-models.ts';
 import { MenuItem, MenuSeparator } from '../../ui/Menu.tsx';
 import { suggestedGoalsOf } from '../checker/suggested-goals.ts';
-import { exerciseBehind } from '../shell/exercises.ts';
+import { exerciseOfProtocol } from '../shell/exercises.ts';
 import type { LabPlayer } from './lab-player.ts';
 import type { Lab } from './open-lab.ts';
 import type { LabPanels } from './useLabPanels.ts';
@@ -52,10 +52,10 @@ export function LabTools({
     <>
       <MenuItem onClick={() => onPanel('now')}>Current event and state</MenuItem>
       {protocol.pseudocode && <MenuItem onClick={() => onPanel('algorithm')}>Algorithm</MenuItem>}
-      <MenuItem onClick={() => onPanel('card')}>Rules</MenuItem>
+      <MenuItem onClick={() => onPanel('rules')}>Rules</MenuItem>
       {stateModelOf(protocol) && <MenuItem onClick={() => onPanel('ask')}>Ask about this state</MenuItem>}
       <MenuItem onClick={() => onPanel('legend')}>Legend</MenuItem>
-      {exerciseBehind(protocol.id) === undefined && (
+      {exerciseOfProtocol(protocol.id) === undefined && (
         <>
           <MenuSeparator />
           <MenuItem onClick={() => onSuggestion('find', search)} kbd="X">

@@ -8,6 +8,7 @@ import { hueOf, hueStyle } from '../../views/epoch.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 import { useKeyEvents } from './useKeyEvents.ts';
 import './run-strip.css';
+import { isAdvance } from '../../timeline/key-events.ts';
 
 /** The events that the strip has room for at first. The room doubles whenever the run outgrows it. */
 const FIRST_SPAN = 50;
@@ -31,14 +32,14 @@ export function RunStrip({
   readonly start: number;
 }): ReactElement {
   const { protocol } = player;
-  const turns = useKeyEvents(player, start);
+  const events = useKeyEvents(player, start);
   // It moves with the picture, because a later update would cost a frame of its own.
   const { runs, current, index, moment } = usePlayer(player);
   const { moments } = runs[current]!.branch;
   const end = moments.length - 1;
   const span = FIRST_SPAN * 2 ** Math.max(0, Math.ceil(Math.log2(end / FIRST_SPAN)));
   const percent = (events: number): string => `${(100 * events) / span}%`;
-  const notable = turns.filter(({ sign }) => sign !== 'settled' && sign !== 'progress');
+  const notable = events.filter((event) => !isAdvance(event));
   const bands = [Math.min(start, end), ...notable.map((turn) => turn.index)]
     .map((from) => ({ from, epoch: ledEpoch(protocol, moments[from]!) }))
     .filter(({ epoch }, i, all) => i === 0 || epoch !== all[i - 1]!.epoch)
@@ -68,12 +69,12 @@ export function RunStrip({
             ),
         )}
         {notable
-          .filter(({ sign }) => sign === 'deed' || sign === 'broken')
+          .filter(({ kind }) => kind === 'user action' || kind === 'violated')
           .slice(-MOST_MARKS)
-          .map(({ index: at, sign }) => (
+          .map(({ index: at, kind }) => (
             <i
               key={at}
-              data-kind={sign === 'broken' ? sign : moments[at]!.action?.kind}
+              data-kind={kind === 'violated' ? 'broken' : moments[at]!.action?.kind}
               style={{ left: percent(at) }}
             />
           ))}

@@ -2,8 +2,8 @@
 import { type ReactElement, useEffect, useRef } from 'react';
 import type { Player } from '../../player/player.ts';
 import { usePlayer } from '../workbench/hooks.ts';
-import { announcementOf } from './happenings.ts';
-import { useHappenings } from './useHappenings.ts';
+import { announcementOf } from './event-list.ts';
+import { useEventList } from './useEventList.ts';
 
 /** The sentences shown at once. Choosing the first reveals earlier ones. */
 const SHOWN = 8;
@@ -19,29 +19,29 @@ export interface WhatHappenedProps {
 }
 
 export function WhatHappened({ player, start, placeholder, isNumbered }: WhatHappenedProps): ReactElement {
-  const { happenings, current } = useHappenings(player, start);
+  const { listed, current } = useEventList(player, start);
   const { playing } = usePlayer(player, Infinity);
   const list = useRef<HTMLOListElement>(null);
-  const here = happenings[current];
+  const here = listed[current];
   useEffect(() => {
     const item = list.current?.querySelector<HTMLElement>('[aria-current]');
     // Only the list moves, not the page.
     if (item && list.current) list.current.scrollTop = item.offsetTop - list.current.clientHeight / 2;
   }, [here?.index]);
-  const first = Math.max(0, Math.min(happenings.length - SHOWN, current - 2));
+  const first = Math.max(0, Math.min(listed.length - SHOWN, current - 2));
   return (
     <>
-      {happenings.length === 0 ? (
+      {listed.length === 0 ? (
         <p className="happened-none">{placeholder}</p>
       ) : (
         <ol ref={list} className="happened">
-          {happenings.slice(first, first + SHOWN).map(({ index, number, sign, text }, i) => (
+          {listed.slice(first, first + SHOWN).map(({ index, number, kind, text }, i) => (
             // By position, so that a sentence keeps the focus when the next request replaces it.
             <li key={first + i}>
               <button
                 type="button"
-                className={first + i > current ? 'happening happening-later' : 'happening'}
-                data-sign={sign}
+                className={first + i > current ? 'listed-event listed-event-later' : 'listed-event'}
+                data-kind={kind}
                 aria-current={first + i === current ? 'step' : undefined}
                 onClick={() => player.seekIndex(index)}
               >
@@ -53,7 +53,7 @@ export function WhatHappened({ player, start, placeholder, isNumbered }: WhatHap
         </ol>
       )}
       <p className="visually-hidden" role="status" data-testid="headline">
-        {playing ? announcementOf(happenings.slice(0, current + 1)) : ''}
+        {playing ? announcementOf(listed.slice(0, current + 1)) : ''}
       </p>
     </>
   );

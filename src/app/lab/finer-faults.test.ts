@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { act, latest } from '../../drivers/run.ts';
 import { openRun } from '../../lab/open-run.ts';
-import { writeModel } from '../../drivers/checker/models.ts';
+import { writeModel } from '../../checker/models.ts';
 import { allProtocols } from '../../protocols/index.ts';
 import { finerFaultsIn } from './finer-faults.ts';
 

@@ -8,11 +8,8 @@ import { leaderIn } from '../../lab/workload.ts';
 import { createPlayer } from '../../player/player.ts';
 import { allProtocols } from '../../protocols/index.ts';
 import { raft } from '../../protocols/raft/raft.ts';
-import { completeViewModel } from '../../views/complete-view-model.ts';
-import { type LabPlayer, pacedPlayer, showingConsequences, UNATTENDED } from './lab-player.ts';
+import { type LabPlayer, pacedPlayer, showingConsequences, MAX_UNATTENDED_EVENTS } from './lab-player.ts';
 import { openingLab } from './open-lab.ts';
-
-const viewModel = await completeViewModel(raft.viewModel);
 
 let time: FakeTime;
 
@@ -57,17 +54,17 @@ it('resumes on the same branch after a user action', () => {
 
 it('stops at the next key event, or reports that there is none', () => {
   const player = lab();
-  expect(player.playToNext(viewModel, 0)).toBe(true);
+  expect(player.playToNext(0)).toBe(true);
   time.pass(10_000);
   expect(player.store.getState().playing).toBe(false);
   expect(
     player.moment().world.nodes.filter(({ state }) => (state as { role?: string }).role === 'leader'),
   ).toHaveLength(1);
   expect(lineEnd(player)).toBe(player.moment().index);
-  expect(player.playToNext(viewModel, 0)).toBe(false);
+  expect(player.playToNext(0)).toBe(false);
   player.act({ kind: 'crash', node: 'S4' });
   expect(player.store.getState().playing).toBe(false);
-  expect(player.playToNext(viewModel, 0)).toBe(true);
+  expect(player.playToNext(0)).toBe(true);
 });
 
 const protocols = await allProtocols();
@@ -137,12 +134,12 @@ it.each([
     const player = opened(id);
     player.setSpeed(400);
     player.play();
-    while (player.store.getState().playing && lineEnd(player) < 2 * UNATTENDED) time.pass(5000);
+    while (player.store.getState().playing && lineEnd(player) < 2 * MAX_UNATTENDED_EVENTS) time.pass(5000);
     expect(player.store.getState()).toMatchObject({
       playing: false,
       notice: expect.stringMatching(notice) as string,
     });
-    expect(lineEnd(player)).toBeLessThan(UNATTENDED + 200);
+    expect(lineEnd(player)).toBeLessThan(MAX_UNATTENDED_EVENTS + 200);
     const end = lineEnd(player);
     player.play();
     time.pass(1000);

@@ -4,7 +4,6 @@
  */
 import { advance, forkRun, latest, type Run, tick, upcoming, type Workload } from '../../drivers/run.ts';
 import type { Action } from '../../engine/action.ts';
-import type { ViewModel } from '../../engine/view-model.ts';
 import { issuedCommands } from '../../lab/commands.ts';
 import { leaderIn, MOST_COMMANDS } from '../../lab/workload.ts';
 import { LONGEST } from '../../player/cursor.ts';
@@ -12,7 +11,7 @@ import type { Player } from '../../player/player.ts';
 import { type Leg, reachedAt, type Schedule, schedule } from '../../timeline/schedule.ts';
 import { clamp } from '../../ui/clamp.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
-import { keyEventsOf } from '../../views/narration/key-events.ts';
+import { keyEventsOf } from '../../timeline/key-events.ts';
 
 /** The lookahead in moments: during playback, and when searching for a key event. */
 const AHEAD = 60;
@@ -30,7 +29,7 @@ const ELECTION_AHEAD = 150;
 const MOST_HURRY = 4;
 
 /** Playback pauses after this many events, because every one of them stays in memory. */
-export const UNATTENDED = 20_000;
+export const MAX_UNATTENDED_EVENTS = 20_000;
 
 const FAULTS: readonly Action['kind'][] = [
   'crash',
@@ -45,8 +44,8 @@ const FAULTS: readonly Action['kind'][] = [
 
 export interface LabPlayer extends Player {
   setWorkload(workload: Workload | undefined): void;
-  /** Plays to the next key event and returns whether there is one. `viewModel` must be fully loaded. */
-  playToNext(viewModel: ViewModel, start: number): boolean;
+  /** Plays to the next key event and returns whether there is one. */
+  playToNext(start: number): boolean;
 }
 
 const durationOf = (legs: readonly Leg[]): number => legs.reduce((sum, { ms, rest }) => sum + ms + rest, 0);
@@ -108,13 +107,13 @@ export function pacedPlayer(player: Player): LabPlayer {
             notice: `The lab paused, because the workload has issued all its ${MOST_COMMANDS} commands. Reset starts a new run.`,
           }
         : {
-            notice: `The lab paused after ${UNATTENDED.toLocaleString('en')} events, to limit its use of memory. Play continues, and Reset starts a new run.`,
+            notice: `The lab paused after ${MAX_UNATTENDED_EVENTS.toLocaleString('en')} events, to limit its use of memory. Play continues, and Reset starts a new run.`,
           },
     );
     return true;
   };
 
-  const play = (limit = player.store.getState().index + UNATTENDED): void => {
+  const play = (limit = player.store.getState().index + MAX_UNATTENDED_EVENTS): void => {
     const { index } = player.store.getState();
     if (stopsAt(index, limit)) return;
     const ahead = lookAhead();
@@ -141,7 +140,7 @@ export function pacedPlayer(player: Player): LabPlayer {
     playOut({ ...whole, legs }, ahead, () => play(limit));
   };
 
-  const playToNext = (viewModel: ViewModel, start: number): boolean => {
+  const playToNext = (start: number): boolean => {
     const { protocol } = player;
     const { index, playing } = player.store.getState();
     if (playing) player.pause();
@@ -149,17 +148,17 @@ export function pacedPlayer(player: Player): LabPlayer {
     const ahead = lookAhead();
     const most = latest(ahead).index + FAR;
     for (;;) {
-      const { turns, isWhole } = keyEventsOf({
+      const { events, isWhole } = keyEventsOf({
         protocol,
-        viewModel,
+        hidden: protocol.viewModel.hidden,
         branch: ahead.branch,
         start,
         from: branch,
       });
-      const next = turns.find((turn) => turn.index > index);
+      const next = events.find((event) => event.index > index);
       if (next) {
         const whole = schedule({ protocol, branch: ahead.branch, from: index, to: next.index }, 0);
-        resume = () => playToNext(viewModel, start);
+        resume = () => playToNext(start);
         playOut({ ...whole, legs: whole.legs.slice(1) }, ahead);
         return true;
       }

@@ -24,20 +24,20 @@ afterEach(() => presentingStore.setState(presentingStore.getInitialState(), true
 const RAFT = '#/lab/raft/three?seed=1&at=30&mode=paused';
 
 const node = (id: string): HTMLElement => all(`.figure [data-node=${id}]`)[0]!;
-const crashed = (): string[] => texts('.node-down .plate-name');
-const leader = (): string => text('.node-crown .plate-name');
+const crashed = (): string[] => texts('.node-down .node-name');
+const leader = (): string => text('.node-crown .node-name');
 const cutLinks = (): string[] =>
   all('.link[class*=link-cut]')
     .map((link) => link.dataset.link!.match(/S\d/g)!.join(' '))
     .sort();
-const event = (): number => Number(/event (\d+)/.exec(text('.transport-time'))![1]);
+const event = (): number => Number(/event (\d+)/.exec(text('.playback-time'))![1]);
 
 describe('playback', () => {
   it('steps, seeks and changes speed', async () => {
     await openPage(RAFT);
     expect([event(), text('.lab-status')]).toEqual([30, 'No safety violation']);
     await click('Step', 'More playback controls');
-    expect([event(), all('.transport-rest[hidden]')]).toEqual([31, []]);
+    expect([event(), all('.playback-rest[hidden]')]).toEqual([31, []]);
     await click('Previous event', 'Previous event');
     expect(event()).toBe(29);
     await click('Go to start');
@@ -48,15 +48,15 @@ describe('playback', () => {
     expect(event()).toBe(7);
     await fill('Speed', '2');
     await click('Play');
-    expect([field('Speed').value, text('.transport-play')]).toEqual(['2', 'Pause']);
+    expect([field('Speed').value, text('.playback-play')]).toEqual(['2', 'Pause']);
   });
 
   it('goes to an event that the column lists', async () => {
     await openPage(RAFT);
     expect(text('.happened')).toContain(leader());
-    await click(all('.happening')[0]!);
+    await click(all('.listed-event')[0]!);
     expect(event()).toBeLessThan(30);
-    expect(all('.happening[aria-current]')).toEqual(all('.happening').slice(0, 1));
+    expect(all('.listed-event[aria-current]')).toEqual(all('.listed-event').slice(0, 1));
   });
 });
 
@@ -132,10 +132,10 @@ describe('faults', () => {
 
   it('makes a replica Byzantine, and refuses a message that it cannot construct', async () => {
     await openPage('#/lab/pbft/four?seed=1&at=0&mode=paused');
-    const { node: id } = all('.node:not(.node-client) .plate')[1]!.dataset;
+    const { node: id } = all('.node:not(.node-client) .node-body')[1]!.dataset;
     await click(node(id!), 'Make it Byzantine…');
-    await fill('Make it Byzantine', attributes('.menu-way option', 'value')[1]!);
-    expect(texts('.node-mask .plate-name')).toEqual([id]);
+    await fill('Make it Byzantine', attributes('.menu-strategy option', 'value')[1]!);
+    expect(texts('.node-mask .node-name')).toEqual([id]);
     await fill('Message', 'nonsense');
     await click('Send');
     expect(text('.composer [role=alert]')).toContain('Not sent');
@@ -192,12 +192,12 @@ describe('the tools', () => {
     ['Algorithm', '.code-procedure'],
     ['Rules', '.rules-card'],
     ['Legend', '.legend'],
-  ])('%s replaces the story until Back is pressed', async (tool, selector) => {
+  ])('%s replaces the events until Back is pressed', async (tool, selector) => {
     await openPage(RAFT);
     await click('Tools', tool);
-    expect([all(`.lab-column ${selector}`).length > 0, all('.story')]).toEqual([true, []]);
+    expect([all(`.lab-column ${selector}`).length > 0, all('.lab-narration')]).toEqual([true, []]);
     await click(/Back to what happened/);
-    expect([all(`.lab-column ${selector}`), text('.story h1')]).toEqual([[], 'What happened']);
+    expect([all(`.lab-column ${selector}`), text('.lab-narration h1')]).toEqual([[], 'What happened']);
   });
 
   it('switches a rule off, and the model checker starts from that', async () => {
@@ -207,7 +207,7 @@ describe('the tools', () => {
     expect(text('.rule-weakened')).toContain('Switched off.');
     await press('x');
     await click(/^Switch the rule on again/);
-    expect(text('.checker-quiet')).toContain('None. With all rules on');
+    expect(text('.checker-note')).toContain('None. With all rules on');
     const rule = all('option', field('Switch a rule off…'))[1]!;
     const label = rule.textContent;
     await fill('Switch a rule off…', rule.getAttribute('value')!);
@@ -215,8 +215,8 @@ describe('the tools', () => {
     expect(text('.checker-rule-breaks')).toContain('May violate');
     await fill('Crashes', '3');
     await fill('Crashes', '11');
-    await fill('Strategy', 'dice');
-    expect([field('Crashes').value, field('Strategy').value]).toEqual(['3', 'dice']);
+    await fill('Strategy', 'random');
+    expect([field('Crashes').value, field('Strategy').value]).toEqual(['3', 'random']);
   });
 
   it('lets the adversary choose every event, and counts and undoes the steps', async () => {
@@ -231,7 +231,7 @@ describe('the tools', () => {
     await click(
       all('[aria-label="Moves for S2"] button').find((move) => /timer|times out/.test(move.textContent))!,
     );
-    expect([text('.checker-score'), texts('.node-question .plate-name')]).toEqual(['1 step used', ['S2']]);
+    expect([text('.checker-score'), texts('.node-question .node-name')]).toEqual(['1 step used', ['S2']]);
     await click(all('.choices-message button')[0]!);
     expect(text('.checker-score')).toBe('2 steps used');
     await click('Undo');
@@ -268,9 +268,13 @@ describe('the tools', () => {
 it('applies a fault to both runs side by side, unless that is switched off', async () => {
   await openPage('#/beside/raft/three/raft/three?seed=1');
   const down = (): string[][] =>
-    ['left', 'right'].map((side) => texts(`[data-side=${side}] .node-down .plate-name`));
+    ['left', 'right'].map((side) => texts(`[data-side=${side}] .node-down .node-name`));
   await click(node('S1'), 'Crash S1');
   expect(down()).toEqual([['S1'], ['S1']]);
-  await click(field('Same faults on both'), all('[data-side=right] .plate[data-node=S2]')[0]!, 'Crash S2');
+  await click(
+    field('Same faults on both'),
+    all('[data-side=right] .node-body[data-node=S2]')[0]!,
+    'Crash S2',
+  );
   expect(down()).toEqual([['S1'], ['S1', 'S2']]);
 });

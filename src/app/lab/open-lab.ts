@@ -8,7 +8,7 @@ import type { CheckerMode } from '../checker/CheckerColumn.tsx';
 import { goalOf } from '../checker/goal.ts';
 import type { Route } from '../../links/route.ts';
 import { openingPlayer } from '../../lab/open-run.ts';
-import { isStaged } from '../../lab/prompts.ts';
+import { awaitsUserMove } from '../../lab/prompts.ts';
 import { RECORDED_RUN } from '../../lab/recorded-run.ts';
 import { workloadOf } from '../../lab/workload.ts';
 import type { StateOrigin } from '../../lab/reach-state.ts';
@@ -98,7 +98,7 @@ export function* openingLab(protocol: Protocol, route: LabRoute): Replay<Lab> {
     route.at === undefined &&
     !route.mode &&
     !hasOwnState(opened) &&
-    !isStaged(protocol, opened.scenario);
+    !awaitsUserMove(protocol, opened.scenario);
   if (route.workload === 'on' || (opensRunning && route.workload !== 'off'))
     opened.player.store.setState({ workload: workloadOf(protocol) });
   return {

@@ -9,7 +9,7 @@ const are = (ids: readonly NodeId[], what: string): string =>
   `${listInWords(ids)} ${ids.length === 1 ? 'is' : 'are'} ${what}`;
 
 /** Names a leader or candidate that cannot reach a quorum or, if no node can, the one that comes closest. */
-export function missingQuorum({ viewModel }: Protocol, world: World): string | undefined {
+export function missingQuorum({ facts }: Protocol, world: World): string | undefined {
   if (world.network.loss === 1) return 'The network loses every message.';
   const need = quorumNeedOf(world);
   if (!need) return undefined;
@@ -18,7 +18,7 @@ export function missingQuorum({ viewModel }: Protocol, world: World): string | u
     const node = nodeOf(world, voter);
     if (!node.up) return 'down';
     if (isPaused(node)) return 'paused';
-    if (viewModel.nodeDisplay(node, world).role === 'recovering') return 'recovering';
+    if (facts.node(node, world).role === 'recovering') return 'recovering';
     if (world.byzantine[voter] === 'stays silent') return 'silent';
     const isUnreachable = isCut(world, voter, collector) || (!isBroadcast && isCut(world, collector, voter));
     return voter !== collector && isUnreachable ? 'cut off from it' : undefined;
@@ -28,10 +28,10 @@ export function missingQuorum({ viewModel }: Protocol, world: World): string | u
   if (able.length === 0) return collectors.map((id) => `${are([id], obstacle(id, id)!)}.`).join(' ');
   const short = able.filter((id) => reach(id) < needed);
   const isGeneral = short.length === able.length;
-  const marked = (mark: string): NodeId | undefined =>
-    short.find((id) => viewModel.nodeDisplay(nodeOf(world, id), world).mark === mark);
-  const leader = marked('crown');
-  const id = leader ?? marked('question') ?? (isGeneral ? short[0] : undefined);
+  const firstThat = (is: 'leads' | 'isElecting'): NodeId | undefined =>
+    short.find((id) => facts.node(nodeOf(world, id), world)[is]);
+  const leader = firstThat('leads');
+  const id = leader ?? firstThat('isElecting') ?? (isGeneral ? short[0] : undefined);
   if (id === undefined) return undefined;
   const reasons = [...new Set(voters.flatMap((voter) => obstacle(id, voter) ?? []))].map((reason) =>
     are(

@@ -21,24 +21,24 @@ export function useLabPanels(lab: Lab, place: LabStart): LabPanels {
   const { protocol, player } = lab;
   const [checker, setChecker] = useState(lab.checker);
   const [panel, setPanel] = useState<LabPanel>(
-    lab.checker ? 'break' : lab.origin || lab.tool === 'ask' ? 'ask' : 'story',
+    lab.checker ? 'checker' : lab.origin || lab.tool === 'ask' ? 'ask' : 'events',
   );
   const onPanel = (next: LabPanel): void => {
-    if (next === 'break') setChecker((before) => before ?? { mode: 'find', goal: '' });
+    if (next === 'checker') setChecker((before) => before ?? { mode: 'find', goal: '' });
     if (next === 'ask') player.pause();
     setPanel(next);
   };
   const onChecker = (mode: CheckerMode): void => {
     player.pause();
     setChecker((before) => (before?.mode === mode ? before : { mode, goal: '' }));
-    setPanel('break');
+    setPanel('checker');
   };
   const onSuggestion = (mode: CheckerMode, suggestion?: SuggestedGoal): void => {
     if (suggestion === undefined) onChecker(mode);
     else if (mode === 'adversary') {
       beginWithout(player, place, suggestion.rule);
       setChecker({ mode, goal: suggestion.property });
-      setPanel('break');
+      setPanel('checker');
     } else
       void import('../checker/search-without.ts').then(({ searchWithout }) => {
         player.pause();

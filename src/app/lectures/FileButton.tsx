@@ -13,7 +13,7 @@ export const FileButton = ({ label, accept, isPrimary, onFiles }: FileButtonProp
     {label}
     <input
       type="file"
-      className="unseen"
+      className="visually-hidden"
       multiple
       accept={accept}
       onChange={({ target }) => {

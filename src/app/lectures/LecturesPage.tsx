@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { isOwn } from '../../lesson/ids/id.ts';
 import { isSession } from '../../player/channels.ts';
-import { fetched, Waiting } from '../../ui/lazy.tsx';
+import { fetched, Loading } from '../../ui/lazy.tsx';
 import { lectureAddress } from './address.ts';
 import { LectureList } from './LectureList.tsx';
 import { Opening } from './Opening.tsx';
@@ -22,7 +22,7 @@ export function LecturesPage({
   if (key === 'link')
     return (
       <Opening load={async () => location.replace(lectureAddress(await importLink(view), 'read'))}>
-        {() => <Waiting />}
+        {() => <Loading />}
       </Opening>
     );
   if (view === 'edit' && isOwn(key)) return <BuilderPage lectureKey={key} itemId={rest[0]} />;

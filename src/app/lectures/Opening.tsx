@@ -1,6 +1,6 @@
 /** Opens a lecture for a page, or says why it cannot. */
 import { type ReactElement, useState } from 'react';
-import { Waiting } from '../../ui/lazy.tsx';
+import { Loading } from '../../ui/lazy.tsx';
 import { useAsync } from './useAsync.ts';
 
 /** `load` runs once. */
@@ -13,9 +13,9 @@ export function Opening<T>({
 }): ReactElement {
   const [first] = useState(() => load);
   const { value, error } = useAsync(first);
-  if (error === undefined) return value === undefined ? <Waiting /> : children(value);
+  if (error === undefined) return value === undefined ? <Loading /> : children(value);
   return (
-    <main className="lost" id="main">
+    <main className="error-page" id="main">
       <h1>This lecture could not be opened</h1>
       <p role="alert">{error}</p>
       <p>

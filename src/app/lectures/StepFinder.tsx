@@ -9,7 +9,7 @@ import {
   useState,
 } from 'react';
 import { plural } from '../../engine/words.ts';
-import { Missing, Waiting } from '../../ui/lazy.tsx';
+import { LoadFailureNotice, Loading } from '../../ui/lazy.tsx';
 import type { SearchItem } from '../search/documents.ts';
 import { bestMatch, findSteps, loadStepIndex } from './content/step-search.ts';
 import { useAsync } from './useAsync.ts';
@@ -58,7 +58,7 @@ export function StepFinder({ actions, onSubmit }: StepFinderProps): ReactElement
         {index?.broken.map((title) => `. Your lesson “${title}” is left out because it has errors`)}
       </p>
       <div className="lecture-finder">
-        {error !== undefined ? <Missing /> : !groups && <Waiting />}
+        {error !== undefined ? <LoadFailureNotice /> : !groups && <Loading />}
         {groups?.map(({ lesson, steps, matches }) => (
           <section key={lesson.lesson}>
             <div className="lecture-found">

@@ -71,7 +71,7 @@ export function LessonPage({
   // Play the opening animation unless the URL names a step.
   useEffect(() => {
     if (route.step === undefined && lessonPlayer.currentStop().to > lessonPlayer.currentStop().from)
-      lessonPlayer.again();
+      lessonPlayer.replayStop();
   }, [route.step, lessonPlayer]);
 
   useEffect(() => {

@@ -36,11 +36,14 @@ const WHY = 'S2 and S3 are a majority.';
 
 const openAt = (step: string): Promise<void> =>
   show(
-    <LessonPage {...sample} route={{ page: 'lesson', lesson: 'sample', step, beat: 0, userActions: '' }} />,
+    <LessonPage
+      {...sample}
+      route={{ page: 'lesson', lesson: 'sample', step, stopNumber: 0, userActions: '' }}
+    />,
   );
 
-const node = (id: string): HTMLElement => all(`.plate[data-node=${id}]`)[0]!;
-const crashed = (): string[] => texts('.node-down .plate-name');
+const node = (id: string): HTMLElement => all(`.node-body[data-node=${id}]`)[0]!;
+const crashed = (): string[] => texts('.node-down .node-name');
 
 describe('the lesson page', () => {
   it('reveals the text stop by stop, and keeps the address and the figure in step', async () => {
@@ -48,9 +51,9 @@ describe('the lesson page', () => {
     expect(button('Back').disabled).toBe(true);
     expect(text('.lesson-prose')).not.toContain('S1 wins');
     await next();
-    expect(texts('.telling')).toEqual(['S1 wins term 1.']);
-    expect(texts('.told')).toEqual(['The cluster starts.']);
-    expect(texts('.node-crown .plate-name')).toEqual(['S1']);
+    expect(texts('.narration')).toEqual(['S1 wins term 1.']);
+    expect(texts('.narration-history')).toEqual(['The cluster starts.']);
+    expect(texts('.node-crown .node-name')).toEqual(['S1']);
     expect(location.hash).toContain('/sample/election?beat=1');
     await next(2);
     expect([text('h1'), text('.lesson-progress')]).toEqual(['Crash', 'Step 2 of 3']);
@@ -92,10 +95,10 @@ describe('the lesson page', () => {
   it('starts a what-if run with a crash, and returns to the lesson', async () => {
     await openAt('election');
     await next();
-    expect(all('.transport, .lesson-off')).toEqual([]);
+    expect(all('.playback, .lesson-off')).toEqual([]);
     await click(node('S2'), 'Crash S2');
     expect([crashed(), text('.lesson-off')]).toEqual([['S2'], 'This is a what-if run.']);
-    expect(all('.transport')).toHaveLength(1);
+    expect(all('.playback')).toHaveLength(1);
     await click('Return to the lesson');
     expect([crashed(), all('.lesson-off')]).toEqual([[], []]);
   });
@@ -181,42 +184,46 @@ describe('the presenter view', () => {
     show(
       <PresenterPage
         {...sample}
-        route={{ page: 'speaker', session: 'a'.repeat(24), lesson: 'sample', step, beat: 0 }}
+        route={{ page: 'speaker', session: 'a'.repeat(24), lesson: 'sample', step, stopNumber: 0 }}
       />,
     );
 
   it('shows the answer only in the notes, and counts two rounds of hands', async () => {
     await open('crash');
-    expect(text('.speaker-right-option')).toBe('✓ Correct:S2');
-    expect(all('.speaker-wrong-options li')).toHaveLength(2);
-    expect(text('.speaker-copy')).not.toContain(WHY);
-    expect([textOf(nextButton()), text('.speaker-next h2')]).toEqual(['Reveal', 'Next: the answer']);
+    expect(text('.presenter-right-option')).toBe('✓ Correct:S2');
+    expect(all('.presenter-wrong-options li')).toHaveLength(2);
+    expect(text('.presenter-copy')).not.toContain(WHY);
+    expect([textOf(nextButton()), text('.presenter-next h2')]).toEqual(['Reveal', 'Next: the answer']);
     const add = 'Add a vote for answer 2';
     await click('Count hands', add, add, 'Remove a vote for answer 2', 'Second round', add, add);
-    expect(texts('.speaker-votes output')).toEqual(['0 → 0', '1 → 2', '0 → 0']);
+    expect(texts('.presenter-votes output')).toEqual(['0 → 0', '1 → 2', '0 → 0']);
   });
 
   it('operates the pointer, the blackout, the timer and the size of the notes', async () => {
     await open('election');
     expect(button('Back').disabled).toBe(true);
-    expect(text('.speaker-head [role=status]')).toBe('No presentation window is connected.');
-    expect(text('.speaker-next-words')).toBe('S1 wins term 1.');
-    expect(text('.speaker-pace')).toContain('not started');
+    expect(text('.presenter-head [role=status]')).toBe('No presentation window is connected.');
+    expect(text('.presenter-next-words')).toBe('S1 wins term 1.');
+    expect(text('.presenter-pace')).toContain('not started');
     await click('Spotlight', 'Zoom', 'White', 'Start', 'Larger notes');
-    expect(texts('.speaker-tools [aria-pressed=true] .button-words')).toEqual(['White', 'Spotlight', 'Zoom']);
-    expect(attributes('.speaker-frame', 'data-blackout')).toEqual(['white']);
-    expect(text('.speaker-pace')).not.toContain('not started');
-    expect(all('.speaker-scroll')[0]!.style.fontSize).toBe('22px');
+    expect(texts('.presenter-tools [aria-pressed=true] .button-words')).toEqual([
+      'White',
+      'Spotlight',
+      'Zoom',
+    ]);
+    expect(attributes('.presenter-frame', 'data-blackout')).toEqual(['white']);
+    expect(text('.presenter-pace')).not.toContain('not started');
+    expect(all('.presenter-scroll')[0]!.style.fontSize).toBe('22px');
     await click('White', 'Reset timer');
-    expect(text('.speaker-pace')).toContain('not started');
+    expect(text('.presenter-pace')).toContain('not started');
     await next(STOPS.settled);
-    expect(text('.speaker-next h2')).toBe('Next: Crash');
+    expect(text('.presenter-next h2')).toBe('Next: Crash');
   });
 });
 
 describe('the article', () => {
   it('hides the answers and the hints of their figures until they are asked for', async () => {
-    await show(<ArticlePage {...sample} step={undefined} />);
+    await show(<ArticlePage {...sample} route={{ page: 'article', lesson: 'sample' }} />);
     const isAsking = (): boolean[] =>
       all('.article-passage')
         .filter((passage) => all('.article-question', passage).length > 0)
@@ -235,7 +242,7 @@ describe('the article', () => {
   });
 
   it('links to the lesson, and warns of a step that does not exist', async () => {
-    await show(<ArticlePage {...sample} step="nowhere" />);
+    await show(<ArticlePage {...sample} route={{ page: 'article', lesson: 'sample', step: 'nowhere' }} />);
     expect(text('[role=alert]')).toContain('nowhere');
     expect(hrefOf('Survivors')).toBe('#/article/sample/survivors');
     expect(hrefOf('Open in the lesson')).toContain('#/lesson/sample/survivors');
@@ -270,14 +277,14 @@ describe('the summary', () => {
     await next();
     await show(<SummaryPage {...sample} />);
     expect(text('.header-middle')).toBe('2 questions, 2 answered, 1 correct');
-    expect(text('#end-missed')).toBe('One question to review');
+    expect(text('#summary-missed')).toBe('One question to review');
     expect(texts('.missed figcaption')).toEqual(['Your answer: S3', 'Correct answer: S2']);
   });
 
   it('leads through the task with hints, and undoes moves', async () => {
     const { lesson } = (await loadLesson({ page: 'end', lesson: 'raft-terms-and-votes' }))!.loaded;
     await openPage(`#/end/${lesson.id}`);
-    expect(texts('.end-can li')).toEqual(lesson.objectives);
+    expect(texts('.summary-can li')).toEqual(lesson.objectives);
     expect(hrefOf(/^Next lesson/)).toMatch(/^#\/lesson\/(?!raft-terms-and-votes)/);
     expect(button('Undo').disabled).toBe(true);
     for (const hint of lesson.task!.hints) {

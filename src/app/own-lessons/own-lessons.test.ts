@@ -27,8 +27,8 @@ beforeEach(async () => {
 afterEach(deleteAll);
 
 it('overwrites only a version that the editor has seen', async () => {
-  expect(await saveLesson(version('second'), ['first'])).toBe('kept');
-  expect(await saveLesson(version('stale'), ['first'])).toBe('elsewhere');
+  expect(await saveLesson(version('second'), ['first'])).toBe('saved');
+  expect(await saveLesson(version('stale'), ['first'])).toBe('conflict');
   expect(await ownLesson(id)).toEqual(version('second'));
 });
 
@@ -41,7 +41,7 @@ it('keeps a refused lesson in memory until a save succeeds', async () => {
   ]);
   database.isFull = false;
   expect([await saveLesson(version('third')), isUnsaved(id), await texts()]).toEqual([
-    'kept',
+    'saved',
     false,
     ['text third'],
   ]);

@@ -2,10 +2,11 @@
  * Stores the user's lessons in IndexedDB. If storage fails, a lesson stays in memory and the caller can offer
  * a download.
  */
-import { createStore as createDatabase, del, get, keys, update } from 'idb-keyval';
+import { del, get, keys, update } from 'idb-keyval';
 import { digest } from '../../lesson/ids/digest.ts';
+import { openDatabase } from '../shell/database.ts';
 import { requestPersistence } from '../shell/persistence.ts';
-import { ENCLOSED, enclosedLesson } from '../../links/embedded-source.ts';
+import { EMBEDDED_LESSON_ID, enclosedLesson } from '../../links/embedded-source.ts';
 
 /** Shown for an unknown lesson id. */
 export const LESSON_NOT_FOUND = 'There is no such lesson in this browser.';
@@ -22,8 +23,8 @@ export interface OwnLesson {
   readonly version?: string | undefined;
 }
 
-/** `elsewhere`: another window saved a newer version, which was not overwritten. */
-export type SaveResult = 'kept' | 'refused' | 'elsewhere';
+/** `conflict`: another window saved a newer version, which was not overwritten. */
+export type SaveResult = 'saved' | 'refused' | 'conflict';
 
 /** Lessons that could not be saved. */
 const unsaved = new Map<string, OwnLesson>();
@@ -31,18 +32,7 @@ const unsaved = new Map<string, OwnLesson>();
 /** Whether a lesson exists only in this page, because the browser refused to save it. */
 export const isUnsaved = (id: string): boolean => unsaved.has(id);
 
-let opened: ReturnType<typeof createDatabase> | undefined;
-const database = () => (opened ??= createDatabase('parley-lessons', 'lessons'));
-
-/** Runs a database operation; undefined if it fails. */
-async function tryDatabase<T>(work: () => Promise<T>): Promise<T | undefined> {
-  try {
-    const done = await work();
-    return done;
-  } catch {
-    return undefined;
-  }
-}
+const database = openDatabase('parley-lessons', 'lessons');
 
 export const isOwnLesson = (value: unknown): value is OwnLesson =>
   typeof value === 'object' &&
@@ -58,30 +48,30 @@ export function newId(): string {
 
 /** Loads a lesson by id. */
 export async function ownLesson(id: string): Promise<OwnLesson | undefined> {
-  if (id === ENCLOSED) {
+  if (id === EMBEDDED_LESSON_ID) {
     const markdown = enclosedLesson();
     return markdown === undefined ? undefined : { id, markdown, changed: 0 };
   }
-  const read: unknown = unsaved.get(id) ?? (await tryDatabase(() => get<unknown>(id, database())));
+  const read: unknown = unsaved.get(id) ?? (await get<unknown>(id, database).catch(() => undefined));
   const found = isOwnLesson(read) ? read : undefined;
-  const left = readLeft(id);
-  if (!left) return found;
+  const draft = readDraft(id);
+  if (!draft) return found;
   // Text left by a closing page is the newest, unless the database received it after all.
   if (
     !isUnsaved(id) &&
-    (left.lesson.version === found?.version || left.lesson.markdown === found?.markdown)
+    (draft.lesson.version === found?.version || draft.lesson.markdown === found?.markdown)
   ) {
     discardDraft(id);
     return found;
   }
-  if (found && isUnsaved(id) && found.changed > left.lesson.changed) return found;
-  const first = await saveLesson(left.lesson, left.known);
+  if (found && isUnsaved(id) && found.changed > draft.lesson.changed) return found;
+  const first = await saveLesson(draft.lesson, draft.known);
   const result =
-    first === 'elsewhere'
-      ? await saveLesson({ ...left.lesson, id: sharedId(left.lesson.markdown) }, [])
+    first === 'conflict'
+      ? await saveLesson({ ...draft.lesson, id: sharedId(draft.lesson.markdown) }, [])
       : first;
-  if (result === 'kept') discardDraft(id);
-  return first === 'elsewhere' ? found : left.lesson;
+  if (result === 'saved') discardDraft(id);
+  return first === 'conflict' ? found : draft.lesson;
 }
 
 /** Saves a lesson. With `known`, it overwrites only one of those versions. */
@@ -89,21 +79,21 @@ export async function saveLesson(
   lesson: OwnLesson,
   known?: readonly OwnLesson['version'][],
 ): Promise<SaveResult> {
-  let saveResult: SaveResult = 'kept';
-  const isDone = await tryDatabase(async () => {
-    await update<unknown>(
-      lesson.id,
-      (old) => {
-        if (!known || old === undefined) return lesson;
-        if (isOwnLesson(old) && (known.includes(old.version) || old.markdown === lesson.markdown))
-          return lesson;
-        saveResult = 'elsewhere';
-        return old;
-      },
-      database(),
-    );
-    return true;
-  });
+  let saveResult: SaveResult = 'saved';
+  const isDone = await update<unknown>(
+    lesson.id,
+    (old) => {
+      if (!known || old === undefined) return lesson;
+      if (isOwnLesson(old) && (known.includes(old.version) || old.markdown === lesson.markdown))
+        return lesson;
+      saveResult = 'conflict';
+      return old;
+    },
+    database,
+  ).then(
+    () => true,
+    () => false,
+  );
   requestPersistence();
   if (isDone) unsaved.delete(lesson.id);
   else unsaved.set(lesson.id, lesson);
@@ -122,8 +112,8 @@ const DRAFT_PREFIX = 'parley.left.';
 export function saveDraft(lesson: OwnLesson, known: Draft['known']): boolean {
   try {
     // Omit the undo history to save space.
-    const left: Draft = { lesson: { ...lesson, undo: undefined }, known };
-    localStorage.setItem(DRAFT_PREFIX + lesson.id, JSON.stringify(left));
+    const draft: Draft = { lesson: { ...lesson, undo: undefined }, known };
+    localStorage.setItem(DRAFT_PREFIX + lesson.id, JSON.stringify(draft));
     return true;
   } catch {
     return false;
@@ -150,10 +140,10 @@ function draftIds(): readonly string[] {
   }
 }
 
-function readLeft(id: string): Draft | undefined {
+function readDraft(id: string): Draft | undefined {
   try {
-    const left: unknown = JSON.parse(localStorage.getItem(DRAFT_PREFIX + id) ?? 'null');
-    const { lesson, known } = (left ?? {}) as Partial<Draft>;
+    const draft: unknown = JSON.parse(localStorage.getItem(DRAFT_PREFIX + id) ?? 'null');
+    const { lesson, known } = (draft ?? {}) as Partial<Draft>;
     if (!isOwnLesson(lesson) || lesson.id !== id || !known) return undefined;
     // JSON turns the missing version of a lesson that was never edited into null.
     return { lesson, known: known.map((version) => version ?? undefined) };
@@ -166,13 +156,13 @@ function readLeft(id: string): Draft | undefined {
 export async function deleteLesson(id: string): Promise<void> {
   unsaved.delete(id);
   discardDraft(id);
-  await tryDatabase(() => del(id, database()));
+  await del(id, database).catch(() => undefined);
 }
 
 /** All of the user's lessons, newest first. */
 export async function ownLessons(): Promise<readonly OwnLesson[]> {
-  const kept = (await tryDatabase(() => keys<string>(database()))) ?? [];
-  const ids = [...new Set([...kept.map(String), ...unsaved.keys(), ...draftIds()])];
+  const stored = await keys<string>(database).catch(() => []);
+  const ids = [...new Set([...stored.map(String), ...unsaved.keys(), ...draftIds()])];
   const all = await Promise.all(ids.map(ownLesson));
   return all.flatMap((lesson) => lesson ?? []).sort((a, b) => b.changed - a.changed);
 }
@@ -185,8 +175,8 @@ export async function importLesson({ id, markdown, changed }: OwnLesson): Promis
   const lessons = await ownLessons();
   const same = lessons.find((lesson) => lesson.markdown === markdown);
   if (same) return same.id;
-  const isFree = id !== ENCLOSED && lessons.every((lesson) => lesson.id !== id);
-  if (isFree && (await saveLesson({ id, markdown, changed }, [])) !== 'elsewhere') return id;
+  const isFree = id !== EMBEDDED_LESSON_ID && lessons.every((lesson) => lesson.id !== id);
+  if (isFree && (await saveLesson({ id, markdown, changed }, [])) !== 'conflict') return id;
   const copy = { id: newId(), markdown, changed };
   await saveLesson(copy);
   return copy.id;

@@ -33,7 +33,7 @@ function thread(from: Paper, to: Paper): string {
 }
 
 const lessons = new Map(
-  course.shelves.flatMap((shelf) => shelf.lessons.map(({ id, title }) => [id, title] as const)),
+  course.topics.flatMap((topic) => topic.lessons.map(({ id, title }) => [id, title] as const)),
 );
 
 export function PapersPage(): ReactElement {
@@ -57,7 +57,7 @@ export function PapersPage(): ReactElement {
                 paper.after.map((name) => (
                   <path
                     key={`${name} ${paper.name}`}
-                    className={lit === name || lit === paper.name ? 'papers-lit' : undefined}
+                    className={lit === name || lit === paper.name ? 'papers-highlighted' : undefined}
                     d={thread(papers[rowOf(name)]!, paper)}
                   />
                 )),
@@ -84,7 +84,7 @@ export function PapersPage(): ReactElement {
                     <p>{says}</p>
                     <p className="detail">
                       {by}: <cite>{title}</cite>. {where}
-                      {after.length > 0 && <span className="unseen">, {LABELS.after(after)}</span>}
+                      {after.length > 0 && <span className="visually-hidden">, {LABELS.after(after)}</span>}
                     </p>
                   </div>
                 </li>

@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useState } from 'react';
 import { type KindId, kindIds, problemKinds, seedAfter } from '../../practice/catalog.ts';
 import type { GeneratedProblem } from '../../practice/generate.ts';
-import { Waiting } from '../../ui/lazy.tsx';
+import { Loading } from '../../ui/lazy.tsx';
 import { Header } from '../shell/Header.tsx';
 import { useTitle } from '../workbench/hooks.ts';
 import { problemAddress, readPlace } from './address.ts';
@@ -76,7 +76,7 @@ function ProblemLoader({
   useEffect(() => {
     if (at === 'solution') saveAttempt(kind, seed, { score: 0 });
   }, [at, kind, seed]);
-  if (!loaded) return <Waiting />;
+  if (!loaded) return <Loading />;
   return at === 'solution' ? (
     <SolutionPage {...loaded} onClose={() => location.assign(problemAddress(kind, seed))} />
   ) : (

@@ -138,7 +138,7 @@ export function PreviewPicture({ lesson, runs, stops, keyStop }: PlayedLesson): 
       ).size;
     const scenes = onLogs.map(({ to }) => {
       const moment = branch.moments[to]!;
-      return logsScene(moment, undefined, viewModel, floorOf(moment.world, viewModel), COLUMNS);
+      return logsScene(moment, undefined, protocol, floorOf(moment.world, viewModel), COLUMNS);
     });
     return <Logs {...scenes.reduce((best, scene) => (variety(scene) > variety(best) ? scene : best))} />;
   }

@@ -190,7 +190,7 @@ export function lessonPage(played: PlayedLesson): StaticPage {
   const { lesson } = played;
   const path = pathOf(lesson);
   const opening = openingOf(lesson);
-  const topic = course.shelves.find(({ lessons }) => lessons.some(({ id }) => id === lesson.id))!;
+  const topic = course.topics.find(({ lessons }) => lessons.some(({ id }) => id === lesson.id))!;
   return {
     path,
     title: `${lesson.title} · ${topic.title} · Parley`,

@@ -7,7 +7,7 @@ import { markupOf } from './markup.tsx';
 import type { PlayedLesson } from './played-lesson.ts';
 import { previewOf } from './preview.tsx';
 
-const topics = (): readonly CourseTopic[] => course.shelves.filter(({ lessons }) => lessons.length > 0);
+const topics = (): readonly CourseTopic[] => course.topics.filter(({ lessons }) => lessons.length > 0);
 
 export function homePage(illustration: PlayedLesson): StaticPage {
   const description =
@@ -28,12 +28,12 @@ export function homePage(illustration: PlayedLesson): StaticPage {
           figures, the <a href="protocols/">protocol summaries</a> and the <a href="glossary/">glossary</a>.
         </p>
         <dl className="reference-list">
-          {topics().map(({ id, title, motto }) => (
+          {topics().map(({ id, title, description }) => (
             <div key={id}>
               <dt>
                 <a href={`learn/#topic-${id}`}>{title}</a>
               </dt>
-              <dd>{motto}</dd>
+              <dd>{description}</dd>
             </div>
           ))}
         </dl>
@@ -66,7 +66,7 @@ export function lessonListPage(illustration: PlayedLesson): StaticPage {
                     <a href={`#/lesson/${card.id}`}>{card.title}</a>
                   </dt>
                   <dd>
-                    {card.lets} <span className="detail">{card.minutes} min</span>
+                    {card.objective} <span className="detail">{card.minutes} min</span>
                   </dd>
                 </div>
               ))}

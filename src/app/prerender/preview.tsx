@@ -1,6 +1,6 @@
 /** The image that a shared link shows: the page's title beside a picture from a lesson's run. */
 import { renderToStaticMarkup } from 'react-dom/server';
-import { textWidth } from '../../views/space-time/sequence/text-width.ts';
+import { labelWidth } from '../../views/space-time/sequence/fit-text.ts';
 import type { PlayedLesson } from './played-lesson.ts';
 import { PICTURE, PreviewPicture } from './PreviewPicture.tsx';
 
@@ -16,7 +16,7 @@ function wrapped(text: string, size: number, width: number): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && labelWidth(longer, size) <= width) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;
@@ -28,7 +28,7 @@ export function previewOf(title: string, kind: string, played: PlayedLesson | un
   const room = played ? left - MARGIN - 16 : WIDTH - 2 * MARGIN;
   const linesAt = (size: number): readonly string[] => wrapped(drawable(title), size, room);
   const fits = (size: number): boolean =>
-    linesAt(size).length < MOST_LINES && linesAt(size).every((line) => textWidth(line, size) <= room);
+    linesAt(size).length < MOST_LINES && linesAt(size).every((line) => labelWidth(line, size) <= room);
   const size = TITLE_SIZES.find(fits) ?? TITLE_SIZES.at(-1)!;
   const lines = linesAt(size);
   return renderToStaticMarkup(

@@ -23,7 +23,7 @@ export function Palette({ onClose }: { readonly onClose: () => void }): ReactEle
   };
   return (
     <Dialog title="Command palette" onClose={onClose}>
-      <label className="overview-search abreast">
+      <label className="overview-search hstack">
         Search commands
         <input
           ref={input}

@@ -8,7 +8,7 @@ import type { Selection } from '../../views/selection.ts';
 import { useStableCallback } from '../../views/memo.ts';
 import { presentingStore, watchFullscreen, present } from '../shell/presenting.ts';
 import { readRoute, writeRoute } from '../../links/route.ts';
-import { noteSeen } from '../share/handout/lecture-record.ts';
+import { addToRecord } from '../share/handout/lecture-record.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 import { PresentationToolbar } from './PresentationToolbar.tsx';
 import { PresentationScreen } from './PresentationScreen.tsx';
@@ -69,7 +69,7 @@ export function PresentationLayer(props: PresentationLayerProps): ReactElement {
     const note = setTimeout(() => {
       // The page has written its address by now.
       const step = lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!;
-      noteSeen(lessonPlayer.lesson.id, window.location.hash, step.title);
+      addToRecord(lessonPlayer.lesson.id, window.location.hash, step.title);
     });
     return () => {
       clearTimeout(note);
@@ -153,7 +153,7 @@ export function PresentationLayer(props: PresentationLayerProps): ReactElement {
           session: own,
           lesson: lessonPlayer.lesson.id,
           step: lessonPlayer.lesson.steps[here.step]!.id,
-          beat: here.stopNumber,
+          stopNumber: here.stopNumber,
         });
     setWarning(
       openSpeaker(own, address)

@@ -60,7 +60,7 @@ export function PresenterPage({ lesson, protocol, beside, route }: PresenterPage
 
   // Keep the step in the URL, so that a reload works without the other window.
   useEffect(() => {
-    const place = { lesson: lesson.id, step: step.id, beat: here.stopNumber };
+    const place = { lesson: lesson.id, step: step.id, stopNumber: here.stopNumber };
     return keepAddress(writeRoute({ page: 'speaker', session, ...place }));
   }, [lesson.id, step.id, here.stopNumber, session]);
 
@@ -157,10 +157,10 @@ export function PresenterView({
   };
 
   return (
-    <div className="speaker">
-      <header className="speaker-head">
-        <p className="speaker-lesson">{lesson.title}</p>
-        <p role="status" className={isAlone || isHidden ? 'speaker-alone' : 'speaker-joined'}>
+    <div className="presenter">
+      <header className="presenter-head">
+        <p className="presenter-lesson">{lesson.title}</p>
+        <p role="status" className={isAlone || isHidden ? 'presenter-alone' : 'presenter-joined'}>
           {isAlone
             ? 'No presentation window is connected.'
             : blackout !== 'none'
@@ -177,10 +177,10 @@ export function PresenterView({
           </Button>
         )}
       </header>
-      <div className="speaker-left">
-        <div className="speaker-copy" ref={place}>
+      <div className="presenter-left">
+        <div className="presenter-copy" ref={place}>
           <div
-            className="speaker-frame"
+            className="presenter-frame"
             data-blackout={blackout}
             style={{ width: width * factor, height: height * factor }}
           >
@@ -199,7 +199,7 @@ export function PresenterView({
           </div>
         </div>
         <PresenterTools lessonPlayer={lessonPlayer} presentation={presentation} onNext={onNext} />
-        <section className="speaker-next" aria-label="What comes next">
+        <section className="presenter-next" aria-label="What comes next">
           {next ? (
             <h2>{nextHeading(lessonPlayer, next)}</h2>
           ) : (
@@ -214,7 +214,7 @@ export function PresenterView({
             />
           )}
           {nextView && (
-            <div className="speaker-next-words" lang={lesson.lang}>
+            <div className="presenter-next-words" lang={lesson.lang}>
               {nextView.text.map((block) => (
                 <ProseView key={block.line} prose={block.prose} />
               ))}
@@ -222,8 +222,10 @@ export function PresenterView({
           )}
         </section>
       </div>
-      <aside className="speaker-right" aria-label="Presenter notes">
-        {phoneVoting && <phoneVoting.Desk lessonPlayer={lessonPlayer} presentation={presentation} />}
+      <aside className="presenter-right" aria-label="Presenter notes">
+        {phoneVoting && (
+          <phoneVoting.PresenterPanel lessonPlayer={lessonPlayer} presentation={presentation} />
+        )}
         <SpeakerNotes lessonPlayer={lessonPlayer} presentation={presentation} />
       </aside>
       {isFinding && <Palette onClose={() => setFinding(false)} />}

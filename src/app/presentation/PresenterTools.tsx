@@ -42,7 +42,7 @@ export function PresenterTools({ lessonPlayer, presentation, onNext }: Presenter
     else blackOut(wanted);
   };
   return (
-    <section className="speaker-tools" aria-label="Presentation controls">
+    <section className="presenter-tools" aria-label="Presentation controls">
       <div className="flow">
         <Button size="large" onClick={onBack} disabled={stopIndex + here.step === 0 && !isOff}>
           Back
@@ -154,19 +154,19 @@ function VoteDesk({
   const change = (option: number, by: number) => () =>
     vote(lessonPlayer, presentation, (was) => addVotes(was, option, by));
   return (
-    <section className="speaker-votes" aria-label="Show of hands">
-      <div className="abreast">
+    <section className="presenter-votes" aria-label="Show of hands">
+      <div className="hstack">
         <h2>Show of hands</h2>
         <span>{describeVoteCount(voteCount(votes, votes.round), votes.round + 1)}</span>
       </div>
       <ol>
         {prediction.options.map((option, i) => (
           <li key={option.line}>
-            <span className="speaker-option">
+            <span className="presenter-option">
               <b>{i + 1}</b> <InlineText text={option.text} />
             </span>
             <OptionRunButton lessonPlayer={lessonPlayer} block={block} option={option} />
-            <span className="abreast">
+            <span className="hstack">
               <Button
                 aria-label={`Remove a vote for answer ${i + 1}`}
                 disabled={!isOpen}

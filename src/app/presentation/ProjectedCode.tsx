@@ -14,15 +14,15 @@ const interestOf = ({ disabled, condition, values }: TracedLine): number =>
 interface ProjectedCodeProps {
   readonly lessonPlayer: LessonPlayer;
   /** Shown if none of the pseudocode ran. */
-  readonly instead: ReactElement;
+  readonly fallback: ReactElement;
 }
 
-export function ProjectedCode({ lessonPlayer, instead }: ProjectedCodeProps): ReactElement {
+export function ProjectedCode({ lessonPlayer, fallback }: ProjectedCodeProps): ReactElement {
   const trace = useStopTrace(lessonPlayer, { isProjected: true });
   const lines = (trace ? excerptOf(trace) : []).flatMap((procedure) =>
     procedure.lines.filter(({ state, disabled }) => state === 'ran' || disabled !== ''),
   );
-  if (lines.length === 0) return instead;
+  if (lines.length === 0) return fallback;
   const kept = lines
     .toReversed()
     .toSorted((a, b) => interestOf(b) - interestOf(a))

@@ -35,12 +35,12 @@ export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
   const isWide = hasWidePair(lessonPlayer);
   // There is room for one panel or for the timeline, whichever the step names first.
   const hasDiagram =
-    !isWide && main === 'stage' && props.show.find((panel) => panel !== 'stage') === 'space-time';
+    !isWide && main === 'network' && props.show.find((panel) => panel !== 'network') === 'space-time';
   // At half width a list of properties would displace the figure, and the banner names the violated one.
   const show =
     isWide || hasDiagram
       ? NETWORK_ALONE
-      : props.show.map((panel) => (beside && panel === 'properties' ? 'stage' : panel));
+      : props.show.map((panel) => (beside && panel === 'properties' ? 'network' : panel));
   const violationsOf = (side: Player, { broken }: typeof moment): typeof broken =>
     shownViolations(side.protocol.viewModel, broken);
   const titleOf = (side: Player, i: number): string => {

@@ -40,9 +40,9 @@ const hasTallText = ({ blocks }: Step): boolean =>
 function hasTallFigure(lessonPlayer: LessonPlayer, step: Step): boolean {
   const { scenery } = lessonPlayer.player.protocol.viewModel;
   return (
-    scenery === 'theatre' ||
-    scenery === 'post' ||
-    step.show.includes('scope') ||
+    scenery === 'ticket-office' ||
+    scenery === 'valency' ||
+    step.show.includes('signal') ||
     (shownBeside(lessonPlayer, step) !== undefined && scenery !== 'camp')
   );
 }
@@ -77,11 +77,11 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
     hasBanner && !isMoving && !view.isWhatIf && propertyToExplain(lessonPlayer, marks.stepText);
   const narration = <ProjectedNarration lessonPlayer={lessonPlayer} />;
   // The narration labels what the network has no room for. Beside another picture, the algorithm says more.
-  const hasCode = main !== 'stage' && !beside && show.includes('rules');
+  const hasCode = main !== 'network' && !beside && show.includes('algorithm');
   const comment: ReactNode = violated ? (
     <ViolatedProperty of={violated} />
   ) : (
-    !question && (hasCode ? <ProjectedCode lessonPlayer={lessonPlayer} instead={narration} /> : narration)
+    !question && (hasCode ? <ProjectedCode lessonPlayer={lessonPlayer} fallback={narration} /> : narration)
   );
   const isCommentBelow = layoutOf(lessonPlayer, step) === 'bands' && !question;
   return (

@@ -36,7 +36,7 @@ export function SpeakerNotes({ lessonPlayer, presentation }: SpeakerNotesProps):
   const noteOf = ({ block, i }: (typeof notes)[number]): ReactElement => (
     <div
       key={block.line}
-      className={block.note === 'speaker' ? 'speaker-say' : 'speaker-ask'}
+      className={block.note === 'speaker' ? 'presenter-say' : 'presenter-ask'}
       data-now={i >= here.blocks[0] && i < here.blocks[1] ? true : undefined}
     >
       {block.note !== 'speaker' && <h3>{NOTE_LABELS[block.note]}</h3>}
@@ -58,8 +58,8 @@ export function SpeakerNotes({ lessonPlayer, presentation }: SpeakerNotesProps):
   return (
     <>
       <Clock lessonPlayer={lessonPlayer} presentation={presentation} />
-      <div className="speaker-notes">
-        <div className="speaker-notes-head abreast">
+      <div className="presenter-notes">
+        <div className="presenter-notes-head hstack">
           <h2>Notes</h2>
           <IconButton icon="smaller" name="Smaller notes" onClick={resize(-1)} disabled={size === SIZES[0]} />
           <IconButton
@@ -72,7 +72,7 @@ export function SpeakerNotes({ lessonPlayer, presentation }: SpeakerNotesProps):
         <div
           role="region"
           aria-label="Notes"
-          className="speaker-scroll"
+          className="presenter-scroll"
           ref={scroller}
           style={{ fontSize: size }}
           // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
@@ -108,13 +108,13 @@ function Answer({ question }: { readonly question: Prediction }): ReactElement {
         </li>
       ));
   return (
-    <div className="speaker-answer" data-now>
+    <div className="presenter-answer" data-now>
       <h3>Answer</h3>
-      <ul className="speaker-right-option">{options(true)}</ul>
+      <ul className="presenter-right-option">{options(true)}</ul>
       <p>
         <Explanation {...question} />
       </p>
-      <ul className="speaker-wrong-options">{options(false)}</ul>
+      <ul className="presenter-wrong-options">{options(false)}</ul>
     </div>
   );
 }
@@ -143,17 +143,17 @@ function Clock({ lessonPlayer, presentation }: SpeakerNotesProps): ReactElement 
         ? `− ${clockText(behind)} behind`
         : `+ ${clockText(behind)} ahead`;
   return (
-    <section className="speaker-clock" aria-label="Time">
-      <p className="speaker-elapsed">
+    <section className="presenter-clock" aria-label="Time">
+      <p className="presenter-elapsed">
         <b>{clockText(seconds)}</b> <span>of {clockText(total)}</span>
       </p>
-      <p className="speaker-pace" data-behind={behind > 15 ? true : undefined}>
+      <p className="presenter-pace" data-behind={behind > 15 ? true : undefined}>
         {isOn || seconds > 0 ? pace : 'not started'}
         <small>
           this step: {clockText(from)} to {clockText(to)}
         </small>
       </p>
-      <p className="speaker-wall">
+      <p className="presenter-wall">
         {new Date(now).toLocaleTimeString(undefined, {
           hour: 'numeric',
           minute: '2-digit',

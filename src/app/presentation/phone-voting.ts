@@ -12,7 +12,7 @@ export interface PhoneVoting {
   /** What the audience's screen adds. */
   readonly Layer: ComponentType<VotingProps & { readonly isOriginal: boolean }>;
   /** What the presenter view adds. */
-  readonly Desk: ComponentType<VotingProps>;
+  readonly PresenterPanel: ComponentType<VotingProps>;
   /** Forgets the votes of an earlier audience. */
   readonly restartPolls: () => void;
 }

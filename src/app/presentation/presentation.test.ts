@@ -89,3 +89,8 @@ it('carries the clock into the next lesson, but starts another lecture at zero',
   expect(carriedOver(saved, 'raft-replication').timer).toEqual({ ...timer, plannedBefore: 60 });
   expect(elapsed(carriedOver(saved, `${LECTURE_PREFIX}week-2`).timer, 9000)).toBe(0);
 });
+
+it('reads a saved picture that has its earlier name', () => {
+  const saved = readAs(sharedPresentation.entries.picture, { scope: 'one', id: 'stage' });
+  expect(saved).toEqual({ scope: 'one', id: 'network' });
+});

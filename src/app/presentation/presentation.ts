@@ -1,7 +1,7 @@
 /** State shared by the presentation and the presenter view: blackout, pointer, votes, timer and text size. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import * as v from 'valibot';
-import { pictures } from '../../lesson/picture.ts';
+import { currentPanelName, pictures } from '../../lesson/picture.ts';
 import { between, short } from '../../player/validation.ts';
 import { plural } from '../../engine/words.ts';
 
@@ -60,7 +60,15 @@ const presentationSchema = v.object({
   /** The question whose results fill the screen. */
   results: v.optional(v.nullable(short(40)), null),
   /** The picture that the presenter chose instead of the lesson's. */
-  picture: v.optional(v.nullable(v.object({ scope: short(200), id: v.picklist(pictures) })), null),
+  picture: v.optional(
+    v.nullable(
+      v.object({
+        scope: short(200),
+        id: v.pipe(v.string(), v.transform(currentPanelName), v.picklist(pictures)),
+      }),
+    ),
+    null,
+  ),
   timer: stopwatch,
   /** How large the audience's screen is, CSS px; null until it has been measured. */
   screen: v.nullable(pair(100, 20_000)),

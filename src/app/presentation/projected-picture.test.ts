@@ -10,9 +10,9 @@ it('cycles through the pictures, and keeps the choice until the step ends', () =
   const [lessonPlayer, presentation] = [samplePlayer(), createPresentation()];
   const shown = () => projectedPicture(currentStopView(lessonPlayer), presentation.getState().picture);
   const cycle = [1, 2, 3, 4].map(() => (showNextPicture(lessonPlayer, presentation), shown()));
-  expect(cycle).toEqual(['sequence', 'logs', 'stage', 'sequence']);
+  expect(cycle).toEqual(['sequence', 'logs', 'network', 'sequence']);
   expect([STOPS.settled, STOPS.asksOne].map((stop) => (lessonPlayer.go(stop), shown()))).toEqual([
     'sequence',
-    'stage',
+    'network',
   ]);
 });

@@ -9,7 +9,7 @@ import type { PresentationState, PresentationStore } from './presentation.ts';
 const scopeOf = ({ step, focus }: StopView): string => `${focus} ${step.id}`.slice(0, 200);
 
 export const projectedPicture = (view: StopView, chosen: PresentationState['picture']): Picture =>
-  chosen?.scope === scopeOf(view) ? chosen.id : (view.focus ?? 'stage');
+  chosen?.scope === scopeOf(view) ? chosen.id : (view.focus ?? 'network');
 
 export function showNextPicture(lessonPlayer: LessonPlayer, presentation: PresentationStore): void {
   const view = currentStopView(lessonPlayer);

@@ -167,7 +167,8 @@ export function joinSession(props: SessionProps): WindowSync {
       else restore(lessonPlayer());
     },
     check,
-    sign: ({ stage: standing, ...rest }) => JSON.stringify(rest) + (standing ? lessonStateKey(standing) : ''),
+    changeKey: ({ stage: standing, ...rest }) =>
+      JSON.stringify(rest) + (standing ? lessonStateKey(standing) : ''),
     onPointer: (at) => pointerStore.setState({ at }),
     onOtherWindow,
     last,
@@ -193,11 +194,11 @@ export function joinSession(props: SessionProps): WindowSync {
   sync.hello();
   sync.changed();
   // The heartbeat lets the windows find each other after a reload.
-  const beat = setInterval(() => sync.hello(), 1000);
+  const heartbeat = setInterval(() => sync.hello(), 1000);
   return {
     ...sync,
     close() {
-      clearInterval(beat);
+      clearInterval(heartbeat);
       stopFollowing?.();
       for (const stop of stops) stop();
       sync.close();

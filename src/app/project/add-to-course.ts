@@ -7,7 +7,7 @@ import { loadProject } from './project.ts';
 export async function addProjectToCourse(): Promise<void> {
   const project = await loadProject();
   if (!project?.lessons.length) return;
-  Object.assign(course, { shelves: [{ ...project.topic, isAdded: true }, ...course.shelves] });
+  Object.assign(course, { topics: [{ ...project.topic, isAdded: true }, ...course.topics] });
   for (const { id, protocol, load } of project.lessons) {
     const entry: LessonEntry = { protocol, load: async () => ({ ...(await load()), isAsReleased: false }) };
     Object.assign(lessons, { [id]: entry });

@@ -6,7 +6,7 @@ import { Header } from '../shell/Header.tsx';
 import { type Route, writeRoute } from '../../links/route.ts';
 import { useTitle } from '../workbench/hooks.ts';
 import {
-  apart,
+  disjointPair,
   availability,
   fano,
   grid,
@@ -14,7 +14,7 @@ import {
   majority,
   membersOf,
   MAX_SERVERS,
-  pairsApart,
+  disjointPairs,
   type Servers,
   smallest,
   survives,
@@ -94,7 +94,7 @@ export function QuorumsPage({
       <main className="quorums" id="main">
         <section className="quorums-board" aria-label="Servers and quorums">
           <QuorumFigure n={n} quorums={quorums} draft={draft} onPress={(i) => setDraft(draft ^ (1 << i))} />
-          <p className="abreast quorums-draft">
+          <p className="hstack quorums-draft">
             <span aria-live="polite">{selectionText(idsOf(draft))}</span>
             <Button
               variant="primary"
@@ -117,7 +117,7 @@ export function QuorumsPage({
               </li>
             ))}
           </ul>
-          <p className="abreast quorums-tools">
+          <p className="hstack quorums-tools">
             <span className="label">Presets</span>
             {(Object.keys(presets) as Preset[])
               .filter((preset) => preset !== 'lines' || n === 7)
@@ -127,7 +127,7 @@ export function QuorumsPage({
                 </Button>
               ))}
             <Button onClick={() => change({ quorums: [] })}>Clear</Button>
-            <span className="abreast quorums-count" role="group" aria-label="Servers">
+            <span className="hstack quorums-count" role="group" aria-label="Servers">
               <Button onClick={() => count(n - 1)} disabled={n === 3} aria-label={`${n - 1}`}>
                 −
               </Button>
@@ -207,15 +207,15 @@ interface QuorumFigureProps extends Board {
 }
 
 function QuorumFigure({ n, quorums, draft, onPress }: QuorumFigureProps): ReactElement {
-  const miss: readonly Servers[] = apart(quorums) ?? [];
+  const miss: readonly Servers[] = disjointPair(quorums) ?? [];
   const drawn = [...new Set([...quorums.slice(-DRAWN), ...miss])];
   return (
-    <div className="quorums-stage">
+    <div className="quorums-figure">
       <svg viewBox={`0 0 ${SIZE} ${SIZE}`} aria-hidden="true">
         {drawn.map((quorum) => (
           <path
             key={quorum}
-            className={miss.includes(quorum) ? 'quorums-stroke quorums-apart' : 'quorums-stroke'}
+            className={miss.includes(quorum) ? 'quorums-stroke quorums-disjoint' : 'quorums-stroke'}
             style={{ color: `var(--epoch-${(quorums.indexOf(quorum) % 7) + 2}-tint)` }}
             d={strokeThrough(quorum, n)}
           />
@@ -242,7 +242,7 @@ function QuorumFigure({ n, quorums, draft, onPress }: QuorumFigureProps): ReactE
 }
 
 function Verdict({ quorums }: Pick<Board, 'quorums'>): ReactElement {
-  const miss = apart(quorums);
+  const miss = disjointPair(quorums);
   const isBad = quorums.length === 0 || miss !== undefined;
   return (
     <div className={isBad ? 'quorums-verdict quorums-bad' : 'quorums-verdict'} role="status">
@@ -250,7 +250,7 @@ function Verdict({ quorums }: Pick<Board, 'quorums'>): ReactElement {
         {quorums.length === 0
           ? 'No quorums yet'
           : miss
-            ? describeDisjoint(pairsApart(quorums))
+            ? describeDisjoint(disjointPairs(quorums))
             : 'Every two quorums intersect'}
       </h2>
       <p>
@@ -296,7 +296,7 @@ function Worth({ n, quorums }: Board): ReactElement {
   const y = scaleLinear([0.5, 1], [height - 26, 10]).clamp(true);
   return (
     <>
-      <table className="quorums-worth">
+      <table className="quorums-weight">
         <thead>
           <tr>
             <td />

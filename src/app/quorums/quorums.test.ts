@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
-  apart,
+  disjointPair,
   availability,
   fano,
   grid,
   load,
   majority,
-  pairsApart,
+  disjointPairs,
   setOf,
   sizeOf,
   survives,
@@ -44,17 +44,20 @@ describe('a quorum system', () => {
   });
 
   it('has a load of 3/7 on the Fano plane', () => {
-    expect(apart(fano())).toBeUndefined();
+    expect(disjointPair(fano())).toBeUndefined();
     expect(load(fano(), 7)).toBeCloseTo(3 / 7);
     expect(survives(fano(), 7)).toBe(2);
   });
 
   it('of every preset and size intersects', () => {
     for (let n = 3; n <= 9; n++)
-      for (const quorums of [majority(n), grid(n), tree(n)]) expect(pairsApart(quorums), `${n}`).toBe(0);
+      for (const quorums of [majority(n), grid(n), tree(n)]) expect(disjointPairs(quorums), `${n}`).toBe(0);
   });
 
   it('reports a disjoint pair', () => {
-    expect(apart([setOf([0, 1]), setOf([1, 2]), setOf([2, 3])])).toEqual([setOf([0, 1]), setOf([2, 3])]);
+    expect(disjointPair([setOf([0, 1]), setOf([1, 2]), setOf([2, 3])])).toEqual([
+      setOf([0, 1]),
+      setOf([2, 3]),
+    ]);
   });
 });

@@ -87,14 +87,14 @@ export const fano = (): readonly Servers[] =>
   ].map(setOf);
 
 /** A pair of disjoint quorums, if any. */
-export function apart(quorums: readonly Servers[]): readonly [Servers, Servers] | undefined {
+export function disjointPair(quorums: readonly Servers[]): readonly [Servers, Servers] | undefined {
   for (const [i, one] of quorums.entries())
     for (const other of quorums.slice(i + 1)) if ((one & other) === 0) return [one, other];
   return undefined;
 }
 
 /** The number of disjoint pairs. */
-export const pairsApart = (quorums: readonly Servers[]): number =>
+export const disjointPairs = (quorums: readonly Servers[]): number =>
   quorums.reduce(
     (count, one, i) => count + quorums.slice(i + 1).filter((other) => (one & other) === 0).length,
     0,

@@ -1,17 +1,17 @@
 /** The root component: loads the page for the route, or shows an error. */
-import { type ReactElement, useState } from 'react';
+import { createElement, type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
 import { isOwn } from '../../lesson/ids/id.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import { protocols } from '../../protocols/index.ts';
-import { fetched, ErrorBoundary, lazyPart, LoadError, Waiting } from '../../ui/lazy.tsx';
+import { type Fetched, fetched, ErrorBoundary, lazyPart, LoadError, Loading } from '../../ui/lazy.tsx';
 import { isFramed, LoadFailure, useLoaded } from './page-loading.tsx';
 import { Blackout } from '../shell/Blackout.tsx';
 import { useVisit } from '../workbench/hooks.ts';
 import { type LoadedLesson, loadWithFigure } from '../course/loaded-lesson.ts';
 import { placeIn } from '../course/progress.ts';
 import { isPresenting } from '../shell/presenting.ts';
-import { readRoute, type Route } from '../../links/route.ts';
+import { readRoute, type Route, type RouteOf } from '../../links/route.ts';
 import { type AnyLessonRoute, entryOf, loadLesson } from '../course/load-lesson.ts';
 import { searchStore } from '../shell/search-store.ts';
 import { BackupContext } from '../shell/backup-context.ts';
@@ -19,15 +19,20 @@ import { saveFailed } from '../shell/local-storage.ts';
 import { PhoneVotingContext } from '../presentation/phone-voting.ts';
 import { phoneVoting } from './lazy-voting.ts';
 
+type LessonPageOf<Of> = Fetched<LoadedLesson & { readonly route: Of }>;
+
+const LESSON_PAGES: { readonly [Page in AnyLessonRoute['page']]: LessonPageOf<RouteOf<Page>> } = {
+  lesson: fetched(async () => (await import('../lesson/LessonPage.tsx')).LessonPage),
+  end: fetched(async () => (await import('../summary/SummaryPage.tsx')).SummaryPage),
+  article: fetched(async () => (await import('../reference/article/ArticlePage.tsx')).ArticlePage),
+  handout: fetched(async () => (await import('../share/handout/HandoutPage.tsx')).HandoutPage),
+  speaker: fetched(async () => (await import('../presentation/PresenterPage.tsx')).PresenterPage),
+};
+
 const HomePage = fetched(async () => (await import('../home/HomePage.tsx')).HomePage);
-const SummaryPage = fetched(async () => (await import('../summary/SummaryPage.tsx')).SummaryPage);
-const LessonPage = fetched(async () => (await import('../lesson/LessonPage.tsx')).LessonPage);
 const EmbedLesson = fetched(async () => (await import('../embed/EmbedLesson.tsx')).EmbedLesson);
-const HandoutPage = fetched(async () => (await import('../share/handout/HandoutPage.tsx')).HandoutPage);
 const OwnLesson = fetched(async () => (await import('../editor/OwnLesson.tsx')).OwnLessonPage);
-const PresenterPage = fetched(async () => (await import('../presentation/PresenterPage.tsx')).PresenterPage);
 const OtherPages = fetched(async () => (await import('./OtherPages.tsx')).OtherPages);
-const ArticlePage = fetched(async () => (await import('../reference/article/ArticlePage.tsx')).ArticlePage);
 const SearchDialog = lazyPart(async () => (await import('../search/SearchDialog.tsx')).SearchDialog);
 const UpdateOffer = lazyPart(async () => (await import('../shell/UpdateOffer.tsx')).UpdateOffer, {
   isWanted: () => false,
@@ -53,7 +58,7 @@ export function App(): ReactElement {
           error instanceof LoadError ? (
             <LoadFailure what="This page" />
           ) : (
-            <PageError error={error} onAgain={again} />
+            <PageError error={error} onRetry={again} />
           )
         }
       >
@@ -71,31 +76,21 @@ export function App(): ReactElement {
 }
 
 function Page({ route }: { readonly route: Route }): ReactElement {
-  switch (route.page) {
-    case 'front':
-      return <FrontLoader isAtCourse={route.isAtCourse === true} />;
-    case 'lesson':
-    case 'end':
-    case 'article':
-    case 'handout':
-    case 'speaker':
-      return isOwn(route.lesson) ? (
-        <OwnLesson id={route.lesson} page={(loaded) => <LessonLoader own={loaded.lesson} route={route} />} />
-      ) : (
-        <LessonLoader route={route} />
-      );
-    case 'lost':
-      return <NotFound why={route.why} />;
-    default:
-      return <OtherPages route={route} />;
-  }
+  if (route.page === 'home') return <HomeLoader isAtCourse={route.isAtCourse === true} />;
+  if (route.page === 'not-found') return <NotFound why={route.why} />;
+  if (!('lesson' in route)) return <OtherPages route={route} />;
+  return isOwn(route.lesson) ? (
+    <OwnLesson id={route.lesson} page={(loaded) => <LessonLoader own={loaded.lesson} route={route} />} />
+  ) : (
+    <LessonLoader route={route} />
+  );
 }
 
 /** The home page needs Raft for its demo. */
-function FrontLoader({ isAtCourse }: { readonly isAtCourse: boolean }): ReactElement {
+function HomeLoader({ isAtCourse }: { readonly isAtCourse: boolean }): ReactElement {
   const protocol = useLoaded('raft', loadWithFigure, HomePage);
   if (protocol === 'failed') return <LoadFailure what={protocols.raft!.title} />;
-  return protocol ? <HomePage protocol={protocol} isAtCourse={isAtCourse} /> : <Waiting />;
+  return protocol ? <HomePage protocol={protocol} isAtCourse={isAtCourse} /> : <Loading />;
 }
 
 /** Resumes a reopened lesson at the saved position, unless it is embedded or presented. */
@@ -113,52 +108,22 @@ function LessonLoader({
   readonly own?: Lesson;
 }): ReactElement {
   const [load] = useState(() => () => loadLesson(own ? route : resumed(route), own));
-  const found = useLoaded('', load, lessonPages()[route.page]);
+  const found = useLoaded('', load, lessonPageFor(route));
   if (!own && !entryOf(route.lesson))
     return <NotFound why={`There is no lesson called “${route.lesson.slice(0, 40)}”.`} />;
   if (found === 'failed') return <LoadFailure what="This lesson" />;
-  return found ? <LessonOnPage {...found} /> : <Waiting />;
+  if (!found) return <Loading />;
+  // Loading may have redirected to another page.
+  return createElement(lessonPageFor(found.route), { ...found.loaded, route: found.route });
 }
 
-/** The component for each kind of lesson route. */
-const lessonPages = () => ({
-  end: SummaryPage,
-  article: ArticlePage,
-  handout: HandoutPage,
-  speaker: PresenterPage,
-  lesson: isFramed() ? EmbedLesson : LessonPage,
-});
-
-/** Renders a loaded lesson on the route's page. */
-function LessonOnPage({
-  loaded,
-  route,
-}: {
-  readonly loaded: LoadedLesson;
-  readonly route: AnyLessonRoute;
-}): ReactElement {
-  switch (route.page) {
-    case 'end':
-      return <SummaryPage {...loaded} />;
-    case 'article':
-      return <ArticlePage {...loaded} step={route.step} />;
-    case 'handout':
-      return <HandoutPage {...loaded} route={route} />;
-    case 'speaker':
-      return <PresenterPage {...loaded} route={route} />;
-    case 'lesson':
-      return isFramed() ? (
-        <EmbedLesson {...loaded} route={route} />
-      ) : (
-        <LessonPage {...loaded} route={route} />
-      );
-  }
-}
+const lessonPageFor = ({ page }: AnyLessonRoute): LessonPageOf<AnyLessonRoute> =>
+  (page === 'lesson' && isFramed() ? EmbedLesson : LESSON_PAGES[page]) as LessonPageOf<AnyLessonRoute>;
 
 /** Shown instead of a page that does not exist. */
 function NotFound({ why }: { readonly why: string }): ReactElement {
   return (
-    <main className="lost" id="main">
+    <main className="error-page" id="main">
       <h1>Page not found</h1>
       <p role="alert">{why}</p>
       <UpdateOffer />
@@ -172,18 +137,18 @@ function NotFound({ why }: { readonly why: string }): ReactElement {
 /** Shown when a page throws, so that the rest of the app stays reachable. */
 function PageError({
   error,
-  onAgain,
+  onRetry,
 }: {
   readonly error: Error;
-  readonly onAgain: () => void;
+  readonly onRetry: () => void;
 }): ReactElement {
   return (
-    <main className="lost" id="main">
+    <main className="error-page" id="main">
       <h1>Something went wrong</h1>
       <p role="alert">{error.message}</p>
       <p>
         Your saved work is not affected. <a href="#/">Go to the home page</a>, or{' '}
-        <button type="button" className="button button-default" onClick={onAgain}>
+        <button type="button" className="button button-default" onClick={onRetry}>
           try again
         </button>
       </p>

@@ -13,7 +13,10 @@ export const phoneVoting: PhoneVoting | undefined =
   import.meta.env.MODE !== 'single' && hasClassServer()
     ? {
         Layer: lazyPart(async () => (await import('../class/ClassLayer.tsx')).ClassLayer, optional),
-        Desk: lazyPart(async () => (await import('../class/ClassDesk.tsx')).ClassDesk, optional),
+        PresenterPanel: lazyPart(
+          async () => (await import('../class/PresenterVoting.tsx')).PresenterVoting,
+          optional,
+        ),
         restartPolls: (): void =>
           void import('../class/room.ts').then(
             (room) => room.restartPolls(),

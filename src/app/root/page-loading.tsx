@@ -1,6 +1,6 @@
 /** Loads a page together with its content. */
 import { type ReactElement, useEffect, useState } from 'react';
-import { Missing } from '../../ui/lazy.tsx';
+import { LoadFailureNotice } from '../../ui/lazy.tsx';
 
 /** Whether the app is embedded in an iframe. */
 export const isFramed = (): boolean => 'embed' in document.documentElement.dataset;
@@ -28,9 +28,9 @@ export function useLoaded<T>(
 /** Shown when a page's code cannot be fetched. */
 export function LoadFailure({ what }: { readonly what: string }): ReactElement {
   return (
-    <main className="lost" id="main">
+    <main className="error-page" id="main">
       <h1>{`${what} could not be loaded`}</h1>
-      <Missing />
+      <LoadFailureNotice />
       <p>
         <a href="#/">Go to the home page</a>
       </p>

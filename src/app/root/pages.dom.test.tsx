@@ -20,7 +20,7 @@ import { raft } from '../../protocols/raft/raft.ts';
 
 withCleanPage();
 
-const cards = course.shelves.flatMap(({ lessons }) => lessons);
+const cards = course.topics.flatMap(({ lessons }) => lessons);
 
 it.each([
   '#/nowhere',
@@ -38,16 +38,16 @@ describe('the home page', () => {
   it('lists every lesson, follows a learning path, and crashes the leader', async () => {
     await openPage('#/');
     expect(attributes('.lesson-link', 'href').sort()).toEqual(cards.map(({ id }) => `#/lesson/${id}`).sort());
-    const path = course.ways.at(-1)!;
+    const path = course.learningPaths.at(-1)!;
     await click(path.title);
-    expect(texts('.course-way[aria-pressed=true]')).toEqual([path.title]);
+    expect(texts('.course-path[aria-pressed=true]')).toEqual([path.title]);
     expect(attributes('.lesson-link', 'href')).toEqual(
-      path.sittings.flatMap(({ lessons }) => lessons.map((id) => `#/lesson/${id}`)),
+      path.meetings.flatMap(({ lessons }) => lessons.map((id) => `#/lesson/${id}`)),
     );
-    const leader = text('.hero .node-crown .plate-name');
+    const leader = text('.hero .node-crown .node-name');
     await click(`Crash ${leader}`);
-    expect(texts('.hero .node-down .plate-name')).toEqual([leader]);
-    expect(text('.hero-dare')).toContain(`${leader} has crashed.`);
+    expect(texts('.hero .node-down .node-name')).toEqual([leader]);
+    expect(text('.hero-challenge')).toContain(`${leader} has crashed.`);
   });
 
   it('offers to continue a lesson, until the progress is reset', async () => {
@@ -116,11 +116,11 @@ it('finds quorums that do not intersect', async () => {
     ['S1 S2 ×', 'S2 S3 ×'],
     'Every two quorums intersect',
   ]);
-  expect(texts('.quorums-worth tbody td')).toEqual(['1/1', '2/3', '0', '1']);
+  expect(texts('.quorums-weight tbody td')).toEqual(['1/1', '2/3', '0', '1']);
   expect(texts('.quorums-shares dd')).toEqual(['76.8 %', '89.6 %', '80.0 %']);
   expect([button('Add quorum').disabled, button('2').disabled]).toEqual([true, true]);
   await click('S1', 'S3', 'S1', 'Add quorum');
-  expect([text('.quorums-bad h2'), all('.quorums-apart').length]).toEqual([
+  expect([text('.quorums-bad h2'), all('.quorums-disjoint').length]).toEqual([
     'Two quorums do not intersect',
     2,
   ]);
@@ -134,7 +134,7 @@ it('dates a paper, and names the papers that it builds on', async () => {
   await openPage('#/papers');
   const raftPaper = all('.papers li').find((paper) => text('h2', paper).startsWith('Raft'))!;
   expect(text('h2 span', raftPaper)).toContain('2014');
-  expect(text('.unseen', raftPaper)).toContain('builds on');
+  expect(text('.visually-hidden', raftPaper)).toContain('builds on');
 });
 
 it('moves through a menu with the keys, and returns the focus when it closes', async () => {
@@ -154,10 +154,10 @@ it('moves through a menu with the keys, and returns the focus when it closes', a
 it('searches the course, and keeps the query in the address', async () => {
   await openPage('#/search');
   await click('split vote');
-  await eventually(() => expect(text('.finder [role=status]')).toMatch(/^\d+ results\.$/));
+  await eventually(() => expect(text('.search [role=status]')).toMatch(/^\d+ results\.$/));
   expect([field('Search the course').value, location.hash]).toEqual(['split vote', '#/search?q=split+vote']);
   expect(texts('mark').length).toBeGreaterThan(0);
   for (const word of texts('mark')) expect(word).toMatch(/^(split|vot)/i);
   await fill(all('input[type=search]')[0]!, 'qqqqqq');
-  expect(text('.finder [role=status]')).toContain('No results.');
+  expect(text('.search [role=status]')).toContain('No results.');
 });

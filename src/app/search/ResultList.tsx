@@ -26,14 +26,14 @@ export function ResultList({
   // The button would take as much room as a single further result.
   const hasMore = hits.length > first + 1;
   const link = (hit: Hit, hasExcerpt: boolean): ReactElement => (
-    <a className="found-link" href={hit.href} data-kind={hit.kind}>
+    <a className="search-result-link" href={hit.href} data-kind={hit.kind}>
       <b>{highlighted(hit.title, tokens)}</b>{' '}
       {hit.step === undefined && <span className="detail">{hit.context}</span>}{' '}
-      {hasExcerpt && <span className="found-excerpt">{highlighted(hit.excerpt, tokens)}</span>}
+      {hasExcerpt && <span className="search-result-excerpt">{highlighted(hit.excerpt, tokens)}</span>}
     </a>
   );
   return (
-    <section className="found-group" aria-label={title}>
+    <section className="search-result-group" aria-label={title}>
       <h2 className="label">{title}</h2>
       <ol>
         {hits.slice(0, hasMore && !isExpanded ? first : undefined).map(({ parts = [], ...hit }, i) => (

@@ -2,7 +2,7 @@
 import { type KeyboardEvent, type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
 import { plural } from '../../engine/words.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Missing } from '../../ui/lazy.tsx';
+import { LoadFailureNotice } from '../../ui/lazy.tsx';
 import { groupsOf } from './groups.ts';
 import { loadIndex } from './load-index.ts';
 import { STUDY_PAGES } from './pages.ts';
@@ -16,7 +16,9 @@ const EXAMPLES = ['split vote', 'Figure 8', 'linearizability', 'Why does PBFT ne
 /** Arrow keys move between the field and the results, and Enter in the field opens the first. */
 function navigate(event: KeyboardEvent<HTMLElement>): void {
   if (event.nativeEvent.isComposing) return;
-  const stops = [...event.currentTarget.querySelectorAll<HTMLElement>('input, .found-group :is(a, button)')];
+  const stops = [
+    ...event.currentTarget.querySelectorAll<HTMLElement>('input, .search-result-group :is(a, button)'),
+  ];
   const at = stops.indexOf(event.target as HTMLElement);
   if (event.key === 'Enter' && at === 0) stops[1]?.click();
   else if (event.key === 'ArrowDown') stops[at + 1]?.focus();
@@ -54,7 +56,7 @@ export function SearchBox({
   const count = groups.reduce((sum, { hits }) => sum + hits.length, 0);
   const isEmpty = query.trim() === '';
   return (
-    <div className="finder" role="presentation" onKeyDown={navigate}>
+    <div className="search" role="presentation" onKeyDown={navigate}>
       <div role="search">
         <input
           ref={input}
@@ -78,7 +80,7 @@ export function SearchBox({
             : `${plural(count, 'result')}${results.corrected ? ` for “${results.corrected}”` : ''}.`)}
         {query.length > MAX_QUERY_LENGTH && ` Only the first ${MAX_QUERY_LENGTH} characters were searched.`}
       </p>
-      {index === 'failed' && <Missing />}
+      {index === 'failed' && <LoadFailureNotice />}
       {isEmpty && (
         <p className="flow">
           {EXAMPLES.map((example) => (
@@ -98,7 +100,7 @@ export function SearchBox({
         groups.map((group) => (
           <ResultList key={`${group.title} ${query}`} group={group} tokens={results.tokens} />
         ))}
-      <nav className="finder-links flow" aria-label="Study aids">
+      <nav className="search-links flow" aria-label="Study aids">
         {STUDY_PAGES.map(({ title, href }) => (
           <a key={href} href={href}>
             {title}

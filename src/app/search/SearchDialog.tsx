@@ -20,7 +20,7 @@ export function SearchDialog({ onClose }: { readonly onClose: () => void }): Rea
       >
         <SearchBox query={query} onQuery={setQuery} />
         {query !== '' && (
-          <p className="finder-page">
+          <p className="search-page">
             <a href={searchHref(query)}>Open these results as a page</a>
           </p>
         )}

@@ -141,7 +141,7 @@ it('identifies a step by its lesson and id', () => {
 });
 
 it('links only to valid addresses', () => {
-  expect(index.items.filter(({ href }) => readRoute(href).page === 'lost')).toEqual([]);
+  expect(index.items.filter(({ href }) => readRoute(href).page === 'not-found')).toEqual([]);
 });
 
 it.each(['\uFEFF “Split\u00A0Vote”\r\n', 'SPLIT\u2011VOTE', 'ｓｐｌｉｔ vo\u00ADte?'])(

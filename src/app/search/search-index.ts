@@ -1,6 +1,6 @@
 /** The search index. The build saves it, and a page can add the user's lessons to it. */
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import MiniSearch, { type AsPlainObject, type Options } from 'minisearch';
+import { compressJson, decompressJson, type Format } from '../../encoding/deflate.ts';
 import type { SearchDocument, SearchItem } from './documents.ts';
 import { exactToken, pairsOf, stemsOf, wordsOf } from './tokens.ts';
 
@@ -57,13 +57,14 @@ export function addDocuments(
     });
 }
 
-/** Deflated JSON in Base64. Plain JSON is three times as large, which every single-file export would carry. */
+/** Plain JSON is three times as large, which every single-file export would carry. */
+const FORMAT: Format = { alphabet: 'standard', maxBytes: Infinity };
+
 export const saveIndex = (index: SearchIndex): string =>
-  btoa(strFromU8(deflateSync(strToU8(JSON.stringify({ ...index, words: [...index.words] }))), true));
+  compressJson({ ...index, words: [...index.words] }, FORMAT);
 
 export function restoreIndex(text: string): SearchIndex {
-  const json = strFromU8(inflateSync(strToU8(atob(text), true)));
-  const saved = JSON.parse(json) as Pick<SearchIndex, 'items' | 'synonyms'> & {
+  const saved = decompressJson(text, FORMAT) as Pick<SearchIndex, 'items' | 'synonyms'> & {
     engine: AsPlainObject;
     words: [string, number][];
   };

@@ -7,7 +7,7 @@ import type { Panel } from '../../lesson/lesson.ts';
 import type { Picture } from '../../lesson/picture.ts';
 import { type Marks, MarksContext, NO_MARKS } from '../../views/marks.ts';
 import type { Player } from '../../player/player.ts';
-import { usePlayer, useStory } from '../workbench/hooks.ts';
+import { usePlayer, useNarration } from '../workbench/hooks.ts';
 import { FigurePair } from '../workbench/FigurePair.tsx';
 import '../workbench/workbench.css';
 import './offscreen.css';
@@ -77,14 +77,14 @@ function Scene({
 
 function Head({ player, caption }: { readonly player: Player; readonly caption: string }): ReactElement {
   const { moment } = usePlayer(player);
-  const story = useStory(player);
+  const narration = useNarration(player);
   return (
-    <header className="offstage-head">
-      <p className="offstage-caption aside">
+    <header className="offscreen-head">
+      <p className="offscreen-caption aside">
         {caption}
         <span>{Math.round(moment.world.now)} ms</span>
       </p>
-      <p className="offstage-sentence">{story?.happened ?? '\u00a0'}</p>
+      <p className="offscreen-sentence">{narration?.happened ?? '\u00a0'}</p>
     </header>
   );
 }
@@ -106,7 +106,7 @@ const TIMEOUT_MS = 5_000;
 /** Creates an offscreen container of this size in px, with animations disabled. */
 export function openOffscreen(width: number, height: number): Offscreen {
   const element = document.createElement('div');
-  element.className = 'offstage';
+  element.className = 'offscreen';
   element.inert = true;
   element.setAttribute('aria-hidden', 'true');
   element.style.width = `${width}px`;
@@ -120,8 +120,8 @@ export function openOffscreen(width: number, height: number): Offscreen {
   observer.observe(element, { subtree: true, childList: true, attributes: true, characterData: true });
 
   const isWhole = (): boolean =>
-    element.querySelector('.figure-stage')?.querySelector('[data-node]') !== null &&
-    [...element.querySelectorAll('.figure-logs')].every((logs) => logs.childElementCount > 0);
+    element.querySelector('.figure-main')?.querySelector('[data-node]') !== null &&
+    [...element.querySelectorAll('.figure-panels')].every((logs) => logs.childElementCount > 0);
 
   async function settle(whole: boolean): Promise<void> {
     // React renders store updates in a microtask.

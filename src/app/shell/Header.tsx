@@ -41,7 +41,7 @@ export function Header({ crumbs = [], middle, actions, more, section, onHelp }: 
       </nav>
       <span className="header-middle">{middle}</span>
       {actions === undefined && <Navigation current={section} />}
-      <div className="header-actions abreast">
+      <div className="header-actions hstack">
         {actions}
         <IconButton
           name="Search the course"

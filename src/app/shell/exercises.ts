@@ -3,5 +3,5 @@ export const EXERCISE_TITLES: Readonly<Record<string, string>> =
   import.meta.env.MODE === 'single' ? {} : { raft: 'Build a Raft', paxos: 'Build a Paxos' };
 
 /** The exercise whose saved code a lab's protocol runs, if it is one. */
-export const exerciseBehind = (protocol: string): string | undefined =>
+export const exerciseOfProtocol = (protocol: string): string | undefined =>
   Object.keys(EXERCISE_TITLES).find((id) => protocol === `built-${id}`);

@@ -2,11 +2,11 @@
 import { createStore } from 'zustand/vanilla';
 
 /** The color that covers the screen, if any. */
-export type BlackoutColour = 'none' | 'black' | 'white';
+export type BlackoutColor = 'none' | 'black' | 'white';
 
 /** The blackout color, and whether presentation mode is on. */
 export const presentingStore = createStore<{
-  readonly blackout: BlackoutColour;
+  readonly blackout: BlackoutColor;
   readonly presenting: boolean;
   /** This window is the presenter view, which a blackout does not cover. */
   readonly isPresenterView?: boolean;
@@ -84,7 +84,7 @@ export function endBlackout(): void {
   presentingStore.setState({ blackout: 'none' });
 }
 
-export function blackOut(blackout: BlackoutColour): void {
+export function blackOut(blackout: BlackoutColor): void {
   presentingStore.setState({ blackout });
 }
 

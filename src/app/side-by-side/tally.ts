@@ -9,11 +9,11 @@ export interface Count {
 }
 
 /** Messages sent, decisions, replies and violations up to a moment. */
-export function tallyOf({ viewModel, epoch }: Protocol, moment: Moment): readonly Count[] {
+export function tallyOf({ facts, viewModel, epoch }: Protocol, moment: Moment): readonly Count[] {
   const { world, history, broken } = moment;
   const sent = world.nodes.reduce((sum, node) => sum + node.sent.reduce((a, b) => a + b, 0), 0);
   const ledger = viewModel.decided ? undefined : viewModel.ledger?.(world, history);
-  const epochs = world.nodes.flatMap((node) => viewModel.nodeDisplay(node, world).epoch?.number ?? []);
+  const epochs = world.nodes.flatMap((node) => facts.node(node, world).epoch ?? []);
   const counts: Count[] = [{ name: 'messages sent', value: String(sent) }];
   if (epochs.length > 0) counts.push({ name: `highest ${epoch}`, value: String(Math.max(...epochs)) });
   if (viewModel.decided)

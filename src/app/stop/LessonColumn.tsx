@@ -64,7 +64,7 @@ export function LessonColumn({
     !isWhatIf && !moving && here.to > here.from
       ? eventAt(player.run().branch, lessonPlayer.scheduleOf(here).point)
       : event;
-  const hasAlgorithm = step.show.length === 0 || step.show.includes('rules');
+  const hasAlgorithm = step.show.length === 0 || step.show.includes('algorithm');
   const firedRules = hasAlgorithm && !hidden.firedRules && (point?.fired.length ?? 0) > 0 && (
     <div className="lesson-fired">
       <RulesView protocol={player.protocol} event={point} off={moment.world.off} mode="fired" />
@@ -99,7 +99,7 @@ export function LessonColumn({
               <StepBlocks lessonPlayer={lessonPlayer} withClaims={withClaims} />
             </article>
             {hasAlgorithm && player.protocol.pseudocode ? (
-              <StopAlgorithm {...{ lessonPlayer, onWholeAlgorithm }} instead={firedRules} />
+              <StopAlgorithm {...{ lessonPlayer, onWholeAlgorithm }} fallback={firedRules} />
             ) : (
               firedRules
             )}
@@ -123,7 +123,7 @@ export function LessonColumn({
           name="Replay"
           kbd="R"
           disabled={here.to === here.from}
-          onClick={() => lessonPlayer.again()}
+          onClick={() => lessonPlayer.replayStop()}
         />
         {isWhatIf ? (
           <Button variant="primary" aria-keyshortcuts="R" onClick={() => lessonPlayer.backOnScript()}>
@@ -198,7 +198,7 @@ function BlockView({
   switch (block.kind) {
     case 'prose':
       return (
-        <div className={isCurrent ? 'telling' : 'told'} data-current={isCurrent || undefined}>
+        <div className={isCurrent ? 'narration' : 'narration-history'} data-current={isCurrent || undefined}>
           <ProseView prose={block.prose} />
         </div>
       );

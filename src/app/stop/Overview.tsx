@@ -40,7 +40,7 @@ export function Overview({
   };
   return (
     <Dialog title={lesson.title} onClose={onClose} wide>
-      <label className="overview-search abreast">
+      <label className="overview-search hstack">
         Go to
         <input
           value={wanted}

@@ -11,17 +11,17 @@ interface StopAlgorithmProps {
   readonly lessonPlayer: LessonPlayer;
   readonly onWholeAlgorithm: () => void;
   /** Shown if none of the pseudocode ran. */
-  readonly instead: ReactElement | false;
+  readonly fallback: ReactElement | false;
 }
 
 export function StopAlgorithm({
   lessonPlayer,
   onWholeAlgorithm,
-  instead,
+  fallback,
 }: StopAlgorithmProps): ReactElement | false {
   const trace = useStopTrace(lessonPlayer);
   const heading = useId();
-  if (!trace) return instead;
+  if (!trace) return fallback;
   return (
     <section className="stop-algorithm" aria-labelledby={heading} lang="en">
       <header>

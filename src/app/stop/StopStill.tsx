@@ -28,7 +28,7 @@ export const StopStill = memo(function StopStill({
 }: StopStillProps): ReactElement {
   const { branch, stops } = playback;
   const stop = stops[index]!;
-  const { step, focus = 'stage', hidden } = stopView(lesson, stops, { index }, { isProjected: true });
+  const { step, focus = 'network', hidden } = stopView(lesson, stops, { index }, { isProjected: true });
   const marks = { ...NO_MARKS, ...spansOf(stop, stops), hidesHints: hidden.hints };
   return (
     <MarksContext value={marks}>

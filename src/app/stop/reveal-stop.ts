@@ -22,7 +22,7 @@ function scrollPage(main: Element, article: Element, heading: Element | undefine
   const textEnd = boxOf(marked.at(-1) ?? first).bottom + MARGIN;
   let [top, bottom, pictureEnd] = [0, Infinity, textEnd];
   for (const part of main.querySelectorAll(
-    '.figure-stage, .figure-logs, .lesson-nav, .workbench-violations',
+    '.figure-main, .figure-panels, .lesson-nav, .workbench-violations',
   )) {
     const style = getComputedStyle(part);
     const box = boxOf(part);

@@ -11,7 +11,7 @@ import {
   type OpenTask,
   openTask,
   runFor,
-  goesInRounds,
+  advancesRounds,
 } from '../../lesson/playback/task.ts';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -58,7 +58,7 @@ export function LessonTask({ lessonPlayer }: { readonly lessonPlayer: LessonPlay
   if (!game) return <p role="alert">This task could not be loaded.</p>;
   // A task needs the network, even if the last step draws a quorum system instead.
   const show = (lesson.task.show.length > 0 ? lesson.task : lesson.steps.at(-1)!).show.map((panel) =>
-    panel.includes(':') ? 'stage' : panel,
+    panel.includes(':') ? 'network' : panel,
   );
   return <Game {...game} show={show} />;
 }
@@ -106,7 +106,7 @@ function Game({
     else setHintedAt(here);
   };
   const next = hintedAt === here ? nextMove(open, world) : undefined;
-  const inRounds = goesInRounds(protocol, world);
+  const inRounds = advancesRounds(protocol, world);
   const inWords = (move: Move): string =>
     move.kind === 'settle'
       ? inRounds
@@ -140,7 +140,7 @@ function Game({
           <InlineText text={task.text} />
         </h2>
         {task.more.length > 0 && (
-          <p className="said">
+          <p className="prose-text">
             <InlineText text={task.more} />
           </p>
         )}
@@ -152,14 +152,14 @@ function Game({
         caption=""
         show={show}
         quiet
-        wired={!LINK_MOVES.some((move) => allows(task, protocol, move))}
+        locksLinks={!LINK_MOVES.some((move) => allows(task, protocol, move))}
       />
       <div className="task-bar">
         <div className="task-says" role="status">
           {done !== undefined ? (
             <p>
               <b className="ok">✓ {`Solved in ${plural(used, 'move')}.`}</b>{' '}
-              {compareWithSolution(used, open.way.length)} <InlineText text={task.why} />
+              {compareWithSolution(used, open.solution.length)} <InlineText text={task.why} />
             </p>
           ) : (
             <p>

@@ -38,8 +38,8 @@ export function MissedQuestion({
   readonly picked: readonly number[];
 }): ReactElement {
   const { options, question } = asked.prediction;
-  const mine = picked.flatMap((i) => options[i] ?? []);
-  const wrong = mine.find(({ right }) => !right);
+  const chosen = picked.flatMap((i) => options[i] ?? []);
+  const wrong = chosen.find(({ right }) => !right);
   const right = options.filter((option) => option.right);
   const { playback, lesson, player } = lessonPlayer;
   const step = lesson.steps[asked.step]!;
@@ -66,11 +66,11 @@ export function MissedQuestion({
         <InlineText text={question} />
       </h3>
       <div className="missed-both">
-        {mine.length > 0 && (
+        {chosen.length > 0 && (
           <Side
-            kind="mine"
+            kind="chosen"
             says="Your answer"
-            options={mine}
+            options={chosen}
             step={step}
             picture={world}
             because={
@@ -97,7 +97,7 @@ function Side({
   picture,
   because,
 }: {
-  readonly kind: 'mine' | 'true';
+  readonly kind: 'chosen' | 'true';
   readonly says: string;
   readonly options: readonly Option[];
   readonly step: Step;
@@ -117,7 +117,7 @@ function Side({
         <MarksContext value={marksOf(plain(text), quotedIn([{ kind: 'paragraph', text }]), ids)}>
           <Still
             {...picture}
-            step={{ ...step, show: ['stage'], focus: 'stage' }}
+            step={{ ...step, show: ['network'], focus: 'network' }}
             width={width - 2 * PADDING}
             drawnHeight={DRAWN_HEIGHT}
           />

@@ -22,40 +22,40 @@ export function NextLessonBar({
   const progress = allProgress();
   const topic = (next ?? here)?.topic;
   const { lines } = mapOf(course);
-  const at = lines.findIndex(({ shelf }) => shelf.id === topic);
+  const at = lines.findIndex((line) => line.topic.id === topic);
   const blocks = lines[at]?.blocks ?? [];
   const from = blocks[0]?.from ?? 0;
   const length = (blocks.at(-1)?.to ?? 1) - from;
   const scale = Math.min(5, (WIDTH - 24) / length);
   return (
-    <footer className="end-onward inked">
+    <footer className="summary-onward inverted">
       {blocks.length > 0 && (
-        <svg className="end-line" aria-hidden="true" viewBox={`0 0 ${WIDTH} ${LINE_HEIGHT + 12}`}>
+        <svg className="summary-line" aria-hidden="true" viewBox={`0 0 ${WIDTH} ${LINE_HEIGHT + 12}`}>
           <g transform={`translate(${12 - from * scale})`}>
             <TopicLine
               {...{ blocks, scale }}
               y={LINE_HEIGHT + 2}
-              colour={(at % 8) + 1}
-              standing={(id) => (progress[id]?.done || id === here?.id ? 'done' : 'open')}
-              walked={() => 0}
+              color={(at % 8) + 1}
+              statusOf={(id) => (progress[id]?.done || id === here?.id ? 'done' : 'open')}
+              progressOf={() => 0}
               next={next?.id}
             />
           </g>
         </svg>
       )}
       {next && (
-        <div className="end-next">
+        <div className="summary-next">
           <h2>{next.title}</h2>
           <p>
-            {next.lets}. {formatMinutes(next.minutes)}
+            {next.objective}. {formatMinutes(next.minutes)}
           </p>
         </div>
       )}
-      <a className="button button-large end-map" href="#/">
+      <a className="button button-large summary-map" href="#/">
         All lessons
       </a>
       {next && (
-        <a className="button button-large end-go" href={`#/lesson/${next.id}`}>
+        <a className="button button-large summary-go" href={`#/lesson/${next.id}`}>
           Next lesson ▸
         </a>
       )}

@@ -7,7 +7,7 @@ import { variantOf } from '../../lesson/playback/variant.ts';
 import { createLessonPlayer, type LessonPlayer } from '../../player/lesson-player.ts';
 import { shownBeside } from '../../player/shown-beside.ts';
 import { Button } from '../../ui/Button.tsx';
-import { Missing, Waiting } from '../../ui/lazy.tsx';
+import { LoadFailureNotice, Loading } from '../../ui/lazy.tsx';
 import type { Selection } from '../../views/selection.ts';
 import { allAnswers, keepAnswers, missedBefore } from '../course/answers.ts';
 import { nextLabel, StepBlocks } from '../stop/LessonColumn.tsx';
@@ -71,7 +71,7 @@ export function ReviewPage(): ReactElement {
   };
   if (at >= names.length)
     return (
-      <main className="lost" id="main">
+      <main className="error-page" id="main">
         <h1>{names.length > 0 ? 'Review complete' : 'Nothing to review'}</h1>
         <p>
           {names.length > 0
@@ -85,11 +85,11 @@ export function ReviewPage(): ReactElement {
     );
   if (asked === 'missing')
     return (
-      <main className="lost" id="main">
-        <Missing />
+      <main className="error-page" id="main">
+        <LoadFailureNotice />
       </main>
     );
-  if (!asked) return <Waiting />;
+  if (!asked) return <Loading />;
   return <Question key={at} {...asked} number={at + 1} count={names.length} onNext={next} />;
 }
 

@@ -60,7 +60,7 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
   });
   const here = lessonsOf(course).find(({ id }) => id === plainId(lesson.id));
   return (
-    <div className="end">
+    <div className="summary">
       <Header
         section="Learn"
         crumbs={[
@@ -86,19 +86,19 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
           )
         }
       />
-      <main id="main" className="end-main" lang={lesson.lang}>
-        <div className="end-sections">
-          <section className="end-words">
+      <main id="main" className="summary-main" lang={lesson.lang}>
+        <div className="summary-sections">
+          <section className="summary-words">
             <p className="label">Summary</p>
             <h1>{lesson.objectives.length > 0 ? 'Now you can' : lesson.title}</h1>
-            <div className="end-both">
-              <ul className="end-can">
+            <div className="summary-both">
+              <ul className="summary-can">
                 {lesson.objectives.map((objective) => (
                   <li key={objective}>{objective}</li>
                 ))}
               </ul>
               {keys.length > 0 && (
-                <div className="end-keys">
+                <div className="summary-keys">
                   <h2 className="label">Key points</h2>
                   {keys.map((key) => (
                     <ProseView key={key.line} prose={key.prose} />
@@ -106,7 +106,7 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
                 </div>
               )}
             </div>
-            <p className="end-lab flow" lang="en">
+            <p className="summary-lab flow" lang="en">
               <ContinueInLab lessonPlayer={lessonPlayer} Link={ButtonLink} isAtEnd />
               {Object.hasOwn(EXERCISE_TITLES, protocol.id) && (
                 <ButtonLink
@@ -117,7 +117,7 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
                 <ButtonLink href={`#/exam/${here.topic}`}>Exam questions on this topic</ButtonLink>
               )}
             </p>
-            <p className="end-review" lang="en">
+            <p className="summary-review" lang="en">
               To review:{' '}
               <a href={writeRoute({ page: 'article', lesson: lesson.id })}>this lesson as an article</a>, the{' '}
               <a href={`#/reference/${protocol.id}`}>protocol summary</a> and{' '}
@@ -125,8 +125,8 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
             </p>
           </section>
           {missed.length > 0 && (
-            <section className="end-missed" aria-labelledby="end-missed">
-              <h2 id="end-missed">{`${questionCount(missed.length)} to review`}</h2>
+            <section className="summary-missed" aria-labelledby="summary-missed">
+              <h2 id="summary-missed">{`${questionCount(missed.length)} to review`}</h2>
               <p className="aside">You will be asked again in a week.</p>
               {missed.slice(0, showsAll ? undefined : MAX_SHOWN).map(([question, { picked }]) => (
                 <MissedQuestion

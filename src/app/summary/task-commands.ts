@@ -4,10 +4,10 @@ import { nodeOf, nodesOf, type World } from '../../engine/world.ts';
 import type { OpenTask } from '../../lesson/playback/task.ts';
 
 /** The solution's commands, offered at and to every node of the same kind, so that the list does not give it away. */
-export function taskCommands({ way }: OpenTask, world: World): readonly Action[] {
+export function taskCommands({ solution }: OpenTask, world: World): readonly Action[] {
   const peersOf = (id: string): readonly string[] =>
     nodesOf(world, nodeOf(world, id).kind).map((node) => node.id);
-  return way.flatMap(({ move }) => {
+  return solution.flatMap(({ move }) => {
     if (move.kind !== 'command') return [];
     const { command, to } = move;
     return peersOf(move.node)

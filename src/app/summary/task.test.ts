@@ -40,7 +40,7 @@ describe.each(lessonsOnFile())('the task of $id', ({ read, protocol: id }) => {
       throw new Error(`line ${line}: ${message}`);
     })!;
     const controller = taskPlayerFor(open);
-    for (let left = open.way.length; left > 0; left--) {
+    for (let left = open.solution.length; left > 0; left--) {
       expect(isDone(open, controller)).toBe(false);
       // An undone move must leave no trace.
       const { index } = controller.store.getState();

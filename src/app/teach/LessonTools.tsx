@@ -17,7 +17,7 @@ export function LessonTools(): ReactElement {
       </p>
       <div className="flow">
         <select aria-label="Lesson" value={lesson} onChange={({ target }) => setLesson(target.value)}>
-          {course.shelves.map(({ id, title, lessons }) => (
+          {course.topics.map(({ id, title, lessons }) => (
             <optgroup key={id} label={title}>
               {lessons.map((card) => (
                 <option key={card.id} value={card.id}>

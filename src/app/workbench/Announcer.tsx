@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useState } from 'react';
 import type { Player } from '../../player/player.ts';
 import { summary } from '../../views/narration/narration.ts';
-import { usePlayer, useStory } from './hooks.ts';
+import { usePlayer, useNarration } from './hooks.ts';
 
 /** Announcements within this many ms are batched. */
 const BATCH = 500;
@@ -16,16 +16,16 @@ export function Announcer({
   /** Identifies the figure if there are several. */
   readonly title?: string | undefined;
 }): ReactElement {
-  const story = useStory(player, Infinity)?.happened;
+  const narration = useNarration(player, Infinity)?.happened;
   const { playing, moment, notice } = usePlayer(player, Infinity);
   const [said, setSaid] = useState('');
   useEffect(() => {
-    if (playing || !story) return;
-    const timer = setTimeout(() => setSaid(story), BATCH);
+    if (playing || !narration) return;
+    const timer = setTimeout(() => setSaid(narration), BATCH);
     return () => {
       clearTimeout(timer);
     };
-  }, [story, playing]);
+  }, [narration, playing]);
   return (
     <div className="visually-hidden">
       <div

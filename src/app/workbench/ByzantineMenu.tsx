@@ -1,7 +1,12 @@
 /** Menus for Byzantine behavior: strategies, values per receiver, forging and tampering. */
 import { type FormEvent, type ReactElement, useState } from 'react';
 import type { Action } from '../../engine/action.ts';
-import { type Adversary, MAX_FORGERY_LENGTH, type Plot, type Statement } from '../../engine/adversary.ts';
+import {
+  type Adversary,
+  MAX_FORGERY_LENGTH,
+  type WorstCase,
+  type StrategyCell,
+} from '../../engine/adversary.ts';
 import type { Message, Node, World } from '../../engine/world.ts';
 import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -36,7 +41,7 @@ export function ByzantineMenu({
   readonly isTask: boolean;
   readonly mayForge: boolean;
 }): ReactElement | null {
-  const [plot, setPlot] = useState<Plot>();
+  const [plot, setPlot] = useState<WorstCase>();
   const way = world.byzantine[node.id];
   const ways = adversary.ways(node.id, world.setup);
   if (ways.length === 0) return null;
@@ -48,7 +53,7 @@ export function ByzantineMenu({
   const statements = way === undefined ? [] : adversary.statements(world, node.id);
   return (
     <section className="menu-lies" aria-label={`Behavior of ${node.id}`}>
-      <label className="menu-way stack">
+      <label className="menu-strategy stack">
         {way === undefined
           ? `Make it ${player.protocol.viewModel.scenery === 'camp' ? 'a traitor' : 'Byzantine'}`
           : 'Strategy'}
@@ -65,7 +70,7 @@ export function ByzantineMenu({
           onChoose={turn}
         />
       </label>
-      {says !== undefined && <p className="menu-way-says">{says}</p>}
+      {says !== undefined && <p className="menu-strategy-says">{says}</p>}
       {way !== undefined && syntax && (
         <MessageComposer protocol={player.protocol} syntax={syntax} world={world} node={node} act={act} />
       )}
@@ -80,7 +85,7 @@ export function ByzantineMenu({
           )}
           {plot && (
             <div className="menu-plot stack" role="status">
-              <p className="menu-way-says">{plot.says}</p>
+              <p className="menu-strategy-says">{plot.says}</p>
               <Button
                 onClick={() => {
                   for (const { node: liar, way: worst } of plot.ways)
@@ -112,20 +117,20 @@ function PendingMessages({
   const mails = rewritableMessages(id, world, protocol.viewModel, adversary);
   if (mails.length === 0) return null;
   const scene = certificatesScene(protocol, world, undefined);
-  const stories = scene?.rows.find(({ node }) => node === id)?.stories;
+  const sentValues = scene?.rows.find(({ node }) => node === id)?.sentValues;
   const write = (message: number, text: string): void => {
     player.act(text === NOTHING ? { kind: 'drop', message } : { kind: 'tamper', message, text });
   };
   return (
     <>
-      {mails.map(({ phase, place, messages }) => (
-        <fieldset key={messages[0]!.message} className="letters">
-          <legend>{`In flight: ${phase}${place === undefined ? '' : `, sequence number ${place}`}`}</legend>
+      {mails.map(({ phase, sequenceNumber, messages }) => (
+        <fieldset key={messages[0]!.message} className="byzantine-messages">
+          <legend>{`In flight: ${phase}${sequenceNumber === undefined ? '' : `, sequence number ${sequenceNumber}`}`}</legend>
           {messages.map(({ message, to, word, instead }) => (
             <label
               key={message}
-              className="letter"
-              style={hueStyle(stories?.find(({ text }) => text === word)?.hue ?? hueOfTone('plain'))}
+              className="byzantine-message"
+              style={hueStyle(sentValues?.find(({ text }) => text === word)?.hue ?? hueOfTone('plain'))}
             >
               <span>to {to}</span>
               <Select
@@ -143,7 +148,7 @@ function PendingMessages({
           ))}
         </fieldset>
       ))}
-      {scene?.isLie === true && <p className="menu-way-says letters-lie">{scene.says}</p>}
+      {scene?.isLie === true && <p className="menu-strategy-says byzantine-messages-lie">{scene.says}</p>}
     </>
   );
 }
@@ -153,7 +158,7 @@ function ValueGrid({
   statements,
   turn,
 }: {
-  readonly statements: readonly Statement[];
+  readonly statements: readonly StrategyCell[];
   readonly turn: (way: string) => void;
 }): ReactElement {
   const isAbout = statements.some(({ about }) => about !== undefined);
@@ -239,23 +244,23 @@ function ForgeForm({
 
 /** Alters a message in flight. */
 export function TamperMenu({
-  scrolls,
+  tampering,
   world,
   message,
   act,
 }: Pick<ByzantineProps, 'world' | 'act'> & {
-  readonly scrolls: NonNullable<Adversary['scrolls']>;
+  readonly tampering: NonNullable<Adversary['tampering']>;
   readonly message: Message;
 }): ReactElement | null {
   const [text, setText] = useState('');
-  const words = scrolls.words(message, world);
+  const words = tampering.replacements(message, world);
   // A correct node's signed message cannot be altered.
-  if (scrolls.authenticated ? !(message.from in world.byzantine) : message.signed && words.length === 0)
+  if (tampering.authenticated ? !(message.from in world.byzantine) : message.signed && words.length === 0)
     return null;
   const change = (to: string): void => act({ kind: 'tamper', message: message.id, text: to });
   return (
     <section className="menu-lies" aria-label="Message contents">
-      <p className="menu-way-says">Change the contents to:</p>
+      <p className="menu-strategy-says">Change the contents to:</p>
       <div className="menu-buttons stack">
         {words.map((word) => (
           <Button key={word} onClick={() => change(word)}>
@@ -271,11 +276,11 @@ export function TamperMenu({
         }}
       >
         <label>
-          {scrolls.authenticated ? 'Another message' : 'Another value'}
+          {tampering.authenticated ? 'Another message' : 'Another value'}
           <input
             value={text}
-            maxLength={scrolls.authenticated ? MAX_FORGERY_LENGTH : 10}
-            placeholder={scrolls.authenticated && `${message.body.type} …`}
+            maxLength={tampering.authenticated ? MAX_FORGERY_LENGTH : 10}
+            placeholder={tampering.authenticated && `${message.body.type} …`}
             spellCheck={false}
             autoComplete="off"
             onChange={(event) => setText(event.target.value)}

@@ -6,7 +6,7 @@ import type { Pickable } from '../../views/network-input.ts';
 import type { Panel } from '../../lesson/lesson.ts';
 import type { Picture } from '../../lesson/picture.ts';
 import type { Player } from '../../player/player.ts';
-import { heardOf } from '../../views/received/table-cache.ts';
+import { receivedOf } from '../../views/received/table-cache.ts';
 import type { Selection } from '../../views/selection.ts';
 import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer, useQuorums } from './hooks.ts';
@@ -26,7 +26,7 @@ import { partitionAction } from './partition.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 
 const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
-  waiting: <div className="figure-logs" />,
+  waiting: <div className="figure-panels" />,
 });
 
 const QuorumSystem = lazyPart(
@@ -34,7 +34,7 @@ const QuorumSystem = lazyPart(
 );
 
 /** What to show where there is little room. */
-export const NETWORK_ALONE: readonly Panel[] = ['stage'];
+export const NETWORK_ALONE: readonly Panel[] = ['network'];
 
 export interface FigureProps {
   readonly player: Player;
@@ -71,13 +71,13 @@ export interface FigureProps {
   /** The initial viewpoint. What that node cannot know is hidden. */
   readonly viewpoint?: NodeId | undefined;
   /** Disables cutting and healing links. */
-  readonly wired?: boolean | undefined;
+  readonly locksLinks?: boolean | undefined;
 }
 
 /** The nodes that can be chosen as a viewpoint. */
 const viewersOf = (player: Player): readonly NodeId[] =>
   player.protocol.viewModel.scenery === 'camp'
-    ? (heardOf(player.protocol.viewModel, player.moment().world)?.rows.map(({ node }) => node) ?? [])
+    ? (receivedOf(player.protocol.viewModel, player.moment().world)?.rows.map(({ node }) => node) ?? [])
     : [];
 
 export function Figure(props: FigureProps): ReactElement {
@@ -95,7 +95,7 @@ export function Figure(props: FigureProps): ReactElement {
     quiet,
     isPresented,
     viewpoint,
-    wired,
+    locksLinks,
   } = props;
   const { moment, event } = usePlayer(player);
   const off = moment.world.off.filter((rule) => !player.protocol.viewModel.hidden?.includes(rule));
@@ -121,10 +121,10 @@ export function Figure(props: FigureProps): ReactElement {
   const setViewpoint = (next: NodeId | undefined): void =>
     setChosen({ requested: viewpoint, viewpoint: next });
   const quorumSystem = show?.find((panel) => panel.includes(':'));
-  const main = quorumSystem ? 'stage' : choice.main;
+  const main = quorumSystem ? 'network' : choice.main;
   const canSwitch = props.switchScope !== undefined && !quorumSystem;
   const names = ['figure'];
-  if (main === 'stage' && player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
+  if (main === 'network' && player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
   if (quorumSystem) names.push('figure-static');
   if (compact) names.push('figure-compact');
   if (isPresented) names.push('figure-presentation');
@@ -137,6 +137,7 @@ export function Figure(props: FigureProps): ReactElement {
     <NetworkFigure
       moment={moment}
       event={event}
+      facts={player.protocol.facts}
       viewModel={player.protocol.viewModel}
       playhead={player.head}
       selection={selection}
@@ -144,7 +145,7 @@ export function Figure(props: FigureProps): ReactElement {
       onSelect={select}
       onAct={act}
       onSeek={(index) => player.seekIndex(index)}
-      onPartition={wired ? undefined : (groups) => act(partitionAction(moment.world, groups))}
+      onPartition={locksLinks ? undefined : (groups) => act(partitionAction(moment.world, groups))}
       pickable={pickable}
       compact={isPresented === true || (compact === true && player.protocol.viewModel.scenery === 'camp')}
       viewpoint={through}
@@ -184,18 +185,18 @@ export function Figure(props: FigureProps): ReactElement {
         </header>
       )}
       <div
-        className="figure-stage"
+        className="figure-main"
         data-hinted={Boolean(props.hint) || undefined}
         data-quiet={quiet || isPresented || undefined}
       >
-        {main === 'stage' ? (
+        {main === 'network' ? (
           network
         ) : main === 'sequence' ? (
           <SequenceFigure {...picture} onSelect={select} />
         ) : (
-          <MainPanel {...panel} onSelect={select} instead={network} />
+          <MainPanel {...panel} onSelect={select} fallback={network} />
         )}
-        {!canSwitch && main === 'stage' && viewpointMenu}
+        {!canSwitch && main === 'network' && viewpointMenu}
         <Sentence
           player={player}
           viewpoint={through}
@@ -205,7 +206,7 @@ export function Figure(props: FigureProps): ReactElement {
         {Boolean(props.hint) && <div className="figure-hint aside">{props.hint}</div>}
       </div>
       {/* On a projector, the sequence diagram and the tables need all the room. */}
-      {(main === 'stage' || !isPresented) && (
+      {(main === 'network' || !isPresented) && (
         <Panels {...panel} onSelect={onSelect} show={show ?? (canSwitch ? chosenPanels : undefined)} />
       )}
     </section>

@@ -5,14 +5,14 @@ import type { CampView, CampViewProps } from '../../views/camp/View.tsx';
 import { completeViewModel } from '../../views/complete-view-model.ts';
 import type { NetworkView } from '../../views/network/View.tsx';
 import type { ValencyView } from '../../views/valency/View.tsx';
-import type { TheatreView } from '../../views/theatre/View.tsx';
+import type { TicketOfficeView } from '../../views/ticket-office/View.tsx';
 
 /** The views loaded so far. */
 const here: {
   network?: typeof NetworkView;
   camp?: typeof CampView;
-  theatre?: typeof TheatreView;
-  post?: typeof ValencyView;
+  'ticket-office'?: typeof TicketOfficeView;
+  valency?: typeof ValencyView;
 } = {};
 
 /** Loads the protocol's main view, then returns the protocol. */
@@ -21,17 +21,17 @@ export async function withFigure<P extends Protocol | undefined>(protocol: P): P
     // Prefetch its panel, so that the layout does not shift later.
     void Promise.all([import('./Panels.tsx'), import('../../views/received/View.tsx')]);
     here.camp ??= (await import('../../views/camp/View.tsx')).CampView;
-  } else if (protocol?.viewModel.scenery === 'theatre')
-    here.theatre ??= (await import('../../views/theatre/View.tsx')).TheatreView;
-  else if (protocol?.viewModel.scenery === 'post')
-    here.post ??= (await import('../../views/valency/View.tsx')).ValencyView;
+  } else if (protocol?.viewModel.scenery === 'ticket-office')
+    here['ticket-office'] ??= (await import('../../views/ticket-office/View.tsx')).TicketOfficeView;
+  else if (protocol?.viewModel.scenery === 'valency')
+    here.valency ??= (await import('../../views/valency/View.tsx')).ValencyView;
   else if (protocol) here.network ??= (await import('../../views/network/View.tsx')).NetworkView;
   // Prefetch the rest of the view model for the panels.
   if (protocol) completeViewModel(protocol.viewModel).catch(() => undefined);
   return protocol;
 }
 
-/** Throws unless `withStage` has finished. */
+/** Throws unless `withFigure` has finished. */
 export function NetworkFigure(props: CampViewProps): ReactElement {
   const View = here[props.viewModel.scenery ?? 'network'];
   if (!View) throw new Error('the figure of this protocol was never fetched');

@@ -1,7 +1,7 @@
 /** A node's menu: a few main actions, and everything else under More. */
 import { type FormEvent, type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { Action } from '../../engine/action.ts';
-import { adversaryOf } from '../../engine/two-faced.ts';
+import { adversaryOf } from '../../engine/equivocation.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
 import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -52,7 +52,7 @@ export function NodeMenu({ player, world, node, act, allows, state }: NodeMenuPr
   );
   const display = protocol.viewModel.nodeDisplay(node, world);
   const role = up
-    ? describeRole(display.role, clockInWords(display.epoch), display.mark === 'crown')
+    ? describeRole(display.role, clockInWords(display.epoch), protocol.facts.node(node, world).leads)
     : 'crashed';
   const item = ({ key, label, action }: NodeAction, isGone = false): ReactNode =>
     may(action) && (

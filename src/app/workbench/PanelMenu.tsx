@@ -24,10 +24,10 @@ export function PanelMenu({ player, main, show, onChoose }: PanelMenuProps): Rea
       <span aria-hidden="true">Below</span>
       <Select
         aria-label="Panel"
-        value={offered(show)[0]?.id ?? 'stage'}
+        value={offered(show)[0]?.id ?? 'network'}
         choices={[
           ...all.map(({ id, title }) => ({ value: id, label: title })),
-          { value: 'stage', label: 'Nothing' },
+          { value: 'network', label: 'Nothing' },
         ]}
         onChoose={(id) => onChoose([id as Panel])}
       />

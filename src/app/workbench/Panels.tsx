@@ -52,11 +52,11 @@ function usePanelProps(source: PanelSource): PanelProps {
   };
 }
 
-/** Draws `instead` if the protocol has no such panel. */
-export function MainPanel(props: PanelSource & { readonly instead: ReactElement }): ReactElement {
+/** Draws `fallback` if the protocol has no such panel. */
+export function MainPanel(props: PanelSource & { readonly fallback: ReactElement }): ReactElement {
   const shared = usePanelProps(props);
   const panel = panels.find(({ id }) => id === props.main);
-  if (!panel?.isThere(shared.viewModel, shared.moment.world)) return props.instead;
+  if (!panel?.isAvailable(shared.viewModel, shared.moment.world)) return props.fallback;
   return (
     <div className="figure-panel" data-panel={panel.id}>
       <MotionRoot>
@@ -102,10 +102,10 @@ export function Panels(props: PanelsProps): ReactElement | null {
   const head =
     choices.length > 1 &&
     (isTight ? <Select aria-label="Panel" {...choice} /> : <Segmented label="Panel" {...choice} />);
-  const isSubject = main === 'stage' && !(other && open.isWide) && isAboutPanels(all, mainPanels);
+  const isSubject = main === 'network' && !(other && open.isWide) && isAboutPanels(all, mainPanels);
   return (
     <div
-      className="figure-logs"
+      className="figure-panels"
       data-panel={choice.value}
       data-tabs={choices.length > 1 || undefined}
       data-subject={isSubject || undefined}
@@ -113,7 +113,7 @@ export function Panels(props: PanelsProps): ReactElement | null {
       data-low={(all.length === 1 && open.isLow) || undefined}
     >
       <MotionRoot>
-        <div ref={root} className={shown.length > 1 ? 'panels panels-abreast' : 'panels'}>
+        <div ref={root} className={shown.length > 1 ? 'panels panels-side-by-side' : 'panels'}>
           {shown.map(({ id, View }, i) => (
             <View key={id} {...shared} head={i === 0 && head} />
           ))}

@@ -32,7 +32,7 @@ export function nextSpeed(speed: number, direction: 1 | -1): number {
 function Now({ player }: { readonly player: Player }): ReactElement {
   const { index, moment } = usePlayer(player, TEXT_THROTTLE_MS);
   return (
-    <span className="transport-time" data-testid="time">
+    <span className="playback-time" data-testid="time">
       {`${Math.round(moment.world.now).toLocaleString('en').replaceAll(',', ' ')} ms · event ${index}`}
     </span>
   );
@@ -84,18 +84,18 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
     }),
   );
   return (
-    <footer className="transport" aria-label="Time">
+    <footer className="playback" aria-label="Time">
       {notice !== undefined && (
-        <div className="transport-notice" data-testid="notice">
+        <div className="playback-notice" data-testid="notice">
           <Notice tone="gold" onDismiss={() => player.dismissNotice()}>
             {notice}
           </Notice>
         </div>
       )}
-      <div className="transport-row abreast" role="toolbar" aria-label="Playback">
+      <div className="playback-row hstack" role="toolbar" aria-label="Playback">
         <Button
           variant={kind === 'lab' ? 'primary' : 'default'}
-          className="transport-play"
+          className="playback-play"
           onClick={onToggle}
           disabled={manual || (isStuck && !playing)}
           icon={playing ? 'pause' : 'play'}
@@ -108,7 +108,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
         </Button>
         <Select
           aria-label="Speed"
-          className="transport-speed"
+          className="playback-speed"
           value={String(speed)}
           choices={SPEEDS.map((known) => ({ value: String(known), label: `${known}×` }))}
           onChoose={(chosen) => player.setSpeed(Number(chosen))}
@@ -120,7 +120,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
           aria-controls={rest}
           onClick={() => setExpanded(!isExpanded)}
         />
-        <div id={rest} className="transport-rest" hidden={!isExpanded}>
+        <div id={rest} className="playback-rest" hidden={!isExpanded}>
           <IconButton
             name="Go to start"
             kbd={kind === 'lab' ? 'Home' : undefined}
@@ -168,7 +168,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
             </Button>
           )}
         </div>
-        <span className="transport-gap" />
+        <span className="playback-gap" />
         <Button
           aria-keyshortcuts={isParted ? undefined : 'J'}
           onClick={isParted ? () => player.act({ kind: 'heal' }) : onPartition}

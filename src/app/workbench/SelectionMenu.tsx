@@ -2,7 +2,7 @@
 import { type ReactElement, type ReactNode, useMemo } from 'react';
 import { type Action, linksBetween } from '../../engine/action.ts';
 import { isWaiting } from '../../engine/node-faults.ts';
-import { adversaryOf } from '../../engine/two-faced.ts';
+import { adversaryOf } from '../../engine/equivocation.ts';
 import { findInFlight, isCut } from '../../engine/world.ts';
 import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -83,7 +83,9 @@ export function SelectionMenu({
       const message = findInFlight(world, selection.id);
       return message ? (
         <Popover anchor={anchor} label="Actions for this message" onClose={onClose}>
-          <p className="menu-says said">{player.protocol.viewModel.messageDisplay(message, world).says}</p>
+          <p className="menu-says prose-text">
+            {player.protocol.viewModel.messageDisplay(message, world).says}
+          </p>
           <div className="menu-buttons stack">
             {button({ kind: 'deliver', message: message.id }, 'Deliver now', {
               disabled: message.lost !== '' || isWaiting(world, message),
@@ -92,10 +94,10 @@ export function SelectionMenu({
             {button({ kind: 'delay', message: message.id, by: 50 }, 'Delay by 50 ms')}
             {button({ kind: 'duplicate', message: message.id }, 'Duplicate')}
           </div>
-          {adversary.scrolls && (allows?.({ kind: 'tamper', message: message.id, text: '' }) ?? true) && (
+          {adversary.tampering && (allows?.({ kind: 'tamper', message: message.id, text: '' }) ?? true) && (
             <TamperMenu
               key={message.id}
-              scrolls={adversary.scrolls}
+              tampering={adversary.tampering}
               world={world}
               message={message}
               act={act}
@@ -116,7 +118,7 @@ export function SelectionMenu({
       const isSlow = isSlowLink(world, from, to);
       return (
         <Popover anchor={middleOf(anchor)} label={`Actions for the link ${from}–${to}`} onClose={onClose}>
-          <p className="menu-says said">
+          <p className="menu-says prose-text">
             {there && back
               ? `The link between ${from} and ${to} is cut.`
               : there || back

@@ -3,7 +3,7 @@ import { memo, type ReactElement } from 'react';
 import type { RunEvent } from '../../engine/view-model.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { Player } from '../../player/player.ts';
-import { usePlayer, useStory } from './hooks.ts';
+import { usePlayer, useNarration } from './hooks.ts';
 
 interface SentenceProps {
   readonly player: Player;
@@ -44,12 +44,12 @@ export const Sentence = memo(function Sentence(props: SentenceProps): ReactEleme
   const { player, viewpoint, isHidden, waitsForPause } = props;
   const throttleMs = waitsForPause ? Infinity : 0;
   const { event } = usePlayer(player, throttleMs);
-  const story = useStory(player, throttleMs);
+  const narration = useNarration(player, throttleMs);
   return (
     <p className="figure-sentence" data-testid="sentence" hidden={isHidden}>
       {viewpoint !== undefined && event && isElsewhere(event, viewpoint)
         ? `${viewpoint} cannot observe this event.`
-        : (story?.happened ?? 'Nothing has happened yet.')}
+        : (narration?.happened ?? 'Nothing has happened yet.')}
     </p>
   );
 });

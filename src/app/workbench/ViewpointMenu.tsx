@@ -13,7 +13,7 @@ export function ViewpointMenu({
   readonly onChoose: (viewer: NodeId | undefined) => void;
 }): ReactElement {
   return (
-    <label className="figure-eyes">
+    <label className="figure-viewpoint">
       <svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true">
         <path d="M1 6c4-6.4 12-6.4 16 0-4 6.4-12 6.4-16 0z" />
         <circle cx="9" cy="6" r="2.4" />

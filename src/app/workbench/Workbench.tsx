@@ -104,7 +104,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
   const hasControls = !narrated || isRequested || hasNotice;
   const hasTimeline = hasControls || show?.includes('space-time') === true;
   const isStatic = show?.some((panel) => panel.includes(':'));
-  const hasNodes = pairChoice.main !== 'operations' || show?.includes('stage') !== false;
+  const hasNodes = pairChoice.main !== 'operations' || show?.includes('network') !== false;
   const hint = kind === 'lesson' && !isStatic && (
     <LessonHint player={player} isPicking={pickable !== undefined} isFree={!narrated} hasNodes={hasNodes} />
   );

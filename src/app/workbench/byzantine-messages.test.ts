@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { act, advance, latest, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
-import { adversaryOf } from '../../engine/two-faced.ts';
+import { adversaryOf } from '../../engine/equivocation.ts';
 import { pbft } from '../../protocols/pbft/pbft.ts';
 import { rewritableMessages } from './byzantine-messages.ts';
 
@@ -14,7 +14,7 @@ it('only a Byzantine node can rewrite its messages, and only while they are in f
   act(run, { kind: 'command', node: 'C2', command: 'X=2' });
   while (group('S1').length === 0) advance(run, Infinity, 1);
   const [orders] = group('S1');
-  expect(orders).toMatchObject({ phase: 'pre-prepare', place: 1 });
+  expect(orders).toMatchObject({ phase: 'pre-prepare', sequenceNumber: 1 });
   expect(orders!.messages.map(({ to, word }) => `${to} ${word}`)).toEqual(['S2 X=1', 'S3 X=1', 'S4 X=1']);
   const other = orders!.messages[0]!.instead.find(({ shown }) => shown === 'X=2')!;
   act(run, { kind: 'tamper', message: orders!.messages[0]!.message, text: other.text });

@@ -17,7 +17,7 @@ export interface PendingMessage {
 /** The messages of one phase and sequence number. */
 export interface MessageGroup {
   readonly phase: string;
-  readonly place: number | undefined;
+  readonly sequenceNumber: number | undefined;
   readonly messages: readonly PendingMessage[];
 }
 
@@ -26,9 +26,9 @@ export function rewritableMessages(
   node: NodeId,
   world: World,
   viewModel: ViewModel,
-  { scrolls }: Adversary,
+  { tampering }: Adversary,
 ): readonly MessageGroup[] {
-  if (!scrolls || world.byzantine[node] === undefined) return [];
+  if (!tampering || world.byzantine[node] === undefined) return [];
   const { index } = world.setup.cluster;
   const mails = new Map<string, MessageGroup & { readonly messages: PendingMessage[] }>();
   const underWay = world.inFlight
@@ -36,15 +36,15 @@ export function rewritableMessages(
     .toSorted((a, b) => index.get(a.to)! - index.get(b.to)!);
   for (const { title: phase, types } of viewModel.phases ?? [])
     for (const message of underWay) {
-      const instead = types.includes(message.body.type) ? scrolls.words(message, world) : [];
+      const instead = types.includes(message.body.type) ? tampering.replacements(message, world) : [];
       if (instead.length === 0) continue;
-      const { word = viewModel.messageDisplay(message, world).label, place } =
-        viewModel.matter?.(message) ?? {};
+      const { value: word = viewModel.messageDisplay(message, world).label, sequenceNumber } =
+        viewModel.instanceOf?.(message) ?? {};
       const key = `${phase} ${message.sentAt}`;
-      const group = mails.get(key) ?? { phase, place, messages: [] };
+      const group = mails.get(key) ?? { phase, sequenceNumber, messages: [] };
       mails.set(key, group);
       // Omit the sequence number if it is unchanged.
-      const shownAs = (text: string) => text.replace(new RegExp(` at ${place}$`), '');
+      const shownAs = (text: string) => text.replace(new RegExp(` at ${sequenceNumber}$`), '');
       group.messages.push({
         message: message.id,
         to: message.to,

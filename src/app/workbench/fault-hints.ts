@@ -6,7 +6,7 @@ export function pressNode(player: Player): string {
   const { scenery } = player.protocol.viewModel;
   const kinds = [...player.moment().world.setup.cluster.byKind.keys()].filter((kind) => kind !== 'client');
   const own = kinds.length === 1 ? kinds[0]! : 'node';
-  const word = scenery === 'camp' ? 'general' : scenery === 'theatre' ? 'machine' : own;
+  const word = scenery === 'camp' ? 'general' : scenery === 'ticket-office' ? 'machine' : own;
   return `${matchMedia('(pointer: coarse)').matches ? 'Tap' : 'Click'} ${/^[aeiou]/.test(word) ? 'an' : 'a'} ${word}`;
 }
 

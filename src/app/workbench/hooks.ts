@@ -67,7 +67,7 @@ export function usePlayer(
   return { ...state, moment, event };
 }
 
-const stories = new WeakMap<RunEvent, Narration>();
+const narrations = new WeakMap<RunEvent, Narration>();
 
 /** The cached narration of a moment, or of the last event if only time has passed; undefined at the start. */
 export function narrationAt({ protocol, branch }: Run, moment: number): Narration | undefined {
@@ -75,13 +75,13 @@ export function narrationAt({ protocol, branch }: Run, moment: number): Narratio
   for (let index = moment; index > 1 && event?.action.kind === 'wait'; index--)
     event = eventAt(branch, index - 1);
   if (!event) return undefined;
-  let story = stories.get(event);
-  if (!story) stories.set(event, (story = narrate(protocol, event)));
-  return story;
+  let narration = narrations.get(event);
+  if (!narration) narrations.set(event, (narration = narrate(protocol, event)));
+  return narration;
 }
 
 /** The narration of the current moment. */
-export function useStory(player: Player, throttleMs = 0): Narration | undefined {
+export function useNarration(player: Player, throttleMs = 0): Narration | undefined {
   const { runs, current, index } = usePlayer(player, throttleMs);
   return narrationAt(runs[current]!, index);
 }

@@ -24,7 +24,7 @@ it('anchors a node’s menu at the drawing in focus, under the pointer, or first
     drawn(),
   ];
   const anchorAmong = (nodes: readonly object[], names: readonly object[] = []) => {
-    figureWith({ '#a [data-node="S1"]': nodes, '#a .kept-name': names, '#a .picture-switch': [fallback] });
+    figureWith({ '#a [data-node="S1"]': nodes, '#a .panel-name': names, '#a .picture-switch': [fallback] });
     return anchorOf({ kind: 'node', id: 'S1' }, '#a');
   };
   expect(anchorAmong([plain, hovered, focused])).toBe(focused);
@@ -35,7 +35,7 @@ it('anchors a node’s menu at the drawing in focus, under the pointer, or first
 
 it('anchors a link’s menu at its middle, or at the figure if it is not drawn', () => {
   const [link, stage] = [drawn(), drawn()];
-  figureWith({ '#a [data-link~="S1"][data-link~="S2"]': [link], '#a .figure-stage': [stage] });
+  figureWith({ '#a [data-link~="S1"][data-link~="S2"]': [link], '#a .figure-main': [stage] });
   const anchorTo = (to: string) => anchorOf({ kind: 'link', from: 'S1', to }, '#a');
   expect(anchorTo('S2')).toBe(link);
   expect(anchorTo('S3')).toBe(stage);

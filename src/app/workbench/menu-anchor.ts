@@ -7,7 +7,7 @@ import type { Selection } from '../../views/selection.ts';
 /** A node can be drawn several times: in the network, on a lifeline and as a name in a table. */
 function nodeAnchor(id: NodeId, within: string): Element | undefined {
   const drawn = [...document.querySelectorAll(`${within} [data-node="${CSS.escape(id)}"]`)];
-  const named = [...document.querySelectorAll(`${within} .kept-name`)].filter(
+  const named = [...document.querySelectorAll(`${within} .panel-name`)].filter(
     ({ textContent }) => textContent.split(/[^\w]/)[0] === id,
   );
   const all = [...drawn, ...named];
@@ -29,7 +29,7 @@ export function anchorOf(selection: Selection, within: string): Element | null {
       );
     case 'link': {
       const ends = [selection.from, selection.to].map((id) => `[data-link~="${CSS.escape(id)}"]`).join('');
-      return document.querySelector(`${within} ${ends}`) ?? document.querySelector(`${within} .figure-stage`);
+      return document.querySelector(`${within} ${ends}`) ?? document.querySelector(`${within} .figure-main`);
     }
   }
 }
@@ -46,5 +46,5 @@ export const placeNodeMenu: typeof placeBeside = (anchor, box, room) =>
     anchor,
     box,
     room,
-    [...document.querySelectorAll('.figure-stage [data-node]')].map((node) => node.getBoundingClientRect()),
+    [...document.querySelectorAll('.figure-main [data-node]')].map((node) => node.getBoundingClientRect()),
   );

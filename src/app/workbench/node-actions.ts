@@ -44,7 +44,8 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
   const peers = world.setup.cluster.ids.filter((other) => other !== id);
   const links = linksBetween([id], peers);
   const isAlone = peers.length > 0 && links.every(([from, to]) => isCut(world, from, to));
-  const { mark, ring } = viewModel.nodeDisplay(node, world);
+  const { leads } = protocol.facts.node(node, world);
+  const { timer: ring } = viewModel.nodeDisplay(node, world);
   const takesCommands =
     isActive(node) &&
     Object.values(protocol.kinds[node.kind]?.rules ?? {}).some(({ stimulus }) => stimulus.on === 'command');
@@ -53,7 +54,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
   const fresh = protocol.commands ? nextInSequence(run, world) : freshCommand(run, world, id);
   const isRequester =
     node.kind === 'client' ||
-    mark === 'crown' ||
+    leads ||
     offered.some(isSampleWrite) ||
     requestsIn(protocol, world).some((request) => request.node === id);
   const request = takesCommands && isRequester && fresh !== undefined ? [fresh] : [];
@@ -75,7 +76,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
     others: [
       ...request.map((text) => ({
         key: 'request',
-        label: `${viewModel.commandInWords?.(text)?.includes('propose') ? 'Propose' : 'Request'} ${text}`,
+        label: viewModel.commandLabel?.(text) ?? `Request ${text}`,
         action: command(text),
         isMain: true,
       })),
@@ -92,7 +93,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
         key: `timer ${timer}`,
         label: `Fire ${displayName(viewModel, timer)} timer`,
         action: { kind: 'fire', node: id, timer } as const,
-        isMain: timer === ring && mark !== 'crown' && !protocol.inRounds,
+        isMain: timer === ring && !leads && !protocol.inRounds,
       })),
       ...(isActive(node) && hasTimingFaults(protocol)
         ? [{ key: 'pause', label: 'Pause', action: { kind: 'pause', node: id } as const, isMain: true }]

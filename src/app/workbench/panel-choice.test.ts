@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { setupOf } from '../../drivers/setup.ts';
-import { genesis } from '../../engine/perform.ts';
+import { initialWorld } from '../../engine/perform.ts';
 import type { Panel } from '../../lesson/lesson.ts';
 import { raft } from '../../protocols/raft/raft.ts';
 import { isAboutPanels, panelsOffered } from './panel-choice.ts';
 
-const world = genesis(raft, setupOf(raft, { nodes: { server: 3 } }));
+const world = initialWorld(raft, setupOf(raft, { nodes: { server: 3 } }));
 const offered = (show?: readonly Panel[], main?: 'logs') =>
   panelsOffered(raft.viewModel, world, show, main).map(({ id }) => id);
 

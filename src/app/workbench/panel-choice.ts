@@ -11,9 +11,9 @@ export function panelsOffered(
   viewModel: ViewModel,
   world: World,
   show: readonly Panel[] | undefined,
-  main: Picture = 'stage',
+  main: Picture = 'network',
 ): readonly PanelKind[] {
-  const available = panels.filter(({ isThere }) => isThere(viewModel, world));
+  const available = panels.filter(({ isAvailable }) => isAvailable(viewModel, world));
   const usual = available.filter(({ isFallback }) => !isFallback);
   const there = show?.length && !usual.some(({ id }) => show.includes(id as Panel)) ? available : usual;
   if (!show?.length && there.every(({ isExtra }) => isExtra)) return [];
@@ -32,10 +32,10 @@ export function picturesOffered(
   requested: Picture | undefined,
 ): readonly { readonly id: Picture; readonly title: string }[] {
   const tables = panels.filter(
-    ({ id, isThere }) => (id === 'logs' || id === requested) && isThere(viewModel, world),
+    ({ id, isAvailable }) => (id === 'logs' || id === requested) && isAvailable(viewModel, world),
   );
   return [
-    { id: 'stage', title: 'Network' },
+    { id: 'network', title: 'Network' },
     { id: 'sequence', title: 'Sequence' },
     ...tables.map(({ id, title }) => ({ id: id as Picture, title })),
   ];

@@ -9,7 +9,7 @@ test('lessons can ask for every panel by its name', () => {
 });
 
 test('the network, the sequence diagram and every panel can be the main picture, and nothing else', () => {
-  expect(pictures.toSorted()).toEqual(['stage', 'sequence', ...panels.map(({ id }) => id)].sort());
+  expect(pictures.toSorted()).toEqual(['network', 'sequence', ...panels.map(({ id }) => id)].sort());
 });
 
 test('every panel’s neighbor exists', () => {

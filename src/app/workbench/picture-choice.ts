@@ -10,7 +10,7 @@ export interface PictureChoice {
 }
 
 /** A choice lasts until another picture is requested, or `scope`, such as the step, changes. */
-export function usePictureChoice(requested: Picture = 'stage', scope = ''): PictureChoice {
+export function usePictureChoice(requested: Picture = 'network', scope = ''): PictureChoice {
   const key = `${requested} ${scope}`;
   const [chosen, setChosen] = useState<{ readonly key: string; readonly picture: Picture }>();
   if (chosen && chosen.key !== key) setChosen(undefined);

@@ -1,8 +1,8 @@
 /** `parley explore`: runs the model checker and prints the counterexample. See docs/model-checker.md. */
-import { FINER_FAULTS, PROGRESS } from '../../drivers/checker/search-types.ts';
+import { FINER_FAULTS, PROGRESS } from '../../checker/search-types.ts';
 import { openRun } from '../../lab/open-run.ts';
-import { ACCOUNTS, USUAL_BOUNDS } from '../../drivers/checker/choices.ts';
-import { type Search, searching, type SearchOutcome, type Start } from '../../drivers/checker/search.ts';
+import { BUDGETS, DEFAULT_BOUNDS } from '../../checker/exhaustive/bounds.ts';
+import { type Search, searching, type SearchOutcome, type Start } from '../../checker/search.ts';
 import { latest, type Run } from '../../drivers/run.ts';
 import type { Guide, Protocol } from '../../engine/protocol.ts';
 import { didYouMean } from '../../engine/spelling.ts';
@@ -44,8 +44,8 @@ Searches for a run that violates a safety property, or makes no progress. Exits 
   --states N        limit on distinct states; default 5000000
   --no-guides       do not use the guides written for particular switches
   --unreduced       exhaustive search without reductions, one message per step
-  --depth, --epoch, --flights, --${ACCOUNTS.join(', --')} N
-                    bounds of the exhaustive search; defaults: ${Object.entries(USUAL_BOUNDS)
+  --depth, --epoch, --flights, --${BUDGETS.join(', --')} N
+                    bounds of the exhaustive search; defaults: ${Object.entries(DEFAULT_BOUNDS)
                       .map(([name, bound]) => `${name} ${bound}`)
                       .join(', ')}
   --json            print the result as one JSON object`;
@@ -79,7 +79,7 @@ function runSearch(
 /** A printed trace shows the nodes' fields, which some view models load on demand. */
 const withFields = async (protocol: Protocol): Promise<Protocol> => ({
   ...protocol,
-  viewModel: { ...protocol.viewModel, ...(await protocol.viewModel.further?.load()) },
+  viewModel: { ...protocol.viewModel, ...(await protocol.viewModel.lazy?.load()) },
 });
 
 async function exploreOne(protocol: Protocol, args: Arguments): Promise<number> {
@@ -95,9 +95,8 @@ async function exploreOne(protocol: Protocol, args: Arguments): Promise<number> 
   }
   const { usable, skipped } = await guidesFor(protocol, off, args);
   const outcome = runSearch(protocol, search, usable, !args.has('json'));
-  const { standing, ...rest } = outcome;
-  if (args.has('json'))
-    console.log(printableJson({ ...rest, progress: standing, settings: search }, withAliases));
+  const { progress, ...rest } = outcome;
+  if (args.has('json')) console.log(printableJson({ ...rest, progress, settings: search }, withAliases));
   else printOutcome(await withFields(protocol), search, outcome, openIn(protocol), skipped);
   return outcome.found ? EXIT.violation : EXIT.ok;
 }
@@ -110,16 +109,16 @@ async function exploreAll(args: Arguments): Promise<number> {
     for (const off of [[], ...harmful.map((one) => [one])]) {
       const search = searchOf(protocol, off, args);
       const outcome = runSearch(protocol, search, (await guidesFor(protocol, off, args)).usable, false);
-      const { found, standing } = outcome;
+      const { found, progress } = outcome;
       const isExpected =
         off.length > 0
           ? found?.independent === false
           : !found || protocol.unsafe?.includes(found.property) === true;
       const what = found
         ? `${found.property} in ${found.length} steps with ${found.cluster}${found.shortest ? ' (shortest)' : ''}${found.guide ? ', along a guide' : ''}`
-        : `nothing: ${inDigits(standing.walks)} walks, ${inDigits(standing.states)} states to depth ${standing.depth}`;
+        : `nothing: ${inDigits(progress.walks)} walks, ${inDigits(progress.states)} states to depth ${progress.depth}`;
       console.log(
-        `${isExpected ? '✓' : '✗'} ${protocol.id} ${off[0] ?? 'with all rules on'}: ${what}, ${standing.seconds.toFixed(1)} s`,
+        `${isExpected ? '✓' : '✗'} ${protocol.id} ${off[0] ?? 'with all rules on'}: ${what}, ${progress.seconds.toFixed(1)} s`,
       );
       if (!found) printOutcome(protocol, search, outcome, openIn(protocol), []);
       if (isExpected) continue;
@@ -159,7 +158,7 @@ export const explore: Command = {
       'seconds',
       'states',
       'errands',
-      ...Object.keys(USUAL_BOUNDS),
+      ...Object.keys(DEFAULT_BOUNDS),
     ]),
     ...typed('boolean', ['json', 'no-guides', 'unreduced', 'progress', 'partial-partition', 'punctual']),
   },

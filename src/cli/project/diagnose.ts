@@ -1,8 +1,8 @@
 /** Runs a user's protocol through its scenarios and random runs, and reports what looks wrong. */
-import type { Declarations } from '../../api/declarations.ts';
+import type { Declarations } from '../../engine/declarations.ts';
 import { UNHANDLED } from '../../api/handlers/kind.ts';
 import { DefinitionError } from '../../api/validate.ts';
-import { mixedOptions } from '../../drivers/checker/models.ts';
+import { mixedOptions } from '../../checker/models.ts';
 import { faultRatesOf, randomWalkFrom } from '../../drivers/random-walk.ts';
 import { latest, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
@@ -106,7 +106,7 @@ function exercise(original: Protocol, bundle: Bundle) {
     const run = starts[seed % starts.length]!(seed);
     run.branch.moments.forEach(visit);
     const { last } = randomWalkFrom(protocol, latest(run), seed, STEPS, {
-      wildness: faultRatesOf(seed),
+      faultRates: faultRatesOf(seed),
       visit,
     });
     return contentHash(last.world.nodes.map(({ state }) => state));

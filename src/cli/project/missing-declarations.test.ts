@@ -15,12 +15,12 @@ it('asks for what is neither declared nor shown, and accepts null', () => {
 });
 
 it('counts a role as shown only if it says more than the kind', () => {
-  const shown = (display: object, log?: object) =>
+  const shown = (node: object, log?: object) =>
     shownIn(
-      { viewModel: { nodeDisplay: () => display, log: () => log } } as unknown as Protocol,
+      { facts: { node: () => node, log: () => log } } as unknown as Protocol,
       { nodes: [{ kind: 'server' }] } as unknown as World,
     );
-  expect([shown({ role: 'server' }, {}), shown({ role: 'leader', epoch: {} })]).toEqual([
+  expect([shown({ role: 'server' }, {}), shown({ role: 'leader', epoch: 1 })]).toEqual([
     ['log'],
     ['role', 'epoch'],
   ]);

@@ -1,5 +1,5 @@
 /** Finds what the model checker steers by, and cannot learn about a user's protocol. */
-import type { Declarations } from '../../api/declarations.ts';
+import type { Declarations } from '../../engine/declarations.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
 
@@ -12,12 +12,12 @@ export interface MissingDeclaration {
   readonly hint: string;
 }
 
-/** What the view model says about the nodes of a state, whether it was written by hand or built from declarations. */
-export const shownIn = ({ viewModel }: Protocol, world: World): readonly Declaration[] =>
+/** The facts that are known of the nodes of a state, whether they were declared or taken from an older view model. */
+export const shownIn = ({ facts }: Protocol, world: World): readonly Declaration[] =>
   world.nodes.flatMap((node) => {
-    const { role, epoch, decision } = viewModel.nodeDisplay(node, world);
-    const shown = { role: role !== node.kind, epoch, decision, log: viewModel.log(node) };
-    return (['role', 'epoch', 'decision', 'log'] as const).filter((key) => shown[key]);
+    const { role, epoch, decision } = facts.node(node, world);
+    const shown = { role: role === node.kind ? undefined : role, epoch, decision, log: facts.log(node) };
+    return (['role', 'epoch', 'decision', 'log'] as const).filter((key) => shown[key] !== undefined);
   });
 
 /** `shown` is what `shownIn` found in some runs. One kind's declaration is enough, even if it is null. */

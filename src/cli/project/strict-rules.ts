@@ -41,23 +41,26 @@ function effectMistake(
 
 /** The same protocol, whose rules throw a `DefinitionError` on a mistake. `onFire` receives the id of each rule that fires. */
 export function withStrictRules(protocol: Protocol, onFire: (rule: string) => void): Protocol {
-  const withStrictKin = (c: Context<unknown, Body>, id: string): Context<unknown, Body> => {
+  const withStrictKinds = (c: Context<unknown, Body>, id: string): Context<unknown, Body> => {
     const idsOf = (name: string): readonly string[] => {
       if (Object.hasOwn(protocol.kinds, name)) return c.idsOf(name);
       const message = `rule ${id} asks for the kind "${name}", but the kinds are ${Object.keys(protocol.kinds).join(', ')}`;
       throw new DefinitionError([{ path: ['rules', id], message }]);
     };
-    return Object.assign(Object.create(c) as typeof c, { idsOf });
+    // A proxy is faster than making each context the prototype of a new object.
+    return new Proxy(c, {
+      get: (context, key): unknown => (key === 'idsOf' ? idsOf : Reflect.get(context, key)),
+    });
   };
   const strictRule = (kind: Kind, rule: Rule, id: string): Rule => ({
     ...rule,
-    ...(rule.when && { when: (c: Context<unknown, Body>) => rule.when!(withStrictKin(c, id)) }),
+    ...(rule.when && { when: (c: Context<unknown, Body>) => rule.when!(withStrictKinds(c, id)) }),
     then(c: Context<unknown, Body>) {
       const fail = (mistake: string): never => {
         throw new DefinitionError([{ path: ['rules', id], message: `rule ${id} ${mistake}` }]);
       };
       const before = contentHash([c.self, c.message]);
-      const effects = rule.then(withStrictKin(c, id));
+      const effects = rule.then(withStrictKinds(c, id));
       if (contentHash([c.self, c.message]) !== before)
         fail('changed a state or message in place; make a copy, as in set({ votes: [...self.votes, from] })');
       if (!Array.isArray(effects)) fail('must return an array of effects, such as [set({ count: 1 })]');

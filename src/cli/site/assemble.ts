@@ -27,12 +27,12 @@ export function topicOf({ title, description, lessons }: Project): CourseTopic {
       topic,
       level,
       minutes,
-      lets: objectives[0] ?? '',
+      objective: objectives[0] ?? '',
       after,
       steps: steps.length,
     };
   });
-  return { id: topic, title, motto: description, lets: '', lessons: cards };
+  return { id: topic, title, description, objective: '', lessons: cards };
 }
 
 /** `withNotes` includes the private notes of lectures, for a site that only their author can reach. */

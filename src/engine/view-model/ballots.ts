@@ -42,7 +42,7 @@ export interface Ledger {
 }
 
 /** The responses that one node has collected, such as a proposer's promises, and its conclusion. */
-export interface Notebook {
+export interface QuorumProgress {
   readonly node: NodeId;
   /** `P2 wants dog under ballot 9002`. */
   readonly title: string;
@@ -58,7 +58,7 @@ export interface Tally {
   /** `promises`, `accepted cat @ 9001`. */
   readonly label: string;
   readonly needed: number;
-  readonly answers: readonly {
+  readonly responses: readonly {
     readonly from: NodeId;
     readonly text: string;
     /** This response determines the outcome, such as the report with the highest ballot. */

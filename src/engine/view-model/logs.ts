@@ -1,6 +1,6 @@
 /** View models of replicated logs and state machines. */
 import type { NodeId } from '../world.ts';
-import type { Word } from './network.ts';
+import type { ValueDisplay } from './network.ts';
 
 /** One entry of a log, as drawn. */
 export interface LogCell {
@@ -15,7 +15,7 @@ export interface LogCell {
 }
 
 /** A node's log: a row of cells. `cell(i)` is cheap, so a view asks only for those it shows; undefined is a gap. */
-export interface LogPicture {
+export interface LogDisplay {
   /** Index of the first cell: 1 unless a prefix was compacted. */
   readonly first: number;
   /** Index of the last cell; `first - 1` if empty. */
@@ -28,14 +28,14 @@ export interface LogPicture {
   /** The index of an entry executed tentatively, which may still be rolled back. */
   readonly tentative?: number;
   /** The snapshot that replaces the entries before `first`, if any. */
-  readonly folded?: FoldedPrefix;
+  readonly snapshot?: SnapshotDisplay;
   /** Slots are decided one by one: there may be gaps, and two entries agree when their texts do, whatever the epoch. */
   readonly bySlot?: boolean;
   cell(index: number): LogCell | undefined;
 }
 
 /** A snapshot: the result of executing a compacted log prefix. */
-export interface FoldedPrefix {
+export interface SnapshotDisplay {
   /** A PBFT checkpoint, which belongs to no epoch. */
   readonly isCheckpoint?: boolean;
   /** Index and epoch of the last entry it covers. */
@@ -62,14 +62,14 @@ export interface Decided {
   /** Every entry up to this index is decided. */
   readonly through: number;
   /** The entry decided at an index, if any. */
-  at(place: number): DecidedCell | undefined;
+  at(index: number): DecidedCell | undefined;
 }
 
 export interface DecidedCell extends Pick<LogCell, 'text' | 'kind'> {
   /** The epoch that wrote the entry, if that is part of its identity. */
   readonly epoch?: number;
   /** The client that received a reply for it. */
-  readonly told?: NodeId;
+  readonly repliedTo?: NodeId;
   /** The entry was overwritten after it was decided, which is a safety violation. */
   readonly lost?: boolean;
 }
@@ -93,7 +93,10 @@ export interface LogComparison {
   /** The entries that the message carries. */
   readonly entries?: readonly LogCell[];
   /** The result of its delivery in a few words: `term 2, not 3`, `nextIndex 7 → 6`. */
-  readonly outcome?: Word;
+  readonly outcome?: ValueDisplay & {
+    /** The mark whose change it reports, such as `nextIndex`. A lesson that hides the mark hides the outcome. */
+    readonly mark?: string;
+  };
   /** It answers the message whose delivery sent it, and is shown with that one. */
   readonly isReply?: boolean;
   /** It changes nothing, like most heartbeats, so it is shown only if the reader or the lesson asks for it. */

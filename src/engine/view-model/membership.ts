@@ -37,16 +37,16 @@ export interface MembershipRow {
 }
 
 /** Whether a node could be elected now. */
-export interface Candidacy {
+export interface Electability {
   readonly node: NodeId;
   readonly end: LogEnd;
   readonly wins: boolean;
   /** Why it cannot be a candidate: it has crashed or is not a member. */
-  readonly bars?: 'down' | 'outside';
+  readonly ineligible?: 'down' | 'outside';
   /** One for each node, itself included. */
-  readonly ballots: readonly Ballot[];
+  readonly votes: readonly PredictedVote[];
   /** The votes that it needs and would get in each configuration. */
-  readonly counts: readonly { readonly needed: number; readonly size: number; readonly had: number }[];
+  readonly counts: readonly { readonly needed: number; readonly size: number; readonly granted: number }[];
 }
 
 /** The index and epoch of a log's last entry; 0 if the log is empty. */
@@ -58,7 +58,7 @@ export interface LogEnd {
 /**
  * A node's vote, or why it would not give one: its log is newer, or it is down, unreachable or not a member.
  */
-export interface Ballot {
+export interface PredictedVote {
   readonly node: NodeId;
   readonly answer: 'yes' | 'log' | 'down' | 'cut' | 'outside';
   readonly end: LogEnd;

@@ -8,7 +8,7 @@ export type Tone = 'plain' | 'accent' | 'ok' | 'bad' | 'gold' | 'epoch' | NamedH
 export type NamedHue = 'amber' | 'violet' | 'teal' | 'indigo' | 'olive';
 
 /** A short value with the color that identifies it in all views. */
-export interface Word {
+export interface ValueDisplay {
   readonly text: string;
   readonly tone: Tone;
 }
@@ -20,6 +20,8 @@ export interface EpochDisplay {
   readonly hue?: number;
   /** Displayed instead of `number`, such as the epoch that a crashed node has on disk. */
   readonly shown?: number;
+  /** It counts exchanges of messages, which the sequence diagram already shows as columns. */
+  readonly isRound?: boolean;
 }
 
 /** A line of text on a node's card. `strong` emphasizes it. */
@@ -43,12 +45,12 @@ export interface NodeDisplay {
   /** A first-person speech bubble, shown if there is room. */
   readonly thought?: string;
   /** The values received so far, in arrival order. */
-  readonly heard?: readonly Word[];
-  readonly decision?: Word;
+  readonly received?: readonly ValueDisplay[];
+  readonly decision?: ValueDisplay;
   /** A client's last result or a learner's value. Written on the node where there is no room for its badge. */
   readonly result?: string;
   /** The timer drawn as a ring, if it is running. */
-  readonly ring?: string;
+  readonly timer?: string;
   /** A short line under the role, e.g. `voted S1`, `2 of 5 votes`. */
   readonly badge?: string;
   /** One short word on the node's rim, which even small figures show: `lease`. */
@@ -57,23 +59,31 @@ export interface NodeDisplay {
   readonly tally?: { readonly had: readonly NodeId[]; readonly needed: number };
 }
 
+/** The kinds of arrow. An interface, so that `old-name-types.d.ts` can add an earlier name. */
+export interface MessageShapes {
+  readonly request: true;
+  readonly success: true;
+  readonly refusal: true;
+  readonly heartbeat: true;
+}
+
 /** The appearance of a message: an arrow whose tail shows its kind, and its label. */
 export interface MessageDisplay {
   /** One or two words: `Append 6`, `✓ match 7`, `✕ no entry 6·t4`. */
   readonly label: string;
   /** Replaces the label when space is short: `♥`, `?`, `✓`, `✕`, `+`. */
   readonly glyph: string;
-  readonly shape: 'request' | 'success' | 'refusal' | 'beat';
+  readonly shape: keyof MessageShapes;
   readonly tone: Tone;
   readonly epoch?: number;
   /** The value that it carries, if that is a single word. */
-  readonly word?: Word;
+  readonly value?: ValueDisplay;
   /** The relay path, ending with the sender. */
   readonly route?: readonly NodeId[];
   /** Its signatures in order, and whether each is valid. */
-  readonly seals?: readonly { readonly by: NodeId; readonly good: boolean }[];
+  readonly signatures?: readonly { readonly signer: NodeId; readonly isValid: boolean }[];
   /** The original value, if the message was altered. */
-  readonly instead?: Word;
+  readonly original?: ValueDisplay;
   /** Its fields, for the Messages panel: `view 1, log a b`. Absent: `says` is shown. */
   readonly contents?: string;
   /** One sentence for the inspector and the screen reader: what it says and to whom. */
@@ -106,20 +116,8 @@ export interface Quorum {
 }
 
 /** Whether the protocol's fault assumption holds. */
-export interface Bound {
+export interface FaultBound {
   readonly holds: boolean;
   /** For example, `4 generals tolerate 1 traitor`. */
   readonly says: string;
-}
-
-/** The summary of a key event. */
-export interface Headline {
-  /** Leadership was gained or lost, a value was decided, an attempt failed, or there was progress that decides nothing. */
-  readonly sign: 'leads' | 'falls' | 'settled' | 'refused' | 'progress';
-  /** A few words: `S4 leads`, `X=3 is committed`. */
-  readonly says: string;
-  /** Further detail: `term 2, with 3 votes of 5`. */
-  readonly more?: string;
-  /** The epoch that determines its color. */
-  readonly epoch?: number;
 }

@@ -20,5 +20,5 @@ export interface OperationBar {
   /** Its linearization point, if there is one. */
   readonly at?: number;
   /** It is one of the operations that make the history non-linearizable. */
-  readonly clashes?: true;
+  readonly violates?: true;
 }

@@ -5,16 +5,16 @@ export interface Phase {
   /** The types of its messages. */
   readonly types: readonly string[];
   /** Its messages refer to one sequence number. */
-  readonly byPlace?: true;
+  readonly perSequenceNumber?: true;
 }
 
 /** The instance of agreement that a message belongs to. */
-export interface Matter {
+export interface AgreementInstance {
   /** A label for the client request (`C1’s 2nd`) or the new epoch. */
-  readonly on: string;
+  readonly label: string;
   /** The sequence number, once assigned. */
-  readonly place?: number;
+  readonly sequenceNumber?: number;
   readonly epoch?: number;
   /** The value that this message proposes for it. */
-  readonly word?: string;
+  readonly value?: string;
 }

@@ -3,6 +3,7 @@ import type { History, Property } from '../../engine/property.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
 import { type Change, changedServer, propertyOf } from '../../protocols/kit/judging.ts';
+import { type ExerciseFinding, finding } from '../finding.ts';
 import { acceptedBy, isSameProposal, type PaxosState, type Proposal, STAGE, valuesIn } from './state.ts';
 
 type Server = Node<PaxosState>;
@@ -36,7 +37,7 @@ export const history: History<PaxosHistory> = {
 };
 
 /** Checks a server whose accepted proposal or learned value has changed. */
-type Judge = (change: Change<Server>, history: PaxosHistory, world: World) => string | undefined;
+type Judge = (change: Change<Server>, history: PaxosHistory, world: World) => ExerciseFinding | undefined;
 
 const validity: Judge = (
   {
@@ -50,12 +51,18 @@ const validity: Judge = (
 ) =>
   acceptedValue === null || valuesIn(world).includes(acceptedValue)
     ? undefined
-    : `${id} accepted '${acceptedValue.slice(0, 40)}', which no server was asked to propose.`;
+    : finding(
+        [id, acceptedValue],
+        `${id} accepted '${acceptedValue.slice(0, 40)}', which no server was asked to propose.`,
+      );
 
 /** A server that knows the result can answer with that instead. */
 const proposalKept: Judge = ({ was, is: { id, state } }) =>
   was.state.acceptedValue !== null && state.acceptedValue === null && state.learned === null
-    ? `${id} had accepted ${was.state.acceptedValue}, which may be chosen, but replaced it with null.`
+    ? finding(
+        [id, was.state.acceptedValue],
+        `${id} had accepted ${was.state.acceptedValue}, which may be chosen, but replaced it with null.`,
+      )
     : undefined;
 
 const oneValuePerBallot: Judge = ({ is: { id, state } }, { tallies }) => {
@@ -63,7 +70,10 @@ const oneValuePerBallot: Judge = ({ is: { id, state } }, { tallies }) => {
   const other = own && tallies.find(({ ballot, value }) => ballot === own.ballot && value !== own.value);
   return (
     other &&
-    `Ballot ${own.ballot} has two values: ${listInWords(other.by)} accepted ${other.value} in it, and then ${id} accepted ${own.value}.`
+    finding(
+      [id, own.value, ...other.by, other.value],
+      `Ballot ${own.ballot} has two values: ${listInWords(other.by)} accepted ${other.value} in it, and then ${id} accepted ${own.value}.`,
+    )
   );
 };
 
@@ -71,7 +81,13 @@ const agreement: Judge = (_, { chosen }) => {
   const inWords = ({ by, value, ballot }: ProposalTally): string =>
     `${listInWords(by)} accepted ${value} in ballot ${ballot}`;
   const second = chosen.find(({ value }) => value !== chosen[0]!.value);
-  return second && `Two values are chosen: ${inWords(chosen[0]!)}, and ${inWords(second)}.`;
+  return (
+    second &&
+    finding(
+      [...chosen[0]!.by, chosen[0]!.value, ...second.by, second.value],
+      `Two values are chosen: ${inWords(chosen[0]!)}, and ${inWords(second)}.`,
+    )
+  );
 };
 
 const learnsChosen: Judge = (
@@ -86,9 +102,16 @@ const learnsChosen: Judge = (
   { nodes },
 ) => {
   if (learned === null && was.state.learned !== null)
-    return `${id} had learned ${was.state.learned}, but replaced it with null.`;
+    return finding(
+      [id, was.state.learned],
+      `${id} had learned ${was.state.learned}, but replaced it with null.`,
+    );
   if (learned === null || chosen.some(({ value }) => value === learned)) return undefined;
-  if (chosen[0]) return `${id} learned ${learned}, but ${chosen[0].value} is chosen.`;
+  if (chosen[0])
+    return finding(
+      [id, learned, chosen[0].value],
+      `${id} learned ${learned}, but ${chosen[0].value} is chosen.`,
+    );
   const own = tallies.filter(({ value }) => value === learned);
   const reason =
     own.length === 0
@@ -96,7 +119,10 @@ const learnsChosen: Judge = (
       : own.length === 1
         ? `of the ${nodes.length} servers, only ${listInWords(own[0]!.by)} accepted it`
         : 'no majority has accepted it in the same ballot';
-  return `${id} learned ${learned}, which is not chosen: ${reason}.`;
+  return finding(
+    [id, learned, ...(own.length === 1 ? own[0]!.by : [])],
+    `${id} learned ${learned}, which is not chosen: ${reason}.`,
+  );
 };
 
 const PROPERTIES: readonly (readonly [id: string, from: number, name: string, says: string, judge: Judge])[] =
@@ -125,7 +151,7 @@ export const propertiesAt = (stage: number): Readonly<Record<string, Property<Pa
         const { was, is } = changedServer<Server>(event) ?? {};
         const found =
           was?.up && is?.up && !isAlike(was.state, is.state) && judge({ was, is }, past, event.after);
-        return found ? { says: found, nodes: [is.id] } : undefined;
+        return found ? { ...found, nodes: [is.id] } : undefined;
       }),
     ]),
   );

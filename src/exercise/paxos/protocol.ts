@@ -1,11 +1,13 @@
 /** A student's Paxos as a protocol that can be tested, drawn and run in the lab. */
 import type { Program } from '../../api/handlers/program.ts';
 import type { Action } from '../../engine/action.ts';
+import type { Declarations } from '../../engine/declarations.ts';
+import type { KeyEventFinder } from '../../engine/facts.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { MessageDisplay, NodeDisplay, ViewModel } from '../../engine/view-model.ts';
 import type { Node, World } from '../../engine/world.ts';
 import { changedServer } from '../../protocols/kit/judging.ts';
-import { messageDisplay } from '../message-display.ts';
+import { messageDisplay, verdictOf } from '../message-display.ts';
 import { studentProtocol } from '../student-protocol.ts';
 import { history, type PaxosHistory, propertiesAt } from './properties.ts';
 import {
@@ -27,13 +29,21 @@ function promiseOf({ promised }: PaxosState): string | undefined {
   return /^(0|-|$)/.test(name) ? undefined : name;
 }
 
+const numberOf = (ballot = ''): number => Number.parseInt(ballot) || 0;
+
+const declarations: Declarations<PaxosState> = {
+  epoch: (state) => numberOf(acceptedBy(state)?.ballot),
+  vote: (state) => acceptedBy(state)?.value,
+  decision: ({ learned }) => learned,
+};
+
 /** Ballots soon outgrow the palette. With the reference's numbering, this gives each proposer one color. */
 const hueOf = (ballot: number): number => (ballot > 0 ? ((ballot - 1) % 5) + 1 : 0);
 
 function nodeDisplay({ up, state }: Node, { held }: World): NodeDisplay {
   const own = state as PaxosState;
   const [promise, accepted] = [promiseOf(own), acceptedBy(own)];
-  const number = accepted ? Number.parseInt(accepted.ballot) || 0 : 0;
+  const number = numberOf(accepted?.ballot);
   const wish = own.$commands.at(-1);
   const badge = own.learned === null ? wish && `wants ${wish}` : `knows ${own.learned}`;
   const promiseLine =
@@ -54,7 +64,7 @@ function nodeDisplay({ up, state }: Node, { held }: World): NodeDisplay {
           }
         : { text: 'no value', short: '–' },
     ],
-    ...(up && !held && { ring: 'retry' }),
+    ...(up && !held && { timer: 'retry' }),
     ...(up && badge !== undefined && { badge }),
   };
 }
@@ -81,15 +91,15 @@ const quorums: ViewModel['quorums'] = (_, past) => {
   }));
 };
 
-const headline: NonNullable<ViewModel['headline']> = (event, is, was) => {
+const keyEvent: KeyEventFinder = (event, { is, was }) => {
   const chosen = (is as PaxosHistory).chosen[(was as PaxosHistory).chosen.length];
   if (chosen)
-    return { sign: 'settled', says: `${chosen.value} is chosen`, more: `in ballot ${chosen.ballot}` };
+    return { kind: 'chosen', value: chosen.value, epoch: numberOf(chosen.ballot), because: chosen.ballot };
   const change = changedServer<Node<PaxosState>>(event);
-  const learned = change?.was.up && change.is.up ? change.is.state.learned : null;
-  return learned === null || learned === change!.was.state.learned
+  const value = change?.was.up && change.is.up ? change.is.state.learned : null;
+  return value === null || value === change!.was.state.learned
     ? undefined
-    : { sign: 'settled', says: `${change!.is.id} learns ${learned}` };
+    : { kind: 'learned', subject: change!.is.id, value };
 };
 
 function achievements(before: PaxosState, after: PaxosState): readonly string[] {
@@ -109,7 +119,7 @@ export function paxosProtocol(program: Program, stage: number): Protocol {
   return studentProtocol<PaxosVariables>({ id: 'paxos', name: 'Paxos', fields: FIELDS }, program, {
     cite: 'Paxos Made Simple, §2.2',
     epoch: 'ballot',
-    server: { check: stateProblem },
+    server: { ...declarations, check: stateProblem },
     achievements,
     history,
     properties: propertiesAt(stage),
@@ -121,6 +131,8 @@ export function paxosProtocol(program: Program, stage: number): Protocol {
           commands(world).map((command): Action => ({ kind: 'command', node: id, command })),
         ),
     commands,
+    keyEvent,
+    isRefusal: ({ body }) => body.type === 'Nack' || verdictOf(body) === false,
     viewModel: {
       nodeDisplay,
       messageDisplay(message, world) {
@@ -131,9 +143,12 @@ export function paxosProtocol(program: Program, stage: number): Protocol {
           ...STYLES.get(message.body.type),
         };
       },
+      commandLabel: (value) => `Propose ${value}`,
       commandInWords: (value) => `is asked to propose ${value}`,
       quorums,
-      headline,
+      // A student's ballots need not be numbers.
+      keyEventText: ({ kind, value, because }) =>
+        kind === 'chosen' ? `${value as string} is chosen in ballot ${because}.` : undefined,
     },
   });
 }

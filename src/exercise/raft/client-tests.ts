@@ -3,7 +3,15 @@ import type { NodeId } from '../../engine/world.ts';
 import type { Test } from '../exercise.ts';
 import { type TestCluster, quorum } from '../testing/cluster.ts';
 import { repliesTo, sessionCommands } from './clients.ts';
-import { awaitCalm, elect, expectApplied, replicate, stateOf, TO_REPLICATE, turmoil } from './moves.ts';
+import {
+  awaitStableLeader,
+  elect,
+  expectApplied,
+  replicate,
+  stateOf,
+  TO_REPLICATE,
+  randomFaults,
+} from './moves.ts';
 
 /** Sends a command and waits for a reply to it, and until every server has applied it. */
 function request(c: TestCluster, leader: NodeId, command: string, isRetry = false): void {
@@ -25,7 +33,7 @@ export const clientTests: readonly Test[] = [
     kind: 'timed',
     title: 'Replies to each command with its ticket',
     play(c) {
-      const leader = awaitCalm(c, 'after the start');
+      const leader = awaitStableLeader(c, 'after the start');
       for (const command of ['A1', 'B1', 'A2']) request(c, leader, command);
     },
   },
@@ -34,7 +42,7 @@ export const clientTests: readonly Test[] = [
     kind: 'timed',
     title: 'Answers a retry without applying it again',
     play(c) {
-      const leader = awaitCalm(c, 'after the start');
+      const leader = awaitStableLeader(c, 'after the start');
       for (const command of ['A1', 'B1']) request(c, leader, command);
       request(c, leader, 'A1', true);
       request(c, leader, 'A2');
@@ -48,12 +56,12 @@ export const clientTests: readonly Test[] = [
     kind: 'timed',
     title: 'Recognizes a retry after a new election and a restart',
     play(c) {
-      const first = awaitCalm(c, 'after the start');
+      const first = awaitStableLeader(c, 'after the start');
       request(c, first, 'A1');
       c.crash(first);
-      request(c, awaitCalm(c, `after ${first}’s crash`), 'A1', true);
+      request(c, awaitStableLeader(c, `after ${first}’s crash`), 'A1', true);
       c.restart(...c.ids);
-      const leader = awaitCalm(c, 'after the restart');
+      const leader = awaitStableLeader(c, 'after the restart');
       request(c, leader, 'A1', true);
       request(c, leader, 'A2');
     },
@@ -79,8 +87,8 @@ export const clientTests: readonly Test[] = [
     kind: 'timed',
     title: 'Serves clients after many leaders and restarts',
     play(c) {
-      turmoil(c, true, (leader) => c.command(leader, c.rng.pick(sessionCommands(c.world))!));
-      request(c, awaitCalm(c, 'after the last fault'), 'C1');
+      randomFaults(c, true, (leader) => c.command(leader, c.rng.pick(sessionCommands(c.world))!));
+      request(c, awaitStableLeader(c, 'after the last fault'), 'C1');
     },
   },
   { id: 'applied-twice', kind: 'search', title: 'Search for a command that is applied twice', steps: 9_000 },

@@ -2,29 +2,29 @@
 import type { Test } from '../exercise.ts';
 import { type TestCluster, quorum } from '../testing/cluster.ts';
 import {
-  awaitCalm,
+  awaitStableLeader,
   awaitLeader,
   campaign,
   commandsOf,
   elect,
   expectApplied,
-  pulse,
+  sendHeartbeats,
   replicate,
   startElection,
   stateOf,
   submit,
-  turmoil,
+  randomFaults,
 } from './moves.ts';
 
 /** A new leader commits earlier entries only with one of its own, so it gets a command. */
 function expectRecovery(c: TestCluster, commands: readonly string[], when: string): void {
-  const leader = awaitCalm(c, when);
+  const leader = awaitStableLeader(c, when);
   const last = submit(c, leader);
   expectApplied(c, [...commands, last], `after ${leader} was given ${last}`);
 }
 
 function commitOne(c: TestCluster, among = c.running): { readonly leader: string; readonly command: string } {
-  const leader = awaitCalm(c, 'after the start', among);
+  const leader = awaitStableLeader(c, 'after the start', among);
   const command = submit(c, leader);
   expectApplied(c, [command], `after the leader, ${leader}, was given it`, among);
   return { leader, command };
@@ -103,7 +103,7 @@ export const commitTests: readonly Test[] = [
     play(c) {
       elect(c, 'S1');
       for (let i = 0; i < 3; i++) submit(c, 'S1');
-      pulse(c, 'S1');
+      sendHeartbeats(c, 'S1');
       elect(c, 'S2', ['S2', 'S3']);
       submit(c, 'S2');
       replicate(c, 'S2', ['S2', 'S3']);
@@ -160,7 +160,7 @@ export const commitTests: readonly Test[] = [
     kind: 'timed',
     title: 'Commits again after many leaders',
     play(c) {
-      turmoil(c, false);
+      randomFaults(c, false);
       expectRecovery(c, [], 'after the network healed');
     },
   },
@@ -217,7 +217,7 @@ export const crashTests: readonly Test[] = [
     kind: 'timed',
     title: 'Commits again after many restarts',
     play(c) {
-      turmoil(c, true);
+      randomFaults(c, true);
       expectRecovery(c, [], 'after the last restart');
     },
   },

@@ -1,7 +1,7 @@
 /** The tests of the stages about elections and heartbeats. */
 import type { Test } from '../exercise.ts';
 import {
-  awaitCalm,
+  awaitStableLeader,
   awaitLeader,
   campaign,
   elect,
@@ -75,18 +75,18 @@ export const heartbeatTests: readonly Test[] = [
     id: 'stays',
     kind: 'timed',
     title: 'A leader stays in office',
-    play: (c) => void awaitCalm(c, 'after the start'),
+    play: (c) => void awaitStableLeader(c, 'after the start'),
   },
   {
     id: 'steps-down',
     kind: 'timed',
     title: 'A leader that was cut off is replaced, and steps down',
     play(c) {
-      const first = awaitCalm(c, 'after the start');
+      const first = awaitStableLeader(c, 'after the start');
       c.partition([first]);
-      awaitCalm(c, `after ${first} was cut off`, c.others(first));
+      awaitStableLeader(c, `after ${first} was cut off`, c.others(first));
       c.heal();
-      awaitCalm(c, 'after the partition healed');
+      awaitStableLeader(c, 'after the partition healed');
     },
   },
   {

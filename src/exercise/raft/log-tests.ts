@@ -2,15 +2,15 @@
 import type { Test } from '../exercise.ts';
 import { quorum } from '../testing/cluster.ts';
 import {
-  awaitCalm,
+  awaitStableLeader,
   elect,
   expectLogs,
   expectRepair,
   lastingLeader,
-  pulse,
+  sendHeartbeats,
   replicate,
   submit,
-  turmoil,
+  randomFaults,
 } from './moves.ts';
 import { ELECTION } from './state.ts';
 
@@ -64,7 +64,7 @@ export const replicationTests: readonly Test[] = [
       replicate(c, 'S1');
       submit(c, 'S2');
       submit(c, 'S1');
-      pulse(c, 'S1');
+      sendHeartbeats(c, 'S1');
       const late = c.messages('S1', 'S2');
       submit(c, 'S1');
       replicate(c, 'S1');
@@ -128,7 +128,7 @@ export const repairTests: readonly Test[] = [
       elect(c, 'S1');
       replicate(c, 'S1');
       for (let i = 0; i < 2; i++) submit(c, 'S1');
-      pulse(c, 'S1');
+      sendHeartbeats(c, 'S1');
       elect(c, 'S2', c.others('S1'));
       c.dropAll();
       c.suspended = ELECTION;
@@ -149,7 +149,7 @@ export const repairTests: readonly Test[] = [
       elect(c, 'S2', quorum(c, 'S2', 'S3'));
       submit(c, 'S2');
       replicate(c, 'S2', quorum(c, 'S2', 'S3'));
-      pulse(c, 'S1');
+      sendHeartbeats(c, 'S1');
       c.deliver([...c.messages('S1', 'S3'), ...c.messages('S1', 'S2')]);
     },
   },
@@ -158,8 +158,8 @@ export const repairTests: readonly Test[] = [
     kind: 'timed',
     title: 'Logs converge after many leaders',
     play(c) {
-      turmoil(c, false);
-      const leader = awaitCalm(c, 'after the network healed');
+      randomFaults(c, false);
+      const leader = awaitStableLeader(c, 'after the network healed');
       expectRepair(c, leader);
     },
   },

@@ -91,7 +91,7 @@ export function elect(c: TestCluster, id: NodeId, group: readonly NodeId[] = c.i
 }
 
 /** A leader's short timers expire, so that it sends what it has. A long one might make it give up. */
-export function pulse(c: TestCluster, id: NodeId): void {
+export function sendHeartbeats(c: TestCluster, id: NodeId): void {
   const hasSent = watchSends(c, id);
   for (const timer of c.timersOf(id)) if (c.shortest(timer) < c.shortest(ELECTION)) c.timeOut(id, timer);
   // Where the election timer is a tick, its length does not tell which timers are short.
@@ -100,7 +100,7 @@ export function pulse(c: TestCluster, id: NodeId): void {
 }
 
 const beat = (c: TestCluster, id: NodeId, group: readonly NodeId[], until?: () => boolean): void =>
-  c.exchange(group, () => pulse(c, id), until);
+  c.exchange(group, () => sendHeartbeats(c, id), until);
 
 /** The leader exchanges messages with the group until nothing changes, or `until` holds. */
 export function replicate(
@@ -139,7 +139,7 @@ export function awaitLeader(c: TestCluster, when: string, among = c.running, ter
 }
 
 /** Waits until a leader has been followed by all the others for several timeouts. */
-export function awaitCalm(c: TestCluster, when: string, among = c.running): NodeId {
+export function awaitStableLeader(c: TestCluster, when: string, among = c.running): NodeId {
   const outline = (): string =>
     among.map((id) => `${stateOf(c, id).role} ${stateOf(c, id).currentTerm}`).join();
   const end = c.world.now + 2 * TO_ELECT * c.timeout;
@@ -179,7 +179,7 @@ export function awaitCalm(c: TestCluster, when: string, among = c.running): Node
 
 /** A leader that no election can disturb from now on. */
 export function lastingLeader(c: TestCluster): NodeId {
-  const leader = awaitCalm(c, 'after the start');
+  const leader = awaitStableLeader(c, 'after the start');
   c.suspended = ELECTION;
   return leader;
 }
@@ -237,7 +237,7 @@ export function expectApplied(
 }
 
 /** Partitions, lost messages and perhaps restarts at random, while every leader gets commands. Then all is healed. */
-export function turmoil(
+export function randomFaults(
   c: TestCluster,
   restarts: boolean,
   request: (leader: NodeId) => void = (id) => void submit(c, id),

@@ -4,6 +4,7 @@ import type { History, Property } from '../../engine/property.ts';
 import { plural } from '../../engine/words.ts';
 import type { Node, NodeId } from '../../engine/world.ts';
 import { type Change, changedServer, propertyOf } from '../../protocols/kit/judging.ts';
+import { type ExerciseFinding, finding } from '../finding.ts';
 import { formatValue } from '../format-value.ts';
 import { lastSent, maySend } from './clients.ts';
 import {
@@ -57,7 +58,7 @@ export const historyAt = (stage: number): History<RaftHistory> => ({
   },
 });
 
-type Judge = (change: Change<Server>, history: RaftHistory, event: RunEvent) => string | undefined;
+type Judge = (change: Change<Server>, history: RaftHistory, event: RunEvent) => ExerciseFinding | undefined;
 
 const entryInWords = ({ command, term }: RaftEntry): string => `${nameOf(command)} of term ${term}`;
 
@@ -65,12 +66,18 @@ const serversIn = ({ after }: RunEvent): readonly Server[] => after.nodes as rea
 
 const electionSafety: Judge = ({ is: { id, state } }, { leaders }) =>
   state.role === 'leader' && leaders[state.currentTerm] !== id
-    ? `${leaders[state.currentTerm]} and ${id} both became leader of term ${state.currentTerm}.`
+    ? finding(
+        [leaders[state.currentTerm]!, id],
+        `${leaders[state.currentTerm]} and ${id} both became leader of term ${state.currentTerm}.`,
+      )
     : undefined;
 
 const termsGrow: Judge = ({ was, is }) =>
   was.up && is.state.currentTerm < was.state.currentTerm
-    ? `${is.id} went back from term ${was.state.currentTerm} to term ${is.state.currentTerm}.`
+    ? finding(
+        [is.id],
+        `${is.id} went back from term ${was.state.currentTerm} to term ${is.state.currentTerm}.`,
+      )
     : undefined;
 
 const logMatching: Judge = ({ was, is }, _, event) => {
@@ -82,9 +89,12 @@ const logMatching: Judge = ({ was, is }, _, event) => {
     const first = mine.findIndex((entry, i) => i <= last && !isSameEntry(entry, theirs[i]));
     if (first < 0) continue;
     const [a, b] = [mine[first]!, theirs[first]!];
-    return a.term === b.term
-      ? `At index ${first + 1}, ${is.id} has ${nameOf(a.command)} and ${other.id} has ${nameOf(b.command)}, both of term ${a.term}.`
-      : `${is.id} and ${other.id} agree at index ${last + 1}, but not before it: at index ${first + 1}, ${is.id} has ${entryInWords(a)} and ${other.id} has ${entryInWords(b)}.`;
+    return finding(
+      [is.id, other.id, nameOf(a.command), nameOf(b.command)],
+      a.term === b.term
+        ? `At index ${first + 1}, ${is.id} has ${nameOf(a.command)} and ${other.id} has ${nameOf(b.command)}, both of term ${a.term}.`
+        : `${is.id} and ${other.id} agree at index ${last + 1}, but not before it: at index ${first + 1}, ${is.id} has ${entryInWords(a)} and ${other.id} has ${entryInWords(b)}.`,
+    );
   }
   return undefined;
 };
@@ -100,9 +110,12 @@ const entriesKept: Judge = ({ was, is }, _, event) => {
   const lost = old.findIndex((entry, i) => isSameEntry(entry, leaders[i]) && !isSameEntry(entry, now[i]));
   if (lost < 0) return undefined;
   const deleted = `${is.id} deleted ${nameOf(old[lost]!.command)} at index ${lost + 1}`;
-  return leader.id === is.id
-    ? `${deleted} while it was the leader.`
-    : `${deleted}, although its leader, ${leader.id}, has the same entry there.`;
+  return finding(
+    [is.id, leader.id, nameOf(old[lost]!.command)],
+    leader.id === is.id
+      ? `${deleted} while it was the leader.`
+      : `${deleted}, although its leader, ${leader.id}, has the same entry there.`,
+  );
 };
 
 const leaderCompleteness: Judge = ({ was, is }, { committed, restarted }, event) => {
@@ -115,9 +128,12 @@ const leaderCompleteness: Judge = ({ was, is }, { committed, restarted }, event)
     );
     if (lost < 0) continue;
     const commit = `${committed[lost]!.by} committed ${nameOf(committed[lost]!.command)} at index ${lost + 1}`;
-    return id === is.id
-      ? `${commit}. Later ${id}${restarted.includes(id) ? ', which had restarted,' : ''} became leader of term ${state.currentTerm} without it.`
-      : `${commit}, but ${id} already leads term ${state.currentTerm} without it.`;
+    return finding(
+      [id, committed[lost]!.by, nameOf(committed[lost]!.command)],
+      id === is.id
+        ? `${commit}. Later ${id}${restarted.includes(id) ? ', which had restarted,' : ''} became leader of term ${state.currentTerm} without it.`
+        : `${commit}, but ${id} already leads term ${state.currentTerm} without it.`,
+    );
   }
   return undefined;
 };
@@ -126,10 +142,16 @@ const committedAgree: Judge = ({ was, is: { id, state } }, { committed }) => {
   if (was.state.log === state.log && was.state.commitIndex === state.commitIndex) return undefined;
   const entries = entriesOf(state);
   if (state.commitIndex > entries.length)
-    return `${id} has commitIndex ${state.commitIndex}, but its log has ${plural(entries.length, 'entry')}.`;
+    return finding(
+      [id],
+      `${id} has commitIndex ${state.commitIndex}, but its log has ${plural(entries.length, 'entry')}.`,
+    );
   const i = committed.findIndex((one, at) => at < state.commitIndex && !isSameEntry(one, entries[at]));
   if (i < 0) return undefined;
-  return `${committed[i]!.by} committed ${entryInWords(committed[i]!)} at index ${i + 1}, but ${id} counts ${entryInWords(entries[i]!)} as committed there.`;
+  return finding(
+    [id, committed[i]!.by, nameOf(committed[i]!.command), nameOf(entries[i]!.command)],
+    `${committed[i]!.by} committed ${entryInWords(committed[i]!)} at index ${i + 1}, but ${id} counts ${entryInWords(entries[i]!)} as committed there.`,
+  );
 };
 
 /** The committed commands in the order in which they take effect. */
@@ -143,14 +165,20 @@ const stateMachineSafety: Judge = ({ was, is: { id, state } }, history) => {
   const i = applied.findIndex((name, at) => name !== order[at]);
   const name = applied[i];
   if (name === undefined) return undefined;
-  if (applied.indexOf(name) < i) return `${id} applied ${name} twice.`;
+  if (applied.indexOf(name) < i) return finding([id, name], `${id} applied ${name} twice.`);
   if (order.includes(name))
-    return `${id} applied ${name} without applying ${order[i]}, which comes before it.${
-      history.restarted.includes(id) ? ' Its restart had emptied its state machine.' : ''
-    }`;
-  return name.startsWith('{')
-    ? `${id} applied ${name}, which is not a command. Give node.apply the command of the entry.`
-    : `${id} applied ${name} before it was committed.`;
+    return finding(
+      [id, name, order[i]!],
+      `${id} applied ${name} without applying ${order[i]}, which comes before it.${
+        history.restarted.includes(id) ? ' Its restart had emptied its state machine.' : ''
+      }`,
+    );
+  return finding(
+    [id, name],
+    name.startsWith('{')
+      ? `${id} applied ${name}, which is not a command. Give node.apply the command of the entry.`
+      : `${id} applied ${name} before it was committed.`,
+  );
 };
 
 const repliesTrue: Judge = ({ was, is: { id, state } }, history, { after }) => {
@@ -162,9 +190,13 @@ const repliesTrue: Judge = ({ was, is: { id, state } }, history, { after }) => {
     // The client has moved on, and ignores the reply.
     if (seq < lastSent(after, client)) continue;
     const ticket = order.indexOf(name) + 1;
-    if (ticket === 0) return `${id} replied to ${name} before that command was committed.`;
+    if (ticket === 0)
+      return finding([id, name], `${id} replied to ${name} before that command was committed.`);
     if (result !== ticket)
-      return `${id} told client ${client} that ${name} got ticket ${formatValue(result)}, but it got ticket ${ticket}.`;
+      return finding(
+        [id, name],
+        `${id} told client ${client} that ${name} got ticket ${formatValue(result)}, but it got ticket ${ticket}.`,
+      );
   }
   return undefined;
 };
@@ -224,7 +256,7 @@ export const propertiesAt = (stage: number): Readonly<Record<string, Property<Ra
       propertyOf<RaftHistory>(id, { name, says, cite: 'Raft, Figure 3' }, (event, history) => {
         const change = changedServer<Server>(event);
         const found = change?.is.up && change.was.state !== change.is.state && judge(change, history, event);
-        return found ? { says: found, nodes: [change.is.id] } : undefined;
+        return found ? { ...found, nodes: [change.is.id] } : undefined;
       }),
     ]),
   );

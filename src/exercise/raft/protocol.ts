@@ -1,10 +1,12 @@
 /** A student's Raft as a protocol that can be tested, drawn and run in the lab. */
 import { CodeError, type Program } from '../../api/handlers/program.ts';
+import type { Declarations } from '../../engine/declarations.ts';
 import type { Protocol } from '../../engine/protocol.ts';
-import type { LogPicture, NodeDisplay, Pointer, ViewModel } from '../../engine/view-model.ts';
+import type { LogDisplay, NodeDisplay, Pointer, ViewModel } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { Node, World } from '../../engine/world.ts';
-import { messageDisplay } from '../message-display.ts';
+import { commitment, firstOf, leadership } from '../../protocols/kit/key-events.ts';
+import { messageDisplay, verdictOf } from '../message-display.ts';
 import { studentProtocol } from '../student-protocol.ts';
 import { newCommand, requestsOf, sessionCommands } from './clients.ts';
 import { historyAt, propertiesAt, type RaftHistory } from './properties.ts';
@@ -22,16 +24,45 @@ import {
   stateProblem,
 } from './state.ts';
 
-function nodeDisplay({ up, state }: Node, { held }: World): NodeDisplay {
-  const { role, currentTerm, votedFor } = state as RaftState;
-  const epoch = { word: 'term', number: currentTerm };
-  if (!up) return { role: 'crashed', mark: 'none', epoch };
-  if (role === 'leader') return { role, mark: 'crown', epoch };
+const declarations: Declarations<RaftState> = {
+  role: ({ role }) => role,
+  leads: ({ role }) => role === 'leader',
+  // Students may add roles of their own, such as pre-candidate.
+  isElecting: ({ role }) => role !== 'leader' && role !== 'follower',
+  epoch: ({ currentTerm }) => currentTerm,
+  log(state) {
+    const entries = entriesOf(state);
+    return {
+      first: 1,
+      last: entries.length,
+      entry(index) {
+        const entry = entries[index - 1];
+        return entry && { value: valueOf(entry), epoch: entry.term };
+      },
+    };
+  },
+  committed: (state) => Math.min(state.commitIndex, entriesOf(state).length),
+};
+
+const valueOf = ({ command }: RaftEntry): string | null => (command ? nameOf(command) : null);
+
+const committedEntry = commitment((_, history) => {
+  const { committed } = history as RaftHistory;
   return {
-    role,
-    mark: role === 'follower' ? 'none' : 'question',
-    epoch,
-    ...(!held && { ring: ELECTION }),
+    through: committed.length,
+    at(index) {
+      const entry = committed[index - 1];
+      return entry && { command: valueOf(entry), epoch: entry.term };
+    },
+  };
+});
+
+function nodeDisplay({ up, state }: Node, { held }: World): Partial<NodeDisplay> {
+  const { role, votedFor } = state as RaftState;
+  if (!up) return { role: 'crashed' };
+  if (role === 'leader') return {};
+  return {
+    ...(!held && { timer: ELECTION }),
     ...(typeof votedFor === 'string' && /^S\d$/.test(votedFor) && { badge: `voted ${votedFor}` }),
   };
 }
@@ -41,7 +72,7 @@ const cellOf = ({ term, command }: RaftEntry) => ({
   ...(command ? { text: nameOf(command) } : { text: 'no-op', kind: 'noop' as const }),
 });
 
-function log({ state }: Node): LogPicture {
+function log({ state }: Node): LogDisplay {
   const entries = entriesOf(state as RaftState);
   const commit = Math.min((state as RaftState).commitIndex, entries.length);
   return {
@@ -123,13 +154,15 @@ export function raftProtocol(program: Program, stage: number): Protocol {
   return studentProtocol<RaftVariables>({ id: 'raft', name: 'Raft', fields: FIELDS }, program, {
     cite: 'Raft, Figure 2',
     epoch: 'term',
-    server: { check: stateProblem, readCommand },
+    server: { ...declarations, check: stateProblem, readCommand },
     achievements,
     history: historyAt(stage),
     properties: propertiesAt(stage),
     restarts: stage >= STAGE.crashes,
     requests: (world) => requestsOf(world, commands(world)),
     commands,
+    keyEvent: stage >= STAGE.commitment ? firstOf(leadership, committedEntry) : leadership,
+    isRefusal: ({ body }) => verdictOf(body) === false,
     viewModel: {
       nodeDisplay,
       log,

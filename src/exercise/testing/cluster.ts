@@ -3,8 +3,8 @@
  * checked after every step, and a violation ends the test.
  */
 import type { Records } from '../../api/handlers/types.ts';
-import { momentFor } from '../../drivers/checker/paced.ts';
-import { Rng } from '../../drivers/checker/rng.ts';
+import { momentFor } from '../../drivers/paced.ts';
+import { Rng } from '../../checker/rng.ts';
 import { act, latest, type Run, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import { type Action, partitionLinks } from '../../engine/action.ts';

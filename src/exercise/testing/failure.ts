@@ -1,6 +1,6 @@
 /** A failing run: how it is shortened, kept as plain data, and played again. */
 import type { Records } from '../../api/handlers/types.ts';
-import { momentFor } from '../../drivers/checker/paced.ts';
+import { momentFor } from '../../drivers/paced.ts';
 import { act, latest, type Run } from '../../drivers/run.ts';
 import { type PlannedStep, repeatSteps, shrink } from '../../drivers/shrink.ts';
 import type { Action } from '../../engine/action.ts';

@@ -1,6 +1,6 @@
 /** Runs the tests of a stage until one fails. It yields often, so that the caller can report progress or give up. */
 import type { Program } from '../../api/handlers/program.ts';
-import { RandomSearch } from '../../drivers/checker/random-search.ts';
+import { RandomSearch } from '../../checker/random/random-search.ts';
 import { latest } from '../../drivers/run.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { BuildExercise, ScriptedTest, SearchTest, Test } from '../exercise.ts';

@@ -11,7 +11,7 @@ import {
   allows,
   MOVE_KINDS,
   type KnownMove,
-  make,
+  makeMove,
   movesFor,
   type OpenTask,
   openTask,
@@ -68,32 +68,36 @@ function attempt(
       const name = moveSpellings.names[moveKinds.indexOf(MOVE_KINDS[move.kind]!)] ?? move.kind;
       report(line, 1, `the move "${name}" is not allowed in this task`, 'change the moves, or only=');
     }
-    make(run, move);
+    makeMove(run, move);
     if (open.isDone(run.branch, latest(run).index)) return { run, solvedAfter: i + 1 };
   }
   return { run, solvedAfter: undefined };
 }
 
 function checkSolution(open: OpenTask, report: Report): void {
-  const { task, way } = open;
+  const { task, solution } = open;
   const goal = task.claims[0]!;
   const idle = startOf(open);
   if (open.isDone(idle.branch, open.base))
     return report(goal.line, goal.column, 'this goal is already met when the task starts');
-  if (way.length > 1 && allows(task, idle.protocol, { kind: 'settle' })) {
+  if (solution.length > 1 && allows(task, idle.protocol, { kind: 'settle' })) {
     settle(idle);
     if (open.isDone(idle.branch, latest(idle).index))
       return report(goal.line, goal.column, 'delivering all messages is enough to meet this goal');
   }
-  const { run, solvedAfter } = attempt(open, way, task.line, report);
+  const { run, solvedAfter } = attempt(open, solution, task.line, report);
   const rule = open.violated(run.branch, latest(run).index);
   const [unmet] = open.unmet(run.branch, latest(run).index);
   if (rule) report(rule.line, rule.column, 'the solution violates this rule');
   else if (unmet) report(unmet.line, unmet.column, 'the solution does not meet this goal');
-  else if (solvedAfter !== way.length)
-    report(task.line, 1, `the task is solved after ${solvedAfter} of the solution's ${way.length} moves`);
-  if (task.moves !== undefined && way.length > task.moves)
-    report(task.line, 1, `the solution takes ${way.length} moves, but the limit is ${task.moves}`);
+  else if (solvedAfter !== solution.length)
+    report(
+      task.line,
+      1,
+      `the task is solved after ${solvedAfter} of the solution's ${solution.length} moves`,
+    );
+  if (task.moves !== undefined && solution.length > task.moves)
+    report(task.line, 1, `the solution takes ${solution.length} moves, but the limit is ${task.moves}`);
 }
 
 function checkCase(

@@ -33,7 +33,7 @@ describe('lint hints', () => {
     expect(hints(step('a', act, ' show=logs,machine') + notes)).toEqual([]);
     for (const attribute of [' show=logs,slots', ' focus=slots'])
       expect(hints(step('a', act, attribute) + notes)).toEqual([
-        '12: Raft has no panel "slots", so it is left out',
+        '12: Raft has no panel "certificates", so it is left out',
       ]);
   });
 

@@ -1,16 +1,13 @@
 /** Finds the panels that a step asks for although its protocol has none, so that the figure silently leaves them out. */
 import type { Protocol } from '../../engine/protocol.ts';
 import { HAS_PANEL } from '../../engine/view-model-parts.ts';
-import { type Lesson, panels } from '../lesson.ts';
-import { panelSpellings } from '../parser/spellings.ts';
+import type { Lesson } from '../lesson.ts';
 import type { Playback } from '../playback/playback.ts';
 import { type Problem, problemAt } from '../problem.ts';
 
 type OptionalPanel = keyof typeof HAS_PANEL;
 
 const OPTIONAL = Object.keys(HAS_PANEL) as readonly OptionalPanel[];
-
-const nameOf = (panel: OptionalPanel): string => panelSpellings.names[panels.indexOf(panel)]!;
 
 export function missingPanels(
   { steps }: Lesson,
@@ -29,11 +26,11 @@ export function missingPanels(
       (panel) => (show.includes(panel) || focus === panel) && !isIn(panel, step),
     );
     return missing.map((panel) => {
-      const others = [...OPTIONAL.filter((other) => isIn(other, step)).map(nameOf), 'messages'];
+      const others = [...OPTIONAL.filter((other) => isIn(other, step)), 'messages'];
       return problemAt(
         line,
         1,
-        `${protocol.title} has no panel "${nameOf(panel)}", so it is left out`,
+        `${protocol.title} has no panel "${panel}", so it is left out`,
         `remove it, or choose from ${others.join(', ')}`,
       );
     });

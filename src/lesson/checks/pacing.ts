@@ -15,7 +15,7 @@ export interface PacedStop {
   readonly stop: LessonStop;
   readonly line: number;
   readonly words: string;
-  readonly told: Schedule;
+  readonly timing: Schedule;
   readonly isMontage: boolean;
 }
 
@@ -35,7 +35,7 @@ export function pacedStopsOf(
       stop,
       line: said[0]?.line ?? step.line,
       words,
-      told: schedule(
+      timing: schedule(
         { protocol, branch, from: stop.from, to: stop.to },
         words.split(/\s+/).length,
         stop.beside && beside && { ...beside, ...stop.beside },
@@ -54,21 +54,21 @@ export function pacingProblems(
   const { steps } = lesson;
   const stops = pacedStopsOf(lesson, protocol, playback);
   return inOrder(
-    stops.flatMap(({ stop, line, words, told, isMontage }, i) => {
+    stops.flatMap(({ stop, line, words, timing, isMontage }, i) => {
       const step = steps[stop.step]!;
       const problems: Problem[] = [];
-      if (told.moves > MAX_MOVES && !isMontage)
+      if (timing.moves > MAX_MOVES && !isMontage)
         problems.push(
           problemAt(
             line,
             1,
-            `${told.moves} events happen under one sentence`,
+            `${timing.moves} events happen under one sentence`,
             'split the stop, or add => montage',
           ),
         );
       const isAnswer =
         i > 0 && stops[i - 1]!.stop.step === stop.step && stops[i - 1]!.stop.asks !== undefined;
-      if (told.moves > 0 && words === '' && !isAnswer)
+      if (timing.moves > 0 && words === '' && !isAnswer)
         problems.push(problemAt(line, 1, 'no text describes these actions', 'write a sentence above them'));
       const question = stop.asks === undefined ? undefined : step.blocks[stop.asks];
       if (question?.kind === 'predict')

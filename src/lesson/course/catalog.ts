@@ -10,7 +10,7 @@ export interface LessonCard {
   readonly level: Level;
   readonly minutes: number;
   /** Its learning objective. */
-  readonly lets: string;
+  readonly objective: string;
   /** The ids of its prerequisites. */
   readonly after: readonly string[];
   /** How many steps it has. */
@@ -31,8 +31,8 @@ export interface CourseTopic extends Omit<Topic, 'lessons'> {
   readonly isAdded?: true;
 }
 
-/** The topics (`shelves`) and learning paths (`ways`). */
+/** The structure of the course. */
 export interface CoursePlan {
-  readonly shelves: readonly CourseTopic[];
-  readonly ways: readonly LearningPath[];
+  readonly topics: readonly CourseTopic[];
+  readonly learningPaths: readonly LearningPath[];
 }

@@ -3,10 +3,10 @@ import type { CoursePlan, LessonCard } from './catalog.ts';
 import { nextLesson, orderProblemsOf, pathTo } from './order.ts';
 
 /** Parses `a1 a2<b1 | b1`: `|` separates topics and `<` adds a prerequisite. */
-function courseOf(text: string, ways: CoursePlan['ways'] = []): CoursePlan {
+function courseOf(text: string, learningPaths: CoursePlan['learningPaths'] = []): CoursePlan {
   return {
-    ways,
-    shelves: text.split('|').map((line, i) => {
+    learningPaths,
+    topics: text.split('|').map((line, i) => {
       const topic = String(i);
       let before: string | undefined;
       const lessons = line
@@ -14,12 +14,20 @@ function courseOf(text: string, ways: CoursePlan['ways'] = []): CoursePlan {
         .split(' ')
         .map((word): LessonCard => {
           const [id = '', ...after] = word.split('<');
-          const card = { id, topic, title: id, level: 'beginner', minutes: 10, lets: '', steps: 1 } as const;
+          const card = {
+            id,
+            topic,
+            title: id,
+            level: 'beginner',
+            minutes: 10,
+            objective: '',
+            steps: 1,
+          } as const;
           const first = after.length > 0 ? after.filter((name) => name !== '') : before ? [before] : [];
           before = id;
           return { ...card, after: first };
         });
-      return { id: topic, title: topic, motto: '', lets: '', lessons };
+      return { id: topic, title: topic, description: '', objective: '', lessons };
     }),
   };
 }
@@ -37,8 +45,8 @@ describe('the course plan', () => {
   });
 
   it('reports a learning path with an unknown lesson', () => {
-    const ways = [{ id: 'w', title: 'W', sittings: [{ lessons: ['a1'] }, { lessons: ['a7'] }] }];
-    expect(orderProblemsOf(courseOf('a1', ways))).toMatchObject([
+    const learningPaths = [{ id: 'w', title: 'W', meetings: [{ lessons: ['a1'] }, { lessons: ['a7'] }] }];
+    expect(orderProblemsOf(courseOf('a1', learningPaths))).toMatchObject([
       { lesson: undefined, message: 'there is no lesson "a7"' },
     ]);
   });
@@ -48,8 +56,8 @@ describe('the course plan', () => {
     ['a2 b1 a2', 'W: "a2" appears twice'],
     ['c1 a1', 'W: "c1" comes before its prerequisite "a1"'],
   ])('with the path %s: %s', (lessons, message) => {
-    const ways = [{ id: 'w', title: 'W', sittings: [{ lessons: lessons.split(' ') }] }];
-    expect(orderProblemsOf(courseOf('a1 a2 | b1 | c1<a2', ways))[0]?.message).toBe(message);
+    const learningPaths = [{ id: 'w', title: 'W', meetings: [{ lessons: lessons.split(' ') }] }];
+    expect(orderProblemsOf(courseOf('a1 a2 | b1 | c1<a2', learningPaths))[0]?.message).toBe(message);
   });
 
   it('lists missing prerequisites in dependency order', () => {
@@ -62,8 +70,8 @@ describe('the course plan', () => {
   });
 
   it('continues along the default path', () => {
-    const ways = [{ id: 'short', title: 'Short', sittings: [{ lessons: ['a1', 'b1'] }] }];
-    const course = courseOf('a1 a2 | b1 b2', ways);
+    const learningPaths = [{ id: 'short', title: 'Short', meetings: [{ lessons: ['a1', 'b1'] }] }];
+    const course = courseOf('a1 a2 | b1 b2', learningPaths);
     expect(nextLesson(course, ['a1'], 'a1')?.id).toBe('b1');
     expect(nextLesson(course, ['a1', 'b1'], 'b1')?.id).toBe('b2');
     expect(nextLesson(course, ['a1', 'b1'], 'a1')?.id).toBe('a2');
@@ -71,14 +79,14 @@ describe('the course plan', () => {
   });
 
   it('continues along the chosen path, skipping completed lessons', () => {
-    const way = {
+    const path = {
       id: 'long',
       title: 'Long',
-      sittings: [{ lessons: ['a1', 'b1'] }, { lessons: ['b2', 'a2'] }],
+      meetings: [{ lessons: ['a1', 'b1'] }, { lessons: ['b2', 'a2'] }],
     };
     const course = courseOf('a1 a2 | b1 b2');
-    expect(nextLesson(course, ['b1', 'a1'], 'a1', way)?.id).toBe('b2');
-    expect(nextLesson(course, ['a1'], 'b2', way)?.id).toBe('a2');
+    expect(nextLesson(course, ['b1', 'a1'], 'a1', path)?.id).toBe('b2');
+    expect(nextLesson(course, ['a1'], 'b2', path)?.id).toBe('a2');
   });
 
   it.each([

@@ -4,15 +4,15 @@ import type { CoursePlan, LessonCard } from './catalog.ts';
 import type { LearningPath } from './topics.ts';
 
 /** All lessons, in the order of the map. */
-export const lessonsOf = ({ shelves }: CoursePlan): readonly LessonCard[] =>
-  shelves.flatMap(({ lessons }) => lessons);
+export const lessonsOf = ({ topics }: CoursePlan): readonly LessonCard[] =>
+  topics.flatMap(({ lessons }) => lessons);
 
 /** The lesson ids of a learning path, in order. */
-export const lessonsOnPath = ({ sittings }: LearningPath): readonly string[] =>
-  sittings.flatMap(({ lessons }) => lessons);
+export const lessonsOnPath = ({ meetings }: LearningPath): readonly string[] =>
+  meetings.flatMap(({ lessons }) => lessons);
 
 /** The default learning path. The other lessons are further reading. */
-export const corePath = ({ ways }: CoursePlan): LearningPath => ways[0]!;
+export const corePath = ({ learningPaths }: CoursePlan): LearningPath => learningPaths[0]!;
 
 /** Whether this is the last core lesson of its topic, or the last lesson of a topic that has none. */
 export function endsTopic(course: CoursePlan, { id, topic }: LessonCard): boolean {
@@ -31,13 +31,13 @@ export interface OrderProblem {
 /**
  * Sorts lessons topologically by prerequisites and topic order. `stuck` lists those that cannot be ordered.
  */
-export function inLearningOrder({ shelves }: CoursePlan): {
+export function inLearningOrder({ topics }: CoursePlan): {
   readonly order: readonly LessonCard[];
   readonly stuck: readonly LessonCard[];
 } {
   const order: LessonCard[] = [];
   const known = new Set<string>();
-  const lines = shelves.map(({ lessons }) => [...lessons]);
+  const lines = topics.map(({ lessons }) => [...lessons]);
   const isReady = (line: readonly LessonCard[]): boolean =>
     line[0]?.after.every((id) => known.has(id)) === true;
   for (let line = lines.find(isReady); line; line = lines.find(isReady)) {
@@ -58,11 +58,11 @@ export function orderProblemsOf(course: CoursePlan): readonly OrderProblem[] {
       .map((id) => ({ lesson, message: `there is no lesson "${id}"`, hint: didYouMean(id, ids) }));
   const found = [
     ...all.flatMap(({ id, after }) => unknown(id, after)),
-    ...course.ways.flatMap((way) => unknown(undefined, lessonsOnPath(way))),
+    ...course.learningPaths.flatMap((path) => unknown(undefined, lessonsOnPath(path))),
   ];
   const [first, ...others] = inLearningOrder(course).stuck;
   if (found.length > 0) return found;
-  if (!first) return course.ways.flatMap((way) => pathProblems(course, way));
+  if (!first) return course.learningPaths.flatMap((path) => pathProblems(course, path));
   const missing = first.after.find((id) => id === first.id || others.some((other) => other.id === id));
   return [
     { lesson: first.id, message: `the prerequisite "${missing}" cannot be reached before this lesson` },
@@ -70,14 +70,14 @@ export function orderProblemsOf(course: CoursePlan): readonly OrderProblem[] {
 }
 
 /** Finds lessons that a path repeats, or lists before a prerequisite. */
-function pathProblems(course: CoursePlan, way: LearningPath): readonly OrderProblem[] {
-  const ids = lessonsOnPath(way);
+function pathProblems(course: CoursePlan, path: LearningPath): readonly OrderProblem[] {
+  const ids = lessonsOnPath(path);
   return ids.flatMap((id, at) => {
     const needed = required(course, [id]);
     const late = ids.slice(at + 1).find((other) => needed.has(other));
     if (late === undefined) return [];
     const what = late === id ? `"${id}" appears twice` : `"${id}" comes before its prerequisite "${late}"`;
-    return [{ lesson: undefined, message: `${way.title}: ${what}` }];
+    return [{ lesson: undefined, message: `${path.title}: ${what}` }];
   });
 }
 
@@ -101,15 +101,15 @@ function required(course: CoursePlan, ids: Iterable<string>): ReadonlySet<string
 export function pathTo(course: CoursePlan, id: string, done: Iterable<string>): readonly LessonCard[] {
   const known = required(course, done);
   const cards = new Map(lessonsOf(course).map((card) => [card.id, card]));
-  const way: LessonCard[] = [];
+  const path: LessonCard[] = [];
   const go = (to: string): void => {
     const card = cards.get(to);
-    if (!card || way.includes(card) || (known.has(to) && to !== id)) return;
+    if (!card || path.includes(card) || (known.has(to) && to !== id)) return;
     card.after.forEach(go);
-    way.push(card);
+    path.push(card);
   };
   go(id);
-  return way;
+  return path;
 }
 
 /**
@@ -120,13 +120,13 @@ export function nextLesson(
   course: CoursePlan,
   done: Iterable<string>,
   from?: string,
-  way = course.ways[0],
+  path = course.learningPaths[0],
 ): LessonCard | undefined {
   const all = lessonsOf(course);
   const at = all.findIndex(({ id }) => id === from);
   if (from !== undefined && at < 0) return undefined;
   const taken = new Set(done);
-  const stops = way ? lessonsOnPath(way) : [];
+  const stops = path ? lessonsOnPath(path) : [];
   const stop = stops.slice(stops.indexOf(from ?? '') + 1 || Infinity).find((id) => !taken.has(id));
   if (stop !== undefined) return all.find(({ id }) => id === stop);
   // Assume that earlier lessons of the same topic are known.

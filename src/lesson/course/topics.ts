@@ -1,4 +1,4 @@
-/** Parses the topics in `lessons/topics.yaml` and the learning paths in `lessons/ways.yaml`. */
+/** Parses the topics in `lessons/topics.yaml` and the learning paths in `lessons/learning-paths.yaml`. */
 import type { Report } from '../problem.ts';
 import { readYaml, type YamlReader, type YamlValue } from '../parser/yaml-reader.ts';
 
@@ -8,9 +8,9 @@ export interface Topic {
   readonly id: string;
   readonly title: string;
   /** One line that says what it is about. */
-  readonly motto: string;
+  readonly description: string;
   /** Its learning objective. */
-  readonly lets: string;
+  readonly objective: string;
   /** Its lesson files in order, without `.md`; others in the folder come after them. */
   readonly lessons: readonly string[];
 }
@@ -27,14 +27,14 @@ export interface ClassMeeting {
 export interface LearningPath {
   readonly id: string;
   readonly title: string;
-  readonly sittings: readonly ClassMeeting[];
+  readonly meetings: readonly ClassMeeting[];
 }
 
 export const readTopics = (text: string, report: Report): readonly Topic[] =>
   readList(text, 'topics', readTopic, report);
 
 export const readPaths = (text: string, report: Report): readonly LearningPath[] =>
-  readList(text, 'ways', readPath, report);
+  readList(text, 'learning paths', readPath, report);
 
 function readList<T>(
   text: string,
@@ -68,25 +68,25 @@ const names = (yaml: YamlReader, list: YamlValue | undefined, what: string): rea
   list ? yaml.items(list, what).flatMap((name) => yaml.text(name, what) ?? []) : [];
 
 function readTopic(yaml: YamlReader, item: YamlValue, report: Report): Topic {
-  const keys = ['id', 'title', 'motto', 'lets'] as const;
+  const keys = ['id', 'title', 'description', 'objective'] as const;
   const [texts, entries] = textsAt(yaml, item, 'topic', keys, ['lessons'], report);
   return { ...texts, lessons: names(yaml, entries.get('lessons'), 'lessons') };
 }
 
 function readPath(yaml: YamlReader, item: YamlValue, report: Report): LearningPath {
-  const [texts, entries] = textsAt(yaml, item, 'way', ['id', 'title'], ['sittings'], report);
-  const sittings = entries.get('sittings');
+  const [texts, entries] = textsAt(yaml, item, 'learning path', ['id', 'title'], ['meetings'], report);
+  const meetings = entries.get('meetings');
   return {
     ...texts,
-    sittings: sittings ? yaml.items(sittings, 'sittings').map((sitting) => readMeeting(yaml, sitting)) : [],
+    meetings: meetings ? yaml.items(meetings, 'meetings').map((meeting) => readMeeting(yaml, meeting)) : [],
   };
 }
 
 function readMeeting(yaml: YamlReader, item: YamlValue): ClassMeeting {
-  const entries = yaml.entries(item, 'a sitting', ['title', 'lessons']);
+  const entries = yaml.entries(item, 'a meeting', ['title', 'lessons']);
   const title = entries.get('title');
   return {
-    title: title && yaml.text(title, 'the title of a sitting'),
+    title: title && yaml.text(title, 'the title of a meeting'),
     lessons: names(yaml, entries.get('lessons'), 'lessons'),
   };
 }

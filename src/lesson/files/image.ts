@@ -1,5 +1,6 @@
 /** Validates images by their content and measures them, so that pages can reserve space before an image is decoded. */
 import { imageMeta } from 'image-meta';
+import { fromDataUrl, toDataUrl } from '../../encoding/base64.ts';
 import { megabytes, limits } from '../limits.ts';
 
 /** A displayable image, or the end of a sentence about it ("is …") and a remedy. */
@@ -34,12 +35,9 @@ export function imageFromBytes(bytes: Uint8Array): CheckedImage {
     const { type = '', width, height, orientation = 1 } = imageMeta(bytes);
     const subtype = subtypes[type];
     if (subtype === undefined || !width || !height) return unsupported;
-    let binary = '';
-    for (let at = 0; at < bytes.length; at += 8192)
-      binary += String.fromCharCode(...bytes.subarray(at, at + 8192));
     // EXIF orientations 5 to 8 rotate a photo by a quarter turn.
     const size = orientation > 4 ? { width: height, height: width } : { width, height };
-    return { ok: true, src: `data:image/${subtype};base64,${btoa(binary)}`, ...size };
+    return { ok: true, src: toDataUrl(`image/${subtype}`, bytes), ...size };
   } catch {
     return unsupported;
   }
@@ -48,8 +46,7 @@ export function imageFromBytes(bytes: Uint8Array): CheckedImage {
 /** Checks a base64 data URL. Its declared media type is ignored. */
 export function imageFromUrl(url: string): CheckedImage {
   try {
-    const binary = atob(url.slice(url.indexOf(',') + 1));
-    return imageFromBytes(new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i)));
+    return imageFromBytes(fromDataUrl(url));
   } catch {
     return unsupported;
   }

@@ -20,7 +20,7 @@ export function actionsOf(step: Step): {
   readonly stops: readonly (readonly ActionBlock[])[];
 } {
   const opening = setupBlockCount(step);
-  const skipped = (step.unseen ?? []).flatMap(({ blocks }) => blocks);
+  const skipped = (step.skippedSteps ?? []).flatMap(({ blocks }) => blocks);
   return {
     setup: actionsIn([...skipped, ...step.blocks.slice(0, opening)]),
     stops: stopOutlinesOf(step, 0).map(({ blocks: [from, to] }) =>

@@ -59,7 +59,7 @@ function createLanguage(protocol: Protocol): Language {
   /** Replaces the display name of a timer or message type in the `{word}` slot by its internal name. */
   const internal = (args: PhraseArgs, isTimer: boolean): PhraseArgs => {
     const [word] =
-      Object.entries(protocol.viewModel.names ?? {}).find(
+      Object.entries(protocol.names).find(
         // Timer keys start with a lowercase letter, message types with a capital.
         ([key, name]) =>
           /^[a-z]/.test(key) === isTimer && name.toLowerCase() === String(args.word).toLowerCase(),

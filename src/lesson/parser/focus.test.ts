@@ -24,7 +24,7 @@ it.each([
   ['Text. {focus=slots} => settle', undefined],
 ])('reads the picture of a stop in %j', (text, id) => {
   const passages = passagesOf(read(`## One\n\n${text}\n`));
-  expect(passages.map((passage) => [passage.focus, passage.id])).toEqual([['places', id]]);
+  expect(passages.map((passage) => [passage.focus, passage.id])).toEqual([['certificates', id]]);
   expect(plainProse(passages)).toBe('Text.');
 });
 
@@ -40,12 +40,12 @@ it('warns of a focus in the middle of a paragraph', () => {
 
 it('shows the named panels if the step lists none', () => {
   expect(read('## One {focus=machine}\n\nText. {focus=logs}\n').steps[0]!.show).toEqual([
-    'stage',
+    'network',
     'machine',
     'logs',
-    'rules',
+    'algorithm',
   ]);
-  expect(read('## One {focus=sequence}\n\nText.\n').steps[0]!.show).toEqual(['stage', 'rules']);
+  expect(read('## One {focus=sequence}\n\nText.\n').steps[0]!.show).toEqual(['network', 'algorithm']);
   expect(read('## One {focus=network}\n\nText.\n').steps[0]!.show).toEqual([]);
 });
 
@@ -53,7 +53,7 @@ it('leaves the script hash alone, and survives the addition of ids', () => {
   const text = '## One {focus=logs}\n\nText. {focus=stage}\n=> elect S1\n';
   const lesson = read(text);
   expect(lesson.script).toBe(read('## One\n\nText.\n=> elect S1\n').script);
-  expect(passagesOf(read(addIds(text, lesson)))).toMatchObject([{ id: 'elect-s1', focus: 'stage' }]);
+  expect(passagesOf(read(addIds(text, lesson)))).toMatchObject([{ id: 'elect-s1', focus: 'network' }]);
 });
 
 it.each([
@@ -62,13 +62,13 @@ it.each([
     '## One\n\nText. {focus=rules}',
     3,
     '"rules" cannot be the main picture',
-    'use one of: network sequence slots',
+    'use one of: network sequence certificates',
   ],
   [
     '## One {show=stage,logs}\n\nText. {focus=slots}',
     3,
-    'the main picture is "slots", but the step does not show it',
-    'add slots to show= in line 1',
+    'the main picture is "certificates", but the step does not show it',
+    'add certificates to show= in line 1',
   ],
   ['## One\n\n```predict focus=\nWhich?\n- [ ] A\n- [ ] B\n```', 3, 'unknown picture ""', 'use one of'],
   ['## One\n\n=> settle\n\n{focus=logs}', 5, 'focus= does not follow a passage', 'move it'],
@@ -76,5 +76,15 @@ it.each([
   expect(parseLesson(text)).toMatchObject({
     ok: false,
     problems: [{ line, message, hint: expect.stringContaining(hint) as string }],
+  });
+});
+
+it('accepts the earlier names of panels', () => {
+  const { steps } = read(
+    '## One {show=stage,slots,progress,heard,scope,rules,score focus=places}\n\nText.\n',
+  );
+  expect(steps[0]).toMatchObject({
+    show: ['network', 'certificates', 'quorum-progress', 'received', 'signal', 'algorithm', 'space-time'],
+    focus: 'certificates',
   });
 });

@@ -1,7 +1,7 @@
 /** `focus=logs`, with which an author names the main picture of a step, a stop or a question. */
 import { didYouMean } from '../../engine/spelling.ts';
 import type { Block, Panel, Step } from '../lesson.ts';
-import { type Picture, pictures } from '../picture.ts';
+import type { Picture } from '../picture.ts';
 import type { Report } from '../problem.ts';
 import type { Attribute } from './attributes.ts';
 import { panelSpellings, pictureSpellings } from './spellings.ts';
@@ -39,19 +39,18 @@ const namedIn = (block: Block): readonly Named[] =>
 export function panelsWithFocus(step: Step, report: Report): readonly Panel[] {
   const all = [step, ...step.blocks.flatMap(namedIn)];
   const named = all.flatMap(({ focus, line }) =>
-    focus && focus !== 'stage' && focus !== 'sequence' ? [{ focus, line }] : [],
+    focus && focus !== 'network' && focus !== 'sequence' ? [{ focus, line }] : [],
   );
   // An empty list would have shown the fired rules as well.
-  if (step.show.length === 0 && all.some(({ focus = 'stage' }) => focus !== 'stage'))
-    return ['stage', ...new Set(named.map(({ focus }) => focus)), 'rules'];
+  if (step.show.length === 0 && all.some(({ focus = 'network' }) => focus !== 'network'))
+    return ['network', ...new Set(named.map(({ focus }) => focus)), 'algorithm'];
   for (const { focus, line } of named) {
-    const name = pictureSpellings.names[pictures.indexOf(focus)]!;
     if (!step.show.includes(focus))
       report(
         line,
         1,
-        `the main picture is "${name}", but the step does not show it`,
-        `add ${name} to show= in line ${step.line}`,
+        `the main picture is "${focus}", but the step does not show it`,
+        `add ${focus} to show= in line ${step.line}`,
       );
   }
   return step.show;

@@ -12,7 +12,7 @@ import { readYaml, type YamlReader, type YamlValue } from './yaml-reader.ts';
 export type FrontMatter = Omit<Lesson, 'steps'> & { readonly hide: readonly WrittenName[] };
 
 /** Optional context that lets the parser detect more errors. */
-export interface Known {
+export interface ParseOptions {
   /** Ids of protocols. */
   readonly protocols?: readonly string[];
   /** Protocols whose vocabulary identifies actions with damaged markup. */
@@ -39,7 +39,12 @@ const keys = [
 const levels: readonly Level[] = ['beginner', 'intermediate', 'advanced'];
 
 /** Reads the YAML between the two `---` lines; `firstLine` is the line after the first of them. */
-export function readFrontMatter(text: string, firstLine: number, known: Known, report: Report): FrontMatter {
+export function readFrontMatter(
+  text: string,
+  firstLine: number,
+  known: ParseOptions,
+  report: Report,
+): FrontMatter {
   const yaml = readYaml(text.trim() === '' ? '{}' : text, firstLine, report);
   const head = yaml.entries(yaml.root, 'the front matter', keys);
   const at = <T>(key: string, read: (value: YamlValue) => T | undefined, otherwise: T): T => {
@@ -82,7 +87,7 @@ export function readFrontMatter(text: string, firstLine: number, known: Known, r
 function readBeside(
   yaml: YamlReader,
   value: YamlValue,
-  { protocols }: Known,
+  { protocols }: ParseOptions,
   report: Report,
 ): Beside | undefined {
   const found = yaml.entries(value, 'beside', ['protocol', 'nodes', 'options', 'off', 'titles']);

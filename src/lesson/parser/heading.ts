@@ -1,4 +1,4 @@
-/** The heading of a step: `## Title {#id time=2m show=stage,logs focus=logs fig="…"}`; all but the title may be left out. */
+/** The heading of a step: `## Title {#id time=2m show=network,logs focus=logs fig="…"}`; all but the title may be left out. */
 import type { Heading } from 'mdast';
 import { didYouMean } from '../../engine/spelling.ts';
 import { readAttributes } from './attributes.ts';

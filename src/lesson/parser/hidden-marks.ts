@@ -39,7 +39,7 @@ export function withHiddenMarks(
       );
   }
   return steps.map((step) => {
-    for (const { introduces = [], line } of [...(step.unseen ?? []), step])
+    for (const { introduces = [], line } of [...(step.skippedSteps ?? []), step])
       for (const name of introduces)
         if (!hidden.delete(idOf(name) ?? name) && protocols.length > 0)
           report(

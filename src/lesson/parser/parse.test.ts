@@ -111,7 +111,7 @@ describe('a lesson', () => {
       title: 'Everyone agrees',
       time: 60,
       line: 18,
-      show: ['stage', 'logs'],
+      show: ['network', 'logs'],
       fig: 'Peace.',
     });
     expect(start?.blocks.map(({ kind }) => kind)).toEqual(['prose', 'do', 'check', 'note']);
@@ -166,7 +166,7 @@ describe('a lesson', () => {
       begin: [{ line: 57, column: 4, text: 'wait 10ms' }],
       claims: [{ line: 58, column: 4, text: 'S2 is leader' }],
       hints: [[{ text: 'Who hears S3?' }]],
-      way: [{ text: 'timeout S2' }, { text: 'settle' }],
+      solution: [{ text: 'timeout S2' }, { text: 'settle' }],
       why: [{ text: 'Two of three.' }],
     });
     expect(JSON.parse(JSON.stringify(lesson))).toEqual(lesson);

@@ -2,7 +2,7 @@
 import { messageOf } from '../../engine/words.ts';
 import type { ScanContext } from './context.ts';
 import { splitFrontMatter } from './frontmatter-text.ts';
-import { type FrontMatter, type Known, readFrontMatter } from './frontmatter.ts';
+import { type FrontMatter, type ParseOptions, readFrontMatter } from './frontmatter.ts';
 import { withHiddenMarks } from './hidden-marks.ts';
 import { idFrom } from '../ids/id.ts';
 import { identify } from '../ids/assign-ids.ts';
@@ -45,7 +45,7 @@ const collect =
     list.push(problemAt(...found));
 
 /** Parses a lesson's Markdown, within the size limits. */
-export function parseLesson(markdown: string, known: Known = {}): Parsed {
+export function parseLesson(markdown: string, known: ParseOptions = {}): Parsed {
   const problems: Problem[] = [];
   const warnings: Problem[] = [];
   const notices: Problem[] = [];
@@ -74,7 +74,7 @@ const protocolsOf = ({ protocol, beside }: Pick<FrontMatter, 'protocol' | 'besid
 ];
 
 /** The ids of the protocols in the front matter, so that they can be loaded before the lesson is parsed. */
-export function protocolsNamedIn(markdown: string, known: Known): readonly string[] {
+export function protocolsNamedIn(markdown: string, known: ParseOptions): readonly string[] {
   const text = normalizeText(markdown);
   if (tooLong(text)) return [];
   const ignore = collect([]);
@@ -88,7 +88,7 @@ export function protocolsNamedIn(markdown: string, known: Known): readonly strin
 
 function read(
   markdown: string,
-  known: Known,
+  known: ParseOptions,
   { report, notice }: Omit<ScanContext, 'matcher'>,
   warn: Report,
 ): Lesson {

@@ -1,6 +1,6 @@
-/** The names that lessons use for panels and moves. The internal ids are older spellings, which are still accepted. */
+/** The names that lessons use for panels and moves. Older spellings are still accepted. */
 import { type MoveKind, moveKinds, type Panel, panels } from '../lesson.ts';
-import { type Picture, pictures } from '../picture.ts';
+import { currentPanelName, type Picture, pictures } from '../picture.ts';
 
 /** A set of ids with their spellings. */
 interface Spellings<Id> {
@@ -9,33 +9,27 @@ interface Spellings<Id> {
   idOf(word: string): Id | undefined;
 }
 
-function spellings<Id extends string>(
+const spellings = <Id extends string>(
   ids: readonly Id[],
-  preferred: Partial<Record<Id, string>>,
-  older: Partial<Record<Id, string>> = {},
-): Spellings<Id> {
-  return {
-    names: ids.map((id) => preferred[id] ?? id),
-    idOf: (word) => ids.find((id) => [id, preferred[id], older[id]].includes(word.toLowerCase())),
-  };
-}
+  current: (word: string) => string,
+): Spellings<Id> => ({
+  names: ids,
+  idOf: (word) => ids.find((id) => id === current(word.toLowerCase())),
+});
 
-const PANEL_NAMES = { places: 'slots', notebook: 'progress', heard: 'received' };
+export const panelSpellings: Spellings<Panel> = spellings(panels, currentPanelName);
 
-export const panelSpellings: Spellings<Panel> = spellings(
-  panels,
-  { ...PANEL_NAMES, stage: 'network', rules: 'algorithm' },
-  { 'space-time': 'score' },
+export const pictureSpellings: Spellings<Picture> = spellings(pictures, (word) =>
+  word === 'space-time' ? 'sequence' : currentPanelName(word),
 );
 
-export const pictureSpellings: Spellings<Picture> = spellings(
-  pictures,
-  { ...PANEL_NAMES, stage: 'network' },
-  { sequence: 'space-time' },
-);
-
-export const moveSpellings: Spellings<MoveKind> = spellings(moveKinds, {
+const MOVE_NAMES: Partial<Record<MoveKind, string>> = {
   ask: 'request',
   tell: 'submit',
   turn: 'byzantine',
-});
+};
+
+export const moveSpellings: Spellings<MoveKind> = {
+  names: moveKinds.map((id) => MOVE_NAMES[id] ?? id),
+  idOf: (word) => moveKinds.find((id) => [id, MOVE_NAMES[id]].includes(word.toLowerCase())),
+};

@@ -80,12 +80,12 @@ export function readSteps(
   if (steps.length === 0)
     report(source.length, 1, 'the lesson has no steps', 'start one with ## and a title');
   const shown: Step[] = [];
-  let unseen: Step[] = [];
+  let skippedSteps: Step[] = [];
   for (const { skip, ...written } of steps) {
     const step = { ...written, show: panelsWithFocus(written, report) };
-    if (skip) unseen.push(step);
-    else shown.push(unseen.length > 0 ? { ...step, unseen } : step);
-    if (!skip) unseen = [];
+    if (skip) skippedSteps.push(step);
+    else shown.push(skippedSteps.length > 0 ? { ...step, skippedSteps } : step);
+    if (!skip) skippedSteps = [];
   }
   if (shown.length === 0 && steps[0])
     report(steps[0].line, 1, 'every step is skipped', 'remove skip=yes from at least one');

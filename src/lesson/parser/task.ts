@@ -30,7 +30,7 @@ export function readTask(
   const claims: TaskClaim[] = [];
   const never: TaskClaim[] = [];
   const cases: (TaskCase & { readonly moves: ScriptLine[] })[] = [];
-  const way: ScriptLine[] = [];
+  const solution: ScriptLine[] = [];
   const hints: (readonly Inline[])[] = [];
   let why: readonly Inline[] = [];
   for (const said of lines) {
@@ -38,10 +38,10 @@ export function readTask(
     const [label = ''] = /^(never|accepts|rejects)\s?:/i.exec(said.text) ?? [];
     if (said.text.startsWith('=>')) {
       const move = afterPrefix(said, '=>');
-      if (move.text !== '') (claims.length === 0 ? begin : (cases.at(-1)?.moves ?? way)).push(move);
+      if (move.text !== '') (claims.length === 0 ? begin : (cases.at(-1)?.moves ?? solution)).push(move);
     } else if (said.text.startsWith(':=')) {
       const claim = afterPrefix(said, ':=');
-      if (way.length > 0)
+      if (solution.length > 0)
         report(
           said.line,
           said.column,
@@ -50,7 +50,7 @@ export function readTask(
         );
       else if (claim.text !== '') claims.push(withFeedback(claim, context));
     } else if (/^never/i.test(label)) never.push(withFeedback(afterPrefix(said, label), context));
-    else if (label && way.length > 0)
+    else if (label && solution.length > 0)
       cases.push({ line: said.line, accepted: /^accepts/i.test(label), moves: [] });
     else if (part?.toLowerCase() === 'why') why = lineOfProse(words, said.line, context);
     else if (part) hints.push(lineOfProse(words, said.line, context));
@@ -67,7 +67,7 @@ export function readTask(
   if (lines.length > 0) {
     if (!first) report(line, 1, 'this task has no instruction', 'write it in the first line of the block');
     if (claims.length === 0) report(line, 1, 'this task has no goal', 'write := and the claim');
-    else if (way.length === 0)
+    else if (solution.length === 0)
       report(line, 1, 'this task has no solution', 'add its => actions below the goal');
   }
   for (const attempt of cases)
@@ -84,7 +84,7 @@ export function readTask(
     ...(never.length > 0 && { never }),
     ...(cases.length > 0 && { cases }),
     hints,
-    way,
+    solution,
     why,
     show: readPanels(show, line, report),
     ...(most !== undefined && { moves: most }),

@@ -1,5 +1,6 @@
 /** Adapts a lesson to continue from the user's own run, renaming nodes to match their roles there. */
 import { act, forkRun, latest, type Run, tick } from '../../drivers/run.ts';
+import { leadersOf } from '../../engine/facts.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { continuationId, priorRunIn, leaderIn } from './prior-run.ts';
@@ -28,7 +29,7 @@ function nodesByRole(run: Run, at: number): readonly NodeId[] | undefined {
   let next: NodeId | undefined;
   for (let i = 0; i < MAX_EVENTS && next === undefined; i++) {
     tick(what);
-    next = crowned(protocol, latest(what).world);
+    next = firstLeaderIn(protocol, latest(what).world);
   }
   if (next === undefined) return undefined;
   const { ids } = world.setup.cluster;
@@ -36,25 +37,25 @@ function nodesByRole(run: Run, at: number): readonly NodeId[] | undefined {
   return [first, next, ...around.filter((id) => id !== first && id !== next)];
 }
 
-const crowned = ({ viewModel }: Protocol, world: World): NodeId | undefined =>
-  world.nodes.find((node) => node.up && viewModel.nodeDisplay(node, world).mark === 'crown')?.id;
+const firstLeaderIn = ({ facts }: Protocol, world: World): NodeId | undefined =>
+  leadersOf(facts, world)[0]?.id;
 
 /** `mine` are the nodes by role in the lesson's own run. */
 function adaptedTo(
   lesson: Lesson,
   protocol: Protocol,
   mine: readonly NodeId[],
-  begun: PriorRun,
+  priorRun: PriorRun,
 ): Lesson | 'unplayable' | 'untrue' {
-  const bare = { ...lesson, begun, steps: [] };
+  const bare = { ...lesson, priorRun, steps: [] };
   const theirs = playLesson(bare, protocol);
   if (theirs.problems.length > 0) return 'unplayable';
-  const others = nodesByRole({ protocol, branch: theirs.branch }, begun.at);
+  const others = nodesByRole({ protocol, branch: theirs.branch }, priorRun.at);
   if (!others) return 'unplayable';
   const adapted = {
     ...withNodesRenamed(lesson, new Map(mine.map((name, i) => [name, others[i]!]))),
-    id: continuationId(lesson.id, begun),
-    begun,
+    id: continuationId(lesson.id, priorRun),
+    priorRun,
   };
   return checkClaims(adapted, protocol).problems.length === 0 ? adapted : 'untrue';
 }
@@ -63,12 +64,12 @@ function adaptedTo(
  * The adapted lesson, or undefined if it cannot be played. If the timeouts of that moment make a claim fail, as a
  * split vote does, the user's run goes on a little longer first.
  */
-export function continueFrom(lesson: Lesson, protocol: Protocol, begun: PriorRun): Lesson | undefined {
+export function continueFrom(lesson: Lesson, protocol: Protocol, priorRun: PriorRun): Lesson | undefined {
   const own = playLesson(lesson, protocol);
   const mine = nodesByRole({ protocol, branch: own.branch }, own.stops[0]?.from ?? 0);
   if (!mine) return undefined;
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    const adapted = adaptedTo(lesson, protocol, mine, { ...begun, at: begun.at + attempt * ROUND });
+    const adapted = adaptedTo(lesson, protocol, mine, { ...priorRun, at: priorRun.at + attempt * ROUND });
     if (adapted === 'unplayable') break;
     if (adapted !== 'untrue') return adapted;
   }
@@ -77,6 +78,6 @@ export function continueFrom(lesson: Lesson, protocol: Protocol, begun: PriorRun
 
 /** Continues from the run encoded in `id` if possible; otherwise returns the original lesson. */
 export function continuationOf(id: string, lesson: Lesson, protocol: Protocol): Lesson {
-  const begun = priorRunIn(id);
-  return (begun && continueFrom(lesson, protocol, begun)) ?? lesson;
+  const priorRun = priorRunIn(id);
+  return (priorRun && continueFrom(lesson, protocol, priorRun)) ?? lesson;
 }

@@ -59,7 +59,7 @@ export function playLesson(
   const report: Report = (line, column, message, hint) =>
     problems.push(problemAt(line, column, message, hint));
   const run = startRun(protocol, setupOfLesson(lesson, protocol, report));
-  if (lesson.begun) playPriorRun(run, lesson.begun, report);
+  if (lesson.priorRun) playPriorRun(run, lesson.priorRun, report);
   const beside = besideOf(lesson, besideProtocol, report);
   const sides = (beside ? [run, beside] : [run]).map((one) => ({ run: one, since: 0 }));
   const actions = new Map<ScriptLine, SideAction>();
@@ -80,15 +80,15 @@ export function playLesson(
 
   /** Plays a step and the skipped steps before it. Returns false if an action failed. */
   function playStep(index: number, step: Step, isShown = true): boolean {
-    if (step.unseen?.some((past) => !playStep(index, past, false))) return false;
+    if (step.skippedSteps?.some((past) => !playStep(index, past, false))) return false;
     for (const side of sides) side.since = latest(side.run).index;
     const scene = setupBlockCount(step);
-    const isBegun = lesson.begun !== undefined && stops.length === 0;
+    const followsPriorRun = lesson.priorRun !== undefined && stops.length === 0;
     for (const stop of stopOutlinesOf(step, index)) {
       let from = latest(run).index;
       let besideFrom = beside && latest(beside).index;
       for (let block = stop.blocks[0]; block < stop.blocks[1]; block++) {
-        if (!(isBegun && block < scene)) {
+        if (!(followsPriorRun && block < scene)) {
           if (!playBlock(index, step, block)) return false;
           observer?.afterBlock(step, stop, block);
         }

@@ -1,5 +1,6 @@
 /** Finds where a lesson can continue from a user's run, and encodes that in the lesson id. */
 import type { Run } from '../../drivers/run.ts';
+import { leadersOf } from '../../engine/facts.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { userActionsOf, writeUserActions } from '../../timeline/user-actions.ts';
@@ -21,13 +22,9 @@ export function priorRunIn(id: string): PriorRun | undefined {
 }
 
 /** The leader, provided that all running nodes are in the same epoch. */
-export function leaderIn({ viewModel }: Protocol, world: World): NodeId | undefined {
-  const faces = world.nodes
-    .filter(({ up }) => up)
-    .map((node) => ({ id: node.id, ...viewModel.nodeDisplay(node, world) }));
-  const newest = Math.max(...faces.map(({ epoch }) => epoch?.number ?? 0));
-  const isAgreed = faces.every(({ epoch }) => epoch?.number === newest);
-  return isAgreed ? faces.find(({ mark }) => mark === 'crown')?.id : undefined;
+export function leaderIn({ facts }: Protocol, world: World): NodeId | undefined {
+  const epochs = new Set(world.nodes.filter(({ up }) => up).map((node) => facts.node(node, world).epoch));
+  return epochs.size === 1 && !epochs.has(undefined) ? leadersOf(facts, world)[0]?.id : undefined;
 }
 
 /** The last moment with a leader, running timers, and no faults or disabled rules, if any. */

@@ -16,17 +16,24 @@ function errorsOf(how: string, ...lines: readonly string[]): readonly string[] {
   );
 }
 
-const way = ['=> timeout S2', '=> settle'];
+const solution = ['=> timeout S2', '=> settle'];
 
 it('accepts a task whose solution meets its goals', () => {
-  expect(errorsOf('moves=2 only=timeout,settle', ':= S2 is leader', ':= leaders are 1', ...way)).toEqual([]);
-  expect(errorsOf('', ':= S3 is leader or S2 is leader', ...way)).toEqual([]);
-  expect(errorsOf('', '=> given S2 follower term 1 : 1:a', ':= log of S3 is 1', ...way)).toEqual([]);
+  expect(errorsOf('moves=2 only=timeout,settle', ':= S2 is leader', ':= leaders are 1', ...solution)).toEqual(
+    [],
+  );
+  expect(errorsOf('', ':= S3 is leader or S2 is leader', ...solution)).toEqual([]);
+  expect(errorsOf('', '=> given S2 follower term 1 : 1:a', ':= log of S3 is 1', ...solution)).toEqual([]);
 });
 
 it.each([
-  ['has a wrong solution', '', [':= S3 is leader', ...way], '10:4 the solution does not meet this goal'],
-  ['starts solved', '', [':= S1 is leader', ...way], '10:4 this goal is already met when the task starts'],
+  ['has a wrong solution', '', [':= S3 is leader', ...solution], '10:4 the solution does not meet this goal'],
+  [
+    'starts solved',
+    '',
+    [':= S1 is leader', ...solution],
+    '10:4 this goal is already met when the task starts',
+  ],
   [
     'is solved by settling',
     '',
@@ -36,19 +43,19 @@ it.each([
   [
     'has surplus moves',
     '',
-    [':= S2 is leader', ...way, '=> crash S1'],
+    [':= S2 is leader', ...solution, '=> crash S1'],
     "8:1 the task is solved after 2 of the solution's 3 moves",
   ],
   [
     'exceeds its move limit',
     'moves=1',
-    [':= S2 is leader', ...way],
+    [':= S2 is leader', ...solution],
     '8:1 the solution takes 2 moves, but the limit is 1',
   ],
   [
     'breaks its own rules',
     'only=settle',
-    [':= S2 is leader', ...way],
+    [':= S2 is leader', ...solution],
     '8:1 the move "timeout" is not allowed in this task',
   ],
   [
@@ -57,27 +64,27 @@ it.each([
     [':= S2 is leader', '=> restart S2'],
     '11:4 in the task: S2 is running: there is nothing to restart',
   ],
-  ['cannot be read', '', [':= S2 is ladder', ...way], '10:10 unexpected "ladder"'],
-  ['has no such run', 'beside=yes', [':= S2 is leader', ...way], '8:1 there is no second run here'],
+  ['cannot be read', '', [':= S2 is ladder', ...solution], '10:10 unexpected "ladder"'],
+  ['has no such run', 'beside=yes', [':= S2 is leader', ...solution], '8:1 there is no second run here'],
 ])('rejects a task that %s', (_, how, lines, expected) => {
   expect(errorsOf(how, ...lines)).toEqual([expected]);
 });
 
 const goal = ':= S2 is leader ; S2 is not the leader yet.';
-const detour = ['=> crash S3', '=> restart S3', ...way];
+const detour = ['=> crash S3', '=> restart S3', ...solution];
 
 it('reports a near miss that is accepted and a solution that is rejected', () => {
-  expect(errorsOf('', goal, ...way, 'Rejects: a crash', ...detour)).toEqual([
+  expect(errorsOf('', goal, ...solution, 'Rejects: a crash', ...detour)).toEqual([
     '13:1 the task accepts this attempt after move 4',
   ]);
-  expect(errorsOf('', goal, ...way, 'Accepts: S3', '=> timeout S3', '=> settle')).toEqual([
+  expect(errorsOf('', goal, ...solution, 'Accepts: S3', '=> timeout S3', '=> settle')).toEqual([
     '13:1 the task rejects this attempt',
   ]);
 });
 
 it('rejects an attempt that violated a rule, even if that state has passed', () => {
   expect(
-    errorsOf('', goal, 'Never: S3 is down ; Keep S3 running.', ...way, 'Rejects: a crash', ...detour),
+    errorsOf('', goal, 'Never: S3 is down ; Keep S3 running.', ...solution, 'Rejects: a crash', ...detour),
   ).toEqual([]);
   expect(errorsOf('', goal, 'Never: S3 is down', ...detour)).toEqual([
     '11:8 the solution violates this rule',
@@ -85,11 +92,11 @@ it('rejects an attempt that violated a rule, even if that state has passed', () 
 });
 
 it('rejects an attempt that exceeds the move limit', () => {
-  expect(errorsOf('moves=3', goal, ...way, 'Rejects: too long', ...detour)).toEqual([]);
+  expect(errorsOf('moves=3', goal, ...solution, 'Rejects: too long', ...detour)).toEqual([]);
 });
 
 it('names the test case at which a task exceeds the limit on events', () => {
-  const cases = Array.from({ length: 200 }, () => ['Accepts: again', ...way]).flat();
+  const cases = Array.from({ length: 200 }, () => ['Accepts: again', ...solution]).flat();
   const text = [
     '## A',
     '=> elect S1',
@@ -98,7 +105,7 @@ it('names the test case at which a task exceeds the limit on events', () => {
     '```task',
     'Do it.',
     ':= S2 is leader',
-    ...way,
+    ...solution,
     ...cases,
     '```',
   ];

@@ -1,6 +1,6 @@
 /** The rules of a task, independent of the interface: setup, moves, goals and the reference solution. */
 import { isWaiting } from '../../engine/node-faults.ts';
-import { momentFor } from '../../drivers/checker/paced.ts';
+import { momentFor } from '../../drivers/paced.ts';
 import { act, forkRun, latest, type Run } from '../../drivers/run.ts';
 import { createScriptDriver } from '../../drivers/script.ts';
 import type { Action } from '../../engine/action.ts';
@@ -56,12 +56,13 @@ export function allows({ only }: Pick<TaskBlock, 'only'>, protocol: Protocol, mo
 }
 
 /** Whether synchronous rounds advance automatically. */
-export const goesInRounds = ({ inRounds }: Protocol, { held }: World): boolean => inRounds === true && !held;
+export const advancesRounds = ({ inRounds }: Protocol, { held }: World): boolean =>
+  inRounds === true && !held;
 
 /** Runs until no message is in flight, or until the last synchronous round ends. */
 export function settle(run: Run): void {
   createScriptDriver(run).runUntil(
-    (world) => !goesInRounds(run.protocol, world) && world.inFlight.every((one) => isWaiting(world, one)),
+    (world) => !advancesRounds(run.protocol, world) && world.inFlight.every((one) => isWaiting(world, one)),
   );
 }
 
@@ -78,7 +79,7 @@ export interface OpenTask {
   readonly run: Run;
   /** Its last moment: the first move comes after it. */
   readonly base: number;
-  readonly way: readonly KnownMove[];
+  readonly solution: readonly KnownMove[];
   /** Whether the task is solved at a moment on a branch of `run`. */
   isDone(branch: Branch, index: number): boolean;
   /** The goals that do not hold at that moment. */
@@ -113,14 +114,14 @@ export function doneAt(open: OpenTask, branch: Branch, index: number): number | 
  * path.
  */
 export function nextMove(
-  { way }: Pick<OpenTask, 'way'>,
+  { solution }: Pick<OpenTask, 'solution'>,
   world: World,
 ): { readonly move: Move; readonly left: number } | undefined {
   const print = fingerprint(world);
-  const at = way.findLastIndex((known) => fingerprint(known.in) === print);
+  const at = solution.findLastIndex((known) => fingerprint(known.in) === print);
   if (at < 0) return undefined;
-  const { move, in: there } = way[at]!;
-  return { move: translated(move, there, world), left: way.length - at - 1 };
+  const { move, in: there } = solution[at]!;
+  return { move: translated(move, there, world), left: solution.length - at - 1 };
 }
 
 /** Maps a move to an equivalent state, in which its message may have a different id. */
@@ -158,8 +159,9 @@ export function openTask(task: TaskBlock, lesson: Run, report: Report): OpenTask
     if (found.ok) expressions.set(claim, found);
     else report(claim.line, claim.column + found.column - 1, found.message, found.hint);
   }
-  const way = expressions.size === goals.length + never.length ? movesFor(task.way, run, report) : undefined;
-  if (!way) return undefined;
+  const solution =
+    expressions.size === goals.length + never.length ? movesFor(task.solution, run, report) : undefined;
+  if (!solution) return undefined;
   const test = (claim: TaskClaim, branch: Branch, index: number): boolean | string => {
     const sides = [{ run: forkRun({ protocol, branch }, index, branch.id), since: base }];
     try {
@@ -186,7 +188,7 @@ export function openTask(task: TaskBlock, lesson: Run, report: Report): OpenTask
     task,
     run,
     base,
-    way,
+    solution,
     violated,
     unmet,
     isDone: (branch, index) => unmet(branch, index).length === 0 && !violated(branch, index),
@@ -216,7 +218,7 @@ function play(run: Run, { line, column, text }: ScriptLine, since: number, repor
 }
 
 /** Appends a move, with the same timing as in the interface. */
-export function make(run: Run, move: Move): void {
+export function makeMove(run: Run, move: Move): void {
   if (move.kind === 'settle') settle(run);
   else act(run, move, 'user', momentFor(move, latest(run).world));
 }
@@ -224,26 +226,26 @@ export function make(run: Run, move: Move): void {
 /** Expands lines of a script into the moves that a student would make for them. */
 export function movesFor(
   lines: readonly ScriptLine[],
-  begun: Run,
+  start: Run,
   report: Report,
 ): readonly KnownMove[] | undefined {
-  const scripted = forkRun(begun, latest(begun).index, begun.branch.id + 1);
-  const run = forkRun(begun, latest(begun).index, begun.branch.id + 1);
-  const way: KnownMove[] = [];
+  const scripted = forkRun(start, latest(start).index, start.branch.id + 1);
+  const run = forkRun(start, latest(start).index, start.branch.id + 1);
+  const solution: KnownMove[] = [];
   for (const said of lines) {
     const from = latest(scripted).index;
     if (said.text === 'settle') settle(scripted);
     else if (!play(scripted, said, from, report)) return undefined;
     const actions = scripted.branch.moments.slice(from + 1).flatMap(({ action }) => action ?? []);
     for (const move of said.text === 'settle' ? [{ kind: 'settle' } as const] : actions) {
-      way.push({ in: latest(run).world, move });
+      solution.push({ in: latest(run).world, move });
       try {
-        make(run, move);
+        makeMove(run, move);
       } catch (error) {
         report(said.line, said.column, `students cannot make this move: ${messageOf(error)}`);
         return undefined;
       }
     }
   }
-  return way;
+  return solution;
 }

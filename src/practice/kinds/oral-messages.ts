@@ -56,7 +56,7 @@ export const oralMessages: Generator = (protocol, random, isTricky) => {
   if (isCommanderTraitor) betray(run, random, 'C');
   const rows = [rowOf('C')];
   run
-    .step('Round 1', 'heard')
+    .step('Round 1', 'received')
     .do('settle')
     .explain('Each lieutenant records the commander’s order, and will use RETREAT if none arrives.');
   run.do('next round');
@@ -65,7 +65,7 @@ export const oralMessages: Generator = (protocol, random, isTricky) => {
   if (new Set(rows.flatMap((row) => row.slice(1))).size < 2) return undefined;
   const relaying =
     'Each loyal lieutenant relays the value that it has from the commander to every other lieutenant. A missing message counts as RETREAT.';
-  run.step('Round 2', 'heard').do('settle').explain(relaying).do('finish');
+  run.step('Round 2', 'received').do('settle').explain(relaying).do('finish');
 
   if (isTricky && run.violated.length === 0) return undefined;
 

@@ -88,7 +88,7 @@ export const pbftNewView: Generator = (protocol, random, isTricky) => {
     .explain(`${listInWords(changes.map(({ by }) => by).sort())} have asked for view ${view}. ${start}`)
     .explain(RULE);
   run.step('The NEW-VIEW', 'messages').deliver('ViewChange', [primary]).explain(reasons);
-  run.step('The backups check it', 'places').deliver('NewView', REPLICAS);
+  run.step('The backups check it', 'certificates').deliver('NewView', REPLICAS);
   run.explain(
     'Each backup recomputes O from the VIEW-CHANGE messages, finds that it matches, and sends a PREPARE for each PRE-PREPARE in it.',
   );

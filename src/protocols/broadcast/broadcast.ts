@@ -38,6 +38,7 @@ const node: Kind<State, Message> = {
   initial: () => ({ news: '', thanked: [] }),
   durable: () => ['news'],
   timers: () => ({ again: 150 }),
+  decision: ({ news }) => news,
   rules: {
     'B.1': onCommand({
       cite,
@@ -86,7 +87,10 @@ export const broadcast = defineProtocol({
   kinds: { node },
   fields: { news: 'The value that it has delivered.', thanked: 'The nodes that have acknowledged it.' },
   fieldNames: { news: 'value', thanked: 'acked' },
-  viewModel: { names: { News: 'Data', Thanks: 'Ack', again: 'retry' } },
+  viewModel: {
+    names: { News: 'Data', Thanks: 'Ack', again: 'retry' },
+    keyEventText: ({ subject, value }) => `${subject}: value ${value as string}.`,
+  },
 
   // 3. Safety properties.
   properties: {

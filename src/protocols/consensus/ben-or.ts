@@ -2,29 +2,38 @@
  * Ben-Or’s randomized consensus, which needs no timeouts and no leader. Without its coin it may never
  * terminate, like every deterministic asynchronous algorithm (Fischer, Lynch and Paterson 1985).
  */
+import type { Declarations } from '../../engine/declarations.ts';
 import { type Node, nodeOf, type World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
 import { changedNode, propertyOf } from '../kit/judging.ts';
 import { claim, crashAfterReaching, unless } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
-import { maxCrashes, cite, type BenOrBody, type BenOrState, OPEN, benOrProcess } from './ben-or-process.ts';
+import { maxCrashes, cite, type BenOrBody, type BenOrState, OPEN } from './ben-or-process.ts';
+import { benOrProcess } from './ben-or-kind.ts';
 import { type ConsensusHistory, history } from './history.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
 import { sometimes } from './sometimes.ts';
 import { decisionOf } from './state.ts';
-import { outlook } from './valency.ts';
-import { wordOf } from './values.ts';
+import { valency } from './valency.ts';
+import { valueDisplay } from './values.ts';
 import { claims, crashFaults } from './vocabulary.ts';
 
 type BenOrNode = Node<BenOrState>;
 const processesOf = ({ nodes }: World): readonly BenOrNode[] => nodes as readonly BenOrNode[];
 
+const facts: Declarations<BenOrState> = {
+  role: ({ hasMissedRounds }) => (hasMissedRounds ? 'inactive' : 'process'),
+  epoch: ({ round }) => round,
+  vote: ({ says }) => says,
+  decision: decisionOf,
+};
+
 export const benOr = defineProtocol({
   id: 'ben-or',
   title: 'Ben-Or’s algorithm',
   cite,
-  kinds: { process: benOrProcess },
+  kinds: { process: { ...benOrProcess, ...facts } },
   options: {
     inputs: {
       label: 'Inputs',
@@ -90,11 +99,11 @@ export const benOr = defineProtocol({
     nodeDisplay: (node, world) => {
       const { up, state: now } = node as BenOrNode;
       const decided = decisionOf(now);
-      const { text, tone } = wordOf(decided ?? now.says, world);
+      const { text, tone } = valueDisplay(decided ?? now.says, world);
       return {
-        role: up ? (now.out ? 'inactive' : 'process') : 'crashed',
+        role: up ? (now.hasMissedRounds ? 'inactive' : 'process') : 'crashed',
         mark: 'none',
-        epoch: { word: 'round', number: now.round, hue: decided === undefined ? 0 : 4 },
+        epoch: { word: 'round', isRound: true, number: now.round, hue: decided === undefined ? 0 : 4 },
         card: [
           { text: `prefers ${text}` },
           { text: decided === undefined ? 'undecided' : `decided ${decided}`, strong: true },
@@ -106,18 +115,18 @@ export const benOr = defineProtocol({
     messageDisplay: ({ from, to, body }, world) => {
       const { type, round, value } = body as BenOrBody;
       const isOpen = value === OPEN;
-      const word = isOpen ? { text: '?', tone: 'plain' as const } : wordOf(value, world);
+      const word = isOpen ? { text: '?', tone: 'plain' as const } : valueDisplay(value, world);
       return {
         label: `${type} ${value}`,
         glyph: `${type === 'Report' ? 'Rep' : 'Prop'} ${word.text}`,
         shape: type === 'Report' ? 'request' : 'success',
         tone: word.tone,
-        word,
+        value: word,
         says: `${from} to ${to}, round ${round}: ${type} ${isOpen ? 'with no value' : value}.`,
       };
     },
-    scenery: 'post',
-    outlook,
+    scenery: 'valency',
+    valency,
     fields: (node) => {
       const { input, decisions, says, proposed, round } = (node as BenOrNode).state;
       return [
@@ -128,13 +137,13 @@ export const benOr = defineProtocol({
         field('round', round, false, 'Its current round.'),
       ];
     },
-    heard: () => undefined,
-    bound: () => undefined,
+    received: () => undefined,
+    faultBound: () => undefined,
   },
   faults: (world) => crashFaults(world, maxCrashes(world.nodes.length)),
   waiting: (world) =>
-    processesOf(world).flatMap(({ id, state: { decisions, out } }) =>
-      decisions.length === 0 && !out ? [id] : [],
+    processesOf(world).flatMap(({ id, state: { decisions, hasMissedRounds } }) =>
+      decisions.length === 0 && !hasMissedRounds ? [id] : [],
     ),
   claims: [
     ...claims.filter(({ pattern }) => !/knows|received/.test(pattern)),
@@ -158,7 +167,7 @@ export const benOr = defineProtocol({
       ['they say {text}'],
     ),
     claim('configuration is bivalent', 'configuration is bivalent', ({ world }) =>
-      unless(outlook(world)?.ends.length === 2, 'it is not known to be bivalent'),
+      unless(valency(world)?.reachable.length === 2, 'it is not known to be bivalent'),
     ),
   ],
   verbs: [crashAfterReaching],

@@ -4,10 +4,12 @@ import { playLines } from '../../../tools/testing/scenes.ts';
 import { randomWalk } from '../../drivers/random-walk.ts';
 import { act, advance, latest, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
-import { genesis } from '../../engine/perform.ts';
+import { initialWorld } from '../../engine/perform.ts';
 import type { Options } from '../../engine/world.ts';
 import { languageOf } from '../../lesson/language/script.ts';
 import { openScenario } from '../../player/scenario.ts';
+import { eventAt } from '../../timeline/timeline.ts';
+import { sentencesOf } from '../../views/narration/narration.ts';
 import { readRequest } from './manual.ts';
 import { consensus } from './consensus.ts';
 import { viewModel } from './view-model.ts';
@@ -16,11 +18,11 @@ import type { ProcessState } from './state.ts';
 import { switches } from './switches.ts';
 
 const flood = { rule: 'flood', inputs: '10 0 5 7 3' };
-const [three, five] = [{ process: 3 }, { process: 5 }];
+const [three, fiveServers] = [{ process: 3 }, { process: 5 }];
 
 /** Evaluates a claim in the initial state of five processes. */
 function startClaim(text: string): boolean | string {
-  const run = startRun(consensus, setupOf(consensus, { nodes: five }));
+  const run = startRun(consensus, setupOf(consensus, { nodes: fiveServers }));
   const claim = languageOf(consensus).claim(text, { nodes: latest(run).world.setup.cluster.ids });
   if (!claim.ok) throw new Error(claim.message);
   const { world, history } = latest(run);
@@ -28,7 +30,7 @@ function startClaim(text: string): boolean | string {
 }
 
 describe('given', () => {
-  const node = genesis(consensus, setupOf(consensus, { nodes: three })).nodes[0]!;
+  const node = initialWorld(consensus, setupOf(consensus, { nodes: three })).nodes[0]!;
   it.each([
     ['proposes 7', { input: '7', decisions: [], known: ['7'] }],
     ['proposes nothing', { input: null, decisions: [] }],
@@ -86,20 +88,23 @@ describe('commands', () => {
   it('refuses an invalid command with a reason', () => {
     const run = startRun(consensus, setupOf(consensus, { nodes: three }));
     const why = (command: string) =>
-      act(run, { kind: 'command', node: 'P3', command }).fired[0]?.notes[0]?.because;
-    expect(why('dance')).toBe('the commands are propose 7, send, decide 7, begin and halt');
-    expect(why('tell')).toBe('it has proposed nothing yet');
+      sentencesOf(
+        consensus,
+        eventAt(run.branch, act(run, { kind: 'command', node: 'P3', command }).index)!,
+      )[0];
+    expect(why('dance')).toBe('P3 does nothing: the commands are propose 7, send, decide 7, begin and halt.');
+    expect(why('tell')).toBe('P3 does nothing: it has proposed nothing yet.');
     act(run, { kind: 'command', node: 'P3', command: 'propose 7' });
-    expect(why('propose 8')).toBe('it has already proposed 7');
+    expect(why('propose 8')).toBe('P3 does nothing: it has already proposed 7.');
     act(run, { kind: 'command', node: 'P3', command: 'give up' });
-    expect(why('decide 7')).toBe('it has halted');
+    expect(why('decide 7')).toBe('P3 does nothing: it has halted.');
   });
   it.each([
     ['next round', 'no round is in progress: use "rounds begin" first', {}],
     ['P3 tells everyone', 'P3 rejects the command: it has proposed nothing yet', {}],
     ['P1 decides 10', 'P1 rejects the command: it is running FloodSet', flood],
   ])('"%s" cannot be done: %s', (text, why, options) => {
-    const run = startRun(consensus, setupOf(consensus, { nodes: five, options }));
+    const run = startRun(consensus, setupOf(consensus, { nodes: fiveServers, options }));
     const line = languageOf(consensus).action(text, { nodes: latest(run).world.setup.cluster.ids });
     expect(() => line.ok && line.play(run, 0)).toThrow(why);
   });
@@ -118,14 +123,16 @@ describe('FloodSet', () => {
         .world.nodes.flatMap(({ sent }) => sent)
         .reduce((a, b) => a + b),
     ).toBe(count);
-    expect(latest(run).world.nodes.every(({ state }) => (state as { over: boolean }).over)).toBe(true);
+    expect(latest(run).world.nodes.every(({ state }) => (state as { hasHalted: boolean }).hasHalted)).toBe(
+      true,
+    );
   });
   it.each([2, 3])('tolerates %i crashes at any time', (f) => {
     let crashes = 0;
     for (let seed = 1; seed <= 300; seed++) {
-      const setup = setupOf(consensus, { nodes: five, seed, options: { ...flood, f } });
-      const wildness = { fault: 0.15, request: 0.02, cut: 0 };
-      const { broken, actions } = randomWalk(consensus, setup, seed, 220, { wildness });
+      const setup = setupOf(consensus, { nodes: fiveServers, seed, options: { ...flood, f } });
+      const faultRates = { fault: 0.15, request: 0.02, cut: 0 };
+      const { broken, actions } = randomWalk(consensus, setup, seed, 220, { faultRates });
       expect(broken, `seed ${seed}`).toEqual([]);
       crashes += actions.filter(({ kind }) => kind === 'crash').length;
     }
@@ -133,18 +140,19 @@ describe('FloodSet', () => {
   });
   it('fails in some random run with one round too few', () => {
     const found = Array.from({ length: 400 }, (_, seed) => {
-      const setup = setupOf(consensus, { nodes: five, seed, options: flood });
-      const wildness = { fault: 0.2, request: 0, cut: 0 };
-      return randomWalk(consensus, setup, seed, 120, { off: ['CSW-ROUNDS'], wildness }).broken[0]?.property;
+      const setup = setupOf(consensus, { nodes: fiveServers, seed, options: flood });
+      const faultRates = { fault: 0.2, request: 0, cut: 0 };
+      return randomWalk(consensus, setup, seed, 120, { off: ['CSW-ROUNDS'], faultRates }).broken[0]?.property;
     });
     expect(found).toContain('AGREE');
   });
 });
 
 describe('view model', () => {
-  const worldWith = (options: Options) => genesis(consensus, setupOf(consensus, { nodes: five, options }));
+  const worldWith = (options: Options) =>
+    initialWorld(consensus, setupOf(consensus, { nodes: fiveServers, options }));
   it('shows the input and decision on the card', () => {
-    const run = startRun(consensus, setupOf(consensus, { nodes: five }));
+    const run = startRun(consensus, setupOf(consensus, { nodes: fiveServers }));
     act(run, { kind: 'command', node: 'P3', command: 'decide 10' });
     const { world } = latest(run);
     const cards = world.nodes.map((node) => viewModel.nodeDisplay(node, world).card?.map(({ text }) => text));
@@ -156,19 +164,19 @@ describe('view model', () => {
     expect(viewModel.nodeDisplay(world.nodes[2]!, world).decision).toEqual({ text: '10', tone: 'accent' });
   });
   it('marks a value that was never proposed', () => {
-    const run = startRun(consensus, setupOf(consensus, { nodes: five }));
+    const run = startRun(consensus, setupOf(consensus, { nodes: fiveServers }));
     act(run, { kind: 'command', node: 'P3', command: 'decide 4' });
     const { world } = latest(run);
     expect(viewModel.nodeDisplay(world.nodes[2]!, world).decision?.tone).toBe('bad');
   });
   it('lists received values with a summary', () => {
     const run = startRun(consensus, setupOf(consensus, { nodes: three, options: { ...flood, f: 0 } }));
-    const heard = () => viewModel.heard!(latest(run).world)!;
+    const heard = () => viewModel.received!(latest(run).world)!;
     expect(heard().says).toBe('No process has decided yet.');
     advance(run, 1000);
     const [first] = heard().rows;
     expect(first).toMatchObject({ label: 'P1: X = 10', result: { text: '10' }, why: 'of 0, 5, 10' });
-    expect(first?.cells.map((cell) => cell?.said?.text)).toEqual([undefined, '0', '5']);
+    expect(first?.cells.map((cell) => cell?.value?.text)).toEqual([undefined, '0', '5']);
     expect(heard().says).toBe('Decided: 10. Every running process has decided.');
   });
   it('shows a missing message in a single-round run', () => {
@@ -177,18 +185,18 @@ describe('view model', () => {
       setupOf(consensus, { nodes: three, options: { ...flood, f: 0 }, held: true }),
     );
     playLines(run, ['next round', 'crash P1 after reaching P2', 'next round']);
-    const cells = viewModel.heard!(latest(run).world)!.rows[2]!.cells;
+    const cells = viewModel.received!(latest(run).world)!.rows[2]!.cells;
     expect(cells.map((cell) => cell?.missing)).toEqual([true, false, undefined]);
   });
   it('says how many crashes the rounds tolerate', () => {
-    expect(viewModel.bound!(worldWith({}))).toBeUndefined();
-    expect(viewModel.bound!(worldWith(flood))).toEqual({
+    expect(viewModel.faultBound!(worldWith({}))).toBeUndefined();
+    expect(viewModel.faultBound!(worldWith(flood))).toEqual({
       holds: true,
       says: '2 rounds tolerate 1 crash; 0 so far.',
     });
     const run = startRun(consensus, setupOf(consensus, { nodes: three, options: { ...flood, f: 0 } }));
     act(run, { kind: 'crash', node: 'P1' });
-    expect(viewModel.bound!(latest(run).world)).toEqual({
+    expect(viewModel.faultBound!(latest(run).world)).toEqual({
       holds: false,
       says: '1 round tolerates 0 crashes; 1 so far.',
     });
@@ -241,7 +249,7 @@ describe('scenarios', () => {
     }
     for (const message of world.inFlight)
       expect(viewModel.messageDisplay(message, world).says).toContain(message.from);
-    expect(viewModel.heard!(world)!.rows).toHaveLength(world.nodes.length);
+    expect(viewModel.received!(world)!.rows).toHaveLength(world.nodes.length);
   });
   it('late: a message that misses its round violates agreement', () => {
     const { run } = openScenario(

@@ -9,13 +9,14 @@ import { scenarios } from './scenarios.ts';
 import { switches } from './switches.ts';
 import { claims, commands, faults, requests, verbs } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
+import { processFacts } from './facts.ts';
 
 export const consensus = defineProtocol({
   id: 'consensus',
   title: 'Consensus',
   epoch: 'round',
   cite: 'Lynch 1996',
-  kinds: { process },
+  kinds: { process: { ...process, ...processFacts } },
   options,
   network: { latencyMin: 20, latencyMax: 40, loss: 0, duplication: 0 },
   switches,

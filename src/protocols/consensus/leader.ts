@@ -3,7 +3,7 @@
  * is safe but can block; safe failover is what Paxos adds.
  */
 import { type Effect, note, send, set, start, stop } from '../../engine/effect.ts';
-import type { NodeDisplay, Notebook } from '../../engine/view-model.ts';
+import type { NodeDisplay, QuorumProgress } from '../../engine/view-model.ts';
 import { type Context, type Kind, rulesFor } from '../../engine/rule.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
@@ -16,14 +16,16 @@ import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
 import { sometimes } from './sometimes.ts';
 import { decisionOf, type ProcessState, processWith, type Value, type ValueMessage } from './state.ts';
-import { inputOf, wordOf } from './values.ts';
+import { inputOf, valueDisplay } from './values.ts';
 import { claims } from './vocabulary.ts';
+import { decision } from '../kit/key-events.ts';
+import { processFacts } from './facts.ts';
 
 interface VoterState extends ProcessState {
   /** The process that it believes is the leader. */
   readonly leader: NodeId;
   /** Always durable: distinguishes a restart from the first boot. */
-  readonly woke: boolean;
+  readonly hasBooted: boolean;
 }
 /** `Decided` announces the leader's final choice. */
 type VoterBody = ValueMessage | { readonly type: 'Decided'; readonly value: Value };
@@ -59,9 +61,19 @@ const vote = ({ self, id }: Pick<Self, 'self' | 'id'>, leader: NodeId): Plan => 
 ];
 
 const process: Kind<VoterState, VoterBody> = {
+  ...processFacts,
+  role: ({ leader }, id) => (leader === id ? 'leader' : 'process'),
+  epoch: ({ leader }, _, { setup }) => setup.cluster.ids.indexOf(leader) + 1,
+  quorums(state, id, { setup: { cluster, options } }) {
+    if (state.leader !== id || state.decisions.length > 0) return [];
+    const had = votesOf(id, state, cluster.ids).map(([from]) => from);
+    return [
+      { awaits: 'Value', needed: neededOf(cluster.ids.length, options.need), had, voters: cluster.ids },
+    ];
+  },
   letter: 'P',
-  initial: (id, _, options) => ({ ...processWith(inputOf(id, options)), leader: 'P1', woke: false }),
-  durable: (isEnabled) => (isEnabled('LSW-DISK') ? ['input', 'decisions', 'woke'] : ['woke']),
+  initial: (id, _, options) => ({ ...processWith(inputOf(id, options)), leader: 'P1', hasBooted: false }),
+  durable: (isEnabled) => (isEnabled('LSW-DISK') ? ['input', 'decisions', 'hasBooted'] : ['hasBooted']),
   timers: () => ({ patience: 150 }),
   rules: {
     'LC.1': onBoot({
@@ -70,9 +82,9 @@ const process: Kind<VoterState, VoterBody> = {
       when: isOpen,
       then: (c) => {
         // Without a disk, a restart also loses the input.
-        const input = c.self.woke && !c.isEnabled('LSW-DISK') ? null : c.self.input;
+        const input = c.self.hasBooted && !c.isEnabled('LSW-DISK') ? null : c.self.input;
         return [
-          set<VoterState>({ woke: true, input }),
+          set<VoterState>({ hasBooted: true, input }),
           ...vote({ id: c.id, self: { ...c.self, input } }, c.self.leader),
         ];
       },
@@ -171,12 +183,12 @@ function nodeDisplay(node: Voter, world: World): NodeDisplay {
         },
       }),
     ...(up && !leads && state.decisions.length === 0 && { badge: `follows ${state.leader}` }),
-    ...(node.timers.patience && !world.held && { ring: 'patience' }),
+    ...(node.timers.patience && !world.held && { timer: 'patience' }),
   };
 }
 
 /** The values that each leader has collected, and the outcome. */
-const notebooks = (world: World): readonly Notebook[] =>
+const quorumProgress = (world: World): readonly QuorumProgress[] =>
   votersOf(world).flatMap(({ id, up, state }) => {
     if (!up || state.leader !== id) return [];
     const votes = votesOf(id, state, world.setup.cluster.ids);
@@ -189,14 +201,14 @@ const notebooks = (world: World): readonly Notebook[] =>
         {
           label: 'values',
           needed,
-          answers: votes.map(([from, value], i) => ({ from, text: value, decisive: i === 0 })),
+          responses: votes.map(([from, value], i) => ({ from, text: value, decisive: i === 0 })),
         },
       ],
       verdict:
         decided === undefined
           ? `It has ${votes.length} of the ${needed} it needs.`
           : `Decided: ${decided}, the value of ${votes.find(([, value]) => value === decided)?.[0] ?? 'another process'}.`,
-      tone: decided === undefined ? 'plain' : wordOf(decided, world).tone,
+      tone: decided === undefined ? 'plain' : valueDisplay(decided, world).tone,
     };
   });
 
@@ -235,28 +247,36 @@ export const leader = defineProtocol({
         'A process that missed the decision sends its value again. If the leader stays silent, that process never decides.',
     },
   },
+  keyEvent: decision,
   viewModel: {
     ...viewModel,
     nodeDisplay: (node, world) => nodeDisplay(node as Voter, world),
     messageDisplay: (message, world) => {
       const { from, to, body } = message as typeof message & { readonly body: VoterBody };
       if (body.type === 'Value') return viewModel.messageDisplay(message, world);
-      const word = wordOf(body.value, world);
+      const word = valueDisplay(body.value, world);
       const says = `${from} to ${to}: ${body.value} is decided.`;
-      return { label: `Decided ${body.value}`, glyph: '✓', shape: 'success', tone: word.tone, word, says };
+      return {
+        label: `Decided ${body.value}`,
+        glyph: '✓',
+        shape: 'success',
+        tone: word.tone,
+        value: word,
+        says,
+      };
     },
     fields: (node, world) => [
       ...viewModel.fields(node, world).filter(({ name }) => name !== 'halted'),
       field('leader', (node as Voter).state.leader, false, 'The process that it follows.'),
     ],
     names: { patience: 'leader' },
-    heard(world) {
-      const table = viewModel.heard!(world)!;
+    received(world) {
+      const table = viewModel.received!(world)!;
       // The shared table would describe every decision as manual.
       return { ...table, rows: table.rows.map((row) => (row.result ? { ...row, why: '' } : row)) };
     },
-    notebooks,
-    bound: () => undefined,
+    quorumProgress,
+    faultBound: () => undefined,
   },
   history,
   properties,

@@ -1,8 +1,11 @@
 /** The process node kind, combining the manual and FloodSet rules. */
 import type { Kind } from '../../engine/rule.ts';
-import { manualRules } from './manual.ts';
+import { withText } from '../kit/rule-text.ts';
 import { floodRules } from './flood.ts';
+import { manualRules } from './manual.ts';
 import { type ConsensusBody, type ProcessState, processWith } from './state.ts';
+import { floodText } from './text/flood.ts';
+import { manualText } from './text/manual.ts';
 import { inputOf } from './values.ts';
 
 /** Parses an initial state: `proposes 10`, `proposes nothing` or `proposes 10, decided 5`. */
@@ -20,8 +23,8 @@ function readGiven(text: string): { readonly state: ProcessState; readonly stopT
 export const process: Kind<ProcessState, ConsensusBody> = {
   letter: 'P',
   initial: (id, _, options) => processWith(inputOf(id, options)),
-  durable: () => ['input', 'decisions', 'over', 'began'],
+  durable: () => ['input', 'decisions', 'hasHalted', 'began'],
   timers: ({ roundTime }) => ({ round: Number(roundTime) }),
-  rules: { ...manualRules, ...floodRules },
+  rules: { ...withText(manualRules, manualText), ...withText(floodRules, floodText) },
   given: readGiven,
 };

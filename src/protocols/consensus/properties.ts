@@ -6,7 +6,7 @@ import type { Node, World } from '../../engine/world.ts';
 import { type Change, changedNode, type Finding, propertyOf } from '../kit/judging.ts';
 import type { ConsensusHistory } from './history.ts';
 import { decisionOf, type ProcessState, type Value } from './state.ts';
-import { listed } from './values.ts';
+import { valuesInWords } from './values.ts';
 
 type Process = Node<ProcessState>;
 
@@ -87,7 +87,7 @@ const unanimity = property(
     const odd = processesOf(after).find(({ state }) => state.decisions.some((value) => value !== common));
     return (
       odd && {
-        says: `Every process proposed ${common}, but ${odd.id} decided ${listed(odd.state.decisions)}.`,
+        says: `Every process proposed ${common}, but ${odd.id} decided ${valuesInWords(odd.state.decisions)}.`,
         nodes: [odd.id],
       }
     );
@@ -114,7 +114,7 @@ const term = property(
   'liveness: Alpern and Schneider 1985',
   'Every correct process eventually decides. A violation is reported when one halts undecided.',
   ({ is }, _, { crashed }) =>
-    is.state.over && is.state.decisions.length === 0 && !crashed.includes(is.id)
+    is.state.hasHalted && is.state.decisions.length === 0 && !crashed.includes(is.id)
       ? { says: `${is.id} halted without deciding.`, nodes: [is.id] }
       : undefined,
   (world, { crashed }) =>
@@ -135,7 +135,7 @@ export const properties: Readonly<Record<string, Property<ConsensusHistory>>> = 
 export function progressInWords(world: World): string {
   const undecided = processesOf(world).filter(({ up, state }) => up && state.decisions.length === 0);
   if (undecided.length === 0) return 'every running process has decided';
-  const gone = undecided.filter(({ state }) => state.over).map(({ id }) => id);
+  const gone = undecided.filter(({ state }) => state.hasHalted).map(({ id }) => id);
   if (gone.length > 0) return `${listInWords(gone)} will never decide`;
   return undecided.length === world.nodes.length
     ? 'no process has decided yet'

@@ -23,21 +23,21 @@ export interface ProcessState {
   /** Durable: its decisions, in order. More than one is a safety violation. */
   readonly decisions: readonly Value[];
   /** Durable: it has halted, with or without a decision. */
-  readonly over: boolean;
+  readonly hasHalted: boolean;
   /** Received values by sender, in order of first arrival. */
   readonly heard: readonly Heard[];
   /** Durable: it has started FloodSet. */
   readonly began: boolean;
   /** FloodSet: it has restarted and takes no further part, because it may have missed rounds. */
-  readonly out: boolean;
+  readonly hasMissedRounds: boolean;
   /** FloodSet: the current round; 0 before the first. */
   readonly round: number;
   /** FloodSet: all known values, ascending (W in Lynch). */
   readonly known: readonly Value[];
   /** FloodSet: known values that it has not relayed yet. */
-  readonly fresh: readonly Value[];
+  readonly unrelayed: readonly Value[];
   /** FloodSet: messages of unfinished rounds. */
-  readonly came: readonly Buffered[];
+  readonly buffered: readonly Buffered[];
 }
 
 /** Manual mode: the sender's input. */
@@ -61,14 +61,14 @@ export const processWith = (input: Value | null): ProcessState => {
   return {
     input,
     decisions: [],
-    over: false,
+    hasHalted: false,
     heard: [],
     began: false,
-    out: false,
+    hasMissedRounds: false,
     round: 0,
     known: own,
-    fresh: own,
-    came: [],
+    unrelayed: own,
+    buffered: [],
   };
 };
 

@@ -6,7 +6,7 @@ import { setupOf } from '../../drivers/setup.ts';
 import type { World } from '../../engine/world.ts';
 import { benOr } from './ben-or.ts';
 import type { BenOrState } from './ben-or-process.ts';
-import { reachableDecisions, outlook, roundsAfter } from './valency.ts';
+import { reachableDecisions, valency, roundsAfter } from './valency.ts';
 
 function begin(inputs: string, seed = 1, coin = false): Run {
   const run = startRun(benOr, setupOf(benOr, { nodes: { process: 3 }, seed, options: { inputs } }));
@@ -36,8 +36,17 @@ it('one delivery order in four stays bivalent for another round', () => {
   expect(rounds.filter((after) => !isDecided(after) && reachableDecisions(after).length === 2)).toHaveLength(
     16,
   );
-  const { starts } = outlook(world)!;
-  expect(starts.map(({ open }) => open)).toEqual([0, 0, 1 / 4, 1 / 4, 1 / 4, 1 / 4, 0, 0]);
+  const { initialStates } = valency(world)!;
+  expect(initialStates.map(({ bivalentChance: open }) => open)).toEqual([
+    0,
+    0,
+    1 / 4,
+    1 / 4,
+    1 / 4,
+    1 / 4,
+    0,
+    0,
+  ]);
 });
 
 it('random delivery reaches a decision in 2.23 rounds on average', () => {

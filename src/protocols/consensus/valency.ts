@@ -2,15 +2,16 @@
  * The valency of Ben-Or’s algorithm without its coin, found by running every delivery order on the engine.
  * Only the first n − f messages of a phase matter, so each round has few choices.
  */
-import { genesis, perform } from '../../engine/perform.ts';
+import { initialWorld, perform } from '../../engine/perform.ts';
 import { type Message, nodeOf, type World } from '../../engine/world.ts';
-import type { Outlook } from '../../engine/view-model.ts';
+import type { Valency } from '../../engine/view-model.ts';
 import { defineProtocol } from '../kit/protocol.ts';
-import { cite, type BenOrBody, type BenOrState, benOrProcess } from './ben-or-process.ts';
+import { cite, type BenOrBody, type BenOrState } from './ben-or-process.ts';
+import { benOrProcess } from './ben-or-kind.ts';
 import type { Value } from './state.ts';
 
 /** The rules alone, without properties or views. */
-const bare = defineProtocol({
+const rulesOnly = defineProtocol({
   id: 'ben-or',
   title: 'Ben-Or',
   cite,
@@ -23,17 +24,19 @@ const statesOf = ({ nodes }: World): readonly BenOrState[] => nodes.map(({ state
 
 /** The processes that have never crashed. */
 const correctStates = ({ nodes }: World): readonly BenOrState[] =>
-  nodes.flatMap(({ up, state }) => (up && !(state as BenOrState).out ? [state as BenOrState] : []));
+  nodes.flatMap(({ up, state }) =>
+    up && !(state as BenOrState).hasMissedRounds ? [state as BenOrState] : [],
+  );
 
 /** The round of the slowest process. */
 const roundOf = (world: World): number => Math.min(...correctStates(world).map(({ round }) => round));
 
 /** A phase number that increases twice per round. */
-const stageOf = (round: number, type: BenOrBody['type']): number => 2 * round + (type === 'Proposal' ? 1 : 0);
-const stageIn = ({ round, waitsFor }: BenOrState): number => stageOf(round, waitsFor);
-const stageOfLetter = ({ body }: Message): number => {
+const phaseOf = (round: number, type: BenOrBody['type']): number => 2 * round + (type === 'Proposal' ? 1 : 0);
+const phaseIn = ({ round, waitsFor }: BenOrState): number => phaseOf(round, waitsFor);
+const phaseOfMessage = ({ body }: Message): number => {
   const { round, type } = body as BenOrBody;
-  return stageOf(round, type);
+  return phaseOf(round, type);
 };
 
 /**
@@ -42,24 +45,24 @@ const stageOfLetter = ({ body }: Message): number => {
  */
 export function deliverable(world: World, everybody = false): readonly Message[] {
   const waiting = world.nodes.filter(
-    ({ up, state }) => up && !(state as BenOrState).over && !(state as BenOrState).out,
+    ({ up, state }) => up && !(state as BenOrState).hasHalted && !(state as BenOrState).hasMissedRounds,
   );
-  const least = Math.min(...waiting.map(({ state }) => stageIn(state as BenOrState)));
-  const next = waiting.filter(({ state }) => stageIn(state as BenOrState) === least);
+  const least = Math.min(...waiting.map(({ state }) => phaseIn(state as BenOrState)));
+  const next = waiting.filter(({ state }) => phaseIn(state as BenOrState) === least);
   return next
     .slice(0, everybody ? undefined : 1)
     .flatMap(({ id }) =>
-      world.inFlight.filter((flight) => flight.to === id && stageOfLetter(flight) === least),
+      world.inFlight.filter((flight) => flight.to === id && phaseOfMessage(flight) === least),
     );
 }
 
 /** The global state after delivering a message. */
 export const afterDelivery = (world: World, { id }: Message): World =>
-  perform(bare, world, { kind: 'deliver', message: id }, world.now).world;
+  perform(rulesOnly, world, { kind: 'deliver', message: id }, world.now).world;
 
 /** The global states at the start of the next round, one per delivery order. */
 export function* roundsAfter(world: World, round = roundOf(world)): Generator<World> {
-  const isOver = correctStates(world).every((one) => one.over || one.round > round);
+  const isOver = correctStates(world).every((one) => one.hasHalted || one.round > round);
   if (isOver) yield world;
   else for (const flight of deliverable(world)) yield* roundsAfter(afterDelivery(world, flight), round);
 }
@@ -68,8 +71,10 @@ export function* roundsAfter(world: World, round = roundOf(world)): Generator<Wo
 const keyOf = ({ nodes, off }: World): string =>
   nodes
     .map(({ up, state }) => {
-      const { says, decisions, over, out } = state as BenOrState;
-      return up && !out ? `${says}${decisions.length > 0 ? '!' : ''}${over ? '.' : ''}` : '-';
+      const { says, decisions, hasHalted, hasMissedRounds } = state as BenOrState;
+      return up && !hasMissedRounds
+        ? `${says}${decisions.length > 0 ? '!' : ''}${hasHalted ? '.' : ''}`
+        : '-';
     })
     .join('') + off.join('');
 
@@ -93,17 +98,17 @@ function explore(world: World): string {
 
 /** The decisions reachable from these round-start states, ascending. */
 function decisionsFrom(keys: Iterable<string>): readonly Value[] {
-  const ends = new Set<Value>();
+  const reachable = new Set<Value>();
   const seen = new Set<string>();
   const follow = (key: string): void => {
     if (seen.has(key)) return;
     seen.add(key);
     const { decided, next } = known.get(key)!;
-    decided.forEach((value) => ends.add(value));
+    decided.forEach((value) => reachable.add(value));
     for (const after of next.keys()) follow(after);
   };
   for (const key of keys) follow(key);
-  return [...ends].sort();
+  return [...reachable].sort();
 }
 
 /** Whether all processes are at the start of the same round. */
@@ -134,21 +139,24 @@ function beginningOf(world: World): readonly Value[] {
 /** The initial state with other inputs. */
 function initialWith(world: World, inputs: readonly Value[]): World {
   const { setup, off } = world;
-  return { ...genesis(bare, { ...setup, options: { ...setup.options, inputs: inputs.join(' ') } }), off };
+  return {
+    ...initialWorld(rulesOnly, { ...setup, options: { ...setup.options, inputs: inputs.join(' ') } }),
+    off,
+  };
 }
 
 const INPUT_VECTORS = ['0', '1'].flatMap((a) => ['0', '1'].flatMap((b) => ['0', '1'].map((c) => [a, b, c])));
 
 /** Caches the valency of the eight input vectors, per set of disabled rules. */
-const starts = new Map<string, Outlook['starts']>();
+const starts = new Map<string, Valency['initialStates']>();
 
-function startsWith(world: World): Outlook['starts'] {
+function startsWith(world: World): Valency['initialStates'] {
   const key = world.off.join('');
   const found =
     starts.get(key) ??
     INPUT_VECTORS.map((says) => {
       const begun = initialWith(world, says);
-      return { says, ends: reachableDecisions(begun), open: bivalentFraction(begun) };
+      return { inputs: says, reachable: reachableDecisions(begun), bivalentChance: bivalentFraction(begun) };
     });
   starts.set(key, found);
   return found;
@@ -158,16 +166,16 @@ function startsWith(world: World): Outlook['starts'] {
  * The valency panel's data; defined for three processes only. With the coin, the schedule no longer
  * determines the outcome.
  */
-export function outlook(world: World): Outlook | undefined {
+export function valency(world: World): Valency | undefined {
   if (world.nodes.length !== 3) return undefined;
   const hasCoin = !world.off.includes('OSW-COIN');
   const deciders = statesOf(world).filter(({ decisions }) => decisions.length > 0);
   const decided = new Set(deciders.flatMap(({ decisions }) => decisions));
-  const ends = decided.size > 0 ? [...decided] : hasCoin ? [] : reachableDecisions(world);
+  const reachable = decided.size > 0 ? [...decided] : hasCoin ? [] : reachableDecisions(world);
   return {
-    starts: startsWith(hasCoin ? { ...world, off: [...world.off, 'OSW-COIN'].sort() } : world),
-    here: beginningOf(world),
-    ends,
+    initialStates: startsWith(hasCoin ? { ...world, off: [...world.off, 'OSW-COIN'].sort() } : world),
+    values: beginningOf(world),
+    reachable,
     // A process that has decided is already in the next round.
     round: Math.min(roundOf(world), ...deciders.map(({ round }) => round - 1)),
     isDecided: decided.size > 0,
@@ -175,11 +183,11 @@ export function outlook(world: World): Outlook | undefined {
     coin: 'OSW-COIN',
     late: world.inFlight.flatMap((flight) => {
       const { state } = nodeOf(world, flight.to);
-      return stageIn(state as BenOrState) > stageOfLetter(flight) ? [flight.id] : [];
+      return phaseIn(state as BenOrState) > phaseOfMessage(flight) ? [flight.id] : [];
     }),
     choices: deliverable(world, true).map((flight) => ({
       message: flight.id,
-      ends: ends.length < 2 ? ends : reachableDecisions(afterDelivery(world, flight)),
+      reachable: reachable.length < 2 ? reachable : reachableDecisions(afterDelivery(world, flight)),
     })),
   };
 }

@@ -1,5 +1,5 @@
 /** The ordering, colors and initial assignment of values. */
-import type { Tone, Word } from '../../engine/view-model.ts';
+import type { Tone, ValueDisplay } from '../../engine/view-model.ts';
 import type { NodeId, Options, World } from '../../engine/world.ts';
 import type { ProcessState, Value } from './state.ts';
 
@@ -20,7 +20,7 @@ export const without = (a: readonly Value[], b: readonly Value[]): readonly Valu
   a.filter((value) => !b.includes(value));
 
 /** Some values as one text: `0, 5, 10`. */
-export const listed = (values: readonly Value[]): string =>
+export const valuesInWords = (values: readonly Value[]): string =>
   values.length === 0 ? 'nothing' : values.join(', ');
 
 /** A process's input, assigned round-robin from the `inputs` option; null for `?`. */
@@ -46,7 +46,7 @@ function inputIndex(value: Value, world: World): number {
 }
 
 /** A value with its tone. One that was never proposed gets the error tone. */
-export function wordOf(value: Value, world: World): Word {
+export function valueDisplay(value: Value, world: World): ValueDisplay {
   const place = inputIndex(value, world);
   return { text: value, tone: place < 0 ? 'bad' : (TONES[place] ?? 'plain') };
 }

@@ -1,24 +1,23 @@
 /** The view model: a card per process and a table of received values. */
 import type {
-  Bound,
+  FaultBound,
   MessageDisplay,
   CardLine,
   NodeDisplay,
   Field,
-  Heard,
-  HeardCell,
-  HeardRow,
+  Received,
+  ReceivedCell,
+  ReceivedRow,
   ViewModel,
-  Word,
+  ValueDisplay,
 } from '../../engine/view-model.ts';
 import type { Message, Node, NodeId, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
-import { decision } from '../kit/headlines.ts';
 import { withHeard } from './manual.ts';
 import { roundsOf } from './flood.ts';
 import { progressInWords } from './properties.ts';
-import { type ConsensusBody, decisionOf, type Heard as Told, type ProcessState } from './state.ts';
-import { hueOfValue, listed, union, wordOf } from './values.ts';
+import { type ConsensusBody, decisionOf, type Heard as ClaimResult, type ProcessState } from './state.ts';
+import { hueOfValue, valuesInWords, union, valueDisplay } from './values.ts';
 
 type Process = Node<ProcessState>;
 
@@ -27,29 +26,32 @@ const processesOf = (world: World): readonly Process[] => world.nodes as readonl
 const inputInWords = ({ input }: ProcessState): string => `X = ${input ?? '?'}`;
 
 /** All received values, including those buffered for an unfinished round. */
-const receivedBy = ({ heard, came }: ProcessState): readonly Told[] =>
-  came.reduce<readonly Told[]>((all, { from, values }) => withHeard(all, from, values), heard);
+const receivedBy = ({ heard, buffered }: ProcessState): readonly ClaimResult[] =>
+  buffered.reduce<readonly ClaimResult[]>((all, { from, values }) => withHeard(all, from, values), heard);
 
 /** FloodSet's set W, with the values that have arrived in the current round. */
-const knownBy = ({ known, came }: Pick<ProcessState, 'known' | 'came'>): readonly string[] =>
+const knownBy = ({ known, buffered }: Pick<ProcessState, 'known' | 'buffered'>): readonly string[] =>
   union(
     known,
-    came.flatMap(({ values }) => values),
+    buffered.flatMap(({ values }) => values),
   );
 
-function cardOf({ decisions, over, out, ...state }: ProcessState, up: boolean): readonly CardLine[] {
-  const proposes: CardLine = { text: inputInWords({ decisions, over, out, ...state }) };
+function cardOf(
+  { decisions, hasHalted, hasMissedRounds, ...state }: ProcessState,
+  up: boolean,
+): readonly CardLine[] {
+  const proposes: CardLine = { text: inputInWords({ decisions, hasHalted, hasMissedRounds, ...state }) };
   if (decisions.length > 0)
     return [
       proposes,
       { text: `decided ${decisions.join(', ')}`, short: `✓ ${decisions.join(', ')}`, strong: true },
     ];
   if (!up) return [proposes];
-  if (over) return [proposes, { text: 'halted', strong: true }];
+  if (hasHalted) return [proposes, { text: 'halted', strong: true }];
   // During FloodSet's rounds, show the value that it would decide now.
   const highest = knownBy(state).at(-1);
-  if (state.began && !out && highest !== undefined) return [proposes, { text: `max ${highest}` }];
-  return [proposes, { text: out ? 'inactive' : 'undecided' }];
+  if (state.began && !hasMissedRounds && highest !== undefined) return [proposes, { text: `max ${highest}` }];
+  return [proposes, { text: hasMissedRounds ? 'inactive' : 'undecided' }];
 }
 
 function nodeDisplay(node: Process, world: World): NodeDisplay {
@@ -58,14 +60,17 @@ function nodeDisplay(node: Process, world: World): NodeDisplay {
   const hue = decided === undefined ? 0 : hueOfValue(decided, world);
   const byRounds = state.began;
   return {
-    role: !up ? 'crashed' : byRounds && decided !== undefined && state.over ? 'decided' : 'process',
+    role: !up ? 'crashed' : byRounds && decided !== undefined && state.hasHalted ? 'decided' : 'process',
     mark: 'none',
-    epoch: { word: 'round', number: byRounds ? state.round : 0, hue },
+    epoch: { word: 'round', isRound: true, number: byRounds ? state.round : 0, hue },
     card: cardOf(state, up),
-    heard: receivedBy(state).flatMap(({ values }) => values.map((value) => wordOf(value, world))),
-    ...(decided !== undefined && { decision: wordOf(decided, world) }),
-    ...(byRounds && up && !state.over && !state.out && { badge: `{${knownBy(state).join(', ')}}` }),
-    ...(timers.round && !world.held && { ring: 'round' }),
+    received: receivedBy(state).flatMap(({ values }) => values.map((value) => valueDisplay(value, world))),
+    ...(decided !== undefined && { decision: valueDisplay(decided, world) }),
+    ...(byRounds &&
+      up &&
+      !state.hasHalted &&
+      !state.hasMissedRounds && { badge: `{${knownBy(state).join(', ')}}` }),
+    ...(timers.round && !world.held && { timer: 'round' }),
   };
 }
 
@@ -74,34 +79,34 @@ const glyphOf = (value = ''): string => (value.length > 2 ? '=' : value);
 
 function messageDisplay({ from, to, body }: Message<ConsensusBody>, world: World): MessageDisplay {
   if (body.type === 'Value') {
-    const word = wordOf(body.value, world);
+    const word = valueDisplay(body.value, world);
     return {
       label: /^\d/.test(body.value) ? `X = ${body.value}` : body.value,
       glyph: glyphOf(body.value),
       shape: 'request',
       tone: word.tone,
-      word,
+      value: word,
       says: `${from} to ${to}: proposal ${body.value}.`,
     };
   }
   // FloodSet decides the highest value, so that one stands for the set.
   const highest = union(body.values, []).at(-1);
-  const tone = highest === undefined ? 'plain' : wordOf(highest, world).tone;
+  const tone = highest === undefined ? 'plain' : valueDisplay(highest, world).tone;
   return {
-    label: listed(body.values),
+    label: valuesInWords(body.values),
     glyph: glyphOf(highest),
     shape: 'request',
     tone,
-    says: `${from} to ${to}, round ${body.round}: ${listed(body.values)}.`,
+    says: `${from} to ${to}, round ${body.round}: ${valuesInWords(body.values)}.`,
   };
 }
 
 function fields({ state }: Process): readonly Field[] {
-  const { input, decisions, over, began, round, known, fresh } = state;
+  const { input, decisions, hasHalted, began, round, known, unrelayed } = state;
   return [
     field('input', input ?? '', true, 'Its proposal, which never changes.'),
     field('decided', decisions.join(', '), true, 'Its decision, which should be at most one value.'),
-    field('halted', over ? 'yes' : 'no', true, 'Whether it has halted.'),
+    field('halted', hasHalted ? 'yes' : 'no', true, 'Whether it has halted.'),
     field(
       'received',
       receivedBy(state)
@@ -114,25 +119,30 @@ function fields({ state }: Process): readonly Field[] {
       ? [
           field('round', String(round), false, 'Its current round; 0 before the first.'),
           field('W', known.join(' '), false, 'All the values it knows.'),
-          field('fresh', fresh.join(' '), false, 'The values that it has not relayed yet.'),
+          field('fresh', unrelayed.join(' '), false, 'The values that it has not relayed yet.'),
         ]
       : []),
   ];
 }
 
 /** The table cell for one sender. Several values are joined into one text. */
-function heardCell(told: Told | undefined, from: NodeId, missing: boolean, world: World): HeardCell {
+function receivedCell(
+  told: ClaimResult | undefined,
+  from: NodeId,
+  missing: boolean,
+  world: World,
+): ReceivedCell {
   const [only, ...more] = told?.values ?? [];
-  const said: Word | undefined =
+  const said: ValueDisplay | undefined =
     only === undefined
       ? undefined
       : more.length === 0
-        ? wordOf(only, world)
+        ? valueDisplay(only, world)
         : { text: told!.values.join(','), tone: 'plain' };
-  return { path: [from], missing: said === undefined && missing, below: [], ...(said && { said }) };
+  return { path: [from], missing: said === undefined && missing, relayed: [], ...(said && { value: said }) };
 }
 
-function heardRow({ id, state, up }: Process, world: World): HeardRow {
+function receivedRow({ id, state, up }: Process, world: World): ReceivedRow {
   const told = receivedBy(state);
   const decided = decisionOf(state);
   const byRounds = state.began;
@@ -143,13 +153,13 @@ function heardRow({ id, state, up }: Process, world: World): HeardRow {
   const why = !up
     ? 'crashed'
     : decided === undefined
-      ? state.over
+      ? state.hasHalted
         ? 'halted'
-        : state.out
+        : state.hasMissedRounds
           ? 'inactive'
           : 'not yet'
       : byRounds
-        ? `of ${listed(known)}`
+        ? `of ${valuesInWords(known)}`
         : '';
   return {
     node: id,
@@ -158,16 +168,16 @@ function heardRow({ id, state, up }: Process, world: World): HeardRow {
     cells: processesOf(world).map((other) =>
       other.id === id
         ? undefined
-        : heardCell(
+        : receivedCell(
             told.find(({ from }) => from === other.id),
             other.id,
-            byRounds && (state.round > 1 || state.over),
+            byRounds && (state.round > 1 || state.hasHalted),
             world,
           ),
     ),
     // This protocol has no majority vote.
     votes: [],
-    ...(decided !== undefined && { result: wordOf(decided, world) }),
+    ...(decided !== undefined && { result: valueDisplay(decided, world) }),
     why,
   };
 }
@@ -182,22 +192,24 @@ function summary(world: World): string {
   const sentence = `${progress[0]!.toUpperCase()}${progress.slice(1)}.`;
   if (decided.length === 0) return sentence;
   const many =
-    decided.length === 1 ? `Decided: ${decided[0]}.` : `Decided: ${listed(decided)}. Agreement is violated.`;
+    decided.length === 1
+      ? `Decided: ${decided[0]}.`
+      : `Decided: ${valuesInWords(decided)}. Agreement is violated.`;
   return `${many} ${sentence}`;
 }
 
-const heard = (world: World): Heard => ({
+const received = (world: World): Received => ({
   columns: world.nodes.map(({ id }) => ({ node: id, label: `from ${id}` })),
-  rows: processesOf(world).map((process) => heardRow(process, world)),
+  rows: processesOf(world).map((process) => receivedRow(process, world)),
   result: 'decided',
   says: summary(world),
 });
 
 /** Compares the crashes with the number that FloodSet tolerates. Manual mode has no bound. */
-function bound(world: World): Bound | undefined {
+function faultBound(world: World): FaultBound | undefined {
   if (!processesOf(world).some(({ state }) => state.began)) return undefined;
   const rounds = roundsOf(world.setup.options, (rule) => !world.off.includes(rule));
-  const crashes = processesOf(world).filter(({ up, state }) => !up || state.out).length;
+  const crashes = processesOf(world).filter(({ up, state }) => !up || state.hasMissedRounds).length;
   const tolerated = Math.max(0, rounds - 1);
   return {
     holds: crashes <= tolerated && rounds > 0,
@@ -213,7 +225,6 @@ export const viewModel: ViewModel = {
   fields: (node) => fields(node as Process),
   machine: () => [],
   quorums: () => [],
-  headline: (event) => decision({ nodeDisplay }, event),
-  heard,
-  bound,
+  received,
+  faultBound,
 };

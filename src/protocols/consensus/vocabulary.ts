@@ -10,15 +10,16 @@ import {
   each,
   messagesSent,
   namedIn,
-  runOut,
-  type Told,
+  deliverAllMatching,
+  type ClaimResult,
   unless,
   verb,
 } from '../kit/phrases.ts';
 import { refusalOf } from './manual.ts';
 import { type ConsensusHistory, sentIn } from './history.ts';
 import { isFlood, type ProcessState, type Value } from './state.ts';
-import { listed, union } from './values.ts';
+import { refusalInWords } from './text/manual.ts';
+import { valuesInWords, union } from './values.ts';
 
 type Process = Node<ProcessState>;
 
@@ -29,7 +30,9 @@ const named = (world: World, nodes: unknown): readonly Process[] =>
   namedIn(world, nodes) as readonly Process[];
 
 const decidedInWords = ({ id, state }: Process): string =>
-  state.decisions.length === 0 ? `${id} has decided nothing` : `${id} has decided ${listed(state.decisions)}`;
+  state.decisions.length === 0
+    ? `${id} has decided nothing`
+    : `${id} has decided ${valuesInWords(state.decisions)}`;
 
 const proposedInWords = ({ id, state }: Process): string => `${id} proposes ${state.input ?? 'nothing'}`;
 
@@ -82,7 +85,7 @@ export const claims: readonly ClaimSpec[] = [
     'P2 received 10 from P1',
     ({ world }, { node, word, node2 }) => {
       const values = receivedFrom(world, node, node2);
-      return unless(values.includes(word), `${node} received ${listed(values)} from ${node2}`);
+      return unless(values.includes(word), `${node} received ${valuesInWords(values)} from ${node2}`);
     },
     ['{node} heard {word} from {node}'],
   ),
@@ -91,7 +94,7 @@ export const claims: readonly ClaimSpec[] = [
     'P3 received nothing from P1',
     ({ world }, { node, node2 }) => {
       const values = receivedFrom(world, node, node2);
-      return unless(values.length === 0, `${node} received ${listed(values)} from ${node2}`);
+      return unless(values.length === 0, `${node} received ${valuesInWords(values)} from ${node2}`);
     },
     ['{node} heard nothing from {node}'],
   ),
@@ -99,11 +102,11 @@ export const claims: readonly ClaimSpec[] = [
     '{nodes} knows|know {text}',
     'P3 knows 0 5',
     ({ world }, { nodes, text }) => {
-      const wanted = listed(union([], text === 'nothing' ? [] : text.split(/[\s,]+/)));
+      const wanted = valuesInWords(union([], text === 'nothing' ? [] : text.split(/[\s,]+/)));
       return each(
         named(world, nodes),
-        (process) => listed(knownTo(process)) === wanted,
-        (process) => `${process.id} knows ${listed(knownTo(process))}`,
+        (process) => valuesInWords(knownTo(process)) === wanted,
+        (process) => `${process.id} knows ${valuesInWords(knownTo(process))}`,
       );
     },
   ),
@@ -117,7 +120,7 @@ export const claims: readonly ClaimSpec[] = [
   claim<{ word: string }>(
     '{word} was proposed by a correct process',
     '10 was proposed by a correct process',
-    ({ world, history }, { word }): Told => {
+    ({ world, history }, { word }): ClaimResult => {
       if (whoProposed(correctIn(world, history), word).length > 0) return true;
       const who = whoProposed(named(world, 'all'), word);
       return who.length === 0
@@ -168,7 +171,7 @@ function ask(driver: ScriptDriver, id: NodeId, command: string, to?: NodeId): vo
   const { up, state } = processAt(driver.world, id);
   if (!up) throw new Error(`${id} has crashed: restart it first`);
   const refusal = refusalOf({ self: state, command });
-  if (refusal !== undefined) throw new Error(`${id} rejects the command: ${refusal}`);
+  if (refusal !== undefined) throw new Error(`${id} rejects the command: ${refusalInWords(refusal, state)}`);
   driver.perform({ kind: 'command', node: id, command, ...(to !== undefined && { to }) });
 }
 
@@ -190,7 +193,7 @@ function resetInputs(driver: ScriptDriver, board: readonly string[]): void {
 function nextRound(driver: ScriptDriver): void {
   if (!driver.world.nodes.some(({ timers }) => timers.round))
     throw new Error('no round is in progress: use "rounds begin" first');
-  runOut(driver, () => true);
+  deliverAllMatching(driver, () => true);
   for (const { id, timers } of driver.world.nodes)
     if (timers.round) driver.perform({ kind: 'fire', node: id, timer: 'round' });
 }
@@ -249,8 +252,8 @@ const OFFERED = 3;
 
 /** The commands in a process's menu. */
 export function commands(world: World, id: NodeId): readonly string[] {
-  const { input, known, over } = processAt(world, id).state;
-  if (over || isFlood(world.setup.options)) return over ? [] : input === null ? ['propose 7'] : [];
+  const { input, known, hasHalted } = processAt(world, id).state;
+  if (hasHalted || isFlood(world.setup.options)) return hasHalted ? [] : input === null ? ['propose 7'] : [];
   const decisions = known.slice(0, OFFERED).map((value) => `decide ${value}`);
   return [input === null ? 'propose 7' : 'send', ...decisions, 'halt'];
 }
@@ -279,7 +282,7 @@ export function requests(world: World): readonly Action[] {
  */
 export function crashFaults(world: World, f: number): readonly Action[] {
   const processes = named(world, 'all');
-  const crashCount = processes.filter(({ up, state }) => !up || state.out).length;
+  const crashCount = processes.filter(({ up, state }) => !up || state.hasMissedRounds).length;
   return [
     ...processes.flatMap(({ id, up }): readonly Action[] => {
       if (!up) return [{ kind: 'restart', node: id }];

@@ -44,6 +44,7 @@ const watched: Kind<Watched, Beat> = {
 };
 
 const watcher: Kind<Watcher, Beat> = {
+  role: ({ suspects }) => (suspects ? 'suspecting' : 'trusting'),
   letter: 'W',
   initial: (_id, _peers, { patience }) => ({ suspects: false, patience: Number(patience), mistakes: 0 }),
   durable: () => ['patience'],
@@ -171,6 +172,19 @@ export const detector = defineProtocol({
     beats: 'Heartbeats sent since its last start.',
   },
   fieldNames: { patience: 'timeout' },
+  keyEvent({ before, after }) {
+    const changed = after.nodes.find(
+      ({ up, state }, i) =>
+        up && (state as Watcher).suspects !== (before.nodes[i]!.state as Watcher).suspects,
+    );
+    return (
+      changed && {
+        kind: (changed.state as Watcher).suspects ? 'suspected' : 'trusted',
+        subject: 'P',
+        by: changed.id,
+      }
+    );
+  },
   viewModel: {
     names: { patience: 'suspicion', beat: 'heartbeat' },
     nodeDisplay: ({ id, up, state, timers }, { held }) => {
@@ -186,23 +200,13 @@ export const detector = defineProtocol({
         mark: up && suspects ? 'question' : 'none',
         epoch: { word: '', number: 0, hue: suspects ? 7 : 4 },
         card: [{ text: `${patience} ms` }, { text: suspects ? 'suspects P' : 'trusts P', strong: true }],
-        ...(timers.patience && !held && { ring: 'patience' }),
+        ...(timers.patience && !held && { timer: 'patience' }),
       };
-    },
-    headline: ({ before, after }) => {
-      const changed = after.nodes.find(
-        ({ up, state }, i) =>
-          up && (state as Watcher).suspects !== (before.nodes[i]!.state as Watcher).suspects,
-      );
-      if (!changed) return undefined;
-      return (changed.state as Watcher).suspects
-        ? { sign: 'refused', says: `${changed.id} suspects P` }
-        : { sign: 'progress', says: `${changed.id} trusts P again` };
     },
     messageDisplay: ({ from, to }) => ({
       label: '♥',
       glyph: '♥',
-      shape: 'beat',
+      shape: 'heartbeat',
       tone: 'ok',
       says: `${from} to ${to}: heartbeat.`,
     }),

@@ -222,14 +222,14 @@ describe('a forged message', () => {
   it('has invalid signatures after tampering', () => {
     const run = after(signed, 4, {}, 1);
     const message = latest(run).world.inFlight[0]!;
-    expect(signed.adversary!.scrolls!.words(message, latest(run).world)).not.toContain('ATTACK');
+    expect(signed.adversary!.tampering!.replacements(message, latest(run).world)).not.toContain('ATTACK');
     act(run, { kind: 'tamper', message: message.id, text: 'nap' });
     const { world } = latest(run);
     const changed = world.inFlight.find(({ id }) => id === message.id)!;
     expect(signed.viewModel.messageDisplay(changed, world)).toMatchObject({
       label: 'NAP',
-      seals: [{ by: 'C', good: false }],
-      instead: { text: 'ATTACK' },
+      signatures: [{ signer: 'C', isValid: false }],
+      original: { text: 'ATTACK' },
     });
   });
 });

@@ -2,7 +2,7 @@
  * The adversary for oral messages: a traitor may send any value with any path, but cannot hide that it is the
  * sender.
  */
-import type { Adversary, Statement } from '../../engine/adversary.ts';
+import type { Adversary, StrategyCell } from '../../engine/adversary.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import {
   commanderOf,
@@ -16,9 +16,9 @@ import {
   pathsOf,
 } from './paths.ts';
 import { NOTHING, ORDERS, TRUTH, readOrder, orDefault } from './orders.ts';
-import { worst } from './attack.ts';
+import { findAttack } from './attack.ts';
 import type { CommanderState, LieutenantState, Order } from './state.ts';
-import { saidAlong } from './tree.ts';
+import { valueAt } from './tree.ts';
 import { answerOf, parseStrategy, formatStrategy, strategiesFor, withLie } from './strategies.ts';
 
 /** A strategy table with more cells than this shows only the next rounds. */
@@ -46,7 +46,7 @@ export function statementsOf(
   node: NodeId,
   length: number,
   known: (about: Path) => string | undefined,
-): readonly Statement[] {
+): readonly StrategyCell[] {
   const { setup } = world;
   const idsOf = idsIn(world);
   const way = world.byzantine[node];
@@ -55,7 +55,7 @@ export function statementsOf(
   // A general without a round timer has crashed, restarted or finished, and sends nothing more.
   if (way === undefined || !timers.round || (length === 0 && own.round > 0)) return [];
   const lies = parseStrategy(way, node, setup);
-  const cell = (about: Path | undefined, to: NodeId): Statement => {
+  const cell = (about: Path | undefined, to: NodeId): StrategyCell => {
     const honest = about === undefined ? own.order : known(about);
     const path = about === undefined ? node : extendPath(about, node);
     return {
@@ -73,16 +73,16 @@ export function statementsOf(
   );
 }
 
-function statements(world: World, node: NodeId): readonly Statement[] {
+function statements(world: World, node: NodeId): readonly StrategyCell[] {
   const idsOf = idsIn(world);
   if (node === commanderOf(idsOf)) return statementsOf(world, node, 0, () => undefined);
   const { round, tree } = nodeOf(world, node).state as LieutenantState;
   const depth = depthIn(world);
   const known = (about: Path): string | undefined => {
-    const said = saidAlong(tree, about);
+    const said = valueAt(tree, about);
     return said === undefined ? undefined : orDefault(said);
   };
-  const all: Statement[] = [];
+  const all: StrategyCell[] = [];
   for (let length = Math.max(1, round); length <= depth; length++) {
     const these = statementsOf(world, node, length, known);
     if (all.length > 0 && all.length + these.length > MAX_SHOWN_CELLS) break;
@@ -127,11 +127,11 @@ export const adversary: Adversary<Order> = {
     if (value === undefined) return undefined;
     return value === body.value ? body : { ...body, value };
   },
-  scrolls: {
-    words: ({ body }) => ORDERS.filter((word) => word !== body.value),
-    reword: ({ body }, text) => ({ ...body, value: readOrder(text) }),
+  tampering: {
+    replacements: ({ body }) => ORDERS.filter((word) => word !== body.value),
+    rewrite: ({ body }, text) => ({ ...body, value: readOrder(text) }),
   },
   forgery: { example: 'RETREAT as L2', forge },
   statements,
-  worst,
+  worst: findAttack,
 };

@@ -2,7 +2,7 @@
  * The setup shared by the OM and SM attack searches: the traitors, the loyal generals and the target
  * property.
  */
-import type { Plot } from '../../engine/adversary.ts';
+import type { WorstCase } from '../../engine/adversary.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { commanderOf, idsIn, lieutenantsOf } from './paths.ts';
 import type { CommanderState } from './state.ts';
@@ -20,10 +20,10 @@ export interface Sides {
 }
 
 /** The result when there is nothing to search. */
-export const noAttack = (says: string): Plot => ({ breaks: false, ways: [], says });
+export const noAttack = (says: string): WorstCase => ({ breaks: false, ways: [], says });
 
 /** Splits the generals into sides, or explains why no attack is possible. */
-export function sidesIn(world: World): Sides | Plot {
+export function sidesIn(world: World): Sides | WorstCase {
   const idsOf = idsIn(world);
   const commander = commanderOf(idsOf);
   const lieutenants = lieutenantsOf(idsOf);

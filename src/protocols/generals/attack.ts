@@ -1,5 +1,5 @@
 /** Searches for an attack on OM(m) by the current traitors. */
-import type { Plot } from '../../engine/adversary.ts';
+import type { WorstCase } from '../../engine/adversary.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type Path,
   pathsOf,
 } from './paths.ts';
-import { type Choice, gamesOf, type Traitor, messagesOf, play, type Round } from './model.ts';
+import { type Choice, instanceTree, type Traitor, messagesOf, play, type Instance } from './model.ts';
 import { RETREAT, orDefault, winnerBy } from './orders.ts';
 import { noAttack, sidesIn } from './attack-setup.ts';
 import { foundInWords, type Search, worstTable } from './search.ts';
@@ -82,14 +82,14 @@ const ANY_PATH = '';
  * close it is.
  */
 function violationScore(
-  game: Round,
+  instance: Instance,
   order: string,
   liars: Readonly<Record<NodeId, Traitor>>,
   loyal: readonly number[],
   choice: Choice,
 ): number {
-  const outcomes = play(game, order, liars, choice);
-  const isLoyal = liars[game.speaker] === undefined;
+  const outcomes = play(instance, order, liars, choice);
+  const isLoyal = liars[instance.speaker] === undefined;
   const goal = isLoyal ? order : outcomes[loyal[0]!]!.word;
   let odd = 0;
   let near = 0;
@@ -128,7 +128,7 @@ function strategyOf(cells: readonly (Cell & { readonly word: string })[], words:
 }
 
 /** Searches for strategies that violate IC1, or IC2 with a loyal commander. */
-export function worst(world: World): Plot {
+export function findAttack(world: World): WorstCase {
   const sides = sidesIn(world);
   if ('breaks' in sides) return sides;
   const { commander, lieutenants, traitors, loyal, order, promise } = sides;
@@ -145,7 +145,7 @@ export function worst(world: World): Plot {
   const choice: Choice = (votes) => winner(votes) ?? orDefault(isOwnKept ? votes[0] : null);
   let current: readonly number[] = [];
   const liars = traitorsFromTable(cells, traitors, () => current, words, commander);
-  const game = gamesOf(commander, lieutenants, depth);
+  const instance = instanceTree(commander, lieutenants, depth);
   const places = loyal.map((id) => lieutenants.indexOf(id));
   const half = loyal.slice(0, Math.ceil(loyal.length / 2));
   const split = (inverse: boolean) => cells.map(({ to }) => (half.includes(to) === inverse ? 1 : 0));
@@ -153,7 +153,7 @@ export function worst(world: World): Plot {
     choices: cells.map(() => words.length),
     score: (table) => {
       current = table;
-      return violationScore(game, order, liars, places, choice);
+      return violationScore(instance, order, liars, places, choice);
     },
     starts: [cells.map(() => 1), split(false), split(true), cells.map((_, at) => at % words.length)],
     most: Math.max(

@@ -1,5 +1,5 @@
 /** How many traitors the algorithm tolerates, and whether that bound is met. */
-import type { Bound } from '../../engine/view-model.ts';
+import type { FaultBound } from '../../engine/view-model.ts';
 import { plural } from '../../engine/words.ts';
 import type { World } from '../../engine/world.ts';
 import { faultyIn } from './faulty.ts';
@@ -11,8 +11,8 @@ const traitorsInWords = (count: number): string => (count === 0 ? 'no traitor' :
 /** Counts the faulty generals, and the loyal senders whose messages the network failed to deliver. */
 function faultsIn(world: World, history: unknown): { readonly are: number; readonly thereAre: string } {
   const faulty = faultyIn(world, history);
-  const astray = (history as GeneralsHistory | undefined)?.astray ?? [];
-  const links = astray.filter((id) => !faulty.includes(id)).length;
+  const unreliableSenders = (history as GeneralsHistory | undefined)?.unreliableSenders ?? [];
+  const links = unreliableSenders.filter((id) => !faulty.includes(id)).length;
   const are = faulty.length + links;
   const count = faulty.every((id) => id in world.byzantine)
     ? links === 0
@@ -23,7 +23,7 @@ function faultsIn(world: World, history: unknown): { readonly are: number; reado
 }
 
 /** No bound holds while a rule is disabled. */
-const withoutRule = ({ off }: World): Bound | undefined =>
+const withoutRule = ({ off }: World): FaultBound | undefined =>
   off.length === 0
     ? undefined
     : {
@@ -32,7 +32,7 @@ const withoutRule = ({ off }: World): Bound | undefined =>
       };
 
 /** The bound of oral messages: n ≥ 3m + 1. */
-export function oralBound(world: World, history?: unknown): Bound {
+export function oralBound(world: World, history?: unknown): FaultBound {
   const without = withoutRule(world);
   if (without) return without;
   const generals = lieutenantsOf(idsIn(world)).length + 1;
@@ -48,7 +48,7 @@ export function oralBound(world: World, history?: unknown): Bound {
 }
 
 /** The bound of signed messages: m traitors, for any n. */
-export function signedBound(world: World, history?: unknown): Bound {
+export function signedBound(world: World, history?: unknown): FaultBound {
   const without = withoutRule(world);
   if (without) return without;
   const lieutenants = lieutenantsOf(idsIn(world)).length;
@@ -61,7 +61,7 @@ export function signedBound(world: World, history?: unknown): Bound {
 }
 
 /** How many more traitors are tolerated. Random runs stay within this budget. */
-export function leeway(world: World, isSigned: boolean): number {
+export function remainingFaultBudget(world: World, isSigned: boolean): number {
   const m = wantedDepth(world.setup.options);
   const tolerable = isSigned || lieutenantsOf(idsIn(world)).length >= 3 * m ? m : 0;
   return tolerable - Object.keys(world.byzantine).length;

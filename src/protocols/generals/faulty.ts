@@ -1,8 +1,6 @@
 /** Which generals are faulty. The figure, the table and the key events must all agree with the properties on this. */
-import type { RunEvent, Headline, ViewModel } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
-import { decision } from '../kit/headlines.ts';
 import type { GeneralsHistory } from './history.ts';
 import type { RoundState } from './state.ts';
 
@@ -10,7 +8,7 @@ import type { RoundState } from './state.ts';
 export function faultyIn({ nodes, byzantine }: World, history?: unknown): readonly NodeId[] {
   const earlier = (history as GeneralsHistory | undefined)?.faulty ?? [];
   const isFaulty = ({ id, up, state }: Node): boolean =>
-    !up || (state as RoundState).asleep === true || id in byzantine || earlier.includes(id);
+    !up || (state as RoundState).hasMissedRounds === true || id in byzantine || earlier.includes(id);
   return nodes.filter(isFaulty).map(({ id }) => id);
 }
 
@@ -25,17 +23,4 @@ export function notCovered(world: World, history: unknown): string {
   return ids.length === 0
     ? ''
     : ` ${listInWords(ids)} failed earlier, so IC1 does not cover ${ids.length === 1 ? 'it' : 'them'}.`;
-}
-
-/** A lieutenant decided. Only a loyal one's decision settles anything. */
-export function decisionOf(
-  nodeDisplay: ViewModel['nodeDisplay'],
-  event: RunEvent,
-  history: unknown,
-): Headline | undefined {
-  const decided = decision({ nodeDisplay }, event);
-  const id = event.fired[0]?.node;
-  return decided && id !== undefined && faultyIn(event.after, history).includes(id)
-    ? { ...decided, sign: 'progress', more: 'faulty, so IC1 does not cover it' }
-    : decided;
 }

@@ -5,14 +5,14 @@ import { randomWalk } from '../../drivers/random-walk.ts';
 import { act, advance, latest, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import { due } from '../../engine/enabled.ts';
-import { genesis, perform } from '../../engine/perform.ts';
+import { initialWorld, perform } from '../../engine/perform.ts';
 import { roll } from '../../engine/random.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { generals } from './generals.ts';
 import type { GeneralsHistory } from './history.ts';
-import { gamesOf, type Traitor, messagesOf, play } from './model.ts';
+import { instanceTree, type Traitor, messagesOf, play } from './model.ts';
 import { majorityOf, orDefault } from './orders.ts';
-import { leeway } from './bound.ts';
+import { remainingFaultBudget } from './bound.ts';
 import type { LieutenantState } from './state.ts';
 import { answerOf, parseStrategy } from './strategies.ts';
 
@@ -28,9 +28,9 @@ const setupFor = ({ n, m, order = 'ATTACK', seed = 1 }: Game) =>
   setupOf(generals, { nodes: { commander: 1, lieutenant: n - 1 }, options: { m, order }, seed });
 
 /** Runs a game in virtual time, skipping property checks for speed. */
-function played(game: Game): World {
-  let world = genesis(generals, setupFor(game));
-  for (const [node, way] of Object.entries(game.lies))
+function played(instance: Game): World {
+  let world = initialWorld(generals, setupFor(instance));
+  for (const [node, way] of Object.entries(instance.lies))
     world = perform(generals, world, { kind: 'turn', node, way }).world;
   for (let next = due(world); next; next = due(world))
     world = perform(generals, world, next.action, next.at).world;
@@ -42,10 +42,10 @@ const lieutenants = (n: number): readonly NodeId[] => Array.from({ length: n - 1
 const stateOf = (world: World, id: NodeId) => nodeOf(world, id).state as LieutenantState;
 
 /** The loyal lieutenants' decisions, in node order. */
-const loyalDecisions = (game: Game): readonly (string | null)[] => {
-  const world = played(game);
-  return lieutenants(game.n)
-    .filter((id) => game.lies[id] === undefined)
+const loyalDecisions = (instance: Game): readonly (string | null)[] => {
+  const world = played(instance);
+  return lieutenants(instance.n)
+    .filter((id) => instance.lies[id] === undefined)
     .map((id) => stateOf(world, id).decision);
 };
 
@@ -65,8 +65,8 @@ describe('Four generals and one traitor', () => {
   it('F1: all decide the majority of the commander’s three orders, in all 64 cases', () => {
     for (const words of everyTable(3, WORDS)) {
       const expected = orDefault(majorityOf(words.map(counted)));
-      const game = { n: 4, m: 1, lies: { C: table(['L1', 'L2', 'L3'], words) } };
-      expect(loyalDecisions(game), words.join()).toEqual([expected, expected, expected]);
+      const instance = { n: 4, m: 1, lies: { C: table(['L1', 'L2', 'L3'], words) } };
+      expect(loyalDecisions(instance), words.join()).toEqual([expected, expected, expected]);
     }
   });
 
@@ -116,13 +116,13 @@ describe('Three generals and one traitor (F6)', () => {
 
 /** A random strategy table that covers every message. */
 function randomTable(n: number, m: number, traitor: NodeId, key: number): string {
-  const game = setupFor({ n, m, lies: {} });
+  const instance = setupFor({ n, m, lies: {} });
   const statements = generals.adversary!.statements(
-    perform(generals, genesis(generals, game), { kind: 'turn', node: traitor, way: 'honest' }).world,
+    perform(generals, initialWorld(generals, instance), { kind: 'turn', node: traitor, way: 'honest' }).world,
     traitor,
   );
   let way = 'honest';
-  let world = genesis(generals, game);
+  let world = initialWorld(generals, instance);
   statements.forEach((_, at) => {
     world = perform(generals, world, { kind: 'turn', node: traitor, way }).world;
     const word = pickFrom(['ATTACK', 'RETREAT', 'EAT', undefined], key, at);
@@ -196,8 +196,8 @@ describe('The rules and the recursion', () => {
           7,
         );
       }
-      const game = { n, m, order, lies, seed };
-      const world = played(game);
+      const instance = { n, m, order, lies, seed };
+      const world = played(instance);
       const liars = Object.fromEntries(
         Object.entries(lies).map(([node, way]): readonly [NodeId, Traitor] => [
           node,
@@ -205,10 +205,10 @@ describe('The rules and the recursion', () => {
             answerOf(parseStrategy(way, node, world.setup), { path, to, honest, setup: world.setup }),
         ]),
       );
-      const outcomes = play(gamesOf('C', lieutenants(n), m), order, liars);
+      const outcomes = play(instanceTree('C', lieutenants(n), m), order, liars);
       expect(
         lieutenants(n).map((id) => stateOf(world, id).decision),
-        JSON.stringify(game),
+        JSON.stringify(instance),
       ).toEqual(outcomes.map(({ word }) => word));
     }
   });
@@ -237,7 +237,8 @@ describe('Messages', () => {
 
 describe('random fault injection', () => {
   it('stays within the fault bound', () => {
-    const at = (n: number, m: number) => leeway(genesis(generals, setupFor({ n, m, lies: {} })), false);
+    const at = (n: number, m: number) =>
+      remainingFaultBudget(initialWorld(generals, setupFor({ n, m, lies: {} })), false);
     expect([at(3, 1), at(4, 1), at(4, 2), at(6, 2), at(7, 2), at(7, 1)]).toEqual([0, 1, 0, 0, 2, 1]);
   });
 

@@ -14,7 +14,7 @@ describe('OM scenarios', () => {
   it.each(scenarios)('$title ends as described', (scenario) => {
     const { run } = openScenario(generals, scenario);
     expect(latest(run).broken).toEqual([]);
-    expect(generals.viewModel.bound?.(latest(run).world)?.says).toMatch(/\.$/);
+    expect(generals.viewModel.faultBound?.(latest(run).world)?.says).toMatch(/\.$/);
     advance(run, 1000);
     const ends: Readonly<Record<string, readonly string[]>> = {
       s1: ['IC2'],

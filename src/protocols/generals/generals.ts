@@ -1,35 +1,39 @@
 /** The Byzantine generals with oral messages: OM(m) of “The Byzantine Generals Problem” (Lamport, Shostak, Pease 1982). */
 // Imported first: when tools load all protocols concurrently, one module loader can return a shared module
 // before it is initialized.
-import { claims, verbs } from './vocabulary.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { adversary } from './adversary.ts';
-import { leeway } from './bound.ts';
+import { remainingFaultBudget } from './bound.ts';
 import { commands, faultsFor, oralForgeries, requests } from './faults.ts';
-import { commander } from './commander.ts';
 import { history } from './history.ts';
-import { lieutenant } from './lieutenant.ts';
+import { commander, lieutenant } from './kinds.ts';
 import { options } from './options.ts';
-import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
+import { pseudocode } from './pseudocode.ts';
 import { synchronousNetwork } from './round.ts';
 import { scenarios } from './scenarios.ts';
-import { switches } from './switches.ts';
 import { sometimes } from './sometimes.ts';
-import { pseudocode } from './pseudocode.ts';
+import { switches } from './switches.ts';
+import { viewModel } from './view-model.ts';
+import { claims, verbs } from './vocabulary.ts';
+import { generalFacts, keyEvent } from './facts.ts';
+import { depthIn } from './paths.ts';
+
+const facts = generalFacts((settings) => depthIn(settings) + 1);
 
 export const generals = defineProtocol({
   id: 'generals',
   title: 'Byzantine generals',
   epoch: 'round',
   cite: 'Lamport, Shostak and Pease 1982',
-  kinds: { commander, lieutenant },
+  kinds: { commander: { ...commander, ...facts }, lieutenant: { ...lieutenant, ...facts } },
   options,
   network: synchronousNetwork,
   switches,
   history,
   properties,
   sometimes,
+  keyEvent,
   viewModel,
   requests,
   commands,
@@ -40,7 +44,7 @@ export const generals = defineProtocol({
   scenarios,
   adversary,
   inRounds: true,
-  faults: faultsFor({ leeway: (world) => leeway(world, false), forgeries: oralForgeries }),
+  faults: faultsFor({ leeway: (world) => remainingFaultBudget(world, false), forgeries: oralForgeries }),
   sizes: [{ commander: [1, 1], lieutenant: [2, 9] }],
   searchClusters: [
     { commander: 1, lieutenant: 3 },

@@ -9,7 +9,7 @@ export interface GeneralsHistory extends Discards {
   /** Generals that were ever traitors or crashed. The properties do not cover them. */
   readonly faulty: readonly NodeId[];
   /** Generals with a lost, altered or late message, for which assumption A1 fails. */
-  readonly astray: readonly NodeId[];
+  readonly unreliableSenders: readonly NodeId[];
   /** How many messages were sent in each round; the first number is round 1. */
   readonly sent: readonly number[];
   /** SM only: every statement signed by a rule, such as `ATTACK C L1`, where L1 signed last. */
@@ -33,27 +33,34 @@ function withSent({ sent }: GeneralsHistory, { before, after }: RunEvent, id: No
 }
 
 /** Records the sender of a message that was interfered with. */
-function touched(was: GeneralsHistory, { message }: RunEvent): GeneralsHistory {
-  return message ? { ...was, astray: add(was.astray, message.from) } : was;
+function withUnreliableSender(was: GeneralsHistory, { message }: RunEvent): GeneralsHistory {
+  return message ? { ...was, unreliableSenders: add(was.unreliableSenders, message.from) } : was;
 }
 
 /** Records the notes of the rules that fired. */
 function noted(was: GeneralsHistory, { fired }: RunEvent): GeneralsHistory {
-  let { astray, signed } = was;
+  let { unreliableSenders, signed } = was;
   for (const { node, notes } of fired) {
     // A faulty receiver's clock may be wrong, so its complaint says nothing about the network.
     const isCredible = !was.faulty.includes(node);
     for (const { what, about, because } of notes) {
       if (isCredible && what === 'refused' && because === 'late' && about !== undefined)
-        astray = add(astray, about);
+        unreliableSenders = add(unreliableSenders, about);
       if (what === 'signed' && because !== undefined) signed = add(signed, because);
     }
   }
-  return astray === was.astray && signed === was.signed ? was : { ...was, astray, signed };
+  return unreliableSenders === was.unreliableSenders && signed === was.signed
+    ? was
+    : { ...was, unreliableSenders, signed };
 }
 
 export const history: History<GeneralsHistory> = {
-  start: ({ after }) => ({ faulty: Object.keys(after.byzantine), astray: [], sent: [], signed: [] }),
+  start: ({ after }) => ({
+    faulty: Object.keys(after.byzantine),
+    unreliableSenders: [],
+    sent: [],
+    signed: [],
+  }),
 
   next(was, event) {
     const { action } = event;
@@ -65,7 +72,7 @@ export const history: History<GeneralsHistory> = {
       case 'drop':
       case 'lose':
       case 'tamper':
-        return touched(was, event);
+        return withUnreliableSender(was, event);
       case 'fire': {
         const sent = withSent(was, event, action.node);
         return noted(sent === was.sent ? was : { ...was, sent }, event);

@@ -1,37 +1,35 @@
 /** The OM(m) lieutenant: the paper's recursion, unrolled into rounds. */
 import { note, send, set, start } from '../../engine/effect.ts';
-import { type Context, type Kind, rulesFor } from '../../engine/rule.ts';
+import type { Context } from '../../engine/rule.ts';
+import { bareRulesFor } from '../kit/rule-text.ts';
+import { orDefault, winnerBy } from './orders.ts';
 import {
   commanderOf,
-  depthKept,
-  isPath,
+  effectiveDepth,
+  extendPath,
   idsInContext,
+  isPath,
   lengthOf,
   lieutenantsOf,
   namesOn,
-  extendPath,
   type Path,
   pathsOf,
   recipientsOf,
   senderOf,
 } from './paths.ts';
-import { orDefault, winnerBy } from './orders.ts';
-import { leaveOut } from './left-out.ts';
-import { bootRules, clock } from './round.ts';
 import type { LieutenantState, Order } from './state.ts';
-import { heardAlong, nothingHeard, saidAlong } from './tree.ts';
-import { listOf, pathInWords } from './words.ts';
+import { withValueAt, valueAt } from './tree.ts';
 
 type Self = Context<LieutenantState, Order>;
 
-const { onMessage, onTimer } = rulesFor<LieutenantState, Order>();
+const { onMessage, onTimer } = bareRulesFor<LieutenantState, Order>();
 
 const depth = (c: Self): number =>
-  depthKept(c.options, lieutenantsOf(idsInContext(c)).length, (rule) => c.isEnabled(rule));
+  effectiveDepth(c.options, lieutenantsOf(idsInContext(c)).length, (rule) => c.isEnabled(rule));
 
 /** The paths of this round with no message yet. */
 const missing = (c: Self): readonly Path[] =>
-  pathsOf(idsInContext(c), c.self.round, c.id).filter((path) => saidAlong(c.self.tree, path) === undefined);
+  pathsOf(idsInContext(c), c.self.round, c.id).filter((path) => valueAt(c.self.tree, path) === undefined);
 
 /** Whether all rounds are over and every path has a value. */
 function isReady(c: Self): boolean {
@@ -39,7 +37,7 @@ function isReady(c: Self): boolean {
   if (c.self.round <= last) return false;
   for (let length = 1; length <= last + 1; length++)
     for (const path of pathsOf(idsInContext(c), length, c.id))
-      if (saidAlong(c.self.tree, path) === undefined) return false;
+      if (valueAt(c.self.tree, path) === undefined) return false;
   return true;
 }
 
@@ -62,7 +60,7 @@ const votesAt = (c: Self, path: Path, resolved: Readonly<Record<Path, string>>):
     .filter((id) => id === c.id || !namesOn(path).includes(id))
     .map((who) => ({
       who,
-      word: who === c.id ? orDefault(saidAlong(c.self.tree, path)) : resolved[extendPath(path, who)]!,
+      word: who === c.id ? orDefault(valueAt(c.self.tree, path)) : resolved[extendPath(path, who)]!,
     }));
 
 const winner = (c: Pick<Self, 'options'>, votes: LieutenantState['votes']): string | undefined =>
@@ -72,10 +70,10 @@ const winner = (c: Pick<Self, 'options'>, votes: LieutenantState['votes']): stri
  * Without a majority, all lieutenants must use the same default. With GSW-TIE off, each uses its own value.
  */
 const withoutMajority = (c: Self, path: Path): string =>
-  orDefault(c.isEnabled('GSW-TIE') ? null : saidAlong(c.self.tree, path));
+  orDefault(c.isEnabled('GSW-TIE') ? null : valueAt(c.self.tree, path));
 
 /** Resolves every path by majority, longest paths first. */
-function voted(c: Self): Pick<LieutenantState, 'resolved' | 'votes'> {
+function resolveByMajority(c: Self): Pick<LieutenantState, 'resolved' | 'votes'> {
   const resolved: Record<Path, string> = { ...c.self.resolved };
   let votes: LieutenantState['votes'] = [];
   for (let length = depth(c); length >= 1; length--) {
@@ -89,148 +87,116 @@ function voted(c: Self): Pick<LieutenantState, 'resolved' | 'votes'> {
 
 const hasTie = (c: Self): boolean => c.self.votes.length > 0 && winner(c, c.self.votes) === undefined;
 
-export const lieutenant: Kind<LieutenantState, Order> = {
-  letter: 'L',
-  initial: () => ({ round: 0, tree: nothingHeard, resolved: {}, votes: [], decision: null }),
-  durable: () => ['round', 'tree', 'resolved', 'votes', 'decision'],
-  timers: clock,
-  given: leaveOut,
-  rules: {
-    ...bootRules<LieutenantState, Order>('OM'),
+export const lieutenantRules = {
+  // The receiver knows who sent a message (A2), so a traitor can lie only on paths that end with its own
+  // name.
+  'OM.2': onMessage('Order', {
+    cite: 'BGP §3, OM(m)(2) and OM(0)(2)',
+    when: (c) => hasValidPath(c) && isInTime(c) && isFirstOnPath(c),
+    then: (c) => [set<LieutenantState>({ tree: withValueAt(c.self.tree, c.message.path, c.message.value) })],
+  }),
 
-    'OM.2': onMessage('Order', {
-      cite: 'BGP §3, OM(m)(2) and OM(0)(2)',
-      says: 'Record one value for each path.',
-      when: (c) => hasValidPath(c) && isInTime(c) && isFirstOnPath(c),
-      then: (c) => [set<LieutenantState>({ tree: heardAlong(c.self.tree, c.message.path, c.message.value) })],
-      narrate: ({ id, message: { body } }) => `${id} records that ${pathInWords(body.path, body.value)}.`,
-    }),
+  'OM.2s': onMessage('Order', {
+    cite: 'BGP §3, A2',
+    when: (c) => !hasValidPath(c),
+    then: (c) => [note('refused', { about: c.from, because: 'sender' })],
+  }),
 
-    'OM.2s': onMessage('Order', {
-      cite: 'BGP §3, A2',
-      says: 'The receiver knows the sender. Discard a message whose path does not end with that sender.',
-      when: (c) => !hasValidPath(c),
-      then: (c) => [note('refused', { about: c.from, because: 'sender' })],
-      narrate: ({ id, message: { body, from } }) =>
-        `${id} discards the message: its path is ${body.path}, but its sender is ${from}.`,
-    }),
+  'OM.2l': onMessage('Order', {
+    cite: 'BGP §3, A3',
+    when: (c) => !isInTime(c),
+    then: (c) => [note('refused', { about: c.from, because: 'late' })],
+  }),
 
-    'OM.2l': onMessage('Order', {
-      cite: 'BGP §3, A3',
-      says: 'Discard a message that misses its round.',
-      when: (c) => !isInTime(c),
-      then: (c) => [note('refused', { about: c.from, because: 'late' })],
-      narrate: ({ id, before, message: { body } }) =>
-        `${id} discards the message: it belongs to round ${lengthOf(body.path)}, but this is round ${before.round}.`,
-    }),
+  'OM.2d': onMessage('Order', {
+    cite: 'BGP §3, OM(m)(2)',
+    then: (c) => [note('refused', { about: c.from, because: 'twice' })],
+  }),
 
-    'OM.2d': onMessage('Order', {
-      cite: 'BGP §3, OM(m)(2)',
-      says: 'Ignore a second message with the same path.',
-      then: (c) => [note('refused', { about: c.from, because: 'twice' })],
-      narrate: ({ id, message: { body } }) => `${id} already has a value for path ${body.path}.`,
-    }),
+  // A loyal general's message arrives within its round (A1, A3), so silence comes from a traitor. Treating it
+  // as RETREAT gives the traitor nothing that it could not have had by sending RETREAT.
+  'OM.3': onTimer('round', {
+    cite: 'BGP §3, A3 and OM(m)(2): "or RETREAT"',
+    continues: true,
+    when: (c) => c.isEnabled('GSW-ABSENT') && c.self.round > 0 && missing(c).length > 0,
+    then: (c) => {
+      const holes = missing(c);
+      const tree = holes.reduce((all, path) => withValueAt(all, path, null), c.self.tree);
+      return [set<LieutenantState>({ tree }), note('absent', { at: holes.length, because: holes[0]! })];
+    },
+  }),
 
-    'OM.3': onTimer('round', {
-      cite: 'BGP §3, A3 and OM(m)(2): "or RETREAT"',
-      says: 'Use RETREAT for any message that is absent at the end of its round.',
-      continues: true,
-      when: (c) => c.isEnabled('GSW-ABSENT') && c.self.round > 0 && missing(c).length > 0,
-      then: (c) => {
-        const holes = missing(c);
-        const tree = holes.reduce((all, path) => heardAlong(all, path, null), c.self.tree);
-        return [set<LieutenantState>({ tree }), note('absent', { at: holes.length, because: holes[0]! })];
-      },
-      narrate: ({ id, fired }) => {
-        const { at = 0, because = '' } = fired.notes[0] ?? {};
-        return at === 1
-          ? `${id} received nothing on path ${because}, and uses RETREAT.`
-          : `${id} received nothing on ${at} paths, and uses RETREAT.`;
-      },
-    }),
+  'OM.4a': onTimer('round', {
+    cite: 'BGP §3, OM(m)(1)',
+    when: ({ self }) => self.round === 0,
+    then: () => [set<LieutenantState>({ round: 1 }), start('round')],
+  }),
 
-    'OM.4a': onTimer('round', {
-      cite: 'BGP §3, OM(m)(1)',
-      says: 'In round 1, lieutenants only receive.',
-      when: ({ self }) => self.round === 0,
-      then: () => [set<LieutenantState>({ round: 1 }), start('round')],
-    }),
+  // The lieutenant acts as the commander of OM(m − 1) for each value. A loyal one tells everyone the same.
+  'OM.4': onTimer('round', {
+    cite: 'BGP §3, OM(m)(2)',
+    when: (c) => c.self.round <= depth(c),
+    then: (c) => [
+      set<LieutenantState>({ round: c.self.round + 1 }),
+      ...pathsOf(idsInContext(c), c.self.round, c.id).flatMap((path) => {
+        const said = valueAt(c.self.tree, path);
+        // With OM.3 off, a missing value has no default and cannot be relayed.
+        if (said === undefined) return [];
+        const body: Order = { type: 'Order', path: extendPath(path, c.id), value: orDefault(said) };
+        return recipientsOf(c, namesOn(body.path)).map((to) => send(to, body));
+      }),
+      start('round'),
+    ],
+  }),
 
-    'OM.4': onTimer('round', {
-      cite: 'BGP §3, OM(m)(2)',
-      says: 'Relay each value unchanged to every lieutenant that is not on its path.',
-      when: (c) => c.self.round <= depth(c),
-      then: (c) => [
-        set<LieutenantState>({ round: c.self.round + 1 }),
-        ...pathsOf(idsInContext(c), c.self.round, c.id).flatMap((path) => {
-          const said = saidAlong(c.self.tree, path);
-          // With OM.3 off, a missing value has no default and cannot be relayed.
-          if (said === undefined) return [];
-          const body: Order = { type: 'Order', path: extendPath(path, c.id), value: orDefault(said) };
-          return recipientsOf(c, namesOn(body.path)).map((to) => send(to, body));
-        }),
-        start('round'),
-      ],
-      narrate: ({ id, before, world }) =>
-        world.byzantine[id] === undefined
-          ? before.round === 1
-            ? `${id} relays ${orDefault(before.tree.said)} to the other lieutenants.`
-            : `${id} relays its values from round ${before.round}.`
-          : `${id} is a traitor, and chooses what to relay.`,
-    }),
+  // OM(0): the longest paths are taken as received.
+  'OM.5': onTimer('round', {
+    cite: 'BGP §3, OM(0)(2)',
+    continues: true,
+    when: isReady,
+    then: (c) => [
+      set<LieutenantState>({
+        round: c.self.round + 1,
+        resolved: Object.fromEntries(
+          pathsOf(idsInContext(c), depth(c) + 1, c.id).map((path) => [
+            path,
+            orDefault(valueAt(c.self.tree, path)),
+          ]),
+        ),
+      }),
+    ],
+  }),
 
-    'OM.5': onTimer('round', {
-      cite: 'BGP §3, OM(0)(2)',
-      says: 'Use the values from the last round as received.',
-      continues: true,
-      when: isReady,
-      then: (c) => [
-        set<LieutenantState>({
-          round: c.self.round + 1,
-          resolved: Object.fromEntries(
-            pathsOf(idsInContext(c), depth(c) + 1, c.id).map((path) => [
-              path,
-              orDefault(saidAlong(c.self.tree, path)),
-            ]),
-          ),
-        }),
-      ],
-    }),
+  // With more than 3m generals, the loyal lieutenants outvote the traitors on a loyal commander's order (IC2,
+  // Lemma 1). If the commander is a traitor, at most m − 1 lieutenants are, so by induction OM(m − 1) gives
+  // all loyal ones the same votes, and so the same majority (IC1, Theorem 1).
+  'OM.6': onTimer('round', {
+    cite: 'BGP §3, OM(m)(3)',
+    continues: true,
+    when: (c) => isReady(c) && depth(c) > 0 && c.isEnabled('GSW-VOTE'),
+    then: (c) => [set<LieutenantState>(resolveByMajority(c))],
+  }),
 
-    'OM.6': onTimer('round', {
-      cite: 'BGP §3, OM(m)(3)',
-      says: 'For each path, longest first, take the majority of the value received directly and the values relayed by the others.',
-      continues: true,
-      when: (c) => isReady(c) && depth(c) > 0 && c.isEnabled('GSW-VOTE'),
-      then: (c) => [set<LieutenantState>(voted(c))],
-      narrate: ({ id, after }) => `${id} counts ${listOf(after.votes)}.`,
-    }),
+  // Only records the tie. OM.6 has applied the default.
+  'OM.7': onTimer('round', {
+    cite: 'BGP §3, the function majority',
+    continues: true,
+    when: (c) => isReady(c) && hasTie(c),
+    then: () => [note('tie')],
+  }),
 
-    'OM.7': onTimer('round', {
-      cite: 'BGP §3, the function majority',
-      says: 'If no value has a majority, use RETREAT.',
-      continues: true,
-      when: (c) => isReady(c) && hasTie(c),
-      then: () => [note('tie')],
-      narrate: ({ id, after }) =>
-        `No order has a majority of the ${after.votes.length} votes: ${id} falls back on ${after.decision}.`,
-    }),
-
-    'OM.8': onTimer('round', {
-      cite: 'BGP §3, OM(m)(3) and OM(0)(2)',
-      says: 'Obey the resulting value for the commander’s order.',
-      when: isReady,
-      then: (c) => {
-        const path = commanderOf(idsInContext(c));
-        const decision = c.self.resolved[path] ?? orDefault(saidAlong(c.self.tree, path));
-        return [set<LieutenantState>({ decision }), note('decided', { because: decision })];
-      },
-      narrate: ({ id, after }) => `${id} decides ${after.decision}.`,
-    }),
-  },
+  'OM.8': onTimer('round', {
+    cite: 'BGP §3, OM(m)(3) and OM(0)(2)',
+    when: isReady,
+    then: (c) => {
+      const path = commanderOf(idsInContext(c));
+      const decision = c.self.resolved[path] ?? orDefault(valueAt(c.self.tree, path));
+      return [set<LieutenantState>({ decision }), note('decided', { because: decision })];
+    },
+  }),
 };
 
 /** Only the first message per path counts. With GSW-SENDER off, a later one overwrites it. */
 function isFirstOnPath(c: Self): boolean {
-  return !c.isEnabled('GSW-SENDER') || saidAlong(c.self.tree, c.message.path) === undefined;
+  return !c.isEnabled('GSW-SENDER') || valueAt(c.self.tree, c.message.path) === undefined;
 }

@@ -9,32 +9,32 @@ import { majorityOf, orDefault } from './orders.ts';
 /** The decision function. The first vote is the lieutenant's own. */
 export type Choice = (votes: readonly string[]) => string;
 
-const strictly: Choice = (votes) => orDefault(majorityOf(votes));
+const strictMajority: Choice = (votes) => orDefault(majorityOf(votes));
 
 /** The value that a traitor sends instead of `honest`; undefined for silence. */
 export type Traitor = (path: Path, to: NodeId, honest: string) => string | undefined;
 
 /** An instance of OM(d) and its subinstances. */
-export interface Round {
+export interface Instance {
   /** Ends with this instance's commander. */
   readonly path: Path;
   readonly speaker: NodeId;
   readonly players: readonly NodeId[];
   /** One subinstance per player, with that player as commander; none if d is 0. */
-  readonly smaller: readonly Round[];
+  readonly subinstances: readonly Instance[];
 }
 
 /** Builds the instance tree. It depends only on the generals and the depth, so a search builds it once. */
-export function gamesOf(commander: NodeId, lieutenants: readonly NodeId[], depth: number): Round {
-  const game = (d: number, path: Path, speaker: NodeId, players: readonly NodeId[]): Round => ({
+export function instanceTree(commander: NodeId, lieutenants: readonly NodeId[], depth: number): Instance {
+  const instance = (d: number, path: Path, speaker: NodeId, players: readonly NodeId[]): Instance => ({
     path,
     speaker,
     players,
-    smaller:
+    subinstances:
       d === 0
         ? []
         : players.map((j) =>
-            game(
+            instance(
               d - 1,
               `${path}.${j}`,
               j,
@@ -42,7 +42,7 @@ export function gamesOf(commander: NodeId, lieutenants: readonly NodeId[], depth
             ),
           ),
   });
-  return game(depth, commander, commander, lieutenants);
+  return instance(depth, commander, commander, lieutenants);
 }
 
 /** A lieutenant's result and the votes behind it, its direct value first. */
@@ -53,15 +53,15 @@ export interface Outcome {
 
 /** Runs an instance whose commander has `value`. Returns every player's outcome, including traitors'. */
 export function play(
-  { path, speaker, players, smaller }: Round,
+  { path, speaker, players, subinstances }: Instance,
   value: string,
   liars: Readonly<Record<NodeId, Traitor>>,
-  choice = strictly,
+  choice = strictMajority,
 ): readonly Outcome[] {
   const traitor = liars[speaker];
   const told = players.map((i) => orDefault(traitor ? traitor(path, i, value) : value));
-  if (smaller.length === 0) return told.map((word) => ({ word, votes: [word] }));
-  const played = smaller.map((game, j) => play(game, told[j]!, liars, choice));
+  if (subinstances.length === 0) return told.map((word) => ({ word, votes: [word] }));
+  const played = subinstances.map((instance, j) => play(instance, told[j]!, liars, choice));
   return players.map((_, i) => {
     const votes = [told[i]!];
     // Subinstance j lacks player j, so later indexes shift down by one.

@@ -1,5 +1,5 @@
 /** Parsing orders and taking their majority. */
-import type { Tone, Word } from '../../engine/view-model.ts';
+import type { Tone, ValueDisplay } from '../../engine/view-model.ts';
 import type { Options } from '../../engine/world.ts';
 
 /** The default order, which all generals know in advance. */
@@ -71,4 +71,4 @@ export function countsOf(votes: readonly string[]): readonly (readonly [word: st
 const TONES: Readonly<Record<string, Tone>> = { ATTACK: 'accent', EAT: 'ok', NAP: 'gold', RETREAT: 'plain' };
 
 /** An order with its tone. */
-export const wordOf = (text: string): Word => ({ text, tone: TONES[text] ?? 'gold' });
+export const valueDisplay = (text: string): ValueDisplay => ({ text, tone: TONES[text] ?? 'gold' });

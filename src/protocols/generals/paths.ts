@@ -36,14 +36,18 @@ export const depthOf = (options: Options, lieutenants: number): number =>
   Math.max(0, Math.min(wantedDepth(options), lieutenants - 1));
 
 /** The depth under the rule switches: without relaying, the algorithm is OM(0). */
-export const depthKept = (
+export const effectiveDepth = (
   options: Options,
   lieutenants: number,
   isEnabled: (rule: 'GSW-RELAY') => boolean,
 ): number => (isEnabled('GSW-RELAY') ? depthOf(options, lieutenants) : 0);
 
 export const depthIn = (world: Pick<World, 'setup' | 'off'>): number =>
-  depthKept(world.setup.options, lieutenantsOf(idsIn(world)).length, (rule) => !world.off.includes(rule));
+  effectiveDepth(
+    world.setup.options,
+    lieutenantsOf(idsIn(world)).length,
+    (rule) => !world.off.includes(rule),
+  );
 
 /** Whether a round is one of the m + 1. */
 export const roundsLeft = (round: number, depth: number): boolean => round <= depth + 1;

@@ -16,7 +16,7 @@ import type { GeneralsHistory } from './history.ts';
 import { orDefault } from './orders.ts';
 import { onDecision, onLieutenant, interactiveConsistency, violation } from './interactive-consistency.ts';
 import type { CommanderState, LieutenantState, Order } from './state.ts';
-import { saidAlong } from './tree.ts';
+import { valueAt } from './tree.ts';
 
 /** The value that a loyal sender sends along a path: its order, or the value it received. */
 function honestWord(world: World, path: Path): string {
@@ -24,17 +24,17 @@ function honestWord(world: World, path: Path): string {
   const about = aboutOf(path);
   return about === ''
     ? (state as CommanderState).order
-    : orDefault(saidAlong((state as LieutenantState).tree, about));
+    : orDefault(valueAt((state as LieutenantState).tree, about));
 }
 
 /**
  * Lemma 1 applies if the path's sender is loyal and its subinstance has enough generals for the traitors in
  * it.
  */
-function isCovered(world: World, path: Path, { faulty, astray }: GeneralsHistory): boolean {
+function isCovered(world: World, path: Path, { faulty, unreliableSenders }: GeneralsHistory): boolean {
   // A message still in flight at the decision counts as late.
   const isOff = (id: NodeId): boolean =>
-    faulty.includes(id) || astray.includes(id) || world.inFlight.some(({ from }) => from === id);
+    faulty.includes(id) || unreliableSenders.includes(id) || world.inFlight.some(({ from }) => from === id);
   if (isOff(senderOf(path))) return false;
   const lieutenants = lieutenantsOf(idsIn(world));
   const on = namesOn(path);
@@ -59,7 +59,7 @@ export const properties: Readonly<Record<string, Property<GeneralsHistory>>> = {
       for (const { from, body, meant = body } of after.inFlight) {
         if (from !== id) continue;
         const { path, value } = meant as Order;
-        const told = orDefault(saidAlong(state.tree, aboutOf(path)));
+        const told = orDefault(valueAt(state.tree, aboutOf(path)));
         if (value !== told)
           return violation(`${id} relays ${value} on path ${path}, but received ${told}.`, [id]);
       }
@@ -78,7 +78,7 @@ export const properties: Readonly<Record<string, Property<GeneralsHistory>>> = {
     ({ was, is: { id, state } }, { after, action }) => {
       const { round } = was.state;
       if (action.kind !== 'fire' || round === 0) return undefined;
-      const hole = pathsOf(idsIn(after), round, id).find((path) => saidAlong(state.tree, path) === undefined);
+      const hole = pathsOf(idsIn(after), round, id).find((path) => valueAt(state.tree, path) === undefined);
       return hole === undefined
         ? undefined
         : violation(`Round ${round} is over, but ${id} has no entry for path ${hole}.`, [id]);

@@ -2,16 +2,18 @@
  * The table of received values for oral messages: each lieutenant's direct order and the relays of the
  * others.
  */
-import type { Heard, HeardCell, HeardRow, Word } from '../../engine/view-model.ts';
+import type { Received, ReceivedCell, ReceivedRow, ValueDisplay } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { type Discarded, discardedBy } from './discarded.ts';
 import { faultyIn, notCovered } from './faulty.ts';
 import { commanderOf, depthIn, idsIn, lieutenantsOf, namesOn, type Path } from './paths.ts';
-import { RETREAT, countsOf, orDefault, wordOf } from './orders.ts';
+import { RETREAT, countsOf, orDefault, valueDisplay } from './orders.ts';
 import type { CommanderState, LieutenantState, Order } from './state.ts';
 import type { Tree } from './tree.ts';
-import { capital, everyone, listOf, numberInWords } from './words.ts';
+import { capitalized, allDecideInWords, votesInWords, numberInWords } from './words.ts';
+
+const NO_MESSAGE = 'no message';
 
 const stateAt = (world: World, id: NodeId): LieutenantState => nodeOf(world, id).state as LieutenantState;
 
@@ -47,40 +49,40 @@ function describeTally(votes: readonly string[], result: string): string {
 }
 
 /** The value received along a path, and what it resolves to. */
-function cellAt(reading: Reading, on: readonly NodeId[], path: Path, branch: Tree | undefined): HeardCell {
+function cellAt(reading: Reading, on: readonly NodeId[], path: Path, branch: Tree | undefined): ReceivedCell {
   const { state, id } = reading.reader;
   const said = branch?.said;
   const meant = said === undefined ? undefined : honestValueAlong(reading, on);
   const isAsked = on.length < reading.rounds;
-  const below = isAsked
+  const relayed = isAsked
     ? reading.lieutenants
         .filter((other) => other !== id && !on.includes(other))
         .map((other) => cellAt(reading, [...on, other], `${path}.${other}`, branch?.below[other]))
     : [];
   const counts = state.resolved[path];
-  const votes = [orDefault(said), ...below.flatMap((cell) => cell.counts?.text ?? [])];
-  const isVoted = below.length > 0 && votes.length === below.length + 1;
+  const votes = [orDefault(said), ...relayed.flatMap((cell) => cell.majority?.text ?? [])];
+  const isVoted = relayed.length > 0 && votes.length === relayed.length + 1;
   const why =
-    counts !== undefined && isVoted ? describeTally(votes, counts) : said === null ? 'no message' : '';
+    counts !== undefined && isVoted ? describeTally(votes, counts) : said === null ? NO_MESSAGE : '';
   return {
     path: on,
-    ...(typeof said === 'string' && { said: wordOf(said) }),
+    ...(typeof said === 'string' && { value: valueDisplay(said) }),
     missing: said === null,
-    ...(meant !== undefined && meant !== said && { instead: wordOf(meant) }),
-    ...(counts !== undefined && { counts: wordOf(counts) }),
+    ...(meant !== undefined && meant !== said && { original: valueDisplay(meant) }),
+    ...(counts !== undefined && { majority: valueDisplay(counts) }),
     ...(why !== '' && { why }),
-    below,
+    relayed,
   };
 }
 
 /** Caches rows, because a delivery changes only one of them. */
-const rows = new WeakMap<LieutenantState, { readonly so: string; readonly row: HeardRow }>();
+const rows = new WeakMap<LieutenantState, { readonly so: string; readonly row: ReceivedRow }>();
 
 /**
  * The honest values are fixed before they are sent, so other nodes' later states cannot invalidate a cached
  * row.
  */
-function rowFor(world: World, reading: Reading): HeardRow {
+function rowFor(world: World, reading: Reading): ReceivedRow {
   const { reader, rounds, order } = reading;
   const so = [reader.id, rounds, world.byzantine[reader.id], order].join();
   const known = rows.get(reader.state);
@@ -90,24 +92,24 @@ function rowFor(world: World, reading: Reading): HeardRow {
   return row;
 }
 
-function rowOf(world: World, reading: Reading): HeardRow {
+function rowOf(world: World, reading: Reading): ReceivedRow {
   const { reader, rounds, lieutenants } = reading;
   const { id, state } = reader;
   const commander = commanderOf(idsIn(world));
   const own = cellAt(reading, [commander], commander, state.tree);
-  const others = lieutenants.map((other) => own.below.find(({ path }) => path.at(-1) === other));
-  const votes = state.votes.map(({ word }) => wordOf(word));
+  const others = lieutenants.map((other) => own.relayed.find(({ path }) => path.at(-1) === other));
+  const votes = state.votes.map(({ word }) => valueDisplay(word));
   return {
     node: id,
     label: id,
     traitor: world.byzantine[id] !== undefined,
     // The commander's path resolves to the decision, but a missing order itself counts as the default.
     cells: [
-      { ...own, below: [], ...(own.missing && own.counts && { counts: wordOf(RETREAT) }) },
+      { ...own, relayed: [], ...(own.missing && own.majority && { majority: valueDisplay(RETREAT) }) },
       ...(rounds > 1 ? others : []),
     ],
     votes,
-    ...(state.decision !== null && { result: wordOf(state.decision) }),
+    ...(state.decision !== null && { result: valueDisplay(state.decision) }),
     why: whyOf(state, own.missing),
   };
 }
@@ -121,16 +123,16 @@ function shownPath({ from, body }: Discarded, commander: NodeId): Path {
 }
 
 /** Adds discarded messages to their cells. They do not change the receiver's state, so cached rows lack them. */
-function withDiscards(row: HeardRow, all: readonly Discarded[], commander: NodeId): HeardRow {
+function withDiscards(row: ReceivedRow, all: readonly Discarded[], commander: NodeId): ReceivedRow {
   if (all.length === 0) return row;
-  const reworded = (why: string): string => (why === 'no message' ? 'no valid message' : why);
-  const marked = (cell: HeardCell): HeardCell => {
+  const reworded = (why: string): string => (why === NO_MESSAGE ? 'no valid message' : why);
+  const marked = (cell: ReceivedCell): ReceivedCell => {
     const discarded = all
       .filter((one) => shownPath(one, commander) === cell.path.join('.'))
-      .map(({ body, why }) => ({ said: wordOf(body.value), why }));
+      .map(({ body, why }) => ({ value: valueDisplay(body.value), why }));
     return {
       ...cell,
-      below: cell.below.map(marked),
+      relayed: cell.relayed.map(marked),
       ...(discarded.length > 0 && { discarded, ...(cell.why !== undefined && { why: reworded(cell.why) }) }),
     };
   };
@@ -145,7 +147,7 @@ function whyOf({ decision, votes }: LieutenantState, isMissing: boolean): string
       votes.map(({ word }) => word),
       decision,
     );
-  return isMissing ? 'no message' : 'as ordered';
+  return isMissing ? NO_MESSAGE : 'as ordered';
 }
 
 /** A one-sentence summary of the table. */
@@ -185,23 +187,23 @@ function verdict(world: World, decided: readonly Node<LieutenantState>[], faulty
     return `The loyal commander ordered ${order}, but every loyal lieutenant decides ${word}.`;
   const tallies = decided.map(({ state }) => state.votes);
   const [first] = tallies;
-  if (!first || first.length === 0) return `${everyone(decided.length)} ${word}.`;
+  if (!first || first.length === 0) return `${allDecideInWords(decided.length)} ${word}.`;
   const counts = countsOf(first.map((vote) => vote.word));
   const isTie = counts[0]![0] !== word || counts[0]![1] * 2 <= first.length;
   if (isTie && word === RETREAT)
     return counts.length === first.length
-      ? `${capital(numberInWords(counts.length))} different orders and no majority: all fall back on ${RETREAT}.`
-      : `No order has a majority (${listOf(first)}): all fall back on ${RETREAT}.`;
+      ? `${capitalized(numberInWords(counts.length))} different orders and no majority: all fall back on ${RETREAT}.`
+      : `No order has a majority (${votesInWords(first)}): all fall back on ${RETREAT}.`;
   const isSame = tallies.every(
     (votes) =>
       inOrderSaid(votes.map((vote) => vote.word).sort()) ===
       inOrderSaid(first.map((vote) => vote.word).sort()),
   );
-  const count = isSame && counts.length > 1 ? `: ${listOf(first)}` : '';
-  return `${everyone(decided.length)} ${word}${count}.`;
+  const count = isSame && counts.length > 1 ? `: ${votesInWords(first)}` : '';
+  return `${allDecideInWords(decided.length)} ${word}${count}.`;
 }
 
-export function heard(world: World, history?: unknown): Heard {
+export function received(world: World, history?: unknown): Received {
   const idsOf = idsIn(world);
   const all = lieutenantsOf(idsOf);
   const rounds = depthIn(world) + 1;
@@ -227,12 +229,12 @@ export function heard(world: World, history?: unknown): Heard {
 }
 
 /** A lieutenant's direct order, followed by the first-level relays in order of arrival. Once it has decided, the values that it counted. */
-export function receivedValues(world: World, id: NodeId): readonly Word[] {
+export function receivedValues(world: World, id: NodeId): readonly ValueDisplay[] {
   const { tree, votes } = stateAt(world, id);
   if (votes.length > 0)
     return votes
       .toSorted((a, b) => Number(b.who === id) - Number(a.who === id))
-      .map(({ word }) => wordOf(word));
+      .map(({ word }) => valueDisplay(word));
   const words = [tree.said, ...Object.values(tree.below).map(({ said }) => said)];
-  return words.filter((word) => typeof word === 'string').map(wordOf);
+  return words.filter((word) => typeof word === 'string').map(valueDisplay);
 }

@@ -68,7 +68,7 @@ describe('Lemma 1', () => {
     const run = start(generals, { n: 4, held: true });
     play(generals, run, 'begin', 'next round', 'tamper L2 -> L1 EAT', 'finish', '? L1 heard EAT from L2');
     expect(broken(run)).toEqual([]);
-    expect((latest(run).history as GeneralsHistory).astray).toEqual(['L2']);
+    expect((latest(run).history as GeneralsHistory).unreliableSenders).toEqual(['L2']);
   });
 
   it.each(['GSW-RELAY', 'GSW-VOTE'])('holds for what is left of the algorithm without %s', (rule) => {
@@ -103,7 +103,7 @@ describe('the table of received values', () => {
     const run = start(generals, { n: 4, off: ['GSW-RELAY'] });
     turn(run, 'C', 'tells L1 ATTACK, L2 RETREAT, L3 ATTACK');
     advance(run, 1000);
-    const { columns, result, says } = generals.viewModel.heard!(latest(run).world)!;
+    const { columns, result, says } = generals.viewModel.received!(latest(run).world)!;
     expect(columns.map(({ node }) => node)).toEqual(['C']);
     expect(result).toBe('decision');
     expect(says).toBe(
@@ -121,9 +121,9 @@ describe('the table of received values', () => {
       expect(protocol.viewModel.nodeDisplay(nodeOf(world, 'L3'), world).thought).toBe(
         'I missed a round. I’ll stay silent.',
       );
-      expect(protocol.viewModel.bound!(world)!.says).toMatch(/there is 1 faulty general\.$/);
+      expect(protocol.viewModel.faultBound!(world)!.says).toMatch(/there is 1 faulty general\.$/);
       play(protocol, run, 'finish');
-      expect(protocol.viewModel.heard!(latest(run).world)!.says).toMatch(
+      expect(protocol.viewModel.received!(latest(run).world)!.says).toMatch(
         /^Both loyal lieutenants decide ATTACK/,
       );
       expect(protocol.adversary!.statements(latest(run).world, 'L3')).toEqual([]);
@@ -135,7 +135,7 @@ describe('the table of received values', () => {
     turn(run, 'C', 'tells L3 nothing');
     advance(run, 1000);
     const { world } = latest(run);
-    expect(generals.viewModel.heard!(world)!.says).toBe(
+    expect(generals.viewModel.received!(world)!.says).toBe(
       'The rounds are over, but a lieutenant is still waiting.',
     );
     expect(generals.viewModel.nodeDisplay(nodeOf(world, 'L1'), world).thought).not.toMatch(/missed a round/);
@@ -146,7 +146,7 @@ describe('the table of received values', () => {
     const run = start(signed, { n: 3, off: ['SSW-SEALS'] });
     turn(run, 'L2', 'says RETREAT');
     advance(run, 1000);
-    expect(signed.viewModel.heard!(latest(run).world)!.says).toBe(
+    expect(signed.viewModel.received!(latest(run).world)!.says).toBe(
       'The one loyal lieutenant decides RETREAT.',
     );
     const claim = languageOf(signed).claim('L1 can prove that C lies', { nodes: ['C', 'L1', 'L2'] });
@@ -158,7 +158,7 @@ describe('the fault bound', () => {
   it.each([generals, signed])('does not hold with a rule off ($title)', (protocol) => {
     const [rule] = Object.keys(protocol.switches);
     const { world } = latest(start(protocol, { n: 4, off: [rule!] }));
-    expect(protocol.viewModel.bound!(world)).toEqual({
+    expect(protocol.viewModel.faultBound!(world)).toEqual({
       holds: false,
       says: 'With a rule disabled, there is no guarantee.',
     });
@@ -320,9 +320,9 @@ describe('reset', () => {
     const run = start(protocol, { n: 4, held: true });
     play(protocol, run, 'L3 turns traitor and is silent', 'order EAT', 'begin', 'crash L1', 'next round');
     play(protocol, run, 'restart L1', 'L2 turns traitor', 'L2 is loyal again', 'begin again');
-    const { faulty, astray, sent, signed: seals } = latest(run).history as GeneralsHistory;
-    expect([faulty, astray, sent, seals]).toEqual([['L3'], [], [], []]);
-    expect(latest(run).world.nodes.map(({ state }) => (state as Decider).asleep)).toEqual(
+    const { faulty, unreliableSenders, sent, signed: seals } = latest(run).history as GeneralsHistory;
+    expect([faulty, unreliableSenders, sent, seals]).toEqual([['L3'], [], [], []]);
+    expect(latest(run).world.nodes.map(({ state }) => (state as Decider).hasMissedRounds)).toEqual(
       Array(4).fill(undefined),
     );
     play(
@@ -407,10 +407,10 @@ describe('a restarted general', () => {
     const { world } = latest(run);
     for (const id of ['C', 'L1']) {
       const { state, timers } = nodeOf(world, id);
-      expect(state).toMatchObject({ round: 1, asleep: true });
+      expect(state).toMatchObject({ round: 1, hasMissedRounds: true });
       expect(timers).toEqual({});
     }
-    expect(protocol.viewModel.heard!(world)!.rows[0]!.cells[0]!.said?.text).toBe('ATTACK');
+    expect(protocol.viewModel.received!(world)!.rows[0]!.cells[0]!.value?.text).toBe('ATTACK');
   });
 });
 

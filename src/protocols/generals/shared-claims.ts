@@ -1,9 +1,9 @@
 /** Lesson claims shared by OM and SM: decisions, traitors, attacks and message counts. */
-import type { Plot } from '../../engine/adversary.ts';
+import type { WorstCase } from '../../engine/adversary.ts';
 import type { ClaimContext, ClaimSpec } from '../../engine/protocol.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { claim, each, type Told, unless } from '../kit/phrases.ts';
+import { claim, each, type ClaimResult, unless } from '../kit/phrases.ts';
 import { commanderOf, idsIn } from './paths.ts';
 import type { GeneralsHistory } from './history.ts';
 import { readOrder } from './orders.ts';
@@ -29,7 +29,7 @@ function named(scene: ClaimContext, nodes: unknown): readonly Node<Decider>[] {
 const decides = ({ id, state: { decision } }: Node<Decider>): string =>
   decision === null ? `${id} has not decided` : `${id} decides ${decision}`;
 
-const allDecide = (nodes: readonly Node<Decider>[], word: string): Told => {
+const allDecide = (nodes: readonly Node<Decider>[], word: string): ClaimResult => {
   const wanted = readOrder(word);
   return each(nodes, ({ state }) => state.decision === wanted, decides);
 };
@@ -55,8 +55,8 @@ const withByzantine = (world: World, nodes: readonly NodeId[]): World => ({
 const namesOf = (world: World, nodes: unknown): readonly NodeId[] =>
   nodes === 'all' || nodes === 'live' ? world.setup.cluster.ids : (nodes as readonly NodeId[]);
 
-/** `worst` is the protocol's attack search. */
-export const sharedClaims = (worst: (world: World) => Plot): readonly ClaimSpec[] => [
+/** `findAttack` is the protocol's attack search. */
+export const sharedClaims = (findAttack: (world: World) => WorstCase): readonly ClaimSpec[] => [
   claim<{ node: NodeId; word: string }>(
     '{node} decides {word}',
     'L1 decides ATTACK',
@@ -147,7 +147,7 @@ export const sharedClaims = (worst: (world: World) => Plot): readonly ClaimSpec[
     'no strategy of {nodes} violates anything',
     'no strategy of L3 violates anything',
     ({ world }, { nodes }) => {
-      const { breaks, says } = worst(withByzantine(world, namesOf(world, nodes)));
+      const { breaks, says } = findAttack(withByzantine(world, namesOf(world, nodes)));
       return unless(!breaks, says);
     },
     ['no lie of {nodes} breaks anything'],
@@ -157,7 +157,7 @@ export const sharedClaims = (worst: (world: World) => Plot): readonly ClaimSpec[
     'some strategy of L2 violates IC2',
     ({ world }, { nodes, word }) => {
       const liars = namesOf(world, nodes);
-      const { breaks, says } = worst(withByzantine(world, liars));
+      const { breaks, says } = findAttack(withByzantine(world, liars));
       const promise = liars.includes(commanderOf(idsIn(world))) ? 'IC1' : 'IC2';
       const wanted = word.toUpperCase();
       return unless(

@@ -1,8 +1,8 @@
 /** Lesson verbs shared by OM and SM: rounds, traitors, tampering and forgery. */
-import type { Plot } from '../../engine/adversary.ts';
+import type { WorstCase } from '../../engine/adversary.ts';
 import type { ScriptDriver, VerbSpec } from '../../engine/protocol.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
-import { runOut, verb } from '../kit/phrases.ts';
+import { deliverAllMatching, verb } from '../kit/phrases.ts';
 import { leaveOutEverywhere } from './left-out.ts';
 import { commanderOf, idsIn } from './paths.ts';
 import { readOrder } from './orders.ts';
@@ -60,8 +60,8 @@ function oldestMessage({ world }: ScriptDriver, from: NodeId, to: NodeId): World
   return found;
 }
 
-/** `worst` is the protocol's attack search, and `forged` an example of a forged message. */
-export const sharedVerbs = (worst: (world: World) => Plot, forged: string): readonly VerbSpec[] => [
+/** `findAttack` is the protocol's attack search, and `forged` an example of a forged message. */
+export const sharedVerbs = (findAttack: (world: World) => WorstCase, forged: string): readonly VerbSpec[] => [
   verb<{ word: string }>('order {word}', 'Sets the commander’s order.', (driver, { word }) =>
     order(driver, word),
   ),
@@ -97,7 +97,7 @@ export const sharedVerbs = (worst: (world: World) => Plot, forged: string): read
     'worst lies',
     'The current traitors adopt the most harmful strategy that a search finds.',
     (driver) => {
-      const { ways, says } = worst(driver.world);
+      const { ways, says } = findAttack(driver.world);
       if (ways.length === 0) throw new Error(says);
       for (const { node, way } of ways) driver.perform({ kind: 'turn', node, way });
     },
@@ -105,6 +105,6 @@ export const sharedVerbs = (worst: (world: World) => Plot, forged: string): read
   verb<{ node: NodeId }>(
     'messengers of {node} arrive',
     'Delivers all of this general’s messages in flight.',
-    (driver, { node }) => runOut(driver, ({ from }) => from === node),
+    (driver, { node }) => deliverAllMatching(driver, ({ from }) => from === node),
   ),
 ];

@@ -1,10 +1,10 @@
 /** The parts of the view model that OM and SM share. */
-import type { MessageDisplay, NodeDisplay, Field, ViewModel, Word } from '../../engine/view-model.ts';
+import type { MessageDisplay, NodeDisplay, Field, ViewModel, ValueDisplay } from '../../engine/view-model.ts';
 import type { Body, Message, Node, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
 import { faultyIn } from './faulty.ts';
 import { leftOutOf } from './paths.ts';
-import { wordOf } from './orders.ts';
+import { valueDisplay } from './orders.ts';
 import type { Decider } from './interactive-consistency.ts';
 import type { CommanderState, RoundState } from './state.ts';
 import { commanderThought } from './thoughts.ts';
@@ -25,9 +25,9 @@ function baseDisplay(
   return {
     role: up ? kind : 'crashed',
     mark: world.byzantine[id] === undefined ? 'none' : 'mask',
-    epoch: { word: 'round', number: Math.min(state.round, rounds), hue: 0 },
+    epoch: { word: 'round', isRound: true, number: Math.min(state.round, rounds), hue: 0 },
     ...(up && roundBadge(state, rounds)),
-    ...(up && timers.round && !world.held && { ring: 'round' }),
+    ...(up && timers.round && !world.held && { timer: 'round' }),
     ...(thought !== undefined && { thought }),
   };
 }
@@ -39,13 +39,13 @@ export function lieutenantDisplay(
   node: Node<Decider>,
   world: World,
   rounds: number,
-  { thought, heard }: { readonly thought: string | undefined; readonly heard: readonly Word[] },
+  { thought, received }: { readonly thought: string | undefined; readonly received: readonly ValueDisplay[] },
 ): NodeDisplay {
   const { decision } = node.state;
   return {
     ...baseDisplay(node, world, rounds, thought),
-    heard,
-    ...(decision !== null && { decision: wordOf(decision) }),
+    received,
+    ...(decision !== null && { decision: valueDisplay(decision) }),
   };
 }
 
@@ -77,23 +77,27 @@ export function orderMessageDisplay({
   body,
   meant,
 }: Message<Body & { readonly value: string }>): Omit<MessageDisplay, 'says' | 'route'> {
-  const word = wordOf(body.value);
+  const word = valueDisplay(body.value);
   const isLie = meant !== undefined && meant.value !== body.value;
   return {
     label: body.value,
     glyph: body.value.charAt(0),
     shape: 'request',
     tone: word.tone,
-    word,
-    ...(isLie && { instead: wordOf(meant.value) }),
+    value: word,
+    ...(isLie && { original: valueDisplay(meant.value) }),
   };
 }
 
 /** The generals use the camp figure and have no log or state machine. */
 export const campViewModel = {
+  keyEventText: ({ kind, subject, value }) =>
+    kind === 'decided while faulty'
+      ? `${subject} decides ${value as string}: faulty, so IC1 does not cover it.`
+      : undefined,
   scenery: 'camp',
   faulty: faultyIn,
-  leftOut: leftOutOf,
+  absentNode: leftOutOf,
   log: () => undefined,
   pointers: () => [],
   machine: () => [],

@@ -1,10 +1,10 @@
 /** The adversary for signed messages: traitors can sign anything, share their keys and hold messages back. */
-import type { Adversary, Statement } from '../../engine/adversary.ts';
+import type { Adversary, StrategyCell } from '../../engine/adversary.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { statementsOf } from './adversary.ts';
 import { commanderOf, idsIn, lieutenantsOf, wantedDepth } from './paths.ts';
 import { ORDERS, readOrder } from './orders.ts';
-import { worst } from './signed-attack.ts';
+import { findAttack } from './signed-attack.ts';
 import {
   isGenuine,
   pathOf,
@@ -27,7 +27,7 @@ function withValue(body: Signed, value: string, isTraitor: (id: NodeId) => boole
 }
 
 /** The signed orders that traitors have accepted. */
-function pool(world: World): readonly SignedOrder[] {
+function ordersKnownToTraitors(world: World): readonly SignedOrder[] {
   return lieutenantsOf(idsIn(world))
     .filter((id) => world.byzantine[id] !== undefined)
     .flatMap((id) => (nodeOf(world, id).state as SignedState).seen)
@@ -59,7 +59,7 @@ function forge(text: string, from: NodeId, to: NodeId, world: World): Signed {
 
 /** Builds an order with these signatures; throws if one is unavailable. */
 function assembled(value: string, signers: readonly NodeId[], world: World): SignedOrder {
-  const held = pool(world);
+  const held = ordersKnownToTraitors(world);
   const blank: SignedOrder = { value, chain: [] };
   return signers.reduce((order, by) => {
     const next = withSignature(order, by);
@@ -75,16 +75,16 @@ function assembled(value: string, signers: readonly NodeId[], world: World): Sig
 }
 
 /** A traitor's strategy table: the relays of its next round. */
-function statements(world: World, node: NodeId): readonly Statement[] {
+function statements(world: World, node: NodeId): readonly StrategyCell[] {
   if (world.byzantine[node] === undefined) return [];
   if (node === commanderOf(idsIn(world))) return statementsOf(world, node, 0, () => undefined);
-  const { news, round } = nodeOf(world, node).state as SignedState;
+  const { toRelay, round } = nodeOf(world, node).state as SignedState;
   if (round > wantedDepth(world.setup.options)) return [];
   return statementsOf(
     world,
     node,
     Math.max(1, round),
-    (about) => news.find((order) => pathOf(order) === about)?.value,
+    (about) => toRelay.find((order) => pathOf(order) === about)?.value,
   );
 }
 
@@ -101,11 +101,11 @@ export const signedAdversary: Adversary<Signed> = {
     if (value === undefined) return undefined;
     return value === body.value ? body : withValue(body, value, (id) => byzantine[id] !== undefined);
   },
-  scrolls: {
-    words: ({ body }) => ORDERS.filter((word) => word !== body.value),
-    reword: ({ body }, text) => ({ ...body, value: readOrder(text) }),
+  tampering: {
+    replacements: ({ body }) => ORDERS.filter((word) => word !== body.value),
+    rewrite: ({ body }, text) => ({ ...body, value: readOrder(text) }),
   },
   forgery: { example: 'RETREAT via L1', forge },
   statements,
-  worst,
+  worst: findAttack,
 };

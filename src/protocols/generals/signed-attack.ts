@@ -1,5 +1,5 @@
 /** Searches for an attack on SM(m), using equivocation and selective silence. */
-import type { Plot } from '../../engine/adversary.ts';
+import type { WorstCase } from '../../engine/adversary.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { commanderOf, idsIn, lieutenantsOf, wantedDepth } from './paths.ts';
@@ -7,7 +7,7 @@ import type { Traitor } from './model.ts';
 import { NOTHING, RETREAT, TRUTH } from './orders.ts';
 import { sidesIn } from './attack-setup.ts';
 import { foundInWords, type Search, worstTable } from './search.ts';
-import { type SignedGame, signedMessages } from './signed-model.ts';
+import { type SignedInstance, signedMessages } from './signed-model.ts';
 import { choiceOf } from './signed-state.ts';
 import { formatStrategy } from './strategies.ts';
 
@@ -47,7 +47,7 @@ function cellsOf(world: World, traitors: readonly NodeId[], order: string): read
  * Scores an outcome. At 1 or more it violates IC1, or IC2 with a loyal commander; lower scores measure how
  * close it is.
  */
-function violationScore(game: SignedGame, traitors: readonly NodeId[], isFirstObeyed: boolean): number {
+function violationScore(game: SignedInstance, traitors: readonly NodeId[], isFirstObeyed: boolean): number {
   const seen = signedMessages(game);
   const loyal = game.lieutenants.filter((id) => !traitors.includes(id));
   const does = (id: NodeId): string => {
@@ -83,7 +83,7 @@ function lateRevealAttack(
 }
 
 /** Searches for strategies that violate IC1, or IC2 with a loyal commander. */
-export function worst(world: World): Plot {
+export function findAttack(world: World): WorstCase {
   const sides = sidesIn(world);
   if ('breaks' in sides) return sides;
   const { commander, lieutenants, traitors, order, promise } = sides;
@@ -101,7 +101,7 @@ export function worst(world: World): Plot {
   const { off } = world;
   const depth = off.includes('SSW-RELAY') ? 0 : wantedDepth(world.setup.options);
   const isUnchecked = off.includes('SSW-SEALS');
-  const game: SignedGame = { commander, lieutenants, depth, order, liars, isUnchecked };
+  const game: SignedInstance = { commander, lieutenants, depth, order, liars, isUnchecked };
   const search: Search = {
     choices: cells.map(({ choices }) => choices.length),
     score: (table) => {

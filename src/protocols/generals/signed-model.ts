@@ -2,7 +2,7 @@
 import type { NodeId } from '../../engine/world.ts';
 import type { Traitor } from './model.ts';
 
-export interface SignedGame {
+export interface SignedInstance {
   readonly commander: NodeId;
   readonly lieutenants: readonly NodeId[];
   /** The m of SM(m). */
@@ -26,13 +26,13 @@ export function signedMessages({
   order,
   liars,
   isUnchecked = false,
-}: SignedGame): ReadonlyMap<NodeId, readonly string[]> {
+}: SignedInstance): ReadonlyMap<NodeId, readonly string[]> {
   const seen = new Map<NodeId, string[]>(lieutenants.map((id) => [id, []]));
   let news = new Map<NodeId, Relay[]>([[commander, [{ value: order, signers: [] }]]]);
   for (let round = 1; round <= depth + 1; round++) {
     const next = new Map<NodeId, Relay[]>();
-    for (const [by, scrolls] of news) {
-      for (const { value, signers } of scrolls) {
+    for (const [by, relays] of news) {
+      for (const { value, signers } of relays) {
         const signed = [...signers, by];
         const traitor = liars[by];
         for (const to of lieutenants) {

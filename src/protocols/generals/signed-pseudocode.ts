@@ -59,7 +59,7 @@ export const pseudocode: readonly Procedure[] = [
         text: '  sign each new order; relay it to those who have not signed',
         switch: 'SSW-RELAY',
         ran: ({ fired }) => fired[0]!.notes.some(({ what }) => what === 'signed'),
-        values: ({ before }) => before.news.map(({ value }) => value).join(', '),
+        values: ({ before }) => before.toRelay.map(({ value }) => value).join(', '),
       },
       {
         text: 'else: obey the only order in V, or else RETREAT',

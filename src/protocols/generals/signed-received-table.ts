@@ -1,25 +1,25 @@
 /** The table of received values for signed messages, with each lieutenant's set of orders. */
-import type { Heard, HeardCell, HeardRow } from '../../engine/view-model.ts';
+import type { Received, ReceivedCell, ReceivedRow } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { type Discarded, discardedBy } from './discarded.ts';
 import { faultyIn, notCovered } from './faulty.ts';
 import { commanderOf, idsIn, lieutenantsOf, wantedDepth } from './paths.ts';
-import { wordOf } from './orders.ts';
+import { valueDisplay } from './orders.ts';
 import { isValidSignature, provenIn, type SignedOrder, type SignedState } from './signed-state.ts';
 import type { CommanderState } from './state.ts';
-import { everyone, numberInWords } from './words.ts';
+import { allDecideInWords, numberInWords } from './words.ts';
 
 /** An order's signatures and their validity. */
 export const signaturesOn = (
   order: SignedOrder,
-): readonly { readonly by: NodeId; readonly good: boolean }[] =>
-  order.chain.map(({ by }, place) => ({ by, good: isValidSignature(order, place) }));
+): readonly { readonly signer: NodeId; readonly isValid: boolean }[] =>
+  order.chain.map(({ by }, place) => ({ signer: by, isValid: isValidSignature(order, place) }));
 
-export const signedRounds = (world: World): number => wantedDepth(world.setup.options) + 1;
+export const signedRounds = (world: Pick<World, 'setup'>): number => wantedDepth(world.setup.options) + 1;
 
 /** The cell for one sender. Further orders are nested below the first. */
-function cellFrom(world: World, { state }: Node<SignedState>, sender: NodeId): HeardCell {
+function cellFrom(world: World, { state }: Node<SignedState>, sender: NodeId): ReceivedCell {
   const commander = commanderOf(idsIn(world));
   const [first, ...more] = state.seen.filter(({ chain }) => chain.at(-1)!.by === sender);
   const { order } = nodeOf(world, commander).state as CommanderState;
@@ -28,18 +28,18 @@ function cellFrom(world: World, { state }: Node<SignedState>, sender: NodeId): H
     return {
       path: sender === commander ? [commander] : [commander, sender],
       missing: isOver,
-      ...(isOver && sender === commander && { instead: wordOf(order) }),
-      below: [],
+      ...(isOver && sender === commander && { original: valueDisplay(order) }),
+      relayed: [],
     };
   }
-  const cell = (known: SignedOrder, below: readonly HeardCell[]): HeardCell => ({
+  const cell = (known: SignedOrder, relayed: readonly ReceivedCell[]): ReceivedCell => ({
     path: known.chain.map(({ by }) => by),
-    said: wordOf(known.value),
+    value: valueDisplay(known.value),
     missing: false,
-    ...(sender === commander && known.value !== order && { instead: wordOf(order) }),
-    ...(below.length > 0 && { also: below.map(({ said }) => said!) }),
-    seals: signaturesOn(known),
-    below,
+    ...(sender === commander && known.value !== order && { original: valueDisplay(order) }),
+    ...(relayed.length > 0 && { moreValues: relayed.map(({ value: said }) => said!) }),
+    signatures: signaturesOn(known),
+    relayed,
   });
   return cell(
     first,
@@ -48,10 +48,14 @@ function cellFrom(world: World, { state }: Node<SignedState>, sender: NodeId): H
 }
 
 /** Adds the sender's discarded messages to its cell. */
-function withDiscards(cell: HeardCell, sender: NodeId, all: readonly Discarded[]): HeardCell {
+function withDiscards(cell: ReceivedCell, sender: NodeId, all: readonly Discarded[]): ReceivedCell {
   const discarded = all
     .filter(({ from }) => from === sender)
-    .map(({ body, why }) => ({ said: wordOf(body.value), seals: signaturesOn(body as SignedOrder), why }));
+    .map(({ body, why }) => ({
+      value: valueDisplay(body.value),
+      signatures: signaturesOn(body as SignedOrder),
+      why,
+    }));
   return discarded.length === 0 ? cell : { ...cell, discarded };
 }
 
@@ -66,7 +70,7 @@ function rowOf(
   reader: Node<SignedState>,
   columns: readonly NodeId[],
   history: unknown,
-): HeardRow {
+): ReceivedRow {
   const { id, state } = reader;
   const discarded = discardedBy(history, id);
   return {
@@ -78,7 +82,7 @@ function rowOf(
     ),
     // V is a set, so there is no majority to draw.
     votes: [],
-    ...(state.decision !== null && { result: wordOf(state.decision) }),
+    ...(state.decision !== null && { result: valueDisplay(state.decision) }),
     why: whyOf(state),
   };
 }
@@ -102,10 +106,10 @@ function summaryOf(world: World, lieutenants: readonly Node<SignedState>[], hist
   const most = Math.max(...decided.map(({ state }) => provenIn(state).length));
   const proof =
     most > 1 ? `; ${numberInWords(most)} signed orders prove that the commander is a traitor` : '';
-  return `${everyone(decided.length)} ${first}${proof}.`;
+  return `${allDecideInWords(decided.length)} ${first}${proof}.`;
 }
 
-export function signedHeard(world: World, history?: unknown): Heard {
+export function signedReceived(world: World, history?: unknown): Received {
   const idsOf = idsIn(world);
   const all = lieutenantsOf(idsOf);
   const commander = commanderOf(idsOf);

@@ -26,7 +26,7 @@ export interface SignedState extends RoundState {
   /** All accepted messages, in order of arrival. */
   readonly seen: readonly SignedOrder[];
   /** The orders to sign and relay in the next round. */
-  readonly news: readonly SignedOrder[];
+  readonly toRelay: readonly SignedOrder[];
   readonly decision: string | null;
 }
 

@@ -1,12 +1,11 @@
 /** The view model for signed messages. */
-import type { MessageDisplay, NodeDisplay, Field, RunEvent, ViewModel } from '../../engine/view-model.ts';
+import type { MessageDisplay, NodeDisplay, Field, ViewModel } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { Message, Node, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
 import { signedBound } from './bound.ts';
-import { decisionOf } from './faulty.ts';
-import { wordOf } from './orders.ts';
-import { signaturesOn, signedHeard, signedRounds } from './signed-received-table.ts';
+import { valueDisplay } from './orders.ts';
+import { signaturesOn, signedReceived, signedRounds } from './signed-received-table.ts';
 import { isGenuine, type Signed, type SignedState } from './signed-state.ts';
 import {
   campViewModel,
@@ -35,7 +34,7 @@ function thoughtOf({ id, up, state }: Node<SignedState>, world: World): string |
       ? `${decision}, signed by the commander.`
       : `It signed ${numberInWords(orders.length)} orders? The scoundrel.`;
   }
-  if (state.asleep) return 'I missed a round. I’ll stay silent.';
+  if (state.hasMissedRounds) return 'I missed a round. I’ll stay silent.';
   if (orders.length === 0) return round <= 1 ? 'Any orders? Signed, please.' : 'Does anyone have an order?';
   return orders.length === 1
     ? `${orders[0]}, validly signed.`
@@ -48,27 +47,28 @@ function nodeDisplay(node: Node, world: World): NodeDisplay {
     ? commanderDisplay(node as Node<CommanderState>, world, rounds)
     : lieutenantDisplay(node as Node<SignedState>, world, rounds, {
         thought: thoughtOf(node as Node<SignedState>, world),
-        heard: (node.state as SignedState).orders.map(wordOf),
+        received: (node.state as SignedState).orders.map(valueDisplay),
       });
 }
 
 function speech({ from, to, body }: Message<Signed>): string {
   const signers = body.chain.map(({ by }) => by);
-  const bad = signaturesOn(body).filter(({ good }) => !good);
-  const but = bad.length === 0 ? '' : `; invalid signature of ${listInWords(bad.map(({ by }) => by))}`;
+  const bad = signaturesOn(body).filter(({ isValid }) => !isValid);
+  const but =
+    bad.length === 0 ? '' : `; invalid signature of ${listInWords(bad.map(({ signer }) => signer))}`;
   return `${from} to ${to}: ${body.value}, signed by ${listInWords(signers)}${but}.`;
 }
 
 const messageDisplay = (message: Message<Signed>): MessageDisplay => ({
   ...orderMessageDisplay(message),
   route: message.body.chain.map(({ by }) => by),
-  seals: signaturesOn(message.body),
+  signatures: signaturesOn(message.body),
   says: speech(message),
 });
 
 function fields(node: Node, world: World): readonly Field[] {
   if (node.kind === 'commander') return commanderFields(node as Node<CommanderState>, signedRounds(world));
-  const { round, orders, seen, news, decision } = node.state as SignedState;
+  const { round, orders, seen, toRelay, decision } = node.state as SignedState;
   return lieutenantFields(signedRounds(world), { round, decision }, [
     field('V', orders.join('  '), true, 'The set V of orders received with the commander’s signature.'),
     field(
@@ -84,7 +84,7 @@ function fields(node: Node, world: World): readonly Field[] {
     ),
     field(
       'toRelay',
-      news.map(({ value }) => value).join('  '),
+      toRelay.map(({ value }) => value).join('  '),
       true,
       'The orders that it will sign and relay in the next round.',
     ),
@@ -97,7 +97,6 @@ export const signedViewModel = {
   messageDisplay: messageDisplay as ViewModel['messageDisplay'],
   phaseOf: ({ body }) => `round ${(body as Signed).chain.length}`,
   fields,
-  headline: (event: RunEvent, history: unknown) => decisionOf(nodeDisplay, event, history),
-  bound: signedBound,
-  heard: signedHeard,
+  faultBound: signedBound,
+  received: signedReceived,
 } satisfies ViewModel;

@@ -6,7 +6,7 @@ import { claim, unless } from '../kit/phrases.ts';
 import { commanderOf, idsIn } from './paths.ts';
 import { sharedVerbs } from './shared-verbs.ts';
 import { readOrder, readOrders } from './orders.ts';
-import { worst } from './signed-attack.ts';
+import { findAttack } from './signed-attack.ts';
 import { provenIn, type SignedState } from './signed-state.ts';
 import { lieutenantAt, sharedClaims } from './shared-claims.ts';
 
@@ -19,7 +19,7 @@ const ordersFrom = ({ seen }: SignedState, sender: NodeId): readonly string[] =>
 type Names = Readonly<Record<'node' | 'node2' | 'word', string>>;
 
 export const signedClaims: readonly ClaimSpec[] = [
-  ...sharedClaims(worst),
+  ...sharedClaims(findAttack),
   claim<Names>(
     '{node} received {word} from {node}',
     'L1 received RETREAT from L2',
@@ -64,4 +64,4 @@ export const signedClaims: readonly ClaimSpec[] = [
   ),
 ];
 
-export const signedVerbs: readonly VerbSpec[] = sharedVerbs(worst, 'EAT, EAT via L2');
+export const signedVerbs: readonly VerbSpec[] = sharedVerbs(findAttack, 'EAT, EAT via L2');

@@ -1,35 +1,39 @@
 /** The Byzantine generals with signed messages: SM(m) of “The Byzantine Generals Problem” (Lamport, Shostak, Pease 1982). */
 import { defineProtocol } from '../kit/protocol.ts';
-import { leeway } from './bound.ts';
+import { remainingFaultBudget } from './bound.ts';
 import { commands, faultsFor, requests, signedForgeries } from './faults.ts';
-import { signedCommander } from './commander.ts';
 import { history } from './history.ts';
+import { signedCommander, signedLieutenant } from './kinds.ts';
 import { options } from './options.ts';
 import { synchronousNetwork } from './round.ts';
 import { signedAdversary } from './signed-adversary.ts';
-import { signedLieutenant } from './signed-lieutenant.ts';
-import { signedViewModel } from './signed-view-model.ts';
 import { signedProperties } from './signed-properties.ts';
+import { pseudocode } from './signed-pseudocode.ts';
 import { signedScenarios } from './signed-scenarios.ts';
 import { signedSwitches } from './signed-switches.ts';
+import { signedViewModel } from './signed-view-model.ts';
 import { signedClaims, signedVerbs } from './signed-vocabulary.ts';
 import { sometimes } from './sometimes.ts';
-import { pseudocode } from './signed-pseudocode.ts';
+import { generalFacts, keyEvent } from './facts.ts';
+import { signedRounds } from './signed-received-table.ts';
 
 const { m, order } = options;
+
+const facts = generalFacts(signedRounds);
 
 export const signed = defineProtocol({
   id: 'signed',
   title: 'Signed generals',
   epoch: 'round',
   cite: 'Lamport, Shostak and Pease 1982',
-  kinds: { commander: signedCommander, lieutenant: signedLieutenant },
+  kinds: { commander: { ...signedCommander, ...facts }, lieutenant: { ...signedLieutenant, ...facts } },
   options: { m: m!, order: order! },
   network: synchronousNetwork,
   switches: signedSwitches,
   history,
   properties: signedProperties,
   sometimes,
+  keyEvent,
   viewModel: signedViewModel,
   requests,
   commands,
@@ -40,7 +44,7 @@ export const signed = defineProtocol({
   scenarios: signedScenarios,
   adversary: signedAdversary,
   inRounds: true,
-  faults: faultsFor({ leeway: (world) => leeway(world, true), forgeries: signedForgeries }),
+  faults: faultsFor({ leeway: (world) => remainingFaultBudget(world, true), forgeries: signedForgeries }),
   sizes: [{ commander: [1, 1], lieutenant: [2, 9] }],
   searchClusters: [
     { commander: 1, lieutenant: 3 },

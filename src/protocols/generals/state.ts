@@ -7,7 +7,7 @@ export interface RoundState {
   /** The current round; 0 before the first. */
   readonly round: number;
   /** It missed rounds while crashed and takes no further part. */
-  readonly asleep?: true;
+  readonly hasMissedRounds?: true;
   /** A lieutenant that takes no part in this run, as every general knows. */
   readonly leftOut?: NodeId;
 }

@@ -3,7 +3,7 @@
  * table such as `tells L1 ATTACK, L2 nothing, L3 EAT about C.L2`. A table can override a base strategy: `says
  * EAT but tells L1 truth`. Each has a canonical spelling and is a pure function of the honest message.
  */
-import type { Way } from '../../engine/adversary.ts';
+import type { StrategyOption } from '../../engine/adversary.ts';
 import { roll } from '../../engine/random.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { Cluster, NodeId, Setup } from '../../engine/world.ts';
@@ -56,12 +56,12 @@ const idsInCluster =
 /** The most characters in a strategy, which must fit in a link. */
 const MAX_STRATEGY_LENGTH = 2_000;
 
-const readings = new WeakMap<Setup, Map<string, Strategy>>();
+const parsedStrategies = new WeakMap<Setup, Map<string, Strategy>>();
 
 /** Parses a strategy; throws if it is invalid. */
 export function parseStrategy(text: string, node: NodeId, setup: Setup): Strategy {
-  let known = readings.get(setup);
-  if (!known) readings.set(setup, (known = new Map<string, Strategy>()));
+  let known = parsedStrategies.get(setup);
+  if (!known) parsedStrategies.set(setup, (known = new Map<string, Strategy>()));
   const key = `${node} ${text}`;
   let lies = known.get(key);
   if (!lies) known.set(key, (lies = liesIn(text, node, setup)));
@@ -77,7 +77,7 @@ function liesIn(text: string, node: NodeId, setup: Setup): Strategy {
   return { base, table: table ? tableIn(table[2]!, node, setup) : [] };
 }
 
-const WAYS =
+const STRATEGY_HELP =
   'a traitor may be silent, say one word (says EAT), flip, split ATTACK to L1 else RETREAT, be random, or go by a table: tells L1 ATTACK, L2 nothing';
 
 function baseIn(text: string, node: NodeId, setup: Setup): Base {
@@ -110,7 +110,7 @@ function baseIn(text: string, node: NodeId, setup: Setup): Base {
       return { kind: 'random', seed: Number(words[0]) };
     }
   }
-  throw new Error(`"${text}" is not a traitor strategy: ${WAYS}`);
+  throw new Error(`"${text}" is not a traitor strategy: ${STRATEGY_HELP}`);
 }
 
 function splitIn(text: string, node: NodeId, setup: Setup): Base {
@@ -237,14 +237,16 @@ function baseAnswer(base: Base, occasion: HonestMessage, honest: string): string
   }
 }
 
-const CHANCE = ['ATTACK', RETREAT, 'EAT', 'NAP', undefined] as const;
-const LYING = 9;
+const RANDOM_ORDERS = ['ATTACK', RETREAT, 'EAT', 'NAP', undefined] as const;
+const RANDOM_STREAM = 9;
 
 /** Derived from the seed, path and receiver, so the order of calls does not matter. */
 function randomAnswer(seed: number | undefined, { path, to, setup }: HonestMessage): string | undefined {
   const { index } = setup.cluster;
   const key = namesOn(path).reduce((sum, id) => sum * 31 + index.get(id)! + 1, 7);
-  return CHANCE[Math.floor(roll(seed ?? setup.seed, LYING, key, index.get(to)) * CHANCE.length)];
+  return RANDOM_ORDERS[
+    Math.floor(roll(seed ?? setup.seed, RANDOM_STREAM, key, index.get(to)) * RANDOM_ORDERS.length)
+  ];
 }
 
 /** A copy of the strategy with one cell replaced. */
@@ -256,7 +258,7 @@ export function withLie(lies: Strategy, lie: Lie, node: NodeId, setup: Setup): S
 }
 
 /** The strategies that menus offer. */
-export function strategiesFor(node: NodeId, { cluster }: Setup): readonly Way[] {
+export function strategiesFor(node: NodeId, { cluster }: Setup): readonly StrategyOption[] {
   const others = lieutenantsOf(idsInCluster(cluster)).filter((id) => id !== node);
   const half = others.slice(0, Math.ceil(others.length / 2));
   return [

@@ -2,7 +2,7 @@
 import type { Node, World } from '../../engine/world.ts';
 import { countsOf } from './orders.ts';
 import type { CommanderState, LieutenantState } from './state.ts';
-import { capital, numberInWords } from './words.ts';
+import { capitalized, numberInWords } from './words.ts';
 
 export function commanderThought({ id, state, up }: Node<CommanderState>, world: World): string | undefined {
   if (!up) return undefined;
@@ -28,7 +28,7 @@ export function lieutenantThought(
   if (world.byzantine[id] !== undefined) return traitorThought(state);
   const { tree, round, decision, votes } = state;
   if (decision !== null) return decisionThought(state);
-  if (state.asleep) return 'I missed a round. I’ll stay silent.';
+  if (state.hasMissedRounds) return 'I missed a round. I’ll stay silent.';
   if (round === 0) return 'Any orders?';
   if (round === 1)
     return tree.said === undefined ? 'Any orders?' : `My order says ${String(tree.said)}. Does yours?`;
@@ -47,5 +47,5 @@ function decisionThought({ decision, votes }: LieutenantState): string {
   if (decision === null || !first || votes.length < 2) return `${decision} it is.`;
   if (first[0] !== decision || first[1] * 2 <= votes.length) return `No majority, so ${decision}.`;
   if (!second) return `${decision}, unanimously.`;
-  return `${capital(numberInWords(first[1]))} to ${numberInWords(votes.length - first[1])} for ${decision}. Good enough.`;
+  return `${capitalized(numberInWords(first[1]))} to ${numberInWords(votes.length - first[1])} for ${decision}. Good enough.`;
 }

@@ -11,7 +11,7 @@ export interface Tree {
 }
 
 /** The empty tree. Its root stands for the commander's direct order. */
-export const nothingHeard: Tree = { below: {} };
+export const EMPTY_TREE: Tree = { below: {} };
 
 /** The part of the tree that begins at a path. */
 export function branchAt(tree: Tree, path: Path): Tree | undefined {
@@ -21,17 +21,17 @@ export function branchAt(tree: Tree, path: Path): Tree | undefined {
 }
 
 /** The value received along a path. */
-export const saidAlong = (tree: Tree, path: Path): string | null | undefined => branchAt(tree, path)?.said;
+export const valueAt = (tree: Tree, path: Path): string | null | undefined => branchAt(tree, path)?.said;
 
 /** A copy of the tree with a path's value set. */
-export function heardAlong(tree: Tree, path: Path, said: string | null): Tree {
+export function withValueAt(tree: Tree, path: Path, said: string | null): Tree {
   return written(tree, namesOn(path), 1, said);
 }
 
 function written(tree: Tree, names: readonly NodeId[], depth: number, said: string | null): Tree {
   const id = names[depth];
   if (id === undefined) return { said, below: tree.below };
-  const child = written(tree.below[id] ?? nothingHeard, names, depth + 1, said);
+  const child = written(tree.below[id] ?? EMPTY_TREE, names, depth + 1, said);
   const below = { ...tree.below, [id]: child };
   return tree.said === undefined ? { below } : { said: tree.said, below };
 }

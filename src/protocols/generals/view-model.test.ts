@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import { act, advance, latest, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
-import type { HeardCell, HeardRow } from '../../engine/view-model.ts';
+import type { ReceivedCell, ReceivedRow } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { fingerprintOf } from '../../engine/fingerprint.ts';
 import { perform } from '../../engine/perform.ts';
 import { nodeOf, type Options } from '../../engine/world.ts';
 import { generals } from './generals.ts';
-import { heard } from './received-table.ts';
+import { received } from './received-table.ts';
 import { signed } from './signed.ts';
 
 /** The global state after running these strategies for some virtual ms. */
@@ -28,16 +28,19 @@ function at(
   return latest(changed).world;
 }
 
-const cellText = (cell: HeardCell | undefined): string =>
+const cellText = (cell: ReceivedCell | undefined): string =>
   cell === undefined
     ? '·'
-    : `${cell.said?.text ?? (cell.missing ? '∅' : '…')}${cell.instead ? `(${cell.instead.text})` : ''}${cell.counts ? `=${cell.counts.text}` : ''}`;
+    : `${cell.value?.text ?? (cell.missing ? '∅' : '…')}${cell.original ? `(${cell.original.text})` : ''}${cell.majority ? `=${cell.majority.text}` : ''}`;
 
-const rowText = ({ cells, result, why, traitor }: HeardRow): string =>
+const rowText = ({ cells, result, why, traitor }: ReceivedRow): string =>
   `${cells.map(cellText).join(' ')} → ${result?.text ?? '?'} ${why}${traitor ? ' (traitor)' : ''}`;
 
-const tableOf = (protocol: Protocol, world: Parameters<NonNullable<Protocol['viewModel']['heard']>>[0]) => {
-  const { rows, says, columns, result } = protocol.viewModel.heard!(world)!;
+const tableOf = (
+  protocol: Protocol,
+  world: Parameters<NonNullable<Protocol['viewModel']['received']>>[0],
+) => {
+  const { rows, says, columns, result } = protocol.viewModel.received!(world)!;
   return { rows: rows.map(rowText), says, columns: columns.map(({ label }) => label), result };
 };
 
@@ -79,14 +82,14 @@ describe('The values that each node received, by sender', () => {
 
   it('nests and explains each sub-vote for m = 2', () => {
     const world = at(generals, 7, { L5: 'says RETREAT', L6: 'silent' }, 1000, { m: 2 });
-    const { rows } = generals.viewModel.heard!(world)!;
+    const { rows } = generals.viewModel.received!(world)!;
     const [, , fromL2, , , , fromL6] = rows[0]!.cells;
-    expect(fromL2!.below.map(({ path }) => path.join('.'))).toEqual(
+    expect(fromL2!.relayed.map(({ path }) => path.join('.'))).toEqual(
       ['L3', 'L4', 'L5', 'L6'].map((id) => `C.L2.${id}`),
     );
     expect([cellText(fromL2), fromL2!.why]).toEqual(['ATTACK=ATTACK', '3 of 5']);
     expect([cellText(fromL6), fromL6!.why]).toEqual(['∅(ATTACK)=RETREAT', '5 of 5']);
-    expect(fromL2!.below.every(({ below }) => below.length === 0)).toBe(true);
+    expect(fromL2!.relayed.every(({ relayed }) => relayed.length === 0)).toBe(true);
   });
 
   it('is the same for L1 in two indistinguishable runs', () => {
@@ -96,20 +99,20 @@ describe('The values that each node received, by sender', () => {
     ];
     expect(fingerprintOf(nodeOf(one, 'L1').state)).toBe(fingerprintOf(nodeOf(two, 'L1').state));
     const seen = (world: typeof one) =>
-      generals.viewModel.heard!(world)!.rows[0]!.cells.map((cell) => cell?.said?.text);
+      generals.viewModel.received!(world)!.rows[0]!.cells.map((cell) => cell?.value?.text);
     expect(seen(one)).toEqual(seen(two));
   });
 
   it('shows signatures in SM', () => {
     const world = at(signed, 3, { C: 'tells L1 ATTACK, L2 RETREAT' });
-    const { rows, says, result } = signed.viewModel.heard!(world)!;
+    const { rows, says, result } = signed.viewModel.received!(world)!;
     expect(rows.map(rowText)).toEqual([
       'ATTACK · RETREAT → RETREAT two orders',
       'RETREAT(ATTACK) ATTACK · → RETREAT two orders',
     ]);
-    expect(rows[0]!.cells[2]!.seals).toEqual([
-      { by: 'C', good: true },
-      { by: 'L2', good: true },
+    expect(rows[0]!.cells[2]!.signatures).toEqual([
+      { signer: 'C', isValid: true },
+      { signer: 'L2', isValid: true },
     ]);
     expect([result, says]).toEqual([
       'choice(V)',
@@ -162,14 +165,14 @@ describe('nodes and messages', () => {
       glyph: 'E',
       tone: 'ok',
       route: ['C', 'L3'],
-      instead: { text: 'ATTACK', tone: 'accent' },
+      original: { text: 'ATTACK', tone: 'accent' },
     });
   });
 });
 
 describe('the fault bound', () => {
   const bound = (protocol: Protocol, n: number, m: number, liars: readonly string[]) =>
-    protocol.viewModel.bound!(
+    protocol.viewModel.faultBound!(
       at(protocol, n, Object.fromEntries(liars.map((id) => [id, 'silent'])), 0, { m }),
     )!;
 
@@ -210,8 +213,8 @@ it('the cached table of received values equals a fresh one', () => {
   const { moments } = run.branch;
   expect(moments.length).toBeGreaterThan(100);
   for (const { world } of moments) {
-    const watched = heard(world);
+    const watched = received(world);
     // A clone misses the cache.
-    expect(heard({ ...world, nodes: structuredClone(world.nodes) })).toEqual(watched);
+    expect(received({ ...world, nodes: structuredClone(world.nodes) })).toEqual(watched);
   }
 });

@@ -10,9 +10,9 @@ import type {
 import { type Message, type Node, nodeOf, type World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
 import { oralBound } from './bound.ts';
-import { decisionOf, faultyIn } from './faulty.ts';
+import { faultyIn } from './faulty.ts';
 import { depthIn, namesOn } from './paths.ts';
-import { receivedValues, heard } from './received-table.ts';
+import { receivedValues, received } from './received-table.ts';
 import {
   campViewModel,
   commanderDisplay,
@@ -23,7 +23,7 @@ import {
 } from './shared-view-model.ts';
 import type { CommanderState, LieutenantState, Order } from './state.ts';
 import { lieutenantThought } from './thoughts.ts';
-import { listOf } from './words.ts';
+import { votesInWords } from './words.ts';
 
 const roundsIn = (world: World): number => depthIn(world) + 1;
 
@@ -33,7 +33,7 @@ function nodeDisplay(node: Node, world: World): NodeDisplay {
     ? commanderDisplay(node as Node<CommanderState>, world, rounds)
     : lieutenantDisplay(node as Node<LieutenantState>, world, rounds, {
         thought: lieutenantThought(node as Node<LieutenantState>, world),
-        heard: receivedValues(world, node.id),
+        received: receivedValues(world, node.id),
       });
 }
 
@@ -72,7 +72,12 @@ function fields(node: Node, world: World): readonly Field[] {
       true,
       'The order relayed by each other lieutenant.',
     ),
-    field('votes', votes.length > 0 ? listOf(votes) : null, true, 'The values whose majority it obeys.'),
+    field(
+      'votes',
+      votes.length > 0 ? votesInWords(votes) : null,
+      true,
+      'The values whose majority it obeys.',
+    ),
   ]);
 }
 
@@ -99,7 +104,6 @@ export const viewModel = {
   phaseOf: ({ body }) => `round ${namesOn((body as Order).path).length}`,
   fields,
   quorums,
-  headline: (event: RunEvent, history: unknown) => decisionOf(nodeDisplay, event, history),
-  bound: oralBound,
-  heard,
+  faultBound: oralBound,
+  received,
 } satisfies ViewModel;

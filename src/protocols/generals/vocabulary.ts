@@ -2,14 +2,14 @@
 import type { ClaimSpec, VerbSpec } from '../../engine/protocol.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { NodeId, World } from '../../engine/world.ts';
-import { claim, type Told, unless } from '../kit/phrases.ts';
+import { claim, type ClaimResult, unless } from '../kit/phrases.ts';
 import { commanderOf, idsIn, lieutenantsOf, extendPath, type Path } from './paths.ts';
 import { sharedVerbs } from './shared-verbs.ts';
 import { readOrder, readOrders, orDefault } from './orders.ts';
-import { worst } from './attack.ts';
+import { findAttack } from './attack.ts';
 import type { LieutenantState } from './state.ts';
 import { lieutenantAt, sharedClaims } from './shared-claims.ts';
-import { saidAlong } from './tree.ts';
+import { valueAt } from './tree.ts';
 
 /** The path from the commander through `by` to the given sender. */
 function pathFrom(world: World, sender: NodeId, ...by: readonly NodeId[]): Path {
@@ -19,19 +19,19 @@ function pathFrom(world: World, sender: NodeId, ...by: readonly NodeId[]): Path 
 
 /** Describes the value received along a path. */
 function describeReceived(world: World, node: NodeId, path: Path): string {
-  const said = saidAlong(lieutenantAt<LieutenantState>(world, node).state.tree, path);
+  const said = valueAt(lieutenantAt<LieutenantState>(world, node).state.tree, path);
   if (said === undefined) return 'no message has arrived yet';
   return said === null ? 'no message arrived' : `it was ${said}`;
 }
 
-function heard(world: World, node: NodeId, path: Path, word: string): Told {
+function heard(world: World, node: NodeId, path: Path, word: string): ClaimResult {
   const { tree } = lieutenantAt<LieutenantState>(world, node).state;
-  return unless(saidAlong(tree, path) === readOrder(word), describeReceived(world, node, path));
+  return unless(valueAt(tree, path) === readOrder(word), describeReceived(world, node, path));
 }
 
-function heardNothing(world: World, node: NodeId, path: Path): Told {
+function heardNothing(world: World, node: NodeId, path: Path): ClaimResult {
   const { tree } = lieutenantAt<LieutenantState>(world, node).state;
-  return unless(typeof saidAlong(tree, path) !== 'string', describeReceived(world, node, path));
+  return unless(typeof valueAt(tree, path) !== 'string', describeReceived(world, node, path));
 }
 
 /** A lieutenant's final votes or, before it decides, the values received so far. */
@@ -40,36 +40,36 @@ function votesOf(world: World, node: NodeId): readonly string[] {
   if (votes.length > 0) return votes.map(({ word }) => word);
   const commander = commanderOf(idsIn(world));
   return lieutenantsOf(idsIn(world)).flatMap((id) => {
-    const said = saidAlong(tree, id === node ? commander : extendPath(commander, id));
+    const said = valueAt(tree, id === node ? commander : extendPath(commander, id));
     return said === undefined ? [] : [orDefault(said)];
   });
 }
 
 const sorted = (words: readonly string[]): string => [...words].sort().join(' ');
 
-type Hearsay = Readonly<Record<'node' | 'word' | 'node2' | 'node3', string>>;
+type RelayedValue = Readonly<Record<'node' | 'word' | 'node2' | 'node3', string>>;
 
 export const claims: readonly ClaimSpec[] = [
-  ...sharedClaims(worst),
-  claim<Hearsay>(
+  ...sharedClaims(findAttack),
+  claim<RelayedValue>(
     '{node} received {word} from {node}',
     'L1 received EAT from L3',
     ({ world }, { node, word, node2 }) => heard(world, node, pathFrom(world, node2), word),
     ['{node} heard {word} from {node}'],
   ),
-  claim<Hearsay>(
+  claim<RelayedValue>(
     '{node} received nothing from {node}',
     'L1 received nothing from L3',
     ({ world }, { node, node2 }) => heardNothing(world, node, pathFrom(world, node2)),
     ['{node} heard nothing from {node}'],
   ),
-  claim<Hearsay>(
+  claim<RelayedValue>(
     '{node} received {word} from {node} about {node}',
     'L1 received EAT from L3 about L2',
     ({ world }, { node, word, node2, node3 }) => heard(world, node, pathFrom(world, node2, node3), word),
     ['{node} heard {word} from {node} about {node}'],
   ),
-  claim<Hearsay>(
+  claim<RelayedValue>(
     '{node} received nothing from {node} about {node}',
     'L1 received nothing from L3 about L2',
     ({ world }, { node, node2, node3 }) => heardNothing(world, node, pathFrom(world, node2, node3)),
@@ -94,7 +94,7 @@ export const claims: readonly ClaimSpec[] = [
       );
     },
   ),
-  claim<Hearsay>(
+  claim<RelayedValue>(
     '{node} uses {word} for {node}',
     'L1 uses RETREAT for L2',
     ({ world }, { node, word, node2 }) => {
@@ -104,4 +104,4 @@ export const claims: readonly ClaimSpec[] = [
   ),
 ];
 
-export const verbs: readonly VerbSpec[] = sharedVerbs(worst, 'EAT, EAT as L2, EAT about C.L2');
+export const verbs: readonly VerbSpec[] = sharedVerbs(findAttack, 'EAT, EAT as L2, EAT about C.L2');

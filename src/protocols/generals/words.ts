@@ -8,7 +8,7 @@ const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'e
 /** `two`, `seven`; beyond ten the digits. */
 export const numberInWords = (count: number): string => NUMBERS[count] ?? String(count);
 
-export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Describes a value and its path: `L3 says that L2 says that the commander says EAT`. */
 export function pathInWords(path: Path, word: string): string {
@@ -19,11 +19,11 @@ export function pathInWords(path: Path, word: string): string {
 }
 
 /** `2 × ATTACK and 1 × EAT`. */
-export const listOf = (votes: readonly { readonly word: string }[]): string =>
+export const votesInWords = (votes: readonly { readonly word: string }[]): string =>
   listInWords(countsOf(votes.map(({ word }) => word)).map(([word, count]) => `${count} × ${word}`));
 
 /** The start of a sentence, such as `Both loyal lieutenants decide`. */
-export const everyone = (count: number): string =>
+export const allDecideInWords = (count: number): string =>
   count === 1
     ? 'The one loyal lieutenant decides'
     : `${count === 2 ? 'Both' : `All ${numberInWords(count)}`} loyal lieutenants decide`;

@@ -1,12 +1,12 @@
 /** The rule constructors and list helpers that the rules of a member share. */
 import { type Effect, set } from '../../engine/effect.ts';
-import { type Context, type Kind, rulesFor } from '../../engine/rule.ts';
+import type { Context } from '../../engine/rule.ts';
+import { bareRulesFor } from '../kit/rule-text.ts';
 import type { GroupBody, MemberState } from './state.ts';
 
 export type Self<M extends GroupBody = GroupBody> = Context<MemberState, GroupBody, M>;
 export type Plan = readonly Effect<MemberState, GroupBody>[];
-export type MemberRules = Kind<MemberState, GroupBody>['rules'];
-export const { onBoot, onCommand, onMessage, onTimer, whenever, whenEnough } = rulesFor<
+export const { onBoot, onCommand, onMessage, onTimer, whenever, whenEnough } = bareRulesFor<
   MemberState,
   GroupBody
 >();

@@ -1,15 +1,13 @@
 /** The view change: a coordinator proposes a view, collects what its members have delivered, and installs it. */
 import { forget, note, send, sendSigned } from '../../engine/effect.ts';
-import { listInWords } from '../../engine/words.ts';
 import type { NodeId } from '../../engine/world.ts';
 import {
   ADDED,
-  update,
   HORUS,
-  type MemberRules,
   onMessage,
   type Plan,
   type Self,
+  update,
   whenEnough,
   whenever,
   withAll,
@@ -31,7 +29,7 @@ const stillPossible = ({ accepted }: MemberState, coordinator: NodeId, installed
  * A view that may be the primary one, and of which `members` are not a majority. Any two successors of a view share a member,
  * which checks the second against the first; so the installed views form one chain.
  */
-export function unmetView(
+export function viewWithoutMajority(
   c: Self,
   members: readonly NodeId[],
   coordinator = c.id,
@@ -49,7 +47,7 @@ function wantedMembers(c: Self): readonly NodeId[] | undefined {
   if (coordinatorOf(c.self) !== c.id) return undefined;
   const trusted = without(withAll(view.members, joining), suspects);
   // A restarted member is normally removed first and admitted later, but it may be needed for a majority.
-  const members = stalled || unmetView(c, trusted) ? withAll(trusted, joining) : trusted;
+  const members = stalled || viewWithoutMajority(c, trusted) ? withAll(trusted, joining) : trusted;
   const isUnchanged =
     !closed && view.members.every((id) => !suspects.includes(id)) && members.length === view.members.length;
   return isUnchanged || next?.members.join() === members.join() ? undefined : members;
@@ -70,58 +68,52 @@ export function propose({ self, id }: Self, members: readonly NodeId[]): Plan {
     update({ next }),
     ...accept(self, next, installed),
     ...without(members, [id]).map((to) => send(to, { type: 'Flush', next, installed } as const)),
-    note('proposed', { at: next.n, because: listInWords(members) }),
+    note('proposed', { at: next.n, because: members.join(' ') }),
   ];
 }
 
-type Narrator = NonNullable<MemberRules[string]['narrate']>;
-
-export const tellsProposed: Narrator = ({ id, fired: { notes } }) =>
-  `${id} proposes view ${notes[0]!.at}: ${notes[0]!.because}.`;
-
 function installing({ self, id }: Self, change: ViewChange, before: ViewChange | null): Plan {
   const after = install(self, id, change, before);
-  const events = after.log.slice(self.log.length).map(({ view, text, isView }) => {
-    if (!isView) return `delivers ${text}`;
-    return view.n === 0 ? 'leaves its outdated view' : `installs view ${view.n} (${view.members.join(', ')})`;
-  });
-  return [update(after), forget<GroupBody>(() => true), note('installed', { because: listInWords(events) })];
+  const events = after.log
+    .slice(self.log.length)
+    .map(({ view, text, isView }) =>
+      isView
+        ? note('installed', { at: view.n, because: view.members.join(' ') })
+        : note('delivered', { because: text }),
+    );
+  return [update(after), forget<GroupBody>(() => true), ...events];
 }
 
-const tellsInstalled: Narrator = ({ id, fired }) => `${id} ${fired.notes[0]!.because}.`;
-
-export const flushRules: MemberRules = {
+export const flushRules = {
   'G.6': whenever({
     cite: `${HORUS}: flush`,
-    says: 'The first member that is not suspected coordinates the view change. If a majority remains, it sends Flush to the proposed members.',
     when: (c) => {
       const members = wantedMembers(c);
-      return members !== undefined && !unmetView(c, members);
+      return members !== undefined && !viewWithoutMajority(c, members);
     },
     then: (c) => propose(c, wantedMembers(c)!),
-    narrate: tellsProposed,
   }),
+
+  // Without a majority the coordinator blocks, because the other members may be forming a view.
   'G.6n': whenever({
     cite: `${HORUS}: primary partition`,
-    says: 'A coordinator without a majority blocks, because the other members may be forming a view.',
     when: (c) => !c.self.closed && wantedMembers(c) !== undefined,
     then: () => [update({ closed: true })],
-    narrate: ({ id, after }) =>
-      `${id} blocks: the members it does not suspect are not a majority of view ${after.view.n}.`,
   }),
+
+  // A repeated Flush: the answer may have been lost.
   'G.7d': onMessage('Flush', {
     cite: ADDED,
-    says: 'A repeated Flush is answered again.',
     when: ({ self, message }) => self.accepted.length > 0 && idOf(latestOf(self)) === idOf(message.next),
     then: ({ self, message }) => [report(self, message.next)],
-    narrate: ({ id, message }) => `${id} resends FlushOK to ${message.from}.`,
   }),
+
+  // The member blocks before it reports, so its report stays complete for the old view.
   'G.7': onMessage('Flush', {
     cite: `${HORUS}: flush`,
-    says: 'A member that accepts a proposal blocks and reports the multicasts that it has delivered.',
     when: (c) => {
       const { next, installed } = c.message;
-      return next.n > latestOf(c.self).n && !unmetView(c, next.members, next.by, installed);
+      return next.n > latestOf(c.self).n && !viewWithoutMajority(c, next.members, next.by, installed);
     },
     then: ({ self, message: { next, installed } }) => [
       update({
@@ -130,27 +122,22 @@ export const flushRules: MemberRules = {
       }),
       ...accept(self, next, installed),
     ],
-    narrate: ({ id, before, message: { from, body } }) =>
-      `${id} accepts view ${body.next.n} and reports ${listInWords(before.said.map(({ text }) => text)) || 'no multicasts'} to ${from}.`,
   }),
+
   'G.7n': onMessage('Flush', {
     cite: ADDED,
-    says: 'A member rejects a proposal unless it has a higher number than, and contains a majority of, every view that may be the current one.',
     then: (c) => {
       const { next, installed } = c.message;
       const isOld = next.n <= latestOf(c.self).n;
-      const { n, by } = isOld ? latestOf(c.self) : unmetView(c, next.members, next.by, installed)!;
+      const { n, by } = isOld ? latestOf(c.self) : viewWithoutMajority(c, next.members, next.by, installed)!;
       return [note(isOld ? 'outdated' : 'minority', { at: n, about: by })];
     },
-    narrate: ({ id, fired, message: { from, body } }) => {
-      const { what, at, about } = fired.notes[0]!;
-      const reason = what === 'outdated' ? 'it has already accepted' : 'the proposal lacks a majority of';
-      return `${id} ignores the Flush for view ${body.next.n} from ${from}: ${reason} view ${at} from ${about}.`;
-    },
   }),
+
+  // The union of the reports goes out with the view, so all survivors deliver the same multicasts in the old
+  // one.
   'G.8': whenEnough('FlushOK', {
     cite: `${HORUS}: flush`,
-    says: 'When every proposed member has answered, the coordinator sends the new view together with all reported multicasts.',
     needed: ({ self }) => self.next?.members.length ?? 1,
     same: ({ next }) => next,
     when: ({ self, message }) => self.next !== null && idOf(self.next) === message.next,
@@ -173,16 +160,14 @@ export const flushRules: MemberRules = {
         ),
       ];
     },
-    narrate: tellsInstalled,
   }),
+
   'G.9': onMessage('NewView', {
     cite: `${HORUS}: flush`,
-    says: 'A member delivers the multicasts that it missed in the old view, and then installs the new one.',
     when: ({ self, message }) => message.view.n > self.installed.n,
     then: (c) => {
       const { view, prior, said, before } = c.message;
       return installing(c, { view, prior, said }, before);
     },
-    narrate: tellsInstalled,
   }),
 };

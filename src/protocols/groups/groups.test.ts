@@ -1,7 +1,7 @@
 /** Runs in virtual time, long enough for failure detection: single links are cut in one or both directions, and messages are lost. */
 import { expect, it } from 'vitest';
 import { BATCH_TIMEOUT, RUNS, seedBatches } from '../../../tools/testing/random-runs.ts';
-import { mixedOptions } from '../../drivers/checker/models.ts';
+import { mixedOptions } from '../../checker/models.ts';
 import { act, advance, latest, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import { roll } from '../../engine/random.ts';

@@ -10,18 +10,26 @@ import { claim, crashAfterReaching, each, messagesSent, namedIn, unless, verb } 
 import { defineProtocol } from '../kit/protocol.ts';
 import { BIRMAN as cite } from './context.ts';
 import { member } from './member.ts';
-import { history, type Member, membersOf, newLines, properties, sometimes, waiting } from './properties.ts';
-import { type GroupBody, idOf, type Line, type MemberState } from './state.ts';
+import {
+  history,
+  type Member,
+  membersOf,
+  newLogEntries,
+  properties,
+  sometimes,
+  waiting,
+} from './properties.ts';
+import { type GroupBody, idOf, type LogEntry, type MemberState } from './state.ts';
+import { keyEvent, memberFacts } from './facts.ts';
 
 const viewInWords = ({ view }: MemberState): string => (view.n === 0 ? 'outside' : `view ${view.n}`);
 
-function nodeDisplay({ id, up, state }: Member, world: World): NodeDisplay {
-  const { view, installed, closed, suspects, next } = state;
+function nodeDisplay({ id, up, state }: Member, world: World): Partial<NodeDisplay> {
+  const { view, installed, closed, suspects } = state;
   // It may not know yet that the others have installed a view without it.
   const isExcluded = membersOf(world).some(
     ({ state: other }) => other.installed.n > view.n && !other.installed.members.includes(id),
   );
-  const isFirst = up && view.n > 0 && view.members[0] !== undefined && view.by !== '' && next !== null;
   return {
     role: !up
       ? 'crashed'
@@ -32,10 +40,9 @@ function nodeDisplay({ id, up, state }: Member, world: World): NodeDisplay {
           : isExcluded
             ? 'excluded'
             : 'member',
-    mark: isFirst ? 'crown' : up && (closed || view.n === 0) ? 'question' : 'none',
     epoch: { word: 'view', number: view.n, ...(!up && { shown: installed.n }) },
     ...(up && suspects.length > 0 && { badge: `suspects ${suspects.join(' ')}` }),
-    ...(world.held ? {} : { ring: 'patience' }),
+    ...(world.held ? {} : { timer: 'patience' }),
   };
 }
 
@@ -47,7 +54,7 @@ const MESSAGE_DISPLAYS: {
   Alive: ({ view }) => ({
     label: '♥',
     glyph: '♥',
-    shape: 'beat',
+    shape: 'heartbeat',
     tone: 'epoch',
     epoch: view.n,
     says: 'heartbeat',
@@ -99,7 +106,7 @@ function messageDisplay({ from, to, body }: Message<GroupBody>): MessageDisplay 
   return { ...made, says: `${from} to ${to}: ${made.says}.` };
 }
 
-const cellOf = ({ view, text, isView }: Line, index: number): LogCell => ({
+const cellOf = ({ view, text, isView }: LogEntry, index: number): LogCell => ({
   index,
   epoch: view.n,
   text: isView && view.n > 0 ? `view ${view.n}` : text,
@@ -117,7 +124,7 @@ export const groups = defineProtocol({
   title: 'Process groups',
   epoch: 'view',
   cite,
-  kinds: { member },
+  kinds: { member: { ...member, ...memberFacts } },
   options: {
     order: {
       label: 'Delivery order',
@@ -148,6 +155,7 @@ export const groups = defineProtocol({
   properties,
   sometimes,
   waiting,
+  keyEvent,
   viewModel: {
     names: { Alive: 'Heartbeat', Please: 'Order', patience: 'suspicion', beat: 'heartbeat' },
     nodeDisplay: (node, world) => nodeDisplay(node as Member, world),
@@ -165,21 +173,11 @@ export const groups = defineProtocol({
       };
     },
     quorums: (event): readonly Quorum[] =>
-      (newLines(event)?.lines ?? []).flatMap(({ view, isView }) =>
+      (newLogEntries(event)?.lines ?? []).flatMap(({ view, isView }) =>
         isView && view.n > 0 ? [{ members: view.members, says: `view ${view.n}`, decides: true }] : [],
       ),
-    headline(event) {
-      const began = newLines(event)?.lines.findLast(({ isView, view }) => isView && view.n > 0)?.view;
-      return (
-        began && {
-          sign: 'settled',
-          says: `View ${began.n} is installed`,
-          more: `with ${began.members.join(' ')}`,
-        }
-      );
-    },
     fields: (node) => {
-      const { view, closed, suspects, said, kept, installed, accepted } = (node as Member).state;
+      const { view, closed, suspects, said, holdBackQueue, installed, accepted } = (node as Member).state;
       return [
         field(
           'view',
@@ -204,7 +202,7 @@ export const groups = defineProtocol({
         ),
         field(
           'held back',
-          kept.map(({ text }) => text).join(' '),
+          holdBackQueue.map(({ text }) => text).join(' '),
           false,
           'The multicasts that it is holding back.',
         ),

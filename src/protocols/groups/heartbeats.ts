@@ -1,21 +1,19 @@
 /** Heartbeats: failure detection, retransmission, and the way back into the group. */
 import { note, send, start } from '../../engine/effect.ts';
 import { fingerprintOf } from '../../engine/fingerprint.ts';
-import { listInWords } from '../../engine/words.ts';
 import type { NodeId } from '../../engine/world.ts';
 import {
   ADDED,
-  update,
   BIRMAN,
-  type MemberRules,
   onMessage,
   onTimer,
   type Plan,
   type Self,
+  update,
   withAll,
   without,
 } from './context.ts';
-import { coordinatorOf, propose, tellsProposed, unmetView } from './flush.ts';
+import { coordinatorOf, propose, viewWithoutMajority } from './flush.ts';
 import { outside } from './install.ts';
 import { countOf, unordered } from './multicast.ts';
 import { type GroupBody, type Heartbeat, idOf, latestOf, type MemberState } from './state.ts';
@@ -50,13 +48,12 @@ function firstMissing(c: Self<Heartbeat>): number {
 
 const reachable = ({ self, id }: Self): readonly NodeId[] => withAll(self.alive, [id]).toSorted();
 
-const silentFor = ({ view, next, alive }: MemberState, id: NodeId): readonly NodeId[] =>
+export const silentFor = ({ view, next, alive }: MemberState, id: NodeId): readonly NodeId[] =>
   without(withAll(view.members, next?.members ?? []), [...alive, id]);
 
-export const heartbeatRules: MemberRules = {
+export const heartbeatRules = {
   'G.4': onTimer('beat', {
     cite: BIRMAN,
-    says: 'Every process sends heartbeats that name its view and acknowledge the multicasts it has delivered.',
     then: ({ self, peers }) => {
       const status = {
         type: 'Alive',
@@ -70,40 +67,38 @@ export const heartbeatRules: MemberRules = {
         start('beat'),
       ];
     },
-    narrate: ({ id }) => `${id} sends a heartbeat.`,
   }),
+
+  // The member has been excluded.
   'G.4x': onMessage('Alive', {
     cite: BIRMAN,
-    says: 'A member that learns of a later view without itself has been excluded, and asks to join.',
     when: ({ self, id, message: { view } }) =>
       self.view.n > 0 && view.n > self.view.n && !view.members.includes(id),
     then: (c) => [update(outside(c.self)), ...askToJoin(c)],
-    narrate: ({ id, message }) =>
-      `${id} learns that view ${message.body.view.n} excludes it, and asks to join.`,
   }),
+
+  // One of the proposed members has accepted a competing proposal, so this one cannot complete.
   'G.4c': onMessage('Alive', {
     cite: ADDED,
-    says: 'A coordinator abandons its proposal if one of the proposed members has accepted a competing one.',
     continues: true,
     when: ({ self: { next }, from, message: { latest } }) =>
       next !== null && next.members.includes(from) && latest.n >= next.n && idOf(latest) !== idOf(next),
     then: ({ self, message }) => [update({ next: null, highest: Math.max(self.highest, message.latest.n) })],
-    narrate: ({ id, message: { from, body } }) =>
-      `${id} abandons its proposal: ${from} has accepted view ${body.latest.n} from ${body.latest.by}.`,
   }),
+
+  // Only a new view unblocks a member, so the coordinator starts a view change.
   'G.4b': onMessage('Alive', {
     cite: ADDED,
-    says: 'Only a new view unblocks a member, so the coordinator starts a view change when it finds one blocked.',
     continues: true,
     when: (c) => c.message.closed && !c.self.closed && sharesView(c) && coordinatorOf(c.self) === c.id,
     then: ({ self, message }) => [
       update({ closed: true, highest: Math.max(self.highest, message.latest.n) }),
     ],
-    narrate: ({ id, message }) => `${id} learns that ${message.from} is blocked.`,
   }),
+
+  // Two heartbeats in a row lack the same message, so it was probably lost.
   'G.4r': onMessage('Alive', {
     cite: ADDED,
-    says: 'A message that is still unacknowledged after two heartbeats from its receiver is sent again.',
     continues: true,
     when: (c) => Boolean(c.self.missing[c.from]) && c.self.missing[c.from] === firstMissing(c),
     then: (c) => {
@@ -114,14 +109,13 @@ export const heartbeatRules: MemberRules = {
       return [
         ...(bodies[0]!.type === 'Flush' ? [update({ stalled: true })] : []),
         ...bodies.map((body) => send(c.from, body)),
-        note('resent', { because: listInWords(names) }),
+        ...names.map((because) => note('resent', { because })),
       ];
     },
-    narrate: ({ id, fired, message }) => `${id} resends ${fired.notes[0]!.because} to ${message.from}.`,
   }),
+
   'G.4h': onMessage('Alive', {
     cite: BIRMAN,
-    says: 'A heartbeat from a member of the same view ends any suspicion of that member.',
     then: (c) => {
       const { self, from, message } = c;
       const isMember = sharesView(c) || (self.view.n === 0 && message.view.n > 0);
@@ -137,14 +131,11 @@ export const heartbeatRules: MemberRules = {
         }),
       ];
     },
-    narrate: ({ id, before, after, message: { from } }) =>
-      without(before.suspects, after.suspects).includes(from)
-        ? `${id} no longer suspects ${from}.`
-        : `${id} records the heartbeat from ${from}.`,
   }),
+
+  // Everyone in reach is outside the group, so the first of them tries to form it again.
   'G.5r': onTimer('patience', {
     cite: ADDED,
-    says: 'If every reachable process is outside the group, the first of them proposes a view. It still needs a majority of the last one.',
     continues: true,
     when: (c) => {
       const { view, joining, next } = c.self;
@@ -155,15 +146,14 @@ export const heartbeatRules: MemberRules = {
         members[0] === c.id &&
         members.slice(1).every((id) => joining.includes(id)) &&
         next?.members.join() !== members.join() &&
-        !unmetView(c, members)
+        !viewWithoutMajority(c, members)
       );
     },
     then: (c) => propose(c, reachable(c)),
-    narrate: tellsProposed,
   }),
+
   'G.5': onTimer('patience', {
     cite: BIRMAN,
-    says: 'A member suspects every member that sent no heartbeat before the timeout. A process outside the group asks to join again.',
     then: (c) => {
       const { view, alive, joining, suspects } = c.self;
       return [
@@ -172,15 +162,11 @@ export const heartbeatRules: MemberRules = {
         start('patience'),
       ];
     },
-    narrate: ({ id, before }) => {
-      if (before.view.n === 0) return `${id} asks to join again.`;
-      const silent = listInWords(silentFor(before, id));
-      return silent ? `${id} suspects ${silent}: no heartbeat has arrived.` : `${id} has no new suspects.`;
-    },
   }),
+
+  // A listed member that asks to join has restarted, so its old incarnation is suspected.
   'G.5j': onMessage('Join', {
     cite: BIRMAN,
-    says: 'A process that asks to join enters a later view as a new member. If it is still listed, its old incarnation is suspected.',
     then: ({ self, from, message }) => {
       const isListed = self.view.members.includes(from);
       if (isListed && message.installed < self.view.n) return [note('ignored')];
@@ -192,11 +178,6 @@ export const heartbeatRules: MemberRules = {
           highest: Math.max(self.highest, message.latest),
         }),
       ];
-    },
-    narrate: ({ id, before, fired, message: { from } }) => {
-      if (fired.notes.length > 0)
-        return `${id} ignores the Join: view ${before.view.n} already includes ${from}.`;
-      return `${id} learns that ${from} ${before.view.members.includes(from) ? `has left view ${before.view.n} and ` : ''}wants to join.`;
     },
   }),
 };

@@ -36,9 +36,9 @@ function enter(self: MemberState, id: NodeId, change: ViewChange): MemberState {
     alive: view.members,
     unsent: [...unordered(old, id).map(({ text }) => text), ...old.unsent],
   };
-  const kept = old.kept.filter((one) => isRelevant(entered, one.view));
+  const holdBackQueue = old.holdBackQueue.filter((one) => isRelevant(entered, one.view));
   const requests = old.requests.filter((one) => isRelevant(entered, one.view));
-  return deliver({ ...entered, kept, requests }, entered.closed ? [] : kept);
+  return deliver({ ...entered, holdBackQueue, requests }, entered.closed ? [] : holdBackQueue);
 }
 
 /** Installs a view, and first the one `before` it if this member missed that. */

@@ -1,17 +1,15 @@
 /** Multicast within one view, in FIFO, causal or total order. */
 import { note, send } from '../../engine/effect.ts';
-import { listInWords } from '../../engine/words.ts';
 import type { NodeId } from '../../engine/world.ts';
 import {
   ADDED,
-  update,
   BIRMAN,
   HORUS,
-  type MemberRules,
   onCommand,
   onMessage,
   type Plan,
   type Self,
+  update,
   whenever,
   without,
 } from './context.ts';
@@ -33,7 +31,8 @@ export function deliver(self: MemberState, candidates: readonly Multicast[]): Me
   let { said, log } = self;
   for (;;) {
     const next = candidates.find((one) => one.view === idOf(self.view) && isDeliverable(said, one));
-    if (!next) return { ...self, said, log, kept: self.kept.filter((one) => !isAmong(said, one)) };
+    if (!next)
+      return { ...self, said, log, holdBackQueue: self.holdBackQueue.filter((one) => !isAmong(said, one)) };
     said = [...said, next];
     log = [...log, { view: self.view, text: next.text }];
   }
@@ -72,13 +71,6 @@ function submit(c: Self, text: string): Plan {
   ];
 }
 
-const tellsSent: NonNullable<MemberRules[string]['narrate']> = ({ id, fired }) => {
-  const { what, because, about } = fired.notes[0]!;
-  return what === 'submitted'
-    ? `${id} sends ${because} to the sequencer, ${about}.`
-    : `${id} multicasts ${because}${about ? ` for ${about}` : ''}.`;
-};
-
 const nextRequest = (self: MemberState): OrderRequest | undefined =>
   self.requests.find(({ view, origin, seq }) => view === idOf(self.view) && seq === orderedFor(self, origin));
 
@@ -86,24 +78,21 @@ const nextRequest = (self: MemberState): OrderRequest | undefined =>
 export const isRelevant = ({ view, installed }: MemberState, id: string): boolean =>
   id === idOf(view) || Number.parseInt(id) > installed.n;
 
-export const multicastRules: MemberRules = {
+export const multicastRules = {
   'G.2': onCommand({
     cite: BIRMAN,
-    says: 'A member multicasts to its view. For total order it sends the message to the sequencer, the first member of the view.',
     when: ({ self }) => !self.closed,
     then: (c) => submit(c, c.command),
-    narrate: tellsSent,
   }),
+
   'G.2n': onCommand({
     cite: HORUS,
-    says: 'A member sends no multicasts during a view change.',
     then: () => [note('refused')],
-    narrate: ({ id, before }) =>
-      `${id} cannot multicast: it is ${before.view.n === 0 ? 'outside the group' : 'blocked until the next view'}.`,
   }),
+
+  // `Please` asks the sequencer to order a multicast.
   'G.2p': onMessage('Please', {
     cite: BIRMAN,
-    says: 'The sequencer queues each request once.',
     then: ({ self, message }) => {
       const { view, origin, seq } = message;
       const isKnown =
@@ -116,14 +105,11 @@ export const multicastRules: MemberRules = {
           : update({ requests: [...self.requests, message] }),
       ];
     },
-    narrate: ({ id, before, after, fired: { notes }, message: { from, body } }) => {
-      if (notes[0]) return `${id} discards ${notes[0].because} request from ${from}.`;
-      return after.requests.length > before.requests.length ? `${id} queues ${body.text} from ${from}.` : '';
-    },
   }),
+
+  // The sequencer's own FIFO order becomes the total order.
   'G.2s': whenever({
     cite: BIRMAN,
-    says: 'The sequencer multicasts each member’s requests in the order in which they were sent. Its own order is the total order.',
     when: ({ self }) => !self.closed && nextRequest(self) !== undefined,
     then: (c) => {
       const request = nextRequest(c.self)!;
@@ -132,18 +118,17 @@ export const multicastRules: MemberRules = {
         update({ requests: without(c.self.requests, [request]) }),
       ];
     },
-    narrate: tellsSent,
   }),
+
+  // The sequencer of the old view did not order these requests.
   'G.2r': whenever({
     cite: ADDED,
-    says: 'A request that the old sequencer did not order is submitted again in the new view.',
     when: ({ self }) => !self.closed && self.unsent.length > 0,
     then: (c) => [...submit(c, c.self.unsent[0]!), update({ unsent: c.self.unsent.slice(1) })],
-    narrate: tellsSent,
   }),
+
   'G.3': onMessage('Data', {
     cite: BIRMAN,
-    says: 'A multicast is delivered once, in the view in which it was sent, after its predecessors. A blocked member holds it back.',
     then: (c) => {
       const { self } = c;
       const { said } = c.message;
@@ -154,28 +139,10 @@ export const multicastRules: MemberRules = {
               update({ log: [...self.log, { view: self.view, text: said.text }] }),
               note('late', { because: 'heard' }),
             ];
-      if (isAmong(self.said, said) || isAmong(self.kept, said)) return [note('duplicate')];
-      const kept = [...self.kept, said];
+      if (isAmong(self.said, said) || isAmong(self.holdBackQueue, said)) return [note('duplicate')];
+      const holdBackQueue = [...self.holdBackQueue, said];
       // A member that delivered more than it reported in FlushOK would differ from the others.
-      return [update(self.closed ? { kept } : deliver({ ...self, kept }, kept))];
-    },
-    narrate: ({ id, before, after, message: { from, body }, fired: { notes } }) => {
-      const delivered = listInWords(after.log.slice(before.log.length).map(({ text }) => text));
-      const it = `${body.said.text} from ${from}`;
-      const n = Number.parseInt(body.said.view);
-      if (notes[0]?.what === 'duplicate') return `${id} discards a duplicate of ${it}.`;
-      if (notes[0])
-        return delivered
-          ? `${id} delivers ${it} in view ${after.view.n}, although it was sent in view ${n}.`
-          : `${id} discards ${it}: it is not in the sender’s view ${n}.`;
-      if (delivered) return `${id} delivers ${delivered}.`;
-      const reason =
-        n > before.view.n
-          ? `it has not installed view ${n}`
-          : before.closed
-            ? 'it is blocked'
-            : 'an earlier multicast is missing';
-      return `${id} holds back ${it}: ${reason}.`;
+      return [update(self.closed ? { holdBackQueue } : deliver({ ...self, holdBackQueue }, holdBackQueue))];
     },
   }),
 };

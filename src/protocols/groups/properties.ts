@@ -5,7 +5,7 @@ import type { Node, NodeId, World } from '../../engine/world.ts';
 import { changedNode, propertyOf } from '../kit/judging.ts';
 import { BIRMAN as cite } from './context.ts';
 import { isAmong, unordered } from './multicast.ts';
-import { idOf, type Line, type MemberState, NO_VIEW, type View } from './state.ts';
+import { idOf, type LogEntry, type MemberState, NO_VIEW, type View } from './state.ts';
 
 export type Member = Node<MemberState>;
 export const membersOf = ({ nodes }: World): readonly Member[] => nodes as readonly Member[];
@@ -19,14 +19,14 @@ interface GroupHistory {
 }
 
 /** The multicasts delivered in a view, in order. */
-const deliveredIn = (log: readonly Line[], id: string): readonly string[] =>
+const deliveredIn = (log: readonly LogEntry[], id: string): readonly string[] =>
   log.flatMap(({ view, text, isView }) => (isView || idOf(view) !== id ? [] : [text]));
 
 /**
  * A member's view transitions, each with the multicasts delivered before it. Being outside the group is not a
  * view.
  */
-const stepsOf = (log: readonly Line[]): readonly (readonly [step: string, heard: string])[] => {
+const stepsOf = (log: readonly LogEntry[]): readonly (readonly [step: string, heard: string])[] => {
   const views = log.flatMap(({ view, isView }) => (isView ? [idOf(view)] : []));
   return views
     .slice(1)
@@ -35,9 +35,9 @@ const stepsOf = (log: readonly Line[]): readonly (readonly [step: string, heard:
 };
 
 /** The member whose log grew in this step, and its new lines. */
-export function newLines(
+export function newLogEntries(
   event: Parameters<typeof changedNode>[0],
-): { readonly is: Member; readonly lines: readonly Line[] } | undefined {
+): { readonly is: Member; readonly lines: readonly LogEntry[] } | undefined {
   const { was, is } = (changedNode(event) ?? {}) as { readonly was?: Member; readonly is?: Member };
   return is && is.state.log.length > was!.state.log.length
     ? { is, lines: is.state.log.slice(was!.state.log.length) }
@@ -47,7 +47,7 @@ export function newLines(
 export const history: History<GroupHistory> = {
   start: ({ after }) => ({ steps: {}, views: { 1: membersOf(after)[0]!.state.installed }, orders: {} }),
   next(past, event) {
-    const change = newLines(event);
+    const change = newLogEntries(event);
     if (!change) return past;
     const { log } = change.is.state;
     let { steps, views, orders } = past;
@@ -71,7 +71,7 @@ export const properties: Readonly<Record<string, Property<GroupHistory>>> = {
       says: 'Members that move from one view to the next together have delivered the same multicasts in the old view.',
     },
     (event, { steps }) => {
-      const change = newLines(event);
+      const change = newLogEntries(event);
       for (const [step, heard] of change ? stepsOf(change.is.state.log) : [])
         if (steps[step] !== heard)
           return {
@@ -108,7 +108,7 @@ export const properties: Readonly<Record<string, Property<GroupHistory>>> = {
       says: 'The installed views form one sequence: each number is used once, and consecutive views share a member.',
     },
     (event, { views }) => {
-      const change = newLines(event);
+      const change = newLogEntries(event);
       for (const { view, isView } of change?.lines ?? []) {
         if (!isView || view.n === 0) continue;
         const all = Object.values(views);
@@ -140,7 +140,7 @@ export const properties: Readonly<Record<string, Property<GroupHistory>>> = {
       },
     },
     (event, _, { orders }) => {
-      const change = event.after.setup.options.order === 'total' ? newLines(event) : undefined;
+      const change = event.after.setup.options.order === 'total' ? newLogEntries(event) : undefined;
       if (!change) return undefined;
       const { id, state } = change.is;
       for (const { view } of change.lines) {

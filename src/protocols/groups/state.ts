@@ -29,7 +29,7 @@ export interface ViewChange {
 }
 
 /** An event that the application sees: a view was installed, or a multicast was delivered. */
-export interface Line {
+export interface LogEntry {
   readonly view: View;
   readonly text: string;
   readonly isView?: true;
@@ -58,8 +58,8 @@ export interface MemberState {
   /** The multicasts delivered in this view, in order. */
   readonly said: readonly Multicast[];
   /** The hold-back queue. */
-  readonly kept: readonly Multicast[];
-  readonly log: readonly Line[];
+  readonly holdBackQueue: readonly Multicast[];
+  readonly log: readonly LogEntry[];
   /** Blocked: it neither sends nor delivers multicasts until the next view. */
   readonly closed: boolean;
   readonly suspects: readonly NodeId[];

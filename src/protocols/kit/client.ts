@@ -2,11 +2,11 @@
  * Clients of a replicated service, with one outstanding request and retries. One kind trusts any reply; the
  * other waits for a quorum of matching signed replies.
  */
-import { type Effect, forget, note, send, set, start, sendSigned, stop } from '../../engine/effect.ts';
-import { type Context, type Kind, rulesFor } from '../../engine/rule.ts';
+import { type Effect, forget, note, send, sendSigned, set, start, stop } from '../../engine/effect.ts';
+import type { Context } from '../../engine/rule.ts';
 import { type Node, type NodeId, nodesOf, type World } from '../../engine/world.ts';
-import { listInWords } from '../../engine/words.ts';
-import { isQuery, type Task } from './machine.ts';
+import type { Task } from './machine.ts';
+import { bareRulesFor } from './rule-text.ts';
 
 /** An outstanding request. */
 export interface Pending {
@@ -82,10 +82,13 @@ export const waiting = (world: World): readonly NodeId[] =>
     .filter(({ state: { pending, queue } }) => pending !== null || queue.length > 0)
     .map(({ id }) => id);
 
-type Self = Context<ClientState, ClientBody>;
+export type Self = Context<ClientState, ClientBody>;
 type Plan = readonly Effect<ClientState, ClientBody>[];
 
-const { onMessage, onTimer, onCommand, onBoot, whenEnough, whenever } = rulesFor<ClientState, ClientBody>();
+const { onMessage, onTimer, onCommand, onBoot, whenEnough, whenever } = bareRulesFor<
+  ClientState,
+  ClientBody
+>();
 
 /** A random server, other than `not` if possible. */
 export function someServer(c: Pick<Self, 'idsOf' | 'roll' | 'self'>, not: NodeId | undefined): NodeId {
@@ -114,33 +117,23 @@ export const answered = (
   note('answered', { at: seq }),
 ];
 
-/** Describes a result: `X=3 is done`, `inc=2`. */
-export const outcomeOf = (command: string | undefined, response: string): string =>
-  response === command ? `${command} is done` : response;
-
 /** The rules of both kinds of client. `first` picks a server when there is no leader hint. */
-const commonRules = (cite: string, first: (c: Self) => NodeId) => ({
+export const commonRules = (cite: string, first: (c: Self) => NodeId) => ({
   'CL.BOOT': onBoot({
     cite,
-    says: 'After a restart, a client resumes its outstanding request.',
     when: ({ self }) => self.pending !== null,
     then: () => [start('retry')],
-    narrate: ({ id, after }) => `${id} restarts with ${after.pending?.command} still outstanding.`,
   }),
 
   'CL.0': onCommand({
     cite,
-    says: 'A client numbers its requests and has at most one outstanding.',
     then: ({ self, command, commandTo }) => [
       set<ClientState>({ queue: [...self.queue, { command, to: commandTo ?? null }] }),
     ],
-    narrate: ({ id, after }) =>
-      after.queue.length > 0 ? `${id} queues ${after.queue.at(-1)!.command}.` : '',
   }),
 
   'CL.0w': whenever({
     cite,
-    says: 'Send the next request to the last known leader, or else to any server.',
     when: ({ self }) => self.pending === null && self.queue.length > 0,
     then: (c) => {
       const { command, to } = c.self.queue[0]!;
@@ -155,66 +148,47 @@ const commonRules = (cite: string, first: (c: Self) => NodeId) => ({
         ...ask({ seq, command, to: server, ...(session !== undefined && { session }) }),
       ];
     },
-    narrate: ({ id, after }) => `${id} sends request ${after.pending?.command} to ${after.pending?.to}.`,
   }),
 });
 
-const rulesOf = (cite: string) => ({
-  ...commonRules(cite, (c) => someServer(c, undefined)),
-
+/** The rules of a client that trusts any reply. */
+export const singleReplyRules = (cite: string) => ({
   'CL.2': onMessage('ClientReply', {
     cite,
-    says: 'A successful reply completes the outstanding request.',
     when: ({ self, message }) => self.pending?.seq === message.seq && message.status === 'ok',
     then: ({ self, message }) => answered(self, message),
-    narrate: ({ id, before, message }) =>
-      isQuery(before.pending?.command ?? '')
-        ? `${id} receives the result from ${message.from}: ${message.body.response}.`
-        : `${id} receives the reply from ${message.from}: ${before.pending?.command} is done.`,
   }),
 
+  // A redirect.
   'CL.1': onMessage('ClientReply', {
     cite,
-    says: 'When redirected, resend the request to the named leader.',
     when: ({ self, message }) =>
       self.pending?.seq === message.seq &&
       message.leaderHint !== null &&
       message.leaderHint !== self.pending.to,
     then: ({ self, message }) => ask({ ...self.pending!, to: message.leaderHint! }),
-    narrate: ({ id, message }) =>
-      `${id} is redirected to ${message.body.leaderHint} and resends its request.`,
   }),
 
   'CL.1w': onMessage('ClientReply', {
     cite,
-    says: 'Ignore a duplicate reply, or a rejection that names no other leader.',
     then: () => [note('ignored')],
-    narrate: ({ id, message }) =>
-      message.body.status === 'ok'
-        ? `${id} ignores a duplicate reply.`
-        : `${id} receives a rejection from ${message.from} and waits.`,
   }),
 
+  // The retry keeps its number, so servers can tell that it is a duplicate.
   'CL.3': onTimer('retry', {
     cite,
-    says: 'On a timeout, retry at another server. Keep the request number, so that duplicates can be detected.',
     when: ({ self }) => self.pending !== null,
     then: (c) => [
       set<ClientState>({ tries: c.self.tries + 1, leaderHint: null }),
       ...ask({ ...c.self.pending!, to: someServer(c, c.self.pending!.to) }),
     ],
-    narrate: ({ id, after }) =>
-      `${id} times out and resends ${after.pending?.command} to ${after.pending?.to}.`,
   }),
 });
 
 /** The rules of a client that waits for `needed` matching replies. */
-const quorumRulesOf = (cite: string, needed: (c: Self) => number) => ({
-  ...commonRules(cite, (c) => c.idsOf('server')[0]!),
-
+export const matchingReplyRules = (cite: string, needed: (c: Self) => number) => ({
   'CL.2': whenEnough('ClientReply', {
     cite,
-    says: 'Accept a result once the required number of replicas have sent matching signed replies.',
     needed,
     same: ({ seq, response, at }) => [seq, response, at],
     when: ({ self, message }) => self.pending?.seq === message.seq,
@@ -222,13 +196,10 @@ const quorumRulesOf = (cite: string, needed: (c: Self) => number) => ({
       ...answered(self, message),
       forget<ClientBody>((said) => said.seq <= message.seq),
     ],
-    narrate: ({ id, before, fired: { proof } }) =>
-      `${id} accepts ${proof.length > 1 ? 'matching replies' : 'the reply'} from ${listInWords(proof.map(({ by }) => by))}: ${outcomeOf(before.pending?.command, proof[0]!.body.response)}.`,
   }),
 
   'CL.3': onTimer('retry', {
     cite,
-    says: 'On a timeout, resend the request to all replicas with the same request number.',
     when: ({ self }) => self.pending !== null,
     then: (c) => {
       const { seq, command } = c.self.pending!;
@@ -237,22 +208,5 @@ const quorumRulesOf = (cite: string, needed: (c: Self) => number) => ({
         start('retry'),
       ];
     },
-    narrate: ({ id, after }) => `${id} times out and resends ${after.pending?.command} to all replicas.`,
   }),
 });
-
-const clientWith = (rules: Kind<ClientState, ClientBody>['rules']): Kind<ClientState, ClientBody> => ({
-  letter: 'C',
-  initial: () => ({ nextSeq: 1, pending: null, queue: [], leaderHint: null, tries: 0, answers: [] }),
-  // Everything is durable: reusing a request number would defeat deduplication.
-  durable: () => ['nextSeq', 'pending', 'queue', 'leaderHint', 'tries', 'answers'],
-  timers: (options) => ({ retry: options.clientRetry as number }),
-  rules,
-});
-
-/** A client that trusts any single reply. */
-export const clientOf = (cite: string): Kind<ClientState, ClientBody> => clientWith(rulesOf(cite));
-
-/** A client that accepts a result once `needed` servers have signed it. */
-export const doubtingClientOf = (cite: string, needed: (c: Self) => number): Kind<ClientState, ClientBody> =>
-  clientWith(quorumRulesOf(cite, needed));

@@ -44,7 +44,7 @@ it('Tangaroa commits when a quorum has acknowledged, before any server executes'
 
 it('does not mark a committed request as a conflict with a Byzantine primary', () => {
   const run = runOf(scenesOf(pbft).find(({ file }) => file.includes('collude'))!);
-  const { rows } = logsScene(latest(run), undefined, pbft.viewModel, 1, 1);
+  const { rows } = logsScene(latest(run), undefined, pbft, 1, 1);
   expect(rows[0]!.cells[0]).toMatchObject({ text: 'X=1' });
   expect(rows[2]!.cells[0]).toMatchObject({ text: 'X=2', conflict: false });
 });

@@ -2,7 +2,7 @@
 import type { Decided } from '../../engine/view-model.ts';
 import type { ClaimSpec } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
-import { decidedBy } from './decided.ts';
+import { type CommittedTasks, decidedBy } from './decided.ts';
 import type { Task } from './machine.ts';
 import { claim, unless } from './phrases.ts';
 import type { ServiceHistory } from './service.ts';
@@ -17,15 +17,21 @@ export const isSameRequest = (a: Task, b: Task): boolean =>
   a.command === b.command && a.client === b.client && a.seq === b.seq;
 
 /** A committed request is marked as lost once a correct server executes another in its position. */
-export function committedRow(world: World, history: unknown): Decided {
+export function committedLog(_: World, history: unknown): CommittedTasks {
   const { committed, tasks, disputed } = history as CommitHistory;
   let through = 0;
   while (committed?.at(through + 1)) through++;
-  return decidedBy(world, 'committed', through, (n) => {
-    const task = committed?.at(n);
-    return task && { ...task, lost: disputed.includes(n) || !isSameRequest(task, tasks.at(n) ?? task) };
-  });
+  return {
+    through,
+    at(n) {
+      const task = committed?.at(n);
+      return task && { ...task, lost: disputed.includes(n) || !isSameRequest(task, tasks.at(n) ?? task) };
+    },
+  };
 }
+
+export const committedRow = (world: World, history: unknown): Decided =>
+  decidedBy(world, 'committed', committedLog(world, history));
 
 export const committedClaim: ClaimSpec = claim<{ word: string; number: number }>(
   '{word} is committed at {number}',

@@ -1,9 +1,15 @@
-/** The global log of a replicated service: what is decided, and which clients have been acknowledged. */
+/** The Committed row of a replicated service: what is decided, and which clients have been acknowledged. */
 import type { Decided } from '../../engine/view-model.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import type { ClientState } from './client.ts';
+import type { CommittedLog } from './key-events.ts';
 import type { Task } from './machine.ts';
 import type { ServiceHistory } from './service.ts';
+
+/** `lost`: the task was overwritten after it was committed. */
+export type CommittedTasks = CommittedLog<
+  Task & { readonly epoch?: number; readonly members?: unknown; readonly lost: boolean }
+>;
 
 /** Whether a client has received the reply to request `seq`. */
 function wasTold(world: World, client: NodeId, seq: number): boolean {
@@ -11,15 +17,7 @@ function wasTold(world: World, client: NodeId, seq: number): boolean {
   return seq < nextSeq && seq !== pending?.seq;
 }
 
-/** `taskAt` gives the task decided at an index, its epoch if any, and whether it was overwritten. */
-export const decidedBy = (
-  world: World,
-  word: string,
-  through: number,
-  taskAt: (
-    place: number,
-  ) => (Task & { readonly epoch?: number; readonly members?: unknown; readonly lost: boolean }) | undefined,
-): Decided => ({
+export const decidedBy = (world: World, word: string, { through, at: taskAt }: CommittedTasks): Decided => ({
   word,
   through,
   at(place) {
@@ -31,7 +29,7 @@ export const decidedBy = (
       lost,
       ...(epoch !== undefined && { epoch }),
       ...(noop ? { kind: 'noop' } : members ? { kind: 'members' } : {}),
-      ...(client !== undefined && wasTold(world, client, seq!) && { told: client }),
+      ...(client !== undefined && wasTold(world, client, seq!) && { repliedTo: client }),
     };
   },
 });
@@ -42,8 +40,11 @@ export const decidedBy = (
  */
 export function serviceDecided(world: World, history: unknown): Decided {
   const { tasks, disputed } = history as ServiceHistory;
-  return decidedBy(world, 'committed', tasks.length, (place) => {
-    const task = tasks.at(place);
-    return task && { ...task, lost: disputed.includes(place) };
+  return decidedBy(world, 'committed', {
+    through: tasks.length,
+    at(place) {
+      const task = tasks.at(place);
+      return task && { ...task, lost: disputed.includes(place) };
+    },
   });
 }

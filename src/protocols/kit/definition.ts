@@ -1,6 +1,7 @@
 /** The argument of `defineProtocol`. State and message types are inferred from the node kinds. */
 import type { Action } from '../../engine/action.ts';
-import type { ViewModel } from '../../engine/view-model.ts';
+import type { KeyEventFinder } from '../../engine/facts.ts';
+import type { NodeDisplay, ViewModel } from '../../engine/view-model.ts';
 import type { History, Property } from '../../engine/property.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Kind } from '../../engine/rule.ts';
@@ -9,11 +10,21 @@ import type { Finding } from './judging.ts';
 
 type RequiredKey = 'id' | 'title' | 'cite' | 'properties' | 'scenarios';
 
+/** The parts of a view model that replace the defaults. */
+export interface OwnViewModel extends Partial<Omit<ViewModel, 'nodeDisplay'>> {
+  /** Adds to or replaces the role, mark and epoch that follow from the node's declarations. */
+  nodeDisplay?(node: Node, world: World): Partial<NodeDisplay>;
+}
+
 /** A definition without state and message types, as `buildProtocol` takes it. */
 export type ProtocolSpec = Pick<Protocol, RequiredKey> &
-  Partial<Omit<Protocol, RequiredKey | 'kinds' | 'viewModel' | 'onSwitchConsulted'>> & {
+  Partial<Omit<Protocol, RequiredKey | 'kinds' | 'facts' | 'names' | 'viewModel' | 'onSwitchConsulted'>> & {
     readonly kinds: Readonly<Record<string, unknown>>;
-    readonly viewModel?: Partial<ViewModel>;
+    readonly viewModel?: OwnViewModel;
+    /** Recognizes a key event. Default: a change of leader, a decision, or a log that grows. */
+    readonly keyEvent?: KeyEventFinder;
+    /** Whether a message turns down a request. Default: none does. */
+    readonly isRefusal?: (message: Message) => boolean;
     /** One sentence per state field. The listed fields are displayed, and lessons can make claims about them. */
     readonly fields?: Readonly<Record<string, string>>;
     /** Displays an object, set or map inside a state or message. */

@@ -2,7 +2,7 @@
 import { type NodeId, nodeOf, nodesOf, type World } from '../../engine/world.ts';
 import type { ClientState } from './client.ts';
 import { numberOr, type SuggestedFields, unique } from './forgery.ts';
-import { LIE } from './lies.ts';
+import { FALSE_RESULT } from './lies.ts';
 import { execution, type Machine, type Task } from './machine.ts';
 
 const idOf = ({ client, seq }: Task): string => `${client}:${seq}`;
@@ -55,7 +55,7 @@ export const suggestedReplies = (world: World, suffix = ''): readonly SuggestedF
     const results = nodesOf(world, 'server').map(
       (server) => execution({ command, client, seq }, server.state as Machine, true).response,
     );
-    return unique([LIE, ...results]).map((result) => ({
+    return unique([FALSE_RESULT, ...results]).map((result) => ({
       fields: `${result} for request ${seq}${suffix}`,
       to: [client],
     }));

@@ -7,7 +7,7 @@ import { fingerprintOf } from '../../engine/fingerprint.ts';
 import { knownSignatures } from '../../engine/signatures.ts';
 import { didYouMean } from '../../engine/spelling.ts';
 import { Certificate } from '../../engine/statements.ts';
-import { isClient, twoFaced } from '../../engine/two-faced.ts';
+import { isClient, equivocatingAdversary } from '../../engine/equivocation.ts';
 import {
   type Body,
   type Message,
@@ -259,9 +259,9 @@ export function byzantineAdversary<S, B extends Body>(spec: {
     return forger.read(withTypes(expand?.(text, forger) ?? text));
   };
   return {
-    ...twoFaced,
+    ...equivocatingAdversary,
     ways(node, setup) {
-      const ways = twoFaced.ways(node, setup);
+      const ways = equivocatingAdversary.ways(node, setup);
       return ways.length === 0 && !clientForms
         ? ways
         : [
@@ -269,11 +269,12 @@ export function byzantineAdversary<S, B extends Body>(spec: {
             { text: 'lies', says: 'It follows the protocol, except where you change or add a message.' },
           ];
     },
-    statements: (world, node) => (isClient(node, world.setup) ? [] : twoFaced.statements(world, node)),
-    scrolls: {
+    statements: (world, node) =>
+      isClient(node, world.setup) ? [] : equivocatingAdversary.statements(world, node),
+    tampering: {
       authenticated: true,
-      words: (message, world) => Object.keys(mutationsOf(message, world)),
-      reword(message, text, world) {
+      replacements: (message, world) => Object.keys(mutationsOf(message, world)),
+      rewrite(message, text, world) {
         const { from, to, body } = message;
         const choices = mutationsOf(message, world);
         if (Object.hasOwn(choices, text)) return choices[text]!;

@@ -1,13 +1,13 @@
 /** What the Byzantine fault-tolerant protocols share: the fault bound, and the requests that clients have signed. */
 import type { Adversary } from '../../engine/adversary.ts';
 import type { Sometimes } from '../../engine/property.ts';
-import { twoFaced } from '../../engine/two-faced.ts';
+import { equivocatingAdversary } from '../../engine/equivocation.ts';
 import { type Body, type Message, type Node, nodesOf, type World } from '../../engine/world.ts';
 import type { ClientState } from './client.ts';
 import type { Task } from './machine.ts';
 
 /** The number of Byzantine faults tolerated: n ≥ 3f + 1 (Pease, Shostak & Lamport 1980). */
-export const bearable = (size: number): number => Math.floor((size - 1) / 3);
+export const toleratedFaults = (size: number): number => Math.floor((size - 1) / 3);
 
 /** A state that some correct server should reach. A Byzantine server's state proves nothing. */
 export const someCorrectServer = <S>(says: string, holds: (state: S) => boolean): Sometimes => ({
@@ -27,19 +27,20 @@ export const requestsIn = (world: World): readonly Task[] =>
   );
 
 /** A fabricated result. */
-export const LIE = '999';
+export const FALSE_RESULT = '999';
 
 /**
  * A simpler adversary than `byzantineAdversary`: it equivocates and rewrites its messages in flight, but constructs none.
  * @public
  */
-export const rewording = (
+export const rewritingAdversary = (
   instead: (message: Message, world: World) => Readonly<Record<string, Body>>,
 ): Adversary => ({
-  ...twoFaced,
-  scrolls: {
-    words: (message, world) => (message.from in world.byzantine ? Object.keys(instead(message, world)) : []),
-    reword(message, text, world) {
+  ...equivocatingAdversary,
+  tampering: {
+    replacements: (message, world) =>
+      message.from in world.byzantine ? Object.keys(instead(message, world)) : [],
+    rewrite(message, text, world) {
       const choices = instead(message, world);
       const body = Object.hasOwn(choices, text) ? choices[text] : undefined;
       if (!body)

@@ -5,13 +5,13 @@ import { type Message, type Node, type NodeId, nodeOf, type World } from '../../
 type Args = Readonly<Record<string, unknown>>;
 
 /** A claim's result. A string is a failure that describes the actual state. */
-export type Told = boolean | string;
+export type ClaimResult = boolean | string;
 
 /** A claim whose slots have the types of `A`. */
 export const claim = <A extends Args>(
   pattern: string,
   says: string,
-  test: (scene: ClaimContext, args: A) => Told,
+  test: (scene: ClaimContext, args: A) => ClaimResult,
   aliases: readonly string[] = [],
 ): ClaimSpec => ({ pattern, says, test, aliases });
 
@@ -24,7 +24,7 @@ export const verb = <A extends Args>(
 ): VerbSpec => ({ pattern, says, play, aliases });
 
 /** True if the claim holds, otherwise the description of the actual state. */
-export const unless = (holds: boolean, instead: string): Told => holds || instead;
+export const unless = (holds: boolean, instead: string): ClaimResult => holds || instead;
 
 /** Resolves `{nodes}`: a list, all nodes, or the running ones. */
 export const namedIn = (world: World, nodes: unknown): readonly Node[] =>
@@ -39,7 +39,7 @@ export function each<N>(
   nodes: readonly N[],
   holds: (node: N) => boolean,
   instead: (node: N) => string,
-): Told {
+): ClaimResult {
   const odd = nodes.find((node) => !holds(node));
   return odd === undefined || instead(odd);
 }
@@ -59,7 +59,7 @@ export function sentSince({ before, events }: ClaimContext, isOfType: (type: str
 }
 
 /** Delivers matching messages, including newly sent ones, until none is left. */
-export function runOut(driver: ScriptDriver, which: (message: Message) => boolean): void {
+export function deliverAllMatching(driver: ScriptDriver, which: (message: Message) => boolean): void {
   driver.runUntil(({ inFlight }) => !inFlight.some(which), which);
 }
 
@@ -81,7 +81,7 @@ export const crashAfterReaching = verb<{ node: NodeId; nodes: unknown }>(
 );
 
 /** Fires a timer and drops the resulting messages, except those to `audience`. */
-export function fireFor(
+export function fireTimerReaching(
   driver: ScriptDriver,
   node: NodeId,
   timer: string,

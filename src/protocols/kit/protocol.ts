@@ -1,15 +1,18 @@
 /** The protocol constructor, which supplies a default for every optional part of a definition. */
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import { withCurrentNames } from '../../engine/old-names.ts';
 import { displayName, type NodeDisplay, type Field, type ViewModel } from '../../engine/view-model.ts';
 import type { Property } from '../../engine/property.ts';
 import type { ClaimSpec, Protocol } from '../../engine/protocol.ts';
 import type { Kind } from '../../engine/rule.ts';
 import { type Body, type Node, nodeOf, type World } from '../../engine/world.ts';
+import { declaredDisplay } from './declared-display.ts';
 import type { Invariant, NodeKinds, ProtocolDefinition, ProtocolSpec } from './definition.ts';
 import { field } from './field.ts';
-import { decision } from './headlines.ts';
-import { changedNode, propertyOf } from './judging.ts';
+import { propertyOf } from './judging.ts';
+import { defaultKeyEvent } from './key-events.ts';
 import { claim, unless } from './phrases.ts';
+import { withFactsFromViewModel } from './view-model-adapter.ts';
 
 export type { ProtocolSpec };
 
@@ -47,7 +50,6 @@ function defaultViewModel({
       .slice(0, 2)
       .map(({ name, value }, i) => ({ text: `${fieldNames[name] ?? name} ${value}`, strong: i === 0 })),
   });
-  const shown = viewModel.nodeDisplay ?? nodeDisplay;
   return {
     nodeDisplay,
     messageDisplay({ from, to, body }) {
@@ -68,16 +70,6 @@ function defaultViewModel({
     fields: valuesOf,
     machine: () => [],
     quorums: () => [],
-    // A key event is a decision, or a change in the main field of a node's card.
-    headline(event) {
-      const decided = decision({ nodeDisplay: shown }, event);
-      const { was, is } = changedNode(event) ?? {};
-      if (decided || !was || !is) return decided;
-      const [old, now] = [shown(was, event.before), shown(is, event.after)].map(
-        ({ card = [] }) => (card.find(({ strong }) => strong) ?? card[0])?.text,
-      );
-      return now !== undefined && now !== old ? { sign: 'settled', says: `${is.id}: ${now}` } : undefined;
-    },
   };
 }
 
@@ -113,14 +105,31 @@ export const defineProtocol = buildProtocol as <K extends NodeKinds, H = unknown
 
 /** `defineProtocol` without type inference. */
 export function buildProtocol(spec: ProtocolSpec): Protocol {
-  const { kinds, fields = {}, fieldNames = {}, claims = [], ...own } = spec;
-  const viewModel = { ...defaultViewModel(spec), ...spec.viewModel };
+  const {
+    kinds,
+    fields = {},
+    fieldNames = {},
+    claims = [],
+    keyEvent = defaultKeyEvent,
+    isRefusal,
+    ...own
+  } = spec;
+  const { epoch = 'round' } = spec;
+  const facts = declaredFacts(kinds as Protocol['kinds']);
+  const drawn = { ...defaultViewModel(spec), ...spec.viewModel };
+  const viewModel: ViewModel = {
+    ...drawn,
+    nodeDisplay: (node, world) => ({
+      ...declaredDisplay(facts.node(node, world), epoch),
+      ...drawn.nodeDisplay(node, world),
+    }),
+  };
   const [letter] = Object.values(kinds).map((kind) => (kind as Kind).letter);
   const searchClusters = [
     ...new Map(spec.scenarios.map(({ nodes }) => [JSON.stringify(nodes), nodes] as const)).values(),
   ];
   return {
-    epoch: 'round',
+    epoch,
     options: {},
     network: { latencyMin: 20, latencyMax: 40, loss: 0, duplication: 0 },
     switches: {},
@@ -136,6 +145,12 @@ export function buildProtocol(spec: ProtocolSpec): Protocol {
     properties: Object.fromEntries(
       Object.entries(spec.properties).map(([id, one]) => [id, toProperty(id, spec.cite, one)]),
     ),
+    facts: {
+      ...facts,
+      isRefusal: (message) => isRefusal?.(message) ?? false,
+      keyEvent: (event, is, was) => keyEvent(event, { facts, is, was }),
+    },
+    names: viewModel.names ?? {},
     viewModel: {
       ...viewModel,
       fields: (node, world) =>
@@ -158,4 +173,7 @@ export function buildProtocol(spec: ProtocolSpec): Protocol {
  * The constructor that the protocol template of 0.7 calls, which accepts the old names.
  * @public
  */
-export const protocolFrom = (spec: ProtocolSpec): Protocol => buildProtocol(withCurrentNames(spec));
+export function protocolFrom(written: ProtocolSpec): Protocol {
+  const spec = withCurrentNames(written);
+  return withFactsFromViewModel(spec, buildProtocol(spec));
+}

@@ -1,16 +1,16 @@
 /** View model helpers for replicas: logs, inspector fields and messages. */
-import type { MessageDisplay, Field, LogPicture, Tone } from '../../engine/view-model.ts';
+import type { MessageDisplay, Field, LogDisplay, Tone } from '../../engine/view-model.ts';
 import type { Log } from '../../engine/log.ts';
 import type { NodeId } from '../../engine/world.ts';
 import { field } from './field.ts';
 import type { Task } from './machine.ts';
 
 /** Presents a log without gaps. `epochOf` gives an entry's term or view. */
-export const logPicture = <E extends Task>(
+export const logDisplay = <E extends Task>(
   log: Log<E>,
   executed: number,
   epochOf: (entry: E) => number,
-): LogPicture => ({
+): LogDisplay => ({
   first: 1,
   last: log.length,
   commit: executed,

@@ -4,7 +4,7 @@ import type { ClaimSpec, ScriptDriver, VerbSpec } from '../../engine/protocol.ts
 import { listInWords } from '../../engine/words.ts';
 import { type Node, type NodeId, nodeOf, nodesOf, type World } from '../../engine/world.ts';
 import type { ClientState } from './client.ts';
-import { claim, runOut, unless, verb } from './phrases.ts';
+import { claim, deliverAllMatching, unless, verb } from './phrases.ts';
 
 /** The server state that these helpers need. */
 interface Replica {
@@ -189,7 +189,7 @@ export function replicaWords<S extends Node<Replica>>(
         'The leader sends heartbeats; they and their replies are delivered.',
         (driver, { node }) => {
           heartbeat(driver, node);
-          runOut(driver, ({ from, to }) => from === node || to === node);
+          deliverAllMatching(driver, ({ from, to }) => from === node || to === node);
         },
       ),
       verb<{ node: NodeId }>(

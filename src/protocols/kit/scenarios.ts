@@ -1,7 +1,7 @@
 /** Scenarios shared by the replication protocols, so that they can be compared side by side. */
 import type { Scenario } from '../../engine/protocol.ts';
 
-export const five: Scenario = {
+export const fiveServers: Scenario = {
   id: 'five',
   title: 'Five servers and a client',
   says: 'A healthy cluster. Crash the leader, partition the network or send a request.',

@@ -173,7 +173,7 @@ const ofServers = (
   });
 
 /** No request is executed twice, however often it was sent. */
-export const doneOnce = (id: string, cite: string): Property<ServiceHistory> =>
+export const atMostOnce = (id: string, cite: string): Property<ServiceHistory> =>
   ofServers(
     id,
     ['At-most-once execution', 'Done once'],
@@ -260,7 +260,7 @@ export const serviceProperties = (cite: string): Readonly<Record<string, Propert
           };
     },
   ),
-  ONCE: doneOnce('ONCE', cite),
+  ONCE: atMostOnce('ONCE', cite),
   ASKED: ofServers(
     'ASKED',
     ['Validity', 'Nothing made up'],

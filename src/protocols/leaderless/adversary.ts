@@ -16,10 +16,10 @@ import {
 import { provesChosen, quorum } from './ballot.ts';
 import {
   names,
-  type Backed,
+  type BallotValue,
   type LeaderlessBody,
   unwrapRelay,
-  type Passed,
+  type RelayedProposal,
   type Proposal,
   type ServerState,
 } from './state.ts';
@@ -113,7 +113,7 @@ const proposals = (f: PaxosForger): readonly SuggestedFields[] =>
     });
   });
 
-const chainText = (message: Proposal | Passed): string =>
+const chainText = (message: Proposal | RelayedProposal): string =>
   message.type === 'Proposal'
     ? `Proposal ${message.value} in ballot ${message.ballot}`
     : `Passed ${quote(chainText(message.what.says), message.what.by)}`;
@@ -139,7 +139,7 @@ const decisions = (f: PaxosForger): readonly SuggestedFields[] =>
     ];
   });
 
-function readBacked(text: string): Backed {
+function readBacked(text: string): BallotValue {
   const [value, ballot] = text.split('@');
   return { value: value!, ballot: numberOr(ballot) };
 }

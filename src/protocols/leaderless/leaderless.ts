@@ -2,20 +2,23 @@
  * Lamport's “Leaderless Byzantine Paxos” (DISC 2011), built on “Byzantizing Paxos by Refinement” (DISC 2011).
  * The README describes how the gaps in the two-page note are filled.
  */
-import type { MessageDisplay, Matter, Quorum } from '../../engine/view-model.ts';
+import type { Declarations } from '../../engine/declarations.ts';
+import type { MessageDisplay, AgreementInstance, Quorum } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type Message, type Node, nodesOf, type World } from '../../engine/world.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
 import { describedMessages } from '../kit/described-messages.ts';
 import { changedNode, propertyOf } from '../kit/judging.ts';
-import { bearable, someCorrectServer } from '../kit/lies.ts';
+import { toleratedFaults, someCorrectServer } from '../kit/lies.ts';
 import { messagesSent, messagesWere } from '../kit/phrases.ts';
 import { defineProtocol, type ProtocolSpec } from '../kit/protocol.ts';
 import { adversary } from './adversary.ts';
 import { scenarios } from './scenarios.ts';
-import { server, vector } from './virtual-leader.ts';
+import { server } from './kinds.ts';
+import { vector } from './virtual-leader.ts';
 import { type LeaderlessBody, names, unwrapRelay, type ServerState, type Vote } from './state.ts';
 import { switches } from './switches.ts';
+import { decision } from '../kit/key-events.ts';
 
 const cite = 'Lamport 2011';
 
@@ -34,7 +37,7 @@ const vectorInWords = (state: ServerState, { setup }: World): string =>
     .join(' ');
 
 /** What a small figure writes on a server: its vector and pick, or the last step that it took in this ballot. */
-function briefly(state: ServerState, world: World): string | undefined {
+function shortStatus(state: ServerState, world: World): string | undefined {
   const { ballot, picked, voted, proposals } = state;
   if (voted?.ballot === ballot) return `2b ${voted.value}`;
   if (proposals.length === 0) return picked === null ? undefined : `1c ${picked}`;
@@ -108,10 +111,20 @@ function messageDisplay(message: Message<LeaderlessBody>, { off }: World): Messa
 }
 
 /** The ballot that a message belongs to, and the value that it supports. */
-function matterOf(body: LeaderlessBody): Matter | undefined {
+function instanceOf(body: LeaderlessBody): AgreementInstance | undefined {
   if (body.type === 'Decided') return undefined;
-  return { on: `ballot ${body.ballot}`, epoch: body.ballot, ...('value' in body && { word: body.value }) };
+  return {
+    label: `ballot ${body.ballot}`,
+    epoch: body.ballot,
+    ...('value' in body && { value: body.value }),
+  };
 }
+
+export const serverFacts: Declarations<ServerState> = {
+  epoch: ({ ballot }) => ballot,
+  vote: ({ voted, picked }) => voted?.value ?? picked,
+  decision: ({ decided }) => decided,
+};
 
 /** The leaderless definition, which byzantine-paxos.ts extends. */
 export const spec = {
@@ -119,7 +132,8 @@ export const spec = {
   title: 'Leaderless Byzantine Paxos',
   epoch: 'ballot',
   cite,
-  kinds: { server },
+  kinds: { server: { ...server, ...serverFacts } },
+  keyEvent: decision,
   options: {
     round: {
       label: 'Round timeout',
@@ -163,12 +177,12 @@ export const spec = {
       { title: '2av', types: ['Back'] },
       { title: '2b', types: ['Vote'] },
     ],
-    matter: ({ body }) => matterOf(body as LeaderlessBody),
+    instanceOf: ({ body }) => instanceOf(body as LeaderlessBody),
     messageDisplay: (message: Message, world: World) =>
       messageDisplay(message as Message<LeaderlessBody>, world),
     nodeDisplay({ id, up, state }, world) {
       const own = state as ServerState;
-      const { ballot, input, decided, picked, voted, proposals } = own;
+      const { input, decided, picked, voted, proposals } = own;
       const progress =
         decided !== null
           ? `decided ${decided}`
@@ -180,12 +194,10 @@ export const spec = {
           ? `[${vectorInWords(own, world).replaceAll('·', '–')}]${picked === null ? '' : ` → ${picked}`}`
           : decided === null && picked !== null && `1c: ${picked}`;
       // A Byzantine server's state need not match what it sends.
-      const result = id in world.byzantine ? undefined : briefly(own, world);
+      const result = id in world.byzantine ? undefined : shortStatus(own, world);
       return {
         role: !up ? 'crashed' : id in world.byzantine ? 'server' : progress,
-        mark: 'none',
-        epoch: { word: 'ballot', number: ballot },
-        ...(world.held || decided !== null ? {} : { ring: 'round' }),
+        ...(world.held || decided !== null ? {} : { timer: 'round' }),
         ...(decided !== null && { decision: { text: decided, tone: 'ok' } }),
         ...(badge && { badge }),
         ...(result && { result }),
@@ -232,7 +244,7 @@ export const spec = {
     nodes.flatMap(({ id, state }) =>
       id in byzantine || (state as ServerState).decided !== null ? [] : [id],
     ),
-  tolerates: ({ cluster }) => bearable(cluster.ids.length),
+  tolerates: ({ cluster }) => toleratedFaults(cluster.ids.length),
   claims: [messagesSent, messagesWere('Back')],
   fields,
   ruleGroups: { LP: 'Ballots' },

@@ -3,7 +3,7 @@ import type { Certificate } from '../../engine/statements.ts';
 import type { NodeId, Signed } from '../../engine/world.ts';
 
 /** A value and the ballot in which it was echoed or voted for. */
-export interface Backed {
+export interface BallotValue {
   readonly value: string;
   readonly ballot: number;
 }
@@ -13,9 +13,9 @@ export interface Report {
   readonly type: 'Report';
   readonly ballot: number;
   /** Its last vote. */
-  readonly voted: Backed | null;
+  readonly voted: BallotValue | null;
   /** For each value, the last ballot in which it was echoed. */
-  readonly backed: readonly Backed[];
+  readonly backed: readonly BallotValue[];
   /** The retransmission count. */
   readonly again: number;
 }
@@ -29,10 +29,10 @@ export interface Proposal {
 }
 
 /** A relayed proposal with a signature chain, as in SM(m). */
-export interface Passed {
+export interface RelayedProposal {
   readonly type: 'Passed';
   readonly ballot: number;
-  readonly what: Certificate<Proposal | Passed>;
+  readonly what: Certificate<Proposal | RelayedProposal>;
 }
 
 /** A vote (2b). */
@@ -45,7 +45,7 @@ export interface Vote {
 export type LeaderlessBody =
   | Report
   | Proposal
-  | Passed
+  | RelayedProposal
   /** An echo of the leader's value (2av). */
   | { readonly type: 'Back'; readonly ballot: number; readonly value: string }
   | Vote
@@ -66,16 +66,16 @@ export interface ServerState {
   readonly overtaken: boolean;
   readonly reports: readonly Signed<Report>[];
   /** The proposals that arrived in time, with their signature chains. */
-  readonly proposals: readonly Certificate<Proposal | Passed>[];
+  readonly proposals: readonly Certificate<Proposal | RelayedProposal>[];
   /** The leader's value, as seen by this server. */
   readonly picked: string | null;
-  readonly voted: Backed | null;
-  readonly backed: readonly Backed[];
+  readonly voted: BallotValue | null;
+  readonly backed: readonly BallotValue[];
   readonly decided: string | null;
   /** The certificate for the decision. */
   readonly votes: Certificate<Vote> | null;
   /** For each server, the last report that was answered with Decided. */
-  readonly told: Readonly<Record<NodeId, readonly [ballot: number, again: number]>>;
+  readonly answeredReports: Readonly<Record<NodeId, readonly [ballot: number, again: number]>>;
 }
 
 /** The messages' names in BPCon. */
@@ -95,11 +95,11 @@ export const newServer: ServerState = {
   backed: [],
   decided: null,
   votes: null,
-  told: {},
+  answeredReports: {},
 };
 
 /** Unwraps a relayed proposal. The chain starts with its author. */
-export function unwrapRelay(what: Certificate<Proposal | Passed>): {
+export function unwrapRelay(what: Certificate<Proposal | RelayedProposal>): {
   readonly proposal: Proposal;
   readonly chain: readonly NodeId[];
 } {

@@ -4,26 +4,29 @@
  */
 import { note, sendSigned } from '../../engine/effect.ts';
 import { fingerprintOf } from '../../engine/fingerprint.ts';
-import { rulesFor } from '../../engine/rule.ts';
 import { Certificate } from '../../engine/statements.ts';
 import type { NodeId, Signed } from '../../engine/world.ts';
-import { andSends, noted } from '../kit/byzantine-narration.ts';
+import { bareRulesFor } from '../kit/rule-text.ts';
 import {
-  all,
-  update,
   acceptProposal,
-  describeAccepted,
+  all,
   isAllowed,
-  next,
   proposal,
   quorum,
   type Self,
-  serverWith,
+  startRoundTimer,
+  update,
   weakQuorum,
 } from './ballot.ts';
-import { type LeaderlessBody, unwrapRelay, type Passed, type Proposal, type ServerState } from './state.ts';
+import {
+  type LeaderlessBody,
+  type Proposal,
+  type RelayedProposal,
+  type ServerState,
+  unwrapRelay,
+} from './state.ts';
 
-const { onTimer, whenEnough } = rulesFor<ServerState, LeaderlessBody>();
+const { onTimer, whenEnough } = bareRulesFor<ServerState, LeaderlessBody>();
 
 /** Signed agreement takes f + 1 rounds. */
 const rounds = (c: Self): number => (c.isEnabled('LSW-ROUNDS') ? weakQuorum(c) : 1);
@@ -48,11 +51,12 @@ function pick(c: Self): string | undefined {
 }
 
 /** One link of a signature chain. Two servers can sign identical proposals, and both must be relayed. */
-const link = (proof: readonly Signed<Proposal | Passed>[]): Certificate<Proposal | Passed> =>
-  new Certificate(proof, true);
+const link = (
+  proof: readonly Signed<Proposal | RelayedProposal>[],
+): Certificate<Proposal | RelayedProposal> => new Certificate(proof, true);
 
 /** A proposal is timely if it has a signature for every round so far. */
-const isInTime = (c: Self, what: Certificate<Proposal | Passed>): boolean => {
+const isInTime = (c: Self, what: Certificate<Proposal | RelayedProposal>): boolean => {
   const { proposal: one, chain } = unwrapRelay(what);
   return (
     one.ballot === c.self.ballot &&
@@ -67,43 +71,35 @@ const isInTime = (c: Self, what: Certificate<Proposal | Passed>): boolean => {
 
 const L = 'Lamport 2011';
 
-export const server = serverWith({
+export const virtualLeaderRules = {
   'LP.3': onTimer('round', {
     cite: L,
-    says: 'After the round for reports, each server signs a proposal for the virtual leader’s message: a value that its reports show to be safe.',
     when: (c) => c.self.phase === 0 && c.self.reports.length >= quorum(c),
     then: (c) => {
       const mine = proposal(c, c.self.reports);
       return [
         update({ phase: 1 }),
         ...(mine ? [sendSigned(all(c), mine), note('proposed', { because: mine.value })] : []),
-        next(c.self),
+        startRoundTimer(c.self),
       ];
     },
-    narrate: (t) =>
-      noted(t, 'proposed')
-        ? `${t.id} proposes ${noted(t, 'proposed')!.because} for the virtual leader.`
-        : `${t.id} proposes nothing: it finds no safe value in its reports.`,
   }),
+
   'LP.4': whenEnough('Proposal', {
     cite: 'Lamport, Shostak & Pease 1982, SM(m)',
-    says: 'A server records a signed proposal that arrives by the end of the first round.',
     when: (c) => isInTime(c, link(c.proof)),
     then: (c) => [update({ proposals: [...c.self.proposals, link(c.proof)] })],
-    narrate: ({ id, fired: { proof } }) =>
-      `${id} records the proposal ${proof[0]!.body.value} from ${proof[0]!.by}.`,
   }),
+
   'LP.4p': whenEnough('Passed', {
     cite: 'Lamport, Shostak & Pease 1982, SM(m)',
-    says: 'In round k, a server records a relayed proposal that k different servers have signed.',
     when: (c) => isInTime(c, link(c.proof)),
     then: (c) => [update({ proposals: [...c.self.proposals, link(c.proof)] })],
-    narrate: ({ id, fired: { proof } }) =>
-      `${id} records a proposal of ${unwrapRelay(proof[0]!.body.what).chain[0]}, relayed by ${proof[0]!.by}.`,
   }),
+
+  // As in SM(m), relaying exposes a server that has signed two proposals.
   'LP.5': onTimer('round', {
     cite: 'Lamport, Shostak & Pease 1982, SM(m)',
-    says: 'In each further round, a server signs and relays the proposals it has just received. This exposes a server that has signed two different proposals.',
     when: (c) => c.self.phase < rounds(c),
     then: (c) => {
       const fresh = c.self.proposals.filter((one) => {
@@ -118,17 +114,15 @@ export const server = serverWith({
           return sendSigned(others, { type: 'Passed', ballot: c.self.ballot, what } as const);
         }),
         ...(fresh.length > 0 ? [note('relayed')] : []),
-        next(c.self),
+        startRoundTimer(c.self),
       ];
     },
-    narrate: (t) =>
-      `${t.id} starts the next round${noted(t, 'relayed') ? andSends(t, 'relays the proposals it received') : ' with nothing to relay'}.`,
   }),
+
+  // If the rounds were synchronous, all correct servers pick the same value, as if one leader had sent it.
   'LP.6': onTimer('round', {
     cite: `${L}, BPCon 2av`,
-    says: 'The virtual leader’s message (1c) is the first safe proposal, in an order that rotates with the ballot. Each server echoes it (2av).',
     when: (c) => c.self.phase === rounds(c),
     then: (c) => acceptProposal(c, pick(c)),
-    narrate: (t) => describeAccepted(t, 'the virtual leader'),
   }),
-});
+};

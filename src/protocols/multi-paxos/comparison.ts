@@ -1,18 +1,18 @@
 /** How the messages of Multi-Paxos bear on a slot of their receiver's log. */
-import type { LogComparison, RunEvent, Word } from '../../engine/view-model.ts';
+import type { LogComparison, RunEvent, ValueDisplay } from '../../engine/view-model.ts';
 import { type Body, type Message, nodeOf, type World } from '../../engine/world.ts';
 import { type Accept, knows, type PaxosBody, type ServerState } from './state.ts';
 import { slotsInWords } from './words.ts';
 
 /** The acceptor's comparison of a ballot with its promise. The rules decide, because the check may be switched off. */
-function promiseCheck(ballot: number, { np }: ServerState, { fired }: RunEvent): Word {
+function promiseCheck(ballot: number, { np }: ServerState, { fired }: RunEvent): ValueDisplay {
   if (ballot >= np) return { text: `ballot ${ballot} ≥ promised ${np}`, tone: 'ok' };
   const isRefused = fired.some(({ notes }) => notes.some(({ what }) => what === 'refused'));
   return { text: `ballot ${ballot} < promised ${np}${isRefused ? '' : ', but accepted'}`, tone: 'bad' };
 }
 
 /** A proposal that passes the promise check is still ignored if another value is known to be chosen. */
-const acceptOutcome = ({ ballot, slot }: Accept, self: ServerState, delivery: RunEvent): Word =>
+const acceptOutcome = ({ ballot, slot }: Accept, self: ServerState, delivery: RunEvent): ValueDisplay =>
   delivery.fired.some(({ rule }) => rule === 'AC.2k')
     ? { text: `${self.log.at(slot)!.entry.command} is already chosen`, tone: 'bad' }
     : promiseCheck(ballot, self, delivery);

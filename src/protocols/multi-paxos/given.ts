@@ -43,7 +43,7 @@ function stateOf(blank: ServerState, np: number, heard: number, slots: readonly 
     if (log.at(slot)) throw new Error(`slot ${slot} is given twice`);
     log = log.with(slot, { ballot, entry });
   }
-  const empty = { log, chosen: 0, beyond: [], tallies: [] };
+  const empty = { log, chosen: 0, chosenAfterGap: [], tallies: [] };
   const known = learned(
     empty,
     slots.filter((value) => value.known),

@@ -27,7 +27,7 @@ export interface PaxosHistory {
   /** Each client's commands, by request number. */
   readonly asked: Readonly<Record<NodeId, Log<string>>>;
   /** Commands submitted directly to a server. */
-  readonly byHand: Log<string>;
+  readonly submittedDirectly: Log<string>;
   /** The first entry executed in each slot. */
   readonly executed: Slots<Entry>;
 }
@@ -125,13 +125,14 @@ function afterServer(past: PaxosHistory, event: RunEvent, { was, is }: Change): 
   const promoted = is.state.role === 'leader' && was.state.role !== 'leader';
   const leaderships =
     won || promoted ? [...past.leaderships, { ballot: is.state.ballot, leader: is.id }] : past.leaderships;
-  const byHand = action.kind === 'command' ? past.byHand.append(action.command) : past.byHand;
+  const submittedDirectly =
+    action.kind === 'command' ? past.submittedDirectly.append(action.command) : past.submittedDirectly;
   const same =
     votes === past.votes &&
     executed === past.executed &&
     leaderships === past.leaderships &&
-    byHand === past.byHand;
-  return same ? past : { ...past, votes, executed, leaderships, byHand };
+    submittedDirectly === past.submittedDirectly;
+  return same ? past : { ...past, votes, executed, leaderships, submittedDirectly };
 }
 
 /** Records a client's new request. */
@@ -146,7 +147,7 @@ export const history: History<PaxosHistory> = {
     votes: Slots.of<readonly Vote[]>(),
     leaderships: [],
     asked: {},
-    byHand: Log.of<string>(),
+    submittedDirectly: Log.of<string>(),
     executed: Slots.of<Entry>(),
   }),
 

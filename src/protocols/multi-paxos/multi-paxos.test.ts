@@ -221,7 +221,7 @@ describe('Multi-Paxos', () => {
     const { world } = latest(run);
     say(run, 'deliver Accept S1->S2');
     const { index, message } = latest(run);
-    expect(viewModel.comparison!(message!, world, eventAt(run.branch, index))!.outcome).toEqual({
+    expect(viewModel.comparison(message!, world, eventAt(run.branch, index))!.outcome).toEqual({
       text: 'b is already chosen',
       tone: 'bad',
     });
@@ -329,7 +329,7 @@ describe('Multi-Paxos', () => {
       'n139 plain known',
     ]);
     say(run, 'elect S2 with S3');
-    expect(viewModel.notebooks!(latest(run).world)[0]!.verdict).toBe(
+    expect(viewModel.quorumProgress(latest(run).world)[0]!.verdict).toBe(
       'Must propose n135 in slot 135 (ballot 1) and n140 in slot 140 (ballot 1). No value was reported for slots 136 and 137.',
     );
     expect(cells()).toEqual([

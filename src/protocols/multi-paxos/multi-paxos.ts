@@ -1,5 +1,6 @@
 /** Multi-Paxos, after “Paxos Made Simple” (2001), §3, and “Paxos for System Builders” (2008). */
-import { clientOf, waiting } from '../kit/client.ts';
+import { clientOf } from '../kit/client-kinds.ts';
+import { waiting } from '../kit/client.ts';
 import { clientRetry, electionTimes, heartbeat } from '../kit/options.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { history } from './history.ts';
@@ -11,6 +12,7 @@ import { switches } from './switches.ts';
 import { claims, requests, verbs } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
 import { pseudocode } from './pseudocode.ts';
+import { isRefusal, keyEvent, serverFacts } from './facts.ts';
 
 export const multiPaxos = defineProtocol({
   id: 'multi-paxos',
@@ -18,7 +20,7 @@ export const multiPaxos = defineProtocol({
   epoch: 'ballot',
   cite: 'Lamport 2001',
   kinds: {
-    server,
+    server: { ...server, ...serverFacts },
     client: clientOf('Kirsch & Amir 2008, Paxos for System Builders: clients'),
   },
   options: {
@@ -73,6 +75,8 @@ export const multiPaxos = defineProtocol({
   history,
   properties,
   sometimes,
+  keyEvent,
+  isRefusal,
   viewModel,
   requests,
   waiting,

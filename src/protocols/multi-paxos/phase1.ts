@@ -58,7 +58,11 @@ export function mergePromises(
     if (!knows(informed, slot) && outbids({ ballot, entry }, forced[slot], how.largest))
       forced[slot] = { ballot, entry };
   }
-  const far = Math.max(informed.chosen, informed.beyond.at(-1) ?? 0, ...Object.keys(forced).map(Number));
+  const far = Math.max(
+    informed.chosen,
+    informed.chosenAfterGap.at(-1) ?? 0,
+    ...Object.keys(forced).map(Number),
+  );
   if (how.tail) return { patch, learned: news.size, forced, horizon: far };
   let horizon = informed.chosen;
   while (knows(informed, horizon + 1) || forced[horizon + 1]) horizon++;
@@ -68,7 +72,7 @@ export function mergePromises(
 
 /** The slots up to the horizon for which nothing was reported. */
 export function gapsOf(
-  self: Pick<ServerState, 'chosen' | 'beyond'>,
+  self: Pick<ServerState, 'chosen' | 'chosenAfterGap'>,
   { forced, horizon }: Pick<Outcome, 'forced' | 'horizon'>,
 ): readonly number[] {
   const gaps: number[] = [];

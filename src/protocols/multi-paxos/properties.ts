@@ -3,7 +3,7 @@ import type { RunEvent } from '../../engine/view-model.ts';
 import type { Property } from '../../engine/property.ts';
 import { indexOf, type NodeId, type World } from '../../engine/world.ts';
 import { type Finding, propertyOfServers } from '../kit/judging.ts';
-import { doneOnce } from '../kit/service.ts';
+import { atMostOnce } from '../kit/service.ts';
 import {
   changedServer,
   chosenIn,
@@ -64,9 +64,10 @@ function isSafe(votes: readonly Vote[], { ballot, entry }: Cell, world: World): 
 }
 
 /** Whether the entry was requested by its client or submitted directly. */
-function isAsked(entry: Entry, { asked, byHand }: PaxosHistory): boolean {
+function isAsked(entry: Entry, { asked, submittedDirectly }: PaxosHistory): boolean {
   if (entry.client !== undefined) return asked[entry.client]?.at(entry.seq!) === entry.command;
-  for (let i = byHand.length; i > 0; i--) if (byHand.at(i) === entry.command) return true;
+  for (let i = submittedDirectly.length; i > 0; i--)
+    if (submittedDirectly.at(i) === entry.command) return true;
   return false;
 }
 
@@ -225,7 +226,7 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
     ),
   },
 
-  X8: doneOnce('X8', 'Kirsch & Amir 2008, Paxos for System Builders: Last_Executed') as Property,
+  X8: atMostOnce('X8', 'Kirsch & Amir 2008, Paxos for System Builders: Last_Executed') as Property,
 };
 
 /** The slots voted on in this step, by rules or by a `given` state. */

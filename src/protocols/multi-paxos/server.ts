@@ -1,14 +1,20 @@
 /** The Multi-Paxos server, which combines proposer, acceptor, learner and state machine. */
 import type { Kind } from '../../engine/rule.ts';
-import { acceptRules, promiseRules, voteRules } from './acceptor.ts';
-import { givenServer } from './given.ts';
-import { executeRules, learnRules, requestRules } from './learner.ts';
 import { BLANK } from '../kit/machine.ts';
-import { electionRules, phase1Rules, phase2Rules } from './proposer.ts';
+import { withText } from '../kit/rule-text.ts';
 import { Slots } from '../kit/slots.ts';
+import { acceptRules, promiseRules, voteRules } from './acceptor.ts';
+import { executeRules, requestRules } from './client-requests.ts';
+import { givenServer } from './given.ts';
+import { learnRules } from './learner.ts';
+import { electionRules, phase1Rules, phase2Rules } from './proposer.ts';
 import type { Cell, PaxosBody, ServerState } from './state.ts';
+import { acceptText, promiseText, voteText } from './text/acceptor.ts';
+import { executeText, requestText } from './text/client-requests.ts';
+import { learnText } from './text/learner.ts';
+import { electionText, phase1Text, phase2Text } from './text/proposer.ts';
 
-const DISK = ['np', 'log', 'chosen', 'beyond'] as const;
+const DISK = ['np', 'log', 'chosen', 'chosenAfterGap'] as const;
 
 /** The rules are listed in the order in which they are tried. */
 export const server: Kind<ServerState, PaxosBody> = {
@@ -17,7 +23,7 @@ export const server: Kind<ServerState, PaxosBody> = {
     np: 0,
     log: Slots.of<Cell>(),
     chosen: 0,
-    beyond: [],
+    chosenAfterGap: [],
     role: 'follower',
     ballot: 0,
     leader: null,
@@ -37,15 +43,15 @@ export const server: Kind<ServerState, PaxosBody> = {
     resend: options.resend as number,
   }),
   rules: {
-    ...electionRules,
-    ...phase1Rules,
-    ...promiseRules,
-    ...phase2Rules,
-    ...acceptRules,
-    ...learnRules,
-    ...voteRules,
-    ...executeRules,
-    ...requestRules,
+    ...withText(electionRules, electionText),
+    ...withText(phase1Rules, phase1Text),
+    ...withText(promiseRules, promiseText),
+    ...withText(phase2Rules, phase2Text),
+    ...withText(acceptRules, acceptText),
+    ...withText(learnRules, learnText),
+    ...withText(voteRules, voteText),
+    ...withText(executeRules, executeText),
+    ...withText(requestRules, requestText),
   },
   given: givenServer,
 };

@@ -70,7 +70,7 @@ export interface ServerState {
   /** On disk: every slot up to this one is known to be chosen. */
   readonly chosen: number;
   /** On disk: slots known to be chosen although an earlier one is not; ascending. */
-  readonly beyond: readonly number[];
+  readonly chosenAfterGap: readonly number[];
   readonly role: Role;
   /** The ballot of a candidate or leader. */
   readonly ballot: number;
@@ -178,8 +178,8 @@ export function ballotAfter(other: number, place: number, size: number): number 
 }
 
 /** Whether the server knows that the slot is chosen. */
-export function knows(self: Pick<ServerState, 'chosen' | 'beyond'>, slot: number): boolean {
-  return slot <= self.chosen || (self.beyond.length > 0 && self.beyond.includes(slot));
+export function knows(self: Pick<ServerState, 'chosen' | 'chosenAfterGap'>, slot: number): boolean {
+  return slot <= self.chosen || (self.chosenAfterGap.length > 0 && self.chosenAfterGap.includes(slot));
 }
 
 /** Compares entries, ignoring the ballot in which they were first proposed. */

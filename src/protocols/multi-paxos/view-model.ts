@@ -3,10 +3,8 @@ import type {
   MessageDisplay,
   NodeDisplay,
   Field,
-  RunEvent,
-  Headline,
-  LogPicture,
-  Notebook,
+  LogDisplay,
+  QuorumProgress,
   ViewModel,
   Quorum,
   Tone,
@@ -14,24 +12,14 @@ import type {
 import { listInWords, plural } from '../../engine/words.ts';
 import { indexOf, type Message, type Node, type NodeId, type World } from '../../engine/world.ts';
 import { comparison } from './comparison.ts';
-import {
-  type Change,
-  changedServer,
-  chosenIn,
-  type PaxosHistory,
-  type Server,
-  serversOf,
-  slotsNoted,
-} from './history.ts';
+import { type Change, changedServer, type Server, serversOf, slotsNoted } from './history.ts';
 import { gapsOf, mergePromises } from './phase1.ts';
 import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
 import { clientMessageDisplay, clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
-import { leadership, settlement } from '../kit/headlines.ts';
 import {
   type ReceivedPromise,
-  isSameValue,
   knows,
   leaderOf,
   type LeaderState,
@@ -41,24 +29,22 @@ import {
 } from './state.ts';
 import { tallyOf } from './tallies.ts';
 import { slotsInWords } from './words.ts';
+import type { OwnViewModel } from '../kit/definition.ts';
+import { chosenLog } from './facts.ts';
 
 const isServer = (node: Node): node is Server => node.kind === 'server';
 
 const sizeOf = (world: World): number => world.setup.cluster.byKind.get('server')!.length;
 
-function serverDisplay({ state, up }: Server, world: World): NodeDisplay {
+function serverDisplay({ state, up }: Server, world: World): Partial<NodeDisplay> {
   const { role, np } = state;
-  const epoch = { word: 'ballot', number: role === 'follower' ? np : state.ballot };
   const promise = np > 0 ? { badge: `promised ${np}` } : {};
-  if (!up) return { role: 'crashed', mark: 'none', epoch, ...promise };
-  const ring = world.held ? {} : { ring: 'election' };
-  if (role === 'follower') return { role, mark: 'none', epoch, ...ring, ...promise };
+  if (!up) return { role: 'crashed', ...promise };
+  const ring = world.held ? {} : { timer: 'election' };
+  if (role === 'follower') return { ...ring, ...promise };
   const tally = { had: state.promises.map(({ from }) => from), needed: majority(sizeOf(world)) };
-  if (role === 'leader') return leaderDisplay(state, epoch, tally, world.setup.options.gaps === 'wait');
+  if (role === 'leader') return leaderDisplay(state, tally, world.setup.options.gaps === 'wait');
   return {
-    role,
-    mark: 'question',
-    epoch,
     ...ring,
     tally,
     badge: `${tally.had.length} of ${world.setup.cluster.byKind.get('server')!.length} promises`,
@@ -67,16 +53,12 @@ function serverDisplay({ state, up }: Server, world: World): NodeDisplay {
 
 function leaderDisplay(
   { leading }: ServerState,
-  epoch: NonNullable<NodeDisplay['epoch']>,
   tally: NonNullable<NodeDisplay['tally']>,
   mayWait: boolean,
-): NodeDisplay {
+): Partial<NodeDisplay> {
   const { asking, queue, next, horizon, forced } = leading!;
   const waits = mayWait && queue.length === 0 && next <= horizon && !forced[next];
-  const display: NodeDisplay = {
-    role: 'leader',
-    mark: 'crown',
-    epoch,
+  const display = {
     ...(waits && { thought: `I need a command to fill the gap in slot ${next}.` }),
   };
   if (asking > 0) return { ...display, tally, badge: `prepares slot ${asking}` };
@@ -140,7 +122,7 @@ function messageDisplay(message: Message<PaxosBody>): MessageDisplay {
       return {
         label: body.firstUnchosen === 1 ? '♥' : `♥ to ${body.firstUnchosen - 1}`,
         glyph: '♥',
-        shape: 'beat',
+        shape: 'heartbeat',
         tone: 'epoch',
         epoch: body.ballot,
         says: `${who}: heartbeat for ballot ${body.ballot}; my first unchosen slot is ${body.firstUnchosen}.`,
@@ -169,7 +151,7 @@ function messageDisplay(message: Message<PaxosBody>): MessageDisplay {
   }
 }
 
-function logPicture({ state }: Server): LogPicture {
+function logDisplay({ state }: Server): LogDisplay {
   const { log, chosen, executed } = state;
   return {
     first: 1,
@@ -209,7 +191,12 @@ function serverFields({ state }: Server, world: World): readonly Field[] {
       'The last accepted ballot and value in each slot.',
     ),
     field('chosen', state.chosen, true, 'Every slot up to this one is known to be chosen.'),
-    field('beyond', numbers(state.beyond), true, 'Slots known to be chosen although an earlier one is not.'),
+    field(
+      'beyond',
+      numbers(state.chosenAfterGap),
+      true,
+      'Slots known to be chosen although an earlier one is not.',
+    ),
     field('role', state.role, false, 'Follower, candidate or leader. A server restarts as a follower.'),
     field('leader', state.leader, false, 'The last known leader, used to redirect clients.'),
     field('executed', state.executed, false, 'The last slot executed by its state machine.'),
@@ -252,28 +239,6 @@ function leaderFields(state: ServerState, leading: LeaderState): readonly Field[
       'Commands waiting for a slot.',
     ),
   ];
-}
-
-/** The end of the chosen prefix, which may be beyond what any server knows. */
-function chosenThrough(world: World, history: PaxosHistory): number {
-  const known = serversOf(world).filter(({ id }) => world.byzantine[id] === undefined);
-  let slot = Math.max(0, ...known.map(({ state }) => state.chosen));
-  while (chosenIn(history, slot + 1, world).length > 0) slot++;
-  return slot;
-}
-
-/** Key events: leader changes, chosen values and rejected ballots. */
-function headline(event: RunEvent, is: unknown, was: unknown): Headline | undefined {
-  const no = event.fired.find(({ notes }) => notes.some(({ because }) => because === 'promised'));
-  return (
-    leadership(viewModel, event) ??
-    settlement(viewModel, event, is, was) ??
-    (no && {
-      sign: 'refused',
-      says: `${no.node} rejects ${event.message?.from}`,
-      more: 'it has promised a higher ballot',
-    })
-  );
 }
 
 /** The quorum that completed phase 1 or chose a value in this step. */
@@ -371,7 +336,7 @@ function isInPhase1({ role, leading, chosen }: ServerState): boolean {
   return leading.asking > 0 || chosen < leading.horizon || leading.next === leading.from;
 }
 
-function notebookOf({ id, state }: Server, world: World): Notebook {
+function progressOf({ id, state }: Server, world: World): QuorumProgress {
   const needed = majority(sizeOf(world));
   const { forced } = state.leading ?? mergePromises(state, state.promises, FULL_VALUE_RULE);
   const from = (state.leading?.asking ?? 0) || (state.leading?.from ?? state.chosen + 1);
@@ -382,7 +347,7 @@ function notebookOf({ id, state }: Server, world: World): Notebook {
       {
         label: 'promises',
         needed,
-        answers: state.promises.map((heard) => ({
+        responses: state.promises.map((heard) => ({
           from: heard.from,
           text: reportText(heard),
           ...(isDecisive(heard, forced) && { decisive: true }),
@@ -393,35 +358,24 @@ function notebookOf({ id, state }: Server, world: World): Notebook {
   };
 }
 
-export const viewModel: ViewModel = {
+export const viewModel = {
   nodeDisplay: (node, world) =>
     isServer(node) ? serverDisplay(node, world) : clientDisplay(node.state as ClientState),
   messageDisplay: (message) => messageDisplay(message as Message<PaxosBody>),
-  log: (node) => (isServer(node) ? logPicture(node) : undefined),
-  decided: (world, history) =>
-    decidedBy(world, 'chosen', chosenThrough(world, history as PaxosHistory), (slot) => {
-      const [first, ...others] = chosenIn(history as PaxosHistory, slot, world);
-      return (
-        first && {
-          ...first.entry,
-          epoch: first.ballot,
-          lost: others.some(({ entry }) => !isSameValue(entry, first.entry)),
-        }
-      );
-    }),
+  log: (node) => (isServer(node) ? logDisplay(node) : undefined),
+  decided: (world, history) => decidedBy(world, 'chosen', chosenLog(world, history)),
   comparison,
   pointers: () => [],
   fields: (node, world) =>
     isServer(node) ? serverFields(node, world) : clientFields(node.state as ClientState),
   machine: (node) => (isServer(node) ? Object.entries(node.state.machine) : []),
   quorums,
-  position: 'slot',
-  headline,
-  notebooks: (world) =>
+  positionName: 'slot',
+  quorumProgress: (world) =>
     serversOf(world)
       .filter(({ up, state }) => up && isInPhase1(state))
-      .map((server) => notebookOf(server, world)),
-};
+      .map((server) => progressOf(server, world)),
+} satisfies OwnViewModel;
 
 /** Throws if the node is a client. */
 export function serverAt(world: World, id: NodeId): Server {

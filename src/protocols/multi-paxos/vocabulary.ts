@@ -8,11 +8,11 @@ import type { ClientState } from '../kit/client.ts';
 import {
   claim,
   each,
-  fireFor,
+  fireTimerReaching,
   isBetween,
   messagesWere,
-  runOut,
-  type Told,
+  deliverAllMatching,
+  type ClaimResult,
   unless,
   verb,
 } from '../kit/phrases.ts';
@@ -50,11 +50,11 @@ function chosenAt({ history, world }: ClaimContext, slot: number): readonly stri
   return [...new Set(votes.map(({ entry }) => entry.command))];
 }
 
-function knowledge({ world }: ClaimContext, node: NodeId, slot: number, expected: boolean): Told {
+function knowledge({ world }: ClaimContext, node: NodeId, slot: number, expected: boolean): ClaimResult {
   const { state } = serverAt(world, node);
   if (knows(state, slot) === expected) return true;
   return expected
-    ? `${node} knows ${state.chosen === 0 ? 'of no slot' : `slots up to ${state.chosen}`}${state.beyond.length > 0 ? ` and ${state.beyond.join(' ')}` : ''}`
+    ? `${node} knows ${state.chosen === 0 ? 'of no slot' : `slots up to ${state.chosen}`}${state.chosenAfterGap.length > 0 ? ` and ${state.chosenAfterGap.join(' ')}` : ''}`
     : `${node} knows that ${commandIn(serverAt(world, node), slot)} is chosen there`;
 }
 
@@ -66,7 +66,7 @@ function answersOf(world: World, id: NodeId): number {
   return nextSeq - 1 - (pending ? 1 : 0);
 }
 
-function refused({ events }: ClaimContext, node: NodeId, other: NodeId): Told {
+function refused({ events }: ClaimContext, node: NodeId, other: NodeId): ClaimResult {
   const fired = events.flatMap((event) => event.fired).filter((one) => one.node === node);
   const notes = fired.flatMap((one) => one.notes).filter(({ what }) => what === 'refused');
   const rejected = [...new Set(notes.map(({ about }) => about ?? 'nobody'))];
@@ -216,7 +216,7 @@ function elect(driver: ScriptDriver, id: NodeId, voters?: readonly NodeId[]): vo
       ({ from, to, body }) => from === id && body.type === 'Prepare' && voters?.includes(to) === false,
     ),
   );
-  runOut(driver, isOfPhase1);
+  deliverAllMatching(driver, isOfPhase1);
 }
 
 function isPending({ state }: Server, slot: number, by?: NodeId): boolean {
@@ -232,9 +232,9 @@ function replicate(driver: ScriptDriver, id: NodeId, to: NodeId): void {
   const isSent = (slot: number): boolean =>
     underWay.some(isFlight(({ body }) => body.type === 'Accept' && body.slot === slot));
   const isLost = leader.state.tallies.some(({ slot }) => isPending(leader, slot, to) && !isSent(slot));
-  if (isLost) fireFor(driver, id, 'resend', [to]);
-  if (underWay.length === 0) fireFor(driver, id, 'heartbeat', [to]);
-  runOut(driver, isBetween(id, to));
+  if (isLost) fireTimerReaching(driver, id, 'resend', [to]);
+  if (underWay.length === 0) fireTimerReaching(driver, id, 'heartbeat', [to]);
+  deliverAllMatching(driver, isBetween(id, to));
 }
 
 /** Runs phase 2 for one slot with these voters, and drops the other Accepts. */
@@ -246,7 +246,7 @@ function acceptWith(driver: ScriptDriver, slot: number, id: NodeId, voters: read
   );
   if (!driver.world.inFlight.some(isAsked)) {
     if (!isPending(leader, slot)) throw new Error(notProposed(leader, slot));
-    fireFor(driver, id, 'resend', voters);
+    fireTimerReaching(driver, id, 'resend', voters);
   }
   const isOfSlot = isFlight(({ from, to, body }) => {
     if (body.type === 'Accept')
@@ -256,7 +256,7 @@ function acceptWith(driver: ScriptDriver, slot: number, id: NodeId, voters: read
     return body.type === 'Nack' && to === id && body.ballot === ballot && voters.includes(from);
   });
   driver.dropAll((message) => isAsked(message) && !voters.includes(message.to));
-  runOut(driver, isOfSlot);
+  deliverAllMatching(driver, isOfSlot);
 }
 
 function notProposed({ id, state }: Server, slot: number): string {

@@ -1,7 +1,7 @@
 /** Text helpers for the narration of Multi-Paxos. */
 
 /** `slot 3`, `slots 3–5`. */
-export function span(from: number, to: number): string {
+export function slotRangeInWords(from: number, to: number): string {
   return from === to ? `slot ${from}` : `slots ${from}–${to}`;
 }
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { ballotAt, ballotsOf, type Chain } from './history.ts';
+import { ballotAt, ballotsOf, type BallotList } from './history.ts';
 
-const chain = [1, 3, 5].reduce<Chain | null>(
-  (lower, n) => ({ ballot: { n, by: 'P1', marks: [], issued: [] }, lower }),
+const chain = [1, 3, 5].reduce<BallotList | null>(
+  (lower, n) => ({ ballot: { n, by: 'P1', records: [], issued: [] }, lower }),
   null,
 );
 

@@ -6,7 +6,7 @@ import { acceptorsOf, idsIn, quorumsOf, votesNeeded } from './roles.ts';
 import type { AcceptorState, ProposerState, Report } from './state.ts';
 
 /** What an acceptor did in a ballot. */
-export interface Mark {
+export interface AcceptorRecord {
   readonly node: NodeId;
   /** What it really had accepted when it promised; null: it did not promise this ballot. */
   readonly promise: Omit<Report, 'from'> | null;
@@ -24,15 +24,15 @@ export interface Ballot {
   /** Its proposer; the first one, if ballot numbers are shared. */
   readonly by: NodeId;
   /** Only the acceptors that promised, voted or refused. */
-  readonly marks: readonly Mark[];
+  readonly records: readonly AcceptorRecord[];
   /** What was proposed in it; more than one only if a rule is off. */
   readonly issued: readonly string[];
 }
 
 /** A linked list of ballots, highest first. Updates mostly touch the head, so the tail stays shared. */
-export interface Chain {
+export interface BallotList {
   readonly ballot: Ballot;
-  readonly lower: Chain | null;
+  readonly lower: BallotList | null;
 }
 
 /** A value that a quorum accepted in one ballot. */
@@ -42,9 +42,9 @@ export interface Chosen {
 }
 
 export interface PaxosHistory {
-  readonly ballots: Chain | null;
+  readonly ballots: BallotList | null;
   /** Every value that a proposer was asked to propose. */
-  readonly wishes: readonly string[];
+  readonly requestedValues: readonly string[];
   /** Everything chosen so far, in order; more than one value only if a rule is off. */
   readonly chosen: readonly Chosen[];
   /** The most recently active ballot; 0 if none. */
@@ -60,42 +60,51 @@ export interface PaxosHistory {
 }
 
 /** The ballots of a chain, the highest number first. */
-export function ballotsOf(chain: Chain | null): readonly Ballot[] {
+export function ballotsOf(chain: BallotList | null): readonly Ballot[] {
   const all: Ballot[] = [];
   for (let at = chain; at; at = at.lower) all.push(at.ballot);
   return all;
 }
 
-export function ballotAt(chain: Chain | null, n: number): Ballot | undefined {
+export function ballotAt(chain: BallotList | null, n: number): Ballot | undefined {
   let at = chain;
   while (at && at.ballot.n > n) at = at.lower;
   return at?.ballot.n === n ? at.ballot : undefined;
 }
 
 /** Updates or inserts a ballot. */
-function withBallot(chain: Chain | null, n: number, by: NodeId, change: (ballot: Ballot) => Ballot): Chain {
+function withBallot(
+  chain: BallotList | null,
+  n: number,
+  by: NodeId,
+  change: (ballot: Ballot) => Ballot,
+): BallotList {
   if (chain && chain.ballot.n > n) return { ...chain, lower: withBallot(chain.lower, n, by, change) };
   if (chain?.ballot.n === n) {
     const ballot = change(chain.ballot);
     return ballot === chain.ballot ? chain : { ballot, lower: chain.lower };
   }
-  return { ballot: change({ n, by, marks: [], issued: [] }), lower: chain };
+  return { ballot: change({ n, by, records: [], issued: [] }), lower: chain };
 }
 
 /** Updates or inserts an acceptor's mark. */
-function marked(ballot: Ballot, node: NodeId, change: (mark: Mark) => Partial<Mark>): Ballot {
-  const old = ballot.marks.find((mark) => mark.node === node);
+function withRecord(
+  ballot: Ballot,
+  node: NodeId,
+  change: (mark: AcceptorRecord) => Partial<AcceptorRecord>,
+): Ballot {
+  const old = ballot.records.find((mark) => mark.node === node);
   const mark = old ?? { node, promise: null, votes: [], refused: false, forgotten: false };
   const next = { ...mark, ...change(mark) };
   return {
     ...ballot,
-    marks: old ? ballot.marks.map((other) => (other === old ? next : other)) : [...ballot.marks, next],
+    records: old ? ballot.records.map((other) => (other === old ? next : other)) : [...ballot.records, next],
   };
 }
 
 /** The acceptors that voted for v in this ballot. */
 export const votersFor = (ballot: Ballot, v: string): readonly NodeId[] =>
-  ballot.marks.filter(({ votes }) => votes.includes(v)).map(({ node }) => node);
+  ballot.records.filter(({ votes }) => votes.includes(v)).map(({ node }) => node);
 
 export const quorumsIn = (world: Pick<World, 'setup'>) =>
   quorumsOf(world.setup.options, acceptorsOf(idsIn(world)).length);
@@ -103,7 +112,7 @@ export const quorumsIn = (world: Pick<World, 'setup'>) =>
 /** Adds the proposal to the chosen list if it now has a quorum. */
 function choose(
   past: PaxosHistory,
-  ballots: Chain,
+  ballots: BallotList,
   n: number,
   v: string,
   world: World,
@@ -116,7 +125,7 @@ function choose(
 const add = <T>(list: readonly T[], item: T): readonly T[] => (list.includes(item) ? list : [...list, item]);
 
 /** The proposer of the ballot that a note concerns. */
-const runner = (about: NodeId | undefined, fired: Fired): NodeId => about ?? fired.node;
+const ballotOwner = (about: NodeId | undefined, fired: Fired): NodeId => about ?? fired.node;
 
 /** Applies one rule note to the history. */
 function noted(
@@ -126,11 +135,11 @@ function noted(
   { before, after }: Pick<RunEvent, 'before' | 'after'>,
 ): PaxosHistory {
   const { node } = fired;
-  const change = (change: (ballot: Ballot) => Ballot): Chain =>
-    withBallot(past.ballots, at, runner(about, fired), change);
+  const change = (change: (ballot: Ballot) => Ballot): BallotList =>
+    withBallot(past.ballots, at, ballotOwner(about, fired), change);
   switch (what) {
     case 'wished':
-      return { ...past, wishes: add(past.wishes, because) };
+      return { ...past, requestedValues: add(past.requestedValues, because) };
     case 'ballot':
       return { ...past, latest: at, ballots: change((ballot) => ballot) };
     case 'issued':
@@ -145,13 +154,13 @@ function noted(
         ...past,
         latest: at,
         ballots: change((ballot) =>
-          marked(ballot, node, (mark) => ({ promise: mark.promise ?? { na, va } })),
+          withRecord(ballot, node, (mark) => ({ promise: mark.promise ?? { na, va } })),
         ),
       };
     }
     case 'accepted': {
       const ballots = change((ballot) =>
-        marked(ballot, node, (mark) => ({
+        withRecord(ballot, node, (mark) => ({
           votes: add(mark.votes, because),
           ...(mark.forgotten && { votedSince: true }),
         })),
@@ -163,7 +172,7 @@ function noted(
         ? {
             ...past,
             latest: at,
-            ballots: change((ballot) => marked(ballot, node, () => ({ refused: true }))),
+            ballots: change((ballot) => withRecord(ballot, node, () => ({ refused: true }))),
           }
         : past;
     default:
@@ -172,12 +181,12 @@ function noted(
 }
 
 /** Flags all marks of an acceptor that lost its disk. */
-function forgotten(chain: Chain | null, node: NodeId): Chain | null {
+function forgotten(chain: BallotList | null, node: NodeId): BallotList | null {
   if (!chain) return null;
   const { ballot, lower } = chain;
-  const has = ballot.marks.some((mark) => mark.node === node);
+  const has = ballot.records.some((mark) => mark.node === node);
   return {
-    ballot: has ? marked(ballot, node, () => ({ forgotten: true, votedSince: false })) : ballot,
+    ballot: has ? withRecord(ballot, node, () => ({ forgotten: true, votedSince: false })) : ballot,
     lower: forgotten(lower, node),
   };
 }
@@ -190,21 +199,21 @@ function afterCrash(past: PaxosHistory, { before, after }: RunEvent, node: NodeI
 }
 
 /** The ballots already open in the initial state, such as a fast ballot. */
-function opened(world: World): Chain | null {
-  let chain: Chain | null = null;
+function opened(world: World): BallotList | null {
+  let chain: BallotList | null = null;
   for (const { id, state } of world.nodes) {
     const { ballot = 0 } = state as Partial<ProposerState>;
     if (ballot === 0) continue;
     chain = withBallot(chain, ballot, id, (begun) => {
       const own = state as Partial<AcceptorState>;
-      return own.np === ballot ? marked(begun, id, () => ({ promise: { na: 0, va: null } })) : begun;
+      return own.np === ballot ? withRecord(begun, id, () => ({ promise: { na: 0, va: null } })) : begun;
     });
   }
   return chain;
 }
 
 export const history: History<PaxosHistory> = {
-  start: ({ after }) => ({ ballots: opened(after), wishes: [], chosen: [], latest: 0 }),
+  start: ({ after }) => ({ ballots: opened(after), requestedValues: [], chosen: [], latest: 0 }),
 
   next(past, event) {
     if (event.action.kind === 'crash') return afterCrash(past, event, event.action.node);

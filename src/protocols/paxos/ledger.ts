@@ -12,7 +12,14 @@ import {
   quorumsMeet,
   votesNeeded,
 } from './roles.ts';
-import { type Ballot, ballotsOf, type Mark, type PaxosHistory, quorumsIn, votersFor } from './history.ts';
+import {
+  type Ballot,
+  ballotsOf,
+  type AcceptorRecord,
+  type PaxosHistory,
+  quorumsIn,
+  votersFor,
+} from './history.ts';
 import type { AcceptorState, ServerState } from './state.ts';
 import { violationIn } from './violations.ts';
 import { atBallot } from './words.ts';
@@ -32,7 +39,7 @@ export function quorumsInWords(world: World): string {
   return `${sizes}${fastToo} · ${quorumsMeet({ ...quorums, phase1 }) ? 'always intersect' : 'may be disjoint'}`;
 }
 
-function cellOf(node: NodeId, mark: Mark | undefined): LedgerCell {
+function cellOf(node: NodeId, mark: AcceptorRecord | undefined): LedgerCell {
   if (!mark) return { node, state: 'none' };
   const { promise, votes, refused, forgotten, votedSince } = mark;
   const report = promise && promise.na > 0 ? { report: atBallot(promise.va!, promise.na) } : {};
@@ -44,7 +51,7 @@ function cellOf(node: NodeId, mark: Mark | undefined): LedgerCell {
 
 /** The value most accepted in a ballot, and by whom. */
 function mostAccepted(ballot: Ballot): { readonly v: string; readonly by: readonly NodeId[] } | undefined {
-  const values = [...new Set(ballot.marks.flatMap(({ votes }) => votes))];
+  const values = [...new Set(ballot.records.flatMap(({ votes }) => votes))];
   return values.map((v) => ({ v, by: votersFor(ballot, v) })).sort((a, b) => b.by.length - a.by.length)[0];
 }
 
@@ -64,7 +71,7 @@ function isTooLate(ballot: Ballot, { world, all }: View, needed: number): boolea
   if (!all) return false;
   const acceptors = acceptorsOf(idsIn(world));
   const lost = acceptors.filter((id) => {
-    const voted = ballot.marks.some((mark) => mark.node === id && mark.votes.length > 0);
+    const voted = ballot.records.some((mark) => mark.node === id && mark.votes.length > 0);
     return !voted && (nodeOf(world, id).state as AcceptorState).np > ballot.n;
   });
   return acceptors.length - lost.length < needed;
@@ -77,7 +84,7 @@ function becomes(ballot: Ballot, view: View): string {
   if (most && most.by.length >= needed) return `chosen: ${most.by.length} of ${size}`;
   if (isTooLate(ballot, view, needed)) return most ? `${most.by.length} of ${size}, preempted` : 'preempted';
   if (most) return `${most.by.length} of ${size}, not chosen`;
-  const promises = ballot.marks.filter(({ promise }) => promise).length;
+  const promises = ballot.records.filter(({ promise }) => promise).length;
   if (promises === 0 && ballot.issued.length === 0 && view.world.off.includes('PSW-PHASE1'))
     return `0 of ${size}, not chosen`;
   if (promises < phase1 && ballot.issued.length === 0)
@@ -104,7 +111,7 @@ function rowOf(ballot: Ballot, view: View, columns: readonly NodeId[]): LedgerRo
     cells: columns.map((id) =>
       cellOf(
         id,
-        ballot.marks.find(({ node }) => node === id),
+        ballot.records.find(({ node }) => node === id),
       ),
     ),
     says: becomes(ballot, view),
@@ -120,12 +127,12 @@ function shared({ world, ballots }: View): string | undefined {
   const isChosen = (ballot: Ballot): boolean =>
     (mostAccepted(ballot)?.by.length ?? 0) >= votesNeeded(quorums, world.setup.options, ballot.n);
   const chosen = ballots.findLast(isChosen);
-  const promised = ballots.find(({ n, marks }) => {
-    return n > (chosen?.n ?? Infinity) && marks.filter(({ promise }) => promise).length >= quorums.phase1;
+  const promised = ballots.find(({ n, records }) => {
+    return n > (chosen?.n ?? Infinity) && records.filter(({ promise }) => promise).length >= quorums.phase1;
   });
   if (!chosen || !promised) return undefined;
   const voters = mostAccepted(chosen)!.by;
-  const both = promised.marks
+  const both = promised.records
     .filter(({ node, promise }) => promise && voters.includes(node))
     .map(({ node }) => node);
   if (both.length === 0)
@@ -171,28 +178,28 @@ function inWords(view: View): string {
 
 /** Collects one node's knowledge by ballot. */
 class Notes {
-  private readonly marks = new Map<number, Map<NodeId, Mark>>();
+  private readonly records = new Map<number, Map<NodeId, AcceptorRecord>>();
 
-  add(n: number, node: NodeId, fact: Partial<Mark>): void {
+  add(n: number, node: NodeId, fact: Partial<AcceptorRecord>): void {
     if (n === 0) return;
-    const row = this.marks.get(n) ?? new Map<NodeId, Mark>();
+    const row = this.records.get(n) ?? new Map<NodeId, AcceptorRecord>();
     const old = row.get(node) ?? { node, promise: null, votes: [], refused: false, forgotten: false };
-    this.marks.set(n, row.set(node, { ...old, ...fact }));
+    this.records.set(n, row.set(node, { ...old, ...fact }));
   }
 
   /** A ballot of which nothing but its existence is known. */
   begin(n: number): void {
-    if (n > 0 && !this.marks.has(n)) this.marks.set(n, new Map());
+    if (n > 0 && !this.records.has(n)) this.records.set(n, new Map());
   }
 
   ballots(world: World): readonly Ballot[] {
     const proposers = proposersOf(idsIn(world));
-    return [...this.marks]
+    return [...this.records]
       .sort(([a], [b]) => b - a)
-      .map(([n, marks]) => ({
+      .map(([n, records]) => ({
         n,
         by: ownerOf(world.setup.options, proposers, n) ?? '',
-        marks: [...marks.values()],
+        records: [...records.values()],
         issued: [],
       }));
   }

@@ -7,7 +7,7 @@ import { languageOf } from '../../lesson/language/script.ts';
 import { openScenario } from '../../player/scenario.ts';
 import type { PaxosHistory } from './history.ts';
 import { ledger } from './ledger.ts';
-import { notebooks } from './tallies.ts';
+import { quorumProgress } from './tallies.ts';
 import { paxos } from './paxos.ts';
 import { scenarios } from './scenarios.ts';
 
@@ -196,12 +196,12 @@ describe('the ledger', () => {
 describe('the tallies of proposers and learners', () => {
   const verdictOf = (id: string, lines: readonly string[], node: string) => {
     const { world } = endOf(id, lines);
-    const { verdict, tone, title, tallies } = notebooks(world).find((book) => book.node === node)!;
+    const { verdict, tone, title, tallies } = quorumProgress(world).find((book) => book.node === node)!;
     return {
       verdict,
       tone,
       title,
-      decisive: tallies.flatMap(({ answers }) => answers).filter(({ decisive }) => decisive).length,
+      decisive: tallies.flatMap(({ responses }) => responses).filter(({ decisive }) => decisive).length,
     };
   };
 

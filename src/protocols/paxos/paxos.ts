@@ -1,13 +1,11 @@
 /** Single-decree Paxos, as in “Paxos Made Simple” (Lamport 2001). */
 import { defineProtocol } from '../kit/protocol.ts';
-import { acceptor } from './acceptor.ts';
+import { acceptor, learner, proposer } from './kinds.ts';
 import { history } from './history.ts';
 import { withViolations } from './violations.ts';
-import { learner } from './learner.ts';
 import { options } from './options.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
-import { proposer } from './proposer.ts';
 import { acceptorsOf, idsIn, proposersOf, quorumsOf } from './roles.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
@@ -15,13 +13,19 @@ import { switches } from './switches.ts';
 import { claims, requests, verbs, waiting } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
 import { pseudocode } from './pseudocode.ts';
+import { acceptorFacts, isRefusal, keyEvent, learnerFacts, proposerFacts, serverFacts } from './facts.ts';
 
 export const paxos = defineProtocol({
   id: 'paxos',
   title: 'Paxos',
   epoch: 'ballot',
   cite: 'Lamport 2001',
-  kinds: { proposer, acceptor, learner, server },
+  kinds: {
+    proposer: { ...proposer, ...proposerFacts },
+    acceptor: { ...acceptor, ...acceptorFacts },
+    learner: { ...learner, ...learnerFacts },
+    server: { ...server, ...serverFacts },
+  },
   options,
   network: { latencyMin: 16, latencyMax: 19, loss: 0, duplication: 0 },
   switches,
@@ -29,6 +33,8 @@ export const paxos = defineProtocol({
   history: { ...history, forViews: withViolations },
   properties,
   sometimes,
+  keyEvent,
+  isRefusal,
   viewModel,
   requests,
   waiting,

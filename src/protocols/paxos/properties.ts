@@ -9,7 +9,7 @@ import {
   type Ballot,
   ballotAt,
   ballotsOf,
-  type Chain,
+  type BallotList,
   type PaxosHistory,
   quorumsIn,
   votersFor,
@@ -74,13 +74,13 @@ const stateOf = (world: World, id: NodeId): AcceptorState =>
 
 /** Each acceptor's latest vote below ballot n, if it has one. */
 function votesBelow(
-  chain: Chain | null,
+  chain: BallotList | null,
   n: number,
 ): ReadonlyMap<NodeId, { n: number; values: readonly string[] }> {
   const votes = new Map<NodeId, { n: number; values: readonly string[] }>();
   for (let at = chain; at; at = at.lower) {
     if (at.ballot.n >= n) continue;
-    for (const { node, votes: values } of at.ballot.marks)
+    for (const { node, votes: values } of at.ballot.records)
       if (values.length > 0 && !votes.has(node)) votes.set(node, { n: at.ballot.n, values });
   }
   return votes;
@@ -109,11 +109,11 @@ function isJustified(
  * P2c: some quorum justifies v. It suffices to try the promisers and, for each ballot, the acceptors whose
  * last vote is no higher.
  */
-function hasQuorumBehind(n: number, v: string, chain: Chain | null, world: World): boolean {
+function hasQuorumBehind(n: number, v: string, chain: BallotList | null, world: World): boolean {
   const { phase1 } = quorumsIn(world);
   const votes = votesBelow(chain, n);
   const all = acceptorsOf(idsIn(world));
-  const promisers = (ballotAt(chain, n)?.marks ?? [])
+  const promisers = (ballotAt(chain, n)?.records ?? [])
     .filter(({ promise }) => promise)
     .map(({ node }) => node);
   const upTo = (most: number): readonly NodeId[] => all.filter((id) => (votes.get(id)?.n ?? 0) <= most);
@@ -128,10 +128,10 @@ function rivalQuorum(ballot: Ballot, v: string, world: World): readonly NodeId[]
   const all = acceptorsOf(idsIn(world));
   const needed = votesNeeded(quorumsIn(world), world.setup.options, ballot.n);
   const open = all.filter((id) => {
-    const mark = ballot.marks.find(({ node }) => node === id);
+    const mark = ballot.records.find(({ node }) => node === id);
     return (mark?.votes.length ?? 0) === 0 && stateOf(world, id).np <= ballot.n;
   });
-  const others = new Set(ballot.marks.flatMap(({ votes }) => votes).filter((w) => w !== v));
+  const others = new Set(ballot.records.flatMap(({ votes }) => votes).filter((w) => w !== v));
   // A classic ballot that has a value cannot get another; any other ballot can.
   const isUndecided = ballot.issued.length === 0 || ballot.n === fastBallot(world.setup.options);
   const rivals = [...others].map((w) => [...votersFor(ballot, w), ...open]);
@@ -140,9 +140,9 @@ function rivalQuorum(ballot: Ballot, v: string, world: World): readonly NodeId[]
 }
 
 /** The existing ballots below n, plus n − 1, which may yet be started. */
-function ballotsBelow(chain: Chain | null, n: number): readonly Ballot[] {
+function ballotsBelow(chain: BallotList | null, n: number): readonly Ballot[] {
   const known = ballotsOf(chain).filter((ballot) => ballot.n < n);
-  const unstarted = n > 1 && known[0]?.n !== n - 1 ? [{ n: n - 1, by: '', marks: [], issued: [] }] : [];
+  const unstarted = n > 1 && known[0]?.n !== n - 1 ? [{ n: n - 1, by: '', records: [], issued: [] }] : [];
   return [...unstarted, ...known];
 }
 
@@ -168,7 +168,7 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
     'Only a proposer’s input value is ever accepted.',
     'accepted',
     ({ node, because }, _event, is) =>
-      is.wishes.includes(because!)
+      is.requestedValues.includes(because!)
         ? undefined
         : violation(`${node} accepted ${because}, which was no proposer’s input.`, [node]),
   ),
@@ -195,7 +195,7 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
       'accepted',
       ({ node, at = 0 }, _event, _is, was) => {
         for (let chain = was.ballots; chain && chain.ballot.n > at; chain = chain.lower)
-          if (chain.ballot.marks.some((mark) => mark.node === node && mark.promise))
+          if (chain.ballot.records.some((mark) => mark.node === node && mark.promise))
             return violation(`${node} accepted ballot ${at} after promising ${chain.ballot.n}.`, [node]);
         return undefined;
       },
@@ -226,7 +226,7 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
     (_noted, _event, { chosen, ballots }) => {
       for (const { n, v } of chosen) {
         for (let chain = ballots; chain && chain.ballot.n > n; chain = chain.lower) {
-          const odd = chain.ballot.marks.find(({ votes }) => votes.some((w) => w !== v));
+          const odd = chain.ballot.records.find(({ votes }) => votes.some((w) => w !== v));
           if (odd)
             return violation(
               `${v} is chosen in ballot ${n}, and ${odd.node} accepted ${odd.votes[0]} in ${chain.ballot.n}.`,
@@ -281,7 +281,7 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
       'accepted',
       ({ at = 0, because = '' }, { after }, is) => {
         if (at === fastBallot(after.setup.options)) return undefined;
-        const odd = ballotAt(is.ballots, at)!.marks.find(({ votes }) => votes.some((v) => v !== because));
+        const odd = ballotAt(is.ballots, at)!.records.find(({ votes }) => votes.some((v) => v !== because));
         return (
           odd && violation(`${because} and ${odd.votes[0]} were both accepted in ballot ${at}.`, [odd.node])
         );

@@ -8,10 +8,10 @@ import { act, latest, startRun } from '../../drivers/run.ts';
 import { type Search, search } from '../../../tools/testing/slow-checker.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import type { Action } from '../../engine/action.ts';
-import { fingerprintOf, fold, gather as add } from '../../engine/fingerprint.ts';
+import { fingerprintOf, fold, addUnordered as add } from '../../engine/fingerprint.ts';
 import { type Message, nodeOf, type World } from '../../engine/world.ts';
 import type { Moment } from '../../timeline/timeline.ts';
-import { ballotsOf, type Chain, type PaxosHistory } from './history.ts';
+import { ballotsOf, type BallotList, type PaxosHistory } from './history.ts';
 import { paxos } from './paxos.ts';
 import type { AcceptorState, PaxosBody, ProposerState } from './state.ts';
 
@@ -28,7 +28,9 @@ function everything({ world }: Moment): readonly Action[] {
 }
 
 const hasForgotten = (history: unknown): boolean =>
-  ballotsOf((history as PaxosHistory).ballots).some(({ marks }) => marks.some(({ forgotten }) => forgotten));
+  ballotsOf((history as PaxosHistory).ballots).some(({ records }) =>
+    records.some(({ forgotten }) => forgotten),
+  );
 
 /** Also allows one acceptor to crash and restart once. */
 function withOneCrash(moment: Moment): readonly Action[] {
@@ -79,16 +81,16 @@ function isOver(message: Message, world: World): boolean {
   }
 }
 
-const votesKnown = new WeakMap<Chain, ReadonlyMap<string, number>>();
+const votesKnown = new WeakMap<BallotList, ReadonlyMap<string, number>>();
 
 /** Each acceptor's votes, which are all that the agreement check reads. */
-function votesOf(chain: Chain | null): ReadonlyMap<string, number> {
+function votesOf(chain: BallotList | null): ReadonlyMap<string, number> {
   const known = chain && votesKnown.get(chain);
   if (known) return known;
   const votes = new Map<string, number>();
   if (chain) votesKnown.set(chain, votes);
   for (let at = chain; at; at = at.lower)
-    for (const { node, votes: values } of at.ballot.marks)
+    for (const { node, votes: values } of at.ballot.records)
       for (const v of values) votes.set(node, add(votes.get(node) ?? 0, fold(at.ballot.n, fingerprintOf(v))));
   return votes;
 }

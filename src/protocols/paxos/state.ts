@@ -71,9 +71,9 @@ export interface ProposerState {
   /** Its value went straight to the acceptors, in the fast ballot. */
   readonly direct: boolean;
   /** It has sent Decided. */
-  readonly told: boolean;
+  readonly hasAnnounced: boolean;
   /** The learners known to have the decision. */
-  readonly aware: readonly NodeId[];
+  readonly informedLearners: readonly NodeId[];
   /** With leader election: the presumed leader. */
   readonly leader: NodeId | null;
 }
@@ -140,8 +140,8 @@ export interface Known {
   readonly type: 'Known';
 }
 
-/** Forwards a value to the leader. */
-export interface Wish {
+/** Forwards a value to the leader. Links and scripts hold its released type. */
+export interface Forward {
   readonly type: 'Wish';
   readonly v: string;
 }
@@ -171,7 +171,7 @@ export type PaxosBody =
   | Nack
   | Decided
   | Known
-  | Wish
+  | Forward
   | Any
   | Direct
   | Alive;
@@ -192,8 +192,8 @@ export const noProposer: ProposerState = {
   resent: 0,
   failed: 0,
   direct: false,
-  told: false,
-  aware: [],
+  hasAnnounced: false,
+  informedLearners: [],
   leader: null,
 };
 

@@ -1,5 +1,5 @@
 /** The panel of proposers' received promises and learners' vote counts. */
-import type { Notebook, Tally, Tone } from '../../engine/view-model.ts';
+import type { QuorumProgress, Tally, Tone } from '../../engine/view-model.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { fastBallot, idsIn, learnersOf, proposersOf, votesNeeded } from './roles.ts';
 import { quorumsIn } from './history.ts';
@@ -29,7 +29,7 @@ function votesAsTallies(votes: readonly Vote[], world: World): readonly Tally[] 
     return {
       label: `accepted ${label}`,
       needed: votesNeeded(quorumsIn(world), world.setup.options, symmetric[0]!.n),
-      answers: symmetric.map(({ from }) => ({ from, text: label })),
+      responses: symmetric.map(({ from }) => ({ from, text: label })),
     };
   });
 }
@@ -39,7 +39,7 @@ function promisesAsTally(state: ProposerState, world: World): Tally {
   return {
     label: 'promises',
     needed: quorumsIn(world).phase1,
-    answers: state.promises.map(({ from, na, va }) => ({
+    responses: state.promises.map(({ from, na, va }) => ({
       from,
       text: na === 0 ? 'nothing accepted' : atBallot(va!, na),
       ...(decisive.includes(from) && { decisive: true }),
@@ -93,7 +93,7 @@ function verdictOf(state: ProposerState, world: World, id: NodeId): Verdict {
   return verdictOfPromises(state, world);
 }
 
-function ofProposer({ id, state }: Node<ProposerState>, world: World): Notebook {
+function ofProposer({ id, state }: Node<ProposerState>, world: World): QuorumProgress {
   const [verdict, tone] = verdictOf(state, world, id);
   const promises = state.ballot === 0 ? [] : [promisesAsTally(state, world)];
   return {
@@ -105,7 +105,7 @@ function ofProposer({ id, state }: Node<ProposerState>, world: World): Notebook 
   };
 }
 
-function ofLearner({ id, state }: Node<LearnerState>, world: World): Notebook {
+function ofLearner({ id, state }: Node<LearnerState>, world: World): QuorumProgress {
   const { chosen, heard } = state;
   return {
     node: id,
@@ -119,7 +119,7 @@ function ofLearner({ id, state }: Node<LearnerState>, world: World): Notebook {
 }
 
 /** A server shows its promises first, then its counts as a learner. */
-function ofServer(node: Node<ProposerState & LearnerState>, world: World): Notebook {
+function ofServer(node: Node<ProposerState & LearnerState>, world: World): QuorumProgress {
   const asks = ofProposer(node, world);
   const counts = ofLearner(node, world);
   const promises = asks.tallies.filter(({ label }) => label === 'promises');
@@ -132,7 +132,7 @@ function ofServer(node: Node<ProposerState & LearnerState>, world: World): Noteb
 }
 
 /** One entry per proposer and learner, in node order. */
-export function notebooks(world: World): readonly Notebook[] {
+export function quorumProgress(world: World): readonly QuorumProgress[] {
   const idsOf = idsIn(world);
   const ids = [...new Set([...proposersOf(idsOf), ...learnersOf(idsOf)])];
   return world.setup.cluster.ids

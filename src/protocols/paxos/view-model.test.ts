@@ -29,7 +29,7 @@ it('shows the value that a proposer adopts, and the rejection of a ballot that w
   playLines(run, ['prepare P2 with A1 A2', 'deliver Accept P1->A2']);
   expect(result()).toBe('cat');
   const { world, history } = latest(run);
-  const cells = viewModel.ledger!(world, history)!.rows[1]!.cells;
+  const cells = viewModel.ledger(world, history).rows[1]!.cells;
   expect(cells.map(({ state }) => state)).toEqual(['accepted', 'refused', 'none']);
   playLines(run, ['settle']);
   expect(result()).toBe('✓cat');
@@ -40,7 +40,7 @@ function viewsAfter(lines: readonly string[], viewer?: string) {
   const run = startRun(paxos, setupOf(paxos, { nodes: { proposer: 2, acceptor: 3, learner: 1 } }));
   playLines(run, lines);
   const { world, history, index } = latest(run);
-  const ledger = viewModel.ledger!(world, history, viewer)!;
+  const ledger = viewModel.ledger(world, history, viewer);
   return {
     ledger,
     violating: ledger.rows.filter(({ violates }) => violates).map(({ epoch }) => epoch.number),

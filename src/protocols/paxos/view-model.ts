@@ -6,8 +6,6 @@ import type {
   NodeDisplay,
   Field,
   RunEvent,
-  Headline,
-  ViewModel,
   Quorum,
 } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
@@ -16,11 +14,13 @@ import { acceptorsOf, fastBallot, hueOf, idsIn, learnersOf, proposersOf, votesNe
 import { ballotAt, type PaxosHistory, quorumsIn, votersFor } from './history.ts';
 import { ledger } from './ledger.ts';
 import { parseCommand } from './proposer.ts';
-import { notebooks } from './tallies.ts';
+import { quorumProgress } from './tallies.ts';
 import type { AcceptorState, LearnerState, PaxosBody, ProposerState, ServerState } from './state.ts';
 import { choiceOf } from './value-rule.ts';
 import { violationIn } from './violations.ts';
 import { atBallot } from './words.ts';
+import type { OwnViewModel } from '../kit/definition.ts';
+import { acceptorsIn, holdersOf } from './facts.ts';
 
 /** A ballot's number and hue. */
 const epochOf = (options: Options, number: number): EpochDisplay => ({
@@ -39,21 +39,17 @@ function acceptorCard({ np, na, va }: AcceptorState): readonly CardLine[] {
 }
 
 /** An acceptor takes the hue of the ballot that it last accepted. */
-function acceptorDisplay(state: AcceptorState, up: boolean, { setup: { options }, off }: World): NodeDisplay {
+function acceptorDisplay(
+  state: AcceptorState,
+  up: boolean,
+  { setup: { options }, off }: World,
+): Partial<NodeDisplay> {
   const { na } = state;
   // Without phase 1 there are no promises to show.
   const card = acceptorCard(state).slice(off.includes('PSW-PHASE1') ? 1 : 0);
   const epoch = { word: 'ballot', number: na, hue: na === 0 ? 0 : hueOf(options, na) };
-  return { role: up ? 'acceptor' : 'crashed', mark: 'none', epoch, card };
+  return { ...(!up && { role: 'crashed' }), epoch, card };
 }
-
-const ROLES = {
-  idle: 'proposer',
-  ready: 'proposer',
-  preparing: 'preparing',
-  accepting: 'proposing',
-  done: 'done',
-} as const;
 
 /** A proposer's thought bubble. */
 export function thoughtOf(state: ProposerState, id: NodeId, world: World): string | undefined {
@@ -121,36 +117,32 @@ function tallyOf(state: ProposerState, world: World): Pick<NodeDisplay, 'tally' 
   return own === null ? {} : { badge: `wants ${own}` };
 }
 
-function ringOf({ timers }: Node, world: World): Pick<NodeDisplay, 'ring'> {
+function timerDisplay({ timers }: Node, world: World): Pick<NodeDisplay, 'timer'> {
   const ring = ['backoff', 'patience', 'suspect'].find((timer) => timers[timer]);
-  return world.held || ring === undefined ? {} : { ring };
+  return world.held || ring === undefined ? {} : { timer: ring };
 }
 
-function proposerDisplay(node: Node<ProposerState>, world: World): NodeDisplay {
+function proposerDisplay(node: Node<ProposerState>, world: World): Partial<NodeDisplay> {
   const { state, up, id } = node;
   const { options } = world.setup;
   const number = state.ballot === 0 ? state.myn : state.ballot;
   const epoch = number === 0 ? { word: 'ballot', number: 0, hue: 0 } : epochOf(options, number);
-  if (!up) return { role: 'crashed', mark: 'none', epoch };
-  const mark = options.leader === 'one' && state.leader === id ? 'crown' : 'none';
+  if (!up) return { role: 'crashed', epoch };
   const thought = thoughtOf(state, id, world);
   return {
-    role: ROLES[state.phase],
-    mark,
     epoch,
-    ...ringOf(node, world),
+    ...timerDisplay(node, world),
     ...tallyOf(state, world),
     ...(thought !== undefined && { thought }),
   };
 }
 
-function learnerDisplay({ state, up }: Node<LearnerState>, options: Options): NodeDisplay {
+function learnerDisplay({ state, up }: Node<LearnerState>, options: Options): Partial<NodeDisplay> {
   const { chosen, heard } = state;
   const epoch = { word: 'ballot', number: chosen?.n ?? 0, hue: chosen ? hueOf(options, chosen.n) : 0 };
   const badge = chosen ? `knows ${chosen.v}` : heard.length > 0 ? 'no quorum yet' : 'knows nothing';
   return {
-    role: up ? 'learner' : 'crashed',
-    mark: 'none',
+    ...(!up && { role: 'crashed' }),
     epoch,
     badge,
     ...(chosen && { result: chosen.v }),
@@ -158,22 +150,20 @@ function learnerDisplay({ state, up }: Node<LearnerState>, options: Options): No
 }
 
 /** Combines the proposer's role and thought with the acceptor's card. */
-function serverDisplay(node: Node<ServerState>, world: World): NodeDisplay {
+function serverDisplay(node: Node<ServerState>, world: World): Partial<NodeDisplay> {
   const { state, up } = node;
   const asks = proposerDisplay(node, world);
   const votes = acceptorDisplay(state, up, world);
-  const role = state.phase === 'idle' && up ? 'server' : asks.role;
   const badge = state.chosen ? `knows ${state.chosen.v}` : asks.badge;
   return {
     ...asks,
-    role,
     epoch: votes.epoch!,
     card: votes.card!,
     ...(badge !== undefined && up && { badge }),
   };
 }
 
-function nodeDisplay(node: Node, world: World): NodeDisplay {
+function nodeDisplay(node: Node, world: World): Partial<NodeDisplay> {
   switch (node.kind) {
     case 'acceptor':
       return acceptorDisplay(node.state as AcceptorState, node.up, world);
@@ -281,7 +271,7 @@ function messageDisplay(
         says: `${who}: accept ${body.v}, unless another value arrived first.`,
       };
     case 'Alive':
-      return { label: '♥', glyph: '♥', shape: 'beat', tone: 'plain', says: `${who}: heartbeat.` };
+      return { label: '♥', glyph: '♥', shape: 'heartbeat', tone: 'plain', says: `${who}: heartbeat.` };
   }
 }
 
@@ -345,11 +335,6 @@ function fields(node: Node, world: World): readonly Field[] {
   ];
 }
 
-const acceptorsIn = (world: World): readonly Node<AcceptorState>[] =>
-  acceptorsOf(idsIn(world)).map(
-    (id) => world.nodes[world.setup.cluster.index.get(id)!]! as Node<AcceptorState>,
-  );
-
 const proposersIn = (world: World): readonly Node<ProposerState>[] =>
   proposersOf(idsIn(world)).map(
     (id) => world.nodes[world.setup.cluster.index.get(id)!]! as Node<ProposerState>,
@@ -365,20 +350,6 @@ const isKnown = (world: World): boolean =>
   learnersIn(world).some(({ state }) => state.chosen !== null) ||
   proposersIn(world).some(({ state }) => state.phase === 'done');
 
-/** The acceptors that hold the same proposal. */
-const symmetricIn = (world: World, { na, va }: Pick<AcceptorState, 'na' | 'va'>): readonly NodeId[] =>
-  acceptorsIn(world)
-    .filter(({ state }) => state.na === na && state.va === va)
-    .map(({ id }) => id);
-
-/** Whether a quorum holds one value from this ballot. */
-const hasChosen = (world: World, ballot: number): boolean =>
-  acceptorsIn(world).some(
-    ({ state }) =>
-      state.na === ballot &&
-      symmetricIn(world, state).length >= votesNeeded(quorumsIn(world), world.setup.options, ballot),
-  );
-
 /**
  * The quorum that chose a value: the latest if it is a violation, and otherwise that of the highest ballot.
  * It comes from the history, because a value stays chosen when its acceptors overwrite or forget it.
@@ -389,7 +360,7 @@ function acceptingQuorum(world: World, past: PaxosHistory): Quorum | undefined {
   const { n, v } =
     violationIn(past, latest.n) === undefined ? past.chosen.toSorted((a, b) => b.n - a.n)[0]! : latest;
   const voters = votersFor(ballotAt(past.ballots, n)!, v);
-  const holders = symmetricIn(world, { na: n, va: v });
+  const holders = holdersOf(world, { na: n, va: v });
   const isHeld = holders.length >= votesNeeded(quorumsIn(world), world.setup.options, n);
   const says = !isHeld
     ? `ballot ${n}: ${v} remains chosen`
@@ -435,21 +406,6 @@ function quorums({ after }: RunEvent, history?: unknown): readonly Quorum[] {
   return [acceptingQuorum(after, past), promiseQuorum(after, past)].filter((quorum) => quorum !== undefined);
 }
 
-/** Key events: proposals, chosen values and rejections. */
-function headline({ before, after, fired }: RunEvent): Headline | undefined {
-  for (const { node, notes } of fired)
-    for (const { what, about, because = '', at = 0 } of notes) {
-      if (what === 'accepted' && hasChosen(after, at) && !hasChosen(before, at))
-        return { sign: 'settled', says: `${because} is chosen`, more: `in ballot ${at}`, epoch: at };
-      if (what === 'issued')
-        return { sign: 'leads', says: `${node} proposes ${because}`, more: `in ballot ${at}`, epoch: at };
-      if (what === 'refused' && because === 'promised')
-        return { sign: 'refused', says: `${about} is rejected`, more: `by ${node}` };
-      if (what === 'learned') return { sign: 'settled', says: `${node} learns ${because}`, epoch: at };
-    }
-  return undefined;
-}
-
 /** Proposers on top, acceptors in the middle and learners below. Servers use the ring layout. */
 function rows(world: World): readonly (readonly NodeId[])[] {
   const idsOf = idsIn(world);
@@ -463,9 +419,10 @@ function commandInWords(command: string): string {
   return `is asked to propose ${value}${at === null ? '' : ` in ballot ${at}`}`;
 }
 
-export const viewModel: ViewModel = {
+export const viewModel = {
   names: { patience: 'retransmit', Wish: 'Forward', Alive: 'Heartbeat', Known: 'Ack' },
   commandInWords,
+  commandLabel: (value) => `Propose ${value}`,
   nodeDisplay,
   messageDisplay: (message, world) => messageDisplay(message as Message<PaxosBody>, world),
   log: () => undefined,
@@ -473,8 +430,7 @@ export const viewModel: ViewModel = {
   fields,
   machine: () => [],
   quorums,
-  headline,
   rows,
-  ledger: (world, history, viewer) => ledger(world, history, viewer),
-  notebooks,
-};
+  ledger,
+  quorumProgress,
+} satisfies OwnViewModel;

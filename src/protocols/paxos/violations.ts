@@ -28,7 +28,7 @@ function withForbiddenVotes(is: PaxosHistory, { fired }: RunEvent): PaxosHistory
     for (const { what, at: n = 0 } of notes) {
       if (what !== 'accepted' || known.some((vote) => vote.node === node && vote.n === n)) continue;
       const promised = ballotsOf(is.ballots).find(
-        (ballot) => ballot.n > n && ballot.marks.some((mark) => mark.node === node && mark.promise),
+        (ballot) => ballot.n > n && ballot.records.some((mark) => mark.node === node && mark.promise),
       );
       if (promised) known = [...known, { node, n, promised: promised.n }];
     }

@@ -5,7 +5,16 @@ import { listInWords } from '../../engine/words.ts';
 import { type Message, type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { mayAccept, mayPromise } from './acceptor.ts';
 import { acceptorsOf, idsIn, learnersOf, proposersOf } from './roles.ts';
-import { claim, each, messagesSent, messagesWere, runOut, type Told, unless, verb } from '../kit/phrases.ts';
+import {
+  claim,
+  each,
+  messagesSent,
+  messagesWere,
+  deliverAllMatching,
+  type ClaimResult,
+  unless,
+  verb,
+} from '../kit/phrases.ts';
 import type { Chosen, PaxosHistory } from './history.ts';
 import { isUsable } from './proposer.ts';
 import type { AcceptorState, LearnerState, PaxosBody, ProposerState } from './state.ts';
@@ -78,7 +87,7 @@ const eachAcceptor = (
   nodes: unknown,
   holds: (state: AcceptorState) => boolean,
   instead: (state: AcceptorState) => string,
-): Told =>
+): ClaimResult =>
   each(
     acceptorsNamed(world, nodes),
     ({ state }) => holds(state),
@@ -94,7 +103,12 @@ const proposal = ({ phase, value }: ProposerState): string | null =>
   phase === 'accepting' || phase === 'done' ? value : null;
 
 /** Whether an acceptor's Promise for a ballot, in flight at some point of this step, reports this proposal. */
-function reported({ before, events }: ClaimContext, id: NodeId, ballot: number, proposal: string): Told {
+function reported(
+  { before, events }: ClaimContext,
+  id: NodeId,
+  ballot: number,
+  proposal: string,
+): ClaimResult {
   const promise = [before, ...events.map(({ world }) => world)]
     .flatMap(({ inFlight }) => inFlight as readonly Message<PaxosBody>[])
     .find(({ from, body }) => from === id && body.type === 'Promise' && body.n === ballot)?.body;
@@ -318,7 +332,7 @@ function exchange(
       : reached.includes(message.from) && isAnswer(message, ballot, answers);
   // Drop first, so that the last event shown is a reply.
   driver.dropAll((message) => isQuestion(message) && !reached.includes(message.to));
-  runOut(driver, concerns);
+  deliverAllMatching(driver, concerns);
 }
 
 const isAnswer = ({ body }: Message, ballot: number, types: readonly string[]): boolean =>

@@ -4,7 +4,7 @@ import type { Message, Signed } from '../../engine/world.ts';
 import { isSameRequest } from '../kit/committed.ts';
 import { readRequest, requestNumber, suggestedReplies } from '../kit/forged-requests.ts';
 import { assemble, byzantineAdversary, type MessageForms, numberOr } from '../kit/forgery.ts';
-import { LIE } from '../kit/lies.ts';
+import { FALSE_RESULT } from '../kit/lies.ts';
 import type { Task } from '../kit/machine.ts';
 import { clientForms } from './byzantine-client.ts';
 import { names } from './messages.ts';
@@ -29,17 +29,17 @@ import {
   viewChanges,
   votes,
 } from './suggestions.ts';
-import { ordersFrom, provesPrepared, provesStable } from './view-change.ts';
+import { ordersFrom, provesPrepared, provesStable } from './view-change-checks.ts';
 
 /** Above the high water mark with the default checkpoint period. */
-const FAR = 99;
+const ABOVE_HIGH_WATER_MARK = 99;
 
 function mutations({ body }: Message<PbftBody>, f: PbftForger): Readonly<Record<string, PbftBody>> {
   switch (body.type) {
     case 'PrePrepare':
     case 'Prepare':
     case 'Commit': {
-      const places = body.type === 'PrePrepare' ? [...new Set([1, body.n, FAR])] : [body.n];
+      const places = body.type === 'PrePrepare' ? [...new Set([1, body.n, ABOVE_HIGH_WATER_MARK])] : [body.n];
       return Object.fromEntries(
         signedRequests(f).flatMap((request) =>
           places
@@ -50,11 +50,11 @@ function mutations({ body }: Message<PbftBody>, f: PbftForger): Readonly<Record<
     }
     case 'ClientReply':
     case 'EarlyReply':
-      return { [LIE]: { ...body, response: LIE } };
+      return { [FALSE_RESULT]: { ...body, response: FALSE_RESULT } };
     case 'ClientRequest':
-      return { [`X=${LIE}`]: { ...body, command: `X=${LIE}` } };
+      return { [`X=${FALSE_RESULT}`]: { ...body, command: `X=${FALSE_RESULT}` } };
     case 'Checkpoint':
-      return { [LIE]: { ...body, state: { ...body.state, machine: { X: LIE } } } };
+      return { [FALSE_RESULT]: { ...body, state: { ...body.state, machine: { X: FALSE_RESULT } } } };
     case 'ViewChange':
       return body.prepared.length > 0 ? { nothing: { ...body, prepared: [] } } : {};
     case 'NewView':

@@ -2,17 +2,17 @@
  * Brings back a replica that missed a NEW-VIEW or a request. The paper leaves retransmission out. Here the replica
  * says how far it has come, and the others repeat what they have sent since. It checks those messages as usual.
  */
-import { type Effect, note, send, set, start, sendSigned, stop } from '../../engine/effect.ts';
-import { type Context, rulesFor } from '../../engine/rule.ts';
-import { andSends, noted } from '../kit/byzantine-narration.ts';
+import { type Effect, note, send, sendSigned, set, start, stop } from '../../engine/effect.ts';
+import type { Context } from '../../engine/rule.ts';
+import { bareRulesFor } from '../kit/rule-text.ts';
 import { primaryOf, quorum } from './quorums.ts';
 import type { PbftBody, Position, ReplicaState, Status } from './state.ts';
 
-const { onMessage, onTimer, whenEnough, whenever } = rulesFor<ReplicaState, PbftBody>();
+const { onMessage, onTimer, whenEnough, whenever } = bareRulesFor<ReplicaState, PbftBody>();
 
 const cite = 'Not in the paper';
 
-const hasEntered = ({ view, active }: Pick<ReplicaState, 'view' | 'active'>, other: number): boolean =>
+export const hasEntered = ({ view, active }: Pick<ReplicaState, 'view' | 'active'>, other: number): boolean =>
   view > other || (view === other && active);
 
 /** A replica that has left a view takes no more part in it, so it has nothing to ask for. */
@@ -25,10 +25,11 @@ const isLater = (a: Position, b: Position | undefined): boolean =>
 /** The messages of this replica that the sender of a STATUS may lack. */
 function missedBy(c: Context<ReplicaState, PbftBody, Status>): readonly PbftBody[] {
   const { self, message } = c;
-  const { view, active, proof, told, orders, prepared, started } = self;
-  const checkpoints = [proof?.says, told && told.n > self.stable ? told : undefined].flatMap((one) =>
-    one && one.n > message.stable ? [one] : [],
-  );
+  const { view, active, proof, lastCheckpoint, orders, prepared, started } = self;
+  const checkpoints = [
+    proof?.says,
+    lastCheckpoint && lastCheckpoint.n > self.stable ? lastCheckpoint : undefined,
+  ].flatMap((one) => (one && one.n > message.stable ? [one] : []));
   if (!active || view < message.view) return checkpoints;
   const isPrimary = primaryOf(view, c.idsOf('server')) === c.id;
   const newView = started?.message.view === view ? started.message : undefined;
@@ -46,9 +47,9 @@ function missedBy(c: Context<ReplicaState, PbftBody, Status>): readonly PbftBody
 }
 
 export const catchUpRules = {
+  // A quorum has committed in a view that this replica has not entered, or beyond its next sequence number.
   'CU.1': whenEnough('Commit', {
     cite,
-    says: 'A replica is behind if it holds 2f + 1 COMMITs from a view that it has not entered, or beyond a gap. It waits briefly for messages that are merely late.',
     needed: quorum,
     when: ({ self, message }) =>
       (!hasEntered(self, message.view) || (message.view === self.view && message.n > self.executed + 1)) &&
@@ -57,28 +58,24 @@ export const catchUpRules = {
       set<ReplicaState>({ behind: { view: c.message.view, n: c.message.n } }),
       ...(c.isRunning('status') ? [] : [start('status')]),
     ],
-    narrate: ({ id, after, fired: { proof } }) =>
-      hasEntered(after, proof[0]!.body.view)
-        ? ''
-        : `${id} sees that view ${proof[0]!.body.view} has started without it.`,
   }),
+
   'CU.2': whenever({
     cite,
-    says: 'A replica that has caught up stops waiting.',
     when: ({ self }) => self.behind !== undefined && hasReached(self, self.behind),
     then: () => [set<ReplicaState>({ behind: undefined }), stop('status')],
-    narrate: () => '',
   }),
+
   'CU.3': onTimer('status', {
     cite,
-    says: 'A replica that is still behind multicasts a STATUS with its view and sequence numbers.',
     then: ({ self: { view, active, stable, executed }, peers }) =>
       peers.map((to) => send(to, { type: 'Status', view, active, stable, executed } as const)),
-    narrate: (t) => `${t.id} is still behind${andSends(t, 'multicasts a STATUS')}.`,
   }),
+
+  // These are copies of signed messages, which the receiver checks as usual, so they need no more trust than
+  // the originals.
   'CU.4': onMessage('Status', {
     cite,
-    says: 'A replica answers a STATUS by resending its later checkpoints and votes. The primary also resends its NEW-VIEW and PRE-PREPAREs.',
     then: (c): readonly Effect<ReplicaState, PbftBody>[] => {
       const missed = missedBy(c).filter(({ type }) => type !== 'Commit' || c.isEnabled('BSW-COMMIT'));
       return [
@@ -86,7 +83,5 @@ export const catchUpRules = {
         ...(missed.length > 0 ? [note('resent')] : []),
       ];
     },
-    narrate: (t) =>
-      `${t.id} receives a STATUS from ${t.message.from}${noted(t, 'resent') ? andSends(t, 'resends the messages that it may have missed') : ''}.`,
   }),
 };

@@ -2,7 +2,7 @@
 import type { MessageDisplay, Tone } from '../../engine/view-model.ts';
 import type { Message } from '../../engine/world.ts';
 import type { Task } from '../kit/machine.ts';
-import { orderInWords } from './replica.ts';
+import { orderInWords } from './words.ts';
 import type { Order, PbftBody, ViewChange } from './state.ts';
 
 export const nameOf = ({ command, noop }: Task): string => (noop ? 'null' : command);

@@ -7,9 +7,10 @@ import { defineProtocol } from '../kit/protocol.ts';
 import { serviceProperties } from '../kit/service.ts';
 import { adversary } from './adversary.ts';
 import { logClaims } from './claims.ts';
-import { client, optimizedReplica } from './optimizations.ts';
+import { client } from './client.ts';
+import { optimizedReplica } from './replica.ts';
 import { fields, viewModel } from './view-model.ts';
-import { bearable } from '../kit/lies.ts';
+import { toleratedFaults } from '../kit/lies.ts';
 import { askVerb, clientClaims, machineClaim, requestsOf, withConflictingReads } from '../kit/replicas.ts';
 import { history, readsSeeTheLatest } from './reads.ts';
 import { scenarios } from './scenarios.ts';
@@ -17,6 +18,8 @@ import { sometimes } from './sometimes.ts';
 import { onWire } from './state.ts';
 import { switches } from './switches.ts';
 import { pseudocode } from './pseudocode.ts';
+import { refusesClient } from '../kit/client-facts.ts';
+import { keyEvent, replicaFacts } from './facts.ts';
 
 const cite = 'Castro & Liskov 1999';
 
@@ -26,7 +29,7 @@ export const pbft = defineProtocol({
   epoch: 'view',
   cite,
   kinds: {
-    server: optimizedReplica,
+    server: { ...optimizedReplica, ...replicaFacts },
     client,
   },
   options: {
@@ -71,12 +74,14 @@ export const pbft = defineProtocol({
   history,
   properties: { ...serviceProperties(cite), READ: readsSeeTheLatest },
   sometimes,
+  keyEvent,
+  isRefusal: refusesClient,
   viewModel,
   onWire,
   scenarios,
   waiting: (world) => waiting(world).filter((id) => !(id in world.byzantine)),
   adversary,
-  tolerates: ({ cluster }) => bearable(cluster.byKind.get('server')!.length),
+  tolerates: ({ cluster }) => toleratedFaults(cluster.byKind.get('server')!.length),
   requests: (world) =>
     world.setup.options.reads === 'at once'
       ? withConflictingReads(world, requestsOf(world))

@@ -1,5 +1,4 @@
 /** PBFT as in section 4 of the 1999 paper, without retransmission and optimizations. */
-import { sameContent } from '../../engine/fingerprint.ts';
 import {
   atLeast,
   type CodeInput,
@@ -10,7 +9,14 @@ import {
 import type { NodeId, World } from '../../engine/world.ts';
 import { nameOf } from './messages.ts';
 import { assumedFaults, primaryOf } from './quorums.ts';
-import type { Commit, Order, PbftBody, Prepare, ReplicaState } from './state.ts';
+import {
+  isSameOrder,
+  type Commit,
+  type Order,
+  type PbftBody,
+  type Prepare,
+  type ReplicaState,
+} from './state.ts';
 
 const procedure = pseudocodeFor<ReplicaState, PbftBody>();
 
@@ -22,8 +28,6 @@ const quorumIn = (world: World): number =>
 
 const signers = ({ fired }: Input): string => fired[0]!.proof!.map(({ by }) => by).join(', ');
 const inWords = ({ n, request }: Order): string => `${nameOf(request)} at ${n}`;
-const isSame = (a: Order, b: Order): boolean =>
-  a.view === b.view && a.n === b.n && sameContent(a.request, b.request);
 
 /** What the rule fired for or, if it did not, what the message is about. */
 const orderIn = ({ fired, message }: Input): Order =>
@@ -33,14 +37,14 @@ const hasReceived = ({ message, id, world }: Input, type: PbftBody['type']): boo
   (message as Input['message'] | undefined)?.body.type === type && replicasIn(world).includes(id);
 
 const isPrepared = ({ prepared }: ReplicaState, order: Order): boolean =>
-  prepared.some(({ says }) => isSame(says, order));
+  prepared.some(({ says }) => isSameOrder(says, order));
 
 /** Counts the replicas whose statement about the order is in the log, or was before a checkpoint removed it. */
 function votesFor(input: Input, type: 'Prepare' | 'Commit', needed: number): Condition {
   const order = orderIn(input);
   const excluded = type === 'Prepare' ? primaryOf(order.view, replicasIn(input.world)) : undefined;
   const votes = [...input.heard, ...(input.fired[0]?.proof ?? [])].filter(
-    ({ by, body }) => body.type === type && by !== excluded && isSame(body as Prepare | Commit, order),
+    ({ by, body }) => body.type === type && by !== excluded && isSameOrder(body as Prepare | Commit, order),
   );
   return atLeast(new Set(votes.map(({ by }) => by)).size, needed);
 }
@@ -97,7 +101,7 @@ export const pseudocode: readonly Procedure[] = [
     when: (input) => {
       if (!hasReceived(input, 'Prepare') || !input.after.active) return false;
       const order = orderIn({ ...input, fired: [] });
-      return input.after.orders.some((one) => isSame(one, order)) && !isPrepared(input.before, order);
+      return input.after.orders.some((one) => isSameOrder(one, order)) && !isPrepared(input.before, order);
     },
     lines: [
       {

@@ -1,7 +1,7 @@
 /** PBFT's primaries, quorum sizes and water marks, given the options and rule switches. */
 import type { Context } from '../../engine/rule.ts';
 import type { Body, NodeId } from '../../engine/world.ts';
-import { bearable } from '../kit/lies.ts';
+import { toleratedFaults } from '../kit/lies.ts';
 
 export type Configuration = Pick<Context<unknown, Body>, 'size' | 'options' | 'isEnabled' | 'idsOf'>;
 
@@ -11,7 +11,7 @@ export const primaryOf = (view: number, replicas: readonly NodeId[]): NodeId =>
 
 /** f. With the option `3f` it is one too many: two quorums may then share only faulty replicas. */
 export const assumedFaults = ({ options }: Pick<Configuration, 'options'>, replicas: number): number =>
-  options.enough === '3f' ? Math.floor(replicas / 3) : bearable(replicas);
+  options.enough === '3f' ? Math.floor(replicas / 3) : toleratedFaults(replicas);
 
 /** 2f + 1 of 3f + 1: any two quorums share a correct replica. */
 export const quorum = (c: Configuration): number => c.size - assumedFaults(c, c.size);

@@ -1,5 +1,5 @@
 /** The state and messages of PBFT. */
-import { fingerprintOf } from '../../engine/fingerprint.ts';
+import { fingerprintOf, sameContent } from '../../engine/fingerprint.ts';
 import type { Certificate } from '../../engine/statements.ts';
 import type { Body, NodeId, Signed } from '../../engine/world.ts';
 import type { ClientBody } from '../kit/client.ts';
@@ -11,6 +11,9 @@ export interface Order {
   readonly n: number;
   readonly request: Task;
 }
+
+export const isSameOrder = (a: Order, b: Order): boolean =>
+  a.n === b.n && a.view === b.view && sameContent(a.request, b.request);
 
 /** Fills a gap in a new view. Executing it has no effect. */
 export const NULL_REQUEST: Task = { command: '–', noop: true };
@@ -113,7 +116,7 @@ export interface ReplicaState extends Machine {
   /** False during a view change. */
   readonly active: boolean;
   /** How many views it has left since it last executed something. */
-  readonly left: number;
+  readonly failedViews: number;
   /** Requests received but not executed. */
   readonly waiting: readonly Task[];
   /** The requests that the view-change timer covers, oldest first. The timer is running for the first. */
@@ -130,7 +133,7 @@ export interface ReplicaState extends Machine {
   /** The last tentatively executed request, which can be rolled back until it commits. */
   readonly tentative: Order | null;
   /** Its latest CHECKPOINT message. */
-  readonly told: Checkpoint | null;
+  readonly lastCheckpoint: Checkpoint | null;
   /** The stable checkpoint's sequence number and certificate. */
   readonly stable: number;
   readonly proof: Certificate<Checkpoint> | null;
@@ -144,7 +147,7 @@ export const newReplica: ReplicaState = {
   ...BLANK,
   view: 0,
   active: true,
-  left: 0,
+  failedViews: 0,
   waiting: [],
   timed: [],
   resent: {},
@@ -153,7 +156,7 @@ export const newReplica: ReplicaState = {
   committed: [],
   executed: 0,
   tentative: null,
-  told: null,
+  lastCheckpoint: null,
   stable: 0,
   proof: null,
 };

@@ -5,11 +5,11 @@ import type { ClientState } from '../kit/client.ts';
 import { isSameRequest } from '../kit/committed.ts';
 import { recentRequests, requestName } from '../kit/forged-requests.ts';
 import { type Forger, malformed, quote, rotations, type SuggestedFields, unique } from '../kit/forgery.ts';
-import { LIE, requestsIn } from '../kit/lies.ts';
+import { FALSE_RESULT, requestsIn } from '../kit/lies.ts';
 import { isQuery, type Task } from '../kit/machine.ts';
 import { EVERYBODY } from './optimizations.ts';
 import { checkpointQuorum, prepareQuorum, primaryOf, viewChangeQuorum } from './quorums.ts';
-import { lastAssigned } from './replica.ts';
+import { lastAssigned } from './shared-steps.ts';
 import type { Checkpoint, Order, PbftBody, ReplicaState } from './state.ts';
 
 export type PbftForger = Forger<ReplicaState, PbftBody>;
@@ -80,12 +80,16 @@ export function votes(f: PbftForger): readonly string[] {
 function checkpointNumbers(f: PbftForger): readonly number[] {
   const period = Number(f.options.checkpoint);
   return unique(
-    f.states.flatMap(({ stable, executed, told }) => [stable + period, executed, told?.n ?? 0]),
+    f.states.flatMap(({ stable, executed, lastCheckpoint }) => [
+      stable + period,
+      executed,
+      lastCheckpoint?.n ?? 0,
+    ]),
   ).filter((n) => n > 0);
 }
 
 export const checkpoints = (f: PbftForger): readonly string[] =>
-  checkpointNumbers(f).flatMap((n) => [`at ${n}`, `at ${n} with X=${LIE}`]);
+  checkpointNumbers(f).flatMap((n) => [`at ${n}`, `at ${n} with X=${FALSE_RESULT}`]);
 
 /** The complete certificates that it can assemble for a VIEW-CHANGE, superseded ones included. */
 function certificates(
@@ -124,7 +128,7 @@ function falseCertificates(f: PbftForger, view: number): readonly string[] {
   const next = Math.min(...f.states.map(({ executed }) => executed)) + 1;
   return [
     ...requestNames(f).map((name) => `Prepare ${name} at ${next} in view ${view - 1}`),
-    `Checkpoint at ${next} with X=${LIE}`,
+    `Checkpoint at ${next} with X=${FALSE_RESULT}`,
   ].flatMap((text) => [quote(text, [f.id]), quote(text, repeated(f.id, viewChangeQuorum(f)))]);
 }
 

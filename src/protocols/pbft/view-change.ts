@@ -1,96 +1,174 @@
-/** Validates VIEW-CHANGE and NEW-VIEW messages and computes the PRE-PREPAREs of a new view (Castro & Liskov 1999 §4.4). */
-import { fingerprintOf } from '../../engine/fingerprint.ts';
-import type { Certificate } from '../../engine/statements.ts';
-import type { NodeId, Signed } from '../../engine/world.ts';
+/** View changes, which replace a primary and carry every committed request into the new view. */
+import { forget, note, sendSigned, stop } from '../../engine/effect.ts';
+import type { Signed } from '../../engine/world.ts';
+import { quorum, viewChangeQuorum, weakQuorum } from './quorums.ts';
 import {
-  checkpointQuorum,
-  type Configuration,
-  highWaterMark,
-  prepareQuorum,
-  primaryOf,
-  viewChangeQuorum,
-} from './quorums.ts';
+  all,
+  CL,
+  collectGarbage,
+  isKnown,
+  onTimer,
+  type Plan,
+  primary,
+  type Self,
+  startViewTimer,
+  update,
+  viewChangeOf,
+  whenEnough,
+} from './shared-steps.ts';
 import {
-  type Checkpoint,
   type NewView,
-  NULL_REQUEST,
   type Order,
-  type Prepare,
+  type PbftBody,
+  type ReplicaState,
+  StartedView,
   type ViewChange,
 } from './state.ts';
+import {
+  type Defect,
+  latestCheckpoint,
+  newViewDefect,
+  ordersFrom,
+  viewChangeDefect,
+} from './view-change-checks.ts';
 
-export const provesStable = (c: Configuration, { by }: Certificate<Checkpoint>): boolean =>
-  new Set(by).size >= checkpointQuorum(c);
+const leaveFor = (c: Self, view: number): Plan => {
+  const timed = c.self.timed.filter((request) => isKnown(c, request));
+  const next: ReplicaState = {
+    ...c.self,
+    view,
+    active: false,
+    orders: [],
+    timed,
+    failedViews: c.self.failedViews + 1,
+  };
+  return [
+    update(next),
+    forget<PbftBody>((said) => said.type === 'ViewChange' && said.view < view),
+    sendSigned(all(c), viewChangeOf(next, c.isEnabled('BSW-CARRY'))),
+    stop('patience'),
+    note('left', { at: view }),
+  ];
+};
 
-/** The primary's vote is its PRE-PREPARE, so a PREPARE from the primary does not count. */
-export const provesPrepared = (c: Configuration, { by, says }: Certificate<Prepare>): boolean =>
-  new Set(by.filter((id) => id !== primaryOf(says.view, c.idsOf('server')))).size >=
-  Math.max(1, prepareQuorum(c));
-
-/** Why a VIEW-CHANGE is invalid, or undefined if it is valid. */
-export function viewChangeDefect(
-  c: Configuration,
-  { view, stable, prepared }: ViewChange,
-): string | undefined {
-  if (stable && !provesStable(c, stable))
-    return `too few different replicas signed checkpoint ${stable.says.n}`;
-  for (const certificate of prepared) {
-    const { n, view: preparedIn } = certificate.says;
-    if (!provesPrepared(c, certificate))
-      return `too few different backups signed the certificate for sequence number ${n}`;
-    if (preparedIn >= view) return `the certificate for sequence number ${n} is not from an earlier view`;
-    if (n > highWaterMark(c, stable?.says.n ?? 0)) return `sequence number ${n} is above the high water mark`;
-  }
-  return undefined;
-}
-
-function proofDefect(c: Configuration, { view, changes }: NewView): string | undefined {
-  for (const { by, body } of changes) {
-    if (body.view !== view) return `the VIEW-CHANGE from ${by} is for view ${body.view}`;
-    if (body.reminder) return `the message from ${by} is only a reminder`;
-    const defect = viewChangeDefect(c, body);
-    if (defect) return `in the VIEW-CHANGE from ${by}, ${defect}`;
-  }
-  const { size } = new Set(changes.map(({ by }) => by));
-  const needed = viewChangeQuorum(c);
-  return size < needed
-    ? `it needs VIEW-CHANGE messages from ${needed} different replicas and has ${size}`
-    : undefined;
-}
-
-/** Why a NEW-VIEW is invalid, or undefined if it is valid. */
-export function newViewDefect(c: Configuration, from: NodeId, message: NewView): string | undefined {
-  const { view, changes, orders } = message;
-  if (from !== primaryOf(view, c.idsOf('server'))) return `${from} is not the primary of view ${view}`;
-  const defect = c.isEnabled('BSW-PROOF') ? proofDefect(c, message) : undefined;
-  if (defect) return defect;
-  return c.isEnabled('BSW-CHECK') && fingerprintOf(ordersFrom(c, view, changes)) !== fingerprintOf(orders)
-    ? 'its PRE-PREPAREs do not follow from its VIEW-CHANGE messages'
-    : undefined;
-}
-
-/** The latest stable checkpoint in a set of VIEW-CHANGE messages: the paper's min-s. */
-export const latestCheckpoint = (changes: readonly Signed<ViewChange>[]): Certificate<Checkpoint> | null =>
-  changes.reduce<Certificate<Checkpoint> | null>(
-    (best, { body: { stable } }) => (stable && stable.says.n > (best?.says.n ?? 0) ? stable : best),
-    null,
-  );
-
-/** The paper's set O: for each sequence number the request prepared in the highest view, or else the null request. */
-export function ordersFrom(
-  c: Configuration,
+/** Enters a view with its initial PRE-PREPAREs. A lagging replica installs the stable checkpoint. */
+const enter = (
+  c: Self,
   view: number,
   changes: readonly Signed<ViewChange>[],
-): readonly Order[] {
-  const from = latestCheckpoint(changes)?.says.n ?? 0;
-  const shown = changes
-    .flatMap(({ body }) => body.prepared.map(({ says }) => says))
-    .filter(({ n }) => n > from);
-  const to = Math.max(from, ...shown.map(({ n }) => n));
-  const sign = c.isEnabled('BSW-HIGHEST') ? 1 : -1;
-  return Array.from({ length: to - from }, (_, i) => from + i + 1).flatMap((n): readonly Order[] => {
-    const [best] = shown.filter((one) => one.n === n).sort((a, b) => sign * (b.view - a.view));
-    if (!best && !c.isEnabled('BSW-NULL')) return [];
-    return [{ view, n, request: best?.request ?? NULL_REQUEST }];
-  });
-}
+  orders: readonly Order[],
+): Plan => {
+  const proof = latestCheckpoint(changes);
+  const self: ReplicaState = { ...c.self, timed: c.self.timed.filter((request) => isKnown(c, request)) };
+  const entered: ReplicaState = {
+    ...self,
+    ...(proof && proof.says.n > self.stable ? collectGarbage(self, proof) : {}),
+    view,
+    active: true,
+    orders,
+  };
+  return [
+    update(entered),
+    ...(entered.waiting.length > 0 ? [startViewTimer(c, entered)] : [stop('patience')]),
+    note('entered', { at: view }),
+  ];
+};
+
+const areValid = (c: Self, changes: readonly Signed<ViewChange>[]): boolean =>
+  changes.every(({ body }) => viewChangeDefect(c, body) === undefined);
+
+/** Discards the message that the rule is acting on. */
+const reject = ({ message, from }: Self, defect: Defect): Plan => [
+  forget<PbftBody>((said) => said === message),
+  note('refused', { about: from, ...defect }),
+];
+
+export const viewChangeRules = {
+  // The replica prepares nothing more in the old view, so its VIEW-CHANGE covers every COMMIT that it will
+  // ever have sent there.
+  'VC.1': onTimer('patience', {
+    cite: `${CL} §4.4`,
+    then: (c) => leaveFor(c, c.self.view + 1),
+  }),
+
+  // One of f + 1 replicas is correct, so the faulty ones cannot force a view change by themselves.
+  'VC.2': whenEnough('ViewChange', {
+    cite: `${CL} §4.5.2`,
+    needed: weakQuorum,
+    same: () => 'later',
+    when: (c) =>
+      c.isEnabled('BSW-JOIN') &&
+      c.proof.every(({ by, body }) => by !== c.id && body.view > c.self.view) &&
+      areValid(c, c.proof),
+    then: (c) => leaveFor(c, Math.min(...c.proof.map(({ body }) => body.view))),
+  }),
+
+  'VC.3': whenEnough('ViewChange', {
+    cite: `${CL} §4.4`,
+    when: (c) => !areValid(c, c.proof),
+    then: (c) => reject(c, viewChangeDefect(c, c.message)!),
+  }),
+
+  // A committed request is prepared at f + 1 correct replicas, and these 2f + 1 messages include one of them.
+  // By induction no later view has prepared another request there, so the certificate with the highest view
+  // names it, unless a stable checkpoint covers it. A number without a certificate is not committed, and gets
+  // the null request.
+  'NV.1': whenEnough('ViewChange', {
+    cite: `${CL} §4.4`,
+    needed: viewChangeQuorum,
+    same: ({ view }) => view,
+    when: (c) =>
+      !c.self.active &&
+      c.message.view === c.self.view &&
+      primary(c) === c.id &&
+      c.proof.some(({ by }) => by === c.id) &&
+      c.proof.every(({ body }) => !body.reminder) &&
+      areValid(c, c.proof),
+    then: (c) => {
+      const { view } = c.self;
+      const orders = ordersFrom(c, view, c.proof);
+      const message: NewView = { type: 'NewView', view, changes: c.proof, orders };
+      return [
+        ...enter(c, view, c.proof, orders),
+        update({ started: new StartedView(message, latestCheckpoint(c.proof)) }),
+        sendSigned(c.peers, message),
+      ];
+    },
+  }),
+
+  // The new primary may be faulty too. The backup therefore checks the signed VIEW-CHANGE messages and
+  // repeats the computation of NV.1, so that no primary can drop or replace a committed request.
+  'NV.2': whenEnough('NewView', {
+    cite: `${CL} §4.4`,
+    when: (c) =>
+      (c.self.active ? c.message.view > c.self.view : c.message.view >= c.self.view) &&
+      newViewDefect(c, c.from, c.message) === undefined,
+    then: (c) => {
+      const { view, changes, orders } = c.message;
+      return [
+        ...enter(c, view, changes, orders),
+        ...orders.map((order) => sendSigned(all(c), { type: 'Prepare', ...order } as const)),
+      ];
+    },
+  }),
+
+  'NV.3': whenEnough('NewView', {
+    cite: `${CL} §4.4`,
+    when: (c) => c.message.view >= c.self.view && newViewDefect(c, c.from, c.message) !== undefined,
+    then: (c) => reject(c, newViewDefect(c, c.from, c.message)!),
+  }),
+
+  // The timer starts only once 2f + 1 replicas have left the old view. Otherwise a replica that timed out
+  // alone would run ahead through views that nobody else joins.
+  'VC.4': whenEnough('ViewChange', {
+    cite: `${CL} §4.5.2`,
+    needed: quorum,
+    same: () => 'left',
+    when: (c) =>
+      !c.self.active &&
+      !c.isRunning('patience') &&
+      c.proof.every(({ body }) => body.view >= c.self.view) &&
+      areValid(c, c.proof),
+    then: (c) => [startViewTimer(c), note('awaited', { at: c.self.view })],
+  }),
+};

@@ -3,8 +3,8 @@ import type {
   NodeDisplay,
   Field,
   RunEvent,
-  LogPicture,
-  Matter,
+  LogDisplay,
+  AgreementInstance,
   ViewModel,
   Quorum,
 } from '../../engine/view-model.ts';
@@ -13,16 +13,16 @@ import type { ClientState } from '../kit/client.ts';
 import { committedRow } from '../kit/committed.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
-import { leadership } from '../kit/headlines.ts';
 import type { Task } from '../kit/machine.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
 import { conflictingQuorums } from './conflict.ts';
-import { phaseReached } from './headline.ts';
+import { ordersIn } from './facts.ts';
 import { messageDisplay, nameOf, names } from './messages.ts';
 import { primaryOf } from './quorums.ts';
-import { lastAssigned } from './replica.ts';
+import { lastAssigned } from './shared-steps.ts';
 import type { Order, PbftBody, ReplicaState } from './state.ts';
+import type { OwnViewModel } from '../kit/definition.ts';
 
 type Replica = Node<ReplicaState>;
 const isReplica = (node: Node): node is Replica => node.kind === 'server';
@@ -34,14 +34,11 @@ const numbered = (list: readonly { readonly n: number; readonly request: Task }[
 const tentativeOf = ({ tentative, executed }: ReplicaState): readonly Order[] =>
   tentative && tentative.n > executed ? [tentative] : [];
 
-function replicaDisplay({ id, up, state }: Replica, { setup, byzantine }: World): NodeDisplay {
-  const epoch = { word: 'view', number: state.view };
-  if (!up) return { role: 'crashed', mark: 'none', epoch };
-  const isPrimary = primaryOf(state.view, setup.cluster.byKind.get('server')!) === id;
+function replicaDisplay({ id, up, state }: Replica, { byzantine }: World): Partial<NodeDisplay> {
+  if (!up) return { role: 'crashed' };
   // This timer runs only while a replica is waiting, which is worth showing even when timers are held.
-  const ring = { ring: 'patience' };
-  if (!state.active)
-    return { role: id in byzantine ? 'replica' : 'view change', mark: 'question', epoch, ...ring };
+  const ring = { timer: 'patience' };
+  if (!state.active) return { role: id in byzantine ? 'replica' : 'view change', ...ring };
   const [early] = tentativeOf(state);
   const badge = early
     ? { badge: `tentative ${nameOf(early.request)}` }
@@ -49,9 +46,6 @@ function replicaDisplay({ id, up, state }: Replica, { setup, byzantine }: World)
       ? { badge: `executed ${state.executed}` }
       : {};
   return {
-    role: isPrimary ? 'primary' : 'backup',
-    mark: isPrimary ? 'crown' : 'none',
-    epoch,
     ...ring,
     ...badge,
   };
@@ -69,10 +63,10 @@ function displayWithResult(state: ClientState): NodeDisplay {
   };
 }
 
-function logOf({ state }: Replica): LogPicture {
-  const { stable, proof, orders, prepared, committed, executed } = state;
+function logOf({ state }: Replica): LogDisplay {
+  const { stable, proof, prepared, committed, executed } = state;
   const [early] = tentativeOf(state);
-  const places = [...orders, ...prepared.map(({ says }) => says)];
+  const places = ordersIn(state);
   const last = Math.max(lastAssigned(state), executed, ...places.map(({ n }) => n));
   return {
     first: stable + 1,
@@ -83,7 +77,7 @@ function logOf({ state }: Replica): LogPicture {
     ...(early && { tentative: early.n }),
     bySlot: true,
     ...(proof && {
-      folded: {
+      snapshot: {
         isCheckpoint: true,
         index: stable,
         epoch: 0,
@@ -175,33 +169,37 @@ const quorumsOf: ViewModel['quorums'] = (event, history) => {
 };
 
 /** What a message is about: a client's request, by its number, or a view. */
-function matterOf({ from, to, body }: Pick<Message<PbftBody>, 'from' | 'to' | 'body'>): Matter | undefined {
+function instanceOf({
+  from,
+  to,
+  body,
+}: Pick<Message<PbftBody>, 'from' | 'to' | 'body'>): AgreementInstance | undefined {
   switch (body.type) {
     case 'ClientRequest':
     case 'Read':
-      return { on: `${from} ${body.seq}`, word: body.command };
+      return { label: `${from} ${body.seq}`, value: body.command };
     case 'ClientReply':
     case 'EarlyReply':
-      return { on: `${to} ${body.seq}` };
+      return { label: `${to} ${body.seq}` };
     case 'Relay':
-      return { on: `${body.request.client} ${body.request.seq}`, word: body.request.command };
+      return { label: `${body.request.client} ${body.request.seq}`, value: body.request.command };
     case 'PrePrepare':
     case 'Prepare':
     case 'Commit': {
       const { n, view, request } = body;
       const on = request.noop ? `nothing at ${n}` : `${request.client} ${request.seq}`;
-      return { on, place: n, epoch: view, word: nameOf(request) };
+      return { label: on, sequenceNumber: n, epoch: view, value: nameOf(request) };
     }
     case 'ViewChange':
     case 'NewView':
-      return { on: `view ${body.view}` };
+      return { label: `view ${body.view}` };
     case 'Checkpoint':
     case 'Status':
       return undefined;
   }
 }
 
-export const viewModel: ViewModel = {
+export const viewModel = {
   firstEpoch: 0,
   names: { ...names, patience: 'view-change' },
   embedded(sent) {
@@ -210,14 +208,14 @@ export const viewModel: ViewModel = {
   },
   phases: [
     { title: 'request', types: ['ClientRequest', 'Relay', 'Read'] },
-    { title: 'pre-prepare', types: ['PrePrepare'], byPlace: true },
-    { title: 'prepare', types: ['Prepare'], byPlace: true },
-    { title: 'commit', types: ['Commit'], byPlace: true },
+    { title: 'pre-prepare', types: ['PrePrepare'], perSequenceNumber: true },
+    { title: 'prepare', types: ['Prepare'], perSequenceNumber: true },
+    { title: 'commit', types: ['Commit'], perSequenceNumber: true },
     { title: 'reply', types: ['ClientReply', 'EarlyReply'] },
     { title: 'view change', types: ['ViewChange'] },
     { title: 'new view', types: ['NewView'] },
   ],
-  matter: (said) => matterOf(said as Message<PbftBody>),
+  instanceOf: (said) => instanceOf(said as Message<PbftBody>),
   nodeDisplay: (node, world) =>
     isReplica(node) ? replicaDisplay(node, world) : displayWithResult(node.state as ClientState),
   messageDisplay: (message) => messageDisplay(message as Message<PbftBody>),
@@ -230,6 +228,12 @@ export const viewModel: ViewModel = {
       : clientFields(node.state as ClientState),
   machine: (node) => (isReplica(node) ? Object.entries(node.state.machine) : []),
   quorums: quorumsOf,
-  position: 'sequence number',
-  headline: (event) => leadership(viewModel, event) ?? phaseReached(event),
-};
+  positionName: 'sequence number',
+  keyEventText({ kind, value, by, position, count }) {
+    const request = value as string | null;
+    if (kind === 'executed') return `${request} is executed by f + 1 = ${count} correct replicas.`;
+    return kind === 'committed locally'
+      ? `${request} is committed-local first at ${by}, sequence number ${position}.`
+      : undefined;
+  },
+} satisfies OwnViewModel;

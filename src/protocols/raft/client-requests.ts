@@ -1,22 +1,9 @@
-/** Client requests at a server: sessions, deduplication and reads that bypass the log. */
+/** Client requests at a server: appending and applying them, with sessions and deduplication. */
 import { type Effect, note, send, set } from '../../engine/effect.ts';
-import { answerTo, execution, isQuery, type Session } from '../kit/machine.ts';
 import type { ClientReply } from '../kit/client.ts';
-import { readNote } from '../kit/reads.ts';
-import {
-  appendEntry,
-  sendHeartbeats,
-  FIG2,
-  hasCommittedInItsTerm,
-  isConfirmed,
-  onCommand,
-  onMessage,
-  type Plan,
-  readsByLog,
-  type Self,
-  whenever,
-} from './shared-steps.ts';
-import type { Entry, RaftBody, Read, ServerState } from './state.ts';
+import { execution, type Session } from '../kit/machine.ts';
+import { appendEntry, FIG2, onCommand, onMessage, type Self, whenever } from './shared-steps.ts';
+import type { Entry, RaftBody, ServerState } from './state.ts';
 
 /** The request number of a registration. Ordinary requests start at 1. */
 export const REGISTRATION = 0;
@@ -92,46 +79,11 @@ function indexOfRequest({ log }: ServerState, client: string, seq: number): numb
   return 0;
 }
 
-/**
- * The reads that can get a read index. Until a leader commits an entry of its term, its commitIndex may be
- * stale.
- */
-const startableReads = (c: Self): readonly Read[] =>
-  c.self.role === 'leader' && (hasCommittedInItsTerm(c.self) || !c.isEnabled('SW-READ-NOOP'))
-    ? c.self.reads.filter(({ index }) => index === null)
-    : [];
-
-/** The first read whose index is applied and whose heartbeat round has confirmed the leadership. */
-const servableRead = (c: Self): Read | undefined =>
-  c.self.reads.find(
-    ({ index, round }) =>
-      index !== null && c.self.lastApplied >= index && (round === 0 || isConfirmed(c, round)),
-  );
-
-/** Gives new reads the current commitIndex, to be confirmed by heartbeat `round`. */
-const withReadIndex = (c: Self, round: number): readonly Read[] =>
-  c.self.reads.map((read) => (read.index === null ? { ...read, index: c.self.commitIndex, round } : read));
-
-/**
- * Queues a read in place of the client's earlier ones. A repeated read keeps its index and round, or retries could
- * postpone it for ever, and a late one does not displace its successor.
- */
-function queueRead({ reads }: ServerState, read: Omit<Read, 'index' | 'round'>): Plan {
-  const isFromSame = ({ client, via }: Read): boolean => client === read.client && via === read.via;
-  return reads.some((other) => isFromSame(other) && other.seq >= read.seq)
-    ? []
-    : [
-        set<ServerState>({
-          reads: [...reads.filter((other) => !isFromSame(other)), { ...read, index: null, round: 0 }],
-        }),
-      ];
-}
-
-export const clientRules = {
+/** Requests during a leadership transfer. */
+export const duringTransferRules = {
   'CL.1t': onMessage('ClientRequest', {
     cite: 'Dissertation 3.10',
-    says: 'During a transfer, the leader rejects requests.',
-    when: ({ self }) => self.role === 'leader' && self.reign.transfer !== null,
+    when: ({ self }) => self.role === 'leader' && self.whileLeader.transfer !== null,
     then: ({ message, from }) => [
       send(from, {
         type: 'ClientReply',
@@ -142,77 +94,14 @@ export const clientRules = {
       }),
       note('refused', { about: from, because: 'handing over' }),
     ],
-    narrate: ({ id, message, after }) =>
-      `${id} rejects ${message.from}: it is transferring leadership to ${after.reign.transfer?.to}.`,
   }),
+};
 
-  'RD.1': onMessage('ClientRequest', {
-    cite: 'Dissertation 6.4',
-    says: 'The leader queues a read until it has confirmed its leadership.',
-    when: (c) => c.self.role === 'leader' && !readsByLog(c) && isQuery(c.message.command),
-    then: ({ self, message, from }) =>
-      queueRead(self, { client: from, seq: message.seq, query: message.command }),
-    narrate: ({ id, message }) =>
-      `${id} queues the read ${message.body.command} from ${message.from} without logging it.`,
-  }),
-
-  'RD.2': onMessage('ClientRequest', {
-    cite: 'Dissertation 6.4',
-    says: 'To serve a read, a follower requests a read index from the leader.',
-    when: (c) =>
-      c.self.role === 'follower' &&
-      c.self.leaderId !== null &&
-      c.options.followerReads === true &&
-      !readsByLog(c) &&
-      isQuery(c.message.command),
-    then: ({ self, message, from }) => [
-      ...queueRead(self, { client: from, seq: message.seq, query: message.command }),
-      send(self.leaderId!, {
-        type: 'ReadIndex',
-        term: self.currentTerm,
-        client: from,
-        seq: message.seq,
-      }),
-    ],
-    narrate: ({ id, after, message }) =>
-      `${id} queues the read ${message.body.command} from ${message.from} and requests a read index from ${after.leaderId}.`,
-  }),
-
-  'RD.2a': onMessage('ReadIndex', {
-    cite: 'Dissertation 6.4',
-    says: 'The leader treats a ReadIndex like a client’s read.',
-    when: ({ self, message }) => self.role === 'leader' && message.term === self.currentTerm,
-    then: ({ self, message: { client, seq }, from }) =>
-      queueRead(self, { client, seq, query: '', via: from }),
-    narrate: ({ id, message }) => `${id} receives a ReadIndex from ${message.from}.`,
-  }),
-
-  'RD.2n': onMessage('ReadIndex', {
-    cite: 'Dissertation 6.4',
-    says: 'Only the leader of its term answers a ReadIndex.',
-    then: () => [note('ignored', { because: 'not leader' })],
-    narrate: ({ id, message }) =>
-      `${id} ignores the ReadIndex from ${message.from}: it is not the leader of term ${message.body.term}.`,
-  }),
-
-  'RD.2r': onMessage('ReadIndexReply', {
-    cite: 'Dissertation 6.4',
-    says: 'The follower replies once lastApplied reaches the read index.',
-    then: ({ self, message }) => [
-      set<ServerState>({
-        reads: self.reads.map((read) =>
-          read.client === message.client && read.seq === message.seq && read.index === null
-            ? { ...read, index: message.index }
-            : read,
-        ),
-      }),
-    ],
-    narrate: ({ id, message }) => `${id} receives read index ${message.body.index} from ${message.from}.`,
-  }),
-
+/** Requests that go through the log. */
+export const requestRules = {
+  // Only with SW-SESSION off: it looks for duplicates in the log, which fails once that is compacted.
   'CL.5f': onMessage('ClientRequest', {
     cite: 'Variant of Raft §8',
-    says: 'The leader does not append a request that is already in its log.',
     when: (c) =>
       c.self.role === 'leader' &&
       !c.isEnabled('SW-SESSION') &&
@@ -232,13 +121,11 @@ export const clientRules = {
           ]),
       note('found', { about: from, at: indexOfRequest(self, from, message.seq) }),
     ],
-    narrate: ({ id, message, fired }) =>
-      `${id} finds ${message.body.command} from ${message.from} at index ${fired.notes[0]?.at} and does not append it again.`,
   }),
 
+  // Leader Append-Only: a leader never changes an entry, so an index and a term identify one command.
   'SRV.L2': onMessage('ClientRequest', {
     cite: `${FIG2}, Leaders 2; §8`,
-    says: 'The leader appends a client’s command, replicates it, and replies after applying it.',
     when: ({ self }) => self.role === 'leader',
     then: (c) =>
       appendEntry(c, {
@@ -248,13 +135,10 @@ export const clientRules = {
         seq: c.message.seq,
         ...(c.message.session !== undefined && { session: c.message.session }),
       }),
-    narrate: ({ id, after, message }) =>
-      `${id} appends ${message.body.command} at index ${after.log.length} in term ${after.currentTerm} and sends AppendEntries.`,
   }),
 
   'CL.1s': onMessage('ClientRequest', {
     cite: 'Raft §8',
-    says: 'Any other server redirects the client to the leader.',
     then: ({ self, message, from }) => [
       send(from, {
         type: 'ClientReply',
@@ -265,10 +149,6 @@ export const clientRules = {
       }),
       note('refused', { about: from, because: 'not leader' }),
     ],
-    narrate: ({ id, after, message }) =>
-      after.leaderId
-        ? `${id} redirects ${message.from} to ${after.leaderId}.`
-        : `${id} rejects ${message.from}: it knows of no leader.`,
   }),
 };
 
@@ -276,29 +156,25 @@ export const clientRules = {
 export const manualRules = {
   'SRV.L2h': onCommand({
     cite: `${FIG2}, Leaders 2`,
-    says: 'The leader appends and replicates a command submitted without a client.',
-    when: ({ self }) => self.role === 'leader' && self.reign.transfer === null,
+    when: ({ self }) => self.role === 'leader' && self.whileLeader.transfer === null,
     then: (c) => appendEntry(c, { term: c.self.currentTerm, command: c.command }),
-    narrate: ({ id, after }) =>
-      `${id} appends ${after.log.recall(after.log.length)[0]!.command} at index ${after.log.length} in term ${after.currentTerm} and sends AppendEntries.`,
   }),
 
   'CL.1h': onCommand({
     cite: 'Raft §8',
-    says: 'Only the leader accepts commands.',
     then: ({ self }) => [
       note('refused', { because: 'not leader', ...(self.leaderId && { about: self.leaderId }) }),
     ],
-    narrate: ({ id, after: { role } }) =>
-      `${id} rejects the command: it is ${role === 'leader' ? 'transferring leadership' : `a ${role}, not the leader`}.`,
   }),
 };
 
-/** Condition-triggered rules that apply entries and serve reads. */
-export const answeringRules = {
+/** Applying committed entries. */
+export const applyRules = {
+  // State Machine Safety: committed entries are the same everywhere, and every server applies them in index
+  // order. A retried request may be in the log twice. Sessions are part of the replicated state, so all
+  // servers skip the same copy.
   'SRV.A1': whenever({
     cite: `${FIG2}, All Servers 1; §5.3`,
-    says: 'Apply committed entries in log order. The leader then replies to the client.',
     when: ({ self }) => self.commitIndex > self.lastApplied,
     then: (c) => {
       const index = c.self.lastApplied + 1;
@@ -321,96 +197,6 @@ export const answeringRules = {
         if (status === 'ok') plan.push(note('answered', { about: entry.client, at: index }));
       }
       return plan;
-    },
-    narrate: ({ id, before, after, fired }) => {
-      const { at, what, about } = fired.notes[0] ?? {
-        at: after.lastApplied,
-        what: 'executed',
-        about: undefined,
-      };
-      // A batch is narrated once, at its last entry.
-      const first = before.lastApplied + 1;
-      if (at !== after.lastApplied) return '';
-      if (at > first) return `${id} applies entries ${first}–${at}.`;
-      const entry = after.log.recall(at, at)[0];
-      if (what === 'expired')
-        return after.sessions[about!]
-          ? `${id} skips ${entry?.command}: it belongs to an expired session of ${about}.`
-          : `${id} skips ${entry?.command}: ${about} has no session.`;
-      if (what === 'repeated') return `${id} skips ${entry?.command} from ${about}: it is a duplicate.`;
-      if (entry?.noop || entry?.members) return '';
-      return `${id} applies ${entry?.command ?? 'nothing'}${after.role === 'leader' && about ? ` and replies to ${about}` : ''}.`;
-    },
-  }),
-
-  'RD.3': whenever({
-    cite: 'Dissertation 6.4.1',
-    says: 'While its lease lasts, the leader serves reads without a round of heartbeats.',
-    when: (c) => c.isRunning('lease') && startableReads(c).length > 0,
-    then: (c) => [
-      set<ServerState>({ reads: withReadIndex(c, 0) }),
-      note('reads at', { at: c.self.commitIndex }),
-    ],
-    narrate: ({ id, after }) =>
-      `${id} holds a lease and takes its commitIndex, ${after.commitIndex}, as the read index.`,
-  }),
-
-  'RD.1c': whenever({
-    cite: 'Dissertation 6.4',
-    says: 'Once it has committed an entry from its term, the leader takes commitIndex as the read index and confirms its leadership with heartbeats.',
-    when: (c) => startableReads(c).length > 0,
-    then: (c): Plan => {
-      const isChecked = c.isEnabled('SW-READ-CONFIRM');
-      const self = { ...c.self, reads: withReadIndex(c, isChecked ? c.self.reign.round + 1 : 0) };
-      return [
-        set<ServerState>({ reads: self.reads }),
-        note('reads at', { at: c.self.commitIndex }),
-        ...(isChecked ? sendHeartbeats(c, self) : []),
-      ];
-    },
-    narrate: ({ id, fired, world }) =>
-      `${id} takes its commitIndex, ${fired.notes[0]!.at}, as the read index, and ${world.off.includes('SW-READ-CONFIRM') ? 'assumes' : 'sends heartbeats to confirm'} that it is still the leader.`,
-  }),
-
-  'RD.1f': whenever({
-    cite: 'Dissertation 6.4',
-    says: 'Answer a confirmed read once lastApplied reaches the read index.',
-    when: (c) => servableRead(c) !== undefined,
-    then: (c): readonly Effect<ServerState, RaftBody>[] => {
-      const read = servableRead(c)!;
-      const { self, id } = c;
-      const reads = self.reads.filter((other) => other !== read);
-      if (read.via !== undefined) {
-        return [
-          set<ServerState>({ reads }),
-          send(read.via, {
-            type: 'ReadIndexReply',
-            term: self.currentTerm,
-            client: read.client,
-            seq: read.seq,
-            index: read.index!,
-          }),
-        ];
-      }
-      const response = answerTo(read.query, self.machine);
-      return [
-        set<ServerState>({ reads }),
-        send(read.client, {
-          type: 'ClientReply',
-          seq: read.seq,
-          status: 'ok',
-          response,
-          leaderHint: self.role === 'leader' ? id : self.leaderId,
-        }),
-        readNote(read.client, read.seq, self.lastApplied, response),
-      ];
-    },
-    narrate: ({ id, fired, before }) => {
-      const [read] = fired.notes;
-      const query = before.reads.find(({ client }) => client === read?.about)?.query;
-      return read
-        ? `${id} answers ${read.about}${query ? ` (${query})` : ''} from its state machine, as of entry ${read.at}.`
-        : `${id} sends the follower the read index.`;
     },
   }),
 };

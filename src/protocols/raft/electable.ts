@@ -1,5 +1,5 @@
 /** Which servers could win an election, given the election restriction and their configurations. */
-import type { Ballot, Candidacy, LogEnd } from '../../engine/view-model.ts';
+import type { PredictedVote, Electability, LogEnd } from '../../engine/view-model.ts';
 import { isCut, type NodeId, type World } from '../../engine/world.ts';
 import { quorumSize, isMember, isQuorum, mayCampaign, setsOf } from './configuration.ts';
 import { type Server, serversOf } from './history.ts';
@@ -36,7 +36,7 @@ export const neededOf = (world: World, size: number): number =>
 const endOf = ({ state: { log } }: Server): LogEnd => ({ index: log.length, epoch: lastTerm(log) });
 
 /** A server's vote if the candidate started a new term now, or the reason for refusing. */
-function answerOf(world: World, candidate: Server, voter: Server): Ballot['answer'] {
+function answerOf(world: World, candidate: Server, voter: Server): PredictedVote['answer'] {
   if (!isMember(candidate.state.members, voter.id)) return 'outside';
   if (!voter.up) return 'down';
   if (voter.id === candidate.id) return 'yes';
@@ -48,26 +48,26 @@ function answerOf(world: World, candidate: Server, voter: Server): Ballot['answe
  * Whether a server could be elected now, for claims and views. Property I14 ignores crashes and partitions
  * instead, because they can end.
  */
-export function candidacyOf(world: World, candidate: Server): Candidacy {
+export function candidacyOf(world: World, candidate: Server): Electability {
   const { id, up, state } = candidate;
-  const ballots = serversOf(world).map((voter) => ({
+  const votes = serversOf(world).map((voter) => ({
     node: voter.id,
     answer: answerOf(world, candidate, voter),
     end: endOf(voter),
   }));
-  const votes = ballots.flatMap(({ node, answer }) => (answer === 'yes' ? [node] : []));
+  const voters = votes.flatMap(({ node, answer }) => (answer === 'yes' ? [node] : []));
   const counts = setsOf(state.members).map((set) => ({
     needed: neededOf(world, set.length),
     size: set.length,
-    had: set.filter((voter) => votes.includes(voter)).length,
+    granted: set.filter((voter) => voters.includes(voter)).length,
   }));
-  const bars = !up ? 'down' : mayCampaign(state.members, state.commitIndex, id) ? undefined : 'outside';
+  const ineligible = !up ? 'down' : mayCampaign(state.members, state.commitIndex, id) ? undefined : 'outside';
   return {
     node: id,
     end: endOf(candidate),
-    wins: bars === undefined && counts.every(({ had, needed }) => had >= needed),
-    ...(bars && { bars }),
-    ballots,
+    wins: ineligible === undefined && counts.every(({ granted, needed }) => granted >= needed),
+    ...(ineligible && { ineligible }),
+    votes,
     counts,
   };
 }

@@ -25,7 +25,7 @@ function isBetween(world: World, action: Action, a: NodeId, b: NodeId): boolean 
 }
 
 /** The server whose election timer this action fires, if any. */
-const campaigner = (action: Action): NodeId | undefined =>
+const timedOutServer = (action: Action): NodeId | undefined =>
   action.kind === 'fire' && action.timer === 'election' ? action.node : undefined;
 
 const client = (world: World, id: NodeId): ClientState => nodeOf(world, id).state as ClientState;
@@ -44,7 +44,7 @@ export const guides: readonly Guide[] = [
     says: 'S1 and S2 take turns as leader. Each reaches only S3.',
     nodes: { server: 3 },
     allows: (action, world) =>
-      isFaultFree(action) && campaigner(action) !== 'S3' && !isBetween(world, action, 'S1', 'S2'),
+      isFaultFree(action) && timedOutServer(action) !== 'S3' && !isBetween(world, action, 'S1', 'S2'),
   },
   {
     off: 'SW-IS6',
@@ -53,7 +53,7 @@ export const guides: readonly Guide[] = [
     options: { snapshotEvery: 1 },
     allows: (action, world) => {
       const one = server(world, 'S1');
-      const stands = campaigner(action);
+      const stands = timedOutServer(action);
       if (stands === 'S1') return one.currentTerm === 0;
       if (stands !== undefined)
         return stands === 'S2' && one.commitIndex > 1 && server(world, 'S2').currentTerm < 3;
@@ -70,7 +70,7 @@ export const guides: readonly Guide[] = [
     nodes: { server: 3, client: 2 },
     options: { reads: 'read-index' },
     allows: (action, world) => {
-      const stands = campaigner(action);
+      const stands = timedOutServer(action);
       const one = server(world, 'S1');
       if (stands !== undefined)
         return stands === 'S1'
@@ -93,7 +93,7 @@ export const guides: readonly Guide[] = [
     options: { reads: 'read-index' },
     allows: (action, world) => {
       const isWritten = hasReply(world, 'C1');
-      const stands = campaigner(action);
+      const stands = timedOutServer(action);
       if (stands !== undefined)
         return stands === 'S1'
           ? server(world, 'S1').currentTerm === 0
@@ -117,7 +117,7 @@ export const guides: readonly Guide[] = [
     options: { lease: 90 },
     allows: (action, world) => {
       const isIsolated = nodeOf(world, 'S1').timers.lease !== undefined && server(world, 'S3').log.length > 0;
-      const stands = campaigner(action);
+      const stands = timedOutServer(action);
       if (stands !== undefined)
         return stands === 'S1'
           ? server(world, 'S1').currentTerm === 0
@@ -138,7 +138,7 @@ export const guides: readonly Guide[] = [
     nodes: { server: 5 },
     options: { voters: 4, membership: 'single', catchUp: false },
     allows: (action, world) => {
-      const stands = campaigner(action);
+      const stands = timedOutServer(action);
       if (stands !== undefined)
         return stands === 'S1'
           ? server(world, 'S1').currentTerm === 0

@@ -72,7 +72,7 @@ const inWords = (entry: Entry | undefined): string =>
   entry ? `${entry.command} (term ${entry.term})` : 'nothing';
 
 /** Checks Leader Completeness: a leader has every entry committed in an earlier term. */
-function lacking(leader: Server, { committed, commitments }: RaftHistory): Finding | undefined {
+function missingCommittedEntry(leader: Server, { committed, commitments }: RaftHistory): Finding | undefined {
   // Delayed votes can elect it after a later leader has committed more, so only earlier terms count.
   const earlier = commitments.filter(({ term }) => term < leader.state.currentTerm);
   const through = Math.max(0, ...earlier.map((each) => each.through));
@@ -149,7 +149,7 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
     'Raft Fig. 3',
     'An entry committed in some term is in the log of every leader of a later term.',
     (changed, { after }, is, was) => {
-      if (won(changed)) return lacking(changed.is, is);
+      if (won(changed)) return missingCommittedEntry(changed.is, is);
       if (is.committed === was.committed) return undefined;
       for (const leader of serversOf(after)) {
         if (
@@ -157,7 +157,7 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
           leader.state.role === 'leader' &&
           leader.state.currentTerm > changed.is.state.currentTerm
         ) {
-          const found = lacking(leader, is);
+          const found = missingCommittedEntry(leader, is);
           if (found) return found;
         }
       }

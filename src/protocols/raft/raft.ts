@@ -7,7 +7,7 @@ import { client } from './client.ts';
 import { isQuorum } from './configuration.ts';
 import { hasDisruptiveServer } from './disruption.ts';
 import { history } from './history.ts';
-import { isOrder } from './membership.ts';
+import { isAdminCommand } from './admin-commands.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
@@ -17,13 +17,14 @@ import { claims, commands, adminCommands, requests, verbs } from './vocabulary.t
 import { sometimes } from './sometimes.ts';
 import { readsByLog } from './shared-steps.ts';
 import { pseudocode } from './pseudocode.ts';
+import { isRefusal, keyEvent, serverFacts } from './facts.ts';
 
 export const raft = defineProtocol({
   id: 'raft',
   title: 'Raft',
   epoch: 'term',
   cite: 'Ongaro and Ousterhout 2014',
-  kinds: { server, client },
+  kinds: { server: { ...server, ...serverFacts }, client },
   options: {
     ...electionTimes('Virtual ms; the paper suggests 150.', 'Virtual ms; the paper suggests 300.'),
     heartbeat,
@@ -118,6 +119,8 @@ export const raft = defineProtocol({
   history,
   properties,
   sometimes,
+  keyEvent,
+  isRefusal,
   viewModel,
   requests,
   waiting,
@@ -132,7 +135,7 @@ export const raft = defineProtocol({
     ),
   adminCommands,
   commands,
-  isOrder,
+  isOrder: isAdminCommand,
   claims,
   verbs,
   pseudocode,

@@ -8,20 +8,20 @@ import { configurationIn } from './configuration.ts';
 import {
   appendEntry,
   batch,
-  sendHeartbeats,
-  replicateTo,
   committable,
   configurationBefore,
   countsRounds,
   FIG2,
+  followerReset,
   isConfirmed,
   leaseLength,
-  tracksLeaderContact,
   onMessage,
   readsByLog,
-  followerReset,
-  type Self,
+  replicateTo,
   resetElectionTimer,
+  type Self,
+  sendHeartbeats,
+  tracksLeaderContact,
   whenever,
 } from './shared-steps.ts';
 import {
@@ -35,7 +35,6 @@ import {
   type ServerState,
   termAt,
 } from './state.ts';
-import { entriesInWords } from './words.ts';
 
 /** The message types that only leaders send. */
 const LEADER_MESSAGES = ['AppendEntries', 'InstallSnapshot'] as const;
@@ -140,7 +139,7 @@ function successReply(
 
 /** The remaining fraction of the lease, measured from when the latest heartbeat round was sent. */
 const roundLeft = ({ now, options, self }: Self): number =>
-  leaseLeft(now, self.reign.roundAt, leaseLength(options));
+  leaseLeft(now, self.whileLeader.roundAt, leaseLength(options));
 
 /**
  * A follower commits only up to the last entry that this message verified. Later entries may differ from the
@@ -157,16 +156,17 @@ const lacksEntries = ({ log, nextIndex }: ServerState, follower: NodeId): boolea
   log.length >= (nextIndex[follower] ?? Infinity);
 
 /** The last entry that a reply says it has received; Infinity if its request delivered none. */
-function acknowledgedBy(reply: AppendEntriesReply | InstallSnapshotReply): number {
+export function acknowledgedBy(reply: AppendEntriesReply | InstallSnapshotReply): number {
   if (reply.type === 'InstallSnapshotReply') return reply.done ? reply.lastIncludedIndex : Infinity;
   return reply.match > reply.prevLogIndex ? reply.match : Infinity;
 }
 
 /** Handling of AppendEntries and its replies. */
 export const entryRules = {
+  // A leader of a later term may exist, and may have committed entries that the sender lacks. Obeying the
+  // sender could delete them. The reply makes it step down.
   'AE.1': onMessage('AppendEntries', {
     cite: `${FIG2}, AppendEntries 1; §5.1`,
-    says: 'Reject if term < currentTerm, without resetting the election timer.',
     when: (c) => c.message.term < c.self.currentTerm && c.isEnabled('SW-STALE-AE'),
     then: ({ self, message, from }) => [
       send(from, {
@@ -178,60 +178,47 @@ export const entryRules = {
       }),
       note('refused', { about: from, because: 'term' }),
     ],
-    narrate: ({ id, after, message }) =>
-      `${id} rejects ${message.from}: term ${message.body.term} is below its currentTerm, ${after.currentTerm}.`,
   }),
 
+  // A term has one leader, so this candidate has lost. It keeps votedFor, or it could vote twice in the term.
   'SRV.C3': onMessage(LEADER_MESSAGES, {
     cite: `${FIG2}, Candidates 3; §5.2`,
-    says: 'On AppendEntries from the leader of its term, a candidate becomes a follower.',
     continues: true,
     when: (c) =>
       c.self.role === 'candidate' && (c.message.term === c.self.currentTerm || !c.isEnabled('SW-STALE-AE')),
     then: () => [set<ServerState>({ role: 'follower', ...followerReset })],
-    narrate: ({ id, message }) =>
-      `${id} becomes a follower: ${message.from} has won term ${message.body.term}.`,
   }),
 
+  // Only a current leader postpones an election.
   'AE.0': onMessage(LEADER_MESSAGES, {
     cite: `${FIG2}, Followers 2; §5.2`,
-    says: 'Record the current leader and reset the election timer.',
     continues: true,
     when: ({ self, message }) => self.role === 'follower' && message.term >= self.currentTerm,
     then: (c) => [
-      ...(c.self.leaderId === c.from && c.self.polled.length === 0
+      ...(c.self.leaderId === c.from && c.self.preVotesFrom.length === 0
         ? []
-        : [set<ServerState>({ leaderId: c.from, polled: [] })]),
+        : [set<ServerState>({ leaderId: c.from, preVotesFrom: [] })]),
       resetElectionTimer(c),
       ...(tracksLeaderContact(c) ? [start('lull')] : []),
     ],
-    narrate: ({ id, before, message }) =>
-      before.leaderId === message.from
-        ? ''
-        : `${id} now knows that ${message.from} leads term ${message.body.term}.`,
   }),
 
+  // Log Matching: a leader creates one entry per index in its term, and a follower appends only after an
+  // entry that matches. By induction, two logs that agree on the term at an index agree on everything up to
+  // it.
   'AE.2': onMessage('AppendEntries', {
     cite: `${FIG2}, AppendEntries 2; §5.3`,
-    says: 'Consistency check: reject if the log has no entry at prevLogIndex with term prevLogTerm.',
     when: (c) => !matchesPrevious(c),
     then: (c) => [
       send(c.from, refusal(c)),
       note('refused', { about: c.from, because: 'log', at: c.message.prevLogIndex }),
     ],
-    narrate: ({ id, after, message }) => {
-      const { prevLogIndex, prevLogTerm } = message.body;
-      const mine = after.log.at(prevLogIndex);
-      const why = mine
-        ? `its own entry ${prevLogIndex} is from term ${mine.term}`
-        : `its log ends at ${after.log.length}`;
-      return `${id} rejects prevLogIndex ${prevLogIndex}, prevLogTerm ${prevLogTerm} from ${message.from}: ${why}.`;
-    },
   }),
 
+  // The sender has every committed entry (Leader Completeness), so an entry that conflicts with its log is
+  // not committed, and neither is any that follows.
   'AE.3': onMessage('AppendEntries', {
     cite: `${FIG2}, AppendEntries 3; §5.3`,
-    says: 'On a conflict (same index, different term), delete that entry and all that follow it.',
     continues: true,
     when: (c) =>
       c.isEnabled('SW-DELCONF') &&
@@ -251,15 +238,11 @@ export const entryRules = {
         note('deleted', { at: from }),
       ];
     },
-    narrate: ({ id, before, fired, world }) => {
-      const from = fired.notes[0]!.at!;
-      return `${id} deletes ${entriesInWords(before.log.slice(from), from)}${world.off.includes('SW-TRUNC-ALWAYS') ? ' without checking for a conflict' : ': its log conflicts with the leader’s'}.`;
-    },
   }),
 
+  // The log is on disk before AE.6 replies, because the leader counts that reply toward a majority.
   'AE.4': onMessage('AppendEntries', {
     cite: `${FIG2}, AppendEntries 4; §5.3`,
-    says: 'Append the new entries that are not yet in the log.',
     continues: true,
     when: (c) => firstNewIndex(c) + c.message.entries.length - 1 > c.self.log.length,
     then: (c) => {
@@ -273,27 +256,21 @@ export const entryRules = {
         note('stored', { at: c.self.log.length + 1 }),
       ];
     },
-    narrate: ({ id, after, fired }) => {
-      const from = fired.notes[0]!.at!;
-      return `${id} appends ${entriesInWords(after.log.recall(from), from)}.`;
-    },
   }),
 
+  // State Machine Safety: the log equals the leader's only as far as this message has verified. An entry
+  // beyond that may be left over from an earlier term, and must not be applied even if leaderCommit covers
+  // its index.
   'AE.5': onMessage('AppendEntries', {
     cite: `${FIG2}, AppendEntries 5; §5.3`,
-    says: 'Advance commitIndex to min(leaderCommit, index of the last new entry).',
     continues: true,
     when: (c) => followerCommit(c) > c.self.commitIndex,
     then: (c) => [set<ServerState>({ commitIndex: followerCommit(c) })],
-    narrate: ({ id, after, world }) =>
-      world.off.includes('SW-MIN')
-        ? `${id} sets commitIndex to ${after.commitIndex} without checking that those entries are the leader’s.`
-        : `${id} learns that the log is committed through ${after.commitIndex}.`,
   }),
 
+  // It reports what this message verified, and not the length of its log, for the reason given at AE.5.
   'AE.6': onMessage('AppendEntries', {
     cite: `${FIG2}, AppendEntries, results`,
-    says: 'Reply success, with the last index known to match.',
     then: ({ self, message, from }) => [
       send(
         from,
@@ -305,53 +282,48 @@ export const entryRules = {
         ),
       ),
     ],
-    narrate: ({ id, message: { from, body }, world }) =>
-      `${id} accepts the ${body.entries.length > 0 ? 'AppendEntries' : 'heartbeat'} from ${from}${world.off.includes('SW-CONSIST') || world.off.includes('SW-DELCONF') ? ' and reports a match' : ': its log matches'} through index ${body.prevLogIndex + body.entries.length}.`,
   }),
 
+  // Even a rejection shows that the follower was still in this term when the round reached it.
   'RD.1d': onMessage(['AppendEntriesReply', 'InstallSnapshotReply'], {
     cite: 'Dissertation 6.4',
-    says: 'Any reply in this term confirms the leader for that round.',
     continues: true,
-    when: (c) => countsRounds(c) && (c.message.round ?? -1) > (c.self.reign.heard[c.from] ?? -1),
+    when: (c) => countsRounds(c) && (c.message.round ?? -1) > (c.self.whileLeader.heard[c.from] ?? -1),
     then: ({ self, from, message }) => [
       set<ServerState>({
-        reign: { ...self.reign, heard: { ...self.reign.heard, [from]: message.round! } },
+        whileLeader: { ...self.whileLeader, heard: { ...self.whileLeader.heard, [from]: message.round! } },
       }),
     ],
-    narrate: () => '',
   }),
 
+  // A majority has heard this round, and each of its members refuses to vote for an election timeout after
+  // that (RV.3). The lease is shorter and counts from the sending, so it ends before anyone else can be
+  // elected. This is the one place where safety depends on the rates of clocks.
   'RD.3l': onMessage(['AppendEntriesReply', 'InstallSnapshotReply'], {
     cite: 'Dissertation 6.4.1',
-    says: 'A round that a majority acknowledges extends the lease, counted from the start of the round, unless the leader has sent TimeoutNow.',
     continues: true,
     when: (c) =>
-      c.message.round === c.self.reign.round &&
+      c.message.round === c.self.whileLeader.round &&
       roundLeft(c) > 0 &&
       c.isEnabled('SW-LEASE') &&
-      c.self.reign.transfer === null &&
-      !c.self.reign.forfeitsLease &&
-      isConfirmed(c, c.self.reign.round),
+      c.self.whileLeader.transfer === null &&
+      !c.self.whileLeader.forfeitsLease &&
+      isConfirmed(c, c.self.whileLeader.round),
     then: (c) => [start('lease', roundLeft(c))],
-    narrate: () => '',
   }),
 
   'SRV.L3n': onMessage(['AppendEntriesReply', 'InstallSnapshotReply'], {
     cite: 'Not in the paper',
-    says: 'A second acknowledgment of the same entries triggers no more messages.',
     // The first one has sent the entries that follow. If every copy did, each write and heartbeat would start an
     // exchange that lasts as long as the follower lags. The reply to a heartbeat still resends what was lost.
     when: ({ self, message, from }) =>
       lacksEntries(self, from) && acknowledgedBy(message) <= self.matchIndex[from]!,
     then: () => [note('ignored', { because: 'stale' })],
-    narrate: ({ id, message: { from, body } }) =>
-      `${id} already knows that ${from} stores entry ${acknowledgedBy(body)}, and has sent what follows.`,
   }),
 
+  // Replies can be reordered, so neither index moves back.
   'SRV.L3a': onMessage('AppendEntriesReply', {
     cite: `${FIG2}, Leaders 3; §5.3`,
-    says: 'On success, update the follower’s matchIndex and nextIndex.',
     continues: true,
     when: ({ message }) => message.success,
     then: ({ self, message, from }) => {
@@ -366,23 +338,19 @@ export const entryRules = {
         note('matched', { about: from, at: match }),
       ];
     },
-    narrate: ({ id, message, fired }) =>
-      fired.notes.length > 0 ? `${id} sets matchIndex[${message.from}] to ${fired.notes[0]!.at}.` : '',
   }),
 
+  // A second rejection (see SRV.L3d) proves that the follower has lost its disk.
   'SRV.L3c': onMessage('AppendEntriesReply', {
     cite: 'Not in the paper',
-    says: 'A follower that rejects an acknowledged entry again has lost it. Reset its matchIndex.',
     continues: true,
     when: ({ message }) => message.recheck === true,
     then: ({ self, from }) => [set<ServerState>({ matchIndex: { ...self.matchIndex, [from]: 0 } })],
-    narrate: ({ id, message: { from, body } }) =>
-      `${id} concludes that ${from} has lost entry ${body.prevLogIndex} after acknowledging it, and resets matchIndex[${from}] to 0.`,
   }),
 
+  // The follower has acknowledged this index, so the rejection is probably older than the acknowledgment.
   'SRV.L3d': onMessage('AppendEntriesReply', {
     cite: 'Not in the paper',
-    says: 'A rejection of an index that the follower has acknowledged may be late. Keep nextIndex, and check once more.',
     when: ({ self, message, from }) => !message.success && message.prevLogIndex <= self.matchIndex[from]!,
     then: (c) =>
       replicateTo(c, c.self, c.from, batch(c)).map((effect) =>
@@ -390,13 +358,11 @@ export const entryRules = {
           ? { ...effect, body: { ...effect.body, recheck: true } }
           : effect,
       ),
-    narrate: ({ id, after, message: { from, body } }) =>
-      `${id} receives a rejection of index ${body.prevLogIndex}, although matchIndex[${from}] is ${after.matchIndex[from]}. It may be late, so ${id} checks again.`,
   }),
 
+  // nextIndex is only a guess. A wrong one costs a round trip, because the follower checks again (AE.2).
   'SRV.L3b': onMessage('AppendEntriesReply', {
     cite: `${FIG2}, Leaders 3; §5.3`,
-    says: 'If the consistency check fails, lower nextIndex and retry.',
     when: ({ message }) => !message.success,
     then: (c) => {
       const next = nextIndexAfterRejection(c);
@@ -407,8 +373,6 @@ export const entryRules = {
         note('stepped back', { about: c.from, at: next }),
       ];
     },
-    narrate: ({ id, before, after, message }) =>
-      `${id} lowers nextIndex[${message.from}] from ${before.nextIndex[message.from]} to ${after.nextIndex[message.from]} and retries.`,
   }),
 };
 
@@ -416,21 +380,16 @@ export const entryRules = {
 export const sendingRules = {
   'SRV.L3': onMessage(['AppendEntriesReply', 'InstallSnapshotReply'], {
     cite: `${FIG2}, Leaders 3; §5.3`,
-    says: 'If a follower lacks entries, send them, starting at nextIndex.',
     when: ({ self, from }) => lacksEntries(self, from),
     then: (c) => replicateTo(c, c.self, c.from, batch(c)),
-    narrate: ({ id, after, message }) =>
-      after.nextIndex[message.from]! <= after.log.base
-        ? `${id} sends ${message.from} its snapshot: entry ${after.nextIndex[message.from]} is compacted.`
-        : `${id} sends ${message.from} entries, starting at ${after.nextIndex[message.from]}.`,
   }),
 };
 
 /** The leader's condition-triggered rules. */
 export const leaderRules = {
+  // SRV.L4 commits inherited entries only through one of this term, and reads must wait for that.
   'SRV.L7': whenever({
     cite: 'Raft §8; dissertation 6.4',
-    says: 'A new leader appends a no-op entry, to commit an entry from its term.',
     when: (c) =>
       (c.options.noop === true || !readsByLog(c)) &&
       c.self.role === 'leader' &&
@@ -439,28 +398,23 @@ export const leaderRules = {
       ...appendEntry(c, { term: c.self.currentTerm, command: 'no-op', noop: true }),
       start('heartbeat'),
     ],
-    narrate: ({ id, after }) =>
-      `${id} appends a no-op entry in term ${after.currentTerm} and sends AppendEntries.`,
   }),
 
   'SRV.L1': whenever({
     cite: `${FIG2}, Leaders 1; §5.2`,
-    says: 'The leader sends heartbeats when elected, then periodically.',
     when: (c) => c.self.role === 'leader' && !c.isRunning('heartbeat'),
     then: (c) => sendHeartbeats(c),
-    narrate: ({ id, before }) =>
-      before.role === 'leader' ? `${id} sends heartbeats.` : 'It sends heartbeats.',
   }),
 
+  // A majority stores an entry of the current term, so every later leader needs the vote of a server that has
+  // it, and therefore has it too (RV.2b). An entry of an earlier term lacks that protection: a log that ends
+  // in a later term can win without it (Figure 8). It commits only as part of the prefix.
   'SRV.L4': whenever({
     cite: `${FIG2}, Leaders 4; §5.3, §5.4.2`,
-    says: 'Commit an entry from the current term once a majority stores it. This commits all earlier entries.',
     when: (c) => committable(c) > 0,
     then: (c) => [
       set<ServerState>({ commitIndex: committable(c) }),
       note('committed', { at: committable(c) }),
     ],
-    narrate: ({ id, fired, world }) =>
-      `${id} knows that entry ${fired.notes[0]!.at} is stored on ${world.off.includes('SW-QUORUM') ? 'at least half of the servers' : 'a majority'}, and advances commitIndex to it.`,
   }),
 };

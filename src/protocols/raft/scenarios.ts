@@ -1,10 +1,10 @@
 /** Lab scenarios for Raft. */
 import type { Scenario } from '../../engine/protocol.ts';
-import { five, seven, three } from '../kit/scenarios.ts';
+import { fiveServers, seven, three } from '../kit/scenarios.ts';
 import { paperScenarios } from './paper-scenarios.ts';
 
 export const scenarios: readonly Scenario[] = [
-  five,
+  fiveServers,
   three,
   {
     id: 'split-vote',

@@ -1,31 +1,46 @@
 /** A Raft server: all its rules, in the order in which they are tried. */
-import type { Kind } from '../../engine/rule.ts';
 import { Log } from '../../engine/log.ts';
+import type { Kind } from '../../engine/rule.ts';
 import { BLANK } from '../kit/machine.ts';
-import { entryRules, leaderRules, sendingRules } from './replication.ts';
-import { givenServer } from './given.ts';
-import { leaseLength, NO_LEADER_STATE } from './shared-steps.ts';
-import { handoverRules, membershipRules, adminRules } from './membership.ts';
-import { answeringRules, clientRules, manualRules } from './client-requests.ts';
-import { compactionCommands, compactionRules, snapshotRules } from './snapshots.ts';
-import type { Configuration, Entry, RaftBody, ServerState } from './state.ts';
+import { withText } from '../kit/rule-text.ts';
+import { applyRules, duringTransferRules, manualRules, requestRules } from './client-requests.ts';
 import { candidacyRules, voteRules } from './election.ts';
+import { givenServer } from './given.ts';
+import { changeCommandRules, membershipRules } from './membership.ts';
+import { readRequestRules, readRules } from './reads.ts';
+import { entryRules, leaderRules, sendingRules } from './replication.ts';
+import { leaseLength, NO_LEADER_STATE } from './shared-steps.ts';
+import { compactionRules, manualCompactionRules, snapshotRules } from './snapshots.ts';
+import type { Configuration, Entry, RaftBody, ServerState } from './state.ts';
+import { applyText, duringTransferText, manualText, requestText } from './text/client-requests.ts';
+import { candidacyText, voteText } from './text/election.ts';
+import { changeCommandText, membershipText } from './text/membership.ts';
+import { readRequestText, readText } from './text/reads.ts';
+import { entryText, leaderText, sendingText } from './text/replication.ts';
+import { compactionText, manualCompactionText, snapshotText } from './text/snapshots.ts';
+import { timeoutNowText, transferCommandText, transferText } from './text/transfer.ts';
+import { timeoutNowRules, transferCommandRules, transferRules } from './transfer.ts';
 
 const rules = {
-  ...voteRules,
-  ...entryRules,
-  ...snapshotRules,
-  ...sendingRules,
-  ...handoverRules,
-  ...clientRules,
-  ...compactionCommands,
-  ...adminRules,
-  ...manualRules,
-  ...candidacyRules,
-  ...leaderRules,
-  ...answeringRules,
-  ...membershipRules,
-  ...compactionRules,
+  ...withText(voteRules, voteText),
+  ...withText(entryRules, entryText),
+  ...withText(snapshotRules, snapshotText),
+  ...withText(sendingRules, sendingText),
+  ...withText(transferRules, transferText),
+  ...withText(duringTransferRules, duringTransferText),
+  ...withText(readRequestRules, readRequestText),
+  ...withText(requestRules, requestText),
+  ...withText(manualCompactionRules, manualCompactionText),
+  ...withText(changeCommandRules, changeCommandText),
+  ...withText(transferCommandRules, transferCommandText),
+  ...withText(manualRules, manualText),
+  ...withText(candidacyRules, candidacyText),
+  ...withText(leaderRules, leaderText),
+  ...withText(applyRules, applyText),
+  ...withText(readRules, readText),
+  ...withText(timeoutNowRules, timeoutNowText),
+  ...withText(membershipRules, membershipText),
+  ...withText(compactionRules, compactionText),
 };
 
 const NO_NODES: Configuration = { voters: [], at: 0 };
@@ -48,9 +63,9 @@ export const server: Kind<ServerState, RaftBody> = {
     members: NO_NODES,
     snapshot: null,
     partial: null,
-    polled: [],
+    preVotesFrom: [],
     reads: [],
-    reign: NO_LEADER_STATE,
+    whileLeader: NO_LEADER_STATE,
   }),
   durable: (isEnabled) => [
     'currentTerm',

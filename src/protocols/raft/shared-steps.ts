@@ -1,17 +1,18 @@
 /** Steps that Raft's rules share: role changes, quorum counting and sending entries. */
-import { type Effect, note, send, set, start, startUndiced, stop } from '../../engine/effect.ts';
-import { type Context, rulesFor } from '../../engine/rule.ts';
+import { type Effect, note, send, set, start, startAtMinimum, stop } from '../../engine/effect.ts';
+import type { Context } from '../../engine/rule.ts';
 import type { NodeId, Options } from '../../engine/world.ts';
 import { firstMembers } from '../kit/members.ts';
-import { quorumSize, allMembers, isMember, isQuorum } from './configuration.ts';
+import { bareRulesFor } from '../kit/rule-text.ts';
+import { allMembers, isMember, isQuorum, quorumSize } from './configuration.ts';
 import {
   type AppendEntries,
   type Configuration,
   type Entry,
   type InstallSnapshot,
   lastTerm,
-  type RaftBody,
   type LeaderState,
+  type RaftBody,
   type ServerState,
   termAt,
 } from './state.ts';
@@ -19,7 +20,7 @@ import {
 export type Self = Context<ServerState, RaftBody>;
 export type Plan = readonly Effect<ServerState, RaftBody>[];
 
-export const { onMessage, onTimer, onCommand, onBoot, whenever } = rulesFor<ServerState, RaftBody>();
+export const { onMessage, onTimer, onCommand, onBoot, whenever } = bareRulesFor<ServerState, RaftBody>();
 
 export const FIG2 = 'Raft Fig. 2';
 
@@ -39,14 +40,14 @@ export const followerReset = {
   votesGranted: [],
   nextIndex: {},
   matchIndex: {},
-  polled: [],
+  preVotesFrom: [],
   reads: [],
-  reign: NO_LEADER_STATE,
+  whileLeader: NO_LEADER_STATE,
 } as const;
 
 /** Restarts the election timer. Randomizing it makes repeated split votes unlikely. */
 export const resetElectionTimer = (c: Pick<Self, 'isEnabled'>): Effect<never, never> =>
-  c.isEnabled('SW-RANDOM') ? start('election') : startUndiced('election');
+  c.isEnabled('SW-RANDOM') ? start('election') : startAtMinimum('election');
 
 /** Replaces a leader's timers with the election timer; does nothing in other roles. */
 export const stepDown = (c: Self): Plan =>
@@ -74,10 +75,10 @@ export function configurationBefore(c: Self): Configuration {
 
 /** The other members, plus any learners that are catching up. */
 export function others(c: Pick<Self, 'id' | 'peers' | 'size'>, self: ServerState): readonly NodeId[] {
-  const { members, reign } = self;
-  if (members.at === 0 && !reign.change && members.voters.length === c.size) return c.peers;
+  const { members, whileLeader } = self;
+  if (members.at === 0 && !whileLeader.change && members.voters.length === c.size) return c.peers;
   const known = allMembers(members);
-  const learners = reign.change?.learners.filter((id) => !known.includes(id)) ?? [];
+  const learners = whileLeader.change?.learners.filter((id) => !known.includes(id)) ?? [];
   return [...known, ...learners].filter((id) => id !== c.id);
 }
 
@@ -128,7 +129,7 @@ export const countsRounds = (c: Pick<Self, 'options'>): boolean =>
  * the round began.
  */
 export const isConfirmed = (c: Self, round: number): boolean =>
-  hasQuorum(c, (id) => id === c.id || (c.self.reign.heard[id] ?? -1) >= round);
+  hasQuorum(c, (id) => id === c.id || (c.self.whileLeader.heard[id] ?? -1) >= round);
 
 /** Whether servers track recent contact with a leader. */
 export const tracksLeaderContact = ({ options }: Pick<Self, 'options'>): boolean =>
@@ -161,7 +162,7 @@ function appendTo(c: Self, self: ServerState, follower: NodeId, most: number): A
     prevLogTerm: termAt(self.log, prev) ?? 0,
     entries: most === 0 ? NO_ENTRIES : self.log.slice(prev + 1, prev + most),
     leaderCommit: self.commitIndex,
-    ...(countsRounds(c) && { round: self.reign.round }),
+    ...(countsRounds(c) && { round: self.whileLeader.round }),
   };
 }
 
@@ -169,7 +170,7 @@ function appendTo(c: Self, self: ServerState, follower: NodeId, most: number): A
 function chunkTo(c: Self, self: ServerState, follower: NodeId): InstallSnapshot {
   const { index, term, print, machine, sessions, members } = self.snapshot!;
   const bindings = Object.entries(machine).sort(([a], [b]) => (a < b ? -1 : 1));
-  const offset = Math.min(self.reign.offsets[follower] ?? 0, bindings.length);
+  const offset = Math.min(self.whileLeader.offsets[follower] ?? 0, bindings.length);
   const data = bindings.slice(offset, offset + (c.options.chunk as number));
   const done = offset + data.length >= bindings.length;
   return {
@@ -182,7 +183,7 @@ function chunkTo(c: Self, self: ServerState, follower: NodeId): InstallSnapshot 
     data,
     done,
     ...(done && { sessions, members }),
-    ...(countsRounds(c) && { round: self.reign.round }),
+    ...(countsRounds(c) && { round: self.whileLeader.round }),
   };
 }
 
@@ -210,10 +211,10 @@ export function replicateToAll(
 /** Sends a round of heartbeats. */
 export function sendHeartbeats(c: Self, self = c.self): Plan {
   if (!countsRounds(c)) return [...replicateToAll(c, self, others(c, self), 0), start('heartbeat')];
-  const reign = { ...self.reign, round: self.reign.round + 1, roundAt: c.now };
+  const whileLeader = { ...self.whileLeader, round: self.whileLeader.round + 1, roundAt: c.now };
   return [
-    set<ServerState>({ reign }),
-    ...replicateToAll(c, { ...self, reign }, others(c, self), 0),
+    set<ServerState>({ whileLeader }),
+    ...replicateToAll(c, { ...self, whileLeader }, others(c, self), 0),
     start('heartbeat'),
   ];
 }
@@ -254,7 +255,7 @@ export function campaign(c: Self, transfer?: true): Plan {
       leaderId: null,
     }),
     resetElectionTimer(c),
-    ...others(c, { ...self, reign: NO_LEADER_STATE }).map((peer) => send(peer, request)),
+    ...others(c, { ...self, whileLeader: NO_LEADER_STATE }).map((peer) => send(peer, request)),
     note('voted', { about: id, at: term }),
   ];
 }

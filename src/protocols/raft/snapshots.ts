@@ -2,14 +2,13 @@
 import { note, send, set } from '../../engine/effect.ts';
 import { Log } from '../../engine/log.ts';
 import type { Context } from '../../engine/rule.ts';
-import { plural } from '../../engine/words.ts';
 import { configurationIn } from './configuration.ts';
 import {
-  replicateTo,
   firstConfiguration,
   onCommand,
   onMessage,
   type Plan,
+  replicateTo,
   type Self,
   whenever,
 } from './shared-steps.ts';
@@ -21,9 +20,6 @@ import {
   type Snapshot,
   termAt,
 } from './state.ts';
-
-/** `entry 1`, `entries 1–5`. */
-const prefix = (index: number): string => (index === 1 ? 'entry 1' : `entries 1–${index}`);
 
 /** The administrative command for compaction. */
 export const TAKE_SNAPSHOT = 'take a snapshot';
@@ -54,7 +50,7 @@ const compact = (c: Self): Plan => [
     snapshot: snapshotNow(c),
     log: c.self.log.fold(c.self.lastApplied),
     // The offsets refer to the previous snapshot.
-    ...(c.self.role === 'leader' && { reign: { ...c.self.reign, offsets: {} } }),
+    ...(c.self.role === 'leader' && { whileLeader: { ...c.self.whileLeader, offsets: {} } }),
   }),
   note('folded', { at: c.self.lastApplied }),
 ];
@@ -100,7 +96,6 @@ const agreesAtEnd = (c: Installing): boolean =>
 export const snapshotRules = {
   'IS.1': onMessage('InstallSnapshot', {
     cite: 'Raft Fig. 13, 1',
-    says: 'Reject if term < currentTerm.',
     when: ({ self, message }) => message.term < self.currentTerm,
     // The sender may lead the current term by now. Echoing a round of its earlier term would confirm rounds
     // that this server has never seen.
@@ -114,46 +109,35 @@ export const snapshotRules = {
       }),
       note('refused', { about: from, because: 'term' }),
     ],
-    narrate: ({ id, after, message }) =>
-      `${id} rejects the snapshot from ${message.from}: it is already in term ${after.currentTerm}.`,
   }),
 
   'IS.5': onMessage('InstallSnapshot', {
     cite: 'Raft Fig. 13, 5',
-    says: 'Ignore a snapshot that is no newer than the current one.',
     when: ({ self, message }) => message.lastIncludedIndex <= self.log.base,
     then: (c) => [...answer(c, true, 0), note('ignored', { about: c.from, because: 'old' })],
-    narrate: ({ id, after }) => `${id} already has a snapshot through ${after.log.base}.`,
   }),
 
   'IS.2': onMessage('InstallSnapshot', {
     cite: 'Raft Fig. 13, 2',
-    says: 'The first chunk begins a new snapshot.',
     continues: true,
     when: ({ message }) => message.offset === 0,
     then: ({ message }) => [
       set<ServerState>({ partial: { index: message.lastIncludedIndex, bindings: message.data } }),
     ],
-    narrate: ({ id, message }) =>
-      message.body.done
-        ? ''
-        : `${id} starts receiving a snapshot through ${message.body.lastIncludedIndex} from ${message.from}.`,
   }),
 
+  // A chunk out of order. The reply tells the leader where to continue.
   'IS.3n': onMessage('InstallSnapshot', {
     cite: 'Raft Fig. 13, 3',
-    says: 'If a chunk is out of order, reply with the expected offset.',
     when: (c) => c.message.offset > 0 && receivedBindings(c).length !== c.message.offset,
     then: (c) => [
       ...answer(c, false, receivedBindings(c).length),
       note('ignored', { about: c.from, because: 'order' }),
     ],
-    narrate: ({ id, message }) => `${id} ignores the chunk and sends ${message.from} the expected offset.`,
   }),
 
   'IS.3': onMessage('InstallSnapshot', {
     cite: 'Raft Fig. 13, 3',
-    says: 'Write the chunk at its offset.',
     continues: true,
     when: ({ message }) => message.offset > 0,
     then: (c) => [
@@ -164,21 +148,18 @@ export const snapshotRules = {
         },
       }),
     ],
-    narrate: () => '',
   }),
 
   'IS.4': onMessage('InstallSnapshot', {
     cite: 'Raft Fig. 13, 4',
-    says: 'Unless it is the last chunk, reply and wait for more.',
     when: ({ message }) => !message.done,
     then: (c) => answer(c, false, receivedBindings(c).length),
-    narrate: ({ id, after }) =>
-      `${id} has received ${plural(after.partial?.bindings.length ?? 0, 'value')} so far.`,
   }),
 
+  // By Log Matching, the log agrees with the snapshot up to its last entry. The entries after it may count
+  // toward a majority at the leader, so they stay.
   'IS.6': onMessage('InstallSnapshot', {
     cite: 'Raft Fig. 13, 6',
-    says: 'If the log holds the last entry of the snapshot, keep the entries after it.',
     continues: true,
     when: agreesAtEnd,
     then: (c) => [
@@ -187,13 +168,12 @@ export const snapshotRules = {
         log: c.self.log.fold(c.message.lastIncludedIndex),
       }),
     ],
-    narrate: ({ id, after, message }) =>
-      `${id} compacts its log through ${message.body.lastIncludedIndex} and keeps the ${plural(after.log.length - after.log.base, 'entry')} after it.`,
   }),
 
+  // IS.6 did not apply, so the log lacks the snapshot's last entry. That entry is committed, so whatever the
+  // log holds beyond it is not, and the snapshot replaces everything before it.
   'IS.7': onMessage('InstallSnapshot', {
     cite: 'Raft Fig. 13, 7',
-    says: 'Otherwise, discard the entire log.',
     continues: true,
     when: (c) => c.message.lastIncludedIndex > c.self.log.base,
     then: (c) => {
@@ -204,18 +184,11 @@ export const snapshotRules = {
         note('discarded', { at: snapshot.index }),
       ];
     },
-    narrate: ({ id, before, message, world }) =>
-      termAt(before.log, message.body.lastIncludedIndex) === message.body.lastIncludedTerm &&
-      world.off.includes('SW-IS6')
-        ? `${id} discards its log, although it holds entry ${message.body.lastIncludedIndex}.`
-        : before.log.length === 0
-          ? `${id}’s log now starts after index ${message.body.lastIncludedIndex}.`
-          : `${id} discards its log: it does not hold the last entry of the snapshot.`,
   }),
 
+  // A late snapshot must not move the state machine back, or it would apply entries twice.
   'IS.8': onMessage('InstallSnapshot', {
     cite: 'Raft Fig. 13, 8',
-    says: 'Load the snapshot’s state, configuration and sessions.',
     then: (c) => {
       const { index, machine, sessions } = c.self.snapshot!;
       const isAhead = c.self.lastApplied >= index && c.self.log.length >= c.self.lastApplied;
@@ -229,55 +202,48 @@ export const snapshotRules = {
         note('installed', { about: c.from, at: index }),
       ];
     },
-    narrate: ({ id, before, after, message }) =>
-      before.lastApplied >= message.body.lastIncludedIndex
-        ? `${id} has already applied these entries.`
-        : `${id} loads the state as of entry ${after.lastApplied} from ${message.from}.`,
   }),
 
   'CMP.3d': onMessage('InstallSnapshotReply', {
     cite: 'Raft §7',
-    says: 'Once a snapshot is installed, update the follower’s matchIndex.',
     continues: true,
     when: ({ message }) => message.done,
     then: ({ self, message, from }) => {
       const match = Math.max(self.matchIndex[from]!, message.lastIncludedIndex);
-      const { [from]: _, ...offsets } = self.reign.offsets;
+      const { [from]: _, ...offsets } = self.whileLeader.offsets;
       return [
         set<ServerState>({
           matchIndex: { ...self.matchIndex, [from]: match },
           nextIndex: { ...self.nextIndex, [from]: Math.max(self.nextIndex[from]!, match + 1) },
-          reign: { ...self.reign, offsets },
+          whileLeader: { ...self.whileLeader, offsets },
         }),
         note('matched', { about: from, at: match }),
       ];
     },
-    narrate: ({ id, message, fired }) => `${id} sets matchIndex[${message.from}] to ${fired.notes[0]!.at}.`,
   }),
 
+  // A reply that repeats the known offset is a duplicate, and would start a second stream of chunks.
   'CMP.3c': onMessage('InstallSnapshotReply', {
     cite: 'Raft §7',
-    says: 'Send the chunk that the follower expects.',
     when: ({ self, message, from }) =>
       !message.done &&
       self.nextIndex[from]! <= self.log.base &&
       message.lastIncludedIndex === self.snapshot!.index &&
-      message.offset !== (self.reign.offsets[from] ?? 0),
+      message.offset !== (self.whileLeader.offsets[from] ?? 0),
     then: (c) => {
       const { offset } = c.message;
-      const reign = { ...c.self.reign, offsets: { ...c.self.reign.offsets, [c.from]: offset } };
-      return [set<ServerState>({ reign }), ...replicateTo(c, { ...c.self, reign }, c.from, 0)];
+      const whileLeader = {
+        ...c.self.whileLeader,
+        offsets: { ...c.self.whileLeader.offsets, [c.from]: offset },
+      };
+      return [set<ServerState>({ whileLeader }), ...replicateTo(c, { ...c.self, whileLeader }, c.from, 0)];
     },
-    narrate: ({ id, after, message }) =>
-      `${id} sends ${message.from} the chunk at offset ${after.reign.offsets[message.from] ?? 0}.`,
   }),
 
   'CMP.3n': onMessage('InstallSnapshotReply', {
     cite: 'Raft §7',
-    says: 'Ignore a reply that requests a chunk already sent, or one of an older snapshot.',
     when: ({ message }) => !message.done,
     then: () => [note('ignored', { because: 'stale' })],
-    narrate: () => '',
   }),
 };
 
@@ -285,30 +251,24 @@ export const snapshotRules = {
 export const compactionRules = {
   'CMP.1': whenever({
     cite: 'Raft §7',
-    says: 'Take a snapshot after the configured number of applied entries.',
     when: ({ self, options }) =>
       (options.snapshotEvery as number) > 0 &&
       self.lastApplied - self.log.base >= (options.snapshotEvery as number),
     then: compact,
-    narrate: ({ id, after }) => `${id} compacts ${prefix(after.log.base)} into a snapshot.`,
   }),
 };
 
 /** Compaction on request. */
-export const compactionCommands = {
+export const manualCompactionRules = {
   'CMP.1h': onCommand({
     cite: 'Raft §7',
-    says: 'On request, compact the applied entries into a snapshot.',
     when: (c) => c.command === TAKE_SNAPSHOT && canCompact(c),
     then: compact,
-    narrate: ({ id, after }) => `${id} compacts ${prefix(after.log.base)} into a snapshot.`,
   }),
 
   'CMP.1n': onCommand({
     cite: 'Raft §7',
-    says: 'A snapshot needs newly applied entries.',
     when: ({ command }) => command === TAKE_SNAPSHOT,
     then: () => [note('refused', { because: 'nothing new' })],
-    narrate: ({ id }) => `${id} has no applied entries to compact.`,
   }),
 };

@@ -129,10 +129,10 @@ export interface ServerState {
   readonly snapshot: Snapshot | null;
   readonly partial: Incoming | null;
   /** During pre-vote: the servers that granted one, including itself even if it is no member. Otherwise empty. */
-  readonly polled: readonly NodeId[];
+  readonly preVotesFrom: readonly NodeId[];
   /** Pending reads, oldest first. */
   readonly reads: readonly Read[];
-  readonly reign: LeaderState;
+  readonly whileLeader: LeaderState;
 }
 
 export interface RequestVote {

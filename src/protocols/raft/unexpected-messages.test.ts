@@ -40,7 +40,7 @@ const runs = [
   })),
 ];
 
-const roleOf = ({ role, polled }: ServerState) => (polled.length > 0 ? 'pre-candidate' : role);
+const roleOf = ({ role, preVotesFrom }: ServerState) => (preVotesFrom.length > 0 ? 'pre-candidate' : role);
 
 const sentIn = (moments: readonly Moment[]): Sent[] =>
   [...new Map(moments.flatMap(({ world }) => world.inFlight).map((one) => [one.id, one])).values()].filter(

@@ -4,9 +4,8 @@ import type {
   ClientSession,
   NodeDisplay,
   RunEvent,
-  LogPicture,
+  LogDisplay,
   Pointer,
-  ViewModel,
   Quorum,
 } from '../../engine/view-model.ts';
 import { indexOf, type Message, type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
@@ -18,6 +17,8 @@ import { lastTerm, type RaftBody, type ServerState, termAt } from './state.ts';
 import { isMember, isQuorum, majority, setsOf } from './configuration.ts';
 import { canBeOverwritten } from './electable.ts';
 import { entriesInWords } from './words.ts';
+import type { OwnViewModel } from '../kit/definition.ts';
+import { committedLog } from './facts.ts';
 
 const isServer = (node: Node): node is Server => node.kind === 'server';
 
@@ -30,25 +31,21 @@ const isStale = ({ id, state }: Server, term: number): boolean =>
   state.currentTerm < term ||
   (state.currentTerm === term && state.role !== 'leader' && state.votedFor !== id);
 
-function serverDisplay({ id, state, up, timers }: Server, world: World): NodeDisplay {
-  const { role, currentTerm, votedFor, votesGranted, polled, members, reign } = state;
-  const epoch = { word: 'term', number: currentTerm };
-  if (!up) return { role: 'crashed', mark: 'none', epoch, ...(votedFor && { badge: `voted ${votedFor}` }) };
-  const ring = world.held ? {} : { ring: 'election' };
+function serverDisplay({ id, state, up, timers }: Server, world: World): Partial<NodeDisplay> {
+  const { role, currentTerm, votedFor, votesGranted, preVotesFrom, members, whileLeader } = state;
+  if (!up) return { role: 'crashed', ...(votedFor && { badge: `voted ${votedFor}` }) };
+  const ring = world.held ? {} : { timer: 'election' };
   const isOutside = members.voters.length > 0 && !isMember(members, id);
   if (role === 'leader')
     return {
-      role,
-      mark: 'crown',
-      epoch,
       ...(timers.lease && { tag: 'lease' }),
-      ...(reign.transfer
-        ? { badge: `transfer to ${reign.transfer.to}` }
+      ...(whileLeader.transfer
+        ? { badge: `transfer to ${whileLeader.transfer.to}` }
         : isOutside && { badge: 'not a member' }),
     };
-  if (role === 'candidate' || polled.length > 0) {
+  if (role === 'candidate' || preVotesFrom.length > 0) {
     const asks = role !== 'candidate';
-    const had = asks ? polled : votesGranted;
+    const had = asks ? preVotesFrom : votesGranted;
     // Joint consensus needs both majorities, so the tally shows the one that is further away.
     const lacking = (voters: readonly NodeId[]): number => majority(voters.length) - countOf(had, voters);
     const voters =
@@ -57,9 +54,6 @@ function serverDisplay({ id, state, up, timers }: Server, world: World): NodeDis
       ? `${countOf(had, members.voters)} of ${members.voters.length} and ${countOf(had, members.next)} of ${members.next.length} ${asks ? 'pre-votes' : 'votes'}`
       : `${countOf(had, members.voters)} of ${members.voters.length} ${asks ? 'pre-votes' : 'votes'}`;
     return {
-      role: asks ? 'pre-candidate' : role,
-      mark: 'question',
-      epoch,
       ...ring,
       tally: { had: had.filter((id) => voters.includes(id)), needed: majority(voters.length) },
       badge,
@@ -67,7 +61,7 @@ function serverDisplay({ id, state, up, timers }: Server, world: World): NodeDis
   }
   if (isOutside || members.voters.length === 0) {
     const isLearner = serversOf(world).some(
-      (server) => server.up && server.state.reign.change?.learners.includes(id),
+      (server) => server.up && server.state.whileLeader.change?.learners.includes(id),
     );
     // A leader can count a server as a member before that server has the leader's configuration.
     const isCounted = serversOf(world).some(
@@ -78,9 +72,6 @@ function serverDisplay({ id, state, up, timers }: Server, world: World): NodeDis
         isMember(server.state.members, id),
     );
     return {
-      role,
-      mark: 'none',
-      epoch,
       ...(isOutside && ring),
       badge: isLearner ? 'non-voting' : isCounted ? 'not yet informed' : 'not a member',
     };
@@ -93,8 +84,8 @@ function serverDisplay({ id, state, up, timers }: Server, world: World): NodeDis
     !state.leaderId &&
     serversOf(world).every((it) => !it.state.log.length)
   )
-    return { role, mark: 'none', epoch, tag: votedFor ? `voted ${votedFor}` : 'no vote' };
-  return { role, mark: 'none', epoch, ...ring, ...(votedFor && { badge: `voted ${votedFor}` }) };
+    return { tag: votedFor ? `voted ${votedFor}` : 'no vote' };
+  return { ...ring, ...(votedFor && { badge: `voted ${votedFor}` }) };
 }
 
 const span = (first: number, count: number): string =>
@@ -144,7 +135,7 @@ function messageDisplay({ from, to, body }: Message<RaftBody>, world: World): Me
         return {
           label: prev === 0 ? '♥' : `♥ ${prev}·t${prevLogTerm}?`,
           glyph: '♥',
-          shape: 'beat',
+          shape: 'heartbeat',
           tone: 'epoch',
           epoch: term,
           contents: key,
@@ -264,7 +255,7 @@ function messageDisplay({ from, to, body }: Message<RaftBody>, world: World): Me
 const sessionsIn = (sessions: ServerState['sessions']): readonly ClientSession[] =>
   Object.entries(sessions).map(([client, { seq, response }]) => ({ client, seq, answer: response }));
 
-function logPicture({ state }: Server): LogPicture {
+function logDisplay({ state }: Server): LogDisplay {
   const { log, commitIndex, lastApplied, snapshot } = state;
   return {
     first: log.base + 1,
@@ -273,7 +264,7 @@ function logPicture({ state }: Server): LogPicture {
     commitName: 'commitIndex',
     applied: lastApplied,
     ...(log.base > 0 && {
-      folded: {
+      snapshot: {
         index: log.base,
         epoch: log.folded?.term ?? 0,
         values: Object.entries(snapshot?.machine ?? {}),
@@ -393,32 +384,25 @@ function quorums(event: RunEvent, history?: unknown): readonly Quorum[] {
   return [];
 }
 
-export const viewModel: ViewModel = {
+export const viewModel = {
   names: { lull: 'stickiness' },
   nodeDisplay: (node, world) =>
     isServer(node) ? serverDisplay(node, world) : clientDisplay(node.state as ClientState),
   messageDisplay: (message, world) => messageDisplay(message as Message<RaftBody>, world),
   phaseOf: ({ body }) => PHASES[body.type] ?? (body.type.endsWith('Reply') ? 'replies' : undefined),
-  log: (node) => (isServer(node) ? logPicture(node) : undefined),
-  decided(world, history) {
-    const { overwritten } = history as RaftHistory;
-    const committed = committedEntries(history as RaftHistory);
-    return decidedBy(world, 'committed', committed.length, (index) => {
-      const entry = committed.at(index);
-      return entry && { ...entry, epoch: entry.term, lost: overwritten.includes(index) };
-    });
-  },
+  log: (node) => (isServer(node) ? logDisplay(node) : undefined),
+  decided: (world, history) => decidedBy(world, 'committed', committedLog(world, history)),
   pointers,
   // The inspector fields are loaded with the panels.
   fields: () => [],
   machine: (node) => (isServer(node) ? Object.entries(node.state.machine) : []),
   sessions: (node) => (isServer(node) ? sessionsIn(node.state.sessions) : []),
   quorums,
-  further: {
-    answers: ['candidacies', 'notebooks', 'membership', 'headline', 'fields', 'comparison'],
-    load: async () => (await import('./panels/panels.ts')).panelsOf(viewModel),
+  lazy: {
+    queries: ['electable', 'quorumProgress', 'membership', 'fields', 'comparison'],
+    load: async () => (await import('./panels/panels.ts')).panels,
   },
-};
+} satisfies OwnViewModel;
 
 /** Throws if the node is a client. */
 export function serverAt(world: World, id: NodeId): Server {

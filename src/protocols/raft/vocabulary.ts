@@ -1,6 +1,6 @@
 /** Lesson claims and verbs, and the workload, for Raft. */
 import type { Action } from '../../engine/action.ts';
-import type { Candidacy } from '../../engine/view-model.ts';
+import type { Electability } from '../../engine/view-model.ts';
 import type { ClaimContext, ClaimSpec, ScriptDriver, VerbSpec } from '../../engine/protocol.ts';
 import { indexOf, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { committedEntries, type RaftHistory, type Server, serversOf } from './history.ts';
@@ -9,11 +9,11 @@ import { properties } from './properties.ts';
 import {
   claim,
   each,
-  fireFor,
+  fireTimerReaching,
   isBetween,
   messagesWere,
-  runOut,
-  type Told,
+  deliverAllMatching,
+  type ClaimResult,
   unless,
   verb,
 } from '../kit/phrases.ts';
@@ -35,16 +35,17 @@ const commandsOf = ({ state }: Server): readonly string[] => state.log.slice(1).
 const inWords = (list: readonly (string | number)[]): string =>
   list.length > 0 ? list.join(' ') : 'nothing';
 
-const countIs = (actual: number, claimed: number): Told => unless(actual === claimed, `it is ${actual}`);
+const countIs = (actual: number, claimed: number): ClaimResult =>
+  unless(actual === claimed, `it is ${actual}`);
 
 /** The servers that would vote for the candidate in a new term. */
-const votesFor = ({ ballots }: Candidacy): readonly NodeId[] =>
-  ballots.flatMap(({ node, answer }) => (answer === 'yes' ? [node] : []));
+const votesFor = ({ votes }: Electability): readonly NodeId[] =>
+  votes.flatMap(({ node, answer }) => (answer === 'yes' ? [node] : []));
 
-function electable({ world }: ClaimContext, id: NodeId): Told {
+function electable({ world }: ClaimContext, id: NodeId): ClaimResult {
   const candidacy = candidacyOf(world, serverAt(world, id));
-  if (candidacy.bars === 'down') return `${id} is down`;
-  const asked = candidacy.ballots.filter(({ answer }) => answer !== 'outside');
+  if (candidacy.ineligible === 'down') return `${id} is down`;
+  const asked = candidacy.votes.filter(({ answer }) => answer !== 'outside');
   return unless(candidacy.wins, `${id} would get ${votesFor(candidacy).length} of ${asked.length} votes`);
 }
 
@@ -346,7 +347,7 @@ function elect(driver: ScriptDriver, id: NodeId, voters?: readonly NodeId[]): vo
       );
     return to === id && CAMPAIGN.some((question) => type === `${question}Reply`);
   };
-  runOut(driver, isOfCampaign);
+  deliverAllMatching(driver, isOfCampaign);
   driver.dropAll(({ from, body }) => from === id && CAMPAIGN.some((question) => body.type === question));
 }
 
@@ -365,8 +366,11 @@ function replicate(
 ): void {
   requireLeader(driver, leader, 'sends no entries');
   if (!driver.world.inFlight.some(({ from, to }) => from === leader && to === follower))
-    fireFor(driver, leader, 'heartbeat', [follower]);
-  runOut(driver, (message) => isBetween(leader, follower)(message) && which(message.body as RaftBody));
+    fireTimerReaching(driver, leader, 'heartbeat', [follower]);
+  deliverAllMatching(
+    driver,
+    (message) => isBetween(leader, follower)(message) && which(message.body as RaftBody),
+  );
 }
 
 export const verbs: readonly VerbSpec[] = [

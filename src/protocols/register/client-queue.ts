@@ -2,8 +2,8 @@
 import type { Action } from '../../engine/action.ts';
 import { set, start } from '../../engine/effect.ts';
 import type { NodeDisplay } from '../../engine/view-model.ts';
-import { type Rule, rulesFor } from '../../engine/rule.ts';
 import { type Body, type Node, type NodeId, nodesOf, type World } from '../../engine/world.ts';
+import { bareRulesFor } from '../kit/rule-text.ts';
 
 interface Invocation {
   readonly kind: 'read' | 'write';
@@ -20,27 +20,20 @@ export interface QueueingClient {
 }
 
 /** The rules that queue a command, and that restart the retry timer after a crash. */
-export function queueRules<S extends QueueingClient, B extends Body>(
-  cite: string,
-  timer: string,
-): Readonly<Record<'enqueue' | 'resume', Rule<S, B>>> {
-  const { onCommand, onBoot } = rulesFor<S, B>();
+export const queueRules = <S extends QueueingClient, B extends Body>(cite: string, timer: string) => {
+  const { onCommand, onBoot } = bareRulesFor<S, B>();
   return {
     enqueue: onCommand({
       cite,
-      says: 'A client runs one operation at a time and queues the rest.',
       then: ({ self, command }) => [set<S>({ ...self, queue: [...self.queue, command.trim()] })],
-      narrate: ({ id, after }) => (after.queue.length > 0 ? `${id} queues the operation.` : ''),
     }),
     resume: onBoot({
       cite,
-      says: 'After a restart, a client resumes its operation.',
       when: ({ self }) => self.now !== null,
       then: () => [start(timer)],
-      narrate: ({ id }) => `${id} restarts and resumes its operation.`,
     }),
   };
-}
+};
 
 export const canStart = ({ self }: { readonly self: QueueingClient }): boolean =>
   self.now === null && self.queue.length > 0;

@@ -1,11 +1,10 @@
 /** The operations panel: intervals and linearization points. */
-import type { RunEvent, Headline, OperationBar, Operations } from '../../engine/view-model.ts';
+import type { OperationBar, Operations, ViewModel } from '../../engine/view-model.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { changedNode } from '../kit/judging.ts';
 import { claim, unless } from '../kit/phrases.ts';
 import { contradiction, linearization } from '../kit/linearizable.ts';
 import { outcomeInWords, type QueueingClient } from './client-queue.ts';
-import { endsOperation, type RegisterHistory } from './history.ts';
+import { type RegisterHistory } from './history.ts';
 import { sequentialOrder } from './sequential.ts';
 import { FIRST } from './state.ts';
 
@@ -32,7 +31,7 @@ export function operations(_: World, history: unknown): Operations | undefined {
       from: one.from,
       ...(one.to < Infinity && { to: one.to }),
       ...(at.has(one) && { at: at.get(one)! }),
-      ...(few.includes(one) && { clashes: true }),
+      ...(few.includes(one) && { violates: true }),
     })),
     says: asked.every(({ to }) => to === Infinity)
       ? 'No operation has completed.'
@@ -40,14 +39,6 @@ export function operations(_: World, history: unknown): Operations | undefined {
         ? 'Linearizable: each operation could have taken effect at its dot.'
         : 'Not linearizable: the red operations have no valid order.',
   };
-}
-
-/** The key event: an operation completes or aborts. */
-export function headline(event: RunEvent): Headline | undefined {
-  const { is } = changedNode(event) ?? {};
-  return is && event.fired.some(endsOperation)
-    ? { sign: 'settled', says: `${is.id} is done`, more: outcomeInWords((is.state as QueueingClient).last) }
-    : undefined;
 }
 
 /** A claim about a client's last result. */
@@ -79,3 +70,6 @@ export const clientClaims = [
     ),
   ),
 ];
+
+export const keyEventText: NonNullable<ViewModel['keyEventText']> = ({ kind, subject, value }) =>
+  kind === 'completed' ? `${subject} is done (${outcomeInWords(value as string)}).` : undefined;

@@ -3,98 +3,34 @@
  * Memory Robustly in Message-Passing Systems” (JACM 1995), with multiple writers after Lynch and Shvartsman
  * (1997).
  */
-import { type Effect, note, send, set, start, stop } from '../../engine/effect.ts';
-import { type Context, type Kind, rulesFor } from '../../engine/rule.ts';
+import type { Kind } from '../../engine/rule.ts';
 import { type Node, nodeOf } from '../../engine/world.ts';
 import { changedNode, propertyOf } from '../kit/judging.ts';
 import { messagesSent } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
-import { registerMessageDisplay, registerNames } from './message-display.ts';
-import { canStart, clientDisplay, dequeue, queueRules, rows, workload } from './client-queue.ts';
+import { withText } from '../kit/rule-text.ts';
+import { cite, clientRules, replicaRules } from './abd.ts';
+import { clientDisplay, queueRules, rows, workload } from './client-queue.ts';
 import { endsOperation, history, linearizability, sometimes } from './history.ts';
-import { clientClaims, headline, operations } from './operations.ts';
-import { scenarios } from './scenarios.ts';
-import {
-  type ClientState,
-  FIRST,
-  type Operation,
-  type RegisterBody,
-  type ServerState,
-  type Versioned,
-} from './state.ts';
-import { switches } from './switches.ts';
-import { quorumSize } from './quorum-size.ts';
+import { registerMessageDisplay, registerNames } from './message-display.ts';
+import { clientClaims, keyEventText, operations } from './operations.ts';
 import { pseudocode } from './pseudocode.ts';
-
-const cite = 'Attiya, Bar-Noy & Dolev 1995';
-
-type Client = Context<ClientState, RegisterBody>;
-type Plan = readonly Effect<ClientState, RegisterBody>[];
-const forServers = rulesFor<ServerState, RegisterBody>();
-const forClients = rulesFor<ClientState, RegisterBody>();
-const { enqueue, resume } = queueRules<ClientState, RegisterBody>(cite, 'again');
-const update = set<ClientState>;
-
-const isNewer = (c: { isEnabled(rule: string): boolean }, a: Versioned, b: Versioned): boolean =>
-  a.t > b.t || (a.t === b.t && a.by > b.by && c.isEnabled('RSW-NAME'));
-
-const versionOf = ({ t, by, value }: Versioned): Versioned => ({ t, by, value });
-
-const needed = (c: Client, phase: 'reads' | 'writes'): number =>
-  phase === 'reads' && !c.isEnabled('RSW-MEET') ? 1 : quorumSize(c.options, c.idsOf('server').length, phase);
+import { scenarios } from './scenarios.ts';
+import { type ClientState, FIRST, type RegisterBody, type ServerState, type Versioned } from './state.ts';
+import { switches } from './switches.ts';
+import { clientText, replicaText } from './text/abd.ts';
+import { queueText } from './text/client-queue.ts';
+import { keyEvent, replicaFacts } from './facts.ts';
+const { enqueue, resume } = withText(queueRules<ClientState, RegisterBody>(cite, 'again'), queueText);
 
 const server: Kind<ServerState, RegisterBody> = {
   letter: 'S',
   initial: () => ({ held: FIRST }),
   durable: () => ['held'],
   timers: () => ({}),
-  rules: {
-    'S.1': forServers.onMessage('Ask', {
-      cite,
-      says: 'On Query, a replica returns its value and timestamp.',
-      then: ({ self, message, from }) => [send(from, { type: 'Told', seq: message.seq, ...self.held })],
-      narrate: ({ id, after, message }) => `${id} returns ${after.held.value} to ${message.from}.`,
-    }),
-    'S.2': forServers.onMessage('Store', {
-      cite,
-      says: 'On Update, a replica stores the value only if its timestamp is higher. It always acknowledges.',
-      then: (c) => [
-        ...(isNewer(c, c.message, c.self.held) || !c.isEnabled('RSW-NEWER')
-          ? [set<ServerState>({ held: versionOf(c.message) })]
-          : []),
-        send(c.from, { type: 'Stored', seq: c.message.seq }),
-      ],
-      narrate: ({ id, before: { held }, after, world, message: { body } }) => {
-        if (body.t === held.t && body.by === held.by)
-          return `${id} already has this version and acknowledges it.`;
-        const isOlder = body.t < held.t || (body.t === held.t && body.by < held.by);
-        if (after.held !== held)
-          return `${id} stores ${body.value}${isOlder ? `, overwriting the newer ${held.value}` : ''}.`;
-        return `${id} acknowledges, but keeps ${held.value}, which has ${body.t === held.t ? 'the same timestamp' : 'a higher timestamp'}${body.t === held.t && !world.off.includes('RSW-NAME') ? ' and a higher writer id' : ''}.`;
-      },
-    }),
-  },
+  rules: withText(replicaRules, replicaText),
 };
-
-const toAll = (c: Client, body: RegisterBody): Plan => [
-  ...c.idsOf('server').map((to) => send(to, body)),
-  start('again'),
-];
-
-const store = (c: Client, now: Operation, best: Versioned): Plan => {
-  const seq = c.self.seq + 1;
-  return [
-    update({ seq, now: { ...now, phase: 'store', best, from: [] }, t: Math.max(c.self.t, best.t) }),
-    ...toAll(c, { type: 'Store', seq, ...best }),
-  ];
-};
-
-const done = (now: Operation): Plan => [
-  update({ now: null, last: `${now.kind} ${now.value}` }),
-  stop('again'),
-  note('done', { because: now.value }),
-];
 
 const client: Kind<ClientState, RegisterBody> = {
   letter: 'C',
@@ -103,79 +39,7 @@ const client: Kind<ClientState, RegisterBody> = {
   timers: ({ patience }) => ({ again: Number(patience) }),
   rules: {
     'C.0': enqueue,
-    'C.1': forClients.whenever({
-      cite,
-      says: 'Every read and write starts with a Query to all replicas.',
-      when: canStart,
-      then: (c) => {
-        const { kind, value, queue } = dequeue(c.self);
-        const now: Operation = { kind, value, phase: 'ask', best: FIRST, from: [] };
-        const begun = [update({ queue, now }), note(kind, { because: value })];
-        if (kind === 'write' && !c.isEnabled('RSW-ASK'))
-          return [...begun, ...store(c, now, { t: c.self.t + 1, by: c.id, value })];
-        const seq = c.self.seq + 1;
-        return [...begun, update({ seq }), ...toAll(c, { type: 'Ask', seq })];
-      },
-      narrate: ({ id, after: { now } }) =>
-        now!.kind === 'read'
-          ? `${id} starts a read.`
-          : `${id} starts to write ${now!.value}${now!.phase === 'store' ? ' without querying the servers for a timestamp' : ''}.`,
-    }),
-    'C.2': forClients.onMessage('Told', {
-      cite,
-      says: 'After a read quorum replies, take the highest timestamp. A writer sends Update with a higher one; a reader writes back the value it found.',
-      when: ({ self, message, from }) =>
-        self.now?.phase === 'ask' && message.seq === self.seq && !self.now.from.includes(from),
-      then: (c) => {
-        const { now } = c.self;
-        const from = [...now!.from, c.from];
-        const best = isNewer(c, c.message, now!.best) ? versionOf(c.message) : now!.best;
-        if (from.length < needed(c, 'reads')) return [update({ now: { ...now!, best, from } })];
-        if (now!.kind === 'write') return store(c, now!, { t: best.t + 1, by: c.id, value: now!.value });
-        const found = { ...now!, value: best.value, from };
-        return c.isEnabled('RSW-BACK') ? store(c, found, best) : done(found);
-      },
-      narrate: ({ id, after: { now }, fired, message: { from, body } }) => {
-        if (endsOperation(fired)) return `${id} returns ${fired.notes[0]!.because} without writing it back.`;
-        if (now!.phase === 'ask') return `${id} receives ${body.value} from ${from}.`;
-        return now!.kind === 'write'
-          ? `${id} writes ${now!.value} with timestamp ${now!.best.t}.`
-          : `${id} writes back ${now!.value}, the newest value it received.`;
-      },
-    }),
-    'C.3': forClients.onMessage('Stored', {
-      cite,
-      says: 'An operation completes when a write quorum has acknowledged its Update.',
-      when: ({ self, message, from }) =>
-        self.now?.phase === 'store' && message.seq === self.seq && !self.now.from.includes(from),
-      then: (c) => {
-        const now = { ...c.self.now!, from: [...c.self.now!.from, c.from] };
-        return now.from.length < needed(c, 'writes') ? [update({ now })] : done(now);
-      },
-      narrate: ({ id, before: { now }, fired, message }) =>
-        endsOperation(fired)
-          ? `${id} completes its ${now!.kind} of ${now!.value}.`
-          : `${id} receives an acknowledgment from ${message.from}.`,
-    }),
-    'C.4': forClients.onMessage(['Told', 'Stored'], {
-      cite,
-      says: 'Ignore late and duplicate replies.',
-      then: () => [note('ignored')],
-      narrate: ({ id, message }) => `${id} ignores a late or duplicate reply from ${message.from}.`,
-    }),
-    'C.5': forClients.onTimer('again', {
-      cite,
-      says: 'On a timeout, resend to the replicas that have not replied.',
-      when: ({ self }) => self.now !== null,
-      then: (c) => {
-        const { now, seq } = c.self;
-        const body: RegisterBody =
-          now!.phase === 'ask' ? { type: 'Ask', seq } : { type: 'Store', seq, ...now!.best };
-        const silent = c.idsOf('server').filter((id) => !now!.from.includes(id));
-        return [...silent.map((to) => send(to, body)), start('again')];
-      },
-      narrate: ({ id }) => `${id} times out and resends its request.`,
-    }),
+    ...withText(clientRules, clientText),
     'C.6': resume,
   },
 };
@@ -193,7 +57,7 @@ export const register = defineProtocol({
   title: 'Quorum register (ABD)',
   epoch: 'version',
   cite,
-  kinds: { server, client },
+  kinds: { server: { ...server, ...replicaFacts }, client },
   options: {
     reads: {
       label: 'Read quorum size',
@@ -235,6 +99,7 @@ export const register = defineProtocol({
       },
     ),
   },
+  keyEvent,
   viewModel: {
     nodeDisplay(node) {
       if (isClient(node)) return clientDisplay(node);
@@ -270,7 +135,7 @@ export const register = defineProtocol({
           };
         }),
     operations,
-    headline,
+    keyEventText,
   },
   scenarios,
   fields,

@@ -20,7 +20,7 @@ export interface TwoPhaseMember {
   /** Reads blocked by pending writes. */
   readonly readers: readonly { readonly client: NodeId; readonly seq: number }[];
   /** Finished writes, kept so that a late Propose cannot lock the member. */
-  readonly over: readonly string[];
+  readonly finishedWrites: readonly string[];
 }
 
 export interface TwoPhaseClient {

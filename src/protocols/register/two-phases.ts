@@ -10,10 +10,10 @@ import { fieldsFrom } from '../kit/replica-view-model.ts';
 import { twoPhaseMessageDisplay, twoPhaseNames } from './message-display.ts';
 import { clientDisplay, rows, workload } from './client-queue.ts';
 import { history, linearizability, sometimes } from './history.ts';
-import { clientClaims, headline, operations } from './operations.ts';
-import { client } from './two-phase-client.ts';
-import { server } from './two-phase-member.ts';
+import { clientClaims, keyEventText, operations } from './operations.ts';
+import { client, server } from './two-phase-kinds.ts';
 import { cite, type TwoPhaseMember, writerOf } from './two-phase-state.ts';
+import { keyEvent, replicaFacts } from './facts.ts';
 
 const fields = {
   holds: 'The latest value applied here.',
@@ -32,7 +32,7 @@ export const twoPhases = defineProtocol({
   title: 'Two-phase quorum write',
   epoch: 'time',
   cite,
-  kinds: { server, client },
+  kinds: { server: { ...server, ...replicaFacts }, client },
   options: {
     writes: {
       label: 'Write quorum size',
@@ -75,6 +75,8 @@ export const twoPhases = defineProtocol({
   history,
   sometimes,
   properties: { ONE: linearizability },
+  keyEvent,
+  isRefusal: ({ body }) => body.type === 'Abort',
   viewModel: {
     nodeDisplay(node) {
       if (node.kind === 'client') return clientDisplay(node);
@@ -101,7 +103,7 @@ export const twoPhases = defineProtocol({
     names: twoPhaseNames,
     rows,
     operations,
-    headline,
+    keyEventText,
   },
   fields,
   fieldNames: { holds: 'value' },

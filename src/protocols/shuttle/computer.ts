@@ -1,16 +1,16 @@
 /** A general purpose computer: it reads the bus, computes, and compares its state with the others'. */
 import { type Effect, note, send, set, start } from '../../engine/effect.ts';
-import { type Context, type Kind, type Rule, rulesFor } from '../../engine/rule.ts';
-import { listInWords } from '../../engine/words.ts';
+import type { Context } from '../../engine/rule.ts';
 import type { NodeId } from '../../engine/world.ts';
-import { levelInWords, read, thresholdOf } from './signal.ts';
-import { type Bit, type ComputerState, newComputer, type ShuttleBody } from './state.ts';
+import { bareRulesFor } from '../kit/rule-text.ts';
+import { read } from './signal.ts';
+import type { Bit, ComputerState, ShuttleBody } from './state.ts';
 import { groupsOf, majorityOf } from './vote.ts';
 
 type Self = Context<ComputerState, ShuttleBody>;
 type Plan = readonly Effect<ComputerState, ShuttleBody>[];
 
-const { onMessage, onTimer } = rulesFor<ComputerState, ShuttleBody>();
+const { onMessage, onTimer } = bareRulesFor<ComputerState, ShuttleBody>();
 
 const BUS = 'MIL-STD-1553: a multi-drop bus';
 const OM = 'Lamport, Shostak and Pease 1982, OM(1)';
@@ -52,20 +52,19 @@ function statesIn(c: Self): ReadonlyMap<NodeId, string> {
   const said = (id: NodeId): string =>
     id === c.id
       ? c.self.state
-      : (c.self.standings.find(({ from, sample }) => from === id && sample === c.self.sample)?.text ??
+      : (c.self.peerStates.find(({ from, sample }) => from === id && sample === c.self.sample)?.text ??
         `silent ${id}`);
   return new Map(
     c
       .idsOf('computer')
-      .filter((id) => !c.self.out.includes(id))
+      .filter((id) => !c.self.votedOut.includes(id))
       .map((id) => [id, said(id)]),
   );
 }
 
-const computerRules = {
+export const computerRules = {
   'IN.1': onMessage('Signal', {
     cite: BUS,
-    says: 'Read 1 if the signal is at or above this computer’s threshold.',
     then: (c) => {
       const { sample, level } = c.message;
       return isInTime(c, sample)
@@ -73,39 +72,28 @@ const computerRules = {
         : [note('late')];
     },
     continues: true,
-    narrate: ({ id, after, message: { body }, fired }) =>
-      fired.notes.length > 0
-        ? `${id} ignores a late signal.`
-        : `${id} receives level ${levelInWords(body.level)} and reads ${after.reading}: its threshold is ${levelInWords(thresholdOf(id))}.`,
   }),
 
+  // Computers can read a marginal signal differently, so they exchange readings before using one.
   'IN.2': onMessage('Signal', {
     cite: OM,
-    says: 'Send the reading to the other computers before using it.',
     when: (c) => c.isEnabled('RM-INPUTS') && c.self.sample === c.message.sample && c.self.phase === 'reading',
     then: ({ self, peers, message: { sample } }) =>
       peers.map((to) => send(to, { type: 'Heard', sample, bit: self.reading! })),
-    narrate: ({ id }) => `${id} sends its reading to the others.`,
   }),
 
   'IN.3': onMessage('Heard', {
     cite: OM,
-    says: 'Record the other computers’ readings.',
     then: (c) => {
       const { sample, bit } = c.message;
       if (!isInTime(c, sample)) return [note('late')];
       const reports = [...reportsOf(c, sample).filter(({ from }) => from !== c.from), { from: c.from, bit }];
       return [...startSample(c, sample), set<ComputerState>({ reports })];
     },
-    narrate: ({ id, message: { body, from }, fired }) =>
-      fired.notes.length > 0
-        ? `${id} ignores a late reading from ${from}.`
-        : `${id} notes that ${from} read ${body.bit}.`,
   }),
 
   'IN.4': onTimer('exchange', {
     cite: `${OM}: majority`,
-    says: 'Use the majority reading as the input, or 0 in a tie. Compute the new state and broadcast it.',
     then: (c) => {
       const { sample, inputs, readings, reading } = c.self;
       const input = inputOf(c);
@@ -122,29 +110,19 @@ const computerRules = {
         start('compare'),
       ];
     },
-    narrate: ({ id, after }) => {
-      const input = after.inputs.at(-1) ?? '';
-      const bit = after.state.at(-1);
-      return input.length === 1
-        ? `${id} uses its own reading, ${bit}. Its state is ${after.state}.`
-        : `${id} holds the readings ${input}, and uses ${bit}. Its state is ${after.state}.`;
-    },
   }),
 
   'RM.1': onMessage('State', {
     cite: VOTE,
-    says: 'Record the other computers’ states.',
     then: ({ self, from, message: { sample, text } }) => [
       set<ComputerState>({
-        standings: [...self.standings.filter((one) => one.from !== from), { from, sample, text }],
+        peerStates: [...self.peerStates.filter((one) => one.from !== from), { from, sample, text }],
       }),
     ],
-    narrate: ({ id, message: { body, from } }) => `${id} notes that ${from} is in state ${body.text}.`,
   }),
 
   'RM.2': onTimer('compare', {
     cite: `${VOTE}: output voting`,
-    says: 'Vote out any computer whose state differs from a majority of the remaining ones.',
     then: (c) => {
       const states = statesIn(c);
       const right = majorityOf(states);
@@ -153,28 +131,12 @@ const computerRules = {
       return [
         set<ComputerState>({
           phase: 'idle',
-          out: [...c.self.out, ...odd],
+          votedOut: [...c.self.votedOut, ...odd],
           split: right === undefined,
         }),
         ...odd.map((about) => note('voted out', { about })),
         ...(right === undefined ? [note('no majority', { because: groupsOf(states).join('-') })] : []),
       ];
     },
-    narrate: ({ id, fired: { notes } }) => {
-      const odd = notes.flatMap(({ what, about }) => (what === 'voted out' && about ? [about] : []));
-      const split = notes.find(({ what }) => what === 'no majority');
-      if (split) return `${id} compares the states and finds no majority: ${split.because}.`;
-      if (odd.length === 0) return `${id} finds that the remaining computers agree.`;
-      if (odd.includes(id)) return `${id} finds itself in the minority, and is voted out.`;
-      return `${id} compares the states and votes out ${listInWords(odd)}.`;
-    },
   }),
-} satisfies Readonly<Record<string, Rule<ComputerState, ShuttleBody>>>;
-
-export const computer: Kind<ComputerState, ShuttleBody> = {
-  letter: 'GPC',
-  initial: () => newComputer,
-  durable: () => [],
-  timers: () => ({ exchange: 40, compare: 40 }),
-  rules: computerRules,
 };

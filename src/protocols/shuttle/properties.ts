@@ -34,7 +34,7 @@ const property = (
   });
 
 /** Another computer that has a different value for the sample just completed. */
-const odd = (
+const disagreeing = (
   { is, was }: Change<Computer>,
   others: readonly Computer[],
   of: (state: ComputerState, sample: number) => string | undefined,
@@ -56,7 +56,7 @@ export const properties: Readonly<Record<string, Property<ShuttleHistory>>> = {
       'NASA DASHlink, System Agreement Failures',
       'Only a computer that has failed is voted out.',
       ({ is, was }, _, healthy) => {
-        const victim = is.state.out.find((id) => !was.state.out.includes(id) && healthy(id));
+        const victim = is.state.votedOut.find((id) => !was.state.votedOut.includes(id) && healthy(id));
         return victim === undefined
           ? undefined
           : {
@@ -74,7 +74,7 @@ export const properties: Readonly<Record<string, Property<ShuttleHistory>>> = {
       'interactive consistency: Pease, Shostak and Lamport 1980',
       'All correct computers use the same input for each sample.',
       (change, others) => {
-        const other = odd(change, others, ({ inputs }, sample) => inputs[sample]);
+        const other = disagreeing(change, others, ({ inputs }, sample) => inputs[sample]);
         return (
           other && {
             says: `${change.is.id} computes with ${change.is.state.inputs.at(-1)}, ${other.id} with ${other.state.inputs[change.is.state.inputs.length - 1]}.`,
@@ -92,7 +92,7 @@ export const properties: Readonly<Record<string, Property<ShuttleHistory>>> = {
       'NASA DASHlink, System Agreement Failures',
       'Correct computers that have processed the same samples are in the same state.',
       (change, others) => {
-        const other = odd(change, others, ({ state }, sample) =>
+        const other = disagreeing(change, others, ({ state }, sample) =>
           state.length > sample ? state.slice(0, sample + 1) : undefined,
         );
         return (

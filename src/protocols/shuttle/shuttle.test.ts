@@ -57,7 +57,7 @@ describe('scenarios without intervention', () => {
     ['three', '3', []],
   ])('%s ends %s', (id, split, broken) => {
     const { world, broken: found } = latest(played(id));
-    expect(viewModel.scope!(world)!.split).toBe(split);
+    expect(viewModel.signal!(world)!.split).toBe(split);
     expect(found.map(({ property }) => property).sort()).toEqual(broken);
   });
 });
@@ -65,7 +65,7 @@ describe('scenarios without intervention', () => {
 describe('view model', () => {
   it('shows the signal, the readings and the split', () => {
     const { world } = latest(played('history'));
-    const scope = viewModel.scope!(world)!;
+    const scope = viewModel.signal!(world)!;
     expect(scope.samples.map(({ level }) => level)).toEqual([1, 0.5, 0.45, 0.41]);
     expect(scope.samples.map(({ bits }) => bits.map(({ bit }) => bit).join(''))).toEqual([
       '1111',
@@ -78,7 +78,7 @@ describe('view model', () => {
     expect(scope.says).toContain('No state has a majority');
   });
   it('starts with no readings and no split', () => {
-    const scope = viewModel.scope!(latest(startRun(shuttle, setupOf(shuttle, { nodes }))).world)!;
+    const scope = viewModel.signal!(latest(startRun(shuttle, setupOf(shuttle, { nodes }))).world)!;
     expect([scope.split, scope.samples[0]!.bits]).toEqual(['', []]);
   });
   it('puts the MDM above the computers', () => {
@@ -96,18 +96,18 @@ describe('view model', () => {
     expect(viewModel.quorums(eventAt(run.branch, latest(run).index)!)).toEqual([]);
   });
   it('lists readings only if they are exchanged', () => {
-    expect(viewModel.heard!(latest(played('history')).world)).toBeUndefined();
-    const rows = viewModel.heard!(latest(played('agreed')).world)!.rows;
-    expect(rows.map(({ cells }) => cells.map((cell) => cell?.said?.text).join(''))).toEqual(
+    expect(viewModel.received!(latest(played('history')).world)).toBeUndefined();
+    const rows = viewModel.received!(latest(played('agreed')).world)!.rows;
+    expect(rows.map(({ cells }) => cells.map((cell) => cell?.value?.text).join(''))).toEqual(
       Array.from({ length: 4 }, () => '1000'),
     );
     expect(rows[3]).toMatchObject({ result: { text: '0' }, why: '1 of 4 read 1' });
   });
   it('reports whether the fault bound holds', () => {
-    const bound = (id: string) => viewModel.bound!(latest(played(id)).world)!.holds;
+    const bound = (id: string) => viewModel.faultBound!(latest(played(id)).world)!.holds;
     expect(['agreed', 'three', 'history'].map(bound)).toEqual([true, true, false]);
     const two = startRun(shuttle, setupOf(shuttle, { nodes: { box: 1, computer: 2 } }));
-    expect(viewModel.bound!(latest(two).world)).toEqual({
+    expect(viewModel.faultBound!(latest(two).world)).toEqual({
       holds: false,
       says: 'An MDM and 2 computers cannot tolerate one Byzantine fault: that takes four nodes.',
     });

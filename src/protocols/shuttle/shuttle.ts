@@ -1,7 +1,6 @@
 /** STS-124: four healthy computers diverged because a cracked diode made them read one signal differently. */
 import { defineProtocol } from '../kit/protocol.ts';
-import { box } from './mdm.ts';
-import { computer } from './computer.ts';
+import { mdm, computer } from './kinds.ts';
 import { history } from './history.ts';
 import { options } from './options.ts';
 import { viewModel } from './view-model.ts';
@@ -10,19 +9,21 @@ import { scenarios } from './scenarios.ts';
 import { switches } from './switches.ts';
 import { claims, faults, requests, verbs } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
+import { boxFacts, computerFacts, keyEvent } from './facts.ts';
 
 export const shuttle = defineProtocol({
   id: 'shuttle',
   title: 'Space Shuttle computers',
   epoch: 'group',
   cite: 'NASA DASHlink, System Agreement Failures',
-  kinds: { box, computer },
+  kinds: { box: { ...mdm, ...boxFacts }, computer: { ...computer, ...computerFacts } },
   options,
   network: { latencyMin: 12, latencyMax: 18, loss: 0, duplication: 0 },
   switches,
   history,
   properties,
   sometimes,
+  keyEvent,
   viewModel,
   requests,
   claims,

@@ -13,6 +13,6 @@ export const sometimes: Readonly<Record<string, Sometimes>> = {
   },
   OUT: {
     says: 'a computer is voted out',
-    test: (world) => computers(world).some(({ out }) => out.length > 0),
+    test: (world) => computers(world).some(({ votedOut }) => votedOut.length > 0),
   },
 };

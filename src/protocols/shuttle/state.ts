@@ -3,7 +3,7 @@ import type { NodeId } from '../../engine/world.ts';
 
 export type Bit = '0' | '1';
 
-export interface BoxState {
+export interface MdmState {
   /** The next sample, from 0. It is durable, because a restart does not repair the diode. */
   readonly next: number;
 }
@@ -36,9 +36,9 @@ export interface ComputerState {
   /** What it has computed from its inputs: a bit for each sample. */
   readonly state: string;
   /** The latest states of the others. */
-  readonly standings: readonly StateReport[];
+  readonly peerStates: readonly StateReport[];
   /** The computers that it considers voted out. */
-  readonly out: readonly NodeId[];
+  readonly votedOut: readonly NodeId[];
   /** The last comparison found no majority. */
   readonly split: boolean;
 }
@@ -74,7 +74,7 @@ export const newComputer: ComputerState = {
   inputs: [],
   readings: '',
   state: '',
-  standings: [],
-  out: [],
+  peerStates: [],
+  votedOut: [],
   split: false,
 };

@@ -1,28 +1,27 @@
 /** The view model: the MDM, the computers on its bus and the oscilloscope. */
 import type {
-  Bound,
+  FaultBound,
   MessageDisplay,
   NodeDisplay,
   Field,
   RunEvent,
-  Headline,
-  Heard,
+  Received,
   ViewModel,
   Quorum,
-  Scope,
-  Word,
+  Signal,
+  ValueDisplay,
 } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { Message, Node, NodeId, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
 import { type Computer, computersOf } from './properties.ts';
 import { levelInWords, samplesOf, thresholdOf } from './signal.ts';
-import type { BoxState, ComputerState, ShuttleBody } from './state.ts';
+import type { MdmState, ComputerState, ShuttleBody } from './state.ts';
 import { groupsOf, majorityOf } from './vote.ts';
 
 /** The computers that any computer has voted out. */
-export const outIn = (world: World): readonly NodeId[] => [
-  ...new Set(computersOf(world).flatMap(({ state }) => state.out)),
+export const votedOut = (world: World): readonly NodeId[] => [
+  ...new Set(computersOf(world).flatMap(({ state }) => state.votedOut)),
 ];
 
 const statesIn = (computers: readonly Computer[]): ReadonlyMap<NodeId, string> =>
@@ -47,7 +46,7 @@ export function splitOf(world: World): string {
 const HUES = [0, 2, 3, 5, 6, 7] as const;
 const hueOfGroup = (group: number): number => HUES[group] ?? 1;
 
-function boxDisplay({ state, up, timers }: Node<BoxState>, world: World): NodeDisplay {
+function mdmDisplay({ state, up, timers }: Node<MdmState>, world: World): NodeDisplay {
   const last = samplesOf(world.setup.options)[state.next - 1];
   const isMarginal = last !== undefined && last.level < 1;
   return {
@@ -56,7 +55,7 @@ function boxDisplay({ state, up, timers }: Node<BoxState>, world: World): NodeDi
     epoch: { word: 'sample', number: state.next, hue: 0 },
     ...(last && { badge: `sends ${levelInWords(last.level)}`, result: levelInWords(last.level) }),
     ...(isMarginal && { thought: 'I said 1. What comes out is a matter of opinion.' }),
-    ...(timers.sample && !world.held && { ring: 'sample' }),
+    ...(timers.sample && !world.held && { timer: 'sample' }),
   };
 }
 
@@ -68,7 +67,7 @@ function readInWords({ phase, reading, readings }: ComputerState): string {
 }
 
 function computerDisplay({ id, state, up, timers }: Computer, world: World): NodeDisplay {
-  const isOut = outIn(world).includes(id);
+  const isOut = votedOut(world).includes(id);
   const group = groupNumbers(world).get(id) ?? 1;
   const ring = timers.exchange ? 'exchange' : timers.compare ? 'compare' : undefined;
   return {
@@ -79,7 +78,7 @@ function computerDisplay({ id, state, up, timers }: Computer, world: World): Nod
       { text: isOut ? 'voted out' : readInWords(state) },
       { text: state.state === '' ? 'empty' : state.state, strong: true },
     ],
-    ...(ring !== undefined && !world.held && { ring }),
+    ...(ring !== undefined && !world.held && { timer: ring }),
   };
 }
 
@@ -90,7 +89,7 @@ function messageDisplay({ from, to, body }: Message<ShuttleBody>): MessageDispla
       return {
         label: level,
         glyph: '~',
-        shape: 'beat',
+        shape: 'heartbeat',
         tone: body.level < 1 ? 'gold' : 'plain',
         says: `${from} to ${to}, on the bus: a 1 at level ${level}.`,
       };
@@ -101,7 +100,7 @@ function messageDisplay({ from, to, body }: Message<ShuttleBody>): MessageDispla
         glyph: body.bit,
         shape: 'request',
         tone: 'accent',
-        word: { text: body.bit, tone: 'accent' },
+        value: { text: body.bit, tone: 'accent' },
         says: `${from} to ${to}: I read ${body.bit}.`,
       };
     case 'State':
@@ -117,7 +116,7 @@ function messageDisplay({ from, to, body }: Message<ShuttleBody>): MessageDispla
 
 function fields(node: Node, world: World): readonly Field[] {
   if (node.kind === 'box') {
-    const { next } = node.state as BoxState;
+    const { next } = node.state as MdmState;
     const { options } = world.setup;
     const due = samplesOf(options)[next];
     return [
@@ -126,19 +125,19 @@ function fields(node: Node, world: World): readonly Field[] {
       field('diode', String(options.diode), true, 'The condition of the diode in its bus interface.'),
     ];
   }
-  const { reading, inputs, state, out } = node.state as ComputerState;
+  const { reading, inputs, state, votedOut } = node.state as ComputerState;
   return [
     field('threshold', levelInWords(thresholdOf(node.id)), true, 'The lowest level that it reads as 1.'),
     field('reading', reading ?? '', false, 'Its latest reading.'),
     field('inputs', inputs.join(' '), false, 'Its input for each sample.'),
     field('state', state, false, 'The state computed from its inputs.'),
-    field('out', out.join(', '), false, 'The computers that it considers faulty.'),
+    field('out', votedOut.join(', '), false, 'The computers that it considers faulty.'),
   ];
 }
 
 /** The agreeing majority among the computers not voted out. */
 function quorums({ after }: RunEvent): readonly Quorum[] {
-  const out = outIn(after);
+  const out = votedOut(after);
   const inside = computersOf(after).filter(({ id, up }) => up && !out.includes(id));
   const states = statesIn(inside);
   const right = majorityOf(states);
@@ -154,20 +153,10 @@ function quorums({ after }: RunEvent): readonly Quorum[] {
   return [{ members, says, decides: true, ...(isUnjust && { tone: 'bad' }) }];
 }
 
-/** Key events: a computer is voted out, or no majority remains. */
-function headline({ fired }: RunEvent): Headline | undefined {
-  const { what, about, because } =
-    fired.flatMap(({ notes }) => notes).find(({ what }) => /^(voted out|no majority)$/.test(what)) ?? {};
-  if (about !== undefined) return { sign: 'refused', says: `${about} is voted out` };
-  return what === undefined
-    ? undefined
-    : { sign: 'refused', says: 'No majority is left', more: `split ${because}` };
-}
-
-const wordOf = (bit: string): Word => ({ text: bit, tone: bit === '1' ? 'accent' : 'plain' });
+const valueDisplay = (bit: string): ValueDisplay => ({ text: bit, tone: bit === '1' ? 'accent' : 'plain' });
 
 /** The table of exchanged readings for the last sample; undefined if RM-INPUTS is off. */
-function heard(world: World): Heard | undefined {
+function received(world: World): Received | undefined {
   if (world.off.includes('RM-INPUTS')) return undefined;
   const computers = computersOf(world);
   return {
@@ -189,11 +178,11 @@ function heard(world: World): Heard | undefined {
         cells: bits.map((bit, i) => ({
           path: [computers[i]!.id],
           missing: bit === '-',
-          below: [],
-          ...(bit !== undefined && bit !== '-' && { said: wordOf(bit) }),
+          relayed: [],
+          ...(bit !== undefined && bit !== '-' && { value: valueDisplay(bit) }),
         })),
-        votes: isOpen ? [] : [...input].map(wordOf),
-        ...(!isOpen && state.state !== '' && { result: wordOf(state.state.at(-1)!) }),
+        votes: isOpen ? [] : [...input].map(valueDisplay),
+        ...(!isOpen && state.state !== '' && { result: valueDisplay(state.state.at(-1)!) }),
         why:
           isOpen || input === ''
             ? ''
@@ -210,7 +199,7 @@ function heard(world: World): Heard | undefined {
 /** What the oscilloscope shows, in a sentence. */
 function summary(world: World): string {
   const split = splitOf(world);
-  const out = outIn(world);
+  const out = votedOut(world);
   const apart = split.includes('-');
   if (split === '') return 'The computers share one bus, but each has its own threshold for a 1.';
   if (!apart && world.off.includes('RM-INPUTS'))
@@ -221,9 +210,9 @@ function summary(world: World): string {
   return out.length === 0 ? 'The states have diverged.' : `Voted out: ${listInWords(out)}.`;
 }
 
-function scope(world: World): Scope {
+function signal(world: World): Signal {
   const computers = computersOf(world);
-  const out = outIn(world);
+  const out = votedOut(world);
   const groups = groupNumbers(world);
   return {
     samples: samplesOf(world.setup.options).map(({ label, level }, i) => ({
@@ -246,7 +235,7 @@ function scope(world: World): Scope {
 }
 
 /** Four nodes tolerate one Byzantine fault, provided that they exchange their readings. */
-function bound(world: World): Bound {
+function faultBound(world: World): FaultBound {
   const parts = computersOf(world).length + 1;
   const asks = !world.off.includes('RM-INPUTS');
   const enough = parts >= 4;
@@ -261,7 +250,7 @@ export const viewModel: ViewModel = {
   names: { Heard: 'Reading' },
   nodeDisplay: (node, world) =>
     node.kind === 'box'
-      ? boxDisplay(node as Node<BoxState>, world)
+      ? mdmDisplay(node as Node<MdmState>, world)
       : computerDisplay(node as Computer, world),
   messageDisplay: (message) => messageDisplay(message as Message<ShuttleBody>),
   phaseOf: ({ body }) => (body.type === 'Signal' ? 'Signal' : undefined),
@@ -270,12 +259,11 @@ export const viewModel: ViewModel = {
   fields,
   machine: () => [],
   quorums,
-  headline,
   rows: ({ setup }) =>
     [setup.cluster.byKind.get('box') ?? [], setup.cluster.byKind.get('computer') ?? []].filter(
       (row) => row.length > 0,
     ),
-  heard,
-  scope,
-  bound,
+  received,
+  signal,
+  faultBound,
 };

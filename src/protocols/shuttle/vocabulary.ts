@@ -3,10 +3,10 @@ import type { Action } from '../../engine/action.ts';
 import type { ClaimSpec, ScriptDriver, VerbSpec } from '../../engine/protocol.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { claim, each, runOut, unless, verb, messagesWere } from '../kit/phrases.ts';
-import { outIn, splitOf } from './view-model.ts';
+import { claim, each, deliverAllMatching, unless, verb, messagesWere } from '../kit/phrases.ts';
+import { votedOut, splitOf } from './view-model.ts';
 import { type Computer, computersOf } from './properties.ts';
-import type { BoxState, ComputerState } from './state.ts';
+import type { MdmState, ComputerState } from './state.ts';
 
 function computerAt(world: World, id: NodeId): Computer {
   const node = nodeOf(world, id);
@@ -31,7 +31,7 @@ function lastRead({ phase, reading, readings }: ComputerState): string {
 }
 
 const outInWords = (world: World): string => {
-  const out = outIn(world);
+  const out = votedOut(world);
   return out.length === 0
     ? 'nobody is voted out'
     : `${listInWords(out)} ${out.length === 1 ? 'is' : 'are'} voted out`;
@@ -69,7 +69,7 @@ export const claims: readonly ClaimSpec[] = [
     return unless(split === word, split === '' ? 'there has been no sample' : `it is ${split}`);
   }),
   claim<{ nodes: unknown }>('{nodes} is|are voted out', 'GPC4 is voted out', ({ world }, { nodes }) => {
-    const out = outIn(world);
+    const out = votedOut(world);
     return each(
       named(world, nodes),
       ({ id }) => out.includes(id),
@@ -77,7 +77,7 @@ export const claims: readonly ClaimSpec[] = [
     );
   }),
   claim('nobody is voted out', 'nobody is voted out', ({ world }) =>
-    unless(outIn(world).length === 0, outInWords(world)),
+    unless(votedOut(world).length === 0, outInWords(world)),
   ),
   claim('no majority is left', 'no majority is left', ({ world }) =>
     unless(
@@ -97,7 +97,7 @@ export const claims: readonly ClaimSpec[] = [
     },
   ),
   claim<{ number: number }>('samples taken are {number}', 'samples taken are 2', ({ world }, { number }) => {
-    const { next } = (world.nodes.find(({ kind }) => kind === 'box')?.state as BoxState | undefined) ?? {
+    const { next } = (world.nodes.find(({ kind }) => kind === 'box')?.state as MdmState | undefined) ?? {
       next: 0,
     };
     return unless(next === number, `it is ${next}`);
@@ -111,14 +111,14 @@ function fireAll(driver: ScriptDriver, timer: string): void {
     if (up && timers[timer]) driver.perform({ kind: 'fire', node: id, timer });
 }
 
-const runAll = (driver: ScriptDriver): void => runOut(driver, () => true);
+const runAll = (driver: ScriptDriver): void => deliverAllMatching(driver, () => true);
 
 /** Sends a sample, and delivers the signal and the exchanged readings. */
 function signal(driver: ScriptDriver): void {
-  const box = driver.world.nodes.find(({ kind }) => kind === 'box');
-  if (!box?.timers.sample)
-    throw new Error(box?.up === false ? `${box.id} is down` : 'there is no further sample');
-  driver.perform({ kind: 'fire', node: box.id, timer: 'sample' });
+  const mdm = driver.world.nodes.find(({ kind }) => kind === 'box');
+  if (!mdm?.timers.sample)
+    throw new Error(mdm?.up === false ? `${mdm.id} is down` : 'there is no further sample');
+  driver.perform({ kind: 'fire', node: mdm.id, timer: 'sample' });
   runAll(driver);
 }
 

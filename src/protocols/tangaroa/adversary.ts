@@ -21,7 +21,7 @@ import {
   type SuggestedFields,
   unique,
 } from '../kit/forgery.ts';
-import { LIE, requestsIn } from '../kit/lies.ts';
+import { FALSE_RESULT, requestsIn } from '../kit/lies.ts';
 import { hasQuorum, quorum } from './checks.ts';
 import { names, type Entry, type Request, type ServerState, type TangaroaBody } from './state.ts';
 
@@ -39,11 +39,11 @@ function mutations(
   { body }: Message<TangaroaBody>,
   f: TangaroaForger,
 ): Readonly<Record<string, TangaroaBody>> {
-  if (body.type === 'ClientReply') return { [LIE]: { ...body, response: LIE } };
+  if (body.type === 'ClientReply') return { [FALSE_RESULT]: { ...body, response: FALSE_RESULT } };
   if (body.type === 'RequestVote') return { 'a long log': { ...body, lastTerm: body.term, lastIndex: 99 } };
   if (body.type !== 'AppendEntries' && body.type !== 'Stored') return {};
   return Object.fromEntries(
-    [...requestsIn(f.world), unsigned(f, `X=${LIE}`)].map((request) => {
+    [...requestsIn(f.world), unsigned(f, `X=${FALSE_RESULT}`)].map((request) => {
       const log = Log.of<Entry>([{ ...request, term: f.self.term }]);
       return [
         `only ${request.command}`,
@@ -84,7 +84,10 @@ const nextTerm = (f: TangaroaForger): number => Math.max(...currentTerms(f)) + 1
 
 function requestNames(f: TangaroaForger): readonly string[] {
   const signed = requestsIn(f.world);
-  return [...recentRequests(signed).map((request) => requestName(request, signed)), `unsigned X=${LIE}`];
+  return [
+    ...recentRequests(signed).map((request) => requestName(request, signed)),
+    `unsigned X=${FALSE_RESULT}`,
+  ];
 }
 
 /** The distinct non-empty log prefixes that end at one of the given indexes. */
@@ -152,7 +155,7 @@ const forms: MessageForms<ServerState, TangaroaBody, 'ClientRequest'> = {
     },
     suggest: (f) => [
       ...prefixes(f, ({ executed, log }) => [Math.min(executed + 1, log.length), log.length]),
-      `unsigned X=${LIE}`,
+      `unsigned X=${FALSE_RESULT}`,
     ],
   },
   Mismatch: {

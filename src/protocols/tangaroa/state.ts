@@ -64,7 +64,7 @@ export interface ServerState extends Machine {
   readonly log: Log<Entry>;
   readonly executed: number;
   /** The lazy vote: a request that is held until the election timer expires. */
-  readonly drawer: Candidacy | null;
+  readonly lazyVote: Candidacy | null;
   /** The highest term of a rejected candidate; 0 if none. */
   readonly heard: number;
   /** The leader that clients have complained about. */
@@ -72,7 +72,7 @@ export interface ServerState extends Machine {
   /** At the leader: its election certificate. */
   readonly election: Certificate<Vote> | null;
   /** At the leader: each follower's matchIndex. */
-  readonly has: Readonly<Record<NodeId, number>>;
+  readonly matchIndex: Readonly<Record<NodeId, number>>;
   /** At the leader: followers that reported a mismatch in this term. They are sent the whole log. */
   readonly mismatched: readonly NodeId[];
   /** How often each client's latest request has arrived. */
@@ -86,11 +86,11 @@ export const newServer: ServerState = {
   leader: null,
   log: Log.of<Entry>(),
   executed: 0,
-  drawer: null,
+  lazyVote: null,
   heard: 0,
   ignored: null,
   election: null,
-  has: {},
+  matchIndex: {},
   mismatched: [],
   asked: {},
 };

@@ -3,8 +3,9 @@
  * unsafe: Cachin and Vukolić (2017) explain why, and a scene shows a violation with every rule on.
  */
 import type { Node } from '../../engine/world.ts';
-import { bearable, someCorrectServer } from '../kit/lies.ts';
-import { doubtingClientOf, waiting } from '../kit/client.ts';
+import { toleratedFaults, someCorrectServer } from '../kit/lies.ts';
+import { quorumClientOf } from '../kit/client-kinds.ts';
+import { waiting } from '../kit/client.ts';
 import { committedClaim } from '../kit/committed.ts';
 import { changedNode, propertyOf } from '../kit/judging.ts';
 import { clientRetry } from '../kit/options.ts';
@@ -19,6 +20,7 @@ import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
 import type { ServerState } from './state.ts';
 import { switches } from './switches.ts';
+import { isRefusal, keyEvent, serverFacts } from './facts.ts';
 
 const cite = 'Copeland & Zhong 2014';
 
@@ -28,9 +30,9 @@ export const tangaroa = defineProtocol({
   epoch: 'term',
   cite,
   kinds: {
-    server,
-    client: doubtingClientOf(cite, (c) =>
-      c.isEnabled('TSW-REPLIES') ? bearable(c.idsOf('server').length) + 1 : 1,
+    server: { ...server, ...serverFacts },
+    client: quorumClientOf(cite, (c) =>
+      c.isEnabled('TSW-REPLIES') ? toleratedFaults(c.idsOf('server').length) + 1 : 1,
     ),
   },
   options: {
@@ -85,11 +87,13 @@ export const tangaroa = defineProtocol({
       },
     ),
   },
+  keyEvent,
+  isRefusal,
   viewModel,
   scenarios,
   waiting,
   adversary,
-  tolerates: ({ cluster }) => bearable(cluster.byKind.get('server')!.length),
+  tolerates: ({ cluster }) => toleratedFaults(cluster.byKind.get('server')!.length),
   unsafe: ['AGREE', 'RESULT', 'TOLD'],
   sometimes: {
     LEADER: someCorrectServer<ServerState>(

@@ -7,12 +7,12 @@ import { clientMessageDisplay, clientDisplay } from '../kit/client-view-model.ts
 import { clientFields } from '../kit/client-fields.ts';
 import { committedRow } from '../kit/committed.ts';
 import { describedMessages } from '../kit/described-messages.ts';
-import { leadership, settlement } from '../kit/headlines.ts';
-import { fieldsFrom, logInWords, logPicture } from '../kit/replica-view-model.ts';
+import { fieldsFrom, logInWords, logDisplay } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
 import { quorum } from './checks.ts';
-import { wordOf } from './server.ts';
+import { entryLabel } from './words.ts';
 import { type Entry, names, type ServerState, type TangaroaBody } from './state.ts';
+import type { OwnViewModel } from '../kit/definition.ts';
 
 type Server = Node<ServerState>;
 const isServer = (node: Node): node is Server => node.kind === 'server';
@@ -33,22 +33,17 @@ function votesOf({ id, state, heard = [] }: Server, { setup }: World): Pick<Node
   return { tally: { had, needed: quorum({ size }) }, badge: `${had.length} of ${size} votes` };
 }
 
-function serverDisplay(server: Server, world: World): NodeDisplay {
+function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {
   const { up, state } = server;
-  const { role, term, drawer, ignored, leader } = state;
-  const epoch = { word: 'term', number: term };
-  if (!up) return { role: 'crashed', mark: 'none', epoch };
-  const tag = drawer
-    ? { tag: `lazy: ${drawer.candidate}` }
+  const { role, lazyVote, ignored, leader } = state;
+  if (!up) return { role: 'crashed' };
+  const tag = lazyVote
+    ? { tag: `lazy: ${lazyVote.candidate}` }
     : ignored !== null && ignored === leader
       ? { tag: `ignores ${ignored}` }
       : {};
-  const mark = { leader: 'crown', candidate: 'question', follower: 'none' } as const;
   return {
-    role,
-    mark: mark[role],
-    epoch,
-    ...(world.held || role === 'leader' ? {} : { ring: 'election' }),
+    ...(world.held || role === 'leader' ? {} : { timer: 'election' }),
     ...(role === 'candidate' && votesOf(server, world)),
     ...tag,
   };
@@ -59,7 +54,7 @@ const GLYPH_LENGTH = 3;
 
 /** A single entry, or else its value, is the glyph, so that a small figure shows what a Byzantine leader has altered. */
 function glyphOf(entries: readonly Entry[]): string {
-  const words = entries.length === 1 ? entries.map(wordOf) : [];
+  const words = entries.length === 1 ? entries.map(entryLabel) : [];
   return (
     words.flatMap((word) => [word, word.replace(/.*=/, '')]).find(({ length }) => length <= GLYPH_LENGTH) ??
     'AE'
@@ -90,12 +85,12 @@ function messageDisplay(message: Message<TangaroaBody>): MessageDisplay {
     case 'Vote':
       return made('✓ Vote', 'V✓', 'success', 'ok', `for ${body.candidate} in term ${body.term}`, body.term);
     case 'AppendEntries': {
-      const entries = body.entries.map(wordOf).join(' ');
+      const entries = body.entries.map(entryLabel).join(' ');
       const votes = body.election ? `the votes of ${body.election.by.toSorted().join(' ')}` : 'no votes';
       const says = `term ${body.term}, with ${votes}, ${entries ? `${entries} after index ${body.after}` : 'heartbeat'}`;
       return entries
         ? made(`Append ${entries}`, glyphOf(body.entries), 'request', 'epoch', says, body.term)
-        : made('♥', '♥', 'beat', 'epoch', says, body.term);
+        : made('♥', '♥', 'heartbeat', 'epoch', says, body.term);
     }
     case 'Mismatch':
       return made(
@@ -150,14 +145,14 @@ const quorumsOf: ViewModel['quorums'] = ({ fired, after }, history) =>
     return [{ members, says: says[rule as 'CM.1'], decides: true, ...(isUnsafe && { tone: 'bad' }) }];
   });
 
-export const viewModel: ViewModel = {
+export const viewModel = {
   names,
   nodeDisplay: (node, world) =>
     isServer(node) ? serverDisplay(node, world) : clientDisplay(node.state as ClientState),
   messageDisplay: (message) => messageDisplay(message as Message<TangaroaBody>),
   log: (node) =>
     isServer(node)
-      ? { ...logPicture(node.state.log, node.state.executed, termOf), commitName: 'commitIndex' }
+      ? { ...logDisplay(node.state.log, node.state.executed, termOf), commitName: 'commitIndex' }
       : undefined,
   decided: committedRow,
   pointers: () => [],
@@ -170,10 +165,9 @@ export const viewModel: ViewModel = {
           log: logInWords(node.state.log, termOf),
           print: node.state.log.length === 0 ? '' : short(node.state.log.fingerprint),
           executed: node.state.executed,
-          drawer: node.state.drawer?.candidate ?? '',
+          drawer: node.state.lazyVote?.candidate ?? '',
         })
       : clientFields(node.state as ClientState),
   machine: (node) => (isServer(node) ? Object.entries(node.state.machine) : []),
   quorums: quorumsOf,
-  headline: (event, is, was) => leadership(viewModel, event) ?? settlement(viewModel, event, is, was),
-};
+} satisfies OwnViewModel;

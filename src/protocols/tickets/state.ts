@@ -9,7 +9,7 @@ export interface TicketState extends Machine {
   readonly tasks: readonly Task[];
   readonly executed: number;
   /** The last request that each client sent to this machine, which must reply to it. */
-  readonly owed: Readonly<Record<NodeId, number>>;
+  readonly repliesOwed: Readonly<Record<NodeId, number>>;
 }
 export type TicketBody =
   | ClientBody

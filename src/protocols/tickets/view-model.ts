@@ -1,12 +1,13 @@
 /** The view model of the ticket machines and their customers. */
-import type { MessageDisplay, NodeDisplay, LogCell, ViewModel } from '../../engine/view-model.ts';
-import type { Message, Node, World } from '../../engine/world.ts';
+import type { MessageDisplay, NodeDisplay, LogCell } from '../../engine/view-model.ts';
+import type { Message, Node } from '../../engine/world.ts';
 import type { ClientState } from '../kit/client.ts';
 import { clientFields } from '../kit/client-fields.ts';
 import { field } from '../kit/field.ts';
-import { changedNode } from '../kit/judging.ts';
 import type { Task } from '../kit/machine.ts';
 import { ownedBy, seatsOf, type TicketBody, type TicketState } from './state.ts';
+import type { OwnViewModel } from '../kit/definition.ts';
+import { isRefused } from './facts.ts';
 
 type TicketMachine = Node<TicketState>;
 type Person = Node<ClientState>;
@@ -19,27 +20,20 @@ function personDisplay({ id, up, state }: Person): NodeDisplay {
   const { pending, answers } = state;
   const last = answers.at(-1);
   const [seat] = seatsOf({ id, state });
-  const isRefused = pending === null && seat === undefined && /^\d+$/.test(last?.command ?? '');
+  const isTurnedAway = isRefused(state, id);
   return {
-    role: !up ? 'gone' : isRefused ? 'turned away' : 'client',
+    role: !up ? 'gone' : isTurnedAway ? 'turned away' : 'client',
     mark: 'client',
-    ...(up && (pending !== null || isRefused) && { tag: isRefused ? 'refused' : 'waiting' }),
+    ...(up && (pending !== null || isTurnedAway) && { tag: isTurnedAway ? 'refused' : 'waiting' }),
     ...(seat !== undefined && { decision: { text: seat, tone: 'gold' } }),
     ...(pending ? { badge: `waits: ${speechOf(pending.command)}` } : last && { badge: last.response }),
   };
 }
 
-const machineDisplay = ({ id, up, state }: TicketMachine, { setup, off }: World): NodeDisplay => {
-  const [first, second] = setup.cluster.byKind.get('server')!;
-  const leads =
-    id === first && second !== undefined && !off.includes('KSW-TELL') && !off.includes('KSW-ORDER');
+function machineDisplay({ up, state }: TicketMachine): Partial<NodeDisplay> {
   const last = state.tasks.at(-1);
-  return {
-    role: !up ? 'crashed' : leads ? 'leader' : 'machine',
-    mark: 'none',
-    ...(up && last && { badge: state.sessions[last.client!]!.response }),
-  };
-};
+  return up ? { ...(last && { badge: state.sessions[last.client!]!.response }) } : { role: 'crashed' };
+}
 
 const orderOf = (tasks: readonly Task[]): string =>
   tasks.map(({ command, client }) => `${client}: ${command}`).join(', ');
@@ -97,11 +91,10 @@ function messageDisplay({ from, to, body }: Message<TicketBody>): MessageDisplay
   }
 }
 
-export const viewModel: Partial<ViewModel> = {
-  scenery: 'theatre',
+export const viewModel = {
+  scenery: 'ticket-office',
   names: { Ask: 'Forward', Next: 'Order' },
-  nodeDisplay: (node, world) =>
-    isPerson(node) ? personDisplay(node) : machineDisplay(node as TicketMachine, world),
+  nodeDisplay: (node) => (isPerson(node) ? personDisplay(node) : machineDisplay(node as TicketMachine)),
   messageDisplay: (message) => messageDisplay(message as Message<TicketBody>),
   // The executed commands. There are no elections, and so no epochs.
   log: (node) => {
@@ -123,15 +116,9 @@ export const viewModel: Partial<ViewModel> = {
       field('executed', executed, true, 'The number of commands executed.'),
     ];
   },
-  // The key event: a client's request completes.
-  headline(event) {
-    const { was, is } = changedNode(event) ?? {};
-    if (!was || !is || !isPerson(was) || !isPerson(is) || !was.state.pending || is.state.pending)
-      return undefined;
-    const { decision, role, badge = '' } = personDisplay(is);
-    if (decision) return { sign: 'settled', says: `${is.id} has seat ${decision.text}` };
-    return role === 'turned away'
-      ? { sign: 'refused', says: `${is.id} is turned away` }
-      : { sign: 'settled', says: `${is.id} learns that ${badge}` };
+  keyEventText({ kind, subject, value }) {
+    if (kind === 'completed') return `${subject} has seat ${value as string}.`;
+    if (kind === 'refused') return `${subject} is turned away.`;
+    return kind === 'learned' ? `${subject} learns that ${value as string}.` : undefined;
   },
-};
+} satisfies OwnViewModel;

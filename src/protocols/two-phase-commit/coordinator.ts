@@ -1,29 +1,24 @@
 /** The coordinator: it collects votes, decides once, and resends the decision until it is acknowledged. */
 import { type Effect, note, send, set, start, stop } from '../../engine/effect.ts';
-import { type Context, type Kind, type Rule, rulesFor } from '../../engine/rule.ts';
-import { listInWords } from '../../engine/words.ts';
-import type { NodeId, Options, World } from '../../engine/world.ts';
+import type { Context } from '../../engine/rule.ts';
+import type { NodeId, Options } from '../../engine/world.ts';
+import { bareRulesFor } from '../kit/rule-text.ts';
 import {
   type CommitBody,
   type CoordinatorState,
-  decisionOf,
-  inPast,
-  joined,
-  newCoordinator,
-  type Outcome,
   decisionMessage,
+  decisionOf,
+  withName,
+  type Outcome,
 } from './state.ts';
 
 type Self = Context<CoordinatorState, CommitBody>;
 type Plan = readonly Effect<CoordinatorState, CommitBody>[];
 
-const { onBoot, onCommand, onMessage, onTimer, whenever } = rulesFor<CoordinatorState, CommitBody>();
+const { onBoot, onCommand, onMessage, onTimer, whenever } = bareRulesFor<CoordinatorState, CommitBody>();
 
 const GRAY = 'Gray 1978';
 const BHG = 'Bernstein, Hadzilacos and Goodman 1987 §7.4';
-
-/** The duration of the transaction's work, as a fraction of the vote timeout. */
-const WORK = 0.5;
 
 const all = (c: Self): readonly NodeId[] => c.idsOf('participant');
 
@@ -40,14 +35,14 @@ const isCollectingVotes = ({ self }: Self): boolean => self.began && decisionOf(
 const sendDecision = (outcome: Outcome, to: readonly NodeId[]): Plan =>
   to.map((id) => send(id, decisionMessage(outcome)));
 
-const goOn = (c: Self): Plan => (repeats(c) ? [start('repeat')] : []);
+const scheduleResend = (c: Self): Plan => (repeats(c) ? [start('repeat')] : []);
 
 /** Logs the decision before sending it, so that recovery cannot contradict what a participant received. */
 const decide = (c: Self, outcome: Outcome, to: readonly NodeId[] = all(c)): Plan => [
   set<CoordinatorState>(c.isEnabled('TSW-WRITE-FIRST') ? { decision: outcome } : { unwritten: outcome }),
   stop('votes'),
   ...sendDecision(outcome, to),
-  ...goOn(c),
+  ...scheduleResend(c),
 ];
 
 const ask = (c: Self): Plan => [
@@ -67,58 +62,42 @@ function hasEnoughVotes(c: Self): boolean {
 /** The participants whose acknowledgment is outstanding. */
 const unacknowledged = (c: Self): readonly NodeId[] => all(c).filter((id) => !c.self.acked.includes(id));
 
-/** The participants that are not among these. */
-const without = ({ setup }: Pick<World, 'setup'>, some: readonly NodeId[]): readonly NodeId[] =>
-  (setup.cluster.byKind.get('participant') ?? []).filter((id) => !some.includes(id));
-
 export const isBegin = (command: string): boolean => /^begin$/i.test(command.trim());
 
-const coordinatorRules = {
+export const coordinatorRules = {
   'TC.0': onBoot({
     cite: GRAY,
-    says: 'The coordinator waits for the transaction to finish its work.',
     when: ({ self }) => !self.began && decisionOf(self) === null,
     then: ({ options }) => (hasTimers(options) ? [start('start')] : []),
-    narrate: ({ id }) => `${id} has not requested votes yet.`,
   }),
 
+  // The start is on disk before Prepare leaves, so that recovery knows that participants may be waiting
+  // (TC.8).
   'TC.1': onCommand({
     cite: `${GRAY}; ${BHG} step 1`,
-    says: 'Log the start of the protocol, and send Prepare to all participants.',
     when: ({ self, command }) => isBegin(command) && !self.began,
     then: ask,
-    narrate: ({ id }) => `${id} sends Prepare to all participants.`,
   }),
 
   'TC.1t': onTimer('start', {
     cite: `${GRAY}; ${BHG} step 1`,
-    says: 'When the work is done, log the start of the protocol and send Prepare.',
     then: ask,
-    narrate: ({ id }) => `The work is done, so ${id} sends Prepare to all participants.`,
   }),
 
   'TC.1n': onCommand({
     cite: GRAY,
-    says: 'The coordinator starts the protocol only once.',
     then: ({ command }) => [note('refused', { because: isBegin(command) ? 'begun' : 'unknown' })],
-    narrate: ({ id, fired }) =>
-      fired.notes[0]?.because === 'begun'
-        ? `${id} has already sent Prepare.`
-        : `The only command for ${id} is "begin".`,
   }),
 
   'TC.2': onMessage('Yes', {
     cite: `${BHG} step 3`,
-    says: 'Count the yes votes.',
     when: isCollectingVotes,
-    then: (c) => [set<CoordinatorState>({ yes: joined(c.self.yes, c.from, all(c)) })],
-    narrate: ({ id, after, message: { from } }) =>
-      `${id} receives a yes vote from ${from}: ${after.yes.length} so far.`,
+    then: (c) => [set<CoordinatorState>({ yes: withName(c.self.yes, c.from, all(c)) })],
   }),
 
+  // Commit needs every vote, so one no settles the outcome.
   'TC.2n': onMessage('No', {
     cite: `${BHG} step 3`,
-    says: 'On a no vote, log abort and send Abort to the other participants.',
     when: isCollectingVotes,
     then: (c) => [
       ...decide(
@@ -129,125 +108,73 @@ const coordinatorRules = {
       // A participant that voted no has already aborted, so it gets no Abort and owes no acknowledgment.
       ...(c.options.acks === true ? [set<CoordinatorState>({ acked: [c.from] })] : []),
     ],
-    narrate: ({ id, message: { from } }) => `${from} voted no, so ${id} aborts and notifies the others.`,
   }),
 
   'TC.2q': onMessage(['Yes', 'No'], {
     cite: BHG,
-    says: 'Ignore votes that arrive after the decision.',
     then: () => [note('late')],
-    narrate: ({ id, before, message: { from, body } }) =>
-      `${id} ignores the ${body.type === 'Yes' ? 'yes' : 'no'} vote from ${from}: the transaction has already ${inPast(decisionOf(before)!)}.`,
   }),
 
+  // This write is the commit point. Every participant has promised that it can commit, and none may abort by
+  // itself any more. The decision is on disk before anyone hears it, so recovery cannot contradict it.
   'TC.3': whenever({
     cite: `${GRAY}; ${BHG} step 3`,
-    says: 'When all participants have voted yes, log commit, and only then send Commit.',
     when: (c) => isCollectingVotes(c) && hasEnoughVotes(c),
     then: (c) => decide(c, c.isEnabled('TSW-TIMID') ? 'commit' : 'abort'),
-    narrate: ({ id, after, world }) => {
-      const size = world.setup.cluster.byKind.get('participant')?.length ?? 0;
-      const who = after.yes.length === size ? 'All' : listInWords(after.yes);
-      return decisionOf(after) === 'abort'
-        ? `${who} voted yes, but ${id} aborts anyway.`
-        : `${who} voted yes, so ${id} ${after.decision === null || world.off.includes('TSW-DECISION-DISK') ? 'sends commit without writing it to disk' : 'logs its decision and sends Commit'}.`;
-    },
   }),
 
+  // Only the coordinator can decide to commit, and it has not. Abort is safe whatever the missing votes are.
   'TC.4': onTimer('votes', {
     cite: `${BHG}: timeout actions`,
-    says: 'Abort if votes are still missing at the timeout.',
     then: (c) => decide(c, 'abort'),
-    narrate: ({ id, after, world }) =>
-      `${id} times out waiting for ${listInWords(without(world, after.yes))}, and aborts.`,
   }),
 
+  // The coordinator may forget the transaction only when no participant can still be in doubt and ask.
   'TC.5': onMessage('Ack', {
     cite: GRAY,
-    says: 'When all participants have acknowledged the decision, forget the transaction.',
     then: (c) => {
       const { self, from } = c;
-      const acked = joined(self.acked, from, all(c));
-      const over = acked.length === all(c).length;
+      const acked = withName(self.acked, from, all(c));
+      const isFinished = acked.length === all(c).length;
       return [
         set<CoordinatorState>({
           acked,
-          over,
+          isFinished,
           // With TSW-WRITE-FIRST off, the decision is logged only now.
           ...(self.unwritten !== null && { decision: self.unwritten, unwritten: null }),
         }),
-        ...(over ? [stop('repeat')] : []),
+        ...(isFinished ? [stop('repeat')] : []),
       ];
-    },
-    narrate: ({ id, before, after, message: { from }, world }) => {
-      if (before.over) return `${from} acknowledges again.`;
-      const now =
-        before.unwritten === null || world.off.includes('TSW-DECISION-DISK')
-          ? ''
-          : ` Only now does ${id} log ${after.decision}.`;
-      if (after.over) return `${from} is the last to acknowledge, so ${id} is done.${now}`;
-      const rest = without(world, after.acked);
-      return `${from} acknowledges. ${id} still waits for ${listInWords(rest)}.${now}`;
     },
   }),
 
   'TC.6': onTimer('repeat', {
     cite: GRAY,
-    says: 'Resend the decision to participants that have not acknowledged it.',
-    then: (c) => [...sendDecision(decisionOf(c.self)!, unacknowledged(c)), ...goOn(c)],
-    narrate: ({ id, after, world }) =>
-      `${id} resends ${decisionOf(after)} to ${listInWords(without(world, after.acked))}.`,
+    then: (c) => [...sendDecision(decisionOf(c.self)!, unacknowledged(c)), ...scheduleResend(c)],
   }),
 
   'TC.7': onMessage('Ask', {
     cite: `${BHG}: termination protocol`,
-    says: 'Answer a decision request with the decision.',
     when: ({ self }) => decisionOf(self) !== null,
     then: ({ self, from }) => [send(from, decisionMessage(decisionOf(self)!))],
-    narrate: ({ id, after, message: { from } }) => `${id} sends ${from} the decision: ${decisionOf(after)}.`,
   }),
 
   'TC.7q': onMessage('Ask', {
     cite: `${BHG}: termination protocol`,
-    says: 'Ignore a decision request while votes are still missing.',
     then: () => [note('undecided')],
-    narrate: ({ id, message: { from } }) =>
-      `${from} requests the decision, but ${id} is still waiting for votes.`,
   }),
 
+  // Decisions are logged before they are sent (TC.3), so without one in the log, nobody has committed.
   'TC.8': onBoot({
     cite: `${BHG}: recovery of the coordinator`,
-    says: 'On recovery with no logged decision, abort: no Commit can have been sent.',
     when: isCollectingVotes,
     then: (c) => decide(c, c.isEnabled('TSW-PRESUME') ? 'abort' : 'commit'),
-    narrate: ({ id, after }) =>
-      decisionOf(after) === 'abort'
-        ? `${id} finds no decision in its log, and aborts.`
-        : `${id} finds no decision in its log. It assumes that all voted yes, and commits.`,
   }),
 
+  // Some participants may have applied the decision already, so it is repeated and never reconsidered.
   'TC.9': onBoot({
     cite: `${BHG}: recovery of the coordinator`,
-    says: 'On recovery with a logged decision, resend it.',
-    when: ({ self }) => self.decision !== null && !self.over,
-    then: (c) => [...sendDecision(c.self.decision!, all(c)), ...goOn(c)],
-    narrate: ({ id, after }) => `${id} finds ${after.decision} in its log, and resends it.`,
+    when: ({ self }) => self.decision !== null && !self.isFinished,
+    then: (c) => [...sendDecision(c.self.decision!, all(c)), ...scheduleResend(c)],
   }),
-} satisfies Readonly<Record<string, Rule<CoordinatorState, CommitBody>>>;
-
-export const coordinator: Kind<CoordinatorState, CommitBody> = {
-  letter: 'C',
-  single: true,
-  initial: () => newCoordinator,
-  durable: (isEnabled) => [
-    'began',
-    'over',
-    ...(isEnabled('TSW-DECISION-DISK') ? (['decision'] as const) : []),
-  ],
-  timers: ({ patience }) => ({
-    start: Number(patience) * WORK,
-    votes: Number(patience),
-    repeat: Number(patience),
-  }),
-  rules: coordinatorRules,
 };

@@ -17,7 +17,7 @@ export interface CommitHistory {
   /** The participants that ever voted yes, even if they lost the record. */
   readonly yes: readonly NodeId[];
   /** Why the transaction may be aborted; null as long as there is no reason. */
-  readonly excuse: 'no' | 'failure' | null;
+  readonly abortReason: 'no' | 'failure' | null;
 }
 
 /** The decision made in this step, if any. */
@@ -34,7 +34,7 @@ const FAILURE_TIMERS = ['votes', 'patience'];
 const isNo = (change: Change<Member> | undefined): boolean =>
   change?.is.kind === 'participant' && change.is.state.vote === 'no';
 
-function excuseIn(event: RunEvent): CommitHistory['excuse'] {
+function abortReasonIn(event: RunEvent): CommitHistory['abortReason'] {
   const { action } = event;
   switch (action.kind) {
     case 'crash':
@@ -51,18 +51,18 @@ function excuseIn(event: RunEvent): CommitHistory['excuse'] {
 }
 
 export const history: History<CommitHistory> = {
-  start: () => ({ decided: [], yes: [], excuse: null }),
+  start: () => ({ decided: [], yes: [], abortReason: null }),
   next: (was, event) => {
     const decided = justDecided(event);
     const change = changedNode(event) as Change<Member> | undefined;
     const isYes =
       change?.is.kind === 'participant' && change.is.state.vote === 'yes' && !was.yes.includes(change.is.id);
-    const excuse = was.excuse ?? excuseIn(event);
-    return decided || isYes || excuse !== was.excuse
+    const abortReason = was.abortReason ?? abortReasonIn(event);
+    return decided || isYes || abortReason !== was.abortReason
       ? {
           decided: decided ? [...was.decided, decided] : was.decided,
           yes: isYes ? [...was.yes, change.is.id] : was.yes,
-          excuse,
+          abortReason,
         }
       : was;
   },

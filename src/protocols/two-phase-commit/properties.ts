@@ -4,7 +4,7 @@ import { listInWords } from '../../engine/words.ts';
 import { propertyOf } from '../kit/judging.ts';
 import { participantsOf } from './nodes.ts';
 import { type CommitHistory, justDecided } from './history.ts';
-import { inPast } from './state.ts';
+import { pastTense } from './state.ts';
 
 const BHG = 'Bernstein, Hadzilacos and Goodman 1987 §7.3';
 
@@ -22,7 +22,7 @@ export const properties: Readonly<Record<string, Property<CommitHistory>>> = {
       const other = now && decided.find(({ by, outcome }) => by !== now.by && outcome !== now.outcome);
       return (
         other && {
-          says: `${now.by} has ${inPast(now.outcome)}, and ${other.by} has ${inPast(other.outcome)}.`,
+          says: `${now.by} has ${pastTense(now.outcome)}, and ${other.by} has ${pastTense(other.outcome)}.`,
           nodes: [now.by, other.by],
         }
       );
@@ -41,7 +41,7 @@ export const properties: Readonly<Record<string, Property<CommitHistory>>> = {
       const earlier = now && decided.find(({ by, outcome }) => by === now.by && outcome !== now.outcome);
       return (
         earlier && {
-          says: `${now.by} had ${inPast(earlier.outcome)}, and now has ${inPast(now.outcome)}.`,
+          says: `${now.by} had ${pastTense(earlier.outcome)}, and now has ${pastTense(now.outcome)}.`,
           nodes: [now.by],
         }
       );
@@ -76,12 +76,16 @@ export const properties: Readonly<Record<string, Property<CommitHistory>>> = {
       aliases: ['No abort without a reason'],
       cite: `${BHG}, AC4`,
       says: 'If all vote yes and there is no crash, message loss or timeout, no node aborts.',
-      open: (_, { excuse }) =>
-        excuse === null ? undefined : excuse === 'no' ? 'a participant voted no' : 'a failure occurred',
+      open: (_, { abortReason }) =>
+        abortReason === null
+          ? undefined
+          : abortReason === 'no'
+            ? 'a participant voted no'
+            : 'a failure occurred',
     },
-    (event, { excuse }) => {
+    (event, { abortReason }) => {
       const now = justDecided(event);
-      return now?.outcome === 'abort' && excuse === null
+      return now?.outcome === 'abort' && abortReason === null
         ? { says: `${now.by} has aborted without a failure or a no vote.`, nodes: [now.by] }
         : undefined;
     },

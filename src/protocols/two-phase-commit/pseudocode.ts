@@ -70,7 +70,7 @@ export const pseudocode: readonly Procedure[] = [
         rule: ['TP.2', 'TP.2a'],
         returns: true,
         condition: ({ before }) => ({
-          holds: before.wish === 'no' || before.decision === 'abort',
+          holds: before.willVote === 'no' || before.decision === 'abort',
           values: '',
         }),
       },

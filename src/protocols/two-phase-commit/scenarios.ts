@@ -4,7 +4,7 @@ import type { Scenario } from '../../engine/protocol.ts';
 const nodes = { coordinator: 1, participant: 3 };
 
 /** All vote yes, and the coordinator crashes before its decision arrives. */
-const dies = ['begin', 'collect votes', 'drop all', 'crash C'];
+const COORDINATOR_CRASHES = ['begin', 'collect votes', 'drop all', 'crash C'];
 
 export const scenarios: readonly Scenario[] = [
   {
@@ -26,7 +26,7 @@ export const scenarios: readonly Scenario[] = [
     says: 'All voted yes, and C crashed before its decision reached them. They stay blocked until you restart C.',
     nodes,
     options: { termination: 'everybody' },
-    script: dies,
+    script: COORDINATOR_CRASHES,
   },
   {
     id: 'told-one',

@@ -17,22 +17,22 @@ export interface CoordinatorState {
   /** The participants that have acknowledged the decision or do not need it, in node order. */
   readonly acked: readonly NodeId[];
   /** On disk: all have acknowledged, so the transaction can be forgotten. */
-  readonly over: boolean;
+  readonly isFinished: boolean;
 }
 
 export interface ParticipantState {
   /** On disk: distinguishes a restart from the first boot. */
   readonly began: boolean;
   /** Its intended vote. */
-  readonly wish: Ballot;
+  readonly willVote: Ballot;
   /** On disk: written before the vote is sent. */
   readonly vote: Ballot | null;
   /** On disk. */
   readonly decision: Outcome | null;
   /** It has started the termination protocol. */
-  readonly asks: boolean;
+  readonly isAskingPeers: boolean;
   /** The peers that replied that they are also in doubt, in node order. */
-  readonly unsure: readonly NodeId[];
+  readonly peersInDoubt: readonly NodeId[];
 }
 
 type MessageType = 'Prepare' | 'Yes' | 'No' | 'Commit' | 'Abort' | 'Ack' | 'Ask' | 'Unsure';
@@ -46,16 +46,16 @@ export const newCoordinator: CoordinatorState = {
   decision: null,
   unwritten: null,
   acked: [],
-  over: false,
+  isFinished: false,
 };
 
 export const newParticipant: ParticipantState = {
   began: false,
-  wish: 'yes',
+  willVote: 'yes',
   vote: null,
   decision: null,
-  asks: false,
-  unsure: [],
+  isAskingPeers: false,
+  peersInDoubt: [],
 };
 
 /** A node's decision, logged or not; null if it has none. */
@@ -67,7 +67,7 @@ export const isInDoubt = ({ vote, decision }: Pick<ParticipantState, 'vote' | 'd
   vote === 'yes' && decision === null;
 
 /** Adds a name in the order of `all`. Returns the same list if it is already present. */
-export const joined = (names: readonly NodeId[], name: NodeId, all: readonly NodeId[]): readonly NodeId[] =>
+export const withName = (names: readonly NodeId[], name: NodeId, all: readonly NodeId[]): readonly NodeId[] =>
   names.includes(name) ? names : all.filter((one) => one === name || names.includes(one));
 
 export const decisionMessage = (outcome: Outcome): CommitBody => ({
@@ -77,4 +77,4 @@ export const decisionMessage = (outcome: Outcome): CommitBody => ({
 export const outcomeIn = ({ type }: CommitBody): Outcome => (type === 'Commit' ? 'commit' : 'abort');
 
 /** `committed`, `aborted`. */
-export const inPast = (outcome: Outcome): string => (outcome === 'commit' ? 'committed' : 'aborted');
+export const pastTense = (outcome: Outcome): string => (outcome === 'commit' ? 'committed' : 'aborted');

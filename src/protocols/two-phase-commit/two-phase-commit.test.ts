@@ -6,6 +6,8 @@ import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import { languageOf, claimContextOf } from '../../lesson/language/script.ts';
 import { openScenario } from '../../player/scenario.ts';
+import { eventAt } from '../../timeline/timeline.ts';
+import { sentencesOf } from '../../views/narration/narration.ts';
 import { coordinatorOf, membersOf, participantsOf } from './nodes.ts';
 import { viewModel } from './view-model.ts';
 import { scenarios } from './scenarios.ts';
@@ -178,11 +180,21 @@ describe('a command', () => {
     playLines(run, ['begin', 'collect votes']);
     expect(() => playLines(run, ['P1 votes no'])).toThrow('too late: P1 is in doubt');
     expect(() => playLines(run, ['begin'])).toThrow('C has already sent Prepare');
-    const refused = (node: string, command: string) =>
-      act(run, { kind: 'command', node, command }).fired.map(({ rule, notes }) => [rule, notes[0]?.because]);
-    expect(refused('P1', 'vote no')).toEqual([['TP.2n', 'it has voted yes']]);
-    expect(refused('P1', 'sing')).toEqual([['TP.2n', 'its only command is "vote no"']]);
-    expect(refused('C', 'begin')).toEqual([['TC.1n', 'begun']]);
+    const refused = (node: string, command: string) => {
+      const { fired } = act(run, { kind: 'command', node, command });
+      const event = eventAt(run.branch, run.branch.moments.length - 1)!;
+      return [
+        ...fired.flatMap(({ rule, notes }) => [rule, notes[0]?.because]),
+        ...sentencesOf(twoPhaseCommit, event),
+      ];
+    };
+    expect(refused('P1', 'vote no')).toEqual(['TP.2n', 'final', 'P1 does nothing: it has voted yes.']);
+    expect(refused('P1', 'sing')).toEqual([
+      'TP.2n',
+      'unknown',
+      'P1 does nothing: its only command is "vote no".',
+    ]);
+    expect(refused('C', 'begin')).toEqual(['TC.1n', 'begun', 'C has already sent Prepare.']);
     expect(coordinatorOf(latest(run).world).state.decision).toBe('commit');
   });
 });

@@ -1,9 +1,8 @@
 /** Two-phase commit: a transaction commits only if every participant votes yes. */
 import { defineProtocol } from '../kit/protocol.ts';
-import { coordinator } from './coordinator.ts';
+import { coordinator, participant } from './kinds.ts';
 import { history } from './history.ts';
 import { options } from './options.ts';
-import { participant } from './participant.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
@@ -11,13 +10,17 @@ import { sometimes } from './sometimes.ts';
 import { switches } from './switches.ts';
 import { claims, commands, requests, verbs, waiting } from './vocabulary.ts';
 import { pseudocode } from './pseudocode.ts';
+import { coordinatorFacts, isRefusal, keyEvent, participantFacts } from './facts.ts';
 
 export const twoPhaseCommit = defineProtocol({
   id: 'two-phase-commit',
   title: 'Two-phase commit',
   epoch: 'transaction',
   cite: 'Gray 1978; Bernstein, Hadzilacos and Goodman 1987, chapter 7',
-  kinds: { coordinator, participant },
+  kinds: {
+    coordinator: { ...coordinator, ...coordinatorFacts },
+    participant: { ...participant, ...participantFacts },
+  },
   options,
   network: { latencyMin: 20, latencyMax: 40, loss: 0, duplication: 0 },
   switches,
@@ -25,6 +28,8 @@ export const twoPhaseCommit = defineProtocol({
   history,
   properties,
   sometimes,
+  keyEvent,
+  isRefusal,
   viewModel,
   requests,
   waiting,

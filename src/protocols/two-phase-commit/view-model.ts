@@ -5,43 +5,34 @@ import type {
   NodeDisplay,
   Field,
   RunEvent,
-  Headline,
   ViewModel,
   Quorum,
 } from '../../engine/view-model.ts';
 import { listInWords, plural } from '../../engine/words.ts';
 import type { Message, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
-import { type Change, changedNode } from '../kit/judging.ts';
-import {
-  type Coordinator,
-  coordinatorOf,
-  isBlocked,
-  type Member,
-  type Participant,
-  participantsOf,
-} from './nodes.ts';
-import { justDecided } from './history.ts';
+import { type Coordinator, coordinatorOf, type Member, type Participant, participantsOf } from './nodes.ts';
 import {
   type CommitBody,
   type CoordinatorState,
   decisionOf,
-  inPast,
+  pastTense,
   isInDoubt,
   type Outcome,
   type ParticipantState,
 } from './state.ts';
+import { isKnownBlocked } from './facts.ts';
 
 /** Hues for undecided, in doubt, committed and aborted. */
 const OPEN = 0;
 const DOUBT = 3;
 const HUES: Readonly<Record<Outcome, number>> = { commit: 4, abort: 7 };
 
-const hued = (hue: number): Pick<NodeDisplay, 'epoch'> => ({ epoch: { word: '', number: 0, hue } });
+const withHue = (hue: number): Pick<NodeDisplay, 'epoch'> => ({ epoch: { word: '', number: 0, hue } });
 
-function ringOf({ timers }: Member, world: World): Pick<NodeDisplay, 'ring'> {
+function timerDisplay({ timers }: Member, world: World): Pick<NodeDisplay, 'timer'> {
   const [ring] = Object.keys(timers);
-  return world.held || ring === undefined ? {} : { ring };
+  return world.held || ring === undefined ? {} : { timer: ring };
 }
 
 const hasAcks = (world: World): boolean => world.setup.options.acks === true;
@@ -53,7 +44,7 @@ function progressInWords({ state, up }: Coordinator, world: World): string {
   if (!up) return 'on disk';
   if (decisionOf(state) === null) return `${state.yes.length} of ${size} yes`;
   if (state.unwritten !== null) return 'not on disk';
-  if (state.over) return 'all acked';
+  if (state.isFinished) return 'all acked';
   // `acked` includes a participant that voted no and so owes no ack. Count the outstanding ones instead.
   return hasAcks(world) ? `${plural(size - state.acked.length, 'ack')} due` : 'decision sent';
 }
@@ -61,37 +52,33 @@ function progressInWords({ state, up }: Coordinator, world: World): string {
 function coordinatorDisplay(node: Coordinator, world: World): NodeDisplay {
   const { state, up } = node;
   const decision = decisionOf(state);
-  const isCounting = up && state.began && !state.over && (decision === null || hasAcks(world));
+  const isCounting = up && state.began && !state.isFinished && (decision === null || hasAcks(world));
   return {
     role: up ? 'coordinator' : 'crashed',
     mark: 'none',
-    ...hued(decision === null ? OPEN : HUES[decision]),
+    ...withHue(decision === null ? OPEN : HUES[decision]),
     card: [{ text: progressInWords(node, world) }, { text: decision ?? 'undecided', strong: true }],
     ...(isCounting && {
       tally: { had: decision === null ? state.yes : state.acked, needed: participantsOf(world).length },
     }),
-    ...ringOf(node, world),
+    ...timerDisplay(node, world),
   };
 }
 
-const voteLine = ({ vote, wish, decision }: ParticipantState): CardLine =>
+const voteLine = ({ vote, willVote, decision }: ParticipantState): CardLine =>
   vote !== null
     ? { text: `voted ${vote}`, short: vote }
     : decision !== null
       ? { text: 'did not vote', short: 'not voted' }
-      : wish === 'no'
+      : willVote === 'no'
         ? { text: 'will vote no', short: 'plans no' }
         : { text: 'no vote yet', short: 'not voted' };
 
-/**
- * A participant's status. It is shown as blocked only after an unsuccessful query, or if it never queries.
- */
 function statusOf(node: Participant, world: World): string {
   const { state, up } = node;
-  if (state.decision !== null) return inPast(state.decision);
+  if (state.decision !== null) return pastTense(state.decision);
   if (!isInDoubt(state)) return up ? 'working' : 'work lost';
-  const hasTried = state.asks || world.setup.options.timeouts !== true;
-  return hasTried && isBlocked(world, node) ? 'blocked' : 'in doubt';
+  return isKnownBlocked(node, world) ? 'blocked' : 'in doubt';
 }
 
 function participantDisplay(node: Participant, world: World): NodeDisplay {
@@ -100,10 +87,10 @@ function participantDisplay(node: Participant, world: World): NodeDisplay {
   return {
     role: up ? 'participant' : 'crashed',
     mark: up && isInDoubt(state) ? 'question' : 'none',
-    ...hued(hue),
+    ...withHue(hue),
     card: [voteLine(state), { text: statusOf(node, world), strong: true }],
-    ...(up && isInDoubt(state) && { badge: state.asks ? 'needs decision' : 'prepared' }),
-    ...ringOf(node, world),
+    ...(up && isInDoubt(state) && { badge: state.isAskingPeers ? 'needs decision' : 'prepared' }),
+    ...timerDisplay(node, world),
   };
 }
 
@@ -131,7 +118,7 @@ const MESSAGE_DISPLAYS: Readonly<
   No: { label: '✕ no', glyph: '✕', shape: 'refusal', tone: 'bad', line: 'I vote no, and have aborted' },
   Commit: { label: 'commit', glyph: 'C', shape: 'request', tone: 'ok', line: 'the decision is commit' },
   Abort: { label: 'abort', glyph: 'A', shape: 'request', tone: 'bad', line: 'the decision is abort' },
-  Ack: { label: 'ack', glyph: '·', shape: 'beat', tone: 'plain', line: 'I acknowledge the decision' },
+  Ack: { label: 'ack', glyph: '·', shape: 'heartbeat', tone: 'plain', line: 'I acknowledge the decision' },
   Ask: {
     label: 'decision?',
     glyph: 'D?',
@@ -142,7 +129,7 @@ const MESSAGE_DISPLAYS: Readonly<
   Unsure: {
     label: 'in doubt',
     glyph: '–',
-    shape: 'beat',
+    shape: 'heartbeat',
     tone: 'plain',
     line: 'I am also in doubt',
   },
@@ -168,7 +155,7 @@ function coordinatorFields({
   decision,
   unwritten,
   acked,
-  over,
+  isFinished,
 }: CoordinatorState): readonly Field[] {
   return [
     field(
@@ -188,17 +175,28 @@ function coordinatorFields({
       false,
       'Participants that have acknowledged the decision or do not need it.',
     ),
-    field('done', over ? 'yes' : 'no', true, 'Whether it may forget the transaction.'),
+    field('done', isFinished ? 'yes' : 'no', true, 'Whether it may forget the transaction.'),
   ];
 }
 
-function participantFields({ wish, vote, decision, asks, unsure }: ParticipantState): readonly Field[] {
+function participantFields({
+  willVote,
+  vote,
+  decision,
+  isAskingPeers,
+  peersInDoubt,
+}: ParticipantState): readonly Field[] {
   return [
-    field('willVote', wish, false, 'How it will vote.'),
+    field('willVote', willVote, false, 'How it will vote.'),
     field('vote', vote, true, 'Its vote. Logged before it is sent.'),
     field('decision', decision, true, 'The outcome of the transaction at this participant.'),
-    field('requested', asks ? 'yes' : 'no', false, 'Whether it has requested the decision.'),
-    field('peersInDoubt', listInWords(unsure), false, 'Peers that replied that they are also in doubt.'),
+    field('requested', isAskingPeers ? 'yes' : 'no', false, 'Whether it has requested the decision.'),
+    field(
+      'peersInDoubt',
+      listInWords(peersInDoubt),
+      false,
+      'Peers that replied that they are also in doubt.',
+    ),
   ];
 }
 
@@ -210,21 +208,6 @@ function quorums({ before, after }: RunEvent): readonly Quorum[] {
   return state.yes.length === 0
     ? []
     : [{ members: state.yes, says: isAll ? 'all voted yes' : 'not unanimous', decides: isAll }];
-}
-
-/** Key events: decisions and blocking. */
-function headline(event: RunEvent): Headline | undefined {
-  const decided = justDecided(event);
-  if (decided)
-    return {
-      sign: decided.outcome === 'commit' ? 'settled' : 'refused',
-      says: `${decided.by} decides ${decided.outcome}`,
-    };
-  const { was, is } = (changedNode(event) as Change<Member> | undefined) ?? {};
-  if (is?.kind !== 'participant' || was?.kind !== 'participant') return undefined;
-  return statusOf(is, event.after) === 'blocked' && statusOf(was, event.before) !== 'blocked'
-    ? { sign: 'refused', says: `${is.id} is blocked`, more: 'no node it can ask knows the decision' }
-    : undefined;
 }
 
 export const viewModel: ViewModel = {
@@ -240,6 +223,5 @@ export const viewModel: ViewModel = {
   },
   machine: () => [],
   quorums,
-  headline,
   rows: (world) => [[coordinatorOf(world).id], participantsOf(world).map(({ id }) => id)],
 };

@@ -10,8 +10,8 @@ import {
   messagesSent,
   messagesWere,
   namedIn,
-  runOut,
-  type Told,
+  deliverAllMatching,
+  type ClaimResult,
   unless,
   verb,
 } from '../kit/phrases.ts';
@@ -25,7 +25,7 @@ import {
   type Participant,
   participantsOf,
 } from './nodes.ts';
-import { decisionOf, inPast, isInDoubt } from './state.ts';
+import { decisionOf, pastTense, isInDoubt } from './state.ts';
 
 /** The members that a phrase names. */
 const named = (world: World, nodes: unknown): readonly Member[] => namedIn(world, nodes) as readonly Member[];
@@ -49,12 +49,12 @@ function coordinatorAt(world: World, id: NodeId): Coordinator {
 
 const decidedInWords = ({ id, state }: Member): string => {
   const decision = decisionOf(state);
-  return decision === null ? `${id} has not decided` : `${id} has ${inPast(decision)}`;
+  return decision === null ? `${id} has not decided` : `${id} has ${pastTense(decision)}`;
 };
 
-function standing(world: World, node: Participant): string {
+function statusInWords(world: World, node: Participant): string {
   const { id, state } = node;
-  if (state.decision !== null) return `${id} has ${inPast(state.decision)}`;
+  if (state.decision !== null) return `${id} has ${pastTense(state.decision)}`;
   if (!isInDoubt(state)) return `${id} has not voted`;
   return isBlocked(world, node) ? `${id} is blocked` : `${id} is in doubt, but not blocked`;
 }
@@ -75,7 +75,7 @@ export const claims: readonly ClaimSpec[] = [
         named(world, nodes),
         ({ state }) => {
           const decision = decisionOf(state);
-          return decision !== null && inPast(decision) === choice;
+          return decision !== null && pastTense(decision) === choice;
         },
         decidedInWords,
       ),
@@ -86,7 +86,7 @@ export const claims: readonly ClaimSpec[] = [
   claim<{ choice: string }>('nobody committed|aborted', 'nobody committed', ({ world }, { choice }) => {
     const who = membersOf(world).filter(({ state }) => {
       const decision = decisionOf(state);
-      return decision !== null && inPast(decision) === choice;
+      return decision !== null && pastTense(decision) === choice;
     });
     return unless(who.length === 0, `${listInWords(who.map(({ id }) => id))} did`);
   }),
@@ -108,14 +108,14 @@ export const claims: readonly ClaimSpec[] = [
     each(
       voters(world, nodes),
       ({ state }) => isInDoubt(state),
-      (node) => standing(world, node),
+      (node) => statusInWords(world, node),
     ),
   ),
   claim<OnNodes>('{nodes} is|are blocked', 'P1 P2 are blocked', ({ world }, { nodes }) =>
     each(
       voters(world, nodes),
       (node) => isBlocked(world, node),
-      (node) => standing(world, node),
+      (node) => statusInWords(world, node),
     ),
   ),
   claim('nobody is blocked', 'nobody is blocked', ({ world }) => {
@@ -125,13 +125,13 @@ export const claims: readonly ClaimSpec[] = [
   claim<{ node: NodeId; node2: NodeId }>(
     '{node} could not help {node}',
     'P2 could not help P1',
-    ({ world }, { node, node2 }): Told => {
+    ({ world }, { node, node2 }): ClaimResult => {
       const [asker] = voters(world, [node2]);
       return unless(
-        asker!.state.unsure.includes(node),
-        asker!.state.unsure.length === 0
+        asker!.state.peersInDoubt.includes(node),
+        asker!.state.peersInDoubt.length === 0
           ? `nobody has told ${node2} that it is in doubt as well`
-          : `only ${listInWords(asker!.state.unsure)} told ${node2} so`,
+          : `only ${listInWords(asker!.state.peersInDoubt)} told ${node2} so`,
       );
     },
   ),
@@ -146,7 +146,7 @@ export const claims: readonly ClaimSpec[] = [
   claim<{ node: NodeId }>(
     '{node} may forget the transaction',
     'C may forget the transaction',
-    ({ world }, { node }) => unless(coordinatorAt(world, node).state.over, 'not all have acknowledged'),
+    ({ world }, { node }) => unless(coordinatorAt(world, node).state.isFinished, 'not all have acknowledged'),
   ),
   messagesSent,
   messagesWere('Commit'),
@@ -167,12 +167,14 @@ export const verbs: readonly VerbSpec[] = [
   verb<OnNodes>('{nodes} votes|vote no', 'These participants will vote no.', (driver, { nodes }) =>
     voters(driver.world, nodes).forEach(({ id, state }) => {
       if (state.vote !== null || state.decision !== null)
-        throw new Error(`too late: ${standing(driver.world, memberAt(driver.world, id) as Participant)}`);
+        throw new Error(
+          `too late: ${statusInWords(driver.world, memberAt(driver.world, id) as Participant)}`,
+        );
       order(driver, id, 'vote no');
     }),
   ),
   verb('collect votes', 'Delivers the Prepares and the votes. The decision stays in flight.', (driver) =>
-    runOut(driver, ({ body }) => ['Prepare', 'Yes', 'No'].includes(body.type)),
+    deliverAllMatching(driver, ({ body }) => ['Prepare', 'Yes', 'No'].includes(body.type)),
   ),
   verb<OnNodes>(
     '{nodes} times|time out',
@@ -191,7 +193,7 @@ export const verbs: readonly VerbSpec[] = [
 export function commands(world: World, id: NodeId): readonly string[] {
   const node = memberAt(world, id);
   if (node.kind === 'coordinator') return node.state.began ? [] : ['begin'];
-  return node.state.vote === null && node.state.decision === null && node.state.wish === 'yes'
+  return node.state.vote === null && node.state.decision === null && node.state.willVote === 'yes'
     ? ['vote no']
     : [];
 }

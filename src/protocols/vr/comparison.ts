@@ -1,10 +1,10 @@
 /** How the messages of Viewstamped Replication are compared with the end of a backup's log. */
-import type { LogComparison, RunEvent, Word } from '../../engine/view-model.ts';
+import type { LogComparison, RunEvent, ValueDisplay } from '../../engine/view-model.ts';
 import { type Body, type Message, nodeOf, type World } from '../../engine/world.ts';
 import type { ReplicaState, VrBody } from './state.ts';
 
 /** Whether a Prepare is the next in order. `is` is the backup afterwards, because the checks may be switched off. */
-function orderCheck(view: number, n: number, was: ReplicaState, is: ReplicaState): Word {
+function orderCheck(view: number, n: number, was: ReplicaState, is: ReplicaState): ValueDisplay {
   const { length } = was.log;
   const isAppended = is.log.length > length;
   const fault =

@@ -5,12 +5,12 @@ import { answerTo, isQuery } from '../kit/machine.ts';
 import { leaseLeft, readNote } from '../kit/reads.ts';
 import {
   answersAtPrepare,
-  update,
   leads,
   onMessage,
-  quorumMark,
+  reachedByQuorum,
   reply,
   type Self,
+  update,
   VR,
 } from './shared-steps.ts';
 
@@ -42,29 +42,31 @@ const hasExecutedEarlierViews = ({ self: { log, executed, view } }: Self): boole
 export const leaseRules = {
   'L.1': onMessage('Commit', {
     cite: `${VR} §6.3.1`,
-    says: 'On a message from the primary, a backup grants a lease: it joins no view change until its own timer expires.',
     continues: true,
     when: ({ self, message }) =>
       message.saidAt !== undefined && self.status === 'normal' && message.view === self.view,
     then: ({ from, message }) => [send(from, { type: 'Lease', view: message.view, since: message.saidAt! })],
-    narrate: ({ id, message }) => `${id} grants ${message.from} a lease.`,
   }),
+
+  // Each of these f backups stays out of view changes until its timer expires, which is after the lease does,
+  // provided that clocks run at similar rates. The other f are too few to start a view.
   'L.2': onMessage(['Lease', 'PrepareOK'], {
     cite: `${VR} §6.3.1`,
-    says: 'With grants from f backups the primary holds a lease, measured from when it sent its message.',
     continues: true,
     when: (c) => c.message.since !== undefined && leads(c) && c.message.view === c.self.view,
     then: (c) => {
-      const lent = { ...c.self.lent, [c.from]: Math.max(c.self.lent[c.from] ?? 0, c.message.since!) };
-      const left = leaseLeft(c.now, quorumMark(c, lent), leaseLength(c.options));
-      return [update({ lent }), ...(left > 0 ? [start('lease', left)] : [])];
+      const leaseStarts = {
+        ...c.self.leaseStarts,
+        [c.from]: Math.max(c.self.leaseStarts[c.from] ?? 0, c.message.since!),
+      };
+      const left = leaseLeft(c.now, reachedByQuorum(c, leaseStarts), leaseLength(c.options));
+      return [update({ leaseStarts }), ...(left > 0 ? [start('lease', left)] : [])];
     },
-    narrate: ({ id, message }) =>
-      message.body.type === 'Lease' ? `${id} records the lease from ${message.from}.` : '',
   }),
+
+  // Linearizability: no later view has started (L.2), so no other primary has completed a write.
   'L.3': onMessage('ClientRequest', {
     cite: `${VR} §6.3.1`,
-    says: 'While it holds a lease, the primary serves reads locally, because no later view can have started.',
     when: (c) =>
       givesLeases(c) &&
       leads(c) &&
@@ -80,14 +82,11 @@ export const leaseRules = {
         readNote(c.from, seq, executed, response),
       ];
     },
-    narrate: ({ id, message }) => `${id} holds a lease and answers the read from ${message.from} locally.`,
   }),
+
   'L.4': onMessage('ClientRequest', {
     cite: `${VR} §6.3.1`,
-    says: 'The primary ignores a read until it holds a lease and has executed the operations of earlier views. The client retries.',
     when: (c) => givesLeases(c) && leads(c) && isQuery(c.message.command),
     then: (c) => [note('ignored', { because: c.isRunning('lease') ? 'behind' : 'no lease' })],
-    narrate: ({ id, message, fired }) =>
-      `${id} cannot answer the read from ${message.from}: ${fired.notes[0]!.because === 'behind' ? 'it has not executed all operations of earlier views' : 'it holds no lease'}.`,
   }),
 };

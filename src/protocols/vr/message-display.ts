@@ -57,7 +57,7 @@ export function messageDisplay(message: Message<VrBody>): MessageDisplay {
     case 'PrepareOK':
       return made(body.n, 'OK', 'success', 'ok', `op-number ${body.n}`);
     case 'Commit':
-      return made(body.commit, 'C', 'beat', 'epoch', `commit-number ${body.commit}`);
+      return made(body.commit, 'C', 'heartbeat', 'epoch', `commit-number ${body.commit}`);
     case 'Lease':
       return made('', 'L', 'success', 'gold');
     case 'StartViewChange':

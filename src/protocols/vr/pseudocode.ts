@@ -70,7 +70,10 @@ export const pseudocode: readonly Procedure[] = [
         text: 'if f backups have the next operation:',
         ran: hasExecuted,
         condition: ({ before, message: { from, body } }) => {
-          const held = Object.values({ ...before.has, [from]: Math.max(before.has[from] ?? 0, body.n) });
+          const held = Object.values({
+            ...before.acknowledgedOps,
+            [from]: Math.max(before.acknowledgedOps[from] ?? 0, body.n),
+          });
           return atLeast(held.filter((n) => n > before.executed).length, quorumOf(before.members.length) - 1);
         },
       },

@@ -1,6 +1,6 @@
 /** Lab scenarios for Viewstamped Replication. */
 import type { Scenario } from '../../engine/protocol.ts';
-import { five, seven } from '../kit/scenarios.ts';
+import { fiveServers, seven } from '../kit/scenarios.ts';
 
 export const scenarios: readonly Scenario[] = [
   {
@@ -11,7 +11,7 @@ export const scenarios: readonly Scenario[] = [
     seed: 4,
     script: ['tell C1 X=1'],
   },
-  five,
+  fiveServers,
   {
     id: 'number-one-twice',
     title: 'One op-number, two requests',

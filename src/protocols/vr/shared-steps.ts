@@ -1,16 +1,17 @@
 /** Steps that VR's rules share: primaries, quorums, timers, execution and replies. */
-import { type Effect, send, set, start, stop } from '../../engine/effect.ts';
-import { type Context, rulesFor } from '../../engine/rule.ts';
+import { type Effect, forget, send, set, start, stop } from '../../engine/effect.ts';
+import type { Context } from '../../engine/rule.ts';
 import type { NodeId, Options } from '../../engine/world.ts';
 import { signedReply } from '../kit/client.ts';
 import type { Task } from '../kit/machine.ts';
 import { firstMembers } from '../kit/members.ts';
+import { bareRulesFor } from '../kit/rule-text.ts';
 import { executeThrough } from '../kit/service.ts';
-import type { ReplicaState, VrBody } from './state.ts';
+import type { LogState, ReplicaState, VrBody } from './state.ts';
 
 export type Self = Context<ReplicaState, VrBody>;
 export type Plan = readonly Effect<ReplicaState, VrBody>[];
-export const { onBoot, onMessage, onTimer, whenEnough, whenever } = rulesFor<ReplicaState, VrBody>();
+export const { onBoot, onMessage, onTimer, whenEnough, whenever } = bareRulesFor<ReplicaState, VrBody>();
 export const update = set<ReplicaState>;
 
 export const VR = 'Liskov & Cowling 2012';
@@ -31,7 +32,7 @@ export const others = ({ self, id }: Self): readonly NodeId[] => self.members.fi
 export const broadcast = (c: Self, body: VrBody): Plan => others(c).map((to) => send(to, body));
 
 /** The receivers of Prepare: all backups, or the next f. */
-export function asked(c: Self): readonly NodeId[] {
+export function prepareRecipients(c: Self): readonly NodeId[] {
   if (c.options.prepare === 'all') return others(c);
   const { members } = c.self;
   const next = members.indexOf(c.id) + 1;
@@ -39,17 +40,19 @@ export function asked(c: Self): readonly NodeId[] {
 }
 
 /** The highest mark that at least f backups have reached. */
-export const quorumMark = (c: Self, marks: Readonly<Record<NodeId, number>>): number =>
+export const reachedByQuorum = (c: Self, marks: Readonly<Record<NodeId, number>>): number =>
   others(c)
     .map((id) => marks[id] ?? -Infinity)
     .toSorted((a, b) => b - a)[quorum(c) - 2]!;
 
-export const wait = ({ failed }: Pick<ReplicaState, 'failed'>): Effect<never, never> =>
+export const startViewTimer = ({ failed }: Pick<ReplicaState, 'failed'>): Effect<never, never> =>
   start('patience', 2 ** Math.min(failed, 3));
 
 /** Starts the heartbeat timer at a primary, or the view-change timer at a backup. */
 export const roleTimers = (c: Self, view: number, members = c.self.members): Plan =>
-  primaryOf(view, members) === c.id ? [stop('patience'), start('idle')] : [stop('idle'), wait({ failed: 0 })];
+  primaryOf(view, members) === c.id
+    ? [stop('patience'), start('idle')]
+    : [stop('idle'), startViewTimer({ failed: 0 })];
 
 export const answersAtPrepare = ({ options }: Self): boolean => options.answers === 'prepare';
 
@@ -84,3 +87,27 @@ export const executeTo = (c: Self, self: ReplicaState, commit: number): Plan =>
     (entry, response, n) => (primary(c, self.view) === c.id ? reply(c, entry, response, n, self.view) : []),
     c.isEnabled('VSW-TABLE'),
   );
+
+/** Becomes normal in a view, with this log. */
+export const becomeNormal = (c: Self, view: number, { log, commit }: LogState): Plan => {
+  const self: ReplicaState = { ...c.self, log, view };
+  return [
+    update({
+      view,
+      status: 'normal',
+      lastNormal: view,
+      log,
+      acknowledgedOps: {},
+      leaseStarts: {},
+      failed: 0,
+      hasSent: false,
+    }),
+    forget<VrBody>((said) => said.type === 'RecoveryResponse' || ('view' in said && said.view <= view)),
+    ...executeTo(c, self, commit),
+    ...roleTimers(c, view),
+  ];
+};
+
+/** Whether a message shows that a view has started without this replica. */
+export const isAhead = ({ self }: Self, view: number): boolean =>
+  self.status !== 'recovering' && (view > self.view || (view === self.view && self.status === 'view-change'));

@@ -80,9 +80,9 @@ export interface ReplicaState extends Machine {
   readonly log: Log<Entry>;
   readonly executed: number;
   /** At the primary: the highest op-number that each backup has acknowledged. */
-  readonly has: Readonly<Record<NodeId, number>>;
+  readonly acknowledgedOps: Readonly<Record<NodeId, number>>;
   /** At the primary: the start time of each backup's latest lease. */
-  readonly lent: Readonly<Record<NodeId, number>>;
+  readonly leaseStarts: Readonly<Record<NodeId, number>>;
   /** It has sent DoViewChange for this view. */
   readonly hasSent: boolean;
   /** Consecutive view changes that have not completed. */
@@ -104,8 +104,8 @@ export const newReplica: ReplicaState = {
   lastNormal: 0,
   log: Log.of<Entry>(),
   executed: 0,
-  has: {},
-  lent: {},
+  acknowledgedOps: {},
+  leaseStarts: {},
   hasSent: false,
   failed: 0,
   epoch: 0,

@@ -6,14 +6,14 @@ import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
-import { fieldsFrom, logInWords, logPicture } from '../kit/replica-view-model.ts';
+import { fieldsFrom, logInWords, logDisplay } from '../kit/replica-view-model.ts';
 import { membersInShort } from '../kit/members.ts';
-import { leadership, settlement } from '../kit/headlines.ts';
 import { messageDisplay } from './message-display.ts';
 import { groupAskedFor } from './epochs.ts';
-import { isSameRequest, type VrHistory } from './history.ts';
 import { primaryOf, quorumOf } from './shared-steps.ts';
 import type { Entry, ReplicaState, VrBody } from './state.ts';
+import type { OwnViewModel } from '../kit/definition.ts';
+import { committedLog } from './facts.ts';
 
 type Replica = Node<ReplicaState>;
 const isReplica = (node: Node): node is Replica => node.kind === 'server';
@@ -21,19 +21,14 @@ const isReplica = (node: Node): node is Replica => node.kind === 'server';
 /** A replica has no view-number from its crash until it has recovered. Number 0 with hue 0 is not displayed. */
 const NO_VIEW: NonNullable<NodeDisplay['epoch']> = { word: 'view', number: 0, hue: 0 };
 
-function replicaDisplay({ id, up, state, heard, timers }: Replica, world: World): NodeDisplay {
+function replicaDisplay({ id, up, state, heard, timers }: Replica, world: World): Partial<NodeDisplay> {
   const { view, status, members } = state;
-  const epoch = { word: 'view', number: view };
-  if (!up) return { role: 'crashed', mark: 'none', epoch: NO_VIEW };
-  if (status === 'leaving') return { role: 'leaving', mark: 'none', result: 'waits' };
-  if (status === 'outside')
-    return state.epoch > 0
-      ? { role: 'retired', mark: 'none', result: 'off' }
-      : { role: 'spare', mark: 'none' };
-  const ring = world.held ? {} : { ring: timers.lease ? 'lease' : 'patience' };
+  if (!up) return { role: 'crashed', epoch: NO_VIEW };
+  if (status === 'leaving') return { result: 'waits' };
+  if (status === 'outside') return state.epoch > 0 ? { result: 'off' } : {};
+  const ring = world.held ? {} : { timer: timers.lease ? 'lease' : 'patience' };
   if (status === 'recovering')
     return {
-      role: 'recovering',
       mark: 'question',
       epoch: NO_VIEW,
       tag: state.promised > 0 ? `disk: v${state.promised}` : `nonce ${state.nonce}`,
@@ -43,9 +38,6 @@ function replicaDisplay({ id, up, state, heard, timers }: Replica, world: World)
     const had = (heard ?? []).filter(({ body }) => body.type === 'DoViewChange').map(({ by }) => by);
     const isNext = primaryOf(view, members) === id;
     return {
-      role: 'view-change',
-      mark: 'question',
-      epoch,
       ...ring,
       ...(isNext && { tally: { had, needed: quorumOf(members.length) } }),
     };
@@ -55,12 +47,10 @@ function replicaDisplay({ id, up, state, heard, timers }: Replica, world: World)
   const isLeased =
     primary.timers.lease !== undefined && primary.state.view === view && primary.state.status === 'normal';
   return {
-    role: isPrimary ? 'primary' : 'backup',
-    mark: isPrimary ? 'crown' : 'none',
-    epoch,
     ...ring,
     ...(state.epoch > 0 && { tag: `epoch ${state.epoch}` }),
-    ...(isLeased && (isPrimary || id in primary.state.lent) && { tag: isPrimary ? 'lease' : 'granted' }),
+    ...(isLeased &&
+      (isPrimary || id in primary.state.leaseStarts) && { tag: isPrimary ? 'lease' : 'granted' }),
   };
 }
 
@@ -110,10 +100,10 @@ const quorumsOf: ViewModel['quorums'] = ({ fired, before, after, message }) =>
     }
     const done = notes.find(({ what }) => what === 'executed');
     if (rule !== 'N.5' || !done) return [];
-    // Committing a reconfiguration clears `has` in the same step, so the earlier state is read.
-    const { has } = (nodeOf(before, node) as Replica).state;
+    // Committing a reconfiguration clears `acknowledgedOps` in the same step, so the earlier state is read.
+    const { acknowledgedOps } = (nodeOf(before, node) as Replica).state;
     const members = before.setup.cluster.ids.filter(
-      (id) => id === node || id === message!.from || (has[id] ?? 0) >= done.at!,
+      (id) => id === node || id === message!.from || (acknowledgedOps[id] ?? 0) >= done.at!,
     );
     return [{ members, says: `op ${done.at} is committed`, decides: true }];
   });
@@ -124,35 +114,17 @@ function inShort<C extends Pick<LogCell, 'text' | 'kind'>>(cell: C | undefined):
   return cell && group ? { ...cell, text: membersInShort([group]), kind: 'members' } : cell;
 }
 
-export const viewModel: ViewModel = {
+export const viewModel = {
   nodeDisplay: (node, world) =>
     isReplica(node) ? replicaDisplay(node, world) : clientDisplay(node.state as ClientState),
   messageDisplay: (message) => messageDisplay(message as Message<VrBody>),
   log(node) {
     if (!isReplica(node)) return undefined;
-    const picture = logPicture(node.state.log, node.state.executed, viewOf);
+    const picture = logDisplay(node.state.log, node.state.executed, viewOf);
     return { ...picture, commitName: 'commit-number', cell: (n) => inShort(picture.cell(n)) };
   },
   decided(world, history) {
-    const { committed, tasks, disputed } = history as VrHistory;
-    const decided = decidedBy(world, 'committed', committed.length, (n) => {
-      const entry = committed.at(n);
-      if (!entry) return undefined;
-      const { task, epoch, view } = entry;
-      const isDropped = world.nodes
-        .filter(isReplica)
-        .some(
-          ({ id, state }) =>
-            primaryOf(state.lastNormal, state.members) === id &&
-            state.epoch === epoch &&
-            state.lastNormal > view &&
-            !isSameRequest(state.log.at(n), task),
-        );
-      return {
-        ...task,
-        lost: isDropped || disputed.includes(n) || !isSameRequest(tasks.at(n) ?? task, task),
-      };
-    });
+    const decided = decidedBy(world, 'committed', committedLog(world, history));
     return { ...decided, at: (n) => inShort(decided.at(n)) };
   },
   firstEpoch: 0,
@@ -171,6 +143,5 @@ export const viewModel: ViewModel = {
         }))
       : [],
   quorums: quorumsOf,
-  position: 'op-number',
-  headline: (event, is, was) => leadership(viewModel, event) ?? settlement(viewModel, event, is, was),
-};
+  positionName: 'op-number',
+} satisfies OwnViewModel;

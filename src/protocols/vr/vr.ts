@@ -1,6 +1,7 @@
 /** Viewstamped Replication: Oki and Liskov 1988, as revisited by Liskov and Cowling in 2012. */
 import { type Node, type NodeId, nodeOf } from '../../engine/world.ts';
-import { doubtingClientOf, waiting } from '../kit/client.ts';
+import { quorumClientOf } from '../kit/client-kinds.ts';
+import { waiting } from '../kit/client.ts';
 import { voters } from '../kit/members.ts';
 import { clientRetry, leaseOf } from '../kit/options.ts';
 import { claim, messagesSent, messagesWere, unless } from '../kit/phrases.ts';
@@ -16,6 +17,8 @@ import { scenarios } from './scenarios.ts';
 import type { ReplicaState } from './state.ts';
 import { switches } from './switches.ts';
 import { pseudocode } from './pseudocode.ts';
+import { refusesClient } from '../kit/client-facts.ts';
+import { keyEvent, replicaFacts } from './facts.ts';
 
 const isPrimary = claim<{ node: NodeId; number: number }>(
   '{node} is primary of view {number}',
@@ -47,8 +50,8 @@ export const vr = defineProtocol({
   epoch: 'view',
   cite,
   kinds: {
-    server: replica,
-    client: doubtingClientOf(`${cite} §4.1`, (c) =>
+    server: { ...replica, ...replicaFacts },
+    client: quorumClientOf(`${cite} §4.1`, (c) =>
       c.options.answers === 'prepare' ? quorumOf(firstGroup(c.idsOf('server'), c.options).length) : 1,
     ),
   },
@@ -94,6 +97,8 @@ export const vr = defineProtocol({
   history,
   properties,
   sometimes,
+  keyEvent,
+  isRefusal: refusesClient,
   viewModel,
   scenarios,
   waiting,

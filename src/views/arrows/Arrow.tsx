@@ -23,21 +23,24 @@ interface Props {
   /** A click would press it. */
   readonly pointed: boolean;
   /** Whether Tab reaches it: only while nothing moves. */
-  readonly still: boolean;
+  readonly isTabStop: boolean;
   readonly onPress: (id: number) => void;
   readonly onDrop: (id: number) => void;
   readonly onPoint: (id: number | undefined) => void;
 }
 
-const offsetsOf = (way: readonly Point[]): readonly number[] =>
-  way.map((_, i) => (i === way.length - 1 ? 1 : lengthOf(way.slice(0, i + 1)) / lengthOf(way)));
+const offsetsOf = (path: readonly Point[]): readonly number[] =>
+  path.map((_, i) => (i === path.length - 1 ? 1 : lengthOf(path.slice(0, i + 1)) / lengthOf(path)));
 
 const translation = ({ x, y }: Point): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 const rotation = ({ x, y }: Point): string => `rotate(${Math.atan2(y, x).toFixed(3)}rad)`;
 
 /** Keyframes at constant speed. A lost message fades over the last fifth, but stays visible while it is in flight. */
-export function keyframesAlong(way: readonly Point[], lost: boolean): readonly Keyframe[] {
-  const frames: Keyframe[] = offsetsOf(way).map((offset, i) => ({ transform: translation(way[i]!), offset }));
+export function keyframesAlong(path: readonly Point[], lost: boolean): readonly Keyframe[] {
+  const frames: Keyframe[] = offsetsOf(path).map((offset, i) => ({
+    transform: translation(path[i]!),
+    offset,
+  }));
   if (!lost) return frames;
   const fades: Keyframe[] = [
     { opacity: 1, offset: 0 },
@@ -48,10 +51,10 @@ export function keyframesAlong(way: readonly Point[], lost: boolean): readonly K
 }
 
 /** Keyframes that turn an arrow along a bent way. Angles count from the first heading, so that none wraps around. */
-function turnsAlong(way: readonly Point[]): readonly Keyframe[] {
-  const first = direction(way[0]!, way[1]!);
-  return offsetsOf(way).map((offset, i) => {
-    const { x, y } = direction(way[i - 1] ?? way[i]!, way[i + 1] ?? way[i]!);
+function turnsAlong(path: readonly Point[]): readonly Keyframe[] {
+  const first = direction(path[0]!, path[1]!);
+  return offsetsOf(path).map((offset, i) => {
+    const { x, y } = direction(path[i - 1] ?? path[i]!, path[i + 1] ?? path[i]!);
     const turn = { x: x * first.x + y * first.y, y: y * first.x - x * first.y };
     return { transform: `${rotation(first)} ${rotation(turn)}`, offset };
   });
@@ -62,7 +65,7 @@ const HEIGHT = 14;
 
 /** The arrow points to the right. Its line and its tail tell its kind without color. */
 function Drawing({ length, shape, isDelayed, isForged }: ArrowShape): ReactElement {
-  const head = Math.min(shape === 'beat' ? 9 : 12, length / 2);
+  const head = Math.min(shape === 'heartbeat' ? 9 : 12, length / 2);
   const neck = length - head;
   const teeth = Math.max(2, Math.round(neck / 4));
   const zigzag = Array.from(
@@ -93,7 +96,7 @@ function ArrowView({
   side,
   selected,
   pointed,
-  still,
+  isTabStop,
   onPress,
   onPoint,
   onDrop,
@@ -101,15 +104,15 @@ function ArrowView({
   const { id, lost, sentAt, endsAt } = arrow;
   const layer = useRef<HTMLDivElement>(null);
   const body = useRef<HTMLSpanElement>(null);
-  const wayKey = JSON.stringify(arrow.way);
+  const wayKey = JSON.stringify(arrow.path);
   const [moves, turns] = useMemo(() => {
-    const way = JSON.parse(wayKey) as Point[];
-    return [keyframesAlong(way, lost), turnsAlong(way)];
+    const path = JSON.parse(wayKey) as Point[];
+    return [keyframesAlong(path, lost), turnsAlong(path)];
   }, [wayKey, lost]);
   useVirtualAnimation(rest ? NOT_ANIMATED : layer, moves, sentAt, endsAt, playhead);
   useVirtualAnimation(rest || turns.length === 2 ? NOT_ANIMATED : body, turns, sentAt, endsAt, playhead);
 
-  const heading = rest?.heading ?? direction(arrow.way[0]!, arrow.way.at(-1)!);
+  const heading = rest?.heading ?? direction(arrow.path[0]!, arrow.path.at(-1)!);
   const names = ['flight', `flight-${arrow.shape}`];
   if (lost) names.push('flight-lost');
   if (selected) names.push('flight-selected');
@@ -144,7 +147,7 @@ function ArrowView({
           aria-label={notes === '' ? arrow.says : `${arrow.says} (${notes})`}
           aria-pressed={selected}
           aria-keyshortcuts="Delete"
-          tabIndex={still ? 0 : -1}
+          tabIndex={isTabStop ? 0 : -1}
           onKeyDown={(event) => {
             if (event.key === 'Delete') onDrop(id);
           }}

@@ -5,6 +5,7 @@ import { distance, pathThrough } from '../geometry.ts';
 import { useMarks } from '../marks.ts';
 import { usePlaying } from '../motion.ts';
 import type { NetworkInput, NetworkProps } from '../network-input.ts';
+import { textWidth } from '../text-width.ts';
 import { Arrow } from './Arrow.tsx';
 import { type ArrowShape, wordings } from './arrow-shape.ts';
 import { type EstimatedParts, type FigureParts, type RestingFigure, useRestingFigure } from './at-rest.ts';
@@ -12,7 +13,7 @@ import { BESIDE } from './resting.ts';
 import './arrows.css';
 
 interface Props
-  extends Pick<NetworkProps, 'playhead' | 'selection'>, Pick<NetworkInput, 'pressMessage' | 'takeAway'> {
+  extends Pick<NetworkProps, 'playhead' | 'selection'>, Pick<NetworkInput, 'pressMessage' | 'dropMessage'> {
   readonly root: RefObject<HTMLElement | null>;
   /** It must keep its identity. */
   readonly parts: FigureParts;
@@ -39,14 +40,14 @@ function leadersOf({ arrows, labels }: RestingFigure): string {
     .join('');
 }
 
-/** The width of a label's character in px, generously. */
-const CHARACTER = 9;
+/** The room that a label needs, as a multiple of its text's width. */
+const LABEL_ROOM = 1.23;
 
 /** A label keeps to the arrow's right, unless it would leave the figure there. */
-function sideOf({ way, label }: ArrowShape, width: number): 1 | -1 {
-  const [a, b] = [way[0]!, way.at(-1)!];
+function sideOf({ path, label }: ArrowShape, width: number): 1 | -1 {
+  const [a, b] = [path[0]!, path.at(-1)!];
   const room = b.y > a.y ? Math.min(a.x, b.x) : width - Math.max(a.x, b.x);
-  return room < Math.min(label.length * CHARACTER, width / 2) ? -1 : 1;
+  return room < Math.min(textWidth(label, 'mono', 12) * LABEL_ROOM, width / 2) ? -1 : 1;
 }
 
 /** It must come after the parts that it moves, so that they are in place when it measures them. */
@@ -59,7 +60,7 @@ export function Arrows({
   playhead,
   selection,
   pressMessage,
-  takeAway,
+  dropMessage,
 }: Props): ReactElement {
   const marks = useMarks();
   const playing = usePlaying(playhead);
@@ -72,7 +73,7 @@ export function Arrows({
   const labelOf = (arrow: ArrowShape) => {
     const placed = resting?.labels[arrow.id];
     if (placed) return { text: placed.text, at: { x: placed.x, y: placed.y } };
-    const isShort = arrow.shape === 'beat' || arrow.label.length * PX_PER_CHARACTER > width;
+    const isShort = arrow.shape === 'heartbeat' || arrow.label.length * PX_PER_CHARACTER > width;
     return riders.includes(arrow) ? { text: isShort ? arrow.glyph : arrow.label } : undefined;
   };
   return (
@@ -93,9 +94,9 @@ export function Arrows({
           selected={selection?.kind === 'message' && selection.id === arrow.id}
           pointed={pointed === arrow.id}
           onPoint={setPointed}
-          still={!playing}
+          isTabStop={!playing}
           onPress={pressMessage}
-          onDrop={takeAway}
+          onDrop={dropMessage}
         />
       ))}
     </div>

@@ -5,7 +5,7 @@ import { clamp } from '../../ui/clamp.ts';
 import type { Hue } from '../epoch.ts';
 import type { Point } from '../geometry.ts';
 import type { Marks } from '../marks.ts';
-import { asideOf, lengthOf, stretchOf } from '../path.ts';
+import { offsetPath, lengthOf, subpath } from '../path.ts';
 
 export interface ArrowShape {
   readonly id: number;
@@ -25,7 +25,7 @@ export interface ArrowShape {
   readonly isForged: boolean;
   readonly length: number;
   /** The path of its middle from `sentAt` to `endsAt`. */
-  readonly way: readonly Point[];
+  readonly path: readonly Point[];
   readonly sentAt: number;
   readonly endsAt: number;
 }
@@ -51,7 +51,7 @@ export function arrowOf(
   look: Look,
 ): ArrowShape {
   const { id, from, to, sentAt, endsAt } = message;
-  const lane = asideOf(link, LANE);
+  const lane = offsetPath(link, LANE);
   const whole = lengthOf(lane);
   const length =
     world.inFlight.length > CROWD ? SHORTEST : Math.round(clamp(whole * 0.42, SHORTEST, LONGEST));
@@ -63,7 +63,7 @@ export function arrowOf(
     lost: message.lost !== '',
     isDelayed: endsAt - sentAt > latency + 1,
     // The way is never a single point, which would have no direction.
-    way: stretchOf(lane, start, Math.max(start + 1, whole * end - length / 2)),
+    path: subpath(lane, start, Math.max(start + 1, whole * end - length / 2)),
   };
 }
 

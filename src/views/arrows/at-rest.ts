@@ -3,8 +3,9 @@ import { type RefObject, useLayoutEffect, useState } from 'react';
 import type { Playhead } from '../../timeline/playhead.ts';
 import { useMarks } from '../marks.ts';
 import { sameShape } from '../memo.ts';
-import { useStanding } from '../motion.ts';
+import { usePausedTime } from '../motion.ts';
 import type { Size } from '../size.ts';
+import { textWidth } from '../text-width.ts';
 import { type ArrowShape, FEW, wordings } from './arrow-shape.ts';
 import { type Footprint, nearestFree, overlaps } from './placement.ts';
 import {
@@ -42,9 +43,8 @@ export interface RestingFigure {
   readonly labels: Readonly<Record<number, RestingLabel>>;
 }
 
-/** A label's padding and borders in px, and the width of a character of the mono font in em. */
+/** A label's padding and borders in px. */
 const LABEL_FRAME = { width: 12, height: 6 };
-const CHARACTER = 0.61;
 /** The size of a label's font in px, unless the reader has changed it. */
 const USUAL_EM = 12;
 
@@ -123,7 +123,7 @@ function labelled(
 ): RestingFigure {
   const shafts = shaftsOf(resting);
   const sizeOf = (text: string) => ({
-    width: Math.ceil([...text].length * CHARACTER * em) + LABEL_FRAME.width,
+    width: Math.ceil(textWidth(text, 'mono', em)) + LABEL_FRAME.width,
     height: Math.ceil(em) + LABEL_FRAME.height,
   });
   const labels = restingLabels(
@@ -143,7 +143,7 @@ export function useRestingFigure(
   playhead: Playhead,
   estimate: (() => EstimatedParts) | undefined,
 ): RestingFigure | undefined {
-  const time = useStanding(playhead);
+  const time = usePausedTime(playhead);
   const marks = useMarks();
   const [figure, setFigure] = useState<RestingFigure>();
   useLayoutEffect(() => {

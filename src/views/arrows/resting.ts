@@ -58,8 +58,8 @@ function bundlesOf(arrows: readonly ArrowShape[]): readonly (readonly ArrowShape
   for (const { from, to } of arrows) onLink.set(`${from} ${to}`, (onLink.get(`${from} ${to}`) ?? 0) + 1);
   const bundles = new Map<string, ArrowShape[]>();
   for (const arrow of arrows) {
-    const { id, from, to, way, length, hue, lost, isForged } = arrow;
-    const room = Math.min(QUEUE, 1 + Math.floor(lengthOf(way) / (length + APART)));
+    const { id, from, to, path, length, hue, lost, isForged } = arrow;
+    const room = Math.min(QUEUE, 1 + Math.floor(lengthOf(path) / (length + APART)));
     const key = onLink.get(`${from} ${to}`)! > room ? [from, to, hue.ink, lost, isForged].join() : String(id);
     bundles.set(key, [...(bundles.get(key) ?? []), arrow]);
   }
@@ -75,8 +75,8 @@ export function restingArrows(
   const resting = new Map<number, RestingArrow>();
   const placed: RestingArrow[] = [];
   for (const bundle of bundlesOf(arrows)) {
-    const { way, length, sentAt, endsAt } = bundle[0]!;
-    const whole = lengthOf(way);
+    const { path, length, sentAt, endsAt } = bundle[0]!;
+    const whole = lengthOf(path);
     const margin = Math.min(whole / 3, MARGIN);
     const gone = clamp((whole * (time - sentAt)) / (endsAt - sentAt || 1), margin, whole - margin);
     const stations = [
@@ -104,7 +104,7 @@ export function restingArrows(
     ): RestingArrow | undefined => {
       for (const aside of sidesteps)
         for (const station of stations) {
-          const { at: onLink, heading } = poseAt(way, station);
+          const { at: onLink, heading } = poseAt(path, station);
           const at = moved(onLink, rightOf(heading), aside);
           const ends = [moved(at, heading, -size / 2), moved(at, heading, size / 2)] as const;
           const one = { at, heading, ends, length: size, count: bundle.length };
@@ -173,7 +173,7 @@ export function restingLabels(
   const label = (isShort: boolean): readonly (string | undefined)[] =>
     groups.map((group) => {
       const { label: whole, glyph, shape } = group[0]!;
-      const texts = isShort || shape === 'beat' ? [glyph] : [whole, glyph];
+      const texts = isShort || shape === 'heartbeat' ? [glyph] : [whole, glyph];
       const reaches = isShort ? [BESIDE, WITH_LINE, Infinity] : [BESIDE, WITH_LINE];
       return texts.find((text) => reaches.some((reach) => group.some((one) => place(one, text, reach))));
     });
@@ -187,7 +187,7 @@ export function restingLabels(
   for (const [i, group] of repeats ? groups.entries() : [])
     for (const one of group) {
       const text = shown[i];
-      if (text !== undefined && one.shape !== 'beat' && resting.get(one.id)!.count > 0)
+      if (text !== undefined && one.shape !== 'heartbeat' && resting.get(one.id)!.count > 0)
         place(one, text, 2 * BESIDE);
     }
   for (const [id, { count, at }] of resting) {

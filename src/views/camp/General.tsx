@@ -4,9 +4,9 @@ import type { NodeId } from '../../engine/world.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
 import { hueStyle } from '../epoch.ts';
 import { memoByShape } from '../memo.ts';
-import { hullOf } from './box.ts';
+import { boxStyle } from './box.ts';
 import { coatOf } from './coat.ts';
-import type { HeardChip, GeneralShape } from './general-shape.ts';
+import type { ReceivedChip, GeneralShape } from './general-shape.ts';
 import { Person } from './Person.tsx';
 import type { Detail } from './general-place.ts';
 
@@ -25,7 +25,7 @@ interface Props {
 const RAISE = { opacity: 0, y: 14 };
 const UP = { opacity: 1, y: 0 };
 
-function ChipMark({ chip }: { readonly chip: HeardChip }): ReactElement {
+function ChipMark({ chip }: { readonly chip: ReceivedChip }): ReactElement {
   return (
     <span className="chip camp-chip" style={hueStyle(chip.hue)}>
       {chip.count > 1 && (
@@ -55,7 +55,7 @@ function Head({ general }: { readonly general: GeneralShape }): ReactElement {
   const thinks = chips.length > 0 || thought !== '';
   const names = ['camp-mind', `camp-${plot.words}`, plot.facing > 0 ? 'camp-rightward' : 'camp-leftward'];
   return (
-    <div className={names.join(' ')} style={hullOf(plot.head)} aria-hidden="true">
+    <div className={names.join(' ')} style={boxStyle(plot.head)} aria-hidden="true">
       <Presence initial={false}>
         {decision && (
           <Moving
@@ -97,18 +97,18 @@ function GeneralView({
   onPress,
   onNavigate,
 }: Props): ReactElement {
-  const { id, plot, up, traitor, role, decision, lit, says } = general;
+  const { id, plot, up, traitor, isFaulty, role, decision, isHighlighted, says } = general;
   const names = ['camp-general', `camp-${detail}`];
   if (!up) names.push('camp-down');
   if (traitor) names.push('camp-traitor');
-  if (role === 'faulty') names.push('camp-faulty');
+  if (isFaulty) names.push('camp-faulty');
   if (selected) names.push('camp-selected');
   if (marked) names.push('camp-marked');
   if (pickable) names.push('camp-pickable');
-  if (lit) names.push('camp-lit');
+  if (isHighlighted) names.push('camp-highlighted');
   const style = { '--coat': coatOf(plot.index), '--scale': plot.scale } as CSSProperties;
   const hasHead = detail !== 'least' && detail !== 'initials';
-  const decided = decision && !traitor && role !== 'faulty' && up && (
+  const decided = decision && !traitor && !isFaulty && up && (
     <span className="chip camp-chip camp-decided" style={hueStyle(decision.hue)}>
       {decision.text}
     </span>
@@ -123,7 +123,7 @@ function GeneralView({
         aria-label={says}
         aria-pressed={selected}
         tabIndex={tabStop ? 0 : -1}
-        style={hullOf(plot.figure)}
+        style={boxStyle(plot.figure)}
         onClick={() => {
           onPress(id);
         }}
@@ -133,7 +133,7 @@ function GeneralView({
       >
         <Person index={plot.index} scale={plot.scale} facing={plot.facing} up={up} traitor={traitor} />
       </button>
-      <div className={nameNames.join(' ')} style={hullOf(plot.name)} aria-hidden="true">
+      <div className={nameNames.join(' ')} style={boxStyle(plot.name)} aria-hidden="true">
         <b>
           {id}
           {detail === 'initials' && decided}

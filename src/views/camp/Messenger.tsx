@@ -14,15 +14,15 @@ interface Props {
   readonly playhead: Playhead;
   readonly selected: boolean;
   /** Whether Tab reaches it: only while nothing moves. */
-  readonly still: boolean;
+  readonly isTabStop: boolean;
   readonly onPress: (id: number) => void;
   readonly onDrop: (id: number) => void;
 }
 
 /** Evenly spaced keyframes. A lost message fades over the last fifth. */
-export function keyframesOn(way: readonly Point[], lost: boolean): readonly Keyframe[] {
-  return way.map(({ x, y }, i) => {
-    const gone = way.length > 1 ? i / (way.length - 1) : 1;
+export function keyframesOn(path: readonly Point[], lost: boolean): readonly Keyframe[] {
+  return path.map(({ x, y }, i) => {
+    const gone = path.length > 1 ? i / (path.length - 1) : 1;
     return {
       transform: `translate3d(${x.toFixed(1)}px, ${y.toFixed(1)}px, 0)`,
       ...(lost && { opacity: gone <= 0.8 ? 1 : Math.max(0, 1 - (gone - 0.8) / 0.2) }),
@@ -52,25 +52,25 @@ function sheet(
   return { paper: `${left}H${w - 1}${edge}L5 ${h}Z`, rolls: `${rollLeft}C8.4 ${h} 8.4 1.5 5 1.5` };
 }
 
-function Seals({ seals }: Pick<MessengerShape, 'seals'>): ReactElement | null {
-  if (seals.length === 0) return null;
+function SignatureRow({ signatures }: Pick<MessengerShape, 'signatures'>): ReactElement | null {
+  if (signatures.length === 0) return null;
   return (
-    <span className="camp-seals">
-      {seals.map(({ by, good }, i) => (
+    <span className="camp-signatures">
+      {signatures.map(({ signer, isValid }, i) => (
         <svg
           key={i}
           width="15"
           height="15"
           viewBox="-8 -8 16 16"
-          className={good ? 'camp-seal' : 'camp-seal camp-seal-bad'}
-          style={{ '--coat': coatOf(by) } as CSSProperties}
+          className={isValid ? 'camp-signature' : 'camp-signature camp-signature-bad'}
+          style={{ '--coat': coatOf(signer) } as CSSProperties}
         >
           <path
             className="camp-wax"
             {...ink.wax}
             d="M0-7.4Q3-6.6 4.4-5.4 7-4 7-1.6 8 1 6.4 3.4 6 6.6 2.6 6.6 0 8-2.6 6.6-6 6.6-6.4 3.4-8 1-7-1.6-7-4-4.4-5.4-3-6.6 0-7.4Z"
           />
-          {good ? (
+          {isValid ? (
             <circle {...ink.stamp} r="3.6" />
           ) : (
             <path {...ink.crack} d="M1.5-8-1.5-3.5 2.5-.5-2 3 .5 8" />
@@ -104,8 +104,8 @@ function Runner({ leftward }: Pick<MessengerShape, 'leftward'>): ReactElement {
 }
 
 function Scroll({ flight }: { readonly flight: MessengerShape }): ReactElement {
-  const { size, instead, text, route, seals } = flight;
-  const { paper, rolls } = sheet(size.width, size.height, instead !== '');
+  const { size, original, text, route, signatures } = flight;
+  const { paper, rolls } = sheet(size.width, size.height, original !== '');
   return (
     <>
       <svg className="camp-sheet" width={size.width} height={size.height} aria-hidden="true">
@@ -113,20 +113,20 @@ function Scroll({ flight }: { readonly flight: MessengerShape }): ReactElement {
         <path className="camp-rolls" d={rolls} />
       </svg>
       <span className="camp-word">{text}</span>
-      {(route !== '' || instead !== '') && (
+      {(route !== '' || original !== '') && (
         <span className="camp-small detail">
           {route}
-          {instead !== '' && <s>{instead}</s>}
+          {original !== '' && <s>{original}</s>}
         </span>
       )}
-      <Seals seals={seals} />
+      <SignatureRow signatures={signatures} />
     </>
   );
 }
 
-function MessengerView({ flight, playhead, selected, still, onPress, onDrop }: Props): ReactElement {
+function MessengerView({ flight, playhead, selected, isTabStop, onPress, onDrop }: Props): ReactElement {
   const layer = useRef<HTMLDivElement>(null);
-  const wayKey = JSON.stringify(flight.way);
+  const wayKey = JSON.stringify(flight.path);
   const keyframes = useMemo(
     () => keyframesOn(JSON.parse(wayKey) as Point[], flight.lost),
     [wayKey, flight.lost],
@@ -152,7 +152,7 @@ function MessengerView({ flight, playhead, selected, still, onPress, onDrop }: P
         aria-label={flight.says}
         aria-pressed={selected}
         aria-keyshortcuts="Delete"
-        tabIndex={still ? 0 : -1}
+        tabIndex={isTabStop ? 0 : -1}
         style={size}
         onClick={() => {
           onPress(flight.id);

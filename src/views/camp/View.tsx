@@ -8,11 +8,11 @@ import { useSize } from '../size.ts';
 import { Arrows } from '../arrows/Arrows.tsx';
 import type { FigureParts } from '../arrows/at-rest.ts';
 import { Partition } from '../partition/Partition.tsx';
-import { hullOf } from './box.ts';
+import { boxStyle } from './box.ts';
 import { CityArt } from './CityArt.tsx';
 import { CampClock } from './Clock.tsx';
 import { General } from './General.tsx';
-import { CampGround } from './Ground.tsx';
+import { CampBackground } from './Background.tsx';
 import { type CampLayout, campLayout } from './layout.ts';
 import { Messenger } from './Messenger.tsx';
 import { campScene, type RoadShape } from './scene.ts';
@@ -30,9 +30,9 @@ export interface CampViewProps extends NetworkProps {
 const PARTS: FigureParts = {
   nodes: '.camp-person',
   texts: `.camp-name > *, .camp-banner, .camp-thought, .camp-chips, .camp-city span, .camp-clock, .camp-bound, .camp-rest,
-    .figure-eyes`,
+    .figure-viewpoint`,
   movable: ['.heal-button', '.camp-flight'],
-  pieces: '.camp-message, .camp-seals, .camp-runner-head, .camp-runner-legs',
+  pieces: '.camp-message, .camp-signatures, .camp-runner-head, .camp-runner-legs',
 };
 
 const ROAD_REACH = 12;
@@ -47,7 +47,7 @@ const roadAt = (roads: readonly RoadShape[], at: Point): RoadShape | undefined =
   roads.find(({ line }) => line.some((p, i) => i > 0 && distanceToSegment(at, line[i - 1]!, p) < ROAD_REACH));
 
 const boundPlace = ({ bound, width }: CampLayout): CSSProperties => ({
-  ...hullOf(bound),
+  ...boxStyle(bound),
   ...(bound.left > width / 2 && { justifyContent: 'end', textAlign: 'end' }),
 });
 
@@ -68,8 +68,8 @@ export function CampView(props: CampViewProps): ReactElement {
   const marks = useMarks();
   const { world } = moment;
   const { cluster } = world.setup;
-  const leftOut = viewModel.leftOut?.(world);
-  const ids = useMemo(() => cluster.ids.filter((id) => id !== leftOut), [cluster, leftOut]);
+  const absentNode = viewModel.absentNode?.(world);
+  const ids = useMemo(() => cluster.ids.filter((id) => id !== absentNode), [cluster, absentNode]);
   const root = useRef<HTMLDivElement>(null);
   const size = useSize(root);
   const playing = usePlaying(playhead);
@@ -87,7 +87,7 @@ export function CampView(props: CampViewProps): ReactElement {
     [world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history],
   );
 
-  const { stop, press, walk, pressMessage, takeAway } = useNetworkInput(root, ids, props);
+  const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, ids, props);
   const pressGround = (at: Point): void => {
     const road = scene && roadAt(scene.roads, at);
     onSelect(road && { kind: 'link', from: road.from, to: road.to });
@@ -106,7 +106,7 @@ export function CampView(props: CampViewProps): ReactElement {
     >
       {scene && layout && (
         <>
-          <CampGround
+          <CampBackground
             width={layout.width}
             height={layout.height}
             roads={scene.roads}
@@ -114,7 +114,7 @@ export function CampView(props: CampViewProps): ReactElement {
           />
           {layout.city && <CityArt city={layout.city} named={layout.named && scene.more === 0} />}
           {scene.clock && layout.clock && (
-            <p className="camp-clock detail abreast" style={hullOf(layout.clock)}>
+            <p className="camp-clock detail hstack" style={boxStyle(layout.clock)}>
               <CampClock clock={scene.clock} playhead={playhead} />
             </p>
           )}
@@ -137,9 +137,9 @@ export function CampView(props: CampViewProps): ReactElement {
               flight={flight}
               playhead={playhead}
               selected={selection?.kind === 'message' && selection.id === flight.id}
-              still={!playing}
+              isTabStop={!playing}
               onPress={pressMessage}
-              onDrop={takeAway}
+              onDrop={dropMessage}
             />
           ))}
           {scene.bound && !isPresented && !(scene.bound.holds && marks.hidesOtherProperties) && (
@@ -162,7 +162,7 @@ export function CampView(props: CampViewProps): ReactElement {
             onPress={pressGround}
           />
           <Arrows
-            {...{ root, playhead, selection, pressMessage, takeAway }}
+            {...{ root, playhead, selection, pressMessage, dropMessage }}
             parts={PARTS}
             estimate={
               import.meta.env.SSR

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { boxAt, depth, hullOf, shifted, touch } from './box.ts';
+import { boxAt, depth, boxStyle, shifted, touch } from './box.ts';
 
 const box = boxAt({ x: 10, y: 20 }, 8, 4);
 
 it('centers and moves a box', () => {
-  expect(hullOf(shifted(box, { x: 1, y: 2 }))).toEqual({ left: 7, top: 20, width: 8, height: 4 });
+  expect(boxStyle(shifted(box, { x: 1, y: 2 }))).toEqual({ left: 7, top: 20, width: 8, height: 4 });
 });
 
 it.each([

@@ -32,7 +32,7 @@ export function shifted(box: Box, { x, y }: Point): Box {
 }
 
 /** A box as the style of an element that fills it. */
-export const hullOf = ({ left, top, right, bottom }: Box) => ({
+export const boxStyle = ({ left, top, right, bottom }: Box) => ({
   left,
   top,
   width: right - left,

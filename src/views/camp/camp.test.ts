@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { ViewModel } from '../../engine/view-model.ts';
 import { createCluster, type Message, messageId, type World } from '../../engine/world.ts';
 import { distance, distanceToSegment } from '../geometry.ts';
-import { quietWorld } from '../empty-world.ts';
+import { emptyWorld } from '../empty-world.ts';
 import { boxAt, depth, touch } from './box.ts';
 import { chipsOf } from './general-shape.ts';
 import { campLayout } from './layout.ts';
 import { keyframesOn } from './Messenger.tsx';
-import { solidOf } from './general-place.ts';
-import { RUNNER, waysOf } from './road.ts';
+import { obstaclesOf } from './general-place.ts';
+import { RUNNER, pathsOf } from './road.ts';
 import { campScene } from './scene.ts';
 
 const namesOf = (n: number): readonly string[] =>
@@ -26,9 +26,9 @@ const viewModel: ViewModel = {
   nodeDisplay: (node, world) => ({
     role: node.kind,
     mark: world.byzantine[node.id] === undefined ? 'none' : 'mask',
-    ring: 'round',
+    timer: 'round',
     badge: 'round 2 of 2',
-    heard: [word('ATTACK'), word('EAT')],
+    received: [word('ATTACK'), word('EAT')],
     thought: 'Who lies?',
     decision: word('EAT'),
   }),
@@ -39,9 +39,9 @@ const viewModel: ViewModel = {
       glyph: type.charAt(0),
       shape: 'request',
       tone: 'bad',
-      word: word(type),
+      value: word(type),
       route: path,
-      ...(message.meant && { instead: word(message.meant.type) }),
+      ...(message.meant && { original: word(message.meant.type) }),
       says: `${message.from} to ${message.to}: ${type}.`,
     };
   },
@@ -50,13 +50,13 @@ const viewModel: ViewModel = {
   fields: () => [],
   machine: () => [],
   quorums: () => [],
-  bound: () => ({ holds: false, says: '3 generals bear no traitor: there is 1.' }),
+  faultBound: () => ({ holds: false, says: '3 generals bear no traitor: there is 1.' }),
 };
 
 function worldOf(n: number, change: Partial<World> = {}): World {
   const cluster = createCluster(namesOf(n).map((id) => [id, id === 'C' ? 'commander' : 'lieutenant']));
   const timers = { round: { startedAt: 5, dueAt: 90 } };
-  return quietWorld(cluster, () => ({ timers }), { now: 20, ...change });
+  return emptyWorld(cluster, () => ({ timers }), { now: 20, ...change });
 }
 
 function messageFrom(from: string, to: string, type: string, meant?: string, nth = 0): Message<Told> {
@@ -105,7 +105,7 @@ describe('the camp', () => {
   it('puts the commander on top and the fault bound in free space', () => {
     const [first, ...others] = roomy.plots;
     expect(others.every(({ at }) => at.y > first!.at.y)).toBe(true);
-    expect(roomy.plots.flatMap(solidOf).some((box) => touch(box, roomy.bound))).toBe(false);
+    expect(roomy.plots.flatMap(obstaclesOf).some((box) => touch(box, roomy.bound))).toBe(false);
   });
   it('shows more detail in a larger frame', () => {
     expect(roomy.detail).toBe('full');
@@ -115,13 +115,13 @@ describe('the camp', () => {
 
 describe('messengers', () => {
   it('keep to the right and pass without touching', () => {
-    const ways = waysOf(roomy.plots, roomy.roads, { ...RUNNER, height: RUNNER.lane });
+    const paths = pathsOf(roomy.plots, roomy.roads, { ...RUNNER, height: RUNNER.lane });
     for (const [a, b] of [
       ['L1 L3', 'L3 L1'],
       ['L1 L2', 'L2 L1'],
     ] as const) {
-      for (const p of ways.get(a)!)
-        for (const q of ways.get(b)!)
+      for (const p of paths.get(a)!)
+        for (const q of paths.get(b)!)
           expect(
             depth(boxAt(p, RUNNER.width, RUNNER.lane), boxAt(q, RUNNER.width, RUNNER.lane)),
           ).toBeLessThan(1);
@@ -138,8 +138,8 @@ describe('messengers', () => {
       for (const [i, { to }] of inFlight.entries()) {
         const { line } = scene.roads.find((road) => road.from === 'C' && road.to === to)!;
         // An arrow keeps to the right of its road by 5 px.
-        const [{ way }, lane] = scene.flights[i] ? [scene.flights[i], 0] : [scene.arrows[i]!, 5];
-        for (const point of way) {
+        const [{ path }, lane] = scene.flights[i] ? [scene.flights[i], 0] : [scene.arrows[i]!, 5];
+        for (const point of path) {
           const gaps = line.slice(1).map((end, k) => distanceToSegment(point, line[k]!, end));
           expect(Math.min(...gaps)).toBeLessThan(3 + lane);
         }
@@ -147,21 +147,21 @@ describe('messengers', () => {
     }
   });
   it('set out and end beside a general, not on one', () => {
-    for (const [key, way] of waysOf(roomy.plots, roomy.roads, RUNNER)) {
+    for (const [key, path] of pathsOf(roomy.plots, roomy.roads, RUNNER)) {
       const [from, to] = key.split(' ').map((id) => roomy.plots.find((plot) => plot.id === id)!);
-      expect(touch(boxAt(way[0]!, RUNNER.width, RUNNER.height), from!.figure)).toBe(false);
-      expect(touch(boxAt(way.at(-1)!, RUNNER.width, RUNNER.height), to!.figure)).toBe(false);
+      expect(touch(boxAt(path[0]!, RUNNER.width, RUNNER.height), from!.figure)).toBe(false);
+      expect(touch(boxAt(path.at(-1)!, RUNNER.width, RUNNER.height), to!.figure)).toBe(false);
     }
   });
   it('move at constant speed and fade over the last fifth if lost', () => {
-    const way = waysOf(roomy.plots, roomy.roads, RUNNER).get('L1 L3')!;
-    const steps = way.slice(1).map((p, i) => distance(p, way[i]!));
+    const path = pathsOf(roomy.plots, roomy.roads, RUNNER).get('L1 L3')!;
+    const steps = path.slice(1).map((p, i) => distance(p, path[i]!));
     expect(Math.max(...steps) - Math.min(...steps)).toBeLessThan(1.5);
-    const opacity = keyframesOn(way, true).map((frame) => Number(frame.opacity));
+    const opacity = keyframesOn(path, true).map((frame) => Number(frame.opacity));
     expect(opacity[0]).toBe(1);
     expect(opacity.filter((one) => one < 1)).toHaveLength(3);
     expect(opacity.at(-1)).toBeCloseTo(0);
-    expect(keyframesOn(way, false)[0]).not.toHaveProperty('opacity');
+    expect(keyframesOn(path, false)[0]).not.toHaveProperty('opacity');
   });
   it('are runners when few, and a sample of arrows when many', () => {
     const exchange = (n: number, times: number): World =>
@@ -194,19 +194,19 @@ describe('messengers', () => {
   it('show their relay path, and the honest value of a lie', () => {
     const inFlight = [messageFrom('C', 'L1', 'EAT', 'ATTACK'), messageFrom('L1', 'L2', 'EAT')];
     const [lie, relay] = campScene(worldOf(4, { inFlight }), viewModel, roomy, []).flights;
-    expect(lie).toMatchObject({ instead: 'ATTACK', route: '' });
+    expect(lie).toMatchObject({ original: 'ATTACK', route: '' });
     expect(lie?.says).toBe('C to L1: EAT; a lie: should say ATTACK');
-    expect(relay).toMatchObject({ instead: '', route: 'C→L1' });
+    expect(relay).toMatchObject({ original: '', route: 'C→L1' });
   });
   it('stop at a cut road', () => {
     const cuts = [0, 0, 1 << 3, 1 << 2];
     const flights = [{ ...messageFrom('L2', 'L3', 'EAT'), lost: 'cut' as const }];
     const scene = campScene(worldOf(4, { cuts, inFlight: flights }), viewModel, roomy, []);
-    expect(scene.roads.find(({ key }) => key === 'L2 L3')?.state).toBe('torn');
+    expect(scene.roads.find(({ key }) => key === 'L2 L3')?.state).toBe('cut');
     expect(scene.roads.filter(({ state }) => state === 'open')).toHaveLength(5);
     const whole = campScene(worldOf(4, { inFlight: [messageFrom('L2', 'L3', 'EAT')] }), viewModel, roomy, []);
-    const length = (way: readonly { x: number; y: number }[]) => distance(way[0]!, way.at(-1)!);
-    expect(length(scene.flights[0]!.way) / length(whole.flights[0]!.way)).toBeCloseTo(0.46, 1);
+    const length = (path: readonly { x: number; y: number }[]) => distance(path[0]!, path.at(-1)!);
+    expect(length(scene.flights[0]!.path) / length(whole.flights[0]!.path)).toBeCloseTo(0.46, 1);
   });
 });
 
@@ -259,8 +259,8 @@ describe('a list of received values', () => {
 
 describe('on half of a laptop screen', () => {
   it('each of seven generals shows the counts of two values', () => {
-    const heard = ['EAT', 'ATTACK', 'EAT', 'EAT', 'ATTACK', 'EAT'].map(word);
-    const nodeDisplay: ViewModel['nodeDisplay'] = (node) => ({ role: node.kind, mark: 'none', heard });
+    const received = ['EAT', 'ATTACK', 'EAT', 'EAT', 'ATTACK', 'EAT'].map(word);
+    const nodeDisplay: ViewModel['nodeDisplay'] = (node) => ({ role: node.kind, mark: 'none', received });
     const layout = campLayout(485, 360, namesOf(7), true);
     expect(layout.detail).toBe('tiny');
     expect(campScene(worldOf(7), { ...viewModel, nodeDisplay }, layout, []).generals[1]!.chips).toMatchObject(
@@ -282,10 +282,10 @@ describe('on the projector', () => {
     }
   });
   it('each of seven generals shows its counts beside its decision', () => {
-    const heard = ['EAT', 'ATTACK', 'EAT', 'EAT', 'ATTACK', 'EAT'].map(word);
+    const received = ['EAT', 'ATTACK', 'EAT', 'EAT', 'ATTACK', 'EAT'].map(word);
     const nodeDisplay: ViewModel['nodeDisplay'] = (node, world) => ({
       ...viewModel.nodeDisplay(node, world),
-      heard,
+      received,
     });
     expect(campScene(worldOf(7), { ...viewModel, nodeDisplay }, half(7), []).generals[1]).toMatchObject({
       chips: [
@@ -304,7 +304,9 @@ describe('on the projector', () => {
       [],
     );
     const roads = scene.roads.filter(({ from }) => from === 'C');
-    const gaps = roads.map(({ line }) => distanceToSegment(scene.arrows[0]!.way[0]!, line[0]!, line.at(-1)!));
+    const gaps = roads.map(({ line }) =>
+      distanceToSegment(scene.arrows[0]!.path[0]!, line[0]!, line.at(-1)!),
+    );
     expect(roads[gaps.indexOf(Math.min(...gaps))]!.to).toBe(to);
   });
 });

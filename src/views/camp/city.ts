@@ -47,7 +47,7 @@ export interface CityAndRoads {
 /** Lays out the roads, and places the city clear of them where possible. */
 export function placeCity(
   plots: readonly GeneralPlace[],
-  centre: Point,
+  center: Point,
   detail: Detail,
   frame: Box,
 ): CityAndRoads {
@@ -59,7 +59,7 @@ export function placeCity(
   const points = roads.flatMap(({ line }) => line);
   for (const scale of SCALES.filter((one) => one <= most)) {
     const cities = SHIFTS.map((shift): City => {
-      const at = { x: centre.x, y: centre.y + shift + (SIZE.height * scale) / 2 };
+      const at = { x: center.x, y: center.y + shift + (SIZE.height * scale) / 2 };
       return { at, scale };
     }).filter((one) => boxes.every((box) => !touch(box, boxOfCity(one), 12)));
     // Prefer the position that covers the fewest road points.

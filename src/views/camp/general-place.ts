@@ -7,7 +7,7 @@ import type { Box } from './box.ts';
 export type Detail = 'full' | 'brief' | 'bare' | 'tiny' | 'least' | 'initials';
 
 /** Labels go above and below the general, or in a column on the outer side. */
-export type WordsPlace = 'stacked' | 'beside';
+export type LabelPlacement = 'stacked' | 'beside';
 
 /** A general's place. CSS px. */
 export interface GeneralPlace {
@@ -20,7 +20,7 @@ export interface GeneralPlace {
   readonly scale: number;
   /** The tent's side; 1 is right. */
   readonly facing: 1 | -1;
-  readonly words: WordsPlace;
+  readonly words: LabelPlacement;
   /** The boxes for name and role, and for received values, thought and decision. */
   readonly name: Box;
   readonly head: Box;
@@ -34,7 +34,7 @@ export interface GeneralPlace {
 const CHIPS = 28;
 
 /** The boxes that messengers must avoid. */
-export const solidOf = ({ figure, name, head }: GeneralPlace): readonly Box[] => [
+export const obstaclesOf = ({ figure, name, head }: GeneralPlace): readonly Box[] => [
   figure,
   name,
   { ...head, top: Math.max(head.top, head.bottom - CHIPS) },

@@ -1,11 +1,12 @@
 /** Computes what is drawn for a general. */
-import type { ViewModel, Quorum, Word } from '../../engine/view-model.ts';
+import type { ViewModel, Quorum, ValueDisplay } from '../../engine/view-model.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { type Hue, hueOfTone } from '../epoch.ts';
+import { textWidth } from '../text-width.ts';
 import type { Detail, GeneralPlace } from './general-place.ts';
 
 /** A received value, with its count. */
-export interface HeardChip {
+export interface ReceivedChip {
   readonly text: string;
   readonly hue: Hue;
   readonly count: number;
@@ -17,29 +18,29 @@ export interface GeneralShape {
   readonly plot: GeneralPlace;
   readonly up: boolean;
   readonly traitor: boolean;
+  /** It is running and loyal, but counts toward the faults. */
+  readonly isFaulty: boolean;
   /** The label below the name. */
   readonly role: string;
   /** The received values that fit. */
-  readonly chips: readonly HeardChip[];
+  readonly chips: readonly ReceivedChip[];
   /** The number of values that do not fit. */
   readonly more: number;
   /** The thought bubble's text; empty for none. */
   readonly thought: string;
-  readonly decision: HeardChip | undefined;
+  readonly decision: ReceivedChip | undefined;
   /** Whether it belongs to a highlighted quorum. */
-  readonly lit: boolean;
+  readonly isHighlighted: boolean;
   /** The accessible description. */
   readonly says: string;
 }
 
-/** Approximate character widths, chip padding and gap, in px. */
-const CHAR_WIDTH = 7.9;
+/** Chip padding and gap, in px. */
 const PADDING = 12;
 const BETWEEN = 3;
-const THOUGHT_CHAR_WIDTH = 6.3;
 /** The width available for chips and thought, in px. */
 const ROOM: Readonly<Record<Detail, { readonly chips: number; readonly thought: number }>> = {
-  full: { chips: 166, thought: 2 * 156 },
+  full: { chips: 166, thought: 2 * 147 },
   brief: { chips: 130, thought: 0 },
   bare: { chips: 92, thought: 0 },
   // The width of a decision, whose place the values take until there is one.
@@ -48,14 +49,18 @@ const ROOM: Readonly<Record<Detail, { readonly chips: number; readonly thought: 
   initials: { chips: 44, thought: 0 },
 };
 
-const chipOf = ({ text, tone }: Word, count = 1): HeardChip => ({ text, hue: hueOfTone(tone), count });
+const chipOf = ({ text, tone }: ValueDisplay, count = 1): ReceivedChip => ({
+  text,
+  hue: hueOfTone(tone),
+  count,
+});
 
-const writtenOn = ({ text, count }: HeardChip): string => (count > 1 ? `${count}× ${text}` : text);
+const writtenOn = ({ text, count }: ReceivedChip): string => (count > 1 ? `${count}× ${text}` : text);
 
-const abbreviated = (chip: HeardChip): HeardChip => ({ ...chip, text: [...chip.text][0] ?? '' });
+const abbreviated = (chip: ReceivedChip): ReceivedChip => ({ ...chip, text: [...chip.text][0] ?? '' });
 
 /** One chip for each distinct value, the most frequent first. */
-const countedChips = (words: readonly Word[]): readonly HeardChip[] =>
+const countedChips = (words: readonly ValueDisplay[]): readonly ReceivedChip[] =>
   [...new Set(words.map(({ text }) => text))]
     .map((text) => {
       const same = words.filter((word) => word.text === text);
@@ -64,16 +69,19 @@ const countedChips = (words: readonly Word[]): readonly HeardChip[] =>
     .sort((a, b) => b.count - a.count);
 
 /** Up to three values are listed, and more are counted. */
-const initialsOf = (words: readonly Word[]): readonly HeardChip[] =>
+const initialsOf = (words: readonly ValueDisplay[]): readonly ReceivedChip[] =>
   (words.length > 3 ? countedChips(words) : words.map((word) => chipOf(word))).map(abbreviated);
 
 /** Fits values into `room` px: one chip each, else with counts, else as initials, else truncated. */
 export function chipsOf(
-  words: readonly Word[],
+  words: readonly ValueDisplay[],
   room: number,
-): { readonly chips: readonly HeardChip[]; readonly more: number } {
-  const widthOf = (chips: readonly HeardChip[]) =>
-    chips.reduce((sum, chip) => sum + writtenOn(chip).length * CHAR_WIDTH + PADDING + BETWEEN, -BETWEEN);
+): { readonly chips: readonly ReceivedChip[]; readonly more: number } {
+  const widthOf = (chips: readonly ReceivedChip[]) =>
+    chips.reduce(
+      (sum, chip) => sum + textWidth(writtenOn(chip), 'sans-capitals', 12) + PADDING + BETWEEN,
+      -BETWEEN,
+    );
   const each = words.map((word) => chipOf(word));
   if (widthOf(each) <= room) return { chips: each, more: 0 };
   const counted = countedChips(words);
@@ -95,16 +103,17 @@ export function generalOf(
   detail: Detail,
   quorums: readonly Quorum[],
   isSeen: boolean,
-  isFaulty: boolean,
+  countsAsFault: boolean,
 ): GeneralShape | undefined {
   const node = world.nodes[world.setup.cluster.index.get(plot.id) ?? -1];
   if (!node) return undefined;
   const display = viewModel.nodeDisplay(node, world);
   const { up } = node;
-  const heard = up && isSeen ? (display.heard ?? []) : [];
+  const heard = up && isSeen ? (display.received ?? []) : [];
   const thought = up && isSeen && !plot.crossed ? (display.thought ?? '') : '';
   const decision = up && isSeen ? display.decision : undefined;
   const traitor = display.mark === 'mask';
+  const isFaulty = countsAsFault && up && !traitor;
   // When space is short, label only faults.
   const isShort = detail !== 'full' && detail !== 'brief';
   const role = !up ? 'crashed' : traitor ? 'traitor' : isFaulty ? 'faulty' : isShort ? '' : display.role;
@@ -120,7 +129,7 @@ export function generalOf(
     display.role,
     traitor && display.role !== 'traitor' ? 'traitor' : '',
     up ? '' : 'crashed',
-    role === 'faulty' ? 'faulty' : '',
+    isFaulty ? 'faulty' : '',
     heard.length > 0 ? `holds ${heard.map(({ text }) => text).join(', ')}` : '',
     decision ? `decided ${decision.text}` : '',
     up && isSeen ? (display.badge ?? '') : '',
@@ -130,16 +139,17 @@ export function generalOf(
     plot,
     up,
     traitor: traitor && up,
+    isFaulty,
     role,
     ...(isTaken ? { chips: [], more: 0 } : values),
-    thought: decision === undefined && thought.length * THOUGHT_CHAR_WIDTH <= room.thought ? thought : '',
+    thought: decision === undefined && textWidth(thought, 'serif', 13) <= room.thought ? thought : '',
     decision: decision && chipOf(decision),
     ...(detail === 'initials' && {
       chips: initialsOf(heard),
       more: 0,
       decision: decision && abbreviated(chipOf(decision)),
     }),
-    lit: quorums.some(({ members }) => members.includes(plot.id)),
+    isHighlighted: quorums.some(({ members }) => members.includes(plot.id)),
     says: says.filter((part) => part !== '').join(', '),
   };
 }

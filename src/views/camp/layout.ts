@@ -8,7 +8,7 @@ import type { Size } from '../size.ts';
 import { type Box, boxAt, touch } from './box.ts';
 import { type City, placeCity } from './city.ts';
 import { type Detail, type GeneralPlace, thoughtOf } from './general-place.ts';
-import { allOf, type Measures, MIXES, tryLayout } from './ring.ts';
+import { allOf, type Measures, LABEL_ARRANGEMENTS, tryLayout } from './ring.ts';
 import type { Road } from './road.ts';
 
 /** The positions of everything in the camp. */
@@ -149,7 +149,7 @@ function withInitials(width: number, height: number, ids: readonly NodeId[], isN
   const ring = tryLayout(
     ids,
     { detail: 'initials', scale: few ? 0.42 : 0.3 },
-    MIXES[isNarrow ? 1 : few ? 0 : 2]!,
+    LABEL_ARRANGEMENTS[isNarrow ? 1 : few ? 0 : 2]!,
     frame,
   )!;
   return finished(
@@ -196,7 +196,7 @@ function mostDetailed(
   for (const measures of TRIES) {
     if (compact && measures.detail === 'full') continue;
     if (isPresented && height < UNADORNED && measures.detail !== 'least') continue;
-    const mixes = isPresented || width > height * 1.25 ? MIXES.slice(0, -1) : MIXES;
+    const mixes = isPresented || width > height * 1.25 ? LABEL_ARRANGEMENTS.slice(0, -1) : LABEL_ARRANGEMENTS;
     for (const isStripped of wide ? [false, true] : [true]) {
       const bottom = isStripped ? frame.bottom - stripHeight : frame.bottom;
       const fitting = mixes
@@ -227,7 +227,7 @@ function mostDetailed(
     (turn) => (Math.abs(Math.sin(turn)) > 0.9 ? 'stacked' : 'beside'),
     crowd,
   );
-  const nobody = { plots: [], centre: { x: width / 2, y: height / 2 } };
+  const nobody = { plots: [], center: { x: width / 2, y: height / 2 } };
   return finished({ width, height, upper }, 'least', last ?? nobody, strip, corners);
 }
 
@@ -235,7 +235,7 @@ function mostDetailed(
 function finished(
   { width, height, upper }: Size & { readonly upper: number },
   detail: Detail,
-  { plots, centre }: { readonly plots: readonly GeneralPlace[]; readonly centre: Point },
+  { plots, center }: { readonly plots: readonly GeneralPlace[]; readonly center: Point },
   bound: Box,
   taken: readonly Box[],
 ): CampLayout {
@@ -245,7 +245,7 @@ function finished(
     top: 0,
     bottom: bound.right - bound.left < width / 2 ? height : bound.top,
   };
-  const { city, roads } = placeCity(plots, centre, detail, frame);
+  const { city, roads } = placeCity(plots, center, detail, frame);
   const traffic = roads.flatMap(({ line }) => line.map((p) => boxAt(p, TRAFFIC.width, TRAFFIC.height)));
   const place = (sizes: readonly Size[], others: readonly Box[]): Box | undefined =>
     cornerFor(sizes, plots, width, height, upper, [...taken, ...others, ...traffic]) ??
@@ -256,7 +256,7 @@ function finished(
     apart ??
     (upper === EDGE
       ? undefined
-      : boxAt({ x: centre.x, y: city ? city.at.y + 12 : centre.y }, CLOCK.width, CLOCK.height));
+      : boxAt({ x: center.x, y: city ? city.at.y + 12 : center.y }, CLOCK.width, CLOCK.height));
   const settled = plots.map((plot) => ({
     ...plot,
     crossed: traffic.some((box) => touch(box, thoughtOf(plot))),

@@ -4,11 +4,12 @@ import type { Message, NodeId, World } from '../../engine/world.ts';
 import { type ArrowShape, arrowOf, FEW } from '../arrows/arrow-shape.ts';
 import { type Hue, hueOf, hueOfTone } from '../epoch.ts';
 import type { Point } from '../geometry.ts';
-import { asideOf } from '../path.ts';
+import { offsetPath } from '../path.ts';
 import type { Size } from '../size.ts';
+import { textWidth } from '../text-width.ts';
 import { boxAt, depth } from './box.ts';
 import type { CampLayout } from './layout.ts';
-import { type MessengerSize, openRoads, part, RUNNER, SCROLL, type Ways, waysOf } from './road.ts';
+import { type MessengerSize, openRoads, part, RUNNER, SCROLL, type Paths, pathsOf } from './road.ts';
 
 /** How much of a messenger is drawn. */
 export type RoadLevel = 'runner' | 'scroll';
@@ -23,15 +24,15 @@ export interface MessengerShape {
   /** The relay path, if it has more than the sender: `C→L2`. */
   readonly route: string;
   /** The honest value; empty if it is the same or hidden. */
-  readonly instead: string;
-  readonly seals: readonly { readonly by: number; readonly good: boolean }[];
+  readonly original: string;
+  readonly signatures: readonly { readonly signer: number; readonly isValid: boolean }[];
   /** The scroll's size. */
   readonly size: Size;
   /** It runs to the left. */
   readonly leftward: boolean;
   readonly lost: boolean;
   /** Evenly spaced points of its path from `sentAt` to `endsAt`. */
-  readonly way: readonly Point[];
+  readonly path: readonly Point[];
   readonly sentAt: number;
   readonly endsAt: number;
   readonly says: string;
@@ -45,11 +46,9 @@ const SLACK = 14;
 /** The space reserved at each level, in px. */
 const EXTENT: Readonly<Record<RoadLevel, MessengerSize>> = { runner: RUNNER, scroll: SCROLL };
 /** The spacing of a road's two lanes, in px. */
-const ABREAST = 25;
+const SIDE_BY_SIDE_WIDTH = 25;
 
-/** Approximate character widths, scroll padding, and heights for one and two lines, in px. */
-const CHAR_WIDTH = 9.3;
-const SMALL_CHAR_WIDTH = 7.3;
+/** Scroll padding, and heights for one and two lines, in px. */
 const ROLLS = 26;
 const HEIGHT = { one: 25, two: 38 } as const;
 /** The fraction of the path at which a message is lost: on a cut road, and otherwise. */
@@ -59,22 +58,22 @@ const ASTRAY = 0.55;
 const PER_LINK = 2 ** 20;
 
 /** Paths depend only on the layout and level, so they are cached. */
-const ways = new WeakMap<CampLayout, Map<RoadLevel | 'arrow', Ways>>();
+const paths = new WeakMap<CampLayout, Map<RoadLevel | 'arrow', Paths>>();
 
-function waysAt(layout: CampLayout, level: RoadLevel | 'arrow'): Ways {
-  const known = ways.get(layout) ?? new Map<RoadLevel | 'arrow', Ways>();
-  ways.set(layout, known);
+function waysAt(layout: CampLayout, level: RoadLevel | 'arrow'): Paths {
+  const known = paths.get(layout) ?? new Map<RoadLevel | 'arrow', Paths>();
+  paths.set(layout, known);
   const { plots, roads } = layout;
   const found =
-    known.get(level) ?? (level === 'arrow' ? openRoads(plots, roads) : waysOf(plots, roads, EXTENT[level]));
+    known.get(level) ?? (level === 'arrow' ? openRoads(plots, roads) : pathsOf(plots, roads, EXTENT[level]));
   known.set(level, found);
   return found;
 }
 
 /** Whether messengers on all these paths avoid overlap at their midpoints, where roads cross. */
-function isRoomy(ways: readonly (readonly Point[])[], extent: MessengerSize): boolean {
-  const boxes = ways.flatMap((way) => {
-    const middle = way[Math.floor(way.length / 2)];
+function isRoomy(paths: readonly (readonly Point[])[], extent: MessengerSize): boolean {
+  const boxes = paths.flatMap((path) => {
+    const middle = path[Math.floor(path.length / 2)];
     return middle ? [boxAt(middle, extent.width, extent.height)] : [];
   });
   return boxes.every((box, i) => boxes.slice(i + 1).every((other) => depth(box, other) <= SLACK));
@@ -95,7 +94,7 @@ function roomiest(layout: CampLayout, teller: NodeId | undefined): RoadLevel | '
         return teller === undefined ? from !== first && to !== first : from === teller;
       });
       return isRoomy(
-        those.map(([, way]) => way),
+        those.map(([, path]) => path),
         EXTENT[one],
       );
     }) ??
@@ -113,15 +112,15 @@ function levelOf(inFlight: readonly Message[], layout: CampLayout): RoadLevel | 
 
 /** The width and height of a scroll with these words on it. */
 function scrollSize(text: string, second: string): Size {
-  const width = Math.max([...text].length * CHAR_WIDTH, [...second].length * SMALL_CHAR_WIDTH) + ROLLS;
+  const width = Math.max(textWidth(text, 'sans-capitals', 13, 0.057), textWidth(second, 'mono', 12)) + ROLLS;
   return { width: Math.round(Math.max(52, width)), height: second === '' ? HEIGHT.one : HEIGHT.two };
 }
 
-const inWords = (display: MessageDisplay, instead: string): string =>
+const inWords = (display: MessageDisplay, original: string): string =>
   [
     display.says,
-    instead === '' ? '' : `a lie: should say ${instead}`,
-    display.seals?.some(({ good }) => !good) ? 'invalid signature' : '',
+    original === '' ? '' : `a lie: should say ${original}`,
+    display.signatures?.some(({ isValid }) => !isValid) ? 'invalid signature' : '',
   ]
     .filter((words) => words !== '')
     .map((words, i) => (i === 0 ? words.replace(/\.$/, '') : words))
@@ -131,7 +130,7 @@ const inWords = (display: MessageDisplay, instead: string): string =>
 const UNSEEN = {
   label: '',
   glyph: '',
-  shape: 'beat',
+  shape: 'heartbeat',
   hue: hueOf(undefined),
   says: '',
   isForged: false,
@@ -171,36 +170,36 @@ export function messengersOf(
       world,
     );
     const route = routeOf(display);
-    const instead = viewpoint === undefined ? (display.instead?.text ?? '') : '';
-    const text = display.word?.text ?? display.label;
-    const hue = hueOfTone(display.word?.tone ?? display.tone, display.epoch);
-    const says = inWords(display, instead);
-    const seals = display.seals ?? [];
+    const original = viewpoint === undefined ? (display.original?.text ?? '') : '';
+    const text = display.value?.text ?? display.label;
+    const hue = hueOfTone(display.value?.tone ?? display.tone, display.epoch);
+    const says = inWords(display, original);
+    const signatures = display.signatures ?? [];
     if (level === 'arrow') {
       // Signatures are what a signed order is judged by, so its label lists them.
-      const signed = seals.map(({ by, good }) => `:${by}${good ? '' : '✕'}`).join('');
-      const glyph = (display.word?.text[0] ?? display.glyph) + signed;
+      const signed = signatures.map(({ signer, isValid }) => `:${signer}${isValid ? '' : '✕'}`).join('');
+      const glyph = (display.value?.text[0] ?? display.glyph) + signed;
       const look = {
         label: text + signed,
         glyph,
         shape: 'request',
         hue,
         says,
-        isForged: instead !== '',
+        isForged: original !== '',
       } as const;
       arrows.push(arrowOf(message, world, road, end, look));
       continue;
     }
-    const aside = ((id % PER_LINK) % 2) * (from === layout.plots[0]?.id ? 2 : ABREAST);
-    const lane = aside === 0 ? road : asideOf(road, aside);
+    const aside = ((id % PER_LINK) % 2) * (from === layout.plots[0]?.id ? 2 : SIDE_BY_SIDE_WIDTH);
+    const lane = aside === 0 ? road : offsetPath(road, aside);
     flights.push({
-      ...{ id, level, text, hue, route, instead, sentAt, endsAt, says },
+      ...{ id, level, text, hue, route, original, sentAt, endsAt, says },
       sender: indexOf(from),
-      seals: seals.map(({ by, good }) => ({ by: indexOf(by), good })),
-      size: scrollSize(text, [route, instead].filter((words) => words !== '').join(' ')),
+      signatures: signatures.map(({ signer, isValid }) => ({ signer: indexOf(signer), isValid })),
+      size: scrollSize(text, [route, original].filter((words) => words !== '').join(' ')),
       leftward: road.at(-1)!.x < road[0]!.x,
       lost: message.lost !== '',
-      way: end === 1 ? lane : part(lane, 0, end),
+      path: end === 1 ? lane : part(lane, 0, end),
     });
   }
   return { flights, arrows, more: all.length - kept.length };

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { boxAt, touch } from './box.ts';
 import { boxOfCity, placeCity } from './city.ts';
-import { allOf, MIXES, tryLayout } from './ring.ts';
+import { allOf, LABEL_ARRANGEMENTS, tryLayout } from './ring.ts';
 
 const frame = { left: 0, top: 0, right: 1200, bottom: 800 };
 const measures = { detail: 'full', scale: 1 } as const;
 const generals = (count: number) => [...'ABCDEFGHIJKLMNOP'].slice(0, count);
 
 it.each([3, 4, 5])('places %i generals and the city in the frame, clear of each other', (count) => {
-  for (const mix of MIXES) {
-    const { plots, centre } = tryLayout(generals(count), measures, mix, frame, [])!;
-    const { city, roads } = placeCity(plots, centre, 'full', frame);
+  for (const mix of LABEL_ARRANGEMENTS) {
+    const { plots, center } = tryLayout(generals(count), measures, mix, frame, [])!;
+    const { city, roads } = placeCity(plots, center, 'full', frame);
     const boxes = [...plots.flatMap(allOf), boxOfCity(city!)];
     expect(boxes.filter((box, i) => boxes.slice(0, i).some((other) => touch(box, other, -0.01)))).toEqual([]);
     expect(

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../engine/world.ts';
 import type { Point } from '../geometry.ts';
 import { type Box, shifted, touch } from './box.ts';
-import type { Detail, GeneralPlace, WordsPlace } from './general-place.ts';
+import type { Detail, GeneralPlace, LabelPlacement } from './general-place.ts';
 
 /** A scale and level of detail. */
 export interface Measures {
@@ -31,7 +31,7 @@ const GAP = 5;
 /** The boxes of a general whose chest is at the origin. */
 function boxesOf(
   facing: 1 | -1,
-  words: WordsPlace,
+  words: LabelPlacement,
   isLow: boolean,
   { detail, scale }: Measures,
 ): Pick<GeneralPlace, 'name' | 'head' | 'figure'> {
@@ -98,7 +98,7 @@ function ellipse(
   extents: readonly Box[],
   frame: Box,
   mustBe: boolean,
-): { readonly centre: Point; readonly rx: number; readonly ry: number } | undefined {
+): { readonly center: Point; readonly rx: number; readonly ry: number } | undefined {
   const x = (frame.left + frame.right) / 2;
   const sideways = turns.flatMap((turn, i) => {
     const reach = Math.abs(Math.cos(turn));
@@ -122,18 +122,18 @@ function ellipse(
   }
   const rx = Math.min(maxWidth, best.ry * 2.7);
   const ry = Math.min(best.ry, rx * (mustBe ? 1.6 : 1.25));
-  if (rx >= LEAST && ry >= LEAST) return { centre: { x, y: best.y }, rx, ry };
+  if (rx >= LEAST && ry >= LEAST) return { center: { x, y: best.y }, rx, ry };
   if (!mustBe) return undefined;
   const y = (frame.top + frame.bottom) / 2;
   return {
-    centre: { x, y },
+    center: { x, y },
     rx: Math.max(maxWidth, (frame.right - frame.left) * 0.23),
     ry: Math.max(LEAST, (frame.bottom - frame.top) * 0.36),
   };
 }
 
 /** Label arrangements to try, as functions of a general's angle. */
-export const MIXES: readonly ((turn: number) => WordsPlace)[] = [
+export const LABEL_ARRANGEMENTS: readonly ((turn: number) => LabelPlacement)[] = [
   (turn) => (Math.abs(Math.sin(turn)) < 0.72 ? 'stacked' : 'beside'),
   (turn) => (Math.sin(turn) > -0.9 ? 'stacked' : 'beside'),
   () => 'beside',
@@ -144,13 +144,13 @@ export const MIXES: readonly ((turn: number) => WordsPlace)[] = [
 export function tryLayout(
   ids: readonly NodeId[],
   measures: Measures,
-  words: (turn: number) => WordsPlace,
+  words: (turn: number) => LabelPlacement,
   frame: Box,
   corners?: readonly Box[],
 ):
   | {
       readonly plots: readonly GeneralPlace[];
-      readonly centre: Point;
+      readonly center: Point;
       readonly road: number;
       readonly worth: number;
     }
@@ -168,7 +168,7 @@ export function tryLayout(
   if (!ring) return undefined;
   const plots = ids.map((id, i): GeneralPlace => {
     const turn = turns[i]!;
-    const at = { x: ring.centre.x + ring.rx * Math.cos(turn), y: ring.centre.y + ring.ry * Math.sin(turn) };
+    const at = { x: ring.center.x + ring.rx * Math.cos(turn), y: ring.center.y + ring.ry * Math.sin(turn) };
     const { name, head, figure } = boxes[i]!;
     return {
       id,
@@ -196,5 +196,5 @@ export function tryLayout(
     plots.slice(i + 1).map((b) => Math.hypot(a.at.x - b.at.x, a.at.y - b.at.y)),
   );
   const road = Math.min(...gaps, Infinity) - 100 * measures.scale;
-  return { plots, centre: ring.centre, road, worth: road + 0.2 * (ring.rx + ring.ry) };
+  return { plots, center: ring.center, road, worth: road + 0.2 * (ring.rx + ring.ry) };
 }

@@ -1,9 +1,9 @@
 /** Computes the roads between generals and the messengers' paths along them. */
 import type { NodeId } from '../../engine/world.ts';
 import { between, direction, distance, distanceToSegment, moved, type Point } from '../geometry.ts';
-import { asideOf } from '../path.ts';
+import { offsetPath } from '../path.ts';
 import { type Box, boxAt, touch } from './box.ts';
-import { type GeneralPlace, solidOf } from './general-place.ts';
+import { type GeneralPlace, obstaclesOf } from './general-place.ts';
 
 /** A road, with its middle line. */
 export interface Road {
@@ -40,8 +40,8 @@ const MAX_TRIM = 0.42;
 const foot = ({ at, scale }: GeneralPlace): Point => ({ x: at.x, y: at.y + HEM * scale });
 
 function bentLine(a: Point, b: Point, bend: number): readonly Point[] {
-  const way = direction(a, b);
-  const control = moved(between(a, b, 0.5), { x: -way.y, y: way.x }, bend * 2);
+  const path = direction(a, b);
+  const control = moved(between(a, b, 0.5), { x: -path.y, y: path.x }, bend * 2);
   return Array.from({ length: PIECES + 1 }, (_, i) => {
     const t = i / PIECES;
     return between(between(a, control, t), between(control, b, t), t);
@@ -50,8 +50,8 @@ function bentLine(a: Point, b: Point, bend: number): readonly Point[] {
 
 /** The offset from the center line that lets two messengers pass. */
 function laneOf(line: readonly Point[], { width, lane }: MessengerSize): number {
-  const way = direction(line[0]!, line.at(-1)!);
-  return (Math.abs(way.y) * width + Math.abs(way.x) * lane) / 2 + SHOULDER;
+  const path = direction(line[0]!, line.at(-1)!);
+  return (Math.abs(path.y) * width + Math.abs(path.x) * lane) / 2 + SHOULDER;
 }
 
 /** A straight road, or one bent just enough to keep messengers in the frame. */
@@ -60,7 +60,7 @@ export function roadBetween(a: GeneralPlace, b: GeneralPlace, extent: MessengerS
   const runs = (line: readonly Point[]): readonly Point[] => {
     const lane = laneOf(line, extent);
     // The commander receives no messages.
-    return [...asideOf(line, lane), ...(a.index === 0 ? [] : asideOf(line, -lane))];
+    return [...offsetPath(line, lane), ...(a.index === 0 ? [] : offsetPath(line, -lane))];
   };
   const outside = (line: readonly Point[]) =>
     runs(line).reduce((sum, p, i) => {
@@ -109,14 +109,18 @@ function clearFrom(fine: readonly Point[], extent: MessengerSize, taken: readonl
 }
 
 /** Paths by sender and receiver: `C L1`. */
-export type Ways = ReadonlyMap<string, readonly Point[]>;
+export type Paths = ReadonlyMap<string, readonly Point[]>;
 
 /**
  * Paths for one messenger size. A lieutenant's path keeps right, and all ends avoid generals and other paths'
  * ends. They do not depend on current traffic, so an arrival never moves other messengers.
  */
-export function waysOf(plots: readonly GeneralPlace[], roads: readonly Road[], extent: MessengerSize): Ways {
-  const boxes = new Map(plots.map((plot) => [plot.id, solidOf(plot)]));
+export function pathsOf(
+  plots: readonly GeneralPlace[],
+  roads: readonly Road[],
+  extent: MessengerSize,
+): Paths {
+  const boxes = new Map(plots.map((plot) => [plot.id, obstaclesOf(plot)]));
   const taken = new Map<string, Box[]>();
   const share = (line: readonly Point[], at: string, end: string): number => {
     const others = taken.get(`${end} ${at}`) ?? [];
@@ -136,7 +140,7 @@ export function waysOf(plots: readonly GeneralPlace[], roads: readonly Road[], e
   return new Map(
     sorted.map(({ from, to, line }) => {
       // The commander's roads are close together, so a messenger beside one would seem to be on the next.
-      const lane = from === first ? line : asideOf(line, laneOf(line, extent));
+      const lane = from === first ? line : offsetPath(line, laneOf(line, extent));
       const start = share(lane, from, 'from');
       const end = share([...lane].reverse(), to, 'to');
       return [`${from} ${to}`, part(lane, start, 1 - end)];
@@ -148,7 +152,7 @@ export function waysOf(plots: readonly GeneralPlace[], roads: readonly Road[], e
 const ARROW: MessengerSize = { width: 4, height: 4, lane: 0 };
 
 /** The parts of the roads that are clear of their generals, which arrows follow. */
-export function openRoads(plots: readonly GeneralPlace[], roads: readonly Road[]): Ways {
+export function openRoads(plots: readonly GeneralPlace[], roads: readonly Road[]): Paths {
   const figureOf = (id: NodeId): readonly Box[] =>
     plots.filter((plot) => plot.id === id).map(({ figure }) => figure);
   return new Map(
@@ -161,10 +165,10 @@ export function openRoads(plots: readonly GeneralPlace[], roads: readonly Road[]
       );
       const [start, end] = [open[0]!, open.at(-1)!];
       // A straight way needs no second animation to turn its arrow.
-      const way = open.every((p) => distanceToSegment(p, start, end) < 1) ? [start, end] : open;
+      const path = open.every((p) => distanceToSegment(p, start, end) < 1) ? [start, end] : open;
       return [
-        [`${from} ${to}`, way],
-        [`${to} ${from}`, way.toReversed()],
+        [`${from} ${to}`, path],
+        [`${to} ${from}`, path.toReversed()],
       ];
     }),
   );

@@ -1,5 +1,5 @@
 /** Computes the camp's shapes from a state, view model, layout and viewpoint. */
-import type { Bound, ViewModel, Quorum } from '../../engine/view-model.ts';
+import type { FaultBound, ViewModel, Quorum } from '../../engine/view-model.ts';
 import { isCut, type NodeId, type World } from '../../engine/world.ts';
 import type { ArrowShape } from '../arrows/arrow-shape.ts';
 import { groupsOfRing } from '../partition/cuts.ts';
@@ -10,7 +10,7 @@ import type { Road } from './road.ts';
 
 /** A road, and the directions in which it is cut. */
 export interface RoadShape extends Road {
-  readonly state: 'open' | 'torn' | 'torn-there' | 'torn-back';
+  readonly state: 'open' | 'cut' | 'cut-there' | 'cut-back';
 }
 
 /** The round timer's label and times, in virtual ms. */
@@ -31,7 +31,7 @@ export interface CampScene {
   readonly more: number;
   readonly roads: readonly RoadShape[];
   readonly clock: ClockShape | undefined;
-  readonly bound: Bound | undefined;
+  readonly bound: FaultBound | undefined;
 }
 
 /** Hides which other nodes are traitors or have crashed. */
@@ -49,7 +49,7 @@ function clockOf(world: World, viewModel: ViewModel, viewpoint: NodeId | undefin
   const faces = world.nodes.flatMap((node) => {
     if (viewpoint !== undefined && node.id !== viewpoint) return [];
     const display = viewModel.nodeDisplay(node, world);
-    const timer = display.ring === undefined ? undefined : node.timers[display.ring];
+    const timer = display.timer === undefined ? undefined : node.timers[display.timer];
     return node.up && display.badge ? [{ badge: display.badge, timer }] : [];
   });
   const most = faces
@@ -70,8 +70,8 @@ function clockOf(world: World, viewModel: ViewModel, viewpoint: NodeId | undefin
 
 function stateOf(world: World, { from, to }: Road): RoadShape['state'] {
   const [there, back] = [isCut(world, from, to), isCut(world, to, from)];
-  if (there && back) return 'torn';
-  return there ? 'torn-there' : back ? 'torn-back' : 'open';
+  if (there && back) return 'cut';
+  return there ? 'cut-there' : back ? 'cut-back' : 'open';
 }
 
 /** The camp at a moment. `viewpoint`: nothing is drawn that this general does not know. */
@@ -85,10 +85,10 @@ export function campScene(
   history?: unknown,
 ): CampScene {
   const known = viewpoint === undefined ? world : asKnownTo(world, viewpoint);
-  const bound = viewModel.bound?.(world, history);
+  const bound = viewModel.faultBound?.(world, history);
   // No general can tell who is faulty.
   const faulty = (viewpoint === undefined && viewModel.faulty?.(world, history)) || [];
-  // The tear between two groups stands for all the roads across it.
+  // The partition line between two groups stands for all the roads across it.
   const groups = viewpoint === undefined ? groupsOfRing(world, world.setup.cluster.ids) : [];
   const isAcross = ({ from, to }: Road): boolean =>
     groups.some((group) => group.includes(from) !== group.includes(to));

@@ -8,10 +8,10 @@ import { MANY, NodeName, NodeTable, type PanelProps } from '../Panel.tsx';
 import {
   extentOf,
   type PhaseCell,
-  type PlaceRow,
+  type CertificateRow,
   type CertificatesScene,
   certificatesScene,
-  type PlaceWord,
+  type ProposedValue,
   type Signatures,
 } from './scene.ts';
 import { useSharedFocus } from './shared-focus.ts';
@@ -22,22 +22,28 @@ export function CertificatesView(props: PanelProps): ReactElement | null {
   const extent = useMemo(() => extentOf(protocol, moment.world), [protocol, moment]);
   const { ref, peer, chosen, choose } = useSharedFocus(extent);
   const scene = useMemo(
-    () => certificatesScene(protocol, moment.world, before?.world, { viewpoint, place: chosen, peer }),
+    () =>
+      certificatesScene(protocol, moment.world, before?.world, { viewpoint, sequenceNumber: chosen, peer }),
     [protocol, moment, before, viewpoint, chosen, peer],
   );
   if (!scene) return null;
-  const { place, places, newest, phases, rows, says, isLie } = scene;
+  const { sequenceNumber, sequenceNumbers, newest, phases, rows, says, isLie } = scene;
   return (
     <NodeTable
       {...props}
       ref={ref}
-      kind="places"
+      kind="certificates"
       title="Certificates"
-      caption={`Sequence number ${place}: the messages each replica holds, by phase`}
+      caption={`Sequence number ${sequenceNumber}: the messages each replica holds, by phase`}
       columns={
         <>
           <th scope="col">
-            <Chooser places={places} newest={newest} place={place} onChoose={choose} />
+            <Chooser
+              sequenceNumbers={sequenceNumbers}
+              newest={newest}
+              sequenceNumber={sequenceNumber}
+              onChoose={choose}
+            />
           </th>
           {phases.map((phase) => (
             <th key={phase} scope="col">
@@ -50,7 +56,7 @@ export function CertificatesView(props: PanelProps): ReactElement | null {
         </>
       }
       rows={rows.map((row) => (
-        <tr key={row.node} className={row.up ? 'kept-row' : 'kept-row kept-row-down'}>
+        <tr key={row.node} className={row.up ? 'panel-row' : 'panel-row panel-row-down'}>
           <th scope="row">
             <NodeName id={row.node} />
           </th>
@@ -58,7 +64,9 @@ export function CertificatesView(props: PanelProps): ReactElement | null {
         </tr>
       ))}
       says={
-        <p className={`kept-says aside ${isLie ? 'places-lie' : rows.length > MANY ? 'unseen' : ''}`}>
+        <p
+          className={`panel-summary aside ${isLie ? 'certificates-lie' : rows.length > MANY ? 'visually-hidden' : ''}`}
+        >
           {says}
         </p>
       }
@@ -72,7 +80,7 @@ const initialsOf = (phase: string): string => phase.replaceAll(/(\w)\w*\W*/g, '$
 /** A column heading that CSS abbreviates in a narrow table. */
 function Heading({ text, short }: { readonly text: string; readonly short: string }): ReactElement {
   return (
-    <span className="places-heading" data-short={short}>
+    <span className="certificates-heading" data-short={short}>
       {text}
     </span>
   );
@@ -80,14 +88,14 @@ function Heading({ text, short }: { readonly text: string; readonly short: strin
 
 /** Selects the sequence number, by default the newest. */
 function Chooser({
-  places,
+  sequenceNumbers,
   newest,
-  place,
+  sequenceNumber,
   onChoose,
-}: Pick<CertificatesScene, 'places' | 'newest' | 'place'> & {
-  readonly onChoose: (place: number | undefined) => void;
+}: Pick<CertificatesScene, 'sequenceNumbers' | 'newest' | 'sequenceNumber'> & {
+  readonly onChoose: (sequenceNumber: number | undefined) => void;
 }): ReactElement {
-  const at = places.indexOf(place);
+  const at = sequenceNumbers.indexOf(sequenceNumber);
   const step = (to: number | undefined, says: string, sign: string) => (
     <button
       type="button"
@@ -100,39 +108,45 @@ function Chooser({
     </button>
   );
   return (
-    <span className="places-chooser">
+    <span className="certificates-chooser">
       <b>
-        <Heading text={`seq. ${place}`} short={`#${place}`} />
+        <Heading text={`seq. ${sequenceNumber}`} short={`#${sequenceNumber}`} />
       </b>
-      {places.length > 1 && (
+      {sequenceNumbers.length > 1 && (
         <>
-          {step(places[at + 1], 'Previous sequence number', '‹')}
-          {step(places[at - 1], 'Next sequence number', '›')}
+          {step(sequenceNumbers[at + 1], 'Previous sequence number', '‹')}
+          {step(sequenceNumbers[at - 1], 'Next sequence number', '›')}
         </>
       )}
     </span>
   );
 }
 
-function Word({ word }: { readonly word: PlaceWord }): ReactElement {
+function Value({ value }: { readonly value: ProposedValue }): ReactElement {
   return (
-    <span className="chip" style={hueStyle(word.hue)}>
-      {word.text}
+    <span className="chip" style={hueStyle(value.hue)}>
+      {value.text}
     </span>
   );
 }
 
-function CellsView({ row, columns }: { readonly row: PlaceRow; readonly columns: number }): ReactElement {
-  const { cells, executed, stories } = row;
-  if (stories)
+function CellsView({
+  row,
+  columns,
+}: {
+  readonly row: CertificateRow;
+  readonly columns: number;
+}): ReactElement {
+  const { cells, executed, sentValues } = row;
+  if (sentValues)
     return (
       <td colSpan={columns}>
-        <span className="places-stories">
+        <span className="certificates-sent">
           <Dagger />
-          {stories.length === 0 && <i className="aside">has sent nothing</i>}
-          {stories.map((story) => (
+          {sentValues.length === 0 && <i className="aside">has sent nothing</i>}
+          {sentValues.map((story) => (
             <span key={story.text}>
-              <Word word={story} /> <i>{story.to}</i>{' '}
+              <Value value={story} /> <i>{story.to}</i>{' '}
             </span>
           ))}
         </span>
@@ -142,12 +156,12 @@ function CellsView({ row, columns }: { readonly row: PlaceRow; readonly columns:
     <>
       {cells.map((cell) => (
         <td key={cell.phase}>
-          <Heard cell={cell} />
+          <ReceivedSignatures cell={cell} />
         </td>
       ))}
-      <td className={executed?.tentative ? 'places-tentative' : undefined}>
-        {executed ? <Word word={executed} /> : <span className="aside">·</span>}
-        {executed?.tentative && <span className="unseen">tentative</span>}
+      <td className={executed?.tentative ? 'certificates-tentative' : undefined}>
+        {executed ? <Value value={executed} /> : <span className="aside">·</span>}
+        {executed?.tentative && <span className="visually-hidden">tentative</span>}
       </td>
     </>
   );
@@ -155,12 +169,16 @@ function CellsView({ row, columns }: { readonly row: PlaceRow; readonly columns:
 
 const Cells = memoByShape(CellsView, 'row');
 
-function Heard({ cell: { isWord, seals } }: { readonly cell: PhaseCell }): ReactElement {
-  if (seals.length === 0) return <span className="aside">·</span>;
+function ReceivedSignatures({
+  cell: { isProposal, signatures },
+}: {
+  readonly cell: PhaseCell;
+}): ReactElement {
+  if (signatures.length === 0) return <span className="aside">·</span>;
   return (
-    <span className="places-heard">
-      {seals.map((some) =>
-        isWord ? <Word key={some.text} word={some} /> : <Row key={some.text} seals={some} />,
+    <span className="certificates-received">
+      {signatures.map((some) =>
+        isProposal ? <Value key={some.text} value={some} /> : <Row key={some.text} signatures={some} />,
       )}
     </span>
   );
@@ -178,8 +196,8 @@ const Seal = memo(function Seal({ id, fresh }: Signatures['by'][number]): ReactE
   const ref = useRef<HTMLSpanElement>(null);
   useEntrance(ref, fresh ? STAMP : undefined);
   return (
-    <span ref={ref} className="seal" aria-hidden="true">
-      <span className="seal-letter">{id.replace(/\d+$/, '')}</span>
+    <span ref={ref} className="signature" aria-hidden="true">
+      <span className="signature-letter">{id.replace(/\d+$/, '')}</span>
       {/\d*$/.exec(id)?.[0]}
     </span>
   );
@@ -187,25 +205,25 @@ const Seal = memo(function Seal({ id, fresh }: Signatures['by'][number]): ReactE
 
 /** A row of signatures with placeholders for missing ones. A complete certificate is framed. */
 function Row({
-  seals: { by, missing, isCertificate, isConflicting, hue, says },
+  signatures: { by, missing, isCertificate, isConflicting, hue, says },
 }: {
-  readonly seals: Signatures;
+  readonly signatures: Signatures;
 }): ReactElement {
   return (
     <span
-      className={isCertificate ? 'seals seals-whole' : 'seals'}
+      className={isCertificate ? 'signatures signatures-whole' : 'signatures'}
       style={hueStyle(hue)}
       data-conflicting={isConflicting || undefined}
     >
-      <span className="unseen">{isCertificate ? `${says}: a certificate` : says}</span>
-      <b className="seals-count" aria-hidden="true">
+      <span className="visually-hidden">{isCertificate ? `${says}: a certificate` : says}</span>
+      <b className="signatures-count" aria-hidden="true">
         {isCertificate ? '✓' : `${by.length}/${by.length + missing}`}
       </b>
       {by.map(({ id, fresh }) => (
         <Seal key={id} id={id} fresh={fresh} />
       ))}
       {Array.from({ length: isConflicting ? 0 : missing }, (_, i) => (
-        <span key={i} className="seal seal-missing" aria-hidden="true" />
+        <span key={i} className="signature signature-missing" aria-hidden="true" />
       ))}
     </span>
   );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runOf, scenesOf } from '../../../tools/testing/scenes.ts';
-import { pbftModel } from '../../drivers/checker/test-models/pbft.ts';
+import { pbftModel } from '../../../tools/testing/models/pbft.ts';
 import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import type { ViewModel } from '../../engine/view-model.ts';
@@ -14,10 +14,14 @@ import { equivocationsIn, valuesSentBy, statementsIn } from './statements.ts';
 const viewModel: ViewModel = {
   ...pbftModel.viewModel,
   firstEpoch: 0,
-  phases: ['PrePrepare', 'Prepare', 'Commit'].map((type) => ({ title: type, types: [type], byPlace: true })),
-  matter: ({ body }) => {
+  phases: ['PrePrepare', 'Prepare', 'Commit'].map((type) => ({
+    title: type,
+    types: [type],
+    perSequenceNumber: true,
+  })),
+  instanceOf: ({ body }) => {
     const { order, view } = body as Body & { readonly order: string; readonly view: number };
-    return { on: order, word: order, place: 1, epoch: view };
+    return { label: order, value: order, sequenceNumber: 1, epoch: view };
   },
 };
 const protocol: Protocol = { ...pbftModel, viewModel };
@@ -42,7 +46,7 @@ describe('the certificates panel', () => {
     const run = begun();
     const prepares = () => {
       const { rows } = certificatesScene(protocol, latest(run).world, undefined)!;
-      return rows.map(({ cells }) => cells[1]!.seals.map(({ by, missing }) => [by.length, missing]));
+      return rows.map(({ cells }) => cells[1]!.signatures.map(({ by, missing }) => [by.length, missing]));
     };
     expect(prepares()[0]).toEqual([[1, 2]]);
     expect(prepares()[3]).toEqual([]);
@@ -85,18 +89,18 @@ describe('the certificates panel', () => {
 
   it('shows the same sequence number in the same colors for two runs', () => {
     const worlds = [finalWorld('BSW-CARRY', true), finalWorld('BSW-CARRY', false)];
-    expect(worlds.map((world) => certificatesScene(pbft, world, undefined)!.place)).toEqual([2, 1]);
+    expect(worlds.map((world) => certificatesScene(pbft, world, undefined)!.sequenceNumber)).toEqual([2, 1]);
     const [left, right] = worlds.map((world, i) =>
       certificatesScene(pbft, world, undefined, { peer: extentOf(pbft, worlds[1 - i]!) })!,
     );
-    expect([left!.place, right!.place]).toEqual([1, 1]);
+    expect([left!.sequenceNumber, right!.sequenceNumber]).toEqual([1, 1]);
     expect(left!.rows[1]!.executed).toEqual(right!.rows[2]!.executed);
     expect(left!.rows[1]!.executed!.hue).not.toEqual(right!.rows[1]!.executed!.hue);
   });
 
   it('shows the PRE-PREPAREs in a NEW-VIEW', () => {
-    const { rows } = certificatesScene(pbft, finalWorld('BSW-NULL', true), undefined, { place: 1 })!;
-    expect(rows[2]!.cells[0]!.seals).toMatchObject([{ text: 'null', by: [{ id: 'S2' }] }]);
+    const { rows } = certificatesScene(pbft, finalWorld('BSW-NULL', true), undefined, { sequenceNumber: 1 })!;
+    expect(rows[2]!.cells[0]!.signatures).toMatchObject([{ text: 'null', by: [{ id: 'S2' }] }]);
   });
 
   it('draws votes as a certificate only if they match the PRE-PREPARE', () => {
@@ -106,7 +110,7 @@ describe('the certificates panel', () => {
       worldWhere({ R2: [toA, ...votes], R3: [toB, ...votes] }, 'R1'),
       undefined,
     )!;
-    expect([1, 2].map((i) => rows[i]!.cells[1]!.seals[0]!.isCertificate)).toEqual([false, true]);
+    expect([1, 2].map((i) => rows[i]!.cells[1]!.signatures[0]!.isCertificate)).toEqual([false, true]);
   });
 
   it('marks new signatures', () => {
@@ -115,7 +119,7 @@ describe('the certificates panel', () => {
     const { world } = act(run, { kind: 'deliver', message: before.inFlight[0]!.id });
     const fresh = (was: World | undefined) =>
       certificatesScene(protocol, world, was)!
-        .rows.flatMap(({ cells }) => cells.flatMap(({ seals }) => seals.flatMap(({ by }) => by)))
+        .rows.flatMap(({ cells }) => cells.flatMap(({ signatures }) => signatures.flatMap(({ by }) => by)))
         .filter((seal) => seal.fresh).length;
     expect(fresh(before)).toBeGreaterThan(0);
     expect(fresh(undefined)).toBe(0);
@@ -125,7 +129,7 @@ describe('the certificates panel', () => {
   it('shows what a Byzantine node sent to whom, except from another node’s viewpoint', () => {
     const world = worldWhere({ R2: [toA], R3: [toB], R4: [toB] }, 'R1');
     const scene = certificatesScene(protocol, world, undefined)!;
-    expect(scene.rows[0]!.stories?.map(({ text, to }) => [text, to])).toEqual([
+    expect(scene.rows[0]!.sentValues?.map(({ text, to }) => [text, to])).toEqual([
       ['a', 'to R2'],
       ['b', 'to R3 R4'],
     ]);
@@ -165,7 +169,7 @@ describe('equivocations', () => {
   it('include messages still in flight', () => {
     const { world } = latest(begun());
     expect(valuesSentBy(statementsIn(world, viewModel), 'R1', 1)).toEqual([
-      { word: 'a', to: ['R1', 'R2', 'R3', 'R4'] },
+      { value: 'a', to: ['R1', 'R2', 'R3', 'R4'] },
     ]);
   });
 });

@@ -3,9 +3,9 @@ import { lazyPart } from '../../ui/lazy.tsx';
 import type { PanelKind } from '../Panel.tsx';
 
 /** Registers the panel of signatures per sequence number. */
-export const places: PanelKind = {
-  id: 'places',
+export const certificates: PanelKind = {
+  id: 'certificates',
   title: 'Certificates',
-  isThere: HAS_PANEL.places,
+  isAvailable: HAS_PANEL.certificates,
   View: lazyPart(async () => (await import('./View.tsx')).CertificatesView),
 };

@@ -24,24 +24,24 @@ function describeEquivocations(
   viewpoint: NodeId | undefined,
 ): string {
   const signers = new Map<string, readonly NodeId[]>();
-  for (const { by, stories, provenBy, suspectedBy } of lies) {
-    const words = listInWords(stories.map(({ word }) => word));
-    const deed = `signed ${words} for one sequence number. ${evidenceOf(viewpoint === undefined ? provenBy : [viewpoint], suspectedBy)}`;
-    signers.set(deed, [...(signers.get(deed) ?? []), by]);
+  for (const { by, sentValues, provenBy, suspectedBy } of lies) {
+    const words = listInWords(sentValues.map(({ value }) => value));
+    const offense = `signed ${words} for one sequence number. ${evidenceOf(viewpoint === undefined ? provenBy : [viewpoint], suspectedBy)}`;
+    signers.set(offense, [...(signers.get(offense) ?? []), by]);
   }
   return [...signers]
-    .map(([deed, by]) => `${listInWords(by)} ${by.length > 1 ? 'have each' : 'has'} ${deed}`)
+    .map(([offense, by]) => `${listInWords(by)} ${by.length > 1 ? 'have each' : 'has'} ${offense}`)
     .join(' ');
 }
 
 /** A proposed value, with its color throughout the table. */
-export interface PlaceWord {
+export interface ProposedValue {
   readonly text: string;
   readonly hue: Hue;
 }
 
 /** Matching signed messages. */
-export interface Signatures extends PlaceWord {
+export interface Signatures extends ProposedValue {
   readonly by: readonly { readonly id: NodeId; readonly fresh: boolean }[];
   readonly missing: number;
   /** None is missing, and the node holds the proposal that they vote for. */
@@ -55,30 +55,30 @@ export interface Signatures extends PlaceWord {
 export interface PhaseCell {
   readonly phase: string;
   /** The phase is a single proposal, so show its value instead of its signer. */
-  readonly isWord: boolean;
-  readonly seals: readonly Signatures[];
+  readonly isProposal: boolean;
+  readonly signatures: readonly Signatures[];
 }
 
 /** A node's row. For a Byzantine node it shows what was sent to whom. */
-export interface PlaceRow {
+export interface CertificateRow {
   readonly node: NodeId;
   readonly up: boolean;
   readonly cells: readonly PhaseCell[];
   /** The executed value. A tentative execution can still be rolled back. */
-  readonly executed: (PlaceWord & { readonly tentative: boolean }) | undefined;
+  readonly executed: (ProposedValue & { readonly tentative: boolean }) | undefined;
   /** Set only for a Byzantine node. */
-  readonly stories: readonly (PlaceWord & { readonly to: string })[] | undefined;
+  readonly sentValues: readonly (ProposedValue & { readonly to: string })[] | undefined;
 }
 
 /** The table for one sequence number. */
 export interface CertificatesScene {
   /** The known sequence numbers, newest first. */
-  readonly places: readonly number[];
+  readonly sequenceNumbers: readonly number[];
   /** The sequence number that the cluster has reached. Byzantine nodes may use much higher ones. */
   readonly newest: number;
-  readonly place: number;
+  readonly sequenceNumber: number;
   readonly phases: readonly string[];
-  readonly rows: readonly PlaceRow[];
+  readonly rows: readonly CertificateRow[];
   /** The summary, and whether it reports an equivocation. */
   readonly says: string;
   readonly isLie: boolean;
@@ -88,7 +88,7 @@ export interface CertificatesScene {
 const CONFLICT_HUES = [2, 3, 8, 5];
 
 /** A run's sequence numbers and statements. */
-export interface CertificateExtent extends Pick<CertificatesScene, 'places' | 'newest'> {
+export interface CertificateExtent extends Pick<CertificatesScene, 'sequenceNumbers' | 'newest'> {
   readonly statements: readonly SignedStatement[];
 }
 
@@ -100,12 +100,14 @@ export function extentOf({ viewModel }: Protocol, world: World): CertificateExte
     const log = viewModel.log(node);
     return log ? Array.from({ length: log.last - log.first + 1 }, (_, i) => log.first + i) : [];
   });
-  const honest = statements.filter(({ by }) => byzantine[by] === undefined).map(({ place }) => place);
-  const claimed = statements.map(({ place }) => place);
+  const honest = statements
+    .filter(({ by }) => byzantine[by] === undefined)
+    .map(({ sequenceNumber }) => sequenceNumber);
+  const claimed = statements.map(({ sequenceNumber }) => sequenceNumber);
   const known = [...inLogs, ...honest];
   return {
     statements,
-    places: [...known, ...claimed],
+    sequenceNumbers: [...known, ...claimed],
     newest: known.length > 0 ? Math.max(...known) : claimed.length > 0 ? Math.min(...claimed) : 0,
   };
 }
@@ -114,7 +116,7 @@ export function extentOf({ viewModel }: Protocol, world: World): CertificateExte
 interface SceneOptions {
   readonly viewpoint?: NodeId | undefined;
   /** The sequence number; by default the newest. */
-  readonly place?: number | undefined;
+  readonly sequenceNumber?: number | undefined;
   /** The run shown beside this one. Both tables default to the newest sequence number that both runs have reached. */
   readonly peer?: CertificateExtent | undefined;
 }
@@ -124,27 +126,29 @@ export function certificatesScene(
   protocol: Protocol,
   world: World,
   before: World | undefined,
-  { viewpoint, place: wanted, peer }: SceneOptions = {},
+  { viewpoint, sequenceNumber: wanted, peer }: SceneOptions = {},
 ): CertificatesScene | undefined {
   const { viewModel } = protocol;
-  const phases = viewModel.phases?.filter(({ byPlace }) => byPlace);
+  const phases = viewModel.phases?.filter(({ perSequenceNumber }) => perSequenceNumber);
   if (!phases) return undefined;
   const extent = extentOf(protocol, world);
   const { statements } = extent;
   const other = peer ?? extent;
-  const places = [...new Set([...extent.places, ...other.places])].sort((a, b) => b - a);
+  const sequenceNumbers = [...new Set([...extent.sequenceNumbers, ...other.sequenceNumbers])].sort(
+    (a, b) => b - a,
+  );
   const newest = Math.min(extent.newest || other.newest, other.newest || extent.newest);
-  const place = wanted !== undefined && places.includes(wanted) ? wanted : newest;
-  const here = statements.filter((one) => one.place === place);
+  const sequenceNumber = wanted !== undefined && sequenceNumbers.includes(wanted) ? wanted : newest;
+  const here = statements.filter((one) => one.sequenceNumber === sequenceNumber);
   const was = before && statementsIn(before, viewModel);
-  const inBoth = [...here, ...other.statements.filter((one) => one.place === place)];
+  const inBoth = [...here, ...other.statements.filter((one) => one.sequenceNumber === sequenceNumber)];
   // Sort by name so that colors do not depend on message order.
-  const words = [...new Set(inBoth.map(({ word }) => word))].sort();
+  const words = [...new Set(inBoth.map(({ value }) => value))].sort();
   const epoch = Math.max(0, ...inBoth.map((one) => one.epoch));
-  const hueOfWord = (word: string): Hue =>
+  const hueOfWord = (value: string): Hue =>
     words.length < 2
       ? hueOf(epoch, viewModel.firstEpoch)
-      : hueOf(CONFLICT_HUES[Math.max(0, words.indexOf(word)) % CONFLICT_HUES.length]);
+      : hueOf(CONFLICT_HUES[Math.max(0, words.indexOf(value)) % CONFLICT_HUES.length]);
 
   const cellOf = ({ id }: Node, { title, types }: Phase, quotas: ReadonlyMap<string, number>): PhaseCell => {
     const needed = Math.max(...types.map((type) => quotas.get(type) ?? 1));
@@ -152,13 +156,13 @@ export function certificatesScene(
     const current = Math.max(0, ...here.filter(({ by }) => by === id).map((one) => one.epoch));
     const heard = here.filter(
       (one) =>
-        types.includes(one.type) && one.epoch >= current && (one.by === id || one.heardBy.includes(id)),
+        types.includes(one.type) && one.epoch >= current && (one.by === id || one.receivedBy.includes(id)),
     );
     const newest = Math.max(...heard.map((one) => one.epoch));
-    const own = here.findLast((one) => one.by === id && one.epoch === newest)?.word;
-    const seals = words
-      .flatMap((word): readonly Signatures[] => {
-        const same = heard.filter((one) => one.word === word && one.epoch === newest);
+    const own = here.findLast((one) => one.by === id && one.epoch === newest)?.value;
+    const signatures = words
+      .flatMap((value): readonly Signatures[] => {
+        const same = heard.filter((one) => one.value === value && one.epoch === newest);
         if (same.length === 0) return [];
         const isNew = ({ by, type }: SignedStatement) =>
           was !== undefined &&
@@ -166,43 +170,44 @@ export function certificatesScene(
             (one) =>
               one.by === by &&
               one.type === type &&
-              one.place === place &&
-              one.word === word &&
-              one.heardBy.includes(id),
+              one.sequenceNumber === sequenceNumber &&
+              one.value === value &&
+              one.receivedBy.includes(id),
           );
         const missing = Math.max(0, needed - same.length);
         return [
           {
-            text: word,
-            hue: hueOfWord(word),
+            text: value,
+            hue: hueOfWord(value),
             by: same.map((one) => ({ id: one.by, fresh: isNew(one) })),
             missing,
-            isConflicting: own !== undefined && own !== word,
+            isConflicting: own !== undefined && own !== value,
             isCertificate:
               missing === 0 &&
               here.some(
                 (one) =>
                   phases[0]!.types.includes(one.type) &&
-                  one.word === word &&
+                  one.value === value &&
                   one.epoch === newest &&
-                  (one.by === id || one.heardBy.includes(id)),
+                  (one.by === id || one.receivedBy.includes(id)),
               ),
-            says: `${listInWords(same.map(({ by }) => by))} for ${word}${missing > 0 ? `, ${missing} missing` : ''}`,
+            says: `${listInWords(same.map(({ by }) => by))} for ${value}${missing > 0 ? `, ${missing} missing` : ''}`,
           },
         ];
       })
       .toSorted((a, b) => Number(b.text === own) - Number(a.text === own) || b.by.length - a.by.length);
-    return { phase: title, isWord: needed === 1 && title === phases[0]!.title, seals };
+    return { phase: title, isProposal: needed === 1 && title === phases[0]!.title, signatures };
   };
 
-  const rows = world.nodes.flatMap((node): readonly PlaceRow[] => {
+  const rows = world.nodes.flatMap((node): readonly CertificateRow[] => {
     const quotas = quotasOf(protocol, world, node.id);
     if (!phases.some(({ types }) => types.some((type) => quotas.has(type)))) return [];
     if (viewpoint !== undefined && viewpoint !== node.id) return [];
     const isTraitor = viewpoint === undefined && world.byzantine[node.id] !== undefined;
     const log = viewModel.log(node);
-    const tentative = log?.tentative === place;
-    const text = log && (tentative || log.applied >= place) ? log.cell(place)?.text : undefined;
+    const tentative = log?.tentative === sequenceNumber;
+    const text =
+      log && (tentative || log.applied >= sequenceNumber) ? log.cell(sequenceNumber)?.text : undefined;
     const others = world.nodes.filter(
       ({ id, kind }) => kind === node.kind && world.byzantine[id] === undefined,
     );
@@ -212,10 +217,10 @@ export function certificatesScene(
         up: node.up,
         cells: isTraitor ? [] : phases.map((phase) => cellOf(node, phase, quotas)),
         executed: text === undefined || isTraitor ? undefined : { text, hue: hueOfWord(text), tentative },
-        stories: isTraitor
-          ? valuesSentBy(here, node.id, place).map(({ word, to }) => ({
-              text: word,
-              hue: hueOfWord(word),
+        sentValues: isTraitor
+          ? valuesSentBy(here, node.id, sequenceNumber).map(({ value, to }) => ({
+              text: value,
+              hue: hueOfWord(value),
               to: to.length === others.length ? 'to all' : `to ${to.join(' ')}`,
             }))
           : undefined,
@@ -226,15 +231,17 @@ export function certificatesScene(
   const lies = equivocationsIn(here).filter(
     ({ provenBy }) => viewpoint === undefined || provenBy.includes(viewpoint),
   );
-  const hasVotes = rows.some(({ cells }) => cells.some(({ isWord, seals }) => !isWord && seals.length > 0));
+  const hasVotes = rows.some(({ cells }) =>
+    cells.some(({ isProposal, signatures }) => !isProposal && signatures.length > 0),
+  );
   return {
-    places,
+    sequenceNumbers,
     newest,
-    place,
+    sequenceNumber,
     phases: phases.map(({ title }) => title),
-    rows: place === 0 ? [] : rows,
+    rows: sequenceNumber === 0 ? [] : rows,
     says:
-      place === 0
+      sequenceNumber === 0
         ? 'No sequence number has been assigned yet.'
         : describeEquivocations(lies, viewpoint) ||
           (hasVotes

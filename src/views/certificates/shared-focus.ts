@@ -5,7 +5,7 @@ import type { CertificateExtent } from './scene.ts';
 interface Table {
   readonly extent: CertificateExtent;
   readonly setPeer: (extent: CertificateExtent | undefined) => void;
-  readonly setChosen: (place: number | undefined) => void;
+  readonly setChosen: (sequenceNumber: number | undefined) => void;
 }
 
 const PAIR = '.figures-both, .presentation-two';
@@ -15,7 +15,7 @@ interface SharedFocus {
   readonly ref: RefObject<HTMLElement | null>;
   readonly peer: CertificateExtent | undefined;
   readonly chosen: number | undefined;
-  readonly choose: (place: number | undefined) => void;
+  readonly choose: (sequenceNumber: number | undefined) => void;
 }
 
 export function useSharedFocus(extent: CertificateExtent): SharedFocus {
@@ -37,9 +37,9 @@ export function useSharedFocus(extent: CertificateExtent): SharedFocus {
       for (const other of tables) other.setPeer(undefined);
     };
   }, [extent]);
-  const choose = (place: number | undefined): void => {
+  const choose = (sequenceNumber: number | undefined): void => {
     const pair = ref.current?.closest(PAIR);
-    for (const table of (pair && tablesIn.get(pair)) ?? [{ setChosen }]) table.setChosen(place);
+    for (const table of (pair && tablesIn.get(pair)) ?? [{ setChosen }]) table.setChosen(sequenceNumber);
   };
   return { ref, peer, chosen, choose };
 }

@@ -7,20 +7,20 @@ import type { NodeId, Signed, World } from '../../engine/world.ts';
 export interface SignedStatement {
   readonly by: NodeId;
   readonly type: string;
-  readonly place: number;
+  readonly sequenceNumber: number;
   readonly epoch: number;
-  readonly word: string;
+  readonly value: string;
   /** The nodes that have received it. */
-  readonly heardBy: readonly NodeId[];
+  readonly receivedBy: readonly NodeId[];
   /** The nodes to which it is in flight. */
-  readonly onWayTo: readonly NodeId[];
+  readonly inFlightTo: readonly NodeId[];
 }
 
 /** An equivocation: one node signed different values for one sequence number. */
 export interface Equivocation {
   readonly by: NodeId;
-  readonly place: number;
-  readonly stories: readonly SentValue[];
+  readonly sequenceNumber: number;
+  readonly sentValues: readonly SentValue[];
   /** The nodes that hold both statements, and so have proof. */
   readonly provenBy: readonly NodeId[];
   /** The nodes that hold one statement and indirect evidence of another. */
@@ -29,7 +29,7 @@ export interface Equivocation {
 
 /** One of the conflicting values, and its receivers. */
 export interface SentValue {
-  readonly word: string;
+  readonly value: string;
   readonly to: readonly NodeId[];
 }
 
@@ -66,54 +66,64 @@ export function statementsIn(world: World, viewModel: ViewModel): readonly Signe
 }
 
 function readOff(world: World, viewModel: ViewModel): readonly SignedStatement[] {
-  const types = new Set(viewModel.phases?.filter(({ byPlace }) => byPlace).flatMap((phase) => phase.types));
-  const all = new Map<string, SignedStatement & { readonly heardBy: NodeId[]; readonly onWayTo: NodeId[] }>();
-  const add = ({ by, body }: Signed, list: 'heardBy' | 'onWayTo', to: NodeId): void => {
+  const types = new Set(
+    viewModel.phases?.filter(({ perSequenceNumber }) => perSequenceNumber).flatMap((phase) => phase.types),
+  );
+  const all = new Map<
+    string,
+    SignedStatement & { readonly receivedBy: NodeId[]; readonly inFlightTo: NodeId[] }
+  >();
+  const add = ({ by, body }: Signed, list: 'receivedBy' | 'inFlightTo', to: NodeId): void => {
     for (const part of viewModel.embedded?.(body) ?? []) add({ by, body: part }, list, to);
     if (!types.has(body.type)) return;
-    const { place, epoch = 0, word = '' } = viewModel.matter?.({ from: by, to, body }) ?? {};
-    if (place === undefined) return;
-    const key = `${by} ${body.type} ${place} ${epoch} ${word}`;
+    const { sequenceNumber, epoch = 0, value = '' } = viewModel.instanceOf?.({ from: by, to, body }) ?? {};
+    if (sequenceNumber === undefined) return;
+    const key = `${by} ${body.type} ${sequenceNumber} ${epoch} ${value}`;
     let statements = all.get(key);
     if (!statements)
-      all.set(key, (statements = { by, type: body.type, place, epoch, word, heardBy: [], onWayTo: [] }));
-    if (!statements.heardBy.includes(to) && !statements[list].includes(to)) statements[list].push(to);
+      all.set(
+        key,
+        (statements = { by, type: body.type, sequenceNumber, epoch, value, receivedBy: [], inFlightTo: [] }),
+      );
+    if (!statements.receivedBy.includes(to) && !statements[list].includes(to)) statements[list].push(to);
   };
   for (const { id, heard = [] } of world.nodes)
     if (world.byzantine[id] === undefined)
       for (const said of heard) {
-        add(said, 'heardBy', id);
-        if (!types.has(said.body.type)) for (const one of shownIn(said.body)) add(one, 'heardBy', id);
+        add(said, 'receivedBy', id);
+        if (!types.has(said.body.type)) for (const one of shownIn(said.body)) add(one, 'receivedBy', id);
       }
   for (const { from, to, body, signed, lost } of world.inFlight)
-    if (signed && lost === '' && world.byzantine[to] === undefined) add({ by: from, body }, 'onWayTo', to);
+    if (signed && lost === '' && world.byzantine[to] === undefined) add({ by: from, body }, 'inFlightTo', to);
   const { index } = world.setup.cluster;
   return [...all.values()].sort((a, b) => index.get(a.by)! - index.get(b.by)!);
 }
 
 const isSameMatter = (a: SignedStatement, b: SignedStatement): boolean =>
-  a.place === b.place && a.epoch === b.epoch;
+  a.sequenceNumber === b.sequenceNumber && a.epoch === b.epoch;
 const unique = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
 
 /** The values that a node signed for a sequence number, with their receivers. */
 export function valuesSentBy(
   statements: readonly SignedStatement[],
   by: NodeId,
-  place: number,
+  sequenceNumber: number,
 ): readonly SentValue[] {
-  const own = statements.filter((one) => one.by === by && one.place === place);
-  const words = unique(own.map(({ word }) => word)).toSorted();
-  return words.map((word) => ({
-    word,
+  const own = statements.filter((one) => one.by === by && one.sequenceNumber === sequenceNumber);
+  const words = unique(own.map(({ value }) => value)).toSorted();
+  return words.map((value) => ({
+    value,
     to: unique(
-      own.filter((one) => one.word === word).flatMap(({ heardBy, onWayTo }) => [...heardBy, ...onWayTo]),
+      own
+        .filter((one) => one.value === value)
+        .flatMap(({ receivedBy, inFlightTo }) => [...receivedBy, ...inFlightTo]),
     ).toSorted(),
   }));
 }
 
 /** Finds nodes that signed two values with the same message type, epoch and sequence number. */
 export function equivocationsIn(statements: readonly SignedStatement[]): readonly Equivocation[] {
-  const found = new Map<string, { readonly clashes: SignedStatement[] }>();
+  const found = new Map<string, { readonly conflicting: SignedStatement[] }>();
   for (const one of statements)
     if (
       statements.some(
@@ -121,23 +131,23 @@ export function equivocationsIn(statements: readonly SignedStatement[]): readonl
           other.by === one.by &&
           other.type === one.type &&
           isSameMatter(one, other) &&
-          other.word !== one.word,
+          other.value !== one.value,
       )
     ) {
-      const key = `${one.by} ${one.place}`;
-      found.set(key, { clashes: [...(found.get(key)?.clashes ?? []), one] });
+      const key = `${one.by} ${one.sequenceNumber}`;
+      found.set(key, { conflicting: [...(found.get(key)?.conflicting ?? []), one] });
     }
-  return [...found.values()].map(({ clashes }) => {
-    const { by, place } = clashes[0]!;
-    const holders = unique(clashes.flatMap(({ heardBy }) => heardBy));
-    const holds = (id: NodeId, one: SignedStatement) => one.heardBy.includes(id);
+  return [...found.values()].map(({ conflicting }) => {
+    const { by, sequenceNumber } = conflicting[0]!;
+    const holders = unique(conflicting.flatMap(({ receivedBy }) => receivedBy));
+    const holds = (id: NodeId, one: SignedStatement) => one.receivedBy.includes(id);
     const provenBy = holders.filter((id) =>
-      clashes.some((one) =>
-        clashes.some(
+      conflicting.some((one) =>
+        conflicting.some(
           (other) =>
             one.type === other.type &&
             isSameMatter(one, other) &&
-            one.word !== other.word &&
+            one.value !== other.value &&
             holds(id, one) &&
             holds(id, other),
         ),
@@ -146,7 +156,7 @@ export function equivocationsIn(statements: readonly SignedStatement[]): readonl
     const suspectedBy = holders.filter(
       (id) =>
         !provenBy.includes(id) &&
-        clashes.some(
+        conflicting.some(
           (one) =>
             holds(id, one) &&
             statements.some(
@@ -154,11 +164,17 @@ export function equivocationsIn(statements: readonly SignedStatement[]): readonl
                 other.by !== by &&
                 other.by !== id &&
                 isSameMatter(one, other) &&
-                other.word !== one.word &&
+                other.value !== one.value &&
                 holds(id, other),
             ),
         ),
     );
-    return { by, place, stories: valuesSentBy(clashes, by, place), provenBy, suspectedBy };
+    return {
+      by,
+      sequenceNumber,
+      sentValues: valuesSentBy(conflicting, by, sequenceNumber),
+      provenBy,
+      suspectedBy,
+    };
   });
 }

@@ -22,7 +22,7 @@ export function ElectableView(props: PanelProps): ReactElement {
       {scene.voters.map(({ node, end }) => (
         <th key={node} scope="col" className="electable-voter">
           <b>{node}</b> <span aria-hidden="true">{end.text}</span>
-          <span className="unseen">{end.says}</span>
+          <span className="visually-hidden">{end.says}</span>
         </th>
       ))}
       <th scope="col">result</th>
@@ -41,7 +41,7 @@ export function ElectableView(props: PanelProps): ReactElement {
         <Row key={row.node} row={row} isChosen={selected === row.node} />
       ))}
       says={
-        <p className="kept-says aside" role="status">
+        <p className="panel-summary aside" role="status">
           {chosen
             ? `${chosen.node}: ${chosen.reasons.join(' ')}`
             : `${scene.says} Choose a server to see why.`}
@@ -53,8 +53,8 @@ export function ElectableView(props: PanelProps): ReactElement {
 
 function Row(props: { readonly row: CandidateRow; readonly isChosen: boolean }): ReactElement {
   const { row, isChosen } = props;
-  const names = ['kept-row'];
-  if (row.bar !== '') names.push('kept-row-down');
+  const names = ['panel-row'];
+  if (row.bar !== '') names.push('panel-row-down');
   if (isChosen) names.push('electable-chosen');
   return (
     <tr className={names.join(' ')}>
@@ -63,7 +63,7 @@ function Row(props: { readonly row: CandidateRow; readonly isChosen: boolean }):
         <span className="electable-end" aria-hidden="true">
           {row.end.text}
         </span>
-        <span className="unseen">{row.end.says}</span>
+        <span className="visually-hidden">{row.end.says}</span>
       </th>
       {row.answers.map((answer) => (
         <Answer key={answer.voter} answer={answer} />
@@ -72,16 +72,16 @@ function Row(props: { readonly row: CandidateRow; readonly isChosen: boolean }):
         {row.bar === '' ? (
           <>
             <span aria-hidden="true">{row.wins ? '✓' : '✕'} </span>
-            {row.counts.map(({ had, needed, enough, says }, i) => (
+            {row.counts.map(({ granted, needed, enough, says }, i) => (
               <span key={i} className={enough ? 'electable-enough' : 'electable-short'}>
                 {i > 0 && ' + '}
                 <span className="electable-words">{says}</span>
                 <span className="electable-brief" aria-hidden="true">
-                  {had}/{needed}
+                  {granted}/{needed}
                 </span>
               </span>
             ))}
-            <span className="unseen">: {row.wins ? 'could win' : 'could not'}</span>
+            <span className="visually-hidden">: {row.wins ? 'could win' : 'could not'}</span>
           </>
         ) : (
           <span>{row.bar}</span>
@@ -106,7 +106,7 @@ function Answer({ answer }: { readonly answer: VoteShape }): ReactElement {
       <span aria-hidden="true">
         <b>{GLYPHS[answer.answer]}</b> <span className="electable-why detail">{answer.why}</span>
       </span>
-      <span className="unseen">{answer.says}</span>
+      <span className="visually-hidden">{answer.says}</span>
     </td>
   );
 }

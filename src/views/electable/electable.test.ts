@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import type { Candidacy, ViewModel } from '../../engine/view-model.ts';
+import type { Electability, ViewModel } from '../../engine/view-model.ts';
 import type { World } from '../../engine/world.ts';
 import { electableScene } from './scene.ts';
 
-const viewModelOf = (candidacies: readonly Candidacy[]): ViewModel =>
-  ({ candidacies: () => candidacies }) as unknown as ViewModel;
-const sceneOf = (...candidacies: readonly Candidacy[]) =>
-  electableScene({} as World, viewModelOf(candidacies), 'term');
+const viewModelOf = (electable: readonly Electability[]): ViewModel =>
+  ({ electable: () => electable }) as unknown as ViewModel;
+const sceneOf = (...electable: readonly Electability[]) =>
+  electableScene({} as World, viewModelOf(electable), 'term');
 
 const end = (index: number, epoch: number) => ({ index, epoch });
-const s3: Candidacy = {
+const s3: Electability = {
   node: 'S3',
   end: end(9, 3),
   wins: false,
-  ballots: [
+  votes: [
     { node: 'S1', answer: 'log', end: end(6, 4) },
     { node: 'S2', answer: 'log', end: end(6, 4) },
     { node: 'S3', answer: 'yes', end: end(9, 3) },
@@ -21,7 +21,7 @@ const s3: Candidacy = {
     { node: 'S5', answer: 'cut', end: end(0, 0) },
     { node: 'S6', answer: 'outside', end: end(0, 0) },
   ],
-  counts: [{ had: 1, needed: 3, size: 5 }],
+  counts: [{ granted: 1, needed: 3, size: 5 }],
 };
 
 describe('the table of who could win', () => {
@@ -38,7 +38,7 @@ describe('the table of who could win', () => {
     expect(row?.answers[0]?.says).toBe(
       'S1 would not vote for S3: log ends at 6 in term 4, the candidate’s log ends at 9 in term 3',
     );
-    expect(row?.counts).toEqual([{ had: 1, needed: 3, enough: false, says: '1, 3 needed' }]);
+    expect(row?.counts).toEqual([{ granted: 1, needed: 3, enough: false, says: '1, 3 needed' }]);
   });
 
   it('groups voters with the same last entry', () => {
@@ -51,11 +51,11 @@ describe('the table of who could win', () => {
   });
 
   it('names possible winners and explains ineligibility', () => {
-    const winner: Candidacy = { ...s3, node: 'S1', wins: true, ballots: [] };
+    const winner: Electability = { ...s3, node: 'S1', wins: true, votes: [] };
     expect(sceneOf(winner, s3).says).toBe('S1 could win an election now, in a new term.');
     expect(sceneOf(winner).rows[0]?.reasons).toEqual(['Every server would vote for it.']);
     expect(sceneOf(s3).says).toBe('No server could win an election now.');
-    expect(sceneOf({ ...s3, bars: 'outside' }).rows[0]).toMatchObject({ bar: 'non-member' });
+    expect(sceneOf({ ...s3, ineligible: 'outside' }).rows[0]).toMatchObject({ bar: 'non-member' });
   });
 
   it('abbreviates the last log entry', () => {

@@ -6,6 +6,6 @@ import type { PanelKind } from '../Panel.tsx';
 export const electable: PanelKind = {
   id: 'electable',
   title: 'Who could win?',
-  isThere: HAS_PANEL.electable,
+  isAvailable: HAS_PANEL.electable,
   View: lazyPart(async () => (await import('./View.tsx')).ElectableView),
 };

@@ -1,5 +1,5 @@
 /** Computes the table of possible election results, by candidate and voter. */
-import type { Ballot, Candidacy, LogEnd, ViewModel } from '../../engine/view-model.ts';
+import type { PredictedVote, Electability, LogEnd, ViewModel } from '../../engine/view-model.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { listInWords } from '../../engine/words.ts';
 
@@ -24,7 +24,7 @@ const describeWinners = (winners: readonly string[]): string =>
 /** One voter's answer to one candidate. */
 export interface VoteShape {
   readonly voter: NodeId;
-  readonly answer: Ballot['answer'] | 'self';
+  readonly answer: PredictedVote['answer'] | 'self';
   /** Its reason in a word or two; empty for a yes. */
   readonly why: string;
   /** The accessible description. */
@@ -45,7 +45,7 @@ export interface CandidateRow {
   readonly wins: boolean;
   /** One count for each set of which it needs a majority. */
   readonly counts: readonly {
-    readonly had: number;
+    readonly granted: number;
     readonly needed: number;
     readonly enough: boolean;
     readonly says: string;
@@ -70,8 +70,8 @@ function endShape(epoch: string, { index, epoch: number }: LogEnd): EndShape {
 }
 
 function answerShape(
-  { node, end: mine }: Candidacy,
-  { node: voter, answer, end }: Ballot,
+  { node, end: mine }: Electability,
+  { node: voter, answer, end }: PredictedVote,
   epoch: string,
 ): VoteShape {
   if (answer === 'yes')
@@ -88,12 +88,12 @@ function answerShape(
 }
 
 /** Why a candidate gets the votes it gets: voters with the same reason share a sentence. */
-function reasonsOf({ bars, ballots, end }: Candidacy, epoch: string): readonly string[] {
-  const those = (answer: Ballot['answer']) => ballots.filter((ballot) => ballot.answer === answer);
-  const named = (answer: Ballot['answer']) => those(answer).map(({ node }) => node);
+function reasonsOf({ ineligible, votes, end }: Electability, epoch: string): readonly string[] {
+  const those = (answer: PredictedVote['answer']) => votes.filter((ballot) => ballot.answer === answer);
+  const named = (answer: PredictedVote['answer']) => those(answer).map(({ node }) => node);
   const reasons: string[] = [];
-  if (bars === 'down') reasons.push('It is down.');
-  if (bars === 'outside') reasons.push('It is not a member, so it cannot be a candidate.');
+  if (ineligible === 'down') reasons.push('It is down.');
+  if (ineligible === 'outside') reasons.push('It is not a member, so it cannot be a candidate.');
   const better = those('log');
   const ends = better.filter((ballot, i) => better.findIndex((other) => isEnd(other.end, ballot.end)) === i);
   for (const { end: theirs } of ends) {
@@ -102,9 +102,10 @@ function reasonsOf({ bars, ballots, end }: Candidacy, epoch: string): readonly s
       `${listInWords(voters)} would refuse (${endShape(epoch, theirs).says}); its own ${endShape(epoch, end).says}.`,
     );
   }
-  if (named('down').length > 0 && bars !== 'down') reasons.push(describeDown(named('down')));
+  if (named('down').length > 0 && ineligible !== 'down') reasons.push(describeDown(named('down')));
   if (named('cut').length > 0) reasons.push(`${listInWords(named('cut'))} cannot be reached.`);
-  if (named('outside').length > 0 && bars !== 'outside') reasons.push(describeNonMembers(named('outside')));
+  if (named('outside').length > 0 && ineligible !== 'outside')
+    reasons.push(describeNonMembers(named('outside')));
   return reasons.length === 0 ? ['Every server would vote for it.'] : reasons;
 }
 
@@ -112,23 +113,23 @@ const isEnd = (a: LogEnd, b: LogEnd): boolean => a.index === b.index && a.epoch 
 
 /** The table at a moment; `epoch` is what an epoch is called. */
 export function electableScene(world: World, viewModel: ViewModel, epoch: string): ElectableScene {
-  const candidacies = viewModel.candidacies?.(world) ?? [];
+  const electable = viewModel.electable?.(world) ?? [];
   return {
-    voters: candidacies.map(({ node, end }) => ({ node, end: endShape(epoch, end) })),
-    rows: candidacies.map((candidacy) => ({
-      node: candidacy.node,
-      end: endShape(epoch, candidacy.end),
-      answers: candidacy.ballots.map((ballot) => answerShape(candidacy, ballot, epoch)),
-      wins: candidacy.wins,
-      counts: candidacy.counts.map(({ had, needed }) => ({
-        had,
+    voters: electable.map(({ node, end }) => ({ node, end: endShape(epoch, end) })),
+    rows: electable.map((electability) => ({
+      node: electability.node,
+      end: endShape(epoch, electability.end),
+      answers: electability.votes.map((ballot) => answerShape(electability, ballot, epoch)),
+      wins: electability.wins,
+      counts: electability.counts.map(({ granted, needed }) => ({
+        granted,
         needed,
-        enough: had >= needed,
-        says: `${had}, ${needed} needed`,
+        enough: granted >= needed,
+        says: `${granted}, ${needed} needed`,
       })),
-      bar: candidacy.bars === undefined ? '' : INELIGIBLE_LABELS[candidacy.bars],
-      reasons: reasonsOf(candidacy, epoch),
+      bar: electability.ineligible === undefined ? '' : INELIGIBLE_LABELS[electability.ineligible],
+      reasons: reasonsOf(electability, epoch),
     })),
-    says: describeWinners(candidacies.filter(({ wins }) => wins).map(({ node }) => node)),
+    says: describeWinners(electable.filter(({ wins }) => wins).map(({ node }) => node)),
   };
 }

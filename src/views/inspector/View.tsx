@@ -4,8 +4,8 @@ import type { Protocol } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
 import { useCompleteViewModel } from '../complete-view-model.ts';
 import type { Selection } from '../selection.ts';
-import { MessageInside, NodeInside } from './parts.tsx';
-import { inside } from './scene.ts';
+import { MessageDetails, NodeDetails } from './parts.tsx';
+import { details } from './scene.ts';
 import './view.css';
 
 export interface InspectorViewProps {
@@ -19,7 +19,7 @@ export interface InspectorViewProps {
 export function InspectorView({ world, before, protocol, selection }: InspectorViewProps): ReactElement {
   const viewModel = useCompleteViewModel(protocol.viewModel);
   const found = useMemo(
-    () => inside(world, before, { ...protocol, viewModel }, selection),
+    () => details(world, before, { ...protocol, viewModel }, selection),
     [world, before, protocol, viewModel, selection],
   );
   if (!found) {
@@ -32,15 +32,15 @@ export function InspectorView({ world, before, protocol, selection }: InspectorV
   const name = found.kind === 'node' ? found.id : found.kind === 'message' ? found.type : found.title;
   return (
     <section className="inspector" aria-label={`Inspector: ${name}`}>
-      {found.kind === 'node' && <NodeInside inside={found} />}
-      {found.kind === 'message' && <MessageInside inside={found} />}
+      {found.kind === 'node' && <NodeDetails details={found} />}
+      {found.kind === 'message' && <MessageDetails details={found} />}
       {found.kind === 'words' && (
         <>
-          <header className="inspector-head abreast">
+          <header className="inspector-head hstack">
             <span className="inspector-title">{found.title}</span>
           </header>
           {found.facts.map((fact) => (
-            <p key={fact} className="inspector-says said">
+            <p key={fact} className="inspector-says prose-text">
               {fact}
             </p>
           ))}

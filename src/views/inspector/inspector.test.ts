@@ -3,7 +3,7 @@ import { act, advance, latest, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import { raft } from '../../protocols/raft/raft.ts';
 import { completeViewModel } from '../complete-view-model.ts';
-import { inside } from './scene.ts';
+import { details } from './scene.ts';
 import { compact, lines, parts } from './values.ts';
 
 const protocol = { ...raft, viewModel: await completeViewModel(raft.viewModel) };
@@ -15,7 +15,7 @@ act(run, { kind: 'command', node: 'S1', command: 'X=3' });
 const { world } = latest(run);
 
 describe('inspecting a node', () => {
-  const found = inside(world, before, protocol, { kind: 'node', id: 'S1' });
+  const found = details(world, before, protocol, { kind: 'node', id: 'S1' });
   if (found?.kind !== 'node') throw new Error('S1 is a node');
 
   it('marks durable and changed fields', () => {
@@ -47,7 +47,7 @@ describe('inspecting a snapshot', () => {
     advance(folded, 240);
     act(folded, { kind: 'command', node: 'S1', command: 'X=3' });
     advance(folded, 440);
-    const found = inside(latest(folded).world, undefined, raft, { kind: 'entry', node: 'S1', index: 1 });
+    const found = details(latest(folded).world, undefined, raft, { kind: 'entry', node: 'S1', index: 1 });
     expect(found).toMatchObject({ kind: 'words', title: 'S1, entry 1' });
     expect(found?.kind === 'words' && found.facts.slice(1)).toEqual([
       'Values: X=3.',
@@ -67,7 +67,7 @@ describe('inspecting other selections', () => {
         'entries' in body &&
         (body.entries as unknown[]).length > 0,
     )!;
-    const found = inside(world, before, protocol, { kind: 'message', id: message.id });
+    const found = details(world, before, protocol, { kind: 'message', id: message.id });
     expect(found).toMatchObject({ kind: 'message', type: 'AppendEntries' });
     if (found?.kind !== 'message') return;
     expect(found.display.says).toContain('AppendEntries 1');
@@ -75,17 +75,17 @@ describe('inspecting other selections', () => {
   });
 
   it('handles links, entries and selections that no longer exist', () => {
-    expect(inside(world, before, protocol, { kind: 'link', from: 'S1', to: 'S2' })).toMatchObject({
+    expect(details(world, before, protocol, { kind: 'link', from: 'S1', to: 'S2' })).toMatchObject({
       title: 'S1 – S2',
     });
-    expect(inside(world, before, protocol, { kind: 'entry', node: 'S1', index: 1 })).toMatchObject({
+    expect(details(world, before, protocol, { kind: 'entry', node: 'S1', index: 1 })).toMatchObject({
       facts: ['X=3, written in term 1.', 'S1 does not know it to be committed.', 'Stored on S1.'],
     });
-    expect(inside(world, before, protocol, { kind: 'entry', node: 'S1', index: 9 })).toMatchObject({
+    expect(details(world, before, protocol, { kind: 'entry', node: 'S1', index: 9 })).toMatchObject({
       facts: ['This entry no longer exists.'],
     });
-    expect(inside(world, before, protocol, { kind: 'message', id: -1 })).toBeUndefined();
-    expect(inside(world, before, protocol, undefined)).toBeUndefined();
+    expect(details(world, before, protocol, { kind: 'message', id: -1 })).toBeUndefined();
+    expect(details(world, before, protocol, undefined)).toBeUndefined();
   });
 });
 
@@ -113,7 +113,7 @@ it('says which durable fields have not reached the disk, and names a node’s fa
   act(lazy, { kind: 'disk', node: 'S1', syncs: false });
   act(lazy, { kind: 'command', node: 'S1', command: 'X=3' });
   for (const rule of ['SW-PREVOTE', 'SW-VOTE1']) act(lazy, { kind: 'switch', rule, on: false, node: 'S1' });
-  const found = inside(latest(lazy).world, undefined, protocol, { kind: 'node', id: 'S1' });
+  const found = details(latest(lazy).world, undefined, protocol, { kind: 'node', id: 'S1' });
   if (found?.kind !== 'node') throw new Error('S1 is a node');
   expect(found.fields.filter(({ isUnsynced }) => isUnsynced).map(({ name }) => name)).toEqual(['log']);
   expect(found.about).toBe('leader, term 1, no fsync, 2 rules off');

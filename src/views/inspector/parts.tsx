@@ -1,7 +1,7 @@
 /** The lists of the inspector. */
 import { type ReactElement, useState } from 'react';
 import { hueStyle } from '../epoch.ts';
-import type { FieldLine, Inside, InspectorLine } from './scene.ts';
+import type { FieldLine, Details, InspectorLine } from './scene.ts';
 import { parts } from './values.ts';
 
 function Disk(): ReactElement {
@@ -23,10 +23,10 @@ function Value({ line }: { readonly line: InspectorLine }): ReactElement {
             is
           ) : (
             <>
-              <span className="unseen">was </span>
+              <span className="visually-hidden">was </span>
               <del>{was}</del>
               <span aria-hidden="true"> → </span>
-              <span className="unseen">, is now </span>
+              <span className="visually-hidden">, is now </span>
               <ins>{is}</ins>
             </>
           )}
@@ -72,25 +72,29 @@ function FieldRow({ field }: { readonly field: FieldLine }): ReactElement {
 }
 
 /** A node's fields, state machine and timers. */
-export function NodeInside({ inside }: { readonly inside: Extract<Inside, { kind: 'node' }> }): ReactElement {
+export function NodeDetails({
+  details,
+}: {
+  readonly details: Extract<Details, { kind: 'node' }>;
+}): ReactElement {
   return (
     <>
-      <header className="inspector-head abreast" style={hueStyle(inside.hue)}>
-        <span className={inside.up ? 'inspector-plate' : 'inspector-plate inspector-plate-down'}>
-          {inside.id}
+      <header className="inspector-head hstack" style={hueStyle(details.hue)}>
+        <span className={details.up ? 'inspector-node' : 'inspector-node inspector-node-down'}>
+          {details.id}
         </span>
-        <span className="inspector-role">{inside.about}</span>
+        <span className="inspector-role">{details.about}</span>
       </header>
       <dl className="fields">
-        {inside.fields.map((field) => (
+        {details.fields.map((field) => (
           <FieldRow key={field.name} field={field} />
         ))}
       </dl>
-      {inside.timers.length > 0 && (
+      {details.timers.length > 0 && (
         <>
-          <h3 className="label">{inside.held ? 'Timers (paused)' : 'Timers'}</h3>
+          <h3 className="label">{details.held ? 'Timers (paused)' : 'Timers'}</h3>
           <ul className="timers">
-            {inside.timers.map(({ name, remaining, left }) => (
+            {details.timers.map(({ name, remaining, left }) => (
               <li key={name}>
                 <span className="timer-name">{name}</span>
                 <span className="timer-bar" aria-hidden="true">
@@ -102,12 +106,12 @@ export function NodeInside({ inside }: { readonly inside: Extract<Inside, { kind
           </ul>
         </>
       )}
-      {inside.machine.length > 0 && (
+      {details.machine.length > 0 && (
         <>
           <h3 className="label">State machine</h3>
           <table className="machine">
             <tbody>
-              {inside.machine.map((line) => (
+              {details.machine.map((line) => (
                 <tr key={line.name}>
                   <th scope="row">{line.name}</th>
                   <td>
@@ -124,20 +128,22 @@ export function NodeInside({ inside }: { readonly inside: Extract<Inside, { kind
 }
 
 /** A message's description and fields. */
-export function MessageInside({
-  inside,
+export function MessageDetails({
+  details,
 }: {
-  readonly inside: Extract<Inside, { kind: 'message' }>;
+  readonly details: Extract<Details, { kind: 'message' }>;
 }): ReactElement {
   return (
     <>
-      <header className="inspector-head abreast" style={hueStyle(inside.hue)}>
-        <span className={`inspector-capsule inspector-${inside.display.shape}`}>{inside.display.label}</span>
-        <span className="inspector-role">{inside.type}</span>
+      <header className="inspector-head hstack" style={hueStyle(details.hue)}>
+        <span className={`inspector-message inspector-${details.display.shape}`}>
+          {details.display.label}
+        </span>
+        <span className="inspector-role">{details.type}</span>
       </header>
-      <p className="inspector-says said">{inside.display.says}</p>
+      <p className="inspector-says prose-text">{details.display.says}</p>
       <dl className="fields fields-plain">
-        {inside.facts.map(([name, value]) => (
+        {details.facts.map(([name, value]) => (
           <div key={name} className="field">
             <dt>{name}</dt>
             <dd className="value">{value}</dd>
@@ -146,7 +152,7 @@ export function MessageInside({
       </dl>
       <h3 className="label">Fields</h3>
       <dl className="fields fields-plain">
-        {inside.body.map(({ name, lines }) => (
+        {details.body.map(({ name, lines }) => (
           <div key={name} className="field">
             <dt>{name}</dt>
             <dd className="value">

@@ -6,7 +6,7 @@ import {
   displayName,
   type MessageDisplay,
   type Field,
-  type FoldedPrefix,
+  type SnapshotDisplay,
   type ViewModel,
 } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
@@ -42,7 +42,7 @@ export interface TimerLine {
 }
 
 /** The inspector's content. */
-export type Inside =
+export type Details =
   | {
       readonly kind: 'node';
       readonly id: string;
@@ -103,7 +103,7 @@ function unsyncedNames(node: Node, world: World, protocol: Protocol): readonly s
   return [...differing.map(({ name }) => name), ...unsyncedFields(protocol, world, node)];
 }
 
-function inNode(node: Node, world: World, before: World | undefined, protocol: Protocol): Inside {
+function inNode(node: Node, world: World, before: World | undefined, protocol: Protocol): Details {
   const { viewModel, kinds } = protocol;
   const old = nodeNamed(before, node.id);
   const display = viewModel.nodeDisplay(node, world);
@@ -143,7 +143,7 @@ function inNode(node: Node, world: World, before: World | undefined, protocol: P
   };
 }
 
-function inMessage(message: Message, world: World, { viewModel }: Protocol): Inside {
+function inMessage(message: Message, world: World, { viewModel }: Protocol): Details {
   const display = viewModel.messageDisplay(message, world);
   const { type, ...body } = message.body as { readonly type: string } & Readonly<Record<string, unknown>>;
   const end =
@@ -167,7 +167,7 @@ function inMessage(message: Message, world: World, { viewModel }: Protocol): Ins
   };
 }
 
-function inLink(from: string, to: string, world: World): Inside {
+function inLink(from: string, to: string, world: World): Details {
   const way = (a: string, b: string) => {
     const count = world.inFlight.filter((message) => message.from === a && message.to === b).length;
     const under = count === 0 ? 'no messages in flight' : `${count} in flight`;
@@ -178,12 +178,12 @@ function inLink(from: string, to: string, world: World): Inside {
 
 function inFolded(
   id: string,
-  { index, epoch, values, sessions, members, isCheckpoint }: FoldedPrefix,
+  { index, epoch, values, sessions, members, isCheckpoint }: SnapshotDisplay,
   world: World,
   viewModel: ViewModel,
   epochWord: string,
-): Inside {
-  const symmetric = world.nodes.filter((node) => viewModel.log(node)?.folded?.index === index);
+): Details {
+  const symmetric = world.nodes.filter((node) => viewModel.log(node)?.snapshot?.index === index);
   return {
     kind: 'words',
     title: `${id}, ${index === 1 ? 'entry 1' : `entries 1–${index}`}`,
@@ -199,9 +199,10 @@ function inFolded(
   };
 }
 
-function inEntry(id: string, index: number, world: World, { viewModel, epoch }: Protocol): Inside {
+function inEntry(id: string, index: number, world: World, { viewModel, epoch }: Protocol): Details {
   const log = viewModel.log(nodeNamed(world, id)!);
-  if (log?.folded && index <= log.folded.index) return inFolded(id, log.folded, world, viewModel, epoch);
+  if (log?.snapshot && index <= log.snapshot.index)
+    return inFolded(id, log.snapshot, world, viewModel, epoch);
   const cell = log && index >= log.first && index <= log.last ? log.cell(index) : undefined;
   if (!cell) {
     return { kind: 'words', title: `${id}, entry ${index}`, facts: ['This entry no longer exists.'] };
@@ -235,12 +236,12 @@ function inEntry(id: string, index: number, world: World, { viewModel, epoch }: 
 }
 
 /** Undefined if nothing is selected or the selection no longer exists. */
-export function inside(
+export function details(
   world: World,
   before: World | undefined,
   protocol: Protocol,
   selection: Selection | undefined,
-): Inside | undefined {
+): Details | undefined {
   switch (selection?.kind) {
     case undefined:
       return undefined;

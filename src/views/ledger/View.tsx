@@ -136,7 +136,7 @@ export function LedgerView(props: PanelProps): ReactElement {
               viewer={viewer}
             />
           )}
-          <p className="kept-says aside">
+          <p className="panel-summary aside">
             {scene.rows.length > 0 && scene.says}
             <span className="ledger-quorums">{scene.quorums}</span>
           </p>
@@ -159,13 +159,13 @@ function Viewers(props: {
   }));
   if (!asList)
     return (
-      <div className="ledger-viewers aside abreast">
+      <div className="ledger-viewers aside hstack">
         <span aria-hidden="true">as known by</span>
         <Segmented label="As known by" choices={choices} value={value} onChoose={onChoose} />
       </div>
     );
   return (
-    <label className="ledger-viewers aside abreast">
+    <label className="ledger-viewers aside hstack">
       as known by
       <Select value={value} choices={choices} onChoose={onChoose} />
     </label>
@@ -195,7 +195,7 @@ function Table({ scene, epoch, words, reports, viewer }: TableProps): ReactEleme
   return (
     <Scrolling label="Ballots, newest first">
       <table ref={table}>
-        <caption className="unseen">{captionText(epoch, viewer)}</caption>
+        <caption className="visually-hidden">{captionText(epoch, viewer)}</caption>
         <thead>
           <tr>
             <th scope="col" className="ledger-corner">
@@ -207,7 +207,7 @@ function Table({ scene, epoch, words, reports, viewer }: TableProps): ReactEleme
               </th>
             ))}
             <th scope="col">
-              <span className="unseen">Outcome</span>
+              <span className="visually-hidden">Outcome</span>
             </th>
           </tr>
         </thead>
@@ -238,7 +238,7 @@ function Row({
           <span className="ledger-by-word">by </span>
           {row.by}
         </span>
-        {row.violates && <span className="unseen">, violates a property</span>}
+        {row.violates && <span className="visually-hidden">, violates a property</span>}
       </th>
       {row.cells.map((cell) => (
         <Cell key={cell.node} cell={cell} words={words} reports={reports} />
@@ -264,7 +264,7 @@ function Cell({
   reports,
 }: { readonly cell: LedgerCellShape } & Pick<TableProps, 'words' | 'reports'>): ReactElement {
   return (
-    <td className={cell.lit ? 'ledger-place ledger-lit' : 'ledger-place'}>
+    <td className={cell.isHighlighted ? 'ledger-place ledger-highlighted' : 'ledger-place'}>
       <m.span
         key={`${cell.state} ${cell.text}`}
         className={`ledger-cell ledger-${cell.state}`}
@@ -273,7 +273,7 @@ function Cell({
         animate={{ opacity: 1, y: 0 }}
         transition={{ duration: 0.22, ease: 'easeOut' }}
       >
-        <span className="unseen">{cell.says}</span>
+        <span className="visually-hidden">{cell.says}</span>
         <span aria-hidden="true">{words && (reports || cell.report === '') ? cell.text : cell.glyph}</span>
         {reports && cell.report !== '' && (
           <span aria-hidden="true" className="ledger-report">

@@ -73,12 +73,12 @@ describe('the ledger', () => {
     ]);
   });
   it('highlights the cells that chose a value, except forgotten ones', () => {
-    const lit = (history: Ledger) =>
+    const isHighlighted = (history: Ledger) =>
       ledgerScene({ world, history }, undefined, viewModel, undefined)!.rows[1]?.cells.map(
-        (cell) => cell.lit,
+        (cell) => cell.isHighlighted,
       );
-    expect(lit(ledgerOf(true))).toEqual([false, true, true]);
-    expect(lit(ledgerOf(false))).toEqual([false, false, false]);
+    expect(isHighlighted(ledgerOf(true))).toEqual([false, true, true]);
+    expect(isHighlighted(ledgerOf(false))).toEqual([false, false, false]);
   });
   it('marks changed cells', () => {
     const rows = ledgerScene(now, before, viewModel, undefined)!.rows;

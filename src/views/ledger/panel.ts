@@ -6,6 +6,6 @@ import { LedgerView } from './View.tsx';
 export const ledger: PanelKind = {
   id: 'ledger',
   title: 'Ledger',
-  isThere: HAS_PANEL.ledger,
+  isAvailable: HAS_PANEL.ledger,
   View: LedgerView,
 };

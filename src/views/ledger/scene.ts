@@ -28,7 +28,7 @@ export interface LedgerCellShape {
   /** Changed by the current event. */
   readonly fresh: boolean;
   /** Part of the quorum that chose the value. */
-  readonly lit: boolean;
+  readonly isHighlighted: boolean;
   /** The accessible description. */
   readonly says: string;
 }
@@ -58,7 +58,7 @@ export interface LedgerScene {
 }
 
 /** A moment as far as a ledger needs it. */
-export interface Remembered {
+export interface LedgerMoment {
   readonly world: World;
   /** The history kept for property checks. */
   readonly history: unknown;
@@ -102,15 +102,15 @@ function cellShape(
     glyph: cell.value ?? (report.replace(/ @ \d+$/, '') || GLYPHS[state]),
     report,
     fresh: moved && !isSame,
-    lit: row.chosen && state === 'accepted',
+    isHighlighted: row.chosen && state === 'accepted',
     says: inWords(cell),
   };
 }
 
 /** The ledger of a moment; undefined if there is none. `viewer`: only what that node can know. */
 export function ledgerScene(
-  now: Remembered,
-  before: Remembered | undefined,
+  now: LedgerMoment,
+  before: LedgerMoment | undefined,
   viewModel: ViewModel,
   viewer: NodeId | undefined,
 ): LedgerScene | undefined {
@@ -148,6 +148,6 @@ export function ledgerScene(
 }
 
 /** Nodes that know a ledger of their own. */
-export function viewersOf({ world, history }: Remembered, viewModel: ViewModel): readonly NodeId[] {
+export function viewersOf({ world, history }: LedgerMoment, viewModel: ViewModel): readonly NodeId[] {
   return world.setup.cluster.ids.filter((id) => viewModel.ledger?.(world, history, id) !== undefined);
 }

@@ -12,7 +12,7 @@ function Mark({ children }: { readonly children: ReactNode }): ReactElement {
 /** How each is drawn, as attributes of SVG. */
 const ink = {
   word: { fontWeight: 550, fontSize: 'var(--text-1)', fontFamily: 'var(--mono)', textAnchor: 'middle' },
-  plate: { fill: 'var(--epoch-4-tint)', stroke: 'var(--epoch-4-ink)', strokeWidth: 1.4 },
+  nodeShape: { fill: 'var(--epoch-4-tint)', stroke: 'var(--epoch-4-ink)', strokeWidth: 1.4 },
   plateDown: { fill: 'none', stroke: 'var(--line-strong)', strokeDasharray: '3 3' },
   plateWord: { fill: 'var(--epoch-4-ink)', fontWeight: 700, fontSize: 15, fontFamily: 'var(--serif)' },
   solid: { fill: 'var(--epoch-4-ink)' },
@@ -23,7 +23,7 @@ const ink = {
   sealMissing: { fill: 'none', stroke: 'var(--line-strong)', strokeWidth: 1.4, strokeDasharray: '3 3' },
   cross: { fill: 'none', stroke: 'var(--bad)', strokeWidth: 2, strokeLinecap: 'round' },
   line: { fill: 'none', stroke: 'var(--mute)', strokeWidth: 1.6 },
-  tear: {
+  partitionLine: {
     fill: 'color-mix(in srgb, var(--ink) 18%, var(--bg))',
     stroke: 'var(--line-strong)',
     strokeWidth: 1,
@@ -32,7 +32,7 @@ const ink = {
   loop: { fill: 'var(--ok-tint)', stroke: 'var(--ok)', strokeWidth: 2.2 },
   loopForbidden: { fill: 'none', stroke: 'var(--mute)', strokeDasharray: '6 4' },
   hatchLine: { fill: 'var(--mute)', fillOpacity: 0.4 },
-  hull: {
+  setOutline: {
     fill: 'color-mix(in srgb, var(--accent) 8%, transparent)',
     stroke: 'var(--accent)',
     strokeWidth: 1.8,
@@ -84,7 +84,7 @@ const ink = {
   pipHad: { fill: 'var(--ink)' },
   noop: { fill: 'none', stroke: 'var(--epoch-2-ink)', strokeWidth: 1.3, strokeDasharray: '1.5 2.5' },
   forced: { stroke: 'var(--gold)', strokeWidth: 4 },
-  fact: { stroke: 'var(--ok)', strokeWidth: 2.6 },
+  decided: { stroke: 'var(--ok)', strokeWidth: 2.6 },
   slip: { fill: 'var(--gold)' },
   conflict: { fill: 'var(--epoch-3-tint)', stroke: 'var(--bad)', strokeWidth: 2, strokeDasharray: '4 3' },
   pointer: { fill: 'var(--accent)' },
@@ -113,7 +113,7 @@ function MessageArrow(props: {
   );
 }
 
-const plate = <circle {...ink.plate} cx="32" cy="18" r="12" />;
+const nodeShape = <circle {...ink.nodeShape} cx="32" cy="18" r="12" />;
 
 const hatch = (
   <defs>
@@ -142,7 +142,7 @@ export const marks = {
       <path d="m10 14.5 7 7m0-7-7 7" />
     </MessageArrow>
   ),
-  beat: <MessageArrow tone="accent" line={{ strokeWidth: 1.6 }} />,
+  heartbeat: <MessageArrow tone="accent" line={{ strokeWidth: 1.6 }} />,
   lost: <MessageArrow tone="accent" line={{ strokeDasharray: '3 3' }} />,
   delayed: <MessageArrow tone="accent" isHollow />,
   forged: (
@@ -154,13 +154,13 @@ export const marks = {
   ),
   crown: (
     <Mark>
-      <circle {...ink.plate} cx="32" cy="23" r="11" />
+      <circle {...ink.nodeShape} cx="32" cy="23" r="11" />
       <path {...ink.solid} d="M25 11 23 3l5 3.4L32 1l4 5.4L41 3l-2 8Z" />
     </Mark>
   ),
   question: (
     <Mark>
-      {plate}
+      {nodeShape}
       <text {...ink.word} {...ink.plateWord} x="32" y="23">
         ?
       </text>
@@ -168,19 +168,19 @@ export const marks = {
   ),
   ring: (
     <Mark>
-      {plate}
+      {nodeShape}
       <path {...ink.ring} d="M32 2.5a15.5 15.5 0 1 1-13.4 23.2" />
     </Mark>
   ),
   down: (
     <Mark>
-      <circle {...ink.plate} {...ink.plateDown} cx="32" cy="18" r="12" />
+      <circle {...ink.nodeShape} {...ink.plateDown} cx="32" cy="18" r="12" />
       <path {...ink.cross} d="m28 14 8 8m0-8-8 8" />
     </Mark>
   ),
   fault: (
     <Mark>
-      <circle {...ink.plate} cx="32" cy="14" r="12" />
+      <circle {...ink.nodeShape} cx="32" cy="14" r="12" />
       <rect fill="var(--bad-tint)" stroke="var(--bad)" x="6" y="20" width="52" height="15" rx="4" />
       <text {...ink.word} fill="var(--bad)" x="32" y="31.5">
         paused
@@ -190,8 +190,8 @@ export const marks = {
   slow: (
     <Mark>
       <path {...ink.cross} strokeDasharray="1 5" d="M20 18h24" />
-      <circle {...ink.plate} cx="9" cy="18" r="8" />
-      <circle {...ink.plate} cx="55" cy="18" r="8" />
+      <circle {...ink.nodeShape} cx="9" cy="18" r="8" />
+      <circle {...ink.nodeShape} cx="55" cy="18" r="8" />
     </Mark>
   ),
   disk: (
@@ -203,19 +203,19 @@ export const marks = {
       />
     </Mark>
   ),
-  tear: (
+  partitionLine: (
     <Mark>
-      <circle {...ink.plate} cx="13" cy="18" r="8" />
-      <circle {...ink.plate} cx="51" cy="18" r="8" />
-      <path {...ink.tear} d="m30 1 4 5-5 6 5 6-5 6 5 6-3 5h5l3-5-5-6 5-6-5-6 5-6-4-5Z" />
+      <circle {...ink.nodeShape} cx="13" cy="18" r="8" />
+      <circle {...ink.nodeShape} cx="51" cy="18" r="8" />
+      <path {...ink.partitionLine} d="m30 1 4 5-5 6 5 6-5 6 5 6-3 5h5l3-5-5-6 5-6-5-6 5-6-4-5Z" />
     </Mark>
   ),
   loop: (
     <Mark>
       <rect {...ink.loop} x="4" y="4" width="42" height="28" rx="14" />
-      <circle {...ink.plate} cx="17" cy="18" r="7" />
-      <circle {...ink.plate} cx="34" cy="18" r="7" />
-      <circle {...ink.plate} cx="56" cy="18" r="7" />
+      <circle {...ink.nodeShape} cx="17" cy="18" r="7" />
+      <circle {...ink.nodeShape} cx="34" cy="18" r="7" />
+      <circle {...ink.nodeShape} cx="56" cy="18" r="7" />
     </Mark>
   ),
   forbidden: (
@@ -225,19 +225,19 @@ export const marks = {
       <rect x="6" y="4" width="52" height="28" rx="14" fill="url(#legend-hatch)" />
     </Mark>
   ),
-  hull: (
+  setOutline: (
     <Mark>
-      <rect {...ink.hull} {...ink.hullOld} x="2" y="6" width="40" height="24" rx="12" />
-      <rect {...ink.hull} x="22" y="3" width="40" height="30" rx="14" />
-      <circle {...ink.plate} cx="14" cy="18" r="6" />
-      <circle {...ink.plate} cx="32" cy="18" r="6" />
-      <circle {...ink.plate} cx="50" cy="18" r="6" />
+      <rect {...ink.setOutline} {...ink.hullOld} x="2" y="6" width="40" height="24" rx="12" />
+      <rect {...ink.setOutline} x="22" y="3" width="40" height="30" rx="14" />
+      <circle {...ink.nodeShape} cx="14" cy="18" r="6" />
+      <circle {...ink.nodeShape} cx="32" cy="18" r="6" />
+      <circle {...ink.nodeShape} cx="50" cy="18" r="6" />
     </Mark>
   ),
   outsider: (
     <Mark>
-      <circle {...ink.plate} {...ink.plateFaint} cx="18" cy="18" r="10" />
-      <circle {...ink.plate} cx="46" cy="18" r="9" />
+      <circle {...ink.nodeShape} {...ink.plateFaint} cx="18" cy="18" r="10" />
+      <circle {...ink.nodeShape} cx="46" cy="18" r="9" />
       <circle {...ink.learner} cx="46" cy="18" r="14" />
     </Mark>
   ),
@@ -250,7 +250,7 @@ export const marks = {
       </text>
     </Mark>
   ),
-  folded: (
+  snapshot: (
     <Mark>
       <rect {...ink.cell} x="8" y="8" width="48" height="20" rx="3" />
       <path {...ink.brackets} d="M11 9v18M14.5 9v18M18 9v18" />
@@ -271,7 +271,7 @@ export const marks = {
     <Mark>
       <rect {...ink.dotted} x="2" y="5" width="38" height="26" rx="9" />
       <rect {...ink.dotted} {...ink.dottedAccent} x="24" y="3" width="38" height="30" rx="9" />
-      <rect {...ink.plate} x="26" y="10" width="12" height="16" rx="3" />
+      <rect {...ink.nodeShape} x="26" y="10" width="12" height="16" rx="3" />
     </Mark>
   ),
   thought: (
@@ -341,14 +341,14 @@ export const marks = {
       </text>
     </Mark>
   ),
-  fact: (
+  decided: (
     <Mark>
-      <rect {...ink.cell} {...ink.fact} x="4" y="8" width="26" height="20" rx="3" />
-      <rect {...ink.cell} {...ink.fact} x="34" y="8" width="26" height="20" rx="3" />
+      <rect {...ink.cell} {...ink.decided} x="4" y="8" width="26" height="20" rx="3" />
+      <rect {...ink.cell} {...ink.decided} x="34" y="8" width="26" height="20" rx="3" />
       <path {...ink.strokeBad} strokeWidth="3" d="M32 23l30-10" />
     </Mark>
   ),
-  knows: (
+  commit: (
     <Mark>
       <rect {...ink.cell} x="12" y="8" width="40" height="22" rx="3" />
       <path {...ink.pointer} d="M38 6h9v15l-4.500-4-4.500 4z" />
@@ -356,7 +356,7 @@ export const marks = {
   ),
   slip: (
     <Mark>
-      <rect {...ink.cell} {...ink.fact} x="12" y="6" width="40" height="20" rx="3" />
+      <rect {...ink.cell} {...ink.decided} x="12" y="6" width="40" height="20" rx="3" />
       <path {...ink.slip} d="M40 16h14v16l-3.500-3-3.500 3-3.500-3-3.500 3z" />
     </Mark>
   ),
@@ -401,7 +401,7 @@ export const marks = {
       <path {...ink.ring} d="m28 18 3 3 5-6" />
     </Mark>
   ),
-  seals: (
+  signatures: (
     <Mark>
       <circle {...ink.seal} cx="13" cy="18" r="8" />
       <circle {...ink.seal} cx="32" cy="18" r="8" />

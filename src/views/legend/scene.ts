@@ -11,19 +11,19 @@ const describeStroke = (epoch: string): string =>
   `is a message from sender to receiver; time runs from left to right. A cross marks where it was lost. A colored band is a ${epoch} with a leader, whose line is thicker.`;
 
 /** A mark and what it means. */
-export interface Meaning {
+export interface LegendEntry {
   readonly mark: MarkName;
   readonly name: string;
   readonly says: string;
 }
 
 /** Marks that belong together. */
-export interface Chapter {
+export interface LegendSection {
   readonly title: string;
-  readonly meanings: readonly Meaning[];
+  readonly meanings: readonly LegendEntry[];
 }
 
-const meaning = (mark: MarkName, name: string, says: string): Meaning => ({ mark, name, says });
+const meaning = (mark: MarkName, name: string, says: string): LegendEntry => ({ mark, name, says });
 
 /** The features that a protocol uses, and so need explaining. */
 export interface Parts {
@@ -38,13 +38,13 @@ export interface Parts {
 const EVERYTHING: Parts = { logs: true, ledger: true, members: true, phases: true };
 
 /** Marks for membership changes and snapshots. */
-const OF_MEMBERS: readonly MarkName[] = ['hull', 'outsider', 'folded', 'members'];
+const OF_MEMBERS: readonly MarkName[] = ['setOutline', 'outsider', 'snapshot', 'members'];
 
 /** The legend, with the protocol's own word for an epoch. */
 export function legendOf(
   epoch: string,
   { logs, ledger, members, phases = false }: Parts = EVERYTHING,
-): readonly Chapter[] {
+): readonly LegendSection[] {
   const isShown: Readonly<Record<string, boolean>> = {
     ['Logs']: logs,
     ['Acceptors and ballots']: ledger,
@@ -58,7 +58,7 @@ export function legendOf(
     }));
 }
 
-function chapters(epoch: string): readonly Chapter[] {
+function chapters(epoch: string): readonly LegendSection[] {
   return [
     {
       title: 'Messages',
@@ -70,7 +70,7 @@ function chapters(epoch: string): readonly Chapter[] {
         ),
         meaning('success', 'A dot at the tail', 'marks a positive reply.'),
         meaning('refusal', 'A cross at the tail', 'marks a rejection.'),
-        meaning('beat', 'A thin arrow', 'is a heartbeat.'),
+        meaning('heartbeat', 'A thin arrow', 'is a heartbeat.'),
         meaning('lost', 'A dashed arrow', 'will be lost.'),
         meaning('delayed', 'A hollow arrowhead', 'marks a message that is delayed.'),
         meaning('forged', 'A zigzag arrow', 'is a message that was forged or altered.'),
@@ -94,7 +94,7 @@ function chapters(epoch: string): readonly Chapter[] {
     {
       title: 'Partitions and quorums',
       meanings: [
-        meaning('tear', 'A torn line', 'is a partition. Messages cannot cross it.'),
+        meaning('partitionLine', 'A torn line', 'is a partition. Messages cannot cross it.'),
         meaning('slow', 'A dotted red link', 'is slow. Its messages still arrive.'),
         meaning(
           'loop',
@@ -103,7 +103,7 @@ function chapters(epoch: string): readonly Chapter[] {
         ),
         meaning('forbidden', 'A hatched loop', 'encloses a group that is not sufficient for a decision.'),
         meaning(
-          'hull',
+          'setOutline',
           'Dashed outlines',
           'enclose the old configuration (dotted) and the new one (dashed). In joint consensus a decision needs a majority of each. A label under a server means that its configuration differs from the leader’s.',
         ),
@@ -151,12 +151,12 @@ function chapters(epoch: string): readonly Chapter[] {
       meanings: [
         meaning('cell', 'A cell', describeCell(epoch)),
         meaning(
-          'fact',
+          'decided',
           'The top row',
           'shows each entry as soon as it is committed (in Paxos, chosen), even if no server knows that yet. An entry that is later overwritten is struck out.',
         ),
         meaning(
-          'knows',
+          'commit',
           'A ribbon',
           'is the server’s commit index: the last entry that it knows to be committed.',
         ),
@@ -173,7 +173,7 @@ function chapters(epoch: string): readonly Chapter[] {
         ),
         meaning('members', 'Double edges', 'mark a configuration entry, which lists the members.'),
         meaning(
-          'folded',
+          'snapshot',
           'Pleats',
           'mark entries that were compacted into a snapshot or checkpoint. Click them to see its contents.',
         ),
@@ -186,7 +186,7 @@ function chapters(epoch: string): readonly Chapter[] {
       meanings: [
         meaning('fan', 'A fan', 'is a multicast. Each dot is a delivery.'),
         meaning(
-          'seals',
+          'signatures',
           'Signatures',
           'show which replicas have signed matching messages. A full set is a certificate.',
         ),

@@ -95,7 +95,7 @@ interface SnapshotProps extends Omit<Props, 'index' | 'cell'> {
 const FOLDING = { opacity: 0, scaleX: 1.25 };
 
 function SnapshotView({ node, fold, width, selected, tabStop, onPress }: SnapshotProps): ReactElement {
-  const names = ['cell cell-folded'];
+  const names = ['cell cell-snapshot'];
   if (selected) names.push('cell-selected');
   // The fullest label that clears the pleats and the ribbon.
   const label = [`${MARK_LABELS[fold.mark]} ${fold.long}`, fold.long].find(
@@ -120,7 +120,7 @@ function SnapshotView({ node, fold, width, selected, tabStop, onPress }: Snapsho
           onPress(node, fold.index);
         }}
       >
-        {label === undefined && fold.mark === 'folded' && <span className="cell-epoch">{fold.epoch}</span>}
+        {label === undefined && fold.mark === 'snapshot' && <span className="cell-epoch">{fold.epoch}</span>}
         <span className="cell-text">{label ?? fold.text}</span>
       </m.button>
     </td>

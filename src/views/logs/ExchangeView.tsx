@@ -5,6 +5,7 @@ import type { World } from '../../engine/world.ts';
 import { hueOf, hueStyle } from '../epoch.ts';
 import { useMarks } from '../marks.ts';
 import type { PanelProps } from '../Panel.tsx';
+import { textWidth } from '../text-width.ts';
 import type { Columns } from './columns.ts';
 import { exchangeShape, middleOf } from './exchange-shape.ts';
 import type { ComparedMessage, LogExchange } from './exchange.ts';
@@ -19,8 +20,8 @@ interface Props extends Pick<PanelProps, 'viewModel' | 'selection' | 'onSelect'>
   readonly columns: Columns;
 }
 
-/** The width of a character of the card, in a tall picture and in a low one, and of its padding, in px. */
-const CHARACTER = { tall: 10.3, low: 7.9 };
+/** The font size and padding of the card, in a tall picture and in a low one, in px. */
+const FONT_SIZE = { tall: 17, low: 13 };
 const PADDING = { tall: 38, low: 20 };
 /** A low card omits its last fields. This is the height that a line needs, in px. */
 const LINE = 17.5;
@@ -44,11 +45,9 @@ export function Exchange(props: Props): ReactElement {
     : request.fields.slice(0, Math.floor(heights.card.height / LINE) - 1);
   const lines = fields.map((field) => field.join(' '));
   const size = heights.isTall ? 'tall' : 'low';
-  const length = Math.max(
-    title.length,
-    ...(heights.isFlat ? [lines.join('  ')] : lines).map((line) => line.length),
-  );
-  const shape = exchangeShape(request, columns, Math.ceil(length * CHARACTER[size]) + PADDING[size]);
+  const texts = [title, ...(heights.isFlat ? [lines.join('  ')] : lines)];
+  const widest = Math.max(...texts.map((text) => textWidth(text, 'mono', FONT_SIZE[size])));
+  const shape = exchangeShape(request, columns, Math.ceil(widest) + PADDING[size]);
 
   const [sender, receiver] = [heights.rows[ends[0]]!, heights.rows[ends[1]]!];
   const isDown = ends[0] < ends[1];
@@ -85,7 +84,7 @@ export function Exchange(props: Props): ReactElement {
       </button>
     ) : (
       <span className={className} style={style}>
-        <span className="unseen">
+        <span className="visually-hidden">
           {one.message.from} to {one.message.to}:{' '}
         </span>
         {content}

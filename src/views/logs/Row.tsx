@@ -74,9 +74,9 @@ function Mark({
 function RowView(props: Props): ReactElement {
   const { row, large, first, selectedIndex, tabIndexAt, onPress } = props;
   // The first index after the snapshot.
-  const open = first + (row.folded?.span ?? 0);
+  const open = first + (row.snapshot?.span ?? 0);
   const says = row.pointers.flatMap(({ kind, by, index }) =>
-    kind === 'knows' ? [] : kind === 'next' ? `nextIndex ${index} at ${by}` : `matchIndex ${index} at ${by}`,
+    kind === 'commit' ? [] : kind === 'next' ? `nextIndex ${index} at ${by}` : `matchIndex ${index} at ${by}`,
   );
   return (
     <tr
@@ -93,7 +93,7 @@ function RowView(props: Props): ReactElement {
             <span className="row-role">{row.role}</span>
             {large && row.epoch !== undefined && <span className="row-epoch"> {row.epoch}</span>}
           </span>
-          <span className="unseen">{says.length > 0 ? ` (${says.join(', ')})` : ''}</span>
+          <span className="visually-hidden">{says.length > 0 ? ` (${says.join(', ')})` : ''}</span>
         </NodeName>
         {row.last > 0 && row.last < first && <span className="row-ended">ends at {row.last}</span>}
         <span className="pointers" aria-hidden="true">
@@ -102,13 +102,13 @@ function RowView(props: Props): ReactElement {
           ))}
         </span>
       </th>
-      {row.folded && (
+      {row.snapshot && (
         <Snapshot
           node={row.id}
-          fold={row.folded}
-          width={sum(row.widths.slice(0, row.folded.span))}
-          selected={selectedIndex !== undefined && selectedIndex <= row.folded.index}
-          tabStop={tabIndexAt === row.folded.index}
+          fold={row.snapshot}
+          width={sum(row.widths.slice(0, row.snapshot.span))}
+          selected={selectedIndex !== undefined && selectedIndex <= row.snapshot.index}
+          tabStop={tabIndexAt === row.snapshot.index}
           onPress={onPress}
         />
       )}
@@ -134,7 +134,7 @@ interface CommonProps {
   readonly longest: number;
 }
 
-function CommonRow({ row, first, longest }: CommonProps): ReactElement {
+function DecidedLogRow({ row, first, longest }: CommonProps): ReactElement {
   const free = row.cells.findLastIndex(Boolean) + 1;
   // Above an undecided entry, the caption would seem to describe that entry.
   const hasCaption = free > 0 && first + free > longest && sum(row.widths.slice(free)) >= CAPTION;
@@ -156,17 +156,17 @@ function CommonRow({ row, first, longest }: CommonProps): ReactElement {
           )}
           {cell && (
             <span
-              className={`cell fact${cell.kind ? ` cell-${cell.kind}` : ''}${cell.lost ? ' cell-lost' : ''}`}
+              className={`cell cell-decided${cell.kind ? ` cell-${cell.kind}` : ''}${cell.lost ? ' cell-lost' : ''}`}
               style={hueStyle(cell.hue)}
             >
-              <span className="unseen">{cell.says}</span>
+              <span className="visually-hidden">{cell.says}</span>
               <span className="cell-epoch" aria-hidden="true">
                 {cell.epoch}
               </span>
               <span className="cell-text" aria-hidden="true">
                 {cell.text}
               </span>
-              {cell.told && <i className="slip" />}
+              {cell.repliedTo && <i className="cell-replied" />}
             </span>
           )}
         </td>
@@ -176,7 +176,7 @@ function CommonRow({ row, first, longest }: CommonProps): ReactElement {
 }
 
 /** The row of decided entries, whether or not any node knows of them. */
-export const Common = memoByShape(CommonRow, 'row');
+export const DecidedLog = memoByShape(DecidedLogRow, 'row');
 
 /** A row; rerenders only when something in it changes. */
 export const LogRow = memoByShape(RowView, 'row', 'large');

@@ -6,7 +6,7 @@ import { useMarks } from '../marks.ts';
 import { MANY, Panel, type PanelProps } from '../Panel.tsx';
 import { useSize } from '../size.ts';
 import { useStableCallback } from '../memo.ts';
-import { Common, LogRow } from './Row.tsx';
+import { DecidedLog, LogRow } from './Row.tsx';
 import { columnsOf } from './columns.ts';
 import { exchangeAt, type LogExchange } from './exchange.ts';
 import { Exchange } from './ExchangeView.tsx';
@@ -46,6 +46,7 @@ function MainLogs(props: PanelProps): ReactElement {
 /** The newest entries that fit, or those that the message is about; buttons go to the others. */
 function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefined }): ReactElement {
   const { moment, event, viewModel, other, selection, onSelect, isMain, pickable, exchange } = props;
+  const { facts } = props.protocol;
   const marks = useMarks();
   const root = useRef<HTMLElement>(null);
   const size = useSize(root);
@@ -64,8 +65,8 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const { layout, names, first, newest, widths } = columns;
   const fit = widths.length;
   const scene = useMemo(
-    () => logsScene(moment, event, viewModel, first, fit),
-    [moment, event, viewModel, first, fit],
+    () => logsScene(moment, event, { viewModel, facts }, first, fit),
+    [moment, event, viewModel, facts, first, fit],
   );
 
   const go = (by: number) => {
@@ -94,7 +95,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
     event.stopPropagation();
     const there = scene.rows[row + step[0]] ?? scene.rows[row]!;
     // A snapshot counts as one cell.
-    const to = { node: there.id, index: Math.max(index + step[1], there.folded?.index ?? 0) };
+    const to = { node: there.id, index: Math.max(index + step[1], there.snapshot?.index ?? 0) };
     const next = root.current?.querySelector<HTMLElement>(
       `[data-entry="${CSS.escape(to.node)} ${to.index}"]`,
     );
@@ -119,7 +120,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   } as CSSProperties;
   const kinds = [CLASSES[layout]];
   if (Math.min(...widths) < SLIM) kinds.push('logs-slim');
-  if (!isMain && scene.rows.length > MANY) kinds.push('kept-many');
+  if (!isMain && scene.rows.length > MANY) kinds.push('panel-many');
   if (heights?.isTall) kinds.push('logs-tall');
   if (heights?.isFlat) kinds.push('logs-flat');
   return (
@@ -129,13 +130,13 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
           <div className="logs-frame">
             {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys move between the buttons inside */}
             <table onKeyDown={walk}>
-              <caption className="unseen">
+              <caption className="visually-hidden">
                 Logs by index; each cell shows its {scene.epochWord} and its entry
               </caption>
               <thead>
                 <tr>
                   <th scope="col">
-                    <span className="unseen">Node</span>
+                    <span className="visually-hidden">Node</span>
                     {scene.earlier > 0 && (
                       <Earlier
                         count={scene.earlier}
@@ -159,7 +160,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
               </thead>
               <tbody>
                 {scene.decided && heights?.decided !== 0 && (
-                  <Common row={{ ...scene.decided, widths }} first={first} longest={scene.longest} />
+                  <DecidedLog row={{ ...scene.decided, widths }} first={first} longest={scene.longest} />
                 )}
                 {scene.rows.map((row, i) => (
                   <LogRow
@@ -210,9 +211,9 @@ function stopOf(
 ): { readonly node: NodeId; readonly index: number } | undefined {
   let found: { readonly node: NodeId; readonly index: number } | undefined;
   for (const row of scene.rows) {
-    if (row.folded) {
-      if (wanted?.node === row.id && wanted.index === row.folded.index) return wanted;
-      found ??= { node: row.id, index: row.folded.index };
+    if (row.snapshot) {
+      if (wanted?.node === row.id && wanted.index === row.snapshot.index) return wanted;
+      found ??= { node: row.id, index: row.snapshot.index };
     }
     for (const cell of row.cells) {
       if (typeof cell !== 'object') continue;
@@ -251,14 +252,14 @@ function Legend({
   const by = scene.pointing.join(', ');
   const glyphs: Readonly<Record<string, string>> = {
     known: 'cell-tick',
-    told: 'slip',
-    checkpoint: 'cell cell-folded',
+    repliedTo: 'cell-replied',
+    checkpoint: 'cell cell-snapshot',
   };
   return (
     <p className="logs-legend detail">
-      {kinds.has('knows') && (
+      {kinds.has('commit') && (
         <span>
-          <i className="pointer pointer-knows" aria-hidden="true" /> {scene.commitName}
+          <i className="pointer pointer-commit" aria-hidden="true" /> {scene.commitName}
         </span>
       )}
       {kinds.has('next') && (

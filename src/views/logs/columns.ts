@@ -1,22 +1,32 @@
 /** Chooses which indexes the log table shows, and how wide each column is. All lengths are in px. */
 import type { LogCell, ViewModel } from '../../engine/view-model.ts';
 import type { Moment } from '../../timeline/timeline.ts';
-import { keepsLogs } from '../../engine/view-model-parts.ts';
+import { drawsLogs } from '../../engine/view-model-parts.ts';
+import { textWidth } from '../text-width.ts';
 import { floorOf, logsOf, rangeUpTo } from './scene.ts';
 
 /**
  * Per layout: the name column, both margins together, the minimum, preferred and maximum width of an ordinary
- * cell, the width of a character, what a cell needs besides its text (gaps, borders and one digit of its epoch),
- * and the number of columns to reserve for a short log.
+ * cell, what a cell needs besides its text (gaps, borders and one digit of its epoch), and the number of columns
+ * to reserve for a short log.
  */
 const LAYOUTS = {
-  usual: { names: 112, margins: 32, least: 42, cell: 66, most: 94, character: 9, frame: 15, reserved: 8 },
-  narrow: { names: 62, margins: 32, least: 42, cell: 58, most: 72, character: 8, frame: 15, reserved: 8 },
-  close: { names: 24, margins: 11, least: 22, cell: 38, most: 64, character: 7.2, frame: 15, reserved: 4 },
+  usual: { names: 112, margins: 32, least: 42, cell: 66, most: 94, frame: 15, reserved: 8 },
+  narrow: { names: 62, margins: 32, least: 42, cell: 58, most: 72, frame: 15, reserved: 8 },
+  close: { names: 24, margins: 11, least: 22, cell: 38, most: 64, frame: 15, reserved: 4 },
   // In the main picture the epoch is above the text, so a cell needs no width for it.
-  large: { names: 128, margins: 40, least: 40, cell: 68, most: 104, character: 8.4, frame: 12, reserved: 8 },
-  slender: { names: 52, margins: 14, least: 26, cell: 40, most: 72, character: 7.6, frame: 4, reserved: 8 },
-  tight: { names: 24, margins: 6, least: 19, cell: 38, most: 64, character: 7, frame: 12, reserved: 4 },
+  large: { names: 128, margins: 40, least: 40, cell: 68, most: 104, frame: 12, reserved: 8 },
+  slender: { names: 52, margins: 14, least: 26, cell: 40, most: 72, frame: 4, reserved: 8 },
+  tight: { names: 24, margins: 6, least: 19, cell: 38, most: 64, frame: 12, reserved: 4 },
+};
+/** The font size of a cell in px, and the room to allow between its characters in em. */
+const CELL_FONTS = {
+  usual: { size: 13, spacing: 0.082 },
+  narrow: { size: 13, spacing: 0.005 },
+  close: { size: 13, spacing: -0.056 },
+  large: { size: 14, spacing: -0.01 },
+  slender: { size: 13, spacing: -0.025 },
+  tight: { size: 13, spacing: -0.072 },
 };
 const DOUBLE_BORDERS = 6;
 /** A text of more characters than this reaches the epoch and the ribbon in its cell's corners, unless they get their own room. */
@@ -59,12 +69,12 @@ export function columnsOf(
   isMain = false,
 ): Columns {
   const floors = runs.flatMap(({ moment: { world }, viewModel }) =>
-    keepsLogs(viewModel, world) ? floorOf(world, viewModel) : [],
+    drawsLogs(viewModel, world) ? floorOf(world, viewModel) : [],
   );
   const floor = floors.length > 0 ? Math.min(...floors) : 1;
   // A snapshot's label needs more room than the tight layout has.
   const isCompacted = runs.some(({ moment, viewModel }) =>
-    logsOf(moment.world, viewModel).some(({ log }) => log.folded),
+    logsOf(moment.world, viewModel).some(({ log }) => log.snapshot),
   );
   const layouts: readonly Layout[] = isMain
     ? width < 520
@@ -94,9 +104,12 @@ function columnsIn(
   width: number,
   from: number,
 ): Columns {
-  const { margins, least, cell, most, character, frame, reserved } = LAYOUTS[layout];
+  const { margins, least, cell, most, frame, reserved } = LAYOUTS[layout];
   const rows = runs.flatMap(({ moment, viewModel }) => logsOf(moment.world, viewModel));
-  const names = Math.max(LAYOUTS[layout].names, ...rows.map(({ id }) => 4 + 10 * id.length));
+  const names = Math.max(
+    LAYOUTS[layout].names,
+    ...rows.map(({ id }) => 4 + Math.round(textWidth(id, 'sans-capitals', 14, 0.056))),
+  );
   const room = Math.max(least, width - names - margins);
   const logs = rows.map(({ log }) => log);
   const decided = runs.flatMap(
@@ -105,8 +118,9 @@ function columnsIn(
   const last = Math.max(floor, ...decided.map(({ through }) => through), ...logs.map((log) => log.last));
 
   const isStacked = layout === 'large' || layout === 'slender';
-  const textWidth = (text: string, epoch = 0, kind?: LogCell['kind']): number =>
-    Math.round(frame + character * (text.length + (isStacked ? 0 : String(epoch).length - 1))) +
+  const { size, spacing } = CELL_FONTS[layout];
+  const cellWidth = (text: string, epoch = 0, kind?: LogCell['kind']): number =>
+    Math.round(frame + textWidth(isStacked ? text : text + String(epoch).slice(1), 'mono', size, spacing)) +
     (kind === 'members' ? DOUBLE_BORDERS : 0) +
     (layout === 'narrow' && kind !== 'members' && text.length > SHORT_TEXT ? CORNERS : 0);
   const needAt = (index: number, isFirst = false): number => {
@@ -116,12 +130,12 @@ function columnsIn(
     const needs = [...entries, ...decided.map((row) => row.at(index))].map((entry) =>
       // The tight layout abbreviates a no-op to one character.
       entry && !(layout === 'tight' && entry.kind === 'noop')
-        ? textWidth(entry.text, entry.epoch, entry.kind)
+        ? cellWidth(entry.text, entry.epoch, entry.kind)
         : least,
     );
     // A snapshot that ends in the first column has only that column for its label.
-    const snapshot = isFirst && logs.find(({ folded }) => folded?.index === index)?.folded;
-    if (snapshot) needs.push(textWidth(rangeUpTo(index), snapshot.epoch) + PLEATS);
+    const snapshot = isFirst && logs.find((log) => log.snapshot?.index === index)?.snapshot;
+    if (snapshot) needs.push(cellWidth(rangeUpTo(index), snapshot.epoch) + PLEATS);
     return Math.min(room, WIDEST, Math.max(least, ...needs));
   };
   const widened = (needs: readonly number[], to: number): readonly number[] =>

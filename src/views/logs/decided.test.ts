@@ -9,7 +9,7 @@ import { multiPaxos } from '../../protocols/multi-paxos/multi-paxos.ts';
 import { raft } from '../../protocols/raft/raft.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 import { playLines, readScene, runOf, sceneFiles } from '../../../tools/testing/scenes.ts';
-import { mixedOptions } from '../../drivers/checker/models.ts';
+import { mixedOptions } from '../../checker/models.ts';
 import { faultRatesOf, randomWalk } from '../../drivers/random-walk.ts';
 import { committedEntries, type RaftHistory } from '../../protocols/raft/history.ts';
 
@@ -43,7 +43,7 @@ it('in Raft an entry stays committed after every node that knew has crashed', ()
   expect(known(raft, latest(run))).toBe(0);
   expect(decided(raft, latest(run))).toBe(through);
   const { world, history } = latest(run);
-  expect(raft.viewModel.decided!(world, history).at(through)).toMatchObject({ text: 'X=3', told: 'C1' });
+  expect(raft.viewModel.decided!(world, history).at(through)).toMatchObject({ text: 'X=3', repliedTo: 'C1' });
 });
 
 it('in Raft an entry is committed once its leader has replicated it on a majority, before any reply arrives', () => {
@@ -63,7 +63,7 @@ it('in random Raft runs, what the row shows is never overwritten and agrees with
       options: mixedOptions(raft, seed),
     });
     const run = startRun(raft, setup);
-    for (const action of randomWalk(raft, setup, seed, 200, { wildness: faultRatesOf(seed) }).actions)
+    for (const action of randomWalk(raft, setup, seed, 200, { faultRates: faultRatesOf(seed) }).actions)
       act(run, action);
     const history = latest(run).history as RaftHistory;
     const row = committedEntries(history);

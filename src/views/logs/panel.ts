@@ -6,6 +6,6 @@ import { LogsView } from './View.tsx';
 export const logs: PanelKind = {
   id: 'logs',
   title: 'Logs',
-  isThere: HAS_PANEL.logs,
+  isAvailable: HAS_PANEL.logs,
   View: LogsView,
 };

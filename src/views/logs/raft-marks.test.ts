@@ -12,7 +12,7 @@ function play(script: string): Run {
   return run;
 }
 
-const grid = (run: Run): LogsScene => logsScene(latest(run), undefined, raft.viewModel, 1, 4);
+const grid = (run: Run): LogsScene => logsScene(latest(run), undefined, raft, 1, 4);
 
 const conflicting = (run: Run): readonly string[] =>
   grid(run)
@@ -52,7 +52,7 @@ it('does not warn about a committed entry whose leader has crashed', () => {
 
 it('shows a nextIndex just past the last column', () => {
   const run = play('elect S1; write x to S1; settle');
-  expect(logsScene(latest(run), undefined, raft.viewModel, 1, 1).rows[1]!.pointers).toContainEqual(
+  expect(logsScene(latest(run), undefined, raft, 1, 1).rows[1]!.pointers).toContainEqual(
     expect.objectContaining({ kind: 'next', index: 2 }),
   );
 });

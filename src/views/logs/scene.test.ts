@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunEvent, ViewModel } from '../../engine/view-model.ts';
 import { createCluster, type World } from '../../engine/world.ts';
-import { quietWorld } from '../empty-world.ts';
+import { emptyWorld } from '../empty-world.ts';
 import { columnsOf } from './columns.ts';
 import { floorOf, logsScene as logsAt } from './scene.ts';
 
@@ -16,7 +16,7 @@ const cluster = createCluster([
 
 /** Logs as epochs: `1 1 2`. */
 const world = (logs: Readonly<Record<string, string>>, down: readonly string[] = []): World =>
-  quietWorld(cluster, (id) => ({
+  emptyWorld(cluster, (id) => ({
     up: !down.includes(id),
     state: (logs[id] ?? '').split(' ').filter(Boolean).map(Number),
   }));
@@ -43,6 +43,20 @@ const viewModel: ViewModel = {
   quorums: () => [],
 };
 
+const ledByS1 = (drawn: ViewModel): Parameters<typeof logsScene>[2] => ({
+  viewModel: drawn,
+  facts: {
+    node: ({ id, up }) => ({
+      role: 'member',
+      leads: up && id === 'S1',
+      isElecting: false,
+      epoch: 3,
+      vote: undefined,
+      decision: undefined,
+    }),
+  },
+});
+
 const words = (row: ReturnType<typeof logsScene>['rows'][number]) =>
   row.cells.map((cell) => (typeof cell === 'object' ? `${cell.epoch}${cell.conflict ? '!' : ''}` : '-'));
 
@@ -57,7 +71,7 @@ describe('a compacted prefix', () => {
         whole && {
           ...whole,
           first: index + 1,
-          folded: { index, epoch: 1, values: [], sessions: [], members: [] },
+          snapshot: { index, epoch: 1, values: [], sessions: [], members: [] },
         }
       );
     },
@@ -65,10 +79,10 @@ describe('a compacted prefix', () => {
   const logs = world({ S1: '1 1 1 2 2', S2: '1 1 1 2' });
 
   it('is one cell over the columns of its entries, and the rest stays aligned', () => {
-    const [one, two] = logsScene(logs, undefined, folding, 1, 6).rows;
-    expect(one?.folded).toMatchObject({ span: 2, index: 2, text: '1–2', long: '1–2 · b1' });
+    const [one, two] = logsScene(logs, undefined, ledByS1(folding), 1, 6).rows;
+    expect(one?.snapshot).toMatchObject({ span: 2, index: 2, text: '1–2', long: '1–2 · b1' });
     expect(one && words(one)).toEqual(['1', '2', '2', '-']);
-    expect(two?.folded).toMatchObject({
+    expect(two?.snapshot).toMatchObject({
       span: 3,
       says: 'S2, snapshot of entries 1 to 3; the last is from ballot 1',
     });
@@ -80,21 +94,21 @@ describe('a compacted prefix', () => {
     expect(columnsOf([{ moment: { world: logs, history: undefined }, viewModel: folding }], 800).first).toBe(
       2,
     );
-    const scene = logsScene(logs, undefined, folding, floorOf(logs, folding), 6);
-    expect(scene.rows.map(({ folded }) => folded?.span)).toEqual([1, 2]);
-    expect([scene.earlier, scene.marks]).toEqual([0, ['folded']]);
+    const scene = logsScene(logs, undefined, ledByS1(folding), floorOf(logs, folding), 6);
+    expect(scene.rows.map(({ snapshot }) => snapshot?.span)).toEqual([1, 2]);
+    expect([scene.earlier, scene.marks]).toEqual([0, ['snapshot']]);
   });
 
   it('is hidden if the window starts after it', () => {
-    const scene = logsScene(logs, undefined, folding, 4, 3);
-    expect(scene.rows.map(({ folded }) => folded)).toEqual([undefined, undefined]);
+    const scene = logsScene(logs, undefined, ledByS1(folding), 4, 3);
+    expect(scene.rows.map(({ snapshot }) => snapshot)).toEqual([undefined, undefined]);
     expect(scene.earlier).toBe(2);
   });
 });
 
 describe('logs', () => {
   it('are aligned by index, one row per node with a log', () => {
-    const scene = logsScene(world({ S1: '1 1 2', S2: '1' }), undefined, viewModel, 1, 4);
+    const scene = logsScene(world({ S1: '1 1 2', S2: '1' }), undefined, ledByS1(viewModel), 1, 4);
     expect(scene.rows.map((row) => row.id)).toEqual(['S1', 'S2']);
     expect(scene.rows.map(words)).toEqual([
       ['1', '1', '2', '-'],
@@ -108,27 +122,29 @@ describe('logs', () => {
         word: 'chosen',
         through: 2,
         at: (place) =>
-          place > 2 ? undefined : { text: `${history as string}${place}`, told: 'C1', lost: place === 2 },
+          place > 2
+            ? undefined
+            : { text: `${history as string}${place}`, repliedTo: 'C1', lost: place === 2 },
       }),
     };
     const logs = world({ S1: '1 1 2', S2: '' });
-    const scene = logsAt({ world: logs, history: 'x' }, undefined, asked, 2, 2);
+    const scene = logsAt({ world: logs, history: 'x' }, undefined, ledByS1(asked), 2, 2);
     expect(scene.decided).toMatchObject({ word: 'chosen', cells: [{ text: 'x2', lost: true }, undefined] });
     expect(scene.decided?.cells[0]?.says).toMatch(/^2, chosen: x2, reported to C1, later overwritten$/);
-    expect(scene.marks).toEqual(['told']);
-    const ribbons = logsAt({ world: logs, history: 'x' }, undefined, asked, 1, 4).rows.map((row) =>
-      row.pointers.filter(({ kind }) => kind === 'knows').map(({ index }) => index),
+    expect(scene.marks).toEqual(['repliedTo']);
+    const ribbons = logsAt({ world: logs, history: 'x' }, undefined, ledByS1(asked), 1, 4).rows.map((row) =>
+      row.pointers.filter(({ kind }) => kind === 'commit').map(({ index }) => index),
     );
     expect(ribbons).toEqual([[1], []]);
-    expect(logsScene(logs, undefined, viewModel, 1, 4).decided).toBeUndefined();
+    expect(logsScene(logs, undefined, ledByS1(viewModel), 1, 4).decided).toBeUndefined();
   });
   it('mark what conflicts with the log of the leader, not what lies beyond it', () => {
-    const scene = logsScene(world({ S1: '1 3', S2: '1 2 2' }), undefined, viewModel, 1, 3);
+    const scene = logsScene(world({ S1: '1 3', S2: '1 2 2' }), undefined, ledByS1(viewModel), 1, 3);
     expect(words(scene.rows[1]!)).toEqual(['1', '2!', '2']);
     expect(scene.rows[1]!.cells[1]).toMatchObject({ says: 'S2, entry 2, ballot 2: v2, conflicts with S1' });
   });
   it('have no conflicts without a running leader', () => {
-    const scene = logsScene(world({ S1: '1 3', S2: '1 2' }, ['S1']), undefined, viewModel, 1, 3);
+    const scene = logsScene(world({ S1: '1 3', S2: '1 2' }, ['S1']), undefined, ledByS1(viewModel), 1, 3);
     expect(words(scene.rows[1]!)).toEqual(['1', '2', '-']);
     expect(scene.rows[0]).toMatchObject({ role: 'down', up: false });
   });
@@ -140,7 +156,7 @@ describe('logs', () => {
       action: { kind: 'wait', until: 0 },
       fired: [],
     };
-    const fresh = logsScene(after, event, viewModel, 1, 2).rows.map((row) =>
+    const fresh = logsScene(after, event, ledByS1(viewModel), 1, 2).rows.map((row) =>
       row.cells.map((cell) => typeof cell === 'object' && cell.fresh),
     );
     expect(fresh).toEqual([
@@ -148,7 +164,7 @@ describe('logs', () => {
       [false, true],
     ]);
     expect(
-      logsScene(after, undefined, viewModel, 1, 2).rows[0]!.cells.some(
+      logsScene(after, undefined, ledByS1(viewModel), 1, 2).rows[0]!.cells.some(
         (c) => typeof c === 'object' && c.fresh,
       ),
     ).toBe(false);
@@ -157,12 +173,12 @@ describe('logs', () => {
     const long = Array.from({ length: 300 }, () => '1').join(' ');
     const w = world({ S1: long, S2: '1 1' });
     expect(columnsOf([{ moment: { world: w, history: undefined }, viewModel }], 660).first).toBe(291);
-    const scene = logsScene(w, undefined, viewModel, 291, 10);
+    const scene = logsScene(w, undefined, ledByS1(viewModel), 291, 10);
     expect([scene.earlier, scene.later, scene.rows[0]!.cells.length]).toEqual([290, 0, 10]);
     expect(scene.rows[1]!.pointers).toEqual([]);
-    expect(logsScene(w, undefined, viewModel, 1, 10).rows[1]!.pointers).toEqual([
+    expect(logsScene(w, undefined, ledByS1(viewModel), 1, 10).rows[1]!.pointers).toEqual([
       { key: 'next S1', kind: 'next', by: 'S1', index: 3, nth: 0 },
-      { key: 'knows S2', kind: 'knows', by: 'S2', index: 1, nth: 0 },
+      { key: 'commit S2', kind: 'commit', by: 'S2', index: 1, nth: 0 },
     ]);
   });
 });
@@ -196,7 +212,7 @@ describe('logs whose slots are decided one by one', () => {
       };
     },
   };
-  const scene = logsScene(world({ S1: '1 0 7 5', S2: '1 2 3 9' }), undefined, bySlot, 1, 5);
+  const scene = logsScene(world({ S1: '1 0 7 5', S2: '1 2 3 9' }), undefined, ledByS1(bySlot), 1, 5);
 
   it('have gaps before their last entry, and nothing after it', () => {
     expect(scene.rows[0]!.cells.map((cell) => (typeof cell === 'object' ? cell.epoch : cell))).toEqual([
@@ -221,6 +237,18 @@ describe('logs whose slots are decided one by one', () => {
   });
   it('list only visible marks in the legend', () => {
     expect(scene.marks).toEqual(['known', 'gap', 'noop']);
-    expect(logsScene(world({ S1: '1 1' }), undefined, viewModel, 1, 2).marks).toEqual([]);
+    expect(logsScene(world({ S1: '1 1' }), undefined, ledByS1(viewModel), 1, 2).marks).toEqual([]);
   });
+});
+
+it('finds the leader and the conflicts with it, whoever is drawn with a crown', () => {
+  const swapped: ViewModel = {
+    ...viewModel,
+    nodeDisplay: ({ id }) => ({ role: 'member', mark: id === 'S2' ? 'crown' : 'none' }),
+  };
+  const { rows } = logsScene(world({ S1: '1 3', S2: '1 2' }), undefined, ledByS1(swapped), 1, 2);
+  expect(rows.slice(0, 2).map((row) => [row.leads, ...words(row)])).toEqual([
+    [true, '1', '3'],
+    [false, '1', '2!'],
+  ]);
 });

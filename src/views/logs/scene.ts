@@ -1,9 +1,10 @@
 /** Computes the log table for a window of indexes. */
+import type { NodeFacts, StateFacts } from '../../engine/facts.ts';
 import type {
   DecidedCell,
   RunEvent,
   LogCell,
-  LogPicture,
+  LogDisplay,
   Pointer,
   ViewModel,
 } from '../../engine/view-model.ts';
@@ -14,9 +15,9 @@ import { shortFaultLabel } from '../fault-labels.ts';
 
 /** Names of the marks, for the legend and for screen readers. */
 export const MARK_LABELS = {
-  folded: 'snapshot',
+  snapshot: 'snapshot',
   checkpoint: 'stable checkpoint',
-  told: 'reported to a client',
+  repliedTo: 'reported to a client',
   known: 'decided, after a gap',
   gap: 'gap',
   noop: 'no-op',
@@ -28,8 +29,8 @@ export const MARK_LABELS = {
   unsynced: 'not on disk',
 };
 
-const describeDecided = (index: number, word: string, { text, told, lost }: DecidedCell): string =>
-  `${index}, ${word}: ${text}${told ? `, reported to ${told}` : ''}${lost ? ', later overwritten' : ''}`;
+const describeDecided = (index: number, word: string, { text, repliedTo, lost }: DecidedCell): string =>
+  `${index}, ${word}: ${text}${repliedTo ? `, reported to ${repliedTo}` : ''}${lost ? ', later overwritten' : ''}`;
 
 /** One cell as drawn. */
 export interface LogCellShape {
@@ -55,7 +56,7 @@ export interface LogCellShape {
 
 /** The visible part of a snapshot, as one wide cell. */
 export interface SnapshotShape {
-  readonly mark: 'folded' | 'checkpoint';
+  readonly mark: 'snapshot' | 'checkpoint';
   /** How many columns it takes. */
   readonly span: number;
   /** The last index it covers, which names it. */
@@ -84,7 +85,7 @@ export interface DecidedRow {
 
 /** A mark that the legend under the logs explains. */
 export type LogMark =
-  | 'told'
+  | 'repliedTo'
   | 'known'
   | 'gap'
   | 'unsynced'
@@ -92,12 +93,12 @@ export type LogMark =
   | SnapshotShape['mark'];
 
 /**
- * A pointer at a row: `next` points at a cell from the left, `match` underlines one, and `knows` marks the node’s own commit
+ * A pointer at a row: `next` points at a cell from the left, `match` underlines one, and `commit` marks the node’s own commit
  * index.
  */
 export interface PointerShape {
   readonly key: string;
-  readonly kind: Pointer['kind'] | 'knows';
+  readonly kind: Pointer['kind'] | 'commit';
   readonly by: NodeId;
   readonly index: number;
   /** Its rank among pointers of the same kind at this cell. */
@@ -119,7 +120,7 @@ export interface LogRowShape {
   /** Its last index, which may lie before the window. */
   readonly last: number;
   /** The snapshot, if it reaches into the window. */
-  readonly folded: SnapshotShape | undefined;
+  readonly snapshot: SnapshotShape | undefined;
   /** One per visible index after the snapshot: an entry, a gap, or undefined past the end. */
   readonly cells: readonly (LogCellShape | 'gap' | undefined)[];
   readonly pointers: readonly PointerShape[];
@@ -148,7 +149,7 @@ export interface LogsScene {
 }
 
 const MARKS: readonly LogMark[] = [
-  'told',
+  'repliedTo',
   'known',
   'gap',
   'unsynced',
@@ -157,7 +158,7 @@ const MARKS: readonly LogMark[] = [
   'members',
   'pre-prepared',
   'prepared',
-  'folded',
+  'snapshot',
   'checkpoint',
 ];
 
@@ -165,14 +166,14 @@ const MARKS: readonly LogMark[] = [
 export function logsOf(
   world: World,
   viewModel: ViewModel,
-): readonly { readonly id: NodeId; readonly log: LogPicture }[] {
+): readonly { readonly id: NodeId; readonly log: LogDisplay }[] {
   return world.nodes.flatMap((node) => {
     const log = viewModel.log(node);
     return log ? [{ id: node.id, log }] : [];
   });
 }
 
-function holds(log: LogPicture | undefined, index: number): boolean {
+function holds(log: LogDisplay | undefined, index: number): boolean {
   return log !== undefined && index >= log.first && index <= log.last;
 }
 
@@ -197,23 +198,22 @@ export function floorOf(world: World, viewModel: ViewModel): number {
 export function logsScene(
   moment: Pick<Moment, 'world' | 'history'>,
   event: RunEvent | undefined,
-  viewModel: ViewModel,
+  { viewModel, facts }: { readonly viewModel: ViewModel; readonly facts: Pick<StateFacts, 'node'> },
   first: number,
   fit: number,
 ): LogsScene {
   const { world } = moment;
   const logs = logsOf(world, viewModel);
-  const faces = new Map(world.nodes.map((node) => [node.id, viewModel.nodeDisplay(node, world)]));
-  const epochOf = (id: NodeId): number => faces.get(id)?.epoch?.number ?? 0;
+  const displays = new Map(world.nodes.map((node) => [node.id, viewModel.nodeDisplay(node, world)]));
+  const factsOf = (id: NodeId): NodeFacts => facts.node(nodeOf(world, id), world);
+  const epochOf = (id: NodeId): number => factsOf(id).epoch ?? 0;
   // A stale leader may coexist with a new one, so use the highest epoch.
-  const crowned = logs
-    .filter(({ id }) => faces.get(id)?.mark === 'crown' && world.nodes.find((node) => node.id === id)?.up)
-    .sort((a, b) => epochOf(b.id) - epochOf(a.id))[0];
+  const [leader] = logs.filter(({ id }) => factsOf(id).leads).sort((a, b) => epochOf(b.id) - epochOf(a.id));
   const before = new Map(event ? logsOf(event.before, viewModel).map(({ id, log }) => [id, log]) : []);
   const indexes = Array.from({ length: fit }, (_, i) => first + i);
   const longest = Math.max(0, ...logs.map(({ log }) => log.last));
   const pointers = viewModel.pointers(world);
-  const epochWord = [...faces.values()].find((display) => display.epoch)?.epoch?.word ?? 'epoch';
+  const epochWord = [...displays.values()].find((display) => display.epoch)?.epoch?.word ?? 'epoch';
 
   const common = viewModel.decided?.(world, moment.history);
   const decidedWord = common?.word ?? 'committed';
@@ -228,27 +228,27 @@ export function logsScene(
     );
   });
 
-  const foldOf = (id: NodeId, log: LogPicture): SnapshotShape | undefined => {
-    const { folded } = log;
+  const foldOf = (id: NodeId, log: LogDisplay): SnapshotShape | undefined => {
+    const { snapshot } = log;
     const span = Math.min(log.first - first, fit);
-    if (!folded || span < 1) return undefined;
-    const { index, epoch, isCheckpoint } = folded;
+    if (!snapshot || span < 1) return undefined;
+    const { index, epoch, isCheckpoint } = snapshot;
     const range = rangeUpTo(index);
     return {
-      mark: isCheckpoint ? 'checkpoint' : 'folded',
+      mark: isCheckpoint ? 'checkpoint' : 'snapshot',
       span,
       index,
       epoch,
       text: range,
       long: isCheckpoint ? range : `${range} · ${epochWord[0]}${epoch}`,
       hue: hueOf(epoch, viewModel.firstEpoch),
-      fresh: event !== undefined && before.get(id)?.folded?.index !== index,
+      fresh: event !== undefined && before.get(id)?.snapshot?.index !== index,
       says: isCheckpoint
         ? `${id}, stable checkpoint at ${index}`
         : `${id}, snapshot of entries 1 to ${index}; the last is from ${epochWord} ${epoch}`,
     };
   };
-  const cellAt = (id: NodeId, log: LogPicture, index: number): LogRowShape['cells'][number] => {
+  const cellAt = (id: NodeId, log: LogDisplay, index: number): LogRowShape['cells'][number] => {
     if (index > log.last) return undefined;
     const cell = log.cell(index);
     if (!cell) return 'gap';
@@ -258,12 +258,12 @@ export function logsScene(
     const committed = cell.known ?? index <= log.commit;
     // A stale leader cannot overwrite the log of a node in a later epoch.
     const rival =
-      crowned &&
-      crowned.id !== id &&
-      !(crowned.id in world.byzantine) &&
-      epochOf(id) <= epochOf(crowned.id) &&
-      holds(crowned.log, index)
-        ? crowned.log.cell(index)
+      leader &&
+      leader.id !== id &&
+      !(leader.id in world.byzantine) &&
+      epochOf(id) <= epochOf(leader.id) &&
+      holds(leader.log, index)
+        ? leader.log.cell(index)
         : undefined;
     const hasEpoch = epoch >= (viewModel.firstEpoch ?? 1);
     // A placeholder has no epoch to conflict with.
@@ -273,7 +273,7 @@ export function logsScene(
     const special = kind === undefined ? '' : `, ${MARK_LABELS[kind]}`;
     const word = committed ? `, ${decidedWord === 'executed' ? 'committed' : decidedWord}` : '';
     const isUnsynced = lacksOnDisk(nodeOf(world, id), viewModel, index, cell);
-    const states = `${special}${isUnsynced ? `, ${MARK_LABELS.unsynced}` : ''}${word}${conflict ? `, conflicts with ${crowned?.id ?? ''}` : ''}`;
+    const states = `${special}${isUnsynced ? `, ${MARK_LABELS.unsynced}` : ''}${word}${conflict ? `, conflicts with ${leader?.id ?? ''}` : ''}`;
     return {
       index,
       epoch,
@@ -290,26 +290,26 @@ export function logsScene(
   };
 
   const rows = logs.map(({ id, log }): LogRowShape => {
-    const display = faces.get(id);
+    const display = displays.get(id);
     const up = world.nodes[world.setup.cluster.index.get(id) ?? -1]?.up ?? true;
-    const knows = { kind: 'knows' as const, by: id, on: id, index: log.commit };
-    const here = [...pointers, ...(viewModel.hidden?.includes('commitIndex') ? [] : [knows])].filter(
+    const commit = { kind: 'commit' as const, by: id, on: id, index: log.commit };
+    const here = [...pointers, ...(viewModel.hidden?.includes('commitIndex') ? [] : [commit])].filter(
       // The arrow is drawn at a column's left edge, so it also fits just past the last column.
       (p) => p.on === id && (indexes.includes(p.index) || (p.kind === 'next' && p.index === first + fit)),
     );
-    const folded = foldOf(id, log);
+    const snapshot = foldOf(id, log);
     const fault = up ? shortFaultLabel(nodeOf(world, id)) : undefined;
     return {
       id,
       role: up ? (fault ?? display?.role ?? '') : 'down',
       isFaulty: fault !== undefined,
       epoch: display?.epoch && `${display.epoch.word} ${display.epoch.shown ?? display.epoch.number}`,
-      leads: crowned?.id === id,
+      leads: leader?.id === id,
       hasCrown: up && display?.mark === 'crown',
       up,
       last: log.last,
-      folded,
-      cells: indexes.slice(folded?.span ?? 0).map((index) => cellAt(id, log, index)),
+      snapshot,
+      cells: indexes.slice(snapshot?.span ?? 0).map((index) => cellAt(id, log, index)),
       pointers: here.map((p, i) => ({
         key: `${p.kind} ${p.by}`,
         kind: p.kind,
@@ -320,7 +320,7 @@ export function logsScene(
     };
   });
   const marks = new Set<LogMark>();
-  if (decided.some((cell) => cell?.told)) marks.add('told');
+  if (decided.some((cell) => cell?.repliedTo)) marks.add('repliedTo');
   for (const cell of rows.flatMap((row) => row.cells)) {
     if (cell === 'gap') marks.add('gap');
     else if (typeof cell === 'object') {
@@ -329,7 +329,7 @@ export function logsScene(
       if (cell.kind) marks.add(cell.kind);
     }
   }
-  for (const { folded } of rows) if (folded) marks.add(folded.mark);
+  for (const { snapshot } of rows) if (snapshot) marks.add(snapshot.mark);
   const end = first + fit - 1;
   return {
     first,

@@ -1,7 +1,7 @@
 /** The state machines panel: each node's values and client sessions. */
 import { type ReactElement, useMemo } from 'react';
 import { NodeName, NodeTable, type PanelProps } from '../Panel.tsx';
-import { type MachineRow, machineScene, type PlaceShape, sessionTitle } from './scene.ts';
+import { type MachineRow, machineScene, type MachineCell, sessionTitle } from './scene.ts';
 import './view.css';
 
 /** With more characters per row than this, a narrow panel omits the executed position. */
@@ -16,7 +16,7 @@ export function MachineView(props: PanelProps): ReactElement {
   const columns = (
     <>
       <th scope="col">
-        <span className="unseen">Node</span>
+        <span className="visually-hidden">Node</span>
       </th>
       <th scope="col">executed</th>
       {scene.names.map((name) => (
@@ -46,7 +46,7 @@ export function MachineView(props: PanelProps): ReactElement {
         <Row key={row.node} row={row} />
       ))}
       says={
-        <p className={scene.apart.length > 0 ? 'kept-says aside bad' : 'kept-says aside'}>
+        <p className={scene.apart.length > 0 ? 'panel-summary aside bad' : 'panel-summary aside'}>
           {scene.apart.length > 0
             ? `${scene.apart.join(', ')} have diverged: same log position, different states.`
             : isEmpty
@@ -60,35 +60,35 @@ export function MachineView(props: PanelProps): ReactElement {
 
 function Row({ row }: { readonly row: MachineRow }): ReactElement {
   return (
-    <tr className={row.up ? 'kept-row' : 'kept-row kept-row-down'}>
+    <tr className={row.up ? 'panel-row' : 'panel-row panel-row-down'}>
       <th scope="row">
         <NodeName id={row.node} />
-        {!row.up && <span className="kept-down">down</span>}
+        {!row.up && <span className="panel-down">down</span>}
       </th>
       <td className={row.appliedFresh ? 'machine-applied machine-fresh' : 'machine-applied'}>
         {row.applied ? `through ${row.applied}` : 'nothing'}
       </td>
-      {row.values.map((place) => (
-        <Place key={place.key} place={place} />
+      {row.values.map((cell) => (
+        <Cell key={cell.key} cell={cell} />
       ))}
-      {row.sessions.map((place, i) => (
-        <Place key={`of ${place.key}`} place={place} isFirst={i === 0} />
+      {row.sessions.map((cell, i) => (
+        <Cell key={`of ${cell.key}`} cell={cell} isFirst={i === 0} />
       ))}
     </tr>
   );
 }
 
-function Place({ place, isFirst }: { readonly place: PlaceShape; readonly isFirst?: boolean }): ReactElement {
-  const names = ['machine-place', `machine-${place.likeness}`];
-  if (place.fresh) names.push('machine-fresh');
+function Cell({ cell, isFirst }: { readonly cell: MachineCell; readonly isFirst?: boolean }): ReactElement {
+  const names = ['machine-cell', `machine-${cell.comparison}`];
+  if (cell.fresh) names.push('machine-fresh');
   if (isFirst) names.push('machine-first');
   return (
     <td className={names.join(' ')}>
       <span aria-hidden="true">
-        <span className="machine-text">{place.text === '' ? '–' : place.text}</span>
-        {place.likeness === 'differs' && ' ≠'}
+        <span className="machine-text">{cell.text === '' ? '–' : cell.text}</span>
+        {cell.comparison === 'differs' && ' ≠'}
       </span>
-      <span className="unseen">{place.says}</span>
+      <span className="visually-hidden">{cell.says}</span>
     </td>
   );
 }

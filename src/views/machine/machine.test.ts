@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClientSession, ViewModel } from '../../engine/view-model.ts';
 import { createCluster, type Node, type World } from '../../engine/world.ts';
-import { quietWorld } from '../empty-world.ts';
+import { emptyWorld } from '../empty-world.ts';
 import { machineScene } from './scene.ts';
 
 interface Held {
@@ -16,7 +16,7 @@ const cluster = createCluster([
   ['S3', 'server'],
 ]);
 const worldOf = (held: Readonly<Record<string, Held>>, down: readonly string[] = []): World =>
-  quietWorld(cluster, (id) => ({ state: held[id], up: !down.includes(id) }));
+  emptyWorld(cluster, (id) => ({ state: held[id], up: !down.includes(id) }));
 
 const heldBy = (node: Node): Held => node.state as Held;
 const viewModel = {
@@ -55,7 +55,7 @@ describe('the state machines', () => {
       S3: { applied: 2, values: { X: '4' } },
     });
     const scene = machineScene(world, undefined, viewModel);
-    expect(scene.rows.map(({ values }) => values[0]?.likeness)).toEqual(['same', 'behind', 'differs']);
+    expect(scene.rows.map(({ values }) => values[0]?.comparison)).toEqual(['same', 'behind', 'differs']);
     expect(scene.apart).toEqual(['S1', 'S3']);
     expect(scene.rows[2]?.values[0]?.says).toBe('X 4, differs from S1 at the same log position');
   });

@@ -6,6 +6,6 @@ import type { PanelKind } from '../Panel.tsx';
 export const machine: PanelKind = {
   id: 'machine',
   title: 'State machines',
-  isThere: HAS_PANEL.machine,
+  isAvailable: HAS_PANEL.machine,
   View: lazyPart(async () => (await import('./View.tsx')).MachineView),
 };

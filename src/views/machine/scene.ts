@@ -3,14 +3,14 @@ import type { ClientSession, ViewModel } from '../../engine/view-model.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
 
 /** How a cell compares with the machine that has executed most. */
-export type Likeness = 'same' | 'behind' | 'differs';
+export type CellComparison = 'same' | 'behind' | 'differs';
 
 /** A table cell. */
-export interface PlaceShape {
+export interface MachineCell {
   readonly key: string;
   /** Empty where there is nothing. */
   readonly text: string;
-  readonly likeness: Likeness;
+  readonly comparison: CellComparison;
   /** It changed just now. */
   readonly fresh: boolean;
   /** The accessible description. */
@@ -24,8 +24,8 @@ export interface MachineRow {
   /** The last applied index, if the protocol tracks it. */
   readonly applied: number | undefined;
   readonly appliedFresh: boolean;
-  readonly values: readonly PlaceShape[];
-  readonly sessions: readonly PlaceShape[];
+  readonly values: readonly MachineCell[];
+  readonly sessions: readonly MachineCell[];
 }
 
 export interface MachineScene {
@@ -86,15 +86,15 @@ export function machineScene(world: World, before: World | undefined, viewModel:
     running.find(({ applied }) => applied === machine.applied);
 
   /** Classifies one cell, using `same` to compare two machines. */
-  const likenessOf = (machine: Machine, same: (a: Machine, b: Machine) => boolean): Likeness => {
+  const likenessOf = (machine: Machine, same: (a: Machine, b: Machine) => boolean): CellComparison => {
     const peer = peerOf(machine);
     if (machine.node.up && peer && !same(machine, peer)) return 'differs';
     return furthest && !same(machine, furthest) ? 'behind' : 'same';
   };
-  const saying = (what: string, likeness: Likeness, machine: Machine): string =>
-    likeness === 'same'
+  const saying = (what: string, comparison: CellComparison, machine: Machine): string =>
+    comparison === 'same'
       ? what
-      : `${what}, ${likeness === 'behind' ? 'not executed yet' : `differs from ${peerOf(machine)!.node.id} at the same log position`}`;
+      : `${what}, ${comparison === 'behind' ? 'not executed yet' : `differs from ${peerOf(machine)!.node.id} at the same log position`}`;
 
   const rows = machines.map((machine): MachineRow => {
     const { node, values, sessions, applied } = machine;
@@ -106,30 +106,30 @@ export function machineScene(world: World, before: World | undefined, viewModel:
       appliedFresh: was !== undefined && was.applied !== applied,
       values: names.map((name) => {
         const text = values.get(name) ?? '';
-        const likeness = likenessOf(machine, (a, b) => a.values.get(name) === b.values.get(name));
+        const comparison = likenessOf(machine, (a, b) => a.values.get(name) === b.values.get(name));
         return {
           key: name,
           text,
-          likeness,
+          comparison,
           fresh: was !== undefined && was.values.get(name) !== values.get(name),
-          says: saying(`${name} ${text === '' ? 'no value' : text}`, likeness, machine),
+          says: saying(`${name} ${text === '' ? 'no value' : text}`, comparison, machine),
         };
       }),
       sessions: clients.map((client) => {
         const session = sessions.get(client);
-        const likeness = likenessOf(machine, (a, b) =>
+        const comparison = likenessOf(machine, (a, b) =>
           isSession(a.sessions.get(client), b.sessions.get(client)),
         );
         return {
           key: client,
           text: !session ? '' : session.seq === 0 ? 'no request yet' : `#${session.seq} → ${session.answer}`,
-          likeness,
+          comparison,
           fresh: was !== undefined && !isSession(was.sessions.get(client), session),
           says: saying(
             session
               ? `${client}: ${session.seq === 0 ? 'no request yet' : `request ${session.seq} returned ${session.answer}`}`
               : `${client}: no session`,
-            likeness,
+            comparison,
             machine,
           ),
         };
@@ -137,7 +137,7 @@ export function machineScene(world: World, before: World | undefined, viewModel:
     };
   });
   const odd = rows.filter(({ values, sessions }) =>
-    [...values, ...sessions].some(({ likeness }) => likeness === 'differs'),
+    [...values, ...sessions].some(({ comparison }) => comparison === 'differs'),
   );
   const apart = machines.filter(
     (machine) =>

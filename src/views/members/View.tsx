@@ -14,13 +14,13 @@ export function MembersView(props: PanelProps): ReactElement {
   const columns = (
     <>
       <th scope="col">
-        <span className="unseen">Node</span>
+        <span className="visually-hidden">Node</span>
       </th>
       <th scope="col">configuration</th>
       <th scope="col">index</th>
       <th scope="col">committed</th>
       <th scope="col">
-        <span className="unseen">Members</span>
+        <span className="visually-hidden">Members</span>
       </th>
     </>
   );
@@ -35,7 +35,7 @@ export function MembersView(props: PanelProps): ReactElement {
         <Row key={row.node} row={row} />
       ))}
       says={
-        <p className="kept-says aside">
+        <p className="panel-summary aside">
           {scene.says}
           {scene.others.length > 0 && <span className="members-others"> ({scene.others.join(' · ')})</span>}
         </p>
@@ -46,7 +46,7 @@ export function MembersView(props: PanelProps): ReactElement {
 
 function Row({ row }: { readonly row: MemberRow }): ReactElement {
   return (
-    <tr className={row.up ? 'kept-row' : 'kept-row kept-row-down'}>
+    <tr className={row.up ? 'panel-row' : 'panel-row panel-row-down'}>
       <th scope="row">
         <NodeName id={row.node} />
         {row.leads && <span className="members-leads detail">leader</span>}
@@ -74,8 +74,8 @@ function Row({ row }: { readonly row: MemberRow }): ReactElement {
       </td>
       <td>
         {row.differs !== '' && <span className="bad">{row.differs}</span>}
-        {row.differs !== '' && row.place !== '' && <span className="mute"> · </span>}
-        {row.place !== '' && <i className="aside">{row.place}</i>}
+        {row.differs !== '' && row.status !== '' && <span className="mute"> · </span>}
+        {row.status !== '' && <i className="aside">{row.status}</i>}
       </td>
     </tr>
   );

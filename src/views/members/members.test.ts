@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { Membership, ViewModel } from '../../engine/view-model.ts';
 import { createCluster } from '../../engine/world.ts';
-import { hullsScene } from '../network/hulls.ts';
+import { setOutlinesScene } from '../network/set-outlines.ts';
 import { networkLayout } from '../network/layout.ts';
-import { quietWorld } from '../empty-world.ts';
+import { emptyWorld } from '../empty-world.ts';
 import { membersScene } from './scene.ts';
 
 const ids = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6'];
 const cluster = createCluster(ids.map((id) => [id, 'server'] as const));
-const world = quietWorld(cluster, () => ({}));
+const world = emptyWorld(cluster, () => ({}));
 const layout = networkLayout(760, 270, cluster);
 
 const old = ['S1', 'S2', 'S3'];
@@ -41,10 +41,10 @@ describe('the members table', () => {
 
   it('shows each configuration, its entry and differences from the leader’s', () => {
     const { rows, says } = sceneOf(joint);
-    expect(rows[0]).toMatchObject({ entry: '2', committed: false, differs: '', place: '' });
+    expect(rows[0]).toMatchObject({ entry: '2', committed: false, differs: '', status: '' });
     expect(rows[0]?.sets.map(({ kind }) => kind)).toEqual(['old', 'new']);
     expect(rows[1]).toMatchObject({ entry: 'initial', committed: true, differs: 'differs from S1' });
-    expect(rows.slice(2).map(({ place }) => place)).toEqual(['catching up', 'non-member']);
+    expect(rows.slice(2).map(({ status }) => status)).toEqual(['catching up', 'non-member']);
     expect(says).toMatch(/^Every decision needs a majority of both the old and the new configuration\./);
   });
 
@@ -84,9 +84,9 @@ describe('the members table', () => {
 
 describe('membership outlines', () => {
   it('enclose each set and distinguish learners from non-members', () => {
-    const scene = hullsScene(joint, world, layout)!;
-    expect(scene.hulls.map(({ kind }) => kind)).toEqual(['old', 'new']);
-    expect(new Set(scene.hulls.map(({ path }) => path)).size).toBe(2);
+    const scene = setOutlinesScene(joint, world, layout)!;
+    expect(scene.setOutlines.map(({ kind }) => kind)).toEqual(['old', 'new']);
+    expect(new Set(scene.setOutlines.map(({ path }) => path)).size).toBe(2);
     expect(scene.learners).toEqual([
       { at: layout.places.get('S5')!.at, radius: expect.any(Number) as number },
     ]);
@@ -97,8 +97,8 @@ describe('membership outlines', () => {
   });
 
   it('stay inside the figure', () => {
-    const numbers = hullsScene(joint, world, layout)!
-      .hulls.flatMap(({ path }) => path.match(/-?[\d.]+,-?[\d.]+/g) ?? [])
+    const numbers = setOutlinesScene(joint, world, layout)!
+      .setOutlines.flatMap(({ path }) => path.match(/-?[\d.]+,-?[\d.]+/g) ?? [])
       .map((pair) => pair.split(',').map(Number) as [number, number]);
     expect(numbers.length).toBeGreaterThan(20);
     for (const [x, y] of numbers) {
@@ -114,7 +114,7 @@ describe('membership outlines', () => {
       outside: [],
       rows: [],
     };
-    expect(hullsScene(all, world, layout)).toBeUndefined();
-    expect(hullsScene(undefined, world, layout)).toBeUndefined();
+    expect(setOutlinesScene(all, world, layout)).toBeUndefined();
+    expect(setOutlinesScene(undefined, world, layout)).toBeUndefined();
   });
 });

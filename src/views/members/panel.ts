@@ -6,6 +6,6 @@ import type { PanelKind } from '../Panel.tsx';
 export const members: PanelKind = {
   id: 'members',
   title: 'Members',
-  isThere: HAS_PANEL.members,
+  isAvailable: HAS_PANEL.members,
   View: lazyPart(async () => (await import('./View.tsx')).MembersView),
 };

@@ -16,7 +16,7 @@ export interface MemberRow {
   /** A note if it differs from the leader's configuration; otherwise empty. */
   readonly differs: string;
   /** The node's status as a learner or non-member; empty for voters. */
-  readonly place: string;
+  readonly status: string;
 }
 
 export interface MembersScene {
@@ -49,7 +49,7 @@ export function membersScene(world: World, viewModel: ViewModel): MembersScene {
     };
   const { sets, learners, outside, rows } = membership;
   const leader = rows.find(({ leads, differs }) => leads && !differs)?.node;
-  const placeOf = (id: NodeId) =>
+  const statusOf = (id: NodeId) =>
     learners.includes(id) ? 'catching up' : outside.includes(id) ? 'non-member' : '';
   return {
     sets: setsInWords(membership),
@@ -70,7 +70,7 @@ export function membersScene(world: World, viewModel: ViewModel): MembersScene {
           : leader === undefined
             ? 'differs from the newest log'
             : `differs from ${leader}`,
-      place: placeOf(row.node),
+      status: statusOf(row.node),
     })),
     says: says(membership),
   };

@@ -5,7 +5,7 @@ import type { PanelKind } from '../Panel.tsx';
 export const messages: PanelKind = {
   id: 'messages',
   title: 'Messages',
-  isThere: () => true,
+  isAvailable: () => true,
   isExtra: true,
   isLow: true,
   View: lazyPart(async () => (await import('./View.tsx')).MessagesView),

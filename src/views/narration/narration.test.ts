@@ -4,7 +4,7 @@ import type { Protocol } from '../../engine/protocol.ts';
 import type { ViewModel } from '../../engine/view-model.ts';
 import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
-import { pbftModel } from '../../drivers/checker/test-models/pbft.ts';
+import { pbftModel } from '../../../tools/testing/models/pbft.ts';
 import { paxos } from '../../protocols/paxos/paxos.ts';
 import { pbft } from '../../protocols/pbft/pbft.ts';
 import { raft } from '../../protocols/raft/raft.ts';

@@ -1,5 +1,5 @@
 /** Describes the global state node by node, as the figure's text alternative. */
-import type { LogPicture } from '../../engine/view-model.ts';
+import type { LogDisplay } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Node, World } from '../../engine/world.ts';
 import { clockInWords, statusLine } from '../status-line.ts';
@@ -17,7 +17,7 @@ const MAX_CELLS = 12;
 /** Only the newest ballots are described. */
 const MAX_ROWS = 4;
 
-function logInWords(log: LogPicture, word: string): string {
+function logInWords(log: LogDisplay, word: string): string {
   if (log.last < log.first) return 'log empty';
   const first = Math.max(log.first, log.last - MAX_CELLS + 1);
   const epochs = Array.from({ length: log.last - first + 1 }, (_, i) => log.cell(first + i)?.epoch ?? '–');
@@ -33,7 +33,7 @@ export function nodeInWords(protocol: Protocol, node: Node, world: World): strin
   const clock = clockInWords(display.epoch);
   const parts = display.card
     ? [node.id, role, ...statusLine(display)]
-    : [node.id, describeRole(role, clock, display.mark === 'crown')];
+    : [node.id, describeRole(role, clock, protocol.facts.node(node, world).leads)];
   if (log) parts.push(logInWords(log, display.epoch?.word ?? protocol.epoch));
   if (node.up && display.badge !== undefined) parts.push(display.badge);
   return parts.join(', ');

@@ -1,5 +1,5 @@
 /** Titles a moment in at most eight words, by its most important change. */
-import { displayName, type RunEvent, type LogPicture } from '../../engine/view-model.ts';
+import { displayName, type RunEvent, type LogDisplay } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Message, Node, Signed, World } from '../../engine/world.ts';
 import { cutTitle, faultyWord, commandInWords } from './action.ts';
@@ -11,7 +11,7 @@ const entryRange = (first: number, last: number): string =>
 const arrivalText = (from: string, what: string, to: string): string => `${from}’s ${what} reaches ${to}`;
 
 /** The first index at which two logs differ, however long they are: they agree before their last common entry. */
-function firstDifference(was: LogPicture, is: LogPicture): number {
+function firstDifference(was: LogDisplay, is: LogDisplay): number {
   let i = Math.min(was.last, is.last);
   for (; i >= Math.max(was.first, is.first); i--) {
     const [a, b] = [was.cell(i), is.cell(i)];
@@ -20,7 +20,7 @@ function firstDifference(was: LogPicture, is: LogPicture): number {
   return i + 1;
 }
 
-function logChange(id: string, was: LogPicture, is: LogPicture): string | undefined {
+function logChange(id: string, was: LogDisplay, is: LogDisplay): string | undefined {
   const from = firstDifference(was, is);
   if (from <= was.last)
     return from <= is.last
@@ -43,7 +43,7 @@ function reply(protocol: Protocol, { after, before, message }: RunEvent, id: str
     case 'success':
       return `${id} accepts ${message.from}’s ${displayName(protocol.viewModel, message.body.type)}`;
     case 'request':
-    case 'beat':
+    case 'heartbeat':
       return undefined;
   }
 }
@@ -51,7 +51,7 @@ function reply(protocol: Protocol, { after, before, message }: RunEvent, id: str
 /** What a statement says, in the protocol's words: `PREPARE for X=1`. */
 function statement({ viewModel }: Protocol, said: Pick<Message, 'from' | 'to' | 'body'>): string {
   const phase = displayName(viewModel, said.body.type);
-  const word = viewModel.matter?.(said)?.word ?? '';
+  const word = viewModel.instanceOf?.(said)?.value ?? '';
   return word === '' ? phase : `${phase} for ${word}`;
 }
 
@@ -82,27 +82,32 @@ function agreed(
 function arrival(protocol: Protocol, message: Message, after: World): string {
   if (message.signed || protocol.viewModel.phases)
     return arrivalText(message.from, statement(protocol, message), message.to);
-  const { shape } = protocol.viewModel.messageDisplay(message, after);
-  const word = shape === 'refusal' ? 'rejection' : displayName(protocol.viewModel, message.body.type);
+  const word = protocol.facts.isRefusal(message, after)
+    ? 'rejection'
+    : displayName(protocol.viewModel, message.body.type);
   return arrivalText(message.from, word, message.to);
 }
 
 /** The most important change on a node that stayed up. */
 function change(protocol: Protocol, event: RunEvent, was: Node, is: Node): string | undefined {
   const { viewModel } = protocol;
-  const faces = [viewModel.nodeDisplay(was, event.before), viewModel.nodeDisplay(is, event.after)] as const;
-  const clock = faces[1].epoch ? `${faces[1].epoch.word} ${faces[1].epoch.number}` : '';
-  if (faces[1].role !== faces[0].role) {
+  const displays = [
+    viewModel.nodeDisplay(was, event.before),
+    viewModel.nodeDisplay(is, event.after),
+  ] as const;
+  const { leads } = protocol.facts.node(is, event.after);
+  const clock = displays[1].epoch ? `${displays[1].epoch.word} ${displays[1].epoch.number}` : '';
+  if (displays[1].role !== displays[0].role) {
     // A role of several words describes the node's state.
-    if (faces[1].role.includes(' ')) return `${is.id}: ${faces[1].role}`;
-    return `${is.id} becomes ${describeRole(faces[1].role, clock, faces[1].mark === 'crown')}`;
+    if (displays[1].role.includes(' ')) return `${is.id}: ${displays[1].role}`;
+    return `${is.id} becomes ${describeRole(displays[1].role, clock, leads)}`;
   }
   const step = agreed(protocol, event, was, is);
   if (step) return step;
   const logs = [viewModel.log(was), viewModel.log(is)] as const;
   if (logs[0] && logs[1]) {
     const { commit } = logs[1];
-    if (faces[1].mark === 'crown' && commit > logs[0].commit) {
+    if (leads && commit > logs[0].commit) {
       return `${is.id} commits ${entryRange(logs[0].commit + 1, commit)}`;
     }
     const stored = was.state === is.state ? undefined : logChange(is.id, logs[0], logs[1]);
@@ -110,7 +115,7 @@ function change(protocol: Protocol, event: RunEvent, was: Node, is: Node): strin
   }
   const answered = reply(protocol, event, is.id);
   if (answered) return answered;
-  const [old, epoch] = [faces[0].epoch?.number, faces[1].epoch?.number];
+  const [old, epoch] = [displays[0].epoch?.number, displays[1].epoch?.number];
   return old !== epoch ? `${is.id} moves to ${clock}` : undefined;
 }
 

@@ -67,7 +67,7 @@ export function OverlayLabels(props: {
   readonly onHeal?: () => void;
 }): ReactElement {
   const { scene, layout, onHeal } = props;
-  const torn = scene.tears.length > 0 || scene.links.some((link) => link.state.startsWith('cut'));
+  const hasCuts = scene.partitionLines.length > 0 || scene.links.some((link) => link.state.startsWith('cut'));
   const names = shortNames(scene.loops.map(({ says }) => says.split(':')[0]!));
   return (
     <>
@@ -84,7 +84,7 @@ export function OverlayLabels(props: {
           ))}
         </p>
       )}
-      {torn && onHeal && (
+      {hasCuts && onHeal && (
         <button type="button" className={cornerOf(layout)} onClick={onHeal}>
           {layout.tight ? 'Heal' : 'Heal the network'}
         </button>

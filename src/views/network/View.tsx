@@ -9,10 +9,10 @@ import { useSize } from '../size.ts';
 import { Arrows } from '../arrows/Arrows.tsx';
 import type { FigureParts } from '../arrows/at-rest.ts';
 import { estimatedParts } from './estimated-parts.ts';
-import { Ground } from './Ground.tsx';
+import { Background } from './Background.tsx';
 import { type RowOfNodes, type NetworkLayout, networkLayout } from './layout.ts';
 import { outlineBorders } from './outline-borders.ts';
-import { Plate } from './Plate.tsx';
+import { NetworkNode } from './NetworkNode.tsx';
 import { networkScene } from './scene.ts';
 import { smallNetwork } from './small.ts';
 import './view.css';
@@ -26,12 +26,12 @@ const Strokes = lazyPart(async () => (await import('../partition/Strokes.tsx')).
 // A run starts without a quorum or a partition.
 const OverlayLabels = lazyPart(async () => (await import('./OverlayLabels.tsx')).OverlayLabels, { isWanted });
 // Few protocols change who belongs to the cluster.
-const Hulls = lazyPart(async () => (await import('./Hulls.tsx')).Hulls, { isWanted });
+const SetOutlines = lazyPart(async () => (await import('./SetOutlines.tsx')).SetOutlines, { isWanted });
 
 const PARTS: FigureParts = {
-  nodes: '.plate',
-  texts: '.tally, .mark > *, .caption > *, .card-down, .node-tag, span.hull-other',
-  movable: ['.hull-key', '.heal-button', '.loop-words', '.loop-key'],
+  nodes: '.node-body',
+  texts: '.tally, .mark > *, .caption > *, .card-down, .node-tag, span.set-outline-other',
+  movable: ['.set-outline-key', '.heal-button', '.loop-words', '.loop-key'],
   spared: outlineBorders,
 };
 
@@ -114,7 +114,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
   );
   const order = layout ? [...layout.ring, ...layout.aside] : [];
 
-  const { stop, press, walk, pressMessage, takeAway } = useNetworkInput(root, order, props);
+  const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, order, props);
   const heal = useCallback(() => {
     onAct({ kind: 'heal' });
   }, [onAct]);
@@ -134,11 +134,11 @@ export function NetworkView(props: NetworkProps): ReactElement {
     >
       {scene && layout && (
         <>
-          <Ground
+          <Background
             width={layout.width}
             height={layout.height}
             links={scene.links}
-            tears={scene.tears}
+            partitionLines={scene.partitionLines}
             loops={scene.loops}
             selected={
               scene.links.find(({ from, to }) => selectedLink.includes(from) && selectedLink.includes(to))
@@ -146,16 +146,16 @@ export function NetworkView(props: NetworkProps): ReactElement {
             }
           />
           <Strokes root={root} onPartition={onPartition} onPress={pressGround} />
-          {viewModel.further && <Hulls world={world} viewModel={viewModel} layout={layout} />}
-          {scene.plates.map((plate) => (
-            <Plate
-              key={plate.id}
-              plate={plate}
+          {viewModel.lazy && <SetOutlines world={world} viewModel={viewModel} layout={layout} />}
+          {scene.nodeShapes.map((nodeShape) => (
+            <NetworkNode
+              key={nodeShape.id}
+              nodeShape={nodeShape}
               playhead={playhead}
-              selected={selection?.kind === 'node' && selection.id === plate.id}
-              marked={marks.nodes.has(plate.id)}
-              pickable={pickable?.nodes.includes(plate.id) ?? false}
-              tabStop={plate.id === stop}
+              selected={selection?.kind === 'node' && selection.id === nodeShape.id}
+              marked={marks.nodes.has(nodeShape.id)}
+              pickable={pickable?.nodes.includes(nodeShape.id) ?? false}
+              tabStop={nodeShape.id === stop}
               onPress={press}
               onNavigate={walk}
             />
@@ -166,7 +166,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
             {...(!props.compact && onPartition && { onHeal: heal })}
           />
           <Arrows
-            {...{ root, playhead, selection, pressMessage, takeAway }}
+            {...{ root, playhead, selection, pressMessage, dropMessage }}
             parts={PARTS}
             estimate={import.meta.env.SSR ? () => estimatedParts(layout, scene) : undefined}
             arrows={scene.flights}

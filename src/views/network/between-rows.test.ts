@@ -7,13 +7,13 @@ const PLACES = { L: [200, 50], A: [100, 150], B: [200, 150], C: [300, 150], X: [
 const places = new Map(
   Object.entries(PLACES).map(([id, [x, y]]) => [id, { at: { x, y }, radius: 20 } as NodePlace]),
 );
-const { areNeighbours, way, partings } = betweenRows(rows, { width: 400, height: 300, places });
-const parted = (...groups: readonly string[]) => partings(groups.map((group) => [...group]));
+const { areNeighbors, path, dividers } = betweenRows(rows, { width: 400, height: 300, places });
+const parted = (...groups: readonly string[]) => dividers(groups.map((group) => [...group]));
 
 it('links adjacent rows only, from edge to edge', () => {
-  expect(['L', 'B', 'X', '?'].map((id) => areNeighbours('A', id))).toEqual([true, false, true, false]);
-  expect(areNeighbours('L', 'X')).toBe(false);
-  expect(way('L', 'B')).toEqual([
+  expect(['L', 'B', 'X', '?'].map((id) => areNeighbors('A', id))).toEqual([true, false, true, false]);
+  expect(areNeighbors('L', 'X')).toBe(false);
+  expect(path('L', 'B')).toEqual([
     { x: 200, y: 72 },
     { x: 200, y: 128 },
   ]);

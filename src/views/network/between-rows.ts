@@ -2,7 +2,7 @@
 import type { NodeId } from '../../engine/world.ts';
 import type { Point } from '../geometry.ts';
 import type { InRows, NetworkLayout, NodePlace } from './layout.ts';
-import { OVERSHOOT } from '../partition/tear.ts';
+import { OVERSHOOT } from '../partition/partition-line.ts';
 
 /** Names row by row, or group by group. */
 type Rows = readonly (readonly NodeId[])[];
@@ -21,7 +21,7 @@ function endAt({ at, radius, card }: NodePlace, other: Point): Point {
  * Partition lines for rows: one line between two separable groups, or an outline around each run of
  * interleaved nodes.
  */
-function partings(groups: Rows, rows: Rows, figure: Area): ReturnType<InRows['partings']> {
+function dividers(groups: Rows, rows: Rows, figure: Area): ReturnType<InRows['dividers']> {
   const rowOf = (id: NodeId) => rows.findIndex((row) => row.includes(id));
   const levels = groups.map((group) => group.map(rowOf));
   const [one, two] = levels;
@@ -114,11 +114,11 @@ function lineAbove(row: number, rows: Rows, figure: Area): readonly Point[] {
 export function betweenRows(rows: Rows, figure: Area): Omit<InRows, 'loops'> {
   const rowOf = new Map(rows.flatMap((row, i) => row.map((id) => [id, i] as const)));
   return {
-    areNeighbours: (a, b) => Math.abs((rowOf.get(a) ?? -9) - (rowOf.get(b) ?? 9)) === 1,
-    way: (from, to) => {
+    areNeighbors: (a, b) => Math.abs((rowOf.get(a) ?? -9) - (rowOf.get(b) ?? 9)) === 1,
+    path: (from, to) => {
       const [start, end] = [figure.places.get(from)!, figure.places.get(to)!];
       return [endAt(start, end.at), endAt(end, start.at)];
     },
-    partings: (groups) => partings(groups, rows, figure),
+    dividers: (groups) => dividers(groups, rows, figure),
   };
 }

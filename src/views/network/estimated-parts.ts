@@ -8,9 +8,9 @@ const RING = 6;
 const MARK = 22;
 const CAPTION_HEIGHT = 32;
 
-export const estimatedParts = (layout: NetworkLayout, { plates }: NetworkScene): EstimatedParts => ({
+export const estimatedParts = (layout: NetworkLayout, { nodeShapes }: NetworkScene): EstimatedParts => ({
   frame: layout,
-  nodes: plates.map(({ at, radius, card }) => ({
+  nodes: nodeShapes.map(({ at, radius, card }) => ({
     ...at,
     width: card?.width ?? 2 * (radius + RING),
     height: card?.height ?? 2 * (radius + RING),
@@ -21,7 +21,7 @@ export const estimatedParts = (layout: NetworkLayout, { plates }: NetworkScene):
       width: 2 * radius,
       height: CAPTION_HEIGHT,
     })),
-    ...plates
+    ...nodeShapes
       .filter(({ mark }) => mark)
       .map(({ at, radius }) => ({ x: at.x, y: at.y - radius - MARK / 2, width: MARK, height: MARK })),
   ],

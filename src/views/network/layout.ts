@@ -37,11 +37,11 @@ export interface LoopInRow {
 
 /** Row-specific geometry. It is part of the layout so that ring figures need not load it. */
 export interface InRows {
-  areNeighbours(a: NodeId, b: NodeId): boolean;
+  areNeighbors(a: NodeId, b: NodeId): boolean;
   /** The link between nodes of adjacent rows. */
-  way(from: NodeId, to: NodeId): readonly Point[];
+  path(from: NodeId, to: NodeId): readonly Point[];
   /** The lines that separate groups, or the groups to outline as islands. */
-  partings(groups: readonly (readonly NodeId[])[]): {
+  dividers(groups: readonly (readonly NodeId[])[]): {
     readonly lines: readonly (readonly Point[])[];
     readonly islands: readonly (readonly NodeId[])[];
   };
@@ -70,7 +70,7 @@ export interface NetworkLayout {
   readonly small?: boolean;
   /** Room for captions beside the ring. */
   readonly wide: boolean;
-  readonly centre: Point;
+  readonly center: Point;
 }
 
 /** What the ring must leave free, in px. */
@@ -107,7 +107,7 @@ export function ringLayout(
   height: number,
   n: number,
   margins: Margins = { left: 0, bottom: 0 },
-): { readonly places: readonly NodePlace[]; readonly centre: Point } {
+): { readonly places: readonly NodePlace[]; readonly center: Point } {
   const w = width - margins.left;
   const h = height - margins.bottom;
   const radius = plateRadius(w, h, n);
@@ -131,19 +131,19 @@ export function ringLayout(
   let ry = n <= 2 ? 0 : (bottom - top) / (highest + lowest);
   const rx = Math.min((w - 2 * sidePad) / 2 / widest, n <= 2 ? w * 0.3 : ry * 2.25);
   ry = Math.min(ry, rx * 1.2);
-  const centre = {
+  const center = {
     x: margins.left + w / 2,
     y: n <= 2 ? (top + bottom) / 2 : (top + bottom) / 2 + (ry * (highest - lowest)) / 2,
   };
   const places = turns.map((turn): NodePlace => {
-    const at = n === 1 ? centre : { x: centre.x + rx * Math.cos(turn), y: centre.y + ry * Math.sin(turn) };
+    const at = n === 1 ? center : { x: center.x + rx * Math.cos(turn), y: center.y + ry * Math.sin(turn) };
     const caption = captionSide(turn, n, wide, low);
     // Wrap captions near an edge or the clients.
     const beside = Math.min(at.x - margins.left, width - at.x) - radius - CAPTION_GAP;
     const room = caption === 'below' ? 2 * Math.min(at.x, width - at.x) - 4 : beside;
     return { at, radius, caption, ...((caption === 'below' || beside < CAPTION_WIDTH) && { room }) };
   });
-  return { places: withoutHidden(withRoom(places)), centre };
+  return { places: withoutHidden(withRoom(places)), center };
 }
 
 /** Removes captions that another node or its crown would cover. */
@@ -214,7 +214,7 @@ export function networkLayout(
   // A ring of more than three nodes leaves the lower corners free.
   const inCorners = narrow && aside.length <= 2 && ring.length > 3;
   const bottom = aside.length > 0 && narrow && !inCorners ? 74 : 0;
-  const { places, centre } = ringLayout(width, height, ring.length, { left, bottom });
+  const { places, center } = ringLayout(width, height, ring.length, { left, bottom });
   const all = new Map<NodeId, NodePlace>();
   ring.forEach((id, i) => {
     const place = places[i];
@@ -253,6 +253,6 @@ export function networkLayout(
     captions,
     tight: narrow,
     wide: width - left >= WIDE,
-    centre,
+    center,
   };
 }

@@ -4,8 +4,8 @@ import { type Disc, distanceToSegment, type Point } from '../geometry.ts';
 import { cutBetween } from '../partition/cuts.ts';
 import type { NetworkLayout } from './layout.ts';
 import { fractionUntil } from '../path.ts';
-import { areLinked, obstaclesOf, wayBetween } from './route.ts';
-import type { Tear } from '../partition/tear.ts';
+import { areLinked, obstaclesOf, pathBetween } from './route.ts';
+import type { PartitionLine } from '../partition/partition-line.ts';
 
 /** A link. Its state shows cuts that no partition line already shows. */
 export interface LinkShape {
@@ -15,7 +15,7 @@ export interface LinkShape {
   readonly a: Point;
   readonly b: Point;
   /** The path, which bends only to avoid other nodes. */
-  readonly way: readonly Point[];
+  readonly path: readonly Point[];
   readonly state: 'open' | 'down' | 'slow' | 'cut' | 'cut-there' | 'cut-back';
 }
 
@@ -28,9 +28,9 @@ export function linksOf(
   world: World,
   layout: NetworkLayout,
   groups: readonly (readonly NodeId[])[],
-  tears: readonly Tear[],
+  partitionLines: readonly PartitionLine[],
 ): readonly LinkShape[] {
-  const lines = tears.map((tear) => tear.middle);
+  const lines = partitionLines.map((partitionLine) => partitionLine.middle);
   const ends = [...layout.places.keys()];
   const groupOf = (id: NodeId) => groups.findIndex((group) => group.includes(id));
   const isUsed = (a: NodeId, b: NodeId): boolean =>
@@ -42,8 +42,8 @@ export function linksOf(
       const slowness = Math.max(slownessOf(world, a, b), slownessOf(world, b, a));
       const isIdle = (): boolean => cut === 'none' && slowness === 0 && !isUsed(a, b);
       if (onRing ? cut === 'both' && groupOf(a) !== groupOf(b) : isIdle()) return [];
-      const way = wayBetween(layout, a, b);
-      const [start, end] = [way[0], way[way.length - 1]];
+      const path = pathBetween(layout, a, b);
+      const [start, end] = [path[0], path[path.length - 1]];
       const down = [a, b].some((id) => world.nodes[world.setup.cluster.index.get(id) ?? -1]?.up === false);
       if (!start || !end) return [];
       // The partition line already shows this cut.
@@ -63,7 +63,7 @@ export function linksOf(
           to: b,
           a: start,
           b: end,
-          way: cut === 'none' ? way : [start, end],
+          path: cut === 'none' ? path : [start, end],
           state: states[cut],
         },
       ];

@@ -42,7 +42,7 @@ it.each([
 
 it('dashes a loop whose tone is taken, stacks the labels, and labels a conflict at its own member', () => {
   const places = new Map([...'ABC'].map((id, i) => [id, { at: { x: 100 + 100 * i, y: 100 }, radius: 20 }]));
-  const figure = { width: 400, height: 200, centre: { x: 200, y: 100 }, places } as unknown as NetworkLayout;
+  const figure = { width: 400, height: 200, center: { x: 200, y: 100 }, places } as unknown as NetworkLayout;
   const loops = (...kinds: readonly object[]) =>
     loopsOf(
       kinds.map(

@@ -2,6 +2,7 @@
 import type { Quorum } from '../../engine/view-model.ts';
 import type { NodeId } from '../../engine/world.ts';
 import { circlePoints, convexHull, pathThrough, type Point } from '../geometry.ts';
+import { textWidth } from '../text-width.ts';
 import { cutOut } from './cut-out.ts';
 import type { NetworkLayout } from './layout.ts';
 
@@ -22,7 +23,7 @@ export interface LoopShape {
   readonly written: 'start' | 'end' | undefined;
 }
 
-/** From a plate's edge to its loop, in px: just outside the timer ring. */
+/** From a node's edge to its loop, in px: just outside the timer ring. */
 export const PADDING = 12;
 /** How around a card's corners are, px. */
 const CORNER = 14;
@@ -41,7 +42,7 @@ export const loopClasses = ({ tone, written, isDashed }: LoopShape): string =>
 
 /** How high the labels of quorums are, one under the other, px. */
 const heightOf = (quorums: readonly Quorum[]): number =>
-  quorums.reduce((sum, { says }) => sum + 17 + 19.5 * Math.ceil((says.length * 7.6) / 220), 0);
+  quorums.reduce((sum, { says }) => sum + 17 + 19.5 * Math.ceil(textWidth(says, 'serif', 15) / 200), 0);
 
 /** The minimum distance from the figure's edge, in px. */
 export const EDGE = 3;
@@ -106,7 +107,7 @@ export function loopsOf(quorums: readonly Quorum[], layout: NetworkLayout): read
     };
     const inRow = inRows?.[i];
     if (inRow) return { ...shape, ...inRow };
-    const { centre } = layout;
+    const { center } = layout;
     // Conflicting quorums are labeled at a member that tells them apart.
     const own = quorum.members.find((id) =>
       quorums.every((other) => other === quorum || !other.members.includes(id)),
@@ -118,8 +119,8 @@ export function loopsOf(quorums: readonly Quorum[], layout: NetworkLayout): read
         .map((boundary) => pathWithin(boundary, layout))
         .join(''),
       wordsAt: apart ?? {
-        x: centre.x,
-        y: centre.y + heightOf(quorums.slice(0, i)) - (heightOf(quorums) - heightOf([quorum])) / 2,
+        x: center.x,
+        y: center.y + heightOf(quorums.slice(0, i)) - (heightOf(quorums) - heightOf([quorum])) / 2,
       },
       written: undefined,
     };

@@ -1,4 +1,4 @@
-/** The ways between nodes, which links and messages follow. */
+/** The paths between nodes, which links and messages follow. */
 import type { NodeId } from '../../engine/world.ts';
 import {
   between,
@@ -23,8 +23,8 @@ const edgeOf = ({ radius, card }: NodePlace, { x, y }: Point): number =>
   card ? Math.min(card.width / 2 / Math.abs(x), card.height / 2 / Math.abs(y)) : radius;
 
 function bent(a: Point, b: Point, bend: number): readonly Point[] {
-  const way = direction(a, b);
-  const control = moved(between(a, b, 0.5), { x: -way.y, y: way.x }, bend * 2);
+  const path = direction(a, b);
+  const control = moved(between(a, b, 0.5), { x: -path.y, y: path.x }, bend * 2);
   return Array.from({ length: PIECES + 1 }, (_, i) => {
     const t = i / PIECES;
     return between(between(a, control, t), between(control, b, t), t);
@@ -45,40 +45,40 @@ function cost(points: readonly Point[], bend: number, obstacles: readonly Disc[]
 
 /** A path between two nodes, bent just enough to avoid obstacles without leaving the figure. */
 function route(from: NodePlace, to: NodePlace, obstacles: readonly Disc[], frame: Size): readonly Point[] {
-  const way = direction(from.at, to.at);
-  const [start, end] = [edgeOf(from, way) + CLEARANCE, edgeOf(to, way) + CLEARANCE];
+  const path = direction(from.at, to.at);
+  const [start, end] = [edgeOf(from, path) + CLEARANCE, edgeOf(to, path) + CLEARANCE];
   // On a short link, shrink both clearances proportionally.
   const squeeze = Math.min(1, (distance(from.at, to.at) - 12) / (start + end));
-  const [a, b] = [moved(from.at, way, start * squeeze), moved(to.at, way, -end * squeeze)];
+  const [a, b] = [moved(from.at, path, start * squeeze), moved(to.at, path, -end * squeeze)];
   if (cost([a, b], 0, obstacles) === 0) return [a, b];
-  const ways = BENDS.map((bend) => bent(a, b, bend));
+  const paths = BENDS.map((bend) => bent(a, b, bend));
   const leaves = ({ x, y }: Point): boolean => Math.min(x, y, frame.width - x, frame.height - y) < CLEARANCE;
-  const costs = ways.map((points, i) =>
+  const costs = paths.map((points, i) =>
     i > 0 && points.some(leaves) ? Infinity : cost(points, BENDS[i]!, obstacles),
   );
-  return ways[costs.indexOf(Math.min(...costs))]!;
+  return paths[costs.indexOf(Math.min(...costs))]!;
 }
 
 /** Whether a link between two nodes is always drawn: within the ring, or between adjacent rows. */
 export const areLinked = ({ rows, ring }: NetworkLayout, a: NodeId, b: NodeId): boolean =>
-  rows ? rows.areNeighbours(a, b) : ring.includes(a) && ring.includes(b);
+  rows ? rows.areNeighbors(a, b) : ring.includes(a) && ring.includes(b);
 
 const known = new WeakMap<NetworkLayout, Map<string, readonly Point[]>>();
 
 /** The way from one node's edge to another's. Both directions share it. */
-export function wayBetween(layout: NetworkLayout, from: NodeId, to: NodeId): readonly Point[] {
-  if (from > to) return wayBetween(layout, to, from).toReversed();
-  const ways = known.get(layout) ?? new Map<string, readonly Point[]>();
-  known.set(layout, ways);
+export function pathBetween(layout: NetworkLayout, from: NodeId, to: NodeId): readonly Point[] {
+  if (from > to) return pathBetween(layout, to, from).toReversed();
+  const paths = known.get(layout) ?? new Map<string, readonly Point[]>();
+  known.set(layout, paths);
   const isLinked = areLinked(layout, from, to);
   const [a, b] = [layout.places.get(from)!, layout.places.get(to)!];
-  const way =
-    ways.get(`${from} ${to}`) ??
+  const path =
+    paths.get(`${from} ${to}`) ??
     (isLinked && layout.rows
-      ? layout.rows.way(from, to)
+      ? layout.rows.path(from, to)
       : route(a, b, isLinked ? nodesOn(layout, a, b) : obstaclesOf(layout, from, to), layout));
-  ways.set(`${from} ${to}`, way);
-  return way;
+  paths.set(`${from} ${to}`, path);
+  return path;
 }
 
 /** The nodes that stand right on a link of the ring, as cards in two rows do. The link passes close to them. */
@@ -92,7 +92,7 @@ function discOf({ at, radius, card }: NodePlace): Disc {
   return { at, radius: card ? Math.max(radius, card.width / 2) : radius };
 }
 
-/** What a message between two nodes must not run over: the other plates and their captions. */
+/** What a message between two nodes must not run over: the other nodes and their captions. */
 export function obstaclesOf(layout: NetworkLayout, from: NodeId, to: NodeId): readonly Disc[] {
   const others = [...layout.places.keys()].filter((id) => id !== from && id !== to);
   return others.flatMap((id) => {

@@ -2,6 +2,7 @@
 import type { Quorum } from '../../engine/view-model.ts';
 import type { NodeId } from '../../engine/world.ts';
 import { direction, distance, moved, type Point } from '../geometry.ts';
+import { textWidth } from '../text-width.ts';
 import type { NetworkLayout, LoopInRow, NodePlace } from './layout.ts';
 import { PADDING, STEP } from './loop-shape.ts';
 
@@ -38,7 +39,6 @@ interface Words {
   readonly bottom: number;
 }
 const WORDS_LINE = 20;
-const CHAR_WIDTH = 6.9;
 /** The gap between labels, and how far one may shift before moving down a line, in px. */
 const APART = 18;
 const ALONG = 240;
@@ -60,7 +60,7 @@ function place(
   end: boolean,
   top: number,
 ): Words {
-  const whole = (says.length + 2) * CHAR_WIDTH;
+  const whole = textWidth(` ${says} `, 'serif', 15);
   const long = Math.min(whole, width - 16);
   const high = WORDS_LINE * Math.ceil(whole / (width - 16));
   const inFrame = (x: number) => Math.min(Math.max(8, x), width - 8 - long);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ViewModel, Quorum } from '../../engine/view-model.ts';
 import { createCluster, messageId, type NodeId, type World } from '../../engine/world.ts';
-import { quietWorld } from '../empty-world.ts';
+import { emptyWorld } from '../empty-world.ts';
 import { crossing, distance } from '../geometry.ts';
 import { restingArrows } from '../arrows/resting.ts';
 import type { NetworkLayout } from './layout.ts';
@@ -100,14 +100,14 @@ const viewModel = {
 } as unknown as ViewModel;
 
 function world(change: Partial<World> = {}): World {
-  return quietWorld(cluster, (id) => ({ up: id !== 'A5' }), change);
+  return emptyWorld(cluster, (id) => ({ up: id !== 'A5' }), change);
 }
 
 const sceneOf = (w: World, quorums: readonly Quorum[] = []) => networkScene(w, viewModel, layout, quorums);
 
 describe('cards', () => {
   it('describe their contents', () => {
-    const says = sceneOf(world()).plates.map((plate) => plate.says);
+    const says = sceneOf(world()).nodeShapes.map((nodeShape) => nodeShape.says);
     expect(says).toContain('A1, acceptor, promised 9002, cat @ 9001');
     expect(says).toContain('A5, crashed, promised 9002, cat @ 9001');
     expect(says[0]).toBe('P1, proposer, wants dog');
@@ -117,16 +117,16 @@ describe('cards', () => {
       { members: ['A1', 'A2', 'A3'], says: 'chosen', decides: true },
       { members: ['A3', 'A4', 'A5'], says: 'promised', decides: true, tone: 'accent' },
     ];
-    const { plates, loops } = sceneOf(world(), quorums);
-    expect(plates.filter(({ decided }) => decided).map(({ id }) => id)).toEqual(['A1', 'A2', 'A3']);
-    expect(plates.filter(({ shared }) => shared).map(({ id }) => id)).toEqual(['A3']);
+    const { nodeShapes, loops } = sceneOf(world(), quorums);
+    expect(nodeShapes.filter(({ decided }) => decided).map(({ id }) => id)).toEqual(['A1', 'A2', 'A3']);
+    expect(nodeShapes.filter(({ shared }) => shared).map(({ id }) => id)).toEqual(['A3']);
     expect(loops.map(({ tone }) => tone)).toEqual(['ok', 'accent']);
   });
 });
 
 describe('thoughts', () => {
   it('replace the badge if they fit beside the node', () => {
-    const [one, two] = sceneOf(world()).plates;
+    const [one, two] = sceneOf(world()).nodeShapes;
     expect([one?.thought, one?.badge]).toEqual(['I wanted dog. But cat it is.', '']);
     expect([two?.thought, two?.badge]).toEqual(['', 'wants dog']);
   });
@@ -150,9 +150,9 @@ describe('messages between rows', () => {
       ['A1', 'P2'],
       ['A3', 'L1'],
     ] as const) {
-      const { way } = sceneOf(world({ inFlight: [send(from, to)] })).flights[0]!;
-      expect(way).toHaveLength(2);
-      for (const { y } of way)
+      const { path } = sceneOf(world({ inFlight: [send(from, to)] })).flights[0]!;
+      expect(path).toHaveLength(2);
+      for (const { y } of path)
         for (const { at, radius } of layout.places.values())
           expect(Math.abs(at.y - y)).toBeGreaterThan(radius);
     }
@@ -195,9 +195,9 @@ describe('partitions between rows', () => {
       [['A3'], true],
       [['P2', 'A1', 'A5'], true],
     ] as const) {
-      const { tears } = sceneOf(world({ cuts: cut(left) }));
-      expect(tears.length).toBeGreaterThan(0);
-      for (const { middle } of tears) {
+      const { partitionLines } = sceneOf(world({ cuts: cut(left) }));
+      expect(partitionLines.length).toBeGreaterThan(0);
+      for (const { middle } of partitionLines) {
         expect(distance(middle[0]!, middle.at(-1)!) < 1).toBe(closed);
         for (const id of layout.ring) {
           const box = boxOf(layout, id);

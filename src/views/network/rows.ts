@@ -133,6 +133,6 @@ export function rowsLayout(
     small: compact,
     low: height < LOW,
     wide: !narrow,
-    centre: { x: width / 2, y: height / 2 },
+    center: { x: width / 2, y: height / 2 },
   };
 }

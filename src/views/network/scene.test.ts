@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ViewModel } from '../../engine/view-model.ts';
 import { createCluster, type Message, messageId, type World } from '../../engine/world.ts';
 import { distance, distanceToSegment } from '../geometry.ts';
-import { quietWorld } from '../empty-world.ts';
+import { emptyWorld } from '../empty-world.ts';
 import { keyframesAlong } from '../arrows/Arrow.tsx';
 import { wordings } from '../arrows/arrow-shape.ts';
 import { footprintsOf, restingArrows, restingLabels } from '../arrows/resting.ts';
@@ -11,7 +11,7 @@ import { ringLayout, networkLayout } from './layout.ts';
 import { networkScene } from './scene.ts';
 import { groupsBeside } from '../partition/drawing.ts';
 import { smallNetwork } from './small.ts';
-import { ragged } from '../partition/tear.ts';
+import { jitter } from '../partition/partition-line.ts';
 
 const cluster = createCluster([
   ['S1', 'server'],
@@ -30,7 +30,7 @@ const viewModel: ViewModel = {
           role: 'member',
           mark: node.id === 'S1' ? 'crown' : 'none',
           epoch: { word: 'term', number: 9 },
-          ring: 'patience',
+          timer: 'patience',
         },
   messageDisplay: (message) => ({
     label: message.body.type,
@@ -61,7 +61,7 @@ function message(from: string, to: string, lost: Message['lost'] = ''): Message 
 }
 
 const world = (change: Partial<World> = {}): World =>
-  quietWorld(
+  emptyWorld(
     cluster,
     (id) => ({
       up: id !== 'S5',
@@ -147,48 +147,52 @@ describe('the compact layout', () => {
   });
 });
 
-describe('plates', () => {
-  const plates = sceneOf(world()).plates;
+describe('nodes', () => {
+  const nodeShapes = sceneOf(world()).nodeShapes;
 
   it('have a text description', () => {
-    expect(plates[0]?.says).toBe('S1, member, term 9, log 14 entries');
-    expect(plates[4]?.says).toBe('S5, crashed, term 9, log 14 entries');
+    expect(nodeShapes[0]?.says).toBe('S1, member, term 9, log 14 entries');
+    expect(nodeShapes[4]?.says).toBe('S5, crashed, term 9, log 14 entries');
   });
   it('hatch the ninth epoch, which has the color of the first', () => {
-    expect(plates[0]?.hue).toEqual({ tint: 'var(--epoch-1-tint)', ink: 'var(--epoch-1-ink)', hatched: true });
+    expect(nodeShapes[0]?.hue).toEqual({
+      tint: 'var(--epoch-1-tint)',
+      ink: 'var(--epoch-1-ink)',
+      hatched: true,
+    });
   });
   it('show the eight newest entries and indicate earlier ones', () => {
-    expect(plates[0]?.cells.map((cell) => cell.index)).toEqual([7, 8, 9, 10, 11, 12, 13, 14]);
-    expect(plates[0]?.before).toBe('earlier');
+    expect(nodeShapes[0]?.cells.map((cell) => cell.index)).toEqual([7, 8, 9, 10, 11, 12, 13, 14]);
+    expect(nodeShapes[0]?.before).toBe('earlier');
   });
   it('have a timer ring that freezes while timers are held', () => {
-    expect(plates[1]?.timer).toEqual({ startedAt: 5, dueAt: 90 });
-    const held = sceneOf(world({ held: true, heldSince: 12 })).plates[1];
+    expect(nodeShapes[1]?.timer).toEqual({ startedAt: 5, dueAt: 90 });
+    const held = sceneOf(world({ held: true, heldSince: 12 })).nodeShapes[1];
     expect([held?.timer?.dueAt, held?.heldSince]).toEqual([90, 12]);
   });
   it('lose their marks in a crash, and keep their log', () => {
-    expect(plates[4]).toMatchObject({ up: false, mark: 'none', badge: '', role: 'crashed' });
-    expect(plates[4]?.cells).toHaveLength(8);
+    expect(nodeShapes[4]).toMatchObject({ up: false, mark: 'none', badge: '', role: 'crashed' });
+    expect(nodeShapes[4]?.cells).toHaveLength(8);
   });
 });
 
 describe('messages', () => {
-  it('begin and end beside the plates, never on one', () => {
+  it('begin and end beside the nodes, never on one', () => {
     const pairs = layout.ring.flatMap((a) =>
       [...layout.ring, 'C1'].filter((b) => b !== a).map((b) => message(a, b)),
     );
     for (const flight of sceneOf(world({ inFlight: pairs })).flights) {
       const half = flight.length / 2;
-      for (const end of [flight.way[0]!, flight.way.at(-1)!]) {
-        for (const plate of layout.places.values()) {
-          expect(distance(plate.at, end)).toBeGreaterThan(plate.radius + half - 1);
+      for (const end of [flight.path[0]!, flight.path.at(-1)!]) {
+        for (const nodeShape of layout.places.values()) {
+          expect(distance(nodeShape.at, end)).toBeGreaterThan(nodeShape.radius + half - 1);
         }
       }
     }
   });
   it('pass each other on two sides of a link', () => {
     const [there, back] = sceneOf(world({ inFlight: [message('S3', 'S4'), message('S4', 'S3')] })).flights;
-    expect(Math.abs(there!.way[0]!.y - back!.way[0]!.y)).toBeGreaterThanOrEqual(10);
+    expect(Math.abs(there!.path[0]!.y - back!.path[0]!.y)).toBeGreaterThanOrEqual(10);
   });
 
   const everyPair = layout.ring.flatMap((a) => layout.ring.filter((b) => b !== a).map((b) => message(a, b)));
@@ -241,11 +245,11 @@ describe('messages', () => {
   it('are lost at the partition line, or otherwise about halfway', () => {
     const cuts = cut(['S1', 'S2'], ['S3', 'S4', 'S5']);
     const torn = sceneOf(world({ cuts, inFlight: [message('S1', 'S4', 'cut')] }));
-    const end = torn.flights[0]!.way.at(-1)!;
-    const gaps = torn.tears[0]!.middle.map((p) => distance(p, end));
+    const end = torn.flights[0]!.path.at(-1)!;
+    const gaps = torn.partitionLines[0]!.middle.map((p) => distance(p, end));
     expect(Math.min(...gaps) - torn.flights[0]!.length / 2).toBeLessThan(8);
-    const whole = sceneOf(world({ inFlight: [message('S1', 'S4')] })).flights[0]!.way;
-    const half = sceneOf(world({ inFlight: [message('S1', 'S4', 'loss')] })).flights[0]!.way;
+    const whole = sceneOf(world({ inFlight: [message('S1', 'S4')] })).flights[0]!.path;
+    const half = sceneOf(world({ inFlight: [message('S1', 'S4', 'loss')] })).flights[0]!.path;
     const share = distance(half[0]!, half.at(-1)!) / distance(whole[0]!, whole.at(-1)!);
     expect(share).toBeGreaterThan(0.4);
     expect(share).toBeLessThan(0.6);
@@ -267,7 +271,7 @@ describe('messages', () => {
   it('avoid a node in their path', () => {
     const [flight] = sceneOf(world({ inFlight: [message('C1', 'S1')] })).flights;
     const s5 = layout.places.get('S5')!;
-    const gaps = flight!.way.slice(1).map((p, i) => distanceToSegment(s5.at, flight!.way[i]!, p));
+    const gaps = flight!.path.slice(1).map((p, i) => distanceToSegment(s5.at, flight!.path[i]!, p));
     expect(Math.min(...gaps)).toBeGreaterThan(s5.radius);
   });
 });
@@ -277,31 +281,33 @@ describe('the partition line', () => {
     for (const left of [['S1'], ['S1', 'S2'], ['S2', 'S3'], ['S4', 'S5'], ['S3']]) {
       const right = layout.ring.filter((id) => !left.includes(id));
       // A single server gets a line only if the client cannot reach it either.
-      const { tears, groups } = sceneOf(
+      const { partitionLines, groups } = sceneOf(
         world({ cuts: cut(left, left.length > 1 ? right : [...right, 'C1']) }),
       );
       expect(groups).toHaveLength(2);
-      expect(tears).toHaveLength(1);
+      expect(partitionLines).toHaveLength(1);
       for (const id of cluster.ids) {
         const { at, radius } = layout.places.get(id)!;
-        expect(Math.min(...tears[0]!.middle.map((p) => distance(p, at)))).toBeGreaterThan(radius + 6);
+        expect(Math.min(...partitionLines[0]!.middle.map((p) => distance(p, at)))).toBeGreaterThan(
+          radius + 6,
+        );
       }
     }
   });
   it('is deterministic', () => {
     const cuts = cut(['S1', 'S2'], ['S3', 'S4', 'S5']);
     const again = networkScene(world({ cuts }), viewModel, networkLayout(970, 396, cluster), []);
-    expect(again.tears).toEqual(sceneOf(world({ cuts })).tears);
-    expect(Math.abs(ragged('a', 1))).toBeLessThanOrEqual(1);
+    expect(again.partitionLines).toEqual(sceneOf(world({ cuts })).partitionLines);
+    expect(Math.abs(jitter('a', 1))).toBeLessThanOrEqual(1);
   });
   it('encloses an island when the sides are interleaved', () => {
-    const { tears } = sceneOf(world({ cuts: cut(['S1', 'S3'], ['S2', 'S4', 'S5']) }));
-    expect(tears).toHaveLength(1);
-    expect(tears[0]!.middle[0]).toEqual(tears[0]!.middle.at(-1));
+    const { partitionLines } = sceneOf(world({ cuts: cut(['S1', 'S3'], ['S2', 'S4', 'S5']) }));
+    expect(partitionLines).toHaveLength(1);
+    expect(partitionLines[0]!.middle[0]).toEqual(partitionLines[0]!.middle.at(-1));
   });
   it('is only a small break for one link, with a direction if one way is cut', () => {
     const one = world({ cuts: cut(['S1'], ['S2']) });
-    expect(sceneOf(one).tears).toHaveLength(0);
+    expect(sceneOf(one).partitionLines).toHaveLength(0);
     expect(sceneOf(one).links.find((link) => link.key === 'S1 S2')?.state).toBe('cut');
     const oneWay = world({ cuts: [0, 0, 1 << 3, 0, 0, 0] });
     expect(sceneOf(oneWay).links.find((link) => link.key === 'S3 S4')?.state).toBe('cut-there');
@@ -310,8 +316,8 @@ describe('the partition line', () => {
 
 describe('a dragged line', () => {
   it('splits the nodes by side', () => {
-    const { centre } = layout;
-    const [left, right] = groupsBeside({ x: centre.x, y: 390 }, { x: centre.x, y: 300 }, layout);
+    const { center } = layout;
+    const [left, right] = groupsBeside({ x: center.x, y: 390 }, { x: center.x, y: 300 }, layout);
     expect(left).toContain('S4');
     expect(right).toContain('S3');
     expect([...left, ...right]).toHaveLength(cluster.ids.length);
@@ -325,7 +331,9 @@ describe('quorums', () => {
     const scene = networkScene(world(), viewModel, layout, two);
     expect(scene.loops).toHaveLength(2);
     expect(scene.loops[0]?.path.endsWith('Z')).toBe(true);
-    expect(scene.plates.filter((plate) => plate.shared).map((plate) => plate.id)).toEqual(['S3']);
+    expect(scene.nodeShapes.filter((nodeShape) => nodeShape.shared).map((nodeShape) => nodeShape.id)).toEqual(
+      ['S3'],
+    );
   });
 
   it('stay inside a narrow figure', () => {
@@ -362,13 +370,13 @@ describe('a client during a partition', () => {
 
   it('is not separated from the servers that it reaches', () => {
     const isMinority = (id: string) => id === 'S4' || id === 'S5';
-    const { tears } = withCuts((a, b) => isMinority(a) !== isMinority(b));
+    const { partitionLines } = withCuts((a, b) => isMinority(a) !== isMinority(b));
     // A line across the figure would put C1 with S4 and S5, so those two are torn out instead.
-    expect(tears.map(({ key }) => key)).toEqual(['S4S5']);
+    expect(partitionLines.map(({ key }) => key)).toEqual(['S4S5']);
   });
 
   it('says so if it still reaches both sides', () => {
-    const { plates } = withCuts((a, b) => a !== 'C1' && b !== 'C1' && (a === 'S1') !== (b === 'S1'));
-    expect(plates.at(-1)!.role).toBe('reaches all');
+    const { nodeShapes } = withCuts((a, b) => a !== 'C1' && b !== 'C1' && (a === 'S1') !== (b === 'S1'));
+    expect(nodeShapes.at(-1)!.role).toBe('reaches all');
   });
 });

@@ -7,30 +7,37 @@ import { flightsOf } from './flight-shape.ts';
 import type { NetworkLayout } from './layout.ts';
 import { type LinkShape, linksOf } from './link-shape.ts';
 import { type LoopShape, loopsOf } from './loop-shape.ts';
-import { plateOf, type PlateShape } from './plate-shape.ts';
-import { island, type Tear, tearsBetween } from '../partition/tear.ts';
+import { nodeShapeOf, type NodeShape } from './node-shape.ts';
+import { island, type PartitionLine, partitionLinesBetween } from '../partition/partition-line.ts';
 import { fractionUntil } from '../path.ts';
 
 /** All shapes of the network figure. */
 export interface NetworkScene {
-  readonly plates: readonly PlateShape[];
+  readonly nodeShapes: readonly NodeShape[];
   readonly flights: readonly ArrowShape[];
   readonly links: readonly LinkShape[];
-  readonly tears: readonly Tear[];
+  readonly partitionLines: readonly PartitionLine[];
   readonly loops: readonly LoopShape[];
   /** The partitions of the ring nodes; one group if the network is whole. */
   readonly groups: readonly (readonly NodeId[])[];
 }
 
 /** The last partition lines per layout, cached because they rarely change. */
-const drawn = new WeakMap<NetworkLayout, { readonly key: string; readonly tears: readonly Tear[] }>();
+const drawn = new WeakMap<
+  NetworkLayout,
+  { readonly key: string; readonly partitionLines: readonly PartitionLine[] }
+>();
 
 /** The clients that can reach exactly one side of a partition, each with that side. */
 type Reach = readonly (readonly [client: NodeId, group: readonly NodeId[]])[];
 
-/** The clients that the tears separate from every node of their side. */
-function misplaced(reach: Reach, tears: readonly Pick<Tear, 'middle'>[], { places }: NetworkLayout): Reach {
-  const lines = tears.map(({ middle }) => middle);
+/** The clients that the partition lines separate from every node of their side. */
+function misplaced(
+  reach: Reach,
+  partitionLines: readonly Pick<PartitionLine, 'middle'>[],
+  { places }: NetworkLayout,
+): Reach {
+  const lines = partitionLines.map(({ middle }) => middle);
   return reach.filter(([client, group]) =>
     group.every((id) => fractionUntil([places.get(client)!.at, places.get(id)!.at], lines) !== undefined),
   );
@@ -41,12 +48,12 @@ function tearsOf(
   castaways: readonly NodeId[],
   reach: Reach,
   layout: NetworkLayout,
-): readonly Tear[] {
+): readonly PartitionLine[] {
   const key = JSON.stringify([groups, castaways, reach]);
   const last = drawn.get(layout);
-  if (last?.key === key) return last.tears;
+  if (last?.key === key) return last.partitionLines;
   const sides = new Set(reach.map(([, group]) => group));
-  const across = tearsBetween(groups, layout, (middle) =>
+  const across = partitionLinesBetween(groups, layout, (middle) =>
     sides.size > 1 ? misplaced(reach, [{ middle }], layout).length : 0,
   );
   // If a line across the figure would leave the clients on the wrong side, the groups that they cannot reach are torn out.
@@ -54,9 +61,9 @@ function tearsOf(
     sides.size === 1 && misplaced(reach, across, layout).length > 0
       ? groups.filter((group) => !sides.has(group)).map((group) => island(group, layout))
       : across;
-  const tears = [...parts, ...castaways.map((id) => island([id], layout))];
-  drawn.set(layout, { key, tears });
-  return tears;
+  const partitionLines = [...parts, ...castaways.map((id) => island([id], layout))];
+  drawn.set(layout, { key, partitionLines });
+  return partitionLines;
 }
 
 /** The last outlines per layout, cached because a quorum stays outlined for several events. */
@@ -91,26 +98,26 @@ export function networkScene(
     groups.some(({ length }) => length === 1) &&
     layout.aside.length > reach.length + castaways.length;
   const parted = isBridged ? [layout.ring] : groups;
-  const tears = tearsOf(parted, castaways, isBridged ? [] : reach, layout);
-  // No tear suits clients that are on different sides, so a misplaced one gets a label.
+  const partitionLines = tearsOf(parted, castaways, isBridged ? [] : reach, layout);
+  // No partition line suits clients that are on different sides, so a misplaced one gets a label.
   const elsewhere = new Map(
-    misplaced(reach, new Set(reach.map(([, side]) => side)).size > 1 ? tears : [], layout),
+    misplaced(reach, new Set(reach.map(([, side]) => side)).size > 1 ? partitionLines : [], layout),
   );
-  const links = linksOf(world, layout, parted, tears).filter(
+  const links = linksOf(world, layout, parted, partitionLines).filter(
     ({ from, to }) => !castaways.includes(from) && !castaways.includes(to),
   );
   return {
-    plates: [...layout.ring, ...layout.aside].flatMap((id) => {
+    nodeShapes: [...layout.ring, ...layout.aside].flatMap((id) => {
       const place = layout.places.get(id);
-      const plate = place && plateOf(world, viewModel, id, place, layout, quorums);
+      const nodeShape = place && nodeShapeOf(world, viewModel, id, place, layout, quorums);
       const side = elsewhere.get(id);
-      if (!plate?.up || !plate.aside || groups.length < 2) return plate ?? [];
+      if (!nodeShape?.up || !nodeShape.aside || groups.length < 2) return nodeShape ?? [];
       const isConnected = layout.ring.every((other) => cutBetween(world, id, other) === 'none');
-      return side || isConnected ? { ...plate, role: `reaches ${side?.join(' ') ?? 'all'}` } : plate;
+      return side || isConnected ? { ...nodeShape, role: `reaches ${side?.join(' ') ?? 'all'}` } : nodeShape;
     }),
-    flights: flightsOf(world, viewModel, layout, tears),
+    flights: flightsOf(world, viewModel, layout, partitionLines),
     links,
-    tears,
+    partitionLines,
     loops: cachedLoops(quorums, layout),
     groups,
   };

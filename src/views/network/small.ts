@@ -11,7 +11,7 @@ const GAP = 24;
 /** A node that is larger than its text needs leaves a wider gap, in px. */
 const READABLE = 31;
 const WIDE_GAP = 48;
-/** From a plate to the edge, for its timer's ring, and above it for a crown, px. */
+/** From a node to the edge, for its timer's ring, and above it for a crown, px. */
 const EDGE = 9;
 const CROWN = 28;
 /** Room below the cards for a crashed label or a line of the legend, and for both if the height allows, in px. */
@@ -33,12 +33,12 @@ interface Frame {
 
 /** `n` places at equal distances along the ellipse that fills a frame, the first at the top, clockwise. */
 function alongEllipse({ left, top, right, bottom }: Frame, n: number): readonly Point[] {
-  const centre = { x: (left + right) / 2, y: (top + bottom) / 2 };
-  if (n === 1) return [centre];
+  const center = { x: (left + right) / 2, y: (top + bottom) / 2 };
+  if (n === 1) return [center];
   if (n === 2)
     return [
-      { ...centre, x: left },
-      { ...centre, x: right },
+      { ...center, x: left },
+      { ...center, x: right },
     ];
   const ry = Math.max(1, (bottom - top) / 2);
   const rx = Math.min((right - left) / 2, ry * FLATTEST);
@@ -55,7 +55,7 @@ function alongEllipse({ left, top, right, bottom }: Frame, n: number): readonly 
   );
   // An odd ring has no node at the bottom, so stretch it to fill the frame.
   const lowest = Math.max(...spots.map(({ y }) => y));
-  return spots.map(({ x, y }) => ({ x: centre.x + x, y: top + ((y + ry) * (bottom - top)) / (lowest + ry) }));
+  return spots.map(({ x, y }) => ({ x: center.x + x, y: top + ((y + ry) * (bottom - top)) / (lowest + ry) }));
 }
 
 /** Cards are large, so they go in two rows, in ring order. */
@@ -157,7 +157,7 @@ export function smallNetwork(
     small: true,
     low,
     wide: false,
-    centre: {
+    center: {
       x: onRing.reduce((sum, { x }) => sum + x, 0) / ring.length,
       y: (Math.min(...onRing.map(({ y }) => y)) + Math.max(...onRing.map(({ y }) => y))) / 2,
     },

@@ -41,12 +41,12 @@ interface BarProps {
   readonly lineAt: (time: number) => number;
 }
 
-function Bar({ bar: { text, from, to, at, clashes }, until, lineAt }: BarProps): ReactElement {
+function Bar({ bar: { text, from, to, at, violates }, until, lineAt }: BarProps): ReactElement {
   // Where room is short, the verb shrinks to its first letter.
   const [, start, ending, rest] = /^((?:\w: )?.)(\S*)(.*)/.exec(text)!;
   const names = ['operation'];
   if (to === undefined) names.push('operation-open');
-  if (clashes) names.push('operation-clashes');
+  if (violates) names.push('operation-violates');
   return (
     <li style={{ gridColumn: `${lineAt(from)} / ${lineAt(to ?? until)}` }}>
       <span className={names.join(' ')}>

@@ -16,16 +16,16 @@ export function OperationsView(props: PanelProps): ReactElement {
   const shown = bars
     .toSorted((a, b) => a.from - b.from)
     .slice(-SHOWN)
-    .map(({ at, clashes, ...bar }) =>
-      hidesHints ? bar : { ...bar, ...(at !== undefined && { at }), ...(clashes && { clashes }) },
+    .map(({ at, violates, ...bar }) =>
+      hidesHints ? bar : { ...bar, ...(at !== undefined && { at }), ...(violates && { violates }) },
     );
-  const isBroken = !hidesHints && bars.some(({ clashes }) => clashes);
+  const isBroken = !hidesHints && bars.some(({ violates }) => violates);
   return (
     <Panel {...props} kind="operations" title="Reads and writes">
       {clients.length > 0 && (
         <HistoryChart {...{ clients, until }} bars={shown} nameOf={(id) => <NodeName id={id} />} />
       )}
-      <p className={isBroken ? 'kept-says aside bad' : 'kept-says aside'}>
+      <p className={isBroken ? 'panel-summary aside bad' : 'panel-summary aside'}>
         {hidesHints ? 'Time runs from left to right.' : says}
       </p>
     </Panel>

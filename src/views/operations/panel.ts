@@ -6,7 +6,7 @@ import type { PanelKind } from '../Panel.tsx';
 export const operations: PanelKind = {
   id: 'operations',
   title: 'Reads and writes',
-  isThere: HAS_PANEL.operations,
+  isAvailable: HAS_PANEL.operations,
   isLow: true,
   View: lazyPart(async () => (await import('./View.tsx')).OperationsView),
 };

@@ -1,4 +1,4 @@
-/** Gives a scenery what the network has: a drag partitions it, a tear shows the partition, and a button heals it. */
+/** Gives a scenery what the network has: a drag partitions it, a partition line shows the partition, and a button heals it. */
 import { type ReactElement, type RefObject, useLayoutEffect, useState } from 'react';
 import type { NodeId } from '../../engine/world.ts';
 import { centroid, type Point } from '../geometry.ts';
@@ -6,8 +6,8 @@ import type { NetworkProps } from '../network-input.ts';
 import { groupsOfRing } from './cuts.ts';
 import { nodePlacesIn } from './node-places.ts';
 import { Strokes } from './Strokes.tsx';
-import { straightTear, type Tear, tearsBetween } from './tear.ts';
-import { Tears } from './Tears.tsx';
+import { straightPartitionLine, type PartitionLine, partitionLinesBetween } from './partition-line.ts';
+import { PartitionLines } from './PartitionLines.tsx';
 
 interface Props extends Pick<NetworkProps, 'moment' | 'onAct' | 'onPartition' | 'compact'> {
   /** The figure, which must already be on the page. */
@@ -19,19 +19,19 @@ interface Props extends Pick<NetworkProps, 'moment' | 'onAct' | 'onPartition' | 
   readonly onPress?: (at: Point) => void;
 }
 
-function tearsIn(root: HTMLElement, groups: readonly (readonly NodeId[])[]): readonly Tear[] {
+function tearsIn(root: HTMLElement, groups: readonly (readonly NodeId[])[]): readonly PartitionLine[] {
   const places = nodePlacesIn(root);
-  const centre = centroid([...places.values()].map(({ at }) => at));
+  const center = centroid([...places.values()].map(({ at }) => at));
   const angle = (id: NodeId): number =>
-    Math.atan2(places.get(id)!.at.y - centre.y, places.get(id)!.at.x - centre.x);
+    Math.atan2(places.get(id)!.at.y - center.y, places.get(id)!.at.x - center.x);
   const ring = [...places.keys()].sort((a, b) => angle(a) - angle(b));
   const drawn = groups
     .map((group) => group.filter((id) => places.has(id)))
     .filter(({ length }) => length > 0);
-  const figure = { width: root.offsetWidth, height: root.offsetHeight, places, ring, centre };
+  const figure = { width: root.offsetWidth, height: root.offsetHeight, places, ring, center };
   const [one, other] = drawn.map((group) => group.map((id) => places.get(id)!));
-  const line = drawn.length === 2 && straightTear(one!, other!, figure, drawn.join('|'));
-  return line ? [line] : tearsBetween(drawn, figure, () => 0);
+  const line = drawn.length === 2 && straightPartitionLine(one!, other!, figure, drawn.join('|'));
+  return line ? [line] : partitionLinesBetween(drawn, figure, () => 0);
 }
 
 export function Partition({
@@ -47,7 +47,7 @@ export function Partition({
   const isCut = !isHidden && world.cuts.some((bits) => bits !== 0);
   // A string is a stable dependency.
   const groups = isCut ? JSON.stringify(groupsOfRing(world, world.setup.cluster.ids)) : undefined;
-  const [tears, setTears] = useState<readonly Tear[]>([]);
+  const [partitionLines, setTears] = useState<readonly PartitionLine[]>([]);
   useLayoutEffect(() => {
     const element = root.current;
     if (!element || !layout || !groups) return;
@@ -59,9 +59,9 @@ export function Partition({
   }, [root, layout, groups]);
   return (
     <>
-      {isCut && tears.length > 0 && (
+      {isCut && partitionLines.length > 0 && (
         <svg className="partition-layer" aria-hidden="true">
-          <Tears tears={tears} />
+          <PartitionLines partitionLines={partitionLines} />
         </svg>
       )}
       <Strokes root={root} onPartition={onPartition} {...(onPress && { onPress })} />

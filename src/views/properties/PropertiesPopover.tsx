@@ -53,7 +53,7 @@ function PropertyRow({ property }: { readonly property: PropertyItem }): ReactEl
           {property.name}{' '}
           <span className="property-verdict">{broken ? 'violated' : (property.open ?? 'holds')}</span>
         </h3>
-        <p className="property-says said">{property.says}</p>
+        <p className="property-says prose-text">{property.says}</p>
         {broken && (
           <div className="property-witness">
             <p>{broken.says}</p>

@@ -5,7 +5,7 @@ import type { PanelKind } from '../Panel.tsx';
 export const properties: PanelKind = {
   id: 'properties',
   title: 'Properties',
-  isThere: () => true,
+  isAvailable: () => true,
   isFallback: true,
   isLow: true,
   View: lazyPart(async () => (await import('./PropertiesPanel.tsx')).PropertiesPanel),

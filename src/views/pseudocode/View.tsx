@@ -31,7 +31,7 @@ function ProcedureView({ header, disabled, hasRun, lines }: TracedProcedure): Re
       {lines.map((line, i) => (
         <li key={i} className="code-line" data-state={line.state} data-depth={Math.min(line.depth + 1, 3)}>
           {line.state !== 'idle' && (
-            <span className="unseen">{line.state === 'ran' ? 'Ran: ' : 'Not taken: '}</span>
+            <span className="visually-hidden">{line.state === 'ran' ? 'Ran: ' : 'Not taken: '}</span>
           )}
           <Code {...line} />
           {line.values !== '' && <span className="code-values">{line.values}</span>}

@@ -18,7 +18,7 @@ interface Candidate {
   /** The type of the message that was received. */
   readonly type: string | undefined;
   /** It changed the node's state, or refused something. */
-  readonly matters: boolean;
+  readonly hadEffect: boolean;
 }
 
 function candidateAt(protocol: Protocol, branch: Branch, index: number): readonly Candidate[] {
@@ -36,7 +36,7 @@ function candidateAt(protocol: Protocol, branch: Branch, index: number): readonl
       trace,
       headers,
       type: event.message?.body.type,
-      matters: headers.length > 0 && (hasChanged || hasRefused),
+      hadEffect: headers.length > 0 && (hasChanged || hasRefused),
     },
   ];
 }
@@ -63,12 +63,13 @@ export function traceIn(
   const nodes = nodesIn(words, branch.moments[to]!.world.setup.cluster.ids);
   const ofNamedNode = (some: readonly Candidate[]): readonly Candidate[] =>
     nodes.map((id) => some.filter(({ trace }) => trace.node === id)).find(({ length }) => length > 0) ?? [];
-  const own = ofNamedNode(all.filter(({ matters }) => matters));
+  const own = ofNamedNode(all.filter(({ hadEffect }) => hadEffect));
   const named = own.filter(
     ({ type }) => type !== undefined && words.toLowerCase().includes(type.toLowerCase()),
   );
   const chosen = (named.length > 0 ? named : own).at(subject === 'cause' ? 0 : -1);
-  if (!chosen) return (all.findLast(({ matters }) => matters) ?? ofNamedNode(all)[0] ?? all.at(-1))?.trace;
+  if (!chosen)
+    return (all.findLast(({ hadEffect }) => hadEffect) ?? ofNamedNode(all)[0] ?? all.at(-1))?.trace;
   return own
     .filter(({ headers }) => headers.includes(chosen.headers.at(-1)!))
     .reduce((best, other) => (linesRun(other) > linesRun(best) ? other : best), chosen).trace;

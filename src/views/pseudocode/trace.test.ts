@@ -39,7 +39,7 @@ function* randomEvents(protocol: Protocol, off: readonly string[], runs: number)
       !protocol.adminCommands?.(world).some((admin) => JSON.stringify(admin) === JSON.stringify(action));
     const { actions } = randomWalk(protocol, setup, seed, 150, {
       off,
-      wildness: faultRatesOf(seed),
+      faultRates: faultRatesOf(seed),
       allows,
       visit: (moment) => moments.push(moment),
     });

@@ -1,10 +1,10 @@
-/** The quorum progress panel: one page per node that is collecting replies. */
+/** The quorum progress panel: one progress per node that is collecting replies. */
 import * as m from 'framer-motion/m';
 import { type ReactElement, useMemo } from 'react';
 import { hueStyle } from '../epoch.ts';
 import { NodeName, Panel, type PanelProps, Scrolling } from '../Panel.tsx';
 import { useCompleteViewModel } from '../complete-view-model.ts';
-import { type AnswerShape, quorumProgressScene, type PageShape, type TallyShape } from './scene.ts';
+import { type ResponseShape, quorumProgressScene, type ProgressShape, type TallyShape } from './scene.ts';
 import './view.css';
 
 export function QuorumProgressView(props: PanelProps): ReactElement {
@@ -14,13 +14,13 @@ export function QuorumProgressView(props: PanelProps): ReactElement {
   const viewModel = useCompleteViewModel(props.viewModel);
   const pages = useMemo(() => quorumProgressScene(world, before, viewModel), [world, before, viewModel]);
   return (
-    <Panel kind="notebooks" title="Quorum progress" {...props}>
+    <Panel kind="quorum-progress" title="Quorum progress" {...props}>
       {pages.length === 0 ? (
         <p className="aside">No node is collecting replies.</p>
       ) : (
         <Scrolling label="Replies collected">
-          {pages.map((page) => (
-            <Page key={page.node} page={page} />
+          {pages.map((progress) => (
+            <Page key={progress.node} progress={progress} />
           ))}
         </Scrolling>
       )}
@@ -28,25 +28,25 @@ export function QuorumProgressView(props: PanelProps): ReactElement {
   );
 }
 
-function Page({ page }: { readonly page: PageShape }): ReactElement {
+function Page({ progress }: { readonly progress: ProgressShape }): ReactElement {
   return (
-    <article className={page.up ? 'page' : 'page mute'}>
+    <article className={progress.up ? 'progress-card' : 'progress-card mute'}>
       <h3>
-        <NodeName id={page.node} /> {page.title}
+        <NodeName id={progress.node} /> {progress.title}
       </h3>
-      {page.tallies.map((tally) => (
+      {progress.tallies.map((tally) => (
         <TallyLines key={tally.label} tally={tally} />
       ))}
-      {page.verdict !== '' && (
+      {progress.verdict !== '' && (
         <m.p
-          key={page.verdict}
-          className={`page-verdict page-verdict-${page.tone}`}
-          style={hueStyle(page.hue) as Record<string, string>}
-          initial={page.fresh ? { opacity: 0, y: 6 } : false}
+          key={progress.verdict}
+          className={`progress-card-verdict progress-card-verdict-${progress.tone}`}
+          style={hueStyle(progress.hue) as Record<string, string>}
+          initial={progress.fresh ? { opacity: 0, y: 6 } : false}
           animate={{ opacity: 1, y: 0 }}
           transition={{ duration: 0.25, ease: 'easeOut' }}
         >
-          {page.verdict}
+          {progress.verdict}
         </m.p>
       )}
     </article>
@@ -59,8 +59,12 @@ function TallyLines({ tally }: { readonly tally: TallyShape }): ReactElement {
       <p className="tally-head">
         {tally.label}
         <span className="tally-pips" aria-hidden="true">
-          {tally.pips.map((had, i) => (
-            <i key={i} className={had ? 'had' : ''} data-last={i === tally.needed - 1 ? '' : undefined} />
+          {tally.pips.map((isFilled, i) => (
+            <i
+              key={i}
+              className={isFilled ? 'filled' : ''}
+              data-last={i === tally.needed - 1 ? '' : undefined}
+            />
           ))}
         </span>
         <span className={tally.reached ? 'tally-count ok' : 'tally-count'}>
@@ -68,9 +72,9 @@ function TallyLines({ tally }: { readonly tally: TallyShape }): ReactElement {
           {tally.says}
         </span>
       </p>
-      {tally.answers.length > 0 && (
+      {tally.responses.length > 0 && (
         <ul>
-          {tally.answers.map((answer) => (
+          {tally.responses.map((answer) => (
             <Answer key={`${answer.from} ${answer.text}`} answer={answer} />
           ))}
         </ul>
@@ -79,7 +83,7 @@ function TallyLines({ tally }: { readonly tally: TallyShape }): ReactElement {
   );
 }
 
-function Answer({ answer }: { readonly answer: AnswerShape }): ReactElement {
+function Answer({ answer }: { readonly answer: ResponseShape }): ReactElement {
   return (
     <m.li
       className={answer.decisive ? 'answer answer-decisive' : 'answer'}
@@ -91,7 +95,7 @@ function Answer({ answer }: { readonly answer: AnswerShape }): ReactElement {
       {answer.decisive && (
         <>
           <i aria-hidden="true">◂</i>
-          <span className="unseen"> decides</span>
+          <span className="visually-hidden"> decides</span>
         </>
       )}
     </m.li>

@@ -3,10 +3,10 @@ import type { PanelKind } from '../Panel.tsx';
 import { QuorumProgressView } from './View.tsx';
 
 /** Registers the quorum progress panel. */
-export const notebook: PanelKind = {
-  id: 'notebook',
+export const quorumProgress: PanelKind = {
+  id: 'quorum-progress',
   title: 'Quorum progress',
-  isThere: HAS_PANEL.notebook,
+  isAvailable: HAS_PANEL['quorum-progress'],
   beside: 'ledger',
   View: QuorumProgressView,
 };

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import type { Notebook, ViewModel } from '../../engine/view-model.ts';
+import type { QuorumProgress, ViewModel } from '../../engine/view-model.ts';
 import { createCluster, type World } from '../../engine/world.ts';
 import { quorumProgressScene } from './scene.ts';
 
 const cluster = createCluster([['P2', 'proposer']]);
-const worldOf = (pages: readonly Notebook[]): World =>
+const worldOf = (pages: readonly QuorumProgress[]): World =>
   ({ setup: { cluster }, nodes: [{ id: 'P2', up: true, state: pages }] }) as unknown as World;
 
 const viewModel = {
   nodeDisplay: () => ({ role: 'proposer', mark: 'none', epoch: { word: 'ballot', number: 9002, hue: 2 } }),
-  notebooks: (world: World) => world.nodes[0]!.state as readonly Notebook[],
+  quorumProgress: (world: World) => world.nodes[0]!.state as readonly QuorumProgress[],
 } as unknown as ViewModel;
 
-function page(froms: readonly string[], verdict: string): Notebook {
-  const answers = froms.map((from) => ({
+function page(froms: readonly string[], verdict: string): QuorumProgress {
+  const responses = froms.map((from) => ({
     from,
     text: from === 'A3' ? 'cat @ 9001' : 'nothing',
     decisive: from === 'A3',
@@ -21,13 +21,13 @@ function page(froms: readonly string[], verdict: string): Notebook {
   return {
     node: 'P2',
     title: 'P2 wants dog',
-    tallies: [{ label: 'promises', needed: 2, answers }],
+    tallies: [{ label: 'promises', needed: 2, responses }],
     verdict,
     tone: 'epoch',
   };
 }
 
-const sceneOf = (is: Notebook, was?: Notebook) =>
+const sceneOf = (is: QuorumProgress, was?: QuorumProgress) =>
   quorumProgressScene(worldOf([is]), was && worldOf([was]), viewModel)[0]!;
 
 describe('a quorum progress page', () => {
@@ -42,7 +42,7 @@ describe('a quorum progress page', () => {
   });
   it('marks decisive and new replies', () => {
     const now = sceneOf(page(['A1', 'A3'], 'cat'), page(['A1'], 'wait'));
-    expect(now.tallies[0]?.answers.map(({ fresh, decisive }) => [fresh, decisive])).toEqual([
+    expect(now.tallies[0]?.responses.map(({ fresh, decisive }) => [fresh, decisive])).toEqual([
       [false, false],
       [true, true],
     ]);

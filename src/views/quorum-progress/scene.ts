@@ -1,10 +1,10 @@
 /** Computes each node's collected replies and its conclusion. */
-import type { Notebook, ViewModel, Tally, Tone } from '../../engine/view-model.ts';
+import type { QuorumProgress, ViewModel, Tally, Tone } from '../../engine/view-model.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { type Hue, hueOfEpoch, hueOfTone } from '../epoch.ts';
 
 /** A reply. */
-export interface AnswerShape {
+export interface ResponseShape {
   readonly from: NodeId;
   readonly text: string;
   readonly decisive: boolean;
@@ -15,18 +15,18 @@ export interface AnswerShape {
 /** Answers counted towards a quorum. */
 export interface TallyShape {
   readonly label: string;
-  readonly had: number;
+  readonly count: number;
   readonly needed: number;
   /** One dot per reply (true), and per reply still needed (false). */
   readonly pips: readonly boolean[];
   readonly reached: boolean;
-  readonly answers: readonly AnswerShape[];
+  readonly responses: readonly ResponseShape[];
   /** The count as words: `2 of 3`. */
   readonly says: string;
 }
 
 /** One page. */
-export interface PageShape {
+export interface ProgressShape {
   readonly node: NodeId;
   readonly up: boolean;
   readonly title: string;
@@ -40,21 +40,21 @@ export interface PageShape {
 }
 
 function tallyShape(tally: Tally, old: Tally | undefined, moved: boolean): TallyShape {
-  const { label, needed, answers } = tally;
-  const had = answers.length;
+  const { label, needed, responses } = tally;
+  const count = responses.length;
   return {
     label,
-    had,
+    count,
     needed,
-    pips: Array.from({ length: Math.max(had, needed) }, (_, i) => i < had),
-    reached: had >= needed,
-    answers: answers.map(({ from, text, decisive }) => ({
+    pips: Array.from({ length: Math.max(count, needed) }, (_, i) => i < count),
+    reached: count >= needed,
+    responses: responses.map(({ from, text, decisive }) => ({
       from,
       text,
       decisive: decisive ?? false,
-      fresh: moved && !old?.answers.some((other) => other.from === from && other.text === text),
+      fresh: moved && !old?.responses.some((other) => other.from === from && other.text === text),
     })),
-    says: had > needed ? `${had}, ${needed} needed` : `${had} of ${needed}`,
+    says: count > needed ? `${count}, ${needed} needed` : `${count} of ${needed}`,
   };
 }
 
@@ -66,12 +66,12 @@ function titleWithout(name: NodeId, title: string): string {
 }
 
 function pageShape(
-  page: Notebook,
-  old: Notebook | undefined,
+  page: QuorumProgress,
+  old: QuorumProgress | undefined,
   moved: boolean,
   world: World,
   viewModel: ViewModel,
-): PageShape {
+): ProgressShape {
   const node = world.nodes[world.setup.cluster.index.get(page.node) ?? -1];
   const epoch = node && viewModel.nodeDisplay(node, world).epoch;
   return {
@@ -97,9 +97,9 @@ export function quorumProgressScene(
   world: World,
   before: World | undefined,
   viewModel: ViewModel,
-): readonly PageShape[] {
-  const was = before && viewModel.notebooks?.(before);
-  return (viewModel.notebooks?.(world) ?? []).map((page) =>
+): readonly ProgressShape[] {
+  const was = before && viewModel.quorumProgress?.(before);
+  return (viewModel.quorumProgress?.(world) ?? []).map((page) =>
     pageShape(
       page,
       was?.find(({ node }) => node === page.node),

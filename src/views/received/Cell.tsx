@@ -10,7 +10,7 @@ function Shortening({ text }: { readonly text: string }): ReactElement {
   return (
     <>
       {first}
-      <span className="heard-rest">{text.slice(first.length)}</span>
+      <span className="received-rest">{text.slice(first.length)}</span>
     </>
   );
 }
@@ -29,19 +29,22 @@ function Nothing({ missing }: Pick<ReceivedCellShape, 'missing'>): ReactElement 
   if (!missing) return <i className="aside">…</i>;
   return (
     <i className="aside">
-      <span className="heard-rest">no value</span>
-      <span className="heard-dash">–</span>
+      <span className="received-rest">no value</span>
+      <span className="received-dash">–</span>
     </i>
   );
 }
 
-function Seals({ seals }: Pick<ReceivedCellShape, 'seals'>): ReactElement | null {
-  if (seals.length === 0) return null;
+function SignatureRow({ signatures }: Pick<ReceivedCellShape, 'signatures'>): ReactElement | null {
+  if (signatures.length === 0) return null;
   return (
     <span>
-      {seals.map(({ by, good }, i) => (
-        <span key={i} className={good ? 'heard-seal' : 'heard-seal heard-seal-bad'}>
-          {by}
+      {signatures.map(({ signer, isValid }, i) => (
+        <span
+          key={i}
+          className={isValid ? 'received-signature' : 'received-signature received-signature-bad'}
+        >
+          {signer}
         </span>
       ))}
     </span>
@@ -49,31 +52,31 @@ function Seals({ seals }: Pick<ReceivedCellShape, 'seals'>): ReactElement | null
 }
 
 /** The value or its placeholder. */
-export function Said({ cell }: { readonly cell: ReceivedCellShape }): ReactElement {
-  const { said, missing, discarded, instead, seals, fresh, says } = cell;
+export function ReceivedValue({ cell }: { readonly cell: ReceivedCellShape }): ReactElement {
+  const { value, missing, discarded, original, signatures, fresh, says } = cell;
   return (
     <m.span
-      key={`${said?.text ?? ''} ${missing}`}
-      className="heard-said"
+      key={`${value?.text ?? ''} ${missing}`}
+      className="received-value"
       initial={fresh ? { opacity: 0, y: -7 } : false}
       animate={{ opacity: 1, y: 0 }}
       transition={{ duration: 0.22, ease: 'easeOut' }}
     >
-      <span className="unseen">{says}</span>
-      <span className="heard-marks" aria-hidden="true">
-        {said ? <ChipMark chip={said} /> : discarded.length === 0 && <Nothing missing={missing} />}
-        {instead !== '' && (
+      <span className="visually-hidden">{says}</span>
+      <span className="received-marks" aria-hidden="true">
+        {value ? <ChipMark chip={value} /> : discarded.length === 0 && <Nothing missing={missing} />}
+        {original !== '' && (
           <s>
-            <Shortening text={instead} />
+            <Shortening text={original} />
           </s>
         )}
-        <Seals seals={seals} />
+        <SignatureRow signatures={signatures} />
         {discarded.map((one, i) => (
           <Fragment key={i}>
-            <span className="chip heard-discarded">
+            <span className="chip received-discarded">
               {DISCARDED} <Shortening text={one.text} />
             </span>
-            <Seals seals={one.seals} />
+            <SignatureRow signatures={one.signatures} />
           </Fragment>
         ))}
       </span>
@@ -90,36 +93,36 @@ export function ReceivedCell(props: {
   readonly tree: string;
 }): ReactElement {
   const { cell, open, onToggle, tree } = props;
-  const { counts, said } = cell;
+  const { counts, value } = cell;
   if (!cell.folds)
     return counts ? (
-      <span className="heard-marks">
-        <Said cell={{ ...cell, instead: '' }} /> → <ChipMark chip={counts} />
+      <span className="received-marks">
+        <ReceivedValue cell={{ ...cell, original: '' }} /> → <ChipMark chip={counts} />
       </span>
     ) : (
-      <Said cell={cell} />
+      <ReceivedValue cell={cell} />
     );
-  const differs = counts !== undefined && counts.text !== said?.text;
+  const differs = counts !== undefined && counts.text !== value?.text;
   return (
     <button
       type="button"
-      className="heard-fold"
+      className="received-fold"
       aria-expanded={open}
       aria-controls={open ? tree : undefined}
       onClick={onToggle}
     >
-      <Said cell={cell} />
-      {cell.also.map((chip, i) => (
-        <span key={i} className="heard-counts detail" aria-hidden="true">
+      <ReceivedValue cell={cell} />
+      {cell.moreValues.map((chip, i) => (
+        <span key={i} className="received-counts detail" aria-hidden="true">
           +<ChipMark chip={chip} />
         </span>
       ))}
       {differs && (
-        <span className="heard-counts detail" aria-hidden="true">
+        <span className="received-counts detail" aria-hidden="true">
           → <ChipMark chip={counts} />
         </span>
       )}
-      <svg className="heard-caret" width="10" height="10" viewBox="0 0 10 10" aria-hidden="true">
+      <svg className="received-caret" width="10" height="10" viewBox="0 0 10 10" aria-hidden="true">
         <path d="M2.5 1 7.5 5l-5 4" />
       </svg>
     </button>
@@ -135,20 +138,20 @@ export function Tree({
   readonly depth?: number;
 }): ReactElement {
   return (
-    <ul className="heard-tree">
+    <ul className="received-tree">
       {cells.map((cell) => (
-        <li key={cell.way}>
-          <div className="heard-branch">
-            <span className="heard-way detail">{cell.way}</span>
-            <Said cell={cell} />
+        <li key={cell.path}>
+          <div className="received-branch">
+            <span className="received-path detail">{cell.path}</span>
+            <ReceivedValue cell={cell} />
             {cell.counts && (
-              <span className="heard-counts detail" aria-hidden="true">
+              <span className="received-counts detail" aria-hidden="true">
                 counts as <ChipMark chip={cell.counts} />{' '}
                 {cell.why !== '' && <em className="aside">{cell.why}</em>}
               </span>
             )}
           </div>
-          {cell.below.length > 0 && <Tree cells={cell.below} depth={depth + 1} />}
+          {cell.relayed.length > 0 && <Tree cells={cell.relayed} depth={depth + 1} />}
         </li>
       ))}
     </ul>

@@ -10,13 +10,13 @@ export function ReceivedResult({ row }: { readonly row: ReceivedRowShape }): Rea
   const { votes, result, why, fresh } = row;
   if (!result && votes.length === 0) return <i className="aside">…</i>;
   return (
-    <div className="heard-result">
+    <div className="received-result">
       {votes.length > 0 && (
-        <span className="heard-bar" aria-hidden="true">
+        <span className="received-bar" aria-hidden="true">
           {votes.map(({ text, hue, count, share }) => (
             <m.span
               key={text}
-              className={text === result?.text ? 'heard-share heard-share-won' : 'heard-share'}
+              className={text === result?.text ? 'received-share received-share-won' : 'received-share'}
               style={{ ...(hueStyle(hue) as object), width: `${share * 100}%` }}
               initial={fresh ? { opacity: 0, scaleX: 0 } : false}
               animate={{ opacity: 1, scaleX: 1 }}
@@ -24,11 +24,11 @@ export function ReceivedResult({ row }: { readonly row: ReceivedRowShape }): Rea
             >
               {/* A numeral here would look like a value when the values are bits. */}
               {Array.from({ length: count }, (_, i) => (
-                <i key={i} className="heard-vote" />
+                <i key={i} className="received-vote" />
               ))}
             </m.span>
           ))}
-          <i className="heard-half" />
+          <i className="received-half" />
         </span>
       )}
       {result && (

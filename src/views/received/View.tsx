@@ -8,7 +8,7 @@ import { useSize } from '../size.ts';
 import { memoByShape, useStableCallback } from '../memo.ts';
 import { ReceivedCell, Tree } from './Cell.tsx';
 import { ReceivedResult } from './Result.tsx';
-import { fitOf, isSlim } from './fit.ts';
+import { fitOf, omitsVoteBar } from './fit.ts';
 import { type ReceivedRowShape, type ReceivedScene, receivedScene } from './scene.ts';
 import './view.css';
 
@@ -33,12 +33,12 @@ export function ReceivedView(props: PanelProps): ReactElement {
     setOpen((was) => (was === key ? '' : key));
   });
   const fit = scene && fitOf(scene, width);
-  const names = ['heard'];
-  if (width < CLOSE) names.push('heard-close');
-  if (fit !== 'table' && fit !== 'cards') names.push('heard-tight');
-  if (fit === 'tallied') names.push('heard-tallied');
-  if (fit === 'letters') names.push('heard-letters');
-  if (scene && fit === 'letters' && isSlim(scene, width)) names.push('heard-slim');
+  const names = ['received'];
+  if (width < CLOSE) names.push('received-close');
+  if (fit !== 'table' && fit !== 'cards') names.push('received-tight');
+  if (fit === 'tallied') names.push('received-tallied');
+  if (fit === 'letters') names.push('received-letters');
+  if (scene && fit === 'letters' && omitsVoteBar(scene, width)) names.push('received-slim');
   const rest: Shown | undefined = scene && { scene, open, tree, onToggle: toggle };
   return (
     <Panel ref={root} kind={names.join(' ')} title="Values received" {...props}>
@@ -50,8 +50,8 @@ export function ReceivedView(props: PanelProps): ReactElement {
           <Table {...rest} viewpoint={viewpoint} isShort={fit !== 'table'} />
         ))}
       {scene && (scene.says !== '' || scene.key !== '') && (
-        <p className="kept-says aside">
-          {scene.says} {scene.key !== '' && <span className="heard-key">{scene.key}</span>}
+        <p className="panel-summary aside">
+          {scene.says} {scene.key !== '' && <span className="received-key">{scene.key}</span>}
         </p>
       )}
     </Panel>
@@ -75,7 +75,7 @@ function Name({
   return (
     <>
       <NodeName id={row.node}>{isShort ? row.node : row.label}</NodeName>
-      {row.traitor && <span className="kept-down">traitor</span>}
+      {row.traitor && <span className="panel-down">traitor</span>}
     </>
   );
 }
@@ -86,23 +86,23 @@ function Unfolded({
   open,
   tree,
 }: Pick<Shown, 'open' | 'tree'> & { readonly row: ReceivedRowShape }): ReactElement {
-  const cell = row.cells.find((one) => one && `${row.node} ${one.way}` === open);
+  const cell = row.cells.find((one) => one && `${row.node} ${one.path}` === open);
   return (
     <AnimatePresence initial={false}>
-      {cell && cell.below.length > 0 && (
+      {cell && cell.relayed.length > 0 && (
         <m.div
-          key={cell.way}
+          key={cell.path}
           id={tree}
-          className="heard-unfolded"
+          className="received-unfolded"
           initial={{ height: 0, opacity: 0 }}
           animate={{ height: 'auto', opacity: 1 }}
           exit={{ height: 0, opacity: 0 }}
           transition={{ duration: 0.2, ease: 'easeOut' }}
         >
           <p className="aside">
-            {cell.also.length > 0
+            {cell.moreValues.length > 0
               ? 'Further orders from this sender'
-              : `What the others say ${cell.way.split('→').at(-1) ?? ''} told them`}
+              : `What the others say ${cell.path.split('→').at(-1) ?? ''} told them`}
             {cell.counts ? (
               <>
                 : it counts as <b>{cell.counts.text}</b>
@@ -112,7 +112,7 @@ function Unfolded({
               ''
             )}
           </p>
-          <Tree cells={cell.below} />
+          <Tree cells={cell.relayed} />
         </m.div>
       )}
     </AnimatePresence>
@@ -127,7 +127,7 @@ function Table(
   return (
     <Scrolling label="The values that each node received, by sender">
       <table>
-        <caption className="unseen">{captionText(viewpoint)}</caption>
+        <caption className="visually-hidden">{captionText(viewpoint)}</caption>
         <thead>
           <tr>
             <th scope="col">{isShort ? 'to ↓' : 'node'}</th>
@@ -137,7 +137,7 @@ function Table(
               </th>
             ))}
             <th scope="col">
-              <span className="heard-result-name">{scene.result}</span>
+              <span className="received-result-name">{scene.result}</span>
             </th>
           </tr>
         </thead>
@@ -176,7 +176,7 @@ const Row = memoByShape(function Row({
 }: RowProps): ReactElement {
   return (
     <>
-      <tr className={row.traitor ? 'kept-row heard-row heard-row-traitor' : 'kept-row heard-row'}>
+      <tr className={row.traitor ? 'panel-row received-row received-row-traitor' : 'panel-row received-row'}>
         <th scope="row">
           <Name row={row} isShort={isShort} />
         </th>
@@ -185,8 +185,8 @@ const Row = memoByShape(function Row({
             {cell ? (
               <ReceivedCell
                 cell={cell}
-                open={open === `${row.node} ${cell.way}`}
-                onToggle={() => onToggle(`${row.node} ${cell.way}`)}
+                open={open === `${row.node} ${cell.path}`}
+                onToggle={() => onToggle(`${row.node} ${cell.path}`)}
                 tree={tree}
               />
             ) : (
@@ -199,7 +199,7 @@ const Row = memoByShape(function Row({
         </td>
       </tr>
       {row.cells.some((cell) => cell?.folds) && (
-        <tr className="heard-more">
+        <tr className="received-more">
           <td colSpan={columns + 2}>
             <Unfolded row={row} open={open} tree={tree} />
           </td>
@@ -213,12 +213,12 @@ const Row = memoByShape(function Row({
 function Cards(props: Shown): ReactElement {
   const { scene, open, tree, onToggle } = props;
   return (
-    <ul className="heard-cards stack">
+    <ul className="received-cards stack">
       {scene.rows.map((row) => (
-        <li key={row.node} className={row.traitor ? 'heard-card heard-row-traitor' : 'heard-card'}>
+        <li key={row.node} className={row.traitor ? 'received-card received-row-traitor' : 'received-card'}>
           <div className="flow">
             <Name row={row} />
-            <span className="unseen">{scene.result}</span>
+            <span className="visually-hidden">{scene.result}</span>
             <ReceivedResult row={row} />
           </div>
           <dl>
@@ -230,8 +230,8 @@ function Cards(props: Shown): ReactElement {
                     <dd>
                       <ReceivedCell
                         cell={cell}
-                        open={open === `${row.node} ${cell.way}`}
-                        onToggle={() => onToggle(`${row.node} ${cell.way}`)}
+                        open={open === `${row.node} ${cell.path}`}
+                        onToggle={() => onToggle(`${row.node} ${cell.path}`)}
                         tree={tree}
                       />
                     </dd>

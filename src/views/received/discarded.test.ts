@@ -6,7 +6,7 @@ import type { Protocol } from '../../engine/protocol.ts';
 import { generals } from '../../protocols/generals/generals.ts';
 import { signed } from '../../protocols/generals/signed.ts';
 import { type ReceivedScene, receivedScene } from './scene.ts';
-import { heardOf } from './table-cache.ts';
+import { receivedOf } from './table-cache.ts';
 
 function tableAfter(protocol: Protocol, lines: readonly string[], viewpoint?: string): ReceivedScene {
   const run = startRun(
@@ -16,7 +16,7 @@ function tableAfter(protocol: Protocol, lines: readonly string[], viewpoint?: st
   playLines(run, lines);
   const { world, history } = latest(run);
   // The page first asks without the history whether there is a table.
-  heardOf(protocol.viewModel, world);
+  receivedOf(protocol.viewModel, world);
   return receivedScene(world, undefined, protocol.viewModel, viewpoint, '', history)!;
 }
 
@@ -26,7 +26,7 @@ describe('a discarded message', () => {
   it('differs from no message', () => {
     const forged = tableAfter(signed, FORGED);
     expect(forged.rows[0]!.cells[3]).toMatchObject({
-      said: undefined,
+      value: undefined,
       discarded: [{ text: 'RETREAT' }],
       says: 'discarded RETREAT, signed by C (invalid), L3: invalid signature',
     });

@@ -1,12 +1,12 @@
 import { lazyPart } from '../../ui/lazy.tsx';
 import type { PanelKind } from '../Panel.tsx';
-import { heardOf } from './table-cache.ts';
+import { receivedOf } from './table-cache.ts';
 
 /** Registers the received values panel. */
-export const heard: PanelKind = {
-  id: 'heard',
+export const received: PanelKind = {
+  id: 'received',
   title: 'Values received',
-  isThere: (viewModel, world) => heardOf(viewModel, world) !== undefined,
+  isAvailable: (viewModel, world) => receivedOf(viewModel, world) !== undefined,
   isWide: true,
   View: lazyPart(async () => (await import('./View.tsx')).ReceivedView),
 };

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import type { Heard, HeardCell, ViewModel } from '../../engine/view-model.ts';
+import type { Received, ReceivedCell, ViewModel } from '../../engine/view-model.ts';
 import type { World } from '../../engine/world.ts';
 import { receivedScene, sharesOf } from './scene.ts';
 
 const word = (text: string) => ({ text, tone: 'bad' }) as const;
 
-const cell = (path: readonly string[], change: Partial<HeardCell> = {}): HeardCell => ({
+const cell = (path: readonly string[], change: Partial<ReceivedCell> = {}): ReceivedCell => ({
   path,
   missing: false,
-  below: [],
+  relayed: [],
   ...change,
 });
 
-function heardWith(fromL2: Partial<HeardCell>, result?: string): Heard {
+function receivedWith(fromL2: Partial<ReceivedCell>, result?: string): Received {
   return {
     columns: [
       { node: 'C', label: 'the commander' },
@@ -24,7 +24,7 @@ function heardWith(fromL2: Partial<HeardCell>, result?: string): Heard {
         node: 'L1',
         label: 'L1',
         traitor: false,
-        cells: [cell(['C'], { said: word('ATTACK') }), undefined, cell(['C', 'L2'], fromL2)],
+        cells: [cell(['C'], { value: word('ATTACK') }), undefined, cell(['C', 'L2'], fromL2)],
         votes: result === undefined ? [] : [word('ATTACK'), word('EAT')],
         ...(result !== undefined && { result: word(result) }),
         why: result === undefined ? '' : 'no majority',
@@ -37,12 +37,12 @@ function heardWith(fromL2: Partial<HeardCell>, result?: string): Heard {
 }
 
 /** In these tests the global state is the table itself. */
-const viewModel = { heard: (world: unknown) => world as Heard } as unknown as ViewModel;
-const sceneOf = (now: Heard, before?: Heard, viewpoint?: string, open = '') =>
+const viewModel = { received: (world: unknown) => world as Received } as unknown as ViewModel;
+const sceneOf = (now: Received, before?: Received, viewpoint?: string, open = '') =>
   receivedScene(now as unknown as World, before as unknown as World | undefined, viewModel, viewpoint, open)!;
 
-const waiting = heardWith({});
-const lied = heardWith({ said: word('EAT'), instead: word('ATTACK') }, 'RETREAT');
+const waiting = receivedWith({});
+const lied = receivedWith({ value: word('EAT'), original: word('ATTACK') }, 'RETREAT');
 
 describe('the received values table', () => {
   it('describes received, honest and missing values', () => {
@@ -52,14 +52,14 @@ describe('the received values table', () => {
       'nothing yet',
     ]);
     expect(sceneOf(lied).rows[0]!.cells[2]).toMatchObject({
-      way: 'C→L2',
-      instead: 'ATTACK',
+      path: 'C→L2',
+      original: 'ATTACK',
       says: 'EAT; a lie: should be ATTACK',
     });
-    expect(sceneOf(heardWith({ missing: true })).rows[0]!.cells[2]?.says).toBe('no value');
+    expect(sceneOf(receivedWith({ missing: true })).rows[0]!.cells[2]?.says).toBe('no value');
   });
   it('marks new values', () => {
-    const fresh = (now: Heard, before?: Heard) =>
+    const fresh = (now: Received, before?: Received) =>
       sceneOf(now, before).rows[0]!.cells.map((one) => one?.fresh ?? false);
     expect(fresh(lied, waiting)).toEqual([false, false, true]);
     expect(fresh(lied, lied)).toEqual([false, false, false]);
@@ -67,21 +67,27 @@ describe('the received values table', () => {
     expect(sceneOf(lied, waiting).rows[0]!.fresh).toBe(true);
   });
   it('describes derived values and invalid signatures', () => {
-    const below = [cell(['C', 'L2', 'L3'], { said: word('EAT') })];
-    const seals = [
-      { by: 'C', good: false },
-      { by: 'L2', good: true },
+    const relayed = [cell(['C', 'L2', 'L3'], { value: word('EAT') })];
+    const signatures = [
+      { signer: 'C', isValid: false },
+      { signer: 'L2', isValid: true },
     ];
-    const asked = heardWith({ said: word('ATTACK'), counts: word('EAT'), why: '2 of 3', below, seals });
+    const asked = receivedWith({
+      value: word('ATTACK'),
+      majority: word('EAT'),
+      why: '2 of 3',
+      relayed,
+      signatures,
+    });
     const shape = sceneOf(asked, undefined, undefined, 'L1 C→L2').rows[0]!.cells[2];
     expect(shape?.says).toBe('ATTACK; signed by C (invalid), L2; counts as EAT, 2 of 3');
-    expect(shape?.below.map(({ way }) => way)).toEqual(['C→L2→L3']);
-    expect(sceneOf(asked).rows[0]!.cells[2]).toMatchObject({ folds: true, below: [] });
+    expect(shape?.relayed.map(({ path }) => path)).toEqual(['C→L2→L3']);
+    expect(sceneOf(asked).rows[0]!.cells[2]).toMatchObject({ folds: true, relayed: [] });
   });
   it('shows only a node’s own knowledge from its viewpoint', () => {
     const scene = sceneOf(lied, undefined, 'L1');
     expect(scene.rows.map(({ node }) => node)).toEqual(['L1']);
-    expect(scene.rows[0]!.cells[2]?.instead).toBe('');
+    expect(scene.rows[0]!.cells[2]?.original).toBe('');
     expect(scene.rows[0]!.cells[2]?.says).toBe('EAT');
     expect(scene.says).toBe('');
   });

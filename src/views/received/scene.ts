@@ -1,8 +1,8 @@
 /** Computes the table of values that each node received from each sender. */
-import type { HeardCell, HeardRow, ViewModel, Word } from '../../engine/view-model.ts';
+import type { ReceivedCell, ReceivedRow, ViewModel, ValueDisplay } from '../../engine/view-model.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { type Hue, hueOfTone } from '../epoch.ts';
-import { heardOf } from './table-cache.ts';
+import { receivedOf } from './table-cache.ts';
 
 const countsAsText = (as: string, why: string): string => `counts as ${as}${why ? `, ${why}` : ''}`;
 
@@ -14,29 +14,29 @@ export interface Chip {
 
 /** The value of a message that its receiver discarded. */
 export interface DiscardedChip extends Chip {
-  readonly seals: ReceivedCellShape['seals'];
+  readonly signatures: ReceivedCellShape['signatures'];
 }
 
 /** A received value, and the values that others relayed for it. */
 export interface ReceivedCellShape {
   /** The relay path, such as `C→L2`; unique within its row. */
-  readonly way: string;
-  readonly said: Chip | undefined;
+  readonly path: string;
+  readonly value: Chip | undefined;
   /** Further values from the same sender. */
-  readonly also: readonly Chip[];
+  readonly moreValues: readonly Chip[];
   /** The round ended without a value. */
   readonly missing: boolean;
   readonly discarded: readonly DiscardedChip[];
   /** The value that a loyal sender would have sent, if different. */
-  readonly instead: string;
-  readonly seals: readonly { readonly by: NodeId; readonly good: boolean }[];
+  readonly original: string;
+  readonly signatures: readonly { readonly signer: NodeId; readonly isValid: boolean }[];
   /** The value derived from the relayed ones, or the default for a missing one. */
   readonly counts: Chip | undefined;
   readonly why: string;
   /** It has relayed values, and so can expand. */
   readonly folds: boolean;
   /** The relayed values; empty while collapsed. */
-  readonly below: readonly ReceivedCellShape[];
+  readonly relayed: readonly ReceivedCellShape[];
   /** Received in the current event. */
   readonly fresh: boolean;
   /** The accessible description. */
@@ -75,64 +75,64 @@ export interface ReceivedScene {
 /** The mark on a discarded message. Striking it out would not do, because that marks the honest value. */
 export const DISCARDED = '✕';
 
-const chipOf = (word: Word | undefined): Chip | undefined =>
+const chipOf = (word: ValueDisplay | undefined): Chip | undefined =>
   word && { text: word.text, hue: hueOfTone(word.tone) };
 
-const wayOf = ({ path }: HeardCell): string => path.join('→');
+const wayOf = ({ path }: ReceivedCell): string => path.join('→');
 
-const signersInWords = (seals: HeardCell['seals'] = []): string =>
-  seals.length > 0
-    ? `signed by ${seals.map(({ by, good }) => (good ? by : `${by} (invalid)`)).join(', ')}`
+const signersInWords = (signatures: ReceivedCell['signatures'] = []): string =>
+  signatures.length > 0
+    ? `signed by ${signatures.map(({ signer, isValid }) => (isValid ? signer : `${signer} (invalid)`)).join(', ')}`
     : '';
 
-function inWords(cell: HeardCell, isObserver: boolean): string {
-  const { said, missing, instead, counts, why, seals, discarded = [] } = cell;
-  const what = said ? said.text : discarded.length > 0 ? '' : missing ? 'no value' : 'nothing yet';
+function inWords(cell: ReceivedCell, isObserver: boolean): string {
+  const { value, missing, original, majority: counts, why, signatures, discarded = [] } = cell;
+  const what = value ? value.text : discarded.length > 0 ? '' : missing ? 'no value' : 'nothing yet';
   return [
     what,
-    isObserver && instead && what !== '' ? `a lie: should be ${instead.text}` : '',
-    signersInWords(seals),
-    ...(cell.also ?? []).map(({ text }) => `also ${text}`),
+    isObserver && original && what !== '' ? `a lie: should be ${original.text}` : '',
+    signersInWords(signatures),
+    ...(cell.moreValues ?? []).map(({ text }) => `also ${text}`),
     ...discarded.map((one) => {
-      const signers = signersInWords(one.seals);
-      return `discarded ${one.said.text}${signers === '' ? '' : `, ${signers}`}: ${one.why}`;
+      const signers = signersInWords(one.signatures);
+      return `discarded ${one.value.text}${signers === '' ? '' : `, ${signers}`}: ${one.why}`;
     }),
-    cell.below.length > 0 && counts ? countsAsText(counts.text, why ?? '') : '',
+    cell.relayed.length > 0 && counts ? countsAsText(counts.text, why ?? '') : '',
   ]
     .filter((part) => part !== '')
     .join('; ');
 }
 
 function cellShape(
-  cell: HeardCell,
-  was: HeardCell | undefined,
+  cell: ReceivedCell,
+  was: ReceivedCell | undefined,
   moved: boolean,
   isObserver: boolean,
   isOpen: boolean,
 ): ReceivedCellShape {
-  const below = isOpen
-    ? cell.below.map((one, i) => cellShape(one, was?.below[i], moved, isObserver, isOpen))
+  const relayed = isOpen
+    ? cell.relayed.map((one, i) => cellShape(one, was?.relayed[i], moved, isObserver, isOpen))
     : [];
-  const isNew = moved && (cell.said?.text !== was?.said?.text || cell.missing !== (was?.missing ?? false));
+  const isNew = moved && (cell.value?.text !== was?.value?.text || cell.missing !== (was?.missing ?? false));
   return {
-    way: wayOf(cell),
-    said: chipOf(cell.said),
-    also: cell.also?.map((word) => chipOf(word)!) ?? [],
+    path: wayOf(cell),
+    value: chipOf(cell.value),
+    moreValues: cell.moreValues?.map((word) => chipOf(word)!) ?? [],
     missing: cell.missing,
-    discarded: cell.discarded?.map(({ said, seals = [] }) => ({ ...chipOf(said)!, seals })) ?? [],
-    instead: isObserver && (cell.said || !cell.discarded) ? (cell.instead?.text ?? '') : '',
-    seals: cell.seals ?? [],
-    counts: cell.below.length > 0 || cell.missing ? chipOf(cell.counts) : undefined,
+    discarded: cell.discarded?.map(({ value, signatures = [] }) => ({ ...chipOf(value)!, signatures })) ?? [],
+    original: isObserver && (cell.value || !cell.discarded) ? (cell.original?.text ?? '') : '',
+    signatures: cell.signatures ?? [],
+    counts: cell.relayed.length > 0 || cell.missing ? chipOf(cell.majority) : undefined,
     why: cell.why ?? '',
-    folds: cell.below.length > 0,
-    below,
+    folds: cell.relayed.length > 0,
+    relayed,
     fresh: (cell.fresh ?? false) || isNew,
     says: inWords(cell, isObserver),
   };
 }
 
 /** The votes by word, most first. */
-export function sharesOf(votes: readonly Word[]): readonly Share[] {
+export function sharesOf(votes: readonly ValueDisplay[]): readonly Share[] {
   const counts = new Map<string, Share>();
   for (const vote of votes) {
     const count = (counts.get(vote.text)?.count ?? 0) + 1;
@@ -142,13 +142,13 @@ export function sharesOf(votes: readonly Word[]): readonly Share[] {
 }
 
 function rowShape(
-  row: HeardRow,
-  was: HeardRow | undefined,
+  row: ReceivedRow,
+  was: ReceivedRow | undefined,
   moved: boolean,
   viewpoint: NodeId | undefined,
   open: string,
 ): ReceivedRowShape {
-  const isOpen = (cell: HeardCell) => `${row.node} ${wayOf(cell)}` === open;
+  const isOpen = (cell: ReceivedCell) => `${row.node} ${wayOf(cell)}` === open;
   return {
     node: row.node,
     label: row.label,
@@ -163,10 +163,10 @@ function rowShape(
   };
 }
 
-const reasonsIn = (cell: HeardCell | undefined): readonly string[] =>
-  cell ? [...(cell.discarded ?? []).map(({ why }) => why), ...cell.below.flatMap(reasonsIn)] : [];
+const reasonsIn = (cell: ReceivedCell | undefined): readonly string[] =>
+  cell ? [...(cell.discarded ?? []).map(({ why }) => why), ...cell.relayed.flatMap(reasonsIn)] : [];
 
-function keyOf(rows: readonly HeardRow[]): string {
+function keyOf(rows: readonly ReceivedRow[]): string {
   const reasons = new Set(rows.flatMap(({ cells }) => cells.flatMap(reasonsIn)));
   return reasons.size === 0 ? '' : `${DISCARDED} discarded: ${[...reasons].join(' or ')}`;
 }
@@ -183,12 +183,13 @@ export function receivedScene(
   open: string,
   history?: unknown,
 ): ReceivedScene | undefined {
-  const heard = heardOf(viewModel, world, history);
-  if (!heard) return undefined;
-  const was = before && heardOf(viewModel, before);
-  const rows = viewpoint === undefined ? heard.rows : heard.rows.filter(({ node }) => node === viewpoint);
+  const received = receivedOf(viewModel, world, history);
+  if (!received) return undefined;
+  const was = before && receivedOf(viewModel, before);
+  const rows =
+    viewpoint === undefined ? received.rows : received.rows.filter(({ node }) => node === viewpoint);
   return {
-    columns: heard.columns,
+    columns: received.columns,
     rows: rows.map((row) =>
       rowShape(
         row,
@@ -198,8 +199,8 @@ export function receivedScene(
         open,
       ),
     ),
-    result: heard.result,
-    says: viewpoint === undefined ? heard.says : '',
+    result: received.result,
+    says: viewpoint === undefined ? received.says : '',
     key: keyOf(rows),
   };
 }

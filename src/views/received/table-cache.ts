@@ -1,12 +1,12 @@
 /** Caches the table of received values, which is large and has several users. */
-import type { Heard, ViewModel } from '../../engine/view-model.ts';
+import type { Received, ViewModel } from '../../engine/view-model.ts';
 import type { World } from '../../engine/world.ts';
 
 interface Answer {
   readonly viewModel: ViewModel;
   readonly world: World;
   readonly history: unknown;
-  readonly heard: Heard | undefined;
+  readonly received: Received | undefined;
 }
 
 /**
@@ -17,12 +17,12 @@ const CACHE_SIZE = 8;
 const answers: Answer[] = [];
 
 /** Undefined if the protocol has no such table. Only with `history` does it include discarded messages. */
-export function heardOf(viewModel: ViewModel, world: World, history?: unknown): Heard | undefined {
+export function receivedOf(viewModel: ViewModel, world: World, history?: unknown): Received | undefined {
   const known = answers.find(
     (one) => one.world === world && one.viewModel === viewModel && one.history === history,
   );
-  if (known) return known.heard;
-  const heard = viewModel.heard?.(world, history);
-  if (answers.unshift({ viewModel, world, history, heard }) > CACHE_SIZE) answers.pop();
-  return heard;
+  if (known) return known.received;
+  const received = viewModel.received?.(world, history);
+  if (answers.unshift({ viewModel, world, history, received }) > CACHE_SIZE) answers.pop();
+  return received;
 }

@@ -40,7 +40,7 @@ export function RuleRow(props: {
   const [asked, setAsked] = useState(false);
   const lit = rule.fired.length > 0;
   const names = ['rule'];
-  if (lit) names.push('rule-lit');
+  if (lit) names.push('rule-highlighted');
   if (rule.weakened !== '') names.push('rule-weak');
   const answer = asked ? whyNot?.(rule.id) : undefined;
   return (
@@ -49,7 +49,7 @@ export function RuleRow(props: {
         <summary>
           <span className="rule-id">{rule.id}</span>
           <span className="rule-words">
-            <span className="rule-says said">{rule.says}</span>
+            <span className="rule-says prose-text">{rule.says}</span>
             {lit && <span className="rule-fired">fired on {rule.fired.join(', ')}</span>}
             <Weakened rule={rule} />
           </span>
@@ -72,7 +72,7 @@ export function RuleRow(props: {
               >
                 {lit ? 'Why?' : 'Why not?'}
               </Button>
-              <p className="rule-answer said" role="status">
+              <p className="rule-answer prose-text" role="status">
                 {answer}
               </p>
             </div>

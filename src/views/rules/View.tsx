@@ -41,13 +41,13 @@ function FiredRules({ protocol, event, off }: RulesViewProps): ReactElement {
           {rules.map((rule) => (
             <li
               key={rule.id}
-              className={rule.weakened === '' ? 'rule rule-lit' : 'rule rule-lit rule-weak'}
+              className={rule.weakened === '' ? 'rule rule-highlighted' : 'rule rule-highlighted rule-weak'}
               data-rule={rule.id}
             >
               <div className="rule-line">
                 <span className="rule-id">{rule.id}</span>
                 <span className="rule-words">
-                  <span className="rule-says said">
+                  <span className="rule-says prose-text">
                     {rule.says}
                     {rule.times > 1 && <span className="rule-times"> ×{rule.times}</span>}
                   </span>

@@ -7,34 +7,34 @@ export const MARKER_SIZE = 20;
 
 /** `placeOf` maps a time to x, or to undefined outside the window. */
 export function KeyEventMarkers({
-  turns,
+  keyEvents,
   branch,
   index,
   placeOf,
   bottom,
 }: {
-  readonly turns: readonly { readonly index: number }[];
+  readonly keyEvents: readonly { readonly index: number }[];
   readonly branch: Branch;
   readonly index: number;
   readonly placeOf: (t: number) => number | undefined;
   readonly bottom: number;
 }): ReactElement {
-  const here = turns.findLast((turn) => turn.index <= index);
-  const placed = turns.flatMap((turn, i) => {
-    const x = placeOf(branch.moments[turn.index]?.world.now ?? 0);
-    return x === undefined ? [] : [{ n: i + 1, x, turn }];
+  const here = keyEvents.findLast((event) => event.index <= index);
+  const placed = keyEvents.flatMap((event, i) => {
+    const x = placeOf(branch.moments[event.index]?.world.now ?? 0);
+    return x === undefined ? [] : [{ n: i + 1, x, event }];
   });
   const shown = placed.reduce<readonly (typeof placed)[number][]>(
     (all, next) =>
-      next.turn !== here && next.x < (all.at(-1)?.x ?? -Infinity) + MARKER_SIZE ? all : [...all, next],
+      next.event !== here && next.x < (all.at(-1)?.x ?? -Infinity) + MARKER_SIZE ? all : [...all, next],
     [],
   );
   return (
-    <div className="space-time-turns" aria-hidden="true">
-      {shown.map(({ n, x, turn }) => (
+    <div className="space-time-key-events" aria-hidden="true">
+      {shown.map(({ n, x, event }) => (
         <i
           key={n}
-          className={turn === here ? 'space-time-turn-here' : ''}
+          className={event === here ? 'space-time-key-event-here' : ''}
           style={{ left: x, height: bottom }}
         >
           <b>{n}</b>

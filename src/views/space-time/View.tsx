@@ -21,7 +21,7 @@ import { useSize } from '../size.ts';
 import { spaceTimeFrame } from './frame.ts';
 import { useGestures } from './gestures.ts';
 import { useGlide } from './glide.ts';
-import { Paper } from './Paper.tsx';
+import { StaticLayer } from './StaticLayer.tsx';
 import { MARKER_SIZE, KeyEventMarkers } from './KeyEventMarkers.tsx';
 import { spaceTimeScene } from './scene.ts';
 import {
@@ -48,7 +48,7 @@ export interface SpaceTimeViewProps {
   /** Shows this range of time instead of following the playhead. */
   readonly range?: Pick<Window, 'from' | 'span'> | undefined;
   /** The key events to number, in order. */
-  readonly turns?: readonly { readonly index: number }[] | undefined;
+  readonly keyEvents?: readonly { readonly index: number }[] | undefined;
 }
 
 /** The width of the nodes' names in px, as in view.css. */
@@ -70,7 +70,7 @@ function useWindow(now: Parameters<typeof nextWindow>[1]): readonly [Window, (wi
 
 /** Fills its container, which is 56 to 140 px high. */
 export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
-  const { branch, head, playhead, protocol, onSeek, version, turns, range } = props;
+  const { branch, head, playhead, protocol, onSeek, version, keyEvents, range } = props;
   const plot = useRef<HTMLDivElement>(null);
   const paper = useRef<HTMLDivElement>(null);
   const needle = useRef<HTMLDivElement>(null);
@@ -93,11 +93,11 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
   const { from, span, following } = window;
 
   const frame = useMemo(
-    () => spaceTimeFrame(setup.cluster.ids, height, turns !== undefined),
-    [setup.cluster.ids, height, turns],
+    () => spaceTimeFrame(setup.cluster.ids, height, keyEvents !== undefined),
+    [setup.cluster.ids, height, keyEvents],
   );
   // The knob hangs below the numbers.
-  const above = turns ? MARKER_SIZE - 1 : 0;
+  const above = keyEvents ? MARKER_SIZE - 1 : 0;
   const stretch = drawnStretch(window, now);
   const scale = width / span;
   const [batches, setBatches] = useState(0);
@@ -108,7 +108,7 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
       width > 0 && version >= 0 && batches >= 0
         ? spaceTimeScene({
             branch,
-            viewModel: protocol.viewModel,
+            protocol,
             stretch: { from: stretch.from, to: stretch.to },
             span,
             scale,
@@ -194,8 +194,8 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
   };
   /** The time of the number that was pressed, if one was. */
   const numberAt = ({ x, y }: Point): number | undefined => {
-    if (!turns || y > MARKER_SIZE) return undefined;
-    const times = turns.map(({ index }) => branch.moments[index]?.world.now ?? 0);
+    if (!keyEvents || y > MARKER_SIZE) return undefined;
+    const times = keyEvents.map(({ index }) => branch.moments[index]?.world.now ?? 0);
     return times.find((t) => Math.abs(t - timeAt(x)) * scale <= MARKER_SIZE / 2);
   };
   const press = (event: MouseEvent<HTMLElement>) => {
@@ -206,7 +206,7 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
 
   return (
     <div
-      className={turns ? 'space-time space-time-numbered' : 'space-time'}
+      className={keyEvents ? 'space-time space-time-numbered' : 'space-time'}
       role="group"
       aria-label="Space-time diagram"
     >
@@ -246,7 +246,7 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
         <div className="space-time-sheet">
           <div ref={paper} className="space-time-layer" style={paperStyle}>
             {scene && (
-              <Paper
+              <StaticLayer
                 scene={scene}
                 frame={frame}
                 left={edge}
@@ -254,9 +254,9 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
                 now={(rest - stretch.from) * scale}
               />
             )}
-            {turns && (
+            {keyEvents && (
               <KeyEventMarkers
-                turns={turns}
+                keyEvents={keyEvents}
                 branch={branch}
                 index={moment.index}
                 placeOf={(t) =>
@@ -270,7 +270,7 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
         <svg className="space-time-overlay" width={width} height={height} aria-hidden="true">
           <g ref={overlay} />
         </svg>
-        <div ref={needle} className="space-time-needle" style={{ top: above, ...needleStyle }}>
+        <div ref={needle} className="space-time-playhead" style={{ top: above, ...needleStyle }}>
           <span className="space-time-veil" style={{ height: frame.bottom + 5 - above }} />
           <span className="space-time-line" style={{ height: frame.bottom + 5 - above }} />
           <div

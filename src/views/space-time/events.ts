@@ -1,17 +1,18 @@
 /** Reads from a moment what both diagrams draw: messages sent and ended, leadership and cut links. */
+import type { Protocol } from '../../engine/protocol.ts';
 import type { NodeDisplay } from '../../engine/view-model.ts';
-import { type Message, nodeOf, type World } from '../../engine/world.ts';
+import { type Node, type Message, nodeOf, type World } from '../../engine/world.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 
-/** How a message ended. `unheard`: it reached a crashed node. */
-export type MessageEnd = 'delivered' | 'lost' | 'unheard';
+/** How a message ended. `undeliverable`: it reached a crashed node. */
+export type MessageEnd = 'delivered' | 'lost' | 'undeliverable';
 
 /** How the moment's message ended, if it did. */
 export function endOf({ action, message, world }: Moment): MessageEnd | undefined {
   if (!message) return undefined;
   if (action?.kind === 'lose' || action?.kind === 'drop') return 'lost';
   if (action?.kind !== 'deliver') return undefined;
-  return nodeOf(world, message.to).up ? 'delivered' : 'unheard';
+  return nodeOf(world, message.to).up ? 'delivered' : 'undeliverable';
 }
 
 /** The messages that were sent between two consecutive states. */
@@ -21,8 +22,12 @@ export function sentBetween(before: World, after: World): readonly Message[] {
   return after.inFlight.filter(({ id }) => !known.has(id));
 }
 
-/** The epoch that a running node leads. */
-export const epochLed = (display: NodeDisplay | undefined): NodeDisplay['epoch'] =>
-  display?.mark === 'crown' ? display.epoch : undefined;
+/** The epoch that a node leads, as it is displayed. */
+export const epochLed = (
+  { facts, viewModel }: Pick<Protocol, 'facts' | 'viewModel'>,
+  node: Node,
+  world: World,
+): NodeDisplay['epoch'] =>
+  facts.node(node, world).leads ? viewModel.nodeDisplay(node, world).epoch : undefined;
 
 export const hasCuts = ({ cuts }: World): boolean => cuts.some((row) => row !== 0);

@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { pbftModel } from '../../drivers/checker/test-models/pbft.ts';
+import { pbftModel } from '../../../tools/testing/models/pbft.ts';
 import { advance, latest, type Run, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
-import type { ViewModel } from '../../engine/view-model.ts';
 import { spaceTimeFrame } from './frame.ts';
 import { spaceTimeScene } from './scene.ts';
 
 const phases = ['PrePrepare', 'Prepare', 'Commit'].map((type) => ({ title: type, types: [type] }));
-const viewModel: ViewModel = { ...pbftModel.viewModel, phases };
+const protocol = { ...pbftModel, viewModel: { ...pbftModel.viewModel, phases } };
 
 function begun(replica: number): Run {
   const run = startRun(pbftModel, setupOf(pbftModel, { nodes: { replica }, options: { views: 1 } }));
@@ -18,7 +17,7 @@ function begun(replica: number): Run {
 function drawn(run: Run, to: number) {
   const frame = spaceTimeFrame(latest(run).world.setup.cluster.ids, 136);
   const stretch = { from: 0, to };
-  return spaceTimeScene({ branch: run.branch, viewModel, stretch, span: to, scale: 5, frame, present: 0 });
+  return spaceTimeScene({ branch: run.branch, protocol, stretch, span: to, scale: 5, frame, present: 0 });
 }
 
 const pieces = (d: string) => d.split('M').length - 1;

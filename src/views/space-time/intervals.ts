@@ -2,7 +2,7 @@
  * Finds a branch's intervals of leadership, downtime and partition. Branches only grow, so each moment is
  * scanned once.
  */
-import type { ViewModel } from '../../engine/view-model.ts';
+import type { Protocol } from '../../engine/protocol.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { Branch, Moment } from '../../timeline/timeline.ts';
 import { epochLed, hasCuts } from './events.ts';
@@ -19,9 +19,9 @@ export interface Band extends TimeRange {
 export interface Intervals {
   readonly bands: readonly Band[];
   /** When each node was down, by its index. */
-  readonly downs: readonly (readonly TimeRange[])[];
+  readonly downtimes: readonly (readonly TimeRange[])[];
   /** When some link was cut. */
-  readonly tears: readonly TimeRange[];
+  readonly partitions: readonly TimeRange[];
   /** When the run was reset. */
   readonly resets: readonly number[];
   /** The number of moments scanned. */
@@ -33,53 +33,47 @@ type Open<T> = { -readonly [K in keyof T]: T[K] };
 interface Reading {
   read: number;
   readonly bands: Open<Band>[];
-  readonly reigns: (Open<Band> | undefined)[];
-  readonly downs: Open<TimeRange>[][];
-  readonly tears: Open<TimeRange>[];
+  readonly leaderships: (Open<Band> | undefined)[];
+  readonly downtimes: Open<TimeRange>[][];
+  readonly partitions: Open<TimeRange>[];
   readonly resets: number[];
 
-  torn: boolean;
+  isPartitioned: boolean;
 }
 
-const readings = new WeakMap<ViewModel, WeakMap<readonly Moment[], Reading>>();
+const readings = new WeakMap<Protocol, WeakMap<readonly Moment[], Reading>>();
 
-function readingOf(branch: Branch, viewModel: ViewModel): Reading {
-  let byLine = readings.get(viewModel);
-  if (!byLine) readings.set(viewModel, (byLine = new WeakMap()));
+function readingOf(branch: Branch, protocol: Protocol): Reading {
+  let byLine = readings.get(protocol);
+  if (!byLine) readings.set(protocol, (byLine = new WeakMap()));
   let reading = byLine.get(branch.moments);
   if (!reading) {
     const nodes = branch.moments[0]?.world.nodes ?? [];
     reading = {
       read: 0,
       bands: [],
-      reigns: nodes.map(() => undefined),
-      downs: nodes.map(() => []),
-      tears: [],
+      leaderships: nodes.map(() => undefined),
+      downtimes: nodes.map(() => []),
+      partitions: [],
       resets: [],
 
-      torn: false,
+      isPartitioned: false,
     };
     byLine.set(branch.moments, reading);
   }
   return reading;
 }
 
-function readNode(
-  reading: Reading,
-  viewModel: ViewModel,
-  i: number,
-  { world }: Moment,
-  wasUp: boolean,
-): void {
+function readNode(reading: Reading, protocol: Protocol, i: number, { world }: Moment, wasUp: boolean): void {
   const node = world.nodes[i]!;
   const { now } = world;
-  const downs = reading.downs[i]!;
-  if (wasUp && !node.up) downs.push({ from: now, to: Infinity });
-  else if (!wasUp && node.up && downs.length > 0) downs[downs.length - 1]!.to = now;
-  const epoch = epochLed(node.up ? viewModel.nodeDisplay(node, world) : undefined);
-  const reign = reading.reigns[i];
-  if (reign?.epoch === epoch?.number) return;
-  if (reign) reign.to = now;
+  const downtimes = reading.downtimes[i]!;
+  if (wasUp && !node.up) downtimes.push({ from: now, to: Infinity });
+  else if (!wasUp && node.up && downtimes.length > 0) downtimes[downtimes.length - 1]!.to = now;
+  const epoch = epochLed(protocol, node, world);
+  const leadership = reading.leaderships[i];
+  if (leadership?.epoch === epoch?.number) return;
+  if (leadership) leadership.to = now;
   const next = epoch && {
     from: now,
     to: Infinity,
@@ -87,11 +81,11 @@ function readNode(
     epoch: epoch.number,
     node: node.id,
   };
-  reading.reigns[i] = next;
+  reading.leaderships[i] = next;
   if (next) reading.bands.push(next);
 }
 
-function readOn(reading: Reading, { moments }: Branch, viewModel: ViewModel, most: number): void {
+function readOn(reading: Reading, { moments }: Branch, protocol: Protocol, most: number): void {
   const end = Math.min(moments.length, reading.read + most);
   for (; reading.read < end; reading.read++) {
     const moment = moments[reading.read]!;
@@ -102,25 +96,26 @@ function readOn(reading: Reading, { moments }: Branch, viewModel: ViewModel, mos
       for (let i = 0; i < nodes.length; i++) {
         const [was, is] = [before?.nodes[i], nodes[i]!];
         if (was && was.state === is.state && was.up === is.up) continue;
-        readNode(reading, viewModel, i, moment, was?.up ?? true);
+        readNode(reading, protocol, i, moment, was?.up ?? true);
       }
     }
     if (before?.cuts === cuts) continue;
-    const torn = hasCuts(moment.world);
-    if (torn && !reading.torn) reading.tears.push({ from: now, to: Infinity });
-    else if (!torn && reading.torn) reading.tears[reading.tears.length - 1]!.to = now;
-    reading.torn = torn;
+    const isPartitioned = hasCuts(moment.world);
+    if (isPartitioned && !reading.isPartitioned) reading.partitions.push({ from: now, to: Infinity });
+    else if (!isPartitioned && reading.isPartitioned)
+      reading.partitions[reading.partitions.length - 1]!.to = now;
+    reading.isPartitioned = isPartitioned;
   }
 }
 
 /** Scans at most `most` new moments, so a long branch takes several calls; see `read`. */
-export function intervalsOf(branch: Branch, viewModel: ViewModel, most = Infinity): Intervals {
-  const reading = readingOf(branch, viewModel);
-  if (reading.read < branch.moments.length) readOn(reading, branch, viewModel, most);
+export function intervalsOf(branch: Branch, protocol: Protocol, most = Infinity): Intervals {
+  const reading = readingOf(branch, protocol);
+  if (reading.read < branch.moments.length) readOn(reading, branch, protocol, most);
   return reading;
 }
 
 /** The leadership intervals, in order of their start. */
-export function epochBands(branch: Branch, viewModel: ViewModel): readonly Band[] {
-  return intervalsOf(branch, viewModel).bands;
+export function epochBands(branch: Branch, protocol: Protocol): readonly Band[] {
+  return intervalsOf(branch, protocol).bands;
 }

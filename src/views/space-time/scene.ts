@@ -1,16 +1,17 @@
 /** Computes the shapes of the space-time diagram for a time range of a branch. */
 import { scaleLinear } from 'd3-scale';
-import type { ViewModel } from '../../engine/view-model.ts';
+import type { Protocol } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
 import { type Branch, tip } from '../../timeline/timeline.ts';
 import { type Hue, hueOf } from '../epoch.ts';
+import { textWidth } from '../text-width.ts';
 import { type Band, intervalsOf } from './intervals.ts';
 import type { SpaceTimeFrame } from './frame.ts';
 import type { TimeRange } from './time-range.ts';
 import { MANY_STROKES, type MessageStrokes, strokesOf } from './strokes.ts';
 
 /** A label below the rows. */
-export interface SpaceTimeWord {
+export interface SpaceTimeLabel {
   readonly x: number;
   readonly text: string;
   readonly kind: 'band' | 'time' | 'mark';
@@ -28,22 +29,22 @@ export interface SpaceTimeScene {
     readonly says: string;
   }[];
   /** Thicker row segments that mark leadership. */
-  readonly reigns: readonly { readonly d: string; readonly hue: Hue }[];
+  readonly leaderships: readonly { readonly d: string; readonly hue: Hue }[];
   /** Rows, interrupted where their node was down. */
   readonly rows: string;
-  readonly downs: string;
+  readonly downtimes: string;
   readonly crashes: string;
-  readonly tears: string;
+  readonly partitions: string;
   readonly marks: readonly { readonly x: number; readonly label: string }[];
   readonly ticks: readonly number[];
-  readonly words: readonly SpaceTimeWord[];
+  readonly words: readonly SpaceTimeLabel[];
   /** Some moments are not scanned yet, so another render is needed. */
   readonly unfinished: boolean;
 }
 
 export interface SpaceTimeOptions {
   readonly branch: Branch;
-  readonly viewModel: ViewModel;
+  readonly protocol: Protocol;
   readonly stretch: TimeRange;
   /** Virtual ms that the visible part of the stretch takes. */
   readonly span: number;
@@ -60,7 +61,7 @@ export interface SpaceTimeOptions {
 
 /** Moments to scan per render; few enough for one frame. */
 const BATCH_SIZE = 10_000;
-export const CHARACTER = 6.9;
+export const wordWidth = (text: string): number => textWidth(text, 'sans-wide', 12);
 const ARM = 3.5;
 const tenth = (x: number): number => Math.round(x * 10) / 10;
 
@@ -80,15 +81,15 @@ function tear(x: number, { top, bottom }: SpaceTimeFrame): string {
 }
 
 /** A label that may be drawn. Of those with the same `group`, only the first that fits is. */
-interface Candidate extends SpaceTimeWord {
+interface Candidate extends SpaceTimeLabel {
   readonly group?: string;
 }
 
 /** Takes labels in priority order, dropping those that would overlap. */
-function roomForWords(wanted: readonly Candidate[]): readonly SpaceTimeWord[] {
+function roomForWords(wanted: readonly Candidate[]): readonly SpaceTimeLabel[] {
   const taken: (readonly [left: number, right: number, group: string | undefined])[] = [];
   return wanted.filter(({ x, text, kind, group }) => {
-    const width = text.length * CHARACTER;
+    const width = wordWidth(text);
     const [left, right] =
       kind === 'time' ? [x - width / 2 - 10, x + width / 2 + 10] : [x - 4, x + width + 10];
     if (taken.some(([a, b, other]) => (left < b && right > a) || (group && group === other))) return false;
@@ -110,7 +111,7 @@ function bandWords(
   run: number,
 ): readonly Candidate[] {
   const { label: text, from } = band;
-  const end = Math.min(band.to, stretch.to) - (text.length * CHARACTER * 0.6) / scale;
+  const end = Math.min(band.to, stretch.to) - (wordWidth(text) * 0.6) / scale;
   const first = isFixed || paused ? 0 : Math.max(0, Math.ceil((stretch.from - from) / span));
   const words: Candidate[] = [];
   for (
@@ -130,11 +131,12 @@ function bandWords(
 
 /** Builds the scene for a time range. */
 export function spaceTimeScene(options: SpaceTimeOptions): SpaceTimeScene {
-  const { branch, viewModel, stretch, span, scale, frame, paused } = options;
+  const { branch, protocol, stretch, span, scale, frame, paused } = options;
+  const { viewModel } = protocol;
   const { from, to } = stretch;
   const width = (to - from) * scale;
   const at = (t: number) => (t - from) * scale;
-  const course = intervalsOf(branch, viewModel, BATCH_SIZE);
+  const course = intervalsOf(branch, protocol, BATCH_SIZE);
   const present = Math.max(options.present, tip(branch).world.now);
   const seen = <T extends TimeRange>(items: readonly T[]): T[] =>
     items
@@ -143,12 +145,12 @@ export function spaceTimeScene(options: SpaceTimeOptions): SpaceTimeScene {
   const bands = seen(tints(course.bands));
   const pieces = (from: number, to: number, y: number) => `M${tenth(at(from))} ${tenth(y)}H${tenth(at(to))}`;
 
-  let [rows, downs, crashes] = ['', '', ''];
+  let [rows, downtimes, crashes] = ['', '', ''];
   frame.rows.forEach(({ y }, i) => {
     let t = from;
-    for (const down of seen(course.downs[i] ?? [])) {
+    for (const down of seen(course.downtimes[i] ?? [])) {
       if (down.from > t) rows += pieces(t, down.from, y);
-      downs += pieces(Math.max(down.from, from), down.to, y);
+      downtimes += pieces(Math.max(down.from, from), down.to, y);
       // The cross of an imminent crash would reach back past the playhead and reveal it.
       const isImminent =
         paused?.nodes[i]?.up && down.from >= paused.now && (down.from - paused.now) * scale < 2 * ARM;
@@ -158,7 +160,7 @@ export function spaceTimeScene(options: SpaceTimeOptions): SpaceTimeScene {
     }
     if (t < to) rows += pieces(t, to, y);
   });
-  const reigns = seen(course.bands).flatMap((band) => {
+  const leaderships = seen(course.bands).flatMap((band) => {
     const row = frame.rows.find(({ id }) => id === band.node);
     return row
       ? [
@@ -169,7 +171,10 @@ export function spaceTimeScene(options: SpaceTimeOptions): SpaceTimeScene {
         ]
       : [];
   });
-  const torn = seen(course.tears).flatMap((cut) => [cut.from, ...(cut.to < present ? [cut.to] : [])]);
+  const isPartitioned = seen(course.partitions).flatMap((cut) => [
+    cut.from,
+    ...(cut.to < present ? [cut.to] : []),
+  ]);
   const fork = branch.forked && branch.moments[branch.forked.index];
   const marks = [
     ...(fork ? [{ at: fork.world.now, label: 'branched off' }] : []),
@@ -190,7 +195,7 @@ export function spaceTimeScene(options: SpaceTimeOptions): SpaceTimeScene {
     ),
     ...ticks.map((t) => {
       const text = `${format.format(t).replaceAll(',', ' ')} ms`;
-      return { x: t === 0 ? text.length * CHARACTER * 0.5 : tenth(at(t)), text, kind: 'time' as const };
+      return { x: t === 0 ? wordWidth(text) * 0.5 : tenth(at(t)), text, kind: 'time' as const };
     }),
   ]);
   return {
@@ -206,11 +211,11 @@ export function spaceTimeScene(options: SpaceTimeOptions): SpaceTimeScene {
       };
     }),
 
-    reigns,
+    leaderships,
     rows,
-    downs,
+    downtimes,
     crashes,
-    tears: torn
+    partitions: isPartitioned
       .filter((t) => t >= from && t <= to)
       .map((t) => tear(at(t), frame))
       .join(''),

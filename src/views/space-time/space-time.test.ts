@@ -12,7 +12,7 @@ import {
   leftAt,
   motionOf,
   nextWindow,
-  suitingSpan,
+  readableSpan,
   wholeWindow,
 } from './window.ts';
 
@@ -25,7 +25,7 @@ function drawn(run: Run, from: number, to: number, options: Partial<SpaceTimeOpt
   const stretch = { from, to };
   return spaceTimeScene({
     branch: run.branch,
-    viewModel: raft.viewModel,
+    protocol: raft,
     stretch,
     span: options.span ?? to - from,
     scale: 1,
@@ -41,24 +41,24 @@ describe('the interval scan', () => {
   it('finds leadership intervals incrementally', () => {
     const run = begun();
     advance(run, 300);
-    const [first] = epochBands(run.branch, raft.viewModel);
+    const [first] = epochBands(run.branch, raft);
     expect(first).toMatchObject({ node: 'S1', epoch: 1, label: 'term 1', to: Infinity });
     act(run, { kind: 'crash', node: 'S1' });
-    expect(epochBands(run.branch, raft.viewModel)).toMatchObject([{ node: 'S1', to: latest(run).world.now }]);
+    expect(epochBands(run.branch, raft)).toMatchObject([{ node: 'S1', to: latest(run).world.now }]);
     const { now } = latest(run).world;
     act(run, { kind: 'restart', node: 'S1' }, 'user', now + 40);
-    expect(intervalsOf(run.branch, raft.viewModel).downs[0]).toEqual([{ from: now, to: now + 40 }]);
+    expect(intervalsOf(run.branch, raft).downtimes[0]).toEqual([{ from: now, to: now + 40 }]);
     advance(run, 1200);
-    expect(epochBands(run.branch, raft.viewModel).map(({ epoch }) => epoch)).toEqual([1, 2]);
+    expect(epochBands(run.branch, raft).map(({ epoch }) => epoch)).toEqual([1, 2]);
     const fresh = { ...run.branch, moments: [...run.branch.moments] };
-    expect(epochBands(fresh, raft.viewModel)).toEqual(epochBands(run.branch, raft.viewModel));
+    expect(epochBands(fresh, raft)).toEqual(epochBands(run.branch, raft));
   });
 
   it('reads a long branch in batches', () => {
     const run = begun();
     advance(run, 3000);
-    expect(intervalsOf(run.branch, raft.viewModel, 10).read).toBe(10);
-    expect(intervalsOf(run.branch, raft.viewModel).read).toBe(run.branch.moments.length);
+    expect(intervalsOf(run.branch, raft, 10).read).toBe(10);
+    expect(intervalsOf(run.branch, raft).read).toBe(run.branch.moments.length);
   });
 
   it('finds partitions', () => {
@@ -66,7 +66,7 @@ describe('the interval scan', () => {
     advance(run, 300);
     act(run, { kind: 'cut', links: partitionLinks([['S1'], ['S2']]) }, 'user', 310);
     act(run, { kind: 'heal' }, 'user', 350);
-    expect(intervalsOf(run.branch, raft.viewModel).tears).toEqual([{ from: 310, to: 350 }]);
+    expect(intervalsOf(run.branch, raft).partitions).toEqual([{ from: 310, to: 350 }]);
   });
 });
 
@@ -98,7 +98,7 @@ describe('the space-time diagram', () => {
     advance(run, 200);
     const scene = drawn(run, 0, 200);
     expect(scene.strokes.crosses).not.toBe('');
-    expect(scene.strokes.unheard).not.toBe('');
+    expect(scene.strokes.undeliverable).not.toBe('');
     expect(scene.crashes).not.toBe('');
   });
 
@@ -177,8 +177,8 @@ describe('the window', () => {
   const now = { rest: 0, end: 0, width: 1000, latency: 20 };
 
   it('fits the width and zooms in on short runs', () => {
-    expect(suitingSpan({ width: 1200, latency: 20, end: 5000 })).toBe(1000);
-    expect(suitingSpan({ width: 1200, latency: 20, end: 300 })).toBe(500);
+    expect(readableSpan({ width: 1200, latency: 20, end: 5000 })).toBe(1000);
+    expect(readableSpan({ width: 1200, latency: 20, end: 300 })).toBe(500);
   });
 
   it('follows while it plays, and rests where it stopped', () => {

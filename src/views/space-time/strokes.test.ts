@@ -19,16 +19,16 @@ function strokesAfter(lines: readonly string[], to: number, limit = 99) {
 const CAMPAIGN = ['fire election of S1', 'settle'];
 
 it('draws a message from its sender to its receiver, also while it is in flight', () => {
-  const { count, batches, crosses, unheard } = strokesAfter(CAMPAIGN, 5);
-  expect([count, crosses, unheard]).toEqual([2, '', '']);
+  const { count, batches, crosses, undeliverable } = strokesAfter(CAMPAIGN, 5);
+  expect([count, crosses, undeliverable]).toEqual([2, '', '']);
   expect(batches).toMatchObject([{ quiet: false, d: 'M0 10L20 50M0 10L20 90' }]);
 });
 
 it('paints replies below requests, and crosses a message that reached a crashed node', () => {
-  const { count, batches, crosses, unheard } = strokesAfter(['crash S3', ...CAMPAIGN], 15);
+  const { count, batches, crosses, undeliverable } = strokesAfter(['crash S3', ...CAMPAIGN], 15);
   expect(batches).toMatchObject([{ quiet: true, d: 'M20 50L40 10' }, { quiet: false }]);
   expect([count, crosses]).toEqual([3, '']);
-  expect(unheard).toMatch(/^M17.4 87.4[^M]+$/);
+  expect(undeliverable).toMatch(/^M17.4 87.4[^M]+$/);
 });
 
 it('turns into a histogram above the limit, in which only losses count as lost', () => {

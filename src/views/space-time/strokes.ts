@@ -47,7 +47,7 @@ export interface MessageStrokes {
   /** Crosses where messages were lost on their way. */
   readonly crosses: string;
   /** Crosses where messages reached a crashed node. */
-  readonly unheard: string;
+  readonly undeliverable: string;
   /** Instead of strokes, when there are too many. */
   readonly density: Density | undefined;
 }
@@ -117,7 +117,7 @@ function lookOf(message: Message, viewModel: ViewModel, world: World): Look {
   if (!look) {
     const { tone, shape, epoch } = viewModel.messageDisplay(message, world);
     const { ink } = hueOfTone(tone, epoch, viewModel.firstEpoch);
-    const quiet = shape === 'beat' || tone === 'ok';
+    const quiet = shape === 'heartbeat' || tone === 'ok';
     looks.set(message, (look = { key: `${quiet ? 'quiet ' : ''}${ink}`, ink, quiet }));
   }
   return look;
@@ -174,12 +174,12 @@ export function strokesOf(
   for (let i = first; i <= last; i += stride) if (endOf(branch.moments[i]!)) count += stride;
   if (count > limit) {
     const density = densityOf(branch, first, last, stride, from, scale, frame);
-    return { count, batches: [], fans: [], crosses: '', unheard: '', density };
+    return { count, batches: [], fans: [], crosses: '', undeliverable: '', density };
   }
   // A broadcast is the same message sent to several nodes at once.
   const fans = new Map<string, Fan>();
   const parts = new Map<string, { readonly look: Look; d: string }>();
-  let [crosses, unheard] = ['', ''];
+  let [crosses, undeliverable] = ['', ''];
   const stroke = (look: Look, [x, y]: Point, [x2, y2]: Point) => {
     let batch = parts.get(look.key);
     if (!batch) parts.set(look.key, (batch = { look, d: '' }));
@@ -202,7 +202,7 @@ export function strokesOf(
       fan.ends.push([x2, y2]);
     } else stroke(look, [x, y], [x2, y2]);
     if (fate === 'lost') crosses += cross(x2, y2);
-    if (fate === 'unheard') unheard += cross(x2, y2);
+    if (fate === 'undeliverable') undeliverable += cross(x2, y2);
   };
   for (let i = first; i <= last; i++) {
     const moment = branch.moments[i]!;
@@ -223,7 +223,7 @@ export function strokesOf(
     batches,
     fans: fansOf(many),
     crosses,
-    unheard,
+    undeliverable,
     density: undefined,
   };
 }

@@ -46,7 +46,7 @@ const EDGE = 0.03;
 export const SHORTEST = 10;
 
 /** The span at which message lines have a readable slope. */
-export function suitingSpan({ width, latency, end, phases = 0 }: Omit<WindowInputs, 'rest'>): number {
+export function readableSpan({ width, latency, end, phases = 0 }: Omit<WindowInputs, 'rest'>): number {
   if (phases > 0) return Math.max(width / PHASE_WIDTH, phases * PHASE_ROOM) * Math.max(latency, 1);
   const full = (Math.max(width, 1) / STROKE_WIDTH) * Math.max(latency, 1);
   return full * (STEPS.find((step) => full * step >= end * 1.04) ?? 1);
@@ -59,7 +59,7 @@ export function leftAt(t: number, span: number): number {
 
 /** Updates the window, returning the same object if nothing changes. */
 export function nextWindow(was: Window | undefined, now: WindowInputs): Window {
-  const span = was?.chosen ? was.span : suitingSpan(now);
+  const span = was?.chosen ? was.span : readableSpan(now);
   if (Number.isNaN(now.rest)) {
     if (was?.following && was.span === span) return was;
     return { from: was?.from ?? 0, span, chosen: was?.chosen ?? false, following: true, rest: NaN };
@@ -93,7 +93,7 @@ export function wholeWindow(was: Window, end: number): Window {
 }
 
 /** A keyframe: a position in px at a virtual time. */
-export interface Stop {
+export interface PositionKeyframe {
   readonly t: number;
   readonly x: number;
 }
@@ -104,7 +104,7 @@ export function motionOf(
   width: number,
   from: number,
   to: number,
-): { readonly head: readonly Stop[]; readonly paper: readonly Stop[] } {
+): { readonly head: readonly PositionKeyframe[]; readonly paper: readonly PositionKeyframe[] } {
   const scale = width / window.span;
   const turn = window.span * LEAD;
   const times = window.following && turn > from && turn < to ? [from, turn, to] : [from, to];

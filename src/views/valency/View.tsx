@@ -3,23 +3,23 @@
  * reachable decisions, which the protocol computes exhaustively.
  */
 import { type CSSProperties, type ReactElement, useMemo, useRef, useState } from 'react';
-import type { Outlook } from '../../engine/view-model.ts';
+import type { Valency } from '../../engine/view-model.ts';
 import { findInFlight } from '../../engine/world.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useMarks } from '../marks.ts';
 import { Partition } from '../partition/Partition.tsx';
 import { useSize } from '../size.ts';
 import { type NetworkProps, useNetworkInput } from '../network-input.ts';
-import { isAbreast, messagePlace, valencyLayout } from './layout.ts';
+import { isSideBySide, messagePlace, valencyLayout } from './layout.ts';
 import './view.css';
 
 /** A configuration's valency, also used as a CSS class. `open` means bivalent. */
-type Valency = 'open' | 'unknown' | 'zero' | 'one';
+type ValencyClass = 'open' | 'unknown' | 'zero' | 'one';
 
-const valencyOf = (ends: readonly string[]): Valency =>
+const valencyOf = (ends: readonly string[]): ValencyClass =>
   ends.length > 1 ? 'open' : ends[0] === '0' ? 'zero' : ends[0] === '1' ? 'one' : 'unknown';
 
-const INTO: Readonly<Record<Valency, string>> = {
+const INTO: Readonly<Record<ValencyClass, string>> = {
   open: 'bivalent',
   unknown: '',
   zero: '0-valent',
@@ -34,12 +34,13 @@ const at = ({ x, y }: { readonly x: number; readonly y: number }): CSSProperties
 });
 
 /** Describes the current configuration. */
-function standing({ round, ends, hasCoin, isDecided, here, starts }: Outlook): string {
-  if (isDecided) return `Decided: ${ends[0]}, in round ${round}.`;
+function standing({ round, reachable, hasCoin, isDecided, values, initialStates }: Valency): string {
+  if (isDecided) return `Decided: ${reachable[0]}, in round ${round}.`;
   if (hasCoin) return 'With coin flips, the delivery order alone no longer determines the outcome.';
-  if (ends.length < 2) return `This configuration is ${ends[0]}-valent: only ${ends[0]} can be decided.`;
-  const { open = 0 } = starts.find(({ says }) => says.join() === here.join()) ?? {};
-  const times = Math.round((1 / open) ** (round - 1)).toLocaleString('en');
+  if (reachable.length < 2)
+    return `This configuration is ${reachable[0]}-valent: only ${reachable[0]} can be decided.`;
+  const { bivalentChance = 0 } = initialStates.find(({ inputs }) => inputs.join() === values.join()) ?? {};
+  const times = Math.round((1 / bivalentChance) ** (round - 1)).toLocaleString('en');
   return round === 1
     ? 'You are the scheduler. Select the next message to deliver.'
     : `${round - 1} ${round === 2 ? 'round' : 'rounds'} and still bivalent, as in 1 of ${times} random schedules.`;
@@ -53,9 +54,9 @@ export function ValencyView(props: NetworkProps): ReactElement {
   const root = useRef<HTMLDivElement>(null);
   const foot = useRef<HTMLDivElement>(null);
   const size = useSize(root);
-  const footSize = useSize(foot, (picture) => ({ ...picture, height: isAbreast(picture) ? 44 : 84 }));
+  const footSize = useSize(foot, (picture) => ({ ...picture, height: isSideBySide(picture) ? 44 : 84 }));
   const { ids } = world.setup.cluster;
-  const outlook = useMemo(() => viewModel.outlook?.(world), [viewModel, world]);
+  const valency = useMemo(() => viewModel.valency?.(world), [viewModel, world]);
   const layout = useMemo(
     () =>
       size && footSize && size.width > 0 && size.height > 0
@@ -63,11 +64,11 @@ export function ValencyView(props: NetworkProps): ReactElement {
             size,
             footSize.height,
             ids,
-            (outlook?.starts ?? []).map(({ says }) => says),
+            (valency?.initialStates ?? []).map(({ inputs }) => inputs),
           )
         : undefined,
     // The eight initial configurations never change.
-    [size, footSize, ids, outlook?.starts],
+    [size, footSize, ids, valency?.initialStates],
   );
   const { stop, press, walk } = useNetworkInput(root, ids, props);
   /** The moment before each delivery, for undo. */
@@ -77,7 +78,7 @@ export function ValencyView(props: NetworkProps): ReactElement {
   const deliver = (id: number): void => {
     setPast([...past, moment.index]);
     // Deliver obsolete messages first; they have no effect.
-    for (const message of outlook?.late ?? []) onAct({ kind: 'deliver', message });
+    for (const message of valency?.late ?? []) onAct({ kind: 'deliver', message });
     onAct({ kind: 'deliver', message: id });
   };
   const undo = (): void => {
@@ -90,13 +91,13 @@ export function ValencyView(props: NetworkProps): ReactElement {
   };
 
   const messageShapes =
-    layout && outlook
-      ? outlook.choices.map(({ message, ends }) => {
+    layout && valency
+      ? valency.choices.map(({ message, reachable }) => {
           const letter = findInFlight(world, message)!;
           const look = viewModel.messageDisplay(letter, world);
           return {
             message,
-            fate: valencyOf(outlook.isDecided ? [] : ends),
+            fate: valencyOf(valency.isDecided ? [] : reachable),
             look,
             from: letter.from,
             ...messagePlace(layout, letter.from, letter.to),
@@ -109,22 +110,22 @@ export function ValencyView(props: NetworkProps): ReactElement {
       ref={root}
       role="group"
       aria-label={`The network between ${ids.join(', ')}; ${world.inFlight.length} messages in flight`}
-      className={`post${layout?.wordy ? '' : ' post-small'}${size && !isAbreast(size) ? ' post-upright' : ''}`}
+      className={`valency${layout?.isRoomy ? '' : ' valency-small'}${size && !isSideBySide(size) ? ' valency-upright' : ''}`}
     >
-      {layout && outlook && (
+      {layout && valency && (
         <>
-          <svg className="post-lines" width={layout.width} height={layout.height} aria-hidden="true">
+          <svg className="valency-lines" width={layout.width} height={layout.height} aria-hidden="true">
             {[...layout.edges, layout.fold].map(([a, b], i) => (
               <path key={i} d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
             ))}
-            {layout.wordy &&
+            {layout.isRoomy &&
               [...layout.people.values()].map((a, i, all) => {
                 const b = all[(i + 1) % all.length]!;
                 return <path key={`way ${i}`} d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />;
               })}
             <defs>
               <marker
-                id="post-tip"
+                id="valency-tip"
                 viewBox="0 0 8 8"
                 refX="7"
                 refY="4"
@@ -132,31 +133,31 @@ export function ValencyView(props: NetworkProps): ReactElement {
                 markerHeight="8"
                 orient="auto"
               >
-                <path className="post-tip" d="M1 1 7 4 1 7" />
+                <path className="valency-tip" d="M1 1 7 4 1 7" />
               </marker>
             </defs>
             {messageShapes.map(({ message, arrow: [a, b] }) => (
               <path
                 key={message}
-                className="post-arrow"
-                markerEnd="url(#post-tip)"
+                className="valency-arrow"
+                markerEnd="url(#valency-tip)"
                 d={`M${a.x} ${a.y}L${b.x} ${b.y}`}
               />
             ))}
           </svg>
-          <ul className="post-cube" aria-label="Initial configurations and their valency">
-            {outlook.starts.map(({ says, ends }, i) => {
-              const isHere = says.join() === outlook.here.join();
-              const fate = valencyOf(ends);
+          <ul className="valency-cube" aria-label="Initial configurations and their valency">
+            {valency.initialStates.map(({ inputs, reachable }, i) => {
+              const isHere = inputs.join() === valency.values.join();
+              const fate = valencyOf(reachable);
               return (
                 <li
-                  key={says.join('')}
-                  className={`post-corner post-${fate}${isHere ? ' post-here' : ''}`}
+                  key={inputs.join('')}
+                  className={`valency-corner valency-${fate}${isHere ? ' valency-here' : ''}`}
                   style={{ ...at(layout.corners[i]!), '--size': `${layout.corner * 2}px` } as CSSProperties}
                   aria-current={isHere || undefined}
                 >
-                  {says.join('')}
-                  <span className="unseen">
+                  {inputs.join('')}
+                  <span className="visually-hidden">
                     , {INTO[fate]}
                     {isHere && ', current'}
                   </span>
@@ -164,9 +165,9 @@ export function ValencyView(props: NetworkProps): ReactElement {
               );
             })}
           </ul>
-          <p className="post-key" style={layout.wordy ? at(layout.key) : undefined} aria-hidden="true">
+          <p className="valency-key" style={layout.isRoomy ? at(layout.key) : undefined} aria-hidden="true">
             {(['zero', 'open', 'one'] as const).map((fate) => (
-              <span key={fate} className={`post-${fate}`}>
+              <span key={fate} className={`valency-${fate}`}>
                 {INTO[fate]}
               </span>
             ))}
@@ -174,11 +175,11 @@ export function ValencyView(props: NetworkProps): ReactElement {
           {world.nodes.map((node) => {
             const { id, up } = node;
             const display = viewModel.nodeDisplay(node, world);
-            const names = ['post-person'];
-            if (!up) names.push('post-down');
-            if (marks.nodes.has(id)) names.push('post-marked');
-            if (selection?.kind === 'node' && selection.id === id) names.push('post-selected');
-            if (pickable?.nodes.includes(id)) names.push('post-pickable');
+            const names = ['valency-person'];
+            if (!up) names.push('valency-down');
+            if (marks.nodes.has(id)) names.push('valency-marked');
+            if (selection?.kind === 'node' && selection.id === id) names.push('valency-selected');
+            if (pickable?.nodes.includes(id)) names.push('valency-pickable');
             const lines = display.card?.map(({ text }) => text) ?? [];
             return (
               <button
@@ -202,35 +203,35 @@ export function ValencyView(props: NetworkProps): ReactElement {
               key={message}
               type="button"
               data-message={message}
-              className={`post-message post-${fate}`}
+              className={`valency-message valency-${fate}`}
               style={at(place)}
               aria-label={[look.says.replace(/\.$/, ''), INTO[fate]].filter(Boolean).join('; the result is ')}
               onClick={() => deliver(message)}
             >
               <svg width="44" height="30" viewBox="0 0 44 30" aria-hidden="true">
                 <path d="M1.5 1.5h41v27h-41Z" />
-                <path className="post-flap" d="M1.5 1.5 22 17 42.5 1.5" />
+                <path className="valency-flap" d="M1.5 1.5 22 17 42.5 1.5" />
               </svg>
-              <b>{layout.wordy ? look.glyph : `${from}: ${look.glyph}`}</b>
+              <b>{layout.isRoomy ? look.glyph : `${from}: ${look.glyph}`}</b>
               <span>{INTO[fate]}</span>
             </button>
           ))}
           <Partition {...props} {...{ root, layout }} />
         </>
       )}
-      {outlook && (
-        <div ref={foot} className="post-foot">
-          <p className="post-says" role="status">
-            {standing(outlook)}
+      {valency && (
+        <div ref={foot} className="valency-foot">
+          <p className="valency-says" role="status">
+            {standing(valency)}
           </p>
-          <span className="post-tools flow">
+          <span className="valency-tools flow">
             {onSeek && before !== undefined && size && size.width > ROOMY && (
               <Button onClick={undo}>Undo</Button>
             )}
             <Button onClick={begin}>Reset</Button>
             <Button
-              aria-pressed={outlook.hasCoin}
-              onClick={() => onAct({ kind: 'switch', rule: outlook.coin, on: !outlook.hasCoin })}
+              aria-pressed={valency.hasCoin}
+              onClick={() => onAct({ kind: 'switch', rule: valency.coin, on: !valency.hasCoin })}
             >
               Coin flips
             </Button>

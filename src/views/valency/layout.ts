@@ -17,11 +17,11 @@ export interface ValencyLayout extends Size {
   /** The position of the color key. */
   readonly key: Point;
   /** There is room for a triangle of processes. Otherwise they form a row, each below its pending messages. */
-  readonly wordy: boolean;
+  readonly isRoomy: boolean;
 }
 
 /** The width in px from which both parts fit side by side. */
-const ABREAST = 600;
+const SIDE_BY_SIDE_WIDTH = 600;
 /** Space for the caption, the color key and the gap above the footer. */
 const HEAD = 44;
 const KEY = 30;
@@ -33,7 +33,7 @@ const STACKED = 36;
 const ROWS = [0.06, 0.5, 0.94] as const;
 
 /** Whether the cube and the processes are side by side. */
-export const isAbreast = ({ width }: Size): boolean => width >= ABREAST;
+export const isSideBySide = ({ width }: Size): boolean => width >= SIDE_BY_SIDE_WIDTH;
 
 /**
  * `foot` is the footer's height. `starts` lists the initial configurations; if it is empty there is no cube.
@@ -45,7 +45,7 @@ export function valencyLayout(
   starts: readonly (readonly string[])[],
 ): ValencyLayout {
   const { width, height } = size;
-  const abreast = isAbreast(size);
+  const abreast = isSideBySide(size);
   const head = abreast ? HEAD : 6;
   const low = height - foot - GAP;
   const divide = Math.min(head + (low - head) * 0.44, low - 3 * STACKED - 2 * GAP);
@@ -53,10 +53,10 @@ export function valencyLayout(
     ? { left: width * 0.52, right: width - 16, top: head + 6, bottom: low }
     : { left: 16, right: width - 16, top: divide + 12, bottom: low };
   const person = clamp(Math.min((area.right - area.left) / 7.4, (area.bottom - area.top) / 5), 24, 44);
-  const wordy = person >= 34;
+  const isRoomy = person >= 34;
   const cube = abreast
     ? { left: 14, right: width * 0.49, top: head, bottom: low - KEY }
-    : { left: 10, right: width - 10, top: head, bottom: divide - (wordy ? KEY - GAP : 0) };
+    : { left: 10, right: width - 10, top: head, bottom: divide - (isRoomy ? KEY - GAP : 0) };
   const [wide, tall] = [cube.right - cube.left, cube.bottom - cube.top];
   const corner = clamp(Math.min(wide / 11, tall / 7.4), 14, 33);
   const inner = (x: number, y: number): Point => ({
@@ -80,7 +80,7 @@ export function valencyLayout(
     y: area.top + person + (area.bottom - area.top - 2 * person) * y,
   });
   const column = (area.right - area.left + 2 * GAP) / 3;
-  const places = wordy
+  const places = isRoomy
     ? [place(0, 0), place(1, 0), place(0.5, 1)]
     : [0.5, 1.5, 2.5].map((i) => ({ x: area.left - GAP + i * column, y: area.bottom - STACKED / 2 }));
   return {
@@ -101,18 +101,18 @@ export function valencyLayout(
           { x: width - 16, y: area.top - 5 },
         ],
     key: { x: cube.left, y: cube.bottom + 4 },
-    wordy,
+    isRoomy,
   };
 }
 
 /** A pending message's position, near its receiver and right of its path, and its arrow. */
 export function messagePlace(
-  { people, person, wordy }: ValencyLayout,
+  { people, person, isRoomy }: ValencyLayout,
   from: NodeId,
   to: NodeId,
 ): { readonly place: Point; readonly arrow: readonly [Point, Point] } {
   const [a, b] = [people.get(from)!, people.get(to)!];
-  if (!wordy) {
+  if (!isRoomy) {
     const above = (rows: number, more: number): Point => ({ x: b.x, y: b.y - rows * STACKED - more });
     const rank = [...people.keys()].filter((id) => id !== to).indexOf(from);
     return { place: above(2 - rank, GAP), arrow: [above(1, GAP), above(0.5, 1)] };

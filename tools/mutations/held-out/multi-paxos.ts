@@ -37,7 +37,7 @@ export const mutations: readonly Mutation[] = [
       {
         file: 'proposer.ts',
         from: "then: () => [start('election')],",
-        to: "then: ({ self }) => { let { chosen } = self; while (self.log.at(chosen + 1)) chosen++; return [set<ServerState>({ chosen, beyond: self.beyond.filter((slot) => slot > chosen) }), start('election')]; },",
+        to: "then: ({ self }) => { let { chosen } = self; while (self.log.at(chosen + 1)) chosen++; return [set<ServerState>({ chosen, chosenAfterGap: self.chosenAfterGap.filter((slot) => slot > chosen) }), start('election')]; },",
       },
     ],
     witness: {
@@ -152,9 +152,9 @@ export const mutations: readonly Mutation[] = [
     kind: 'stale message',
     says: 'A server recognizes only a client’s latest request as a duplicate, and takes an older one for new.',
     replacements: [
-      { file: 'learner.ts', from: '?? 0) >= c.message.seq', to: '?? 0) === c.message.seq' },
+      { file: 'client-requests.ts', from: '?? 0) >= c.message.seq', to: '?? 0) === c.message.seq' },
       {
-        file: 'learner.ts',
+        file: 'client-requests.ts',
         from: "execution(entry, self, c.isEnabled('PSW-DEDUP'))",
         to: "execution(entry, self, c.isEnabled('PSW-DEDUP') && self.sessions[entry.client!]?.seq === entry.seq)",
       },
@@ -209,7 +209,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A server that becomes leader again continues from the next slot of its earlier ballot.',
     replacements: [
       {
-        file: 'proposer.ts',
+        file: 'shared-steps.ts',
         from: 'set<ServerState>(followerReset)',
         to: 'set<ServerState>({ ...followerReset, next: self.leading?.next ?? self.next })',
       },

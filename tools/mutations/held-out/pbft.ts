@@ -9,7 +9,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A new view starts from the earliest stable checkpoint in its VIEW-CHANGE messages, as the name min-s suggests, and not from the latest.',
     replacements: [
       {
-        file: 'view-change.ts',
+        file: 'view-change-checks.ts',
         from: '(stable && stable.says.n > (best?.says.n ?? 0) ? stable : best),\n    null,',
         to: '((stable?.says.n ?? 0) < (best?.says.n ?? 0) ? stable : best),\n    changes[0]?.body.stable ?? null,',
       },
@@ -72,7 +72,9 @@ export const mutations: readonly Mutation[] = [
     protocol: 'pbft',
     kind: 'unchecked certificate',
     says: 'A backup accepts a NEW-VIEW whose quorum includes a reminder, which carries no certificates.',
-    replacements: [{ file: 'view-change.ts', from: 'if (body.reminder) return', to: 'if (false) return' }],
+    replacements: [
+      { file: 'view-change-checks.ts', from: 'if (body.reminder) return', to: 'if (false) return' },
+    ],
     witness: {
       nodes: { server: 4, client: 2 },
       violates: 'AGREE',
@@ -116,7 +118,7 @@ export const mutations: readonly Mutation[] = [
     kind: 'missing check',
     says: 'A backup checks that a PRE-PREPARE comes from its primary, but not that it names the current view.',
     replacements: [
-      { file: 'replica.ts', from: 'view === c.self.view &&\n          c.from ===', to: 'c.from ===' },
+      { file: 'normal-case.ts', from: 'view === c.self.view &&\n        c.from ===', to: 'c.from ===' },
     ],
     witness: {
       nodes: { server: 4, client: 2 },
@@ -151,7 +153,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A replica installs the state of a checkpoint that becomes stable, even if it has executed later requests.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'shared-steps.ts',
         from: '...(isBehind && {\n      ...there,',
         to: '...there,\n    ...(isBehind && {',
       },
@@ -223,7 +225,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A replica restarts its view-change timer whenever a client retransmits, so a timeout that has doubled never expires.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'requests.ts',
         from: 'isKnown(c, request) ? retransmit(c) :',
         to: 'isKnown(c, request) ? [...retransmit(c), ...(c.self.active ? [startViewTimer(c)] : [])] :',
       },
@@ -257,8 +259,8 @@ export const mutations: readonly Mutation[] = [
     says: 'A replica does not resend its CHECKPOINT while requests wait, so lost ones keep the water marks from advancing.',
     replacements: [
       {
-        file: 'replica.ts',
-        from: '...(c.self.told && c.self.told.n > c.self.stable ? [sendSigned(all(c), c.self.told)] : []),',
+        file: 'requests.ts',
+        from: '...(c.self.lastCheckpoint && c.self.lastCheckpoint.n > c.self.stable ? [sendSigned(all(c), c.self.lastCheckpoint)] : []),',
         to: '',
       },
     ],

@@ -10,13 +10,13 @@ export const mutations: readonly Mutation[] = [
     replacements: [
       {
         file: 'election.ts',
-        from: 'return self.polled.length === 0 ||',
-        to: "if (self.role === 'candidate' && message.term === self.currentTerm) return false; return self.polled.length === 0 ||",
+        from: 'return self.preVotesFrom.length === 0 ||',
+        to: "if (self.role === 'candidate' && message.term === self.currentTerm) return false; return self.preVotesFrom.length === 0 ||",
       },
       {
         file: 'election.ts',
-        from: 'set<ServerState>({ polled: [...self.polled, from] })',
-        to: "set<ServerState>(self.role === 'candidate' ? { votesGranted: [...new Set([...self.votesGranted, from])] } : { polled: [...self.polled, from] })",
+        from: 'set<ServerState>({ preVotesFrom: [...self.preVotesFrom, from] })',
+        to: "set<ServerState>(self.role === 'candidate' ? { votesGranted: [...new Set([...self.votesGranted, from])] } : { preVotesFrom: [...self.preVotesFrom, from] })",
       },
     ],
     witness: {
@@ -285,6 +285,7 @@ export const mutations: readonly Mutation[] = [
         from: '!mayCampaign(self.members, self.commitIndex, id)',
         to: '!isMember(self.members, id)',
       },
+      { file: 'election.ts', from: 'mayCampaign }', to: 'isMember }' },
     ],
     witness: {
       nodes: { server: 3, client: 1 },

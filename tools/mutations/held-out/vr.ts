@@ -8,15 +8,16 @@ export const mutations: readonly Mutation[] = [
     kind: 'repeated message',
     says: 'A primary counts the PrepareOK messages for each op-number, and not their senders.',
     replacements: [
+      { file: 'normal-operation.ts', from: '  reachedByQuorum,\n', to: '  quorum,\n  reachedByQuorum,\n' },
       {
-        file: 'replica.ts',
-        from: '[c.from]: Math.max(c.self.has[c.from] ?? 0, c.message.n)',
-        to: '[c.message.n]: Math.min((c.self.has[c.message.n] ?? 0) + 1, quorum(c) - 1)',
+        file: 'normal-operation.ts',
+        from: '[c.from]: Math.max(c.self.acknowledgedOps[c.from] ?? 0, c.message.n)',
+        to: '[c.message.n]: Math.min((c.self.acknowledgedOps[c.message.n] ?? 0) + 1, quorum(c) - 1)',
       },
       {
-        file: 'replica.ts',
-        from: 'quorumMark(c, has)',
-        to: 'has[c.message.n] === quorum(c) - 1 ? c.message.n : 0',
+        file: 'normal-operation.ts',
+        from: 'reachedByQuorum(c, acknowledgedOps)',
+        to: 'acknowledgedOps[c.message.n] === quorum(c) - 1 ? c.message.n : 0',
       },
     ],
     witness: {
@@ -42,7 +43,7 @@ export const mutations: readonly Mutation[] = [
     says: 'Within a view, a backup appends the entries of a NewState to its log, although the log may have grown since it asked.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'state-transfer.ts',
         from: 'c.self.log.cut(after).append(...entries)',
         to: '(isAhead(c, view) ? c.self.log.cut(after) : c.self.log).append(...entries)',
       },
@@ -72,20 +73,20 @@ export const mutations: readonly Mutation[] = [
     says: 'A primary that has started its view selects a log again when a further DoViewChange for that view arrives.',
     replacements: [
       {
-        file: 'replica.ts',
-        from: "c.self.status === 'view-change' &&\n        c.message.view === c.self.view &&",
-        to: "c.self.status !== 'recovering' &&\n        c.message.view === c.self.view &&",
+        file: 'view-change.ts',
+        from: "c.self.status === 'view-change' &&\n      c.message.view === c.self.view &&",
+        to: "c.self.status !== 'recovering' &&\n      c.message.view === c.self.view &&",
       },
       // The primary keeps all but one message of its quorum, so the rule fires once for each that arrives later.
       {
-        file: 'replica.ts',
+        file: 'shared-steps.ts',
         from: "('view' in said && said.view <= view)",
         to: "('view' in said && (said.type === 'DoViewChange' ? said.view < view : said.view <= view))",
       },
       {
-        file: 'replica.ts',
-        from: '...enter(c, view, standing),',
-        to: 'forget<VrBody>((said) => said === c.proof.find(({ by }) => by !== c.id)!.body), ...enter(c, view, standing),',
+        file: 'view-change.ts',
+        from: '...becomeNormal(c, view, standing),',
+        to: 'forget<VrBody>((said) => said === c.proof.find(({ by }) => by !== c.id)!.body), ...becomeNormal(c, view, standing),',
       },
     ],
     witness: {
@@ -113,7 +114,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A new primary ranks logs by the view of their last entry, as Raft does, and not by the last normal view of their sender.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'view-change.ts',
         from: '? body.lastNormal : 0',
         to: '? (body.log.at(body.log.length)?.view ?? 0) : 0',
       },
@@ -147,9 +148,9 @@ export const mutations: readonly Mutation[] = [
     says: 'A backup acknowledges the op-number of a heartbeat even while it is still asking for those entries.',
     replacements: [
       {
-        file: 'replica.ts',
-        from: 'n: log.length } as const)]\n            : n > commit',
-        to: 'n: log.length } as const)]\n            : []), ...(n > commit',
+        file: 'normal-operation.ts',
+        from: 'n: log.length } as const)]\n          : n > commit',
+        to: 'n: log.length } as const)]\n          : []), ...(n > commit',
       },
     ],
     witness: {
@@ -176,9 +177,9 @@ export const mutations: readonly Mutation[] = [
     says: 'A primary answers a retry with the result in its client-table, without checking that the result belongs to this request.',
     replacements: [
       {
-        file: 'replica.ts',
-        from: 'n > executed && !answersAtPrepare(c)\n            ? []',
-        to: 'n > executed && !answersAtPrepare(c)\n            ? (sessions[c.from] ? reply(c, entry, sessions[c.from]!.response, n) : [])',
+        file: 'normal-operation.ts',
+        from: 'n > executed && !answersAtPrepare(c) ? []',
+        to: 'n > executed && !answersAtPrepare(c) ? (sessions[c.from] ? reply(c, entry, sessions[c.from]!.response, n) : [])',
       },
     ],
     witness: {
@@ -230,9 +231,9 @@ export const mutations: readonly Mutation[] = [
     kind: 'state not reset',
     says: 'The client-table keeps a request that a view change has removed from the log, so its retries count as duplicates.',
     replacements: [
-      { file: 'state.ts', from: '  lent: {},', to: '  lent: {},\n  logged: {},' },
+      { file: 'state.ts', from: '  leaseStarts: {},', to: '  leaseStarts: {},\n  logged: {},' },
       {
-        file: 'replica.ts',
+        file: 'normal-operation.ts',
         from: 'update({ log }),',
         to: 'update({ log, logged: { ...c.self.logged, [entry.client]: entry.seq } }),',
       },
@@ -241,9 +242,13 @@ export const mutations: readonly Mutation[] = [
         from: '({ self: { log, view }, message: { command, seq }, from }) => [',
         to: '({ self: { log, view, logged }, message: { command, seq }, from }) => [update({ logged: { ...logged, [from]: seq } }),',
       },
-      { file: 'replica.ts', from: 'function lastOf({ log,', to: 'function lastOf({ logged, log,' },
       {
-        file: 'replica.ts',
+        file: 'normal-operation.ts',
+        from: 'function lastRequestOf({ log,',
+        to: 'function lastRequestOf({ logged, log,',
+      },
+      {
+        file: 'normal-operation.ts',
         from: 'return sessions[client]?.seq ?? 0;',
         to: 'return Math.max(sessions[client]?.seq ?? 0, logged[client] ?? 0);',
       },
@@ -273,7 +278,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A replica drops the retry of a request that it has executed, without resending the result.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'normal-operation.ts',
         from: 'return n > executed && !answersAtPrepare(c)',
         to: 'return n <= executed || !answersAtPrepare(c)',
       },

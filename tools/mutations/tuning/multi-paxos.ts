@@ -253,7 +253,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A leader drops a request that it has already executed, without resending the reply.',
     replacements: [
       {
-        file: 'learner.ts',
+        file: 'client-requests.ts',
         from: 'send(from, replyOk(id, message.seq, self.sessions[from]!.response)),',
         to: '',
       },

@@ -8,9 +8,9 @@ export const mutations: readonly Mutation[] = [
     kind: 'unchecked certificate',
     says: 'A PREPARE from the primary counts toward the 2f of a prepared certificate.',
     replacements: [
-      { file: 'replica.ts', from: 'c.proof.every(({ by }) => by !== primary(c)),', to: 'true,' },
+      { file: 'normal-case.ts', from: 'c.proof.every(({ by }) => by !== primary(c)),', to: 'true,' },
       {
-        file: 'view-change.ts',
+        file: 'view-change-checks.ts',
         from: "by.filter((id) => id !== primaryOf(says.view, c.idsOf('server')))",
         to: 'by',
       },
@@ -48,12 +48,12 @@ export const mutations: readonly Mutation[] = [
     says: 'A backup processes a second NEW-VIEW for the view that it is in, and so forgets the PRE-PREPAREs that it has accepted.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'view-change.ts',
         from: '(c.self.active ? c.message.view > c.self.view : c.message.view >= c.self.view)',
         to: 'c.message.view >= c.self.view',
       },
       {
-        file: 'replica.ts',
+        file: 'view-change.ts',
         from: '...enter(c, view, changes, orders),',
         to: 'forget<PbftBody>((said) => said === c.message), ...enter(c, view, changes, orders),',
       },
@@ -97,13 +97,13 @@ export const mutations: readonly Mutation[] = [
     kind: 'stale message',
     says: 'A replica that has sent VIEW-CHANGE still prepares the requests of the view that it has left.',
     replacements: [
-      { file: 'replica.ts', from: 'active: false, orders: [], timed', to: 'active: false, timed' },
+      { file: 'view-change.ts', from: 'active: false, orders: [], timed', to: 'active: false, timed' },
       {
-        file: 'replica.ts',
-        from: 'c.self.active &&\n        c.self.orders.some(',
+        file: 'normal-case.ts',
+        from: 'c.self.active &&\n      c.self.orders.some(',
         to: 'c.self.orders.some(',
       },
-      { file: 'replica.ts', from: 'by !== primary(c)),', to: 'by !== primary(c, c.message.view)),' },
+      { file: 'normal-case.ts', from: 'by !== primary(c)),', to: 'by !== primary(c, c.message.view)),' },
     ],
     witness: {
       nodes: { server: 4, client: 2 },
@@ -134,7 +134,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A replica discards its prepared certificates when it enters a view.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'view-change.ts',
         from: '    active: true,\n    orders,',
         to: '    active: true,\n    prepared: [],\n    orders,',
       },
@@ -214,14 +214,14 @@ export const mutations: readonly Mutation[] = [
     says: 'A replica counts COMMITs by sequence number alone, whatever their view and request.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'normal-case.ts',
         from: "needed: (c) => (c.isEnabled('BSW-COMMITTED') ? quorum(c) : weakQuorum(c)),",
         to: "needed: (c) => (c.isEnabled('BSW-COMMITTED') ? quorum(c) : weakQuorum(c)), same: ({ n }) => n,",
       },
       {
-        file: 'replica.ts',
-        from: 'sameContent(orderOf(says), orderOf(c.message))),\n      then: (c) => commit(c, c.message),',
-        to: 'says.n === c.message.n),\n      then: (c) => commit(c, c.self.prepared.find(({ says }) => says.n === c.message.n)!.says),',
+        file: 'normal-case.ts',
+        from: 'isSameOrder(says, c.message)),\n    then: (c) => commit(c, c.message),',
+        to: 'says.n === c.message.n),\n    then: (c) => commit(c, c.self.prepared.find(({ says }) => says.n === c.message.n)!.says),',
       },
     ],
     witness: {
@@ -254,7 +254,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A replica counts CHECKPOINT messages by sequence number, without comparing their states.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'checkpoints.ts',
         from: 'needed: checkpointQuorum,',
         to: 'needed: checkpointQuorum, same: ({ n }) => n,',
       },
@@ -280,7 +280,7 @@ export const mutations: readonly Mutation[] = [
     protocol: 'pbft',
     kind: 'state not restored',
     says: 'A replica that adopts a checkpoint takes its values, but not the last reply to each client.',
-    replacements: [{ file: 'replica.ts', from: '...there,', to: 'machine: there.machine,' }],
+    replacements: [{ file: 'shared-steps.ts', from: '...there,', to: 'machine: there.machine,' }],
     witness: {
       nodes: { server: 4, client: 1 },
       options: { checkpoint: 1 },
@@ -299,7 +299,11 @@ export const mutations: readonly Mutation[] = [
     kind: 'wrong comparison',
     says: 'The PRE-PREPAREs of a new view stop one short of the highest prepared sequence number.',
     replacements: [
-      { file: 'view-change.ts', from: '{ length: to - from }', to: '{ length: Math.max(0, to - from - 1) }' },
+      {
+        file: 'view-change-checks.ts',
+        from: '{ length: to - from }',
+        to: '{ length: Math.max(0, to - from - 1) }',
+      },
     ],
     witness: {
       nodes: { server: 4, client: 2 },
@@ -329,7 +333,11 @@ export const mutations: readonly Mutation[] = [
     kind: 'missing timer',
     says: 'A replica waits for a NEW-VIEW without a timer.',
     replacements: [
-      { file: 'replica.ts', from: "!c.self.active &&\n        !c.isRunning('patience') &&", to: 'false &&' },
+      {
+        file: 'view-change.ts',
+        from: "!c.self.active &&\n      !c.isRunning('patience') &&",
+        to: 'false &&',
+      },
     ],
     witness: {
       nodes: { server: 4, client: 1 },
@@ -356,7 +364,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A replica that enters a view stops its timer, although requests are waiting.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'view-change.ts',
         from: "...(entered.waiting.length > 0 ? [startViewTimer(c, entered)] : [stop('patience')]),",
         to: "stop('patience'),",
       },
@@ -383,7 +391,7 @@ export const mutations: readonly Mutation[] = [
     protocol: 'pbft',
     kind: 'missing check',
     says: 'A backup accepts a PRE-PREPARE from a replica that is not the primary.',
-    replacements: [{ file: 'replica.ts', from: 'c.from === primary(c) &&', to: '' }],
+    replacements: [{ file: 'normal-case.ts', from: 'c.from === primary(c) &&', to: '' }],
     witness: {
       nodes: { server: 4, client: 2 },
       violates: 'AGREE',
@@ -425,7 +433,7 @@ export const mutations: readonly Mutation[] = [
     says: 'The check of a prepared certificate counts signatures instead of signers.',
     replacements: [
       {
-        file: 'view-change.ts',
+        file: 'view-change-checks.ts',
         from: "new Set(by.filter((id) => id !== primaryOf(says.view, c.idsOf('server')))).size",
         to: "by.filter((id) => id !== primaryOf(says.view, c.idsOf('server'))).length",
       },
@@ -462,7 +470,7 @@ export const mutations: readonly Mutation[] = [
     kind: 'unchecked certificate',
     says: 'A replica does not check the proof of the stable checkpoint in a VIEW-CHANGE.',
     replacements: [
-      { file: 'view-change.ts', from: 'if (stable && !provesStable(c, stable))', to: 'if (false)' },
+      { file: 'view-change-checks.ts', from: 'if (stable && !provesStable(c, stable))', to: 'if (false)' },
     ],
     witness: {
       nodes: { server: 4, client: 1 },
@@ -490,7 +498,7 @@ export const mutations: readonly Mutation[] = [
     kind: 'unchecked certificate',
     says: 'A backup does not check that the VIEW-CHANGE messages in a NEW-VIEW are for that view.',
     replacements: [
-      { file: 'view-change.ts', from: 'if (body.view !== view) return', to: 'if (false) return' },
+      { file: 'view-change-checks.ts', from: 'if (body.view !== view) return', to: 'if (false) return' },
     ],
     witness: {
       nodes: { server: 4, client: 2 },
@@ -529,7 +537,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A replica never resends its VIEW-CHANGE.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'requests.ts',
         from: "...(c.self.active ? [] : [sendSigned(all(c), viewChangeOf(c.self, c.isEnabled('BSW-CARRY')))]),",
         to: '',
       },

@@ -212,9 +212,9 @@ export const mutations: readonly Mutation[] = [
     says: 'A leader confirms a read with replies to heartbeats that it sent before the read arrived.',
     replacements: [
       {
-        file: 'client-requests.ts',
-        from: 'isChecked ? c.self.reign.round + 1 : 0',
-        to: 'isChecked ? Math.max(1, c.self.reign.round) : 0',
+        file: 'reads.ts',
+        from: 'isChecked ? c.self.whileLeader.round + 1 : 0',
+        to: 'isChecked ? Math.max(1, c.self.whileLeader.round) : 0',
       },
     ],
     witness: {
@@ -344,7 +344,7 @@ export const mutations: readonly Mutation[] = [
     protocol: 'raft',
     kind: 'missing timer',
     says: 'A leader sets no deadline for a leadership transfer.',
-    replacements: [{ file: 'membership.ts', from: "start('transfer'),", to: '' }],
+    replacements: [{ file: 'transfer.ts', from: "start('transfer'),", to: '' }],
     witness: {
       nodes: { server: 3, client: 1 },
       completesWithin: 1000,
@@ -365,8 +365,8 @@ export const mutations: readonly Mutation[] = [
     replacements: [
       {
         file: 'election.ts',
-        from: "case 'AppendEntriesReply':\n          return (\n            message.term < self.currentTerm ||",
-        to: "case 'AppendEntriesReply':\n          return (",
+        from: "case 'AppendEntriesReply':\n      return (\n        message.term < self.currentTerm ||",
+        to: "case 'AppendEntriesReply':\n      return (",
       },
     ],
     witness: {
@@ -522,7 +522,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A follower answers a read as soon as it has the read index, before applying that far.',
     replacements: [
       {
-        file: 'client-requests.ts',
+        file: 'reads.ts',
         from: 'index !== null && c.self.lastApplied >= index &&',
         to: "index !== null && (c.self.role !== 'leader' || c.self.lastApplied >= index) &&",
       },

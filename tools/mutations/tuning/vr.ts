@@ -7,7 +7,13 @@ export const mutations: readonly Mutation[] = [
     protocol: 'vr',
     kind: 'state not reset',
     says: 'A replica that becomes primary again keeps the acknowledgments of its earlier view.',
-    replacements: [{ file: 'replica.ts', from: 'log, has: {}, lent: {},', to: 'log, lent: {},' }],
+    replacements: [
+      {
+        file: 'shared-steps.ts',
+        from: 'log, acknowledgedOps: {}, leaseStarts: {},',
+        to: 'log, leaseStarts: {},',
+      },
+    ],
     witness: {
       nodes: { server: 5, client: 2 },
       violates: 'KEPT',
@@ -61,9 +67,9 @@ export const mutations: readonly Mutation[] = [
     says: 'Recovery restores the log and the view-number, but not the last normal view.',
     replacements: [
       {
-        file: 'replica.ts',
-        from: '...enter(c, view, standing!),',
-        to: '...enter(c, view, standing!), update({ lastNormal: c.self.lastNormal }),',
+        file: 'recovery.ts',
+        from: '...becomeNormal(c, view, standing!),',
+        to: '...becomeNormal(c, view, standing!), update({ lastNormal: c.self.lastNormal }),',
       },
     ],
     witness: {
@@ -100,7 +106,7 @@ export const mutations: readonly Mutation[] = [
     says: 'Among the logs of the latest view, a new primary takes the one with the highest commit-number, and not the longest.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'view-change.ts',
         from: 'replies.filter((_, i) => views[i] === newest).map(({ body }) => body.log)',
         to: 'replies.filter((_, i) => views[i] === newest).toSorted((a, b) => b.body.commit - a.body.commit).slice(0, 1).map(({ body }) => body.log)',
       },
@@ -127,9 +133,9 @@ export const mutations: readonly Mutation[] = [
     says: 'On StartView, a backup keeps the entries of its own log that lie beyond the new one.',
     replacements: [
       {
-        file: 'replica.ts',
-        from: 'const { view, log, commit } = c.message;\n        return [\n          ...enter(c, view, { log, commit }),',
-        to: 'const { view, log, commit } = c.message;\n        return [\n          ...enter(c, view, { log: log.append(...c.self.log.slice(log.length + 1)), commit }),',
+        file: 'view-change.ts',
+        from: 'const { view, log, commit } = c.message;\n      return [\n        ...becomeNormal(c, view, { log, commit }),',
+        to: 'const { view, log, commit } = c.message;\n      return [\n        ...becomeNormal(c, view, { log: log.append(...c.self.log.slice(log.length + 1)), commit }),',
       },
     ],
     witness: {
@@ -158,11 +164,11 @@ export const mutations: readonly Mutation[] = [
     kind: 'stale message',
     says: 'A new primary counts a DoViewChange for an earlier view.',
     replacements: [
-      { file: 'replica.ts', from: 'same: ({ view }) => view,', to: "same: () => 'any view'," },
+      { file: 'view-change.ts', from: 'same: ({ view }) => view,', to: "same: () => 'any view'," },
       {
-        file: 'replica.ts',
-        from: 'c.message.view === c.self.view &&\n        primary(c) === c.id &&\n        c.proof.some(({ by }) => by === c.id),',
-        to: 'primary(c) === c.id &&\n        c.proof.some(({ by, body }) => by === c.id && body.view === c.self.view),',
+        file: 'view-change.ts',
+        from: 'c.message.view === c.self.view &&\n      primary(c) === c.id &&\n      c.proof.some(({ by }) => by === c.id),',
+        to: 'primary(c) === c.id &&\n      c.proof.some(({ by, body }) => by === c.id && body.view === c.self.view),',
       },
     ],
     witness: {
@@ -202,7 +208,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A backup takes a Prepare from an earlier view for a duplicate, and acknowledges it.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'normal-operation.ts',
         from: 'message.view === self.view && message.n <= self.log.length',
         to: 'message.view <= self.view && message.n <= self.log.length',
       },
@@ -231,14 +237,14 @@ export const mutations: readonly Mutation[] = [
     says: 'A backup applies the commit-number of a later view to its own log, without a state transfer.',
     replacements: [
       {
-        file: 'replica.ts',
-        from: "and requests any entries that it lacks.',\n      when: ({ self, message }) => self.status === 'normal' && message.view === self.view,",
-        to: "and requests any entries that it lacks.',\n      when: ({ self, message }) => self.status === 'normal' && message.view >= self.view,",
+        file: 'normal-operation.ts',
+        from: "'N.6': onMessage('Commit', {\n    cite: `${VR} §4.1`,\n    when: ({ self, message }) => self.status === 'normal' && message.view === self.view,",
+        to: "'N.6': onMessage('Commit', {\n    cite: `${VR} §4.1`,\n    when: ({ self, message }) => self.status === 'normal' && message.view >= self.view,",
       },
       {
-        file: 'replica.ts',
-        from: '...executeTo(c, c.self, commit),\n          wait({ failed: 0 }),',
-        to: 'update({ view, lastNormal: view }), ...executeTo(c, { ...c.self, view }, commit),\n          wait({ failed: 0 }),',
+        file: 'normal-operation.ts',
+        from: '...executeTo(c, c.self, commit),\n        startViewTimer({ failed: 0 }),',
+        to: 'update({ view, lastNormal: view }), ...executeTo(c, { ...c.self, view }, commit),\n        startViewTimer({ failed: 0 }),',
       },
     ],
     witness: {
@@ -267,7 +273,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A recovering replica joins a view change with its empty log.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'view-change.ts',
         from: "c.self.status !== 'recovering' && c.message.view > c.self.view",
         to: 'c.message.view > c.self.view',
       },
@@ -298,7 +304,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A recovering replica accepts and acknowledges a Prepare.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'normal-operation.ts',
         from: "const isOpen = status === 'normal' ||",
         to: "const isOpen = status === 'normal' || status === 'recovering' ||",
       },
@@ -329,7 +335,11 @@ export const mutations: readonly Mutation[] = [
     kind: 'missing timer',
     says: 'A replica runs no timer during a view change.',
     replacements: [
-      { file: 'replica.ts', from: 'wait({ failed: c.self.failed + 1 }),', to: "stop('patience')," },
+      {
+        file: 'view-change.ts',
+        from: 'startViewTimer({ failed: c.self.failed + 1 }),',
+        to: "stop('patience'),",
+      },
     ],
     witness: {
       nodes: { server: 3, client: 1 },
@@ -348,7 +358,11 @@ export const mutations: readonly Mutation[] = [
     kind: 'missing retransmission',
     says: 'A backup does not acknowledge its uncommitted entries again when a heartbeat shows that they are still open.',
     replacements: [
-      { file: 'replica.ts', from: "? [send(c.from, { type: 'PrepareOK', view, n } as const)]", to: '? []' },
+      {
+        file: 'normal-operation.ts',
+        from: "? [send(c.from, { type: 'PrepareOK', view, n } as const)]",
+        to: '? []',
+      },
     ],
     witness: {
       nodes: { server: 3, client: 1 },
@@ -366,7 +380,7 @@ export const mutations: readonly Mutation[] = [
     protocol: 'vr',
     kind: 'missing retransmission',
     says: 'A replica that has sent DoViewChange sends none for the next view if the view change fails.',
-    replacements: [{ file: 'replica.ts', from: '    hasSent: false,\n    failed:', to: '    failed:' }],
+    replacements: [{ file: 'view-change.ts', from: '    hasSent: false,\n    failed:', to: '    failed:' }],
     witness: {
       nodes: { server: 3, client: 1 },
       completesWithin: 1000,
@@ -386,7 +400,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A primary counts a PrepareOK from an earlier view.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'normal-operation.ts',
         from: 'when: (c) => leads(c) && c.message.view === c.self.view,',
         to: 'when: (c) => leads(c),',
       },
@@ -444,7 +458,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A late NewState replaces a longer log of the same view.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'state-transfer.ts',
         from: 'log.length <= c.self.log.length)',
         to: 'log.length === c.self.log.length)',
       },
@@ -506,7 +520,7 @@ export const mutations: readonly Mutation[] = [
     says: 'A new primary executes the whole log that it has selected, before any backup has acknowledged it.',
     replacements: [
       {
-        file: 'replica.ts',
+        file: 'view-change.ts',
         from: 'commit: Math.max(...replies.map(({ body }) => body.commit))',
         to: 'commit: log.length',
       },

@@ -69,7 +69,7 @@ export async function listSources(): Promise<Readonly<Record<string, SourceList>
     Lectures: [...saved, ...readyMade].map(({ key, lecture }) => [`lecture/${key}`, lecture.title]),
     'Your lessons': own.map(({ id, markdown }) => [`lesson/${id}`, titleIn(markdown) ?? 'Untitled']),
     ...Object.fromEntries(
-      course.shelves.map((topic) => [
+      course.topics.map((topic) => [
         `Lessons: ${topic.title}`,
         topic.lessons.map(({ id, title }) => [`lesson/${id}`, title] as const),
       ]),

@@ -1,5 +1,5 @@
 /** Reads results files, loose or in ZIP archives. A bad file never affects the others. */
-import { isClutter, zipEntries } from '../../../lecture/zip.ts';
+import { isSystemEntry, zipEntries } from '../../../lecture/zip.ts';
 import type { LessonFile } from '../../../lesson/files/file.ts';
 import { megabytes } from '../../../lesson/limits.ts';
 import { notResults, readResults, type StudentResults } from './results-file.ts';
@@ -75,7 +75,7 @@ async function* readSource(
 export async function readSubmissions(files: readonly LessonFile[]): Promise<SubmissionBatch> {
   const submissions: Submission[] = [];
   const errors: string[] = [];
-  for (const file of files.filter(({ name }) => !isClutter(name))) {
+  for (const file of files.filter(({ name }) => !isSystemEntry(name))) {
     const bytes = async (): Promise<Uint8Array> => new Uint8Array(await file.arrayBuffer());
     for await (const read of readSource({ name: file.name, size: file.size, bytes })) {
       if (typeof read === 'string') errors.push(read);

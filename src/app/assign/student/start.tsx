@@ -2,7 +2,7 @@
 import { type ReactElement, StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { messageOf } from '../../../engine/words.ts';
-import { ErrorBoundary, Waiting } from '../../../ui/lazy.tsx';
+import { ErrorBoundary, Loading } from '../../../ui/lazy.tsx';
 import { IN_THIS_FILE } from '../../lectures/address.ts';
 import { loadLecture } from '../../lectures/content/load-lecture.ts';
 import { resultsOf } from '../../lectures/play/results.ts';
@@ -20,7 +20,7 @@ function openInNewTab({ target }: Event): void {
 }
 
 const failure = (error: unknown): ReactElement => (
-  <main className="lost" id="main">
+  <main className="error-page" id="main">
     <h1>This assignment cannot be shown</h1>
     <p role="alert">{messageOf(error)}</p>
   </main>
@@ -44,7 +44,7 @@ async function open(expectsLms: boolean): Promise<ReactElement> {
   const api = expectsLms && findApi();
   if (!api) return <WithoutLms assignment={assignment} expectsLms={expectsLms} />;
   const closed = (
-    <main className="lost" id="main">
+    <main className="error-page" id="main">
       <h1>You can close this page</h1>
       <p role="alert">To continue, open the assignment again from your course page.</p>
     </main>
@@ -59,7 +59,7 @@ async function open(expectsLms: boolean): Promise<ReactElement> {
 
 export async function startAssignment(expectsLms: boolean): Promise<void> {
   const root = createRoot(document.getElementById('root')!);
-  root.render(<Waiting />);
+  root.render(<Loading />);
   document.addEventListener('click', openInNewTab, true);
   root.render(
     <StrictMode>

@@ -2,27 +2,19 @@
  * Saved work as `P1.ITEM.STOP.SCORES.ANSWERS.CHECKSUM`, in ASCII without quotes. SCORES has a key and a base-36 digit
  * for each entry. ANSWERS is compressed JSON for as many of the last entries as fit.
  */
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
+import { compressJson, decompressJson, type Format } from '../../../encoding/deflate.ts';
 import { digest } from '../../../lesson/ids/digest.ts';
 import { type Exercise, KEY_LENGTH, MAX_EXERCISES, NO_WORK, type StudentWork } from '../scoring.ts';
 
 /** `cmi.suspend_data` holds 4,096 characters in SCORM 1.2, and a resend appends one. */
 const SUSPEND_LIMIT = 4095;
 
+const ANSWERS_FORMAT: Format = { alphabet: 'form', maxBytes: Infinity };
 const DRAFT = '-';
 const ENTRY = new RegExp(`(.{${KEY_LENGTH}})(.)`, 'g');
 
 const withChecksum = (body: string): string => `${body}.${digest(body, 6)}`;
-
-/** A plus sign would become a space in an LMS that does not escape form data. */
-const compress = (value: unknown): string =>
-  btoa(strFromU8(deflateSync(strToU8(JSON.stringify(value))), true))
-    .replaceAll('+', '-')
-    .replaceAll('=', '');
-
-const expand = (text: string): unknown =>
-  JSON.parse(strFromU8(inflateSync(strToU8(atob(text.replaceAll('-', '+')), true))));
 
 /** Entries of exercises that the assignment no longer has are the first to be left out. */
 export function writeWork(work: StudentWork, exercises: readonly Exercise[], limit = SUSPEND_LIMIT): string {
@@ -33,7 +25,9 @@ export function writeWork(work: StudentWork, exercises: readonly Exercise[], lim
   const scores = entries.map(([key, { score }]) => key + (score?.toString(36) ?? DRAFT)).join('');
   for (let kept = entries.length; ; kept = Math.floor(kept * 0.8)) {
     const answers = entries.slice(entries.length - kept).map(([, entry]) => entry.answers);
-    const text = withChecksum(['P1', work.item, work.stop, scores, compress(answers)].join('.'));
+    const text = withChecksum(
+      ['P1', work.item, work.stop, scores, compressJson(answers, ANSWERS_FORMAT)].join('.'),
+    );
     if (text.length <= limit || kept === 0) return text;
   }
 }
@@ -44,7 +38,7 @@ export function readWork(text: string): StudentWork | undefined {
   const [version, item = '', stop, scores = '', packed = ''] = text.split('.');
   if (version !== 'P1' || withChecksum(text.slice(0, text.lastIndexOf('.'))) !== text) return undefined;
   try {
-    const answers = v.parse(v.array(v.array(v.string())), expand(packed));
+    const answers = v.parse(v.array(v.array(v.string())), decompressJson(packed, ANSWERS_FORMAT));
     const entries = [...scores.matchAll(ENTRY)].map(([, key = '', digit = ''], i, all) => {
       const score = digit === DRAFT ? undefined : Number.parseInt(digit, 36);
       return [key, { score, answers: answers.at(i - all.length) ?? [] }] as const;

@@ -92,7 +92,7 @@ export function FailingRun({ run, failure, onHandler }: Props): ReactElement {
   return (
     <div className="build-run">
       {failure.property !== undefined && failure.line === undefined && (
-        <KeySteps run={run} sentence={failure.says} onChoose={goTo} />
+        <KeySteps run={run} property={failure.property} onChoose={goTo} />
       )}
       <div className="build-run-body" ref={body}>
         <MarksContext value={marks}>{size && <RunPicture player={player} room={size.height} />}</MarksContext>

@@ -4,7 +4,7 @@ import type { Run } from '../../../drivers/run.ts';
 import { messageOf } from '../../../engine/words.ts';
 import type { BuildExercise } from '../../../exercise/exercise.ts';
 import { type Failure, runOf } from '../../../exercise/testing/failure.ts';
-import { Waiting } from '../../../ui/lazy.tsx';
+import { Loading } from '../../../ui/lazy.tsx';
 import { protocolOnPage } from '../page-protocol.ts';
 import { FailingRun } from './FailingRun.tsx';
 
@@ -27,7 +27,7 @@ export function FailureView({ exercise, code, failure, onHandler }: FailureViewP
       isCurrent = false;
     };
   }, [exercise, code, failure]);
-  if (run === undefined) return <Waiting />;
+  if (run === undefined) return <Loading />;
   if (typeof run === 'string')
     return <p className="build-note">{`The run could not be repeated here: ${run}`}</p>;
   return <FailingRun run={run} failure={failure} onHandler={onHandler} />;

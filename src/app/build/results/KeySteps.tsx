@@ -1,38 +1,39 @@
-/** Links to the steps that a violation's sentence is about. The mistake is often at an earlier one than the last. */
+/** Links to the steps that a violation is about. The mistake is often at an earlier one than the last. */
 import { type ReactElement, useMemo } from 'react';
-import type { Run } from '../../../drivers/run.ts';
+import { latest, type Run } from '../../../drivers/run.ts';
 import { eventAt } from '../../../timeline/timeline.ts';
+import { keyEventTitle } from '../../../views/narration/key-event-text.ts';
 
 const MOST = 3;
 
-/** The last key event of each server and value that the sentence names. */
-function keyStepsOf(
-  { protocol, branch }: Run,
-  sentence: string,
-): readonly (readonly [index: number, says: string])[] {
-  const named = new Set(sentence.split(/\W+/));
-  const latest = new Map<string, readonly [number, string]>();
+/** The last key event of each server and value that the violation involves. */
+function keyStepsOf(run: Run, property: string): readonly (readonly [index: number, says: string])[] {
+  const { protocol, branch } = run;
+  const violation = latest(run).broken.find((one) => one.property === property);
+  const involved = new Set(violation?.subjects ?? violation?.nodes);
+  const newest = new Map<string, readonly [number, string]>();
   for (const { index, history } of branch.moments.slice(1)) {
-    const headline = protocol.viewModel.headline?.(
+    const event = protocol.facts.keyEvent(
       eventAt(branch, index)!,
       history,
       branch.moments[index - 1]!.history,
     );
-    const [subject = ''] = headline?.says.split(' ') ?? [];
-    if (headline && headline.sign !== 'falls' && named.has(subject))
-      latest.set(subject, [index, headline.says]);
+    if (!event || event.kind === 'deposed') continue;
+    const subject = event.subject ?? event.value;
+    if (typeof subject === 'string' && involved.has(subject))
+      newest.set(subject, [index, keyEventTitle(protocol, branch, index, event)]);
   }
-  return [...latest.values()].sort(([a], [b]) => a - b).slice(-MOST);
+  return [...newest.values()].sort(([a], [b]) => a - b).slice(-MOST);
 }
 
 interface Props {
   readonly run: Run;
-  readonly sentence: string;
+  readonly property: string;
   readonly onChoose: (index: number) => void;
 }
 
-export function KeySteps({ run, sentence, onChoose }: Props): ReactElement {
-  const steps = useMemo(() => keyStepsOf(run, sentence), [run, sentence]);
+export function KeySteps({ run, property, onChoose }: Props): ReactElement {
+  const steps = useMemo(() => keyStepsOf(run, property), [run, property]);
   return (
     <p className="build-key-steps">
       {steps.map(([index, says]) => (

@@ -59,7 +59,7 @@ export function RunPicture({
           focus={showsBoth ? 'sequence' : picture}
           show={showsBoth ? ['logs'] : NETWORK_ALONE}
           quiet
-          wired
+          locksLinks
         />
       </div>
     </div>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nativeProgram } from '../../../../tools/exercises/subjects.ts';
+import { nativeProgram } from '../../../../tools/exercises/sample-programs.ts';
 import { act, latest } from '../../../drivers/run.ts';
 import { raft } from '../../../exercise/raft/raft.ts';
 import { startOf } from '../../../exercise/testing/cluster.ts';

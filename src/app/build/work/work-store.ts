@@ -3,6 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { BuildExercise, Stage } from '../../../exercise/exercise.ts';
 import { skippedInWords } from '../../../exercise/skipped.ts';
 import { withStubs } from '../../../exercise/staged-source.ts';
+import { createAutosave } from '../../shell/autosave.ts';
 import { historyOf, isCleared, keepVersions, saveWork, type Work, workIn } from './saved-work.ts';
 import { requestPersistence } from '../../shell/persistence.ts';
 
@@ -47,13 +48,10 @@ export function createWorkStore(exercise: BuildExercise, stage: Stage): WorkStor
   const store = createStore(() => opened(exercise, stage));
   /** The last code that was entered in this tab. */
   let typed: string | undefined;
-  let timer: ReturnType<typeof setTimeout> | undefined;
 
   const keep = (code: string, why: string): void => keepVersions(id, [{ code, when: Date.now(), why }]);
 
-  function save(): void {
-    clearTimeout(timer);
-    timer = undefined;
+  function write(): void {
     const work = store.getState();
     const stored = workIn(id);
     // Without an edit here, another tab's code is the newer one.
@@ -63,24 +61,31 @@ export function createWorkStore(exercise: BuildExercise, stage: Stage): WorkStor
     base = mine.code;
   }
 
-  function flush(): void {
-    if (timer === undefined) return;
-    const before = base;
-    save();
-    if (before !== undefined && Date.now() - (historyOf(id)[0]?.when ?? 0) > VERSION_INTERVAL)
-      keep(before, 'While editing');
-  }
+  // A refused write is reported for the whole page, by `SaveFailure`.
+  const autosave = createAutosave({
+    pause: PAUSE,
+    save(trigger): undefined {
+      const before = base;
+      write();
+      if (
+        trigger === 'automatic' &&
+        before !== undefined &&
+        Date.now() - (historyOf(id)[0]?.when ?? 0) > VERSION_INTERVAL
+      )
+        keep(before, 'While editing');
+    },
+  });
+  const save = (): void => void autosave.saveNow();
 
   function edit(code: string): void {
     if (code === store.getState().code) return;
     typed = code;
     store.setState({ code, changed: Date.now() });
-    clearTimeout(timer);
-    timer = setTimeout(flush, PAUSE);
+    autosave.edited();
   }
 
   function follow({ key }: StorageEvent): void {
-    const stored = key?.startsWith('parley.build') && timer === undefined ? workIn(id) : undefined;
+    const stored = key?.startsWith('parley.build') && autosave.status() === 'saved' ? workIn(id) : undefined;
     if (!stored) return;
     const { code, changed } = store.getState();
     if (code === typed && code !== stored.code && Math.abs(stored.changed - changed) < SAME_MOMENT)
@@ -111,14 +116,11 @@ export function createWorkStore(exercise: BuildExercise, stage: Stage): WorkStor
     connect() {
       // Merely looking at an exercise stores nothing.
       if (base !== undefined) save();
-      addEventListener('storage', follow);
-      addEventListener('pagehide', flush);
-      document.addEventListener('visibilitychange', flush);
+      window.addEventListener('storage', follow);
+      const stopWatching = autosave.watchPage();
       return () => {
-        flush();
-        removeEventListener('storage', follow);
-        removeEventListener('pagehide', flush);
-        document.removeEventListener('visibilitychange', flush);
+        stopWatching();
+        window.removeEventListener('storage', follow);
       };
     },
   };

@@ -48,8 +48,7 @@ it('keeps both exercises when two tabs save at the same instant', () => {
 it('keeps both versions of one exercise when two tabs save at the same instant', () => {
   vi.useFakeTimers();
   const events = new EventTarget();
-  for (const name of ['addEventListener', 'removeEventListener'] as const)
-    vi.stubGlobal(name, events[name].bind(events));
+  vi.stubGlobal('window', events);
   vi.stubGlobal('document', events);
   saved('base');
   const [a, b] = [createWorkStore(raft, elections), createWorkStore(raft, elections)];

@@ -34,7 +34,7 @@ export function WitnessRun({ player, witness, about, from, onPlay }: WitnessRunP
     }
     setLine(id);
     // On a phone, the figure is above this panel.
-    document.querySelector('.figure-stage')?.scrollIntoView({ block: 'nearest' });
+    document.querySelector('.figure-main')?.scrollIntoView({ block: 'nearest' });
     // Without motion, the user goes through the list of steps instead.
     if (matchMedia('(prefers-reduced-motion: reduce)').matches)
       return player.goTo(id, base + (witness.steps[0]?.after ?? 0));

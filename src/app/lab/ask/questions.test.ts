@@ -102,7 +102,7 @@ function faultyMoments(protocol: Protocol): readonly Moment[] {
     const options = protocol === raft ? { preVote: seed % 4 === 0, sticky: seed % 5 === 0 } : {};
     const setup = setupOf(protocol, { nodes, seed, options });
     const { last } = randomWalk({ ...protocol, adminCommands: () => [] }, setup, seed, 150, {
-      wildness: faultRatesOf(seed),
+      faultRates: faultRatesOf(seed),
     });
     const { ids } = setup.cluster;
     const links = ids.flatMap((from, a) =>

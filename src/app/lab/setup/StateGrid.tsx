@@ -37,7 +37,7 @@ export function StateGrid({
         <thead>
           <tr>
             <th scope="col">
-              <span className="unseen">Node</span>
+              <span className="visually-hidden">Node</span>
             </th>
             {shown.map((i) => (
               <th key={i} scope="col" className={columns[i]!.isList && 'setup-wide'}>

@@ -13,6 +13,7 @@ import { formatMinutes } from '../../course/duration.ts';
 import { keepAddress } from '../../shell/address.ts';
 import { BackupOffer } from '../../shell/BackupOffer.tsx';
 import { Header } from '../../shell/Header.tsx';
+import { SAVE_STATUS_TEXT } from '../../shell/autosave.ts';
 import { useTitle } from '../../workbench/hooks.ts';
 import { lectureAddress } from '../address.ts';
 import { createItemLoader, type LoadedItem, totalSeconds } from '../content/load-items.ts';
@@ -37,8 +38,6 @@ import { useDeckActions } from './useDeckActions.tsx';
 import { useItemActions } from './useItemActions.ts';
 import { useSuggestions } from './useSuggestions.ts';
 import './builder.css';
-
-const STATUS = { saved: 'Saved in this browser', saving: 'Saving…', refused: 'Not saved' } as const;
 
 const NO_ITEMS: readonly LoadedItem[] = [];
 
@@ -164,7 +163,7 @@ function Builder({
               Redo
             </Button>
             <p className="builder-total">
-              <span className="mute">{STATUS[status]} · </span>
+              <span className="mute">{SAVE_STATUS_TEXT[status]} · </span>
               <b>
                 {plural(lecture.items.length, 'item')}, {formatMinutes(Math.round(totalSeconds(items) / 60))}
               </b>

@@ -103,7 +103,7 @@ export function QuestionDialog({
                   setOptions(options[i + 1] || !canAdd ? options : [...options, newOption()], i + 1);
                 }}
               />
-              <label className="abreast">
+              <label className="hstack">
                 <input
                   type="checkbox"
                   aria-label={`Option ${i + 1} is correct`}
@@ -125,7 +125,7 @@ export function QuestionDialog({
           <Button disabled={!canAdd} onClick={() => setOptions([...options, newOption()], options.length)}>
             Add option
           </Button>
-          <label className="abreast">
+          <label className="hstack">
             <input
               type="checkbox"
               checked={many || correct > 1}

@@ -23,6 +23,7 @@ const titlesAfter = (...moves: ('undo' | 'redo')[]) =>
 beforeEach(async () => {
   vi.useFakeTimers({ toFake: ['Date'] });
   vi.stubGlobal('window', new EventTarget());
+  vi.stubGlobal('document', new EventTarget());
   database = stubIndexedDb();
   await saveLecture(KEY, original);
   draft = createDraft(KEY, original, original);

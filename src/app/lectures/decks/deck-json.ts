@@ -1,5 +1,6 @@
 /** Converts a deck to and from its JSON form. */
-import { type EncodedDeck, fromBase64, toBase64 } from '../../../lecture/encoded-deck.ts';
+import { fromBase64, toBase64 } from '../../../encoding/base64.ts';
+import type { EncodedDeck } from '../../../lecture/encoded-deck.ts';
 import { blobOf, type Deck } from './deck.ts';
 
 /** A multiple of three, so that the pieces join. The page can respond between two. */

@@ -1,18 +1,10 @@
 /** Stores decks in IndexedDB, apart from the lectures that name them. One that the browser refuses stays in memory until the page closes. */
-import {
-  createStore as createDatabase,
-  delMany,
-  get,
-  keys,
-  set,
-  setMany,
-  update,
-  type UseStore,
-} from 'idb-keyval';
+import { delMany, get, keys, set, setMany, update } from 'idb-keyval';
 import * as v from 'valibot';
 import { pagesSchema } from '../../../lecture/encoded-deck.ts';
 import { deckLabel } from '../../../lecture/pages.ts';
 import { loadProject } from '../../project/project.ts';
+import { openDatabase } from '../../shell/database.ts';
 import { requestPersistence } from '../../shell/persistence.ts';
 import { storedLecturesText } from '../storage/saved-lectures.ts';
 import type { Deck, DeckData } from './deck.ts';
@@ -31,10 +23,7 @@ const schema = v.object({
   unusedSince: v.optional(v.number()),
 });
 
-let opened: UseStore | undefined;
-/** Rejects instead of throwing where IndexedDB is blocked. */
-const database: UseStore = async (mode, work) =>
-  await (opened ??= createDatabase('parley-decks', 'decks'))(mode, work);
+const database = openDatabase('parley-decks', 'decks');
 
 const BYTES = 'bytes/';
 

@@ -9,7 +9,7 @@ import { decksOf, findDeck } from './find-deck.ts';
 import { importPages, prepareReplacement } from './import-decks.ts';
 import type { DeckWork } from './useDeckReader.tsx';
 
-const work = { onStage: () => undefined, signal: new AbortController().signal } as DeckWork;
+const work = { onPhase: () => undefined, signal: new AbortController().signal } as DeckWork;
 const lecture = emptyLecture('week');
 const gif = (name: string, content = name) => new File([`GIF8${content}`], name);
 const showing = (...decks: readonly string[]) => ({

@@ -46,7 +46,7 @@ export async function importPages(
   const names = new Set(decksUsedBy(lecture));
   let bytes = await bytesOf([...names]);
   for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))) {
-    work.onStage(`Reading ${file.name}…`);
+    work.onPhase(`Reading ${file.name}…`);
     try {
       const deck = await readDeck(file, work);
       const size = names.has(deck.name) ? 0 : deck.file.size;
@@ -136,12 +136,12 @@ export async function prepareReplacement(
 ): Promise<{ readonly replace: (current: Lecture) => Replacement; readonly warning: string | undefined }> {
   if (!isPresentationFile(file))
     throw new Error(`${file.name} is not a PDF. Choose the new version of the slides.`);
-  work.onStage(`Reading ${file.name}…`);
+  work.onPhase(`Reading ${file.name}…`);
   const deck = await readDeck(file, work);
   const others = decksUsedBy(lecture).filter((other) => other !== name);
   if ((await bytesOf(others)) + deck.file.size > DECK_LIMITS.bytes)
     throw new Error(tooLarge(`${file.name} would make the slides`));
-  work.onStage('Comparing the pages…');
+  work.onPhase('Comparing the pages…');
   const old = await findDeck(name).catch(() => undefined);
   const before = { name, pages: old?.pages ?? titlesAsPages(lecture, name) };
   const matches = matchPages(

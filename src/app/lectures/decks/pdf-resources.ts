@@ -2,7 +2,7 @@
  * The files that pdf.js asks for when a PDF needs them: character maps for Chinese, Japanese and Korean, and fonts with the widths of
  * Arial, Times and Courier. The site downloads each on demand. An exported page holds those that its PDFs need.
  */
-import { fromBase64, toBase64 } from '../../../lecture/encoded-deck.ts';
+import { fromBase64, toBase64 } from '../../../encoding/base64.ts';
 import { PDF_RESOURCES } from '../../../links/embedded-source.ts';
 
 /** Resolves to undefined for a name that pdf.js does not have, and rejects if the file cannot be had here. */

@@ -5,7 +5,7 @@
 import { AnnotationMode, getDocument, PDFWorker, VerbosityLevel } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import dingbats from 'pdfjs-dist/standard_fonts/FoxitDingbats.pfb?url&inline';
 import symbols from 'pdfjs-dist/standard_fonts/FoxitSymbol.pfb?url&inline';
-import { fromBase64 } from '../../../lecture/encoded-deck.ts';
+import { fromDataUrl } from '../../../encoding/base64.ts';
 import type { PageSide } from '../../../lecture/pages.ts';
 import { type PdfPage, readPdfPage } from '../../../lecture/pdf-page.ts';
 import { HALVES } from '../../../lecture/second-screen.ts';
@@ -56,7 +56,7 @@ export async function openPdf(
       readonly filename: string;
     }): Promise<Uint8Array> {
       const url = FONTS[filename];
-      if (url !== undefined) return fromBase64(url.slice(url.indexOf(',') + 1));
+      if (url !== undefined) return fromDataUrl(url);
       const data = await load(filename).catch((error: unknown) => {
         if (kind === 'cMapUrl') end(error);
       });

@@ -8,7 +8,7 @@ import type { ReadOptions } from './deck.ts';
 export interface DeckWork extends ReadOptions {
   readonly signal: AbortSignal;
   /** Says what is being done. */
-  readonly onStage: (stage: string) => void;
+  readonly onPhase: (phase: string) => void;
 }
 
 interface DeckReader {
@@ -20,7 +20,7 @@ interface DeckReader {
 }
 
 interface Progress {
-  readonly stage: string;
+  readonly phase: string;
   readonly done?: number;
   readonly total?: number;
 }
@@ -42,8 +42,8 @@ export function useDeckReader(): DeckReader {
       };
       const result = await work({
         signal,
-        onStage: (stage) => report(() => ({ stage })),
-        onProgress: (done, total) => report((old) => ({ stage: old?.stage ?? '', done, total })),
+        onPhase: (phase) => report(() => ({ phase })),
+        onProgress: (done, total) => report((old) => ({ phase: old?.phase ?? '', done, total })),
       }).catch(messageOf);
       if (signal.aborted) return undefined;
       setProgress(undefined);
@@ -52,7 +52,7 @@ export function useDeckReader(): DeckReader {
     dialog: progress && (
       <Dialog title="Importing slides" onClose={cancel}>
         <div className="lecture-form">
-          <p role="status">{progress.stage}</p>
+          <p role="status">{progress.phase}</p>
           <div className="lecture-progress">
             <progress aria-label="Pages read" value={progress.done} max={progress.total} />
             {progress.total !== undefined && `${progress.done} of ${progress.total} pages`}

@@ -103,7 +103,7 @@ function LectureOverview({ player, onFind, onClose }: OverviewProps): ReactEleme
           if (matches[0]) go(matches[0][0]);
         }}
       >
-        <label className="overview-search abreast">
+        <label className="overview-search hstack">
           Go to{' '}
           <input
             ref={input}

@@ -22,7 +22,7 @@ import type { LecturePlayer } from './lecture-player.ts';
 import { LectureDialogs } from './LectureDialogs.tsx';
 import { LectureProgress } from './LectureProgress.tsx';
 import { ReadingView } from './ReadingView.tsx';
-import { type AddressOf, openLecture, useKeptPosition } from './resume.ts';
+import { type AddressOf, openLecture, useSavedPosition } from './resume.ts';
 import { usePreparedItem } from './usePreparedItem.ts';
 import { useReturnToBuilder } from './useReturnToBuilder.ts';
 
@@ -77,7 +77,7 @@ function Playing({
   const page = usePage(lessonPlayer.player);
   const { onSelect, setDialog } = page;
   const [isFinding, setFinding] = useState(false);
-  useKeptPosition(player, !presenting && session === undefined, addressOf);
+  useSavedPosition(player, !presenting && session === undefined, addressOf);
   useReturnToBuilder(presenting, current.item.id);
   usePreparedItem(upcoming, moving);
   useEffect(() => player.subscribe(() => onSelect(undefined)), [player, onSelect]);

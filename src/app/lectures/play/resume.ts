@@ -48,7 +48,7 @@ export async function openLecture(
   return player;
 }
 
-export function useKeptPosition(player: LecturePlayer, isReading: boolean, addressOf: AddressOf): void {
+export function useSavedPosition(player: LecturePlayer, isReading: boolean, addressOf: AddressOf): void {
   const { lessonPlayer } = useStore(player.store);
   const { stopIndex, picks } = useStore(lessonPlayer.store);
   const { playing, index, version } = usePlayer(lessonPlayer.player, Infinity);

@@ -98,7 +98,7 @@ export function ExportDialog({ of: { key, lecture }, onClose, children }: Export
           </a>
         </div>
         <p className="mute">Import opens the lecture file or the offline page for editing again.</p>
-        <p className="share-said" role="status">
+        <p className="share-status" role="status">
           {status}
         </p>
         {names.length > 0 && (

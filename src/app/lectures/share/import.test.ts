@@ -8,7 +8,7 @@ const LECTURE = '---\nlecture: 1\ntitle: Week 1\n---\n\n## Welcome\n\nText.\n';
 const importText = (text: string) =>
   importLectureFiles([new File([text], 'week.md')], {
     signal: new AbortController().signal,
-    onStage: () => undefined,
+    onPhase: () => undefined,
   });
 
 beforeEach(() => void stubIndexedDb());

@@ -95,7 +95,7 @@ async function importTogether(files: readonly File[], work: DeckWork, archive?: 
 const withoutFolder = (file: File): File => new File([file], baseName(file.name), { type: file.type });
 
 async function unpacked(file: File, work: DeckWork): Promise<readonly File[] | undefined> {
-  work.onStage(`Reading ${file.name}…`);
+  work.onPhase(`Reading ${file.name}…`);
   const inside = await unpackLectureFile(file);
   return (
     inside && (await Promise.all(inside.map(async (one) => new File([await one.arrayBuffer()], one.name))))

@@ -33,7 +33,7 @@ export async function supplyDecks(
 
   async function deckIn(file: File): Promise<ReadDeck | undefined> {
     if (read.has(file)) return read.get(file);
-    work.onStage(`Reading ${baseName(file.name)}…`);
+    work.onPhase(`Reading ${baseName(file.name)}…`);
     const deck = await readDeck(file, work).catch((error: unknown) => {
       work.signal.throwIfAborted();
       used.add(file);

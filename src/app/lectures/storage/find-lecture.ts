@@ -1,4 +1,5 @@
 /** Finds a lecture in this browser, the course, the user's project or the exported page. */
+import { toDataUrl } from '../../../encoding/base64.ts';
 import { type Lecture, lessonsUsedBy } from '../../../lecture/lecture.ts';
 import { parseLecture } from '../../../lecture/parse.ts';
 import { withInferredReleases } from '../../../lecture/releases.ts';
@@ -24,8 +25,7 @@ async function withFigures(markdown: string): Promise<string> {
   const definitions = unattachedImages(markdown).map(async (path) => {
     const svg = await figures[`/lectures/${path}`]?.();
     if (svg === undefined) return '';
-    const bytes = String.fromCodePoint(...new TextEncoder().encode(svg));
-    return imageDefinition(path, `data:image/svg+xml;base64,${btoa(bytes)}`);
+    return imageDefinition(path, toDataUrl('image/svg+xml', new TextEncoder().encode(svg)));
   });
   return markdown + (await Promise.all(definitions)).join('');
 }

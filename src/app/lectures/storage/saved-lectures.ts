@@ -1,10 +1,11 @@
 /** Stores the user's lectures in IndexedDB. One that the browser refuses stays in memory until the page closes. */
-import { createStore as createDatabase, del, get, update, type UseStore, values } from 'idb-keyval';
+import { del, get, update, values } from 'idb-keyval';
 import * as v from 'valibot';
 import { LAYOUTS, type Lecture, MAX_ITEMS } from '../../../lecture/lecture.ts';
 import { type MergeConflict, mergeLectures } from '../../../lecture/merge.ts';
 import { withInferredReleases } from '../../../lecture/releases.ts';
 import { newId } from '../../own-lessons/own-lessons.ts';
+import { openDatabase } from '../../shell/database.ts';
 import { requestPersistence } from '../../shell/persistence.ts';
 
 export interface SavedLecture {
@@ -52,10 +53,7 @@ const unsaved = new Map<string, { readonly record: SavedLecture; readonly base: 
 
 export const isUnsavedLecture = (key: string): boolean => unsaved.has(key);
 
-let opened: UseStore | undefined;
-/** Rejects instead of throwing where IndexedDB is blocked. */
-const database: UseStore = async (mode, work) =>
-  await (opened ??= createDatabase('parley-lectures', 'lectures'))(mode, work);
+const database = openDatabase('parley-lectures', 'lectures');
 
 export async function savedLecture(key: string): Promise<Lecture | undefined> {
   const found = unsaved.get(key)?.record ?? (await get<unknown>(key, database).catch(() => undefined));

@@ -6,7 +6,7 @@ import { createPlayer } from '../../../player/player.ts';
 import { type Marks, MarksContext } from '../../../views/marks.ts';
 import { AssumedSize } from '../../../views/size.ts';
 import { Figure } from '../../workbench/Figure.tsx';
-import { useStory } from '../../workbench/hooks.ts';
+import { useNarration } from '../../workbench/hooks.ts';
 import { SpaceTimeDiagram } from '../../workbench/SpaceTimeDiagram.tsx';
 
 export interface ArticleFigureProps {
@@ -27,7 +27,7 @@ export function ArticleFigure({
   run,
   index,
   name,
-  step: { show, focus = 'stage', viewpoint },
+  step: { show, focus = 'network', viewpoint },
   marks,
   title,
 }: ArticleFigureProps): ReactElement {
@@ -39,13 +39,13 @@ export function ArticleFigure({
   // Acting on the nodes would change the run. Tables stay usable, because they scroll and have tabs.
   const disableNodes = (picture: HTMLElement | null): void =>
     void picture
-      ?.querySelector('.figure-stage')
-      ?.toggleAttribute('inert', focus === 'stage' || focus === 'sequence');
+      ?.querySelector('.figure-main')
+      ?.toggleAttribute('inert', focus === 'network' || focus === 'sequence');
   const assumed = use(AssumedSize);
-  const said = useStory(player)?.happened ?? 'The initial state.';
+  const said = useNarration(player)?.happened ?? 'The initial state.';
   return (
     <div className="article-picture" ref={disableNodes}>
-      <p className="unseen">{said}</p>
+      <p className="visually-hidden">{said}</p>
       <MarksContext value={marks}>
         <Figure
           {...{ player, show, focus, viewpoint, title }}

@@ -9,7 +9,7 @@ import { LinkedTerms } from '../../stop/LinkedTerms.tsx';
 import type { LoadedLesson } from '../../course/loaded-lesson.ts';
 import { endOf, unknownStepWarning } from '../../course/open-lesson.ts';
 import { InlineText } from '../../stop/ProseView.tsx';
-import { writeRoute } from '../../../links/route.ts';
+import { type RouteOf, writeRoute } from '../../../links/route.ts';
 import { jumpTo, ReferenceLayout } from '../ReferenceLayout.tsx';
 import { stepHref } from '../step-link.ts';
 import { ArticleBlock } from './ArticleBlock.tsx';
@@ -25,8 +25,8 @@ export function ArticlePage({
   lesson,
   protocol,
   beside,
-  step: wanted,
-}: LoadedLesson & { readonly step: string | undefined }): ReactElement {
+  route: { step: wanted },
+}: LoadedLesson & { readonly route: RouteOf<'article'> }): ReactElement {
   const [played] = useState(() => playLesson(lesson, protocol, beside?.protocol));
   const [withAnswers, setWithAnswers] = useState(false);
   const runs = [{ protocol, branch: played.branch }, ...(played.beside ? [played.beside] : [])];

@@ -31,7 +31,7 @@ export function figuresOf({
   hidesHints,
 }: PassageMoment): readonly ArticleFigureProps[] {
   const view = stopView(lesson, stops, { index: stops.indexOf(shown) });
-  const { step, focus = 'stage' } = view;
+  const { step, focus = 'network' } = view;
   const named = sentenceMarks(view, runs[0]!.branch.moments[shown.to]!.world);
   const spans = spansOf(shown, stops);
   return runs.map((run, side) => ({

@@ -54,7 +54,7 @@ function sampleStates(protocol: Protocol): readonly World[] {
   const worlds: World[] = [];
   for (const [seed, nodes] of protocol.searchClusters.entries())
     randomWalk(protocol, setupOf(protocol, { nodes }), seed, SAMPLE_STEPS, {
-      wildness: { fault: 0, request: 0.1, cut: 0 },
+      faultRates: { fault: 0, request: 0.1, cut: 0 },
       visit: ({ world }) => worlds.push(world),
     });
   return worlds;
@@ -63,7 +63,7 @@ function sampleStates(protocol: Protocol): readonly World[] {
 /** Loads the parts of a protocol's view model that `summarize` needs. */
 export const withFullViewModel = async (protocol: Protocol): Promise<Protocol> => ({
   ...protocol,
-  viewModel: { ...protocol.viewModel, ...(await protocol.viewModel.further?.load()) },
+  viewModel: { ...protocol.viewModel, ...(await protocol.viewModel.lazy?.load()) },
 });
 
 /** `more` adds states that short random runs do not reach, such as those of optional features. */

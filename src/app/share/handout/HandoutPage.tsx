@@ -4,15 +4,15 @@ import { useTitle } from '../../workbench/hooks.ts';
 import type { LoadedLesson } from '../../course/loaded-lesson.ts';
 import { type Route, writeRoute } from '../../../links/route.ts';
 import { lessonParts } from './lesson-parts.tsx';
-import { seenParts } from './record-parts.tsx';
-import { isWhatIf, type Seen, seenOf } from './lecture-record.ts';
+import { recordParts } from './record-parts.tsx';
+import { isWhatIf, type RecordEntry, recordOf } from './lecture-record.ts';
 import { HandoutView } from './HandoutView.tsx';
 import { useDrawings } from './useDrawings.ts';
 
 type HandoutPageProps = LoadedLesson & { readonly route: Extract<Route, { page: 'handout' }> };
 
 /** Removes repeated stops but keeps every what-if. */
-function shownOnce(seen: readonly Seen[]): readonly Seen[] {
+function shownOnce(seen: readonly RecordEntry[]): readonly RecordEntry[] {
   return seen.filter((each, i) => isWhatIf(each) || seen.findIndex(({ hash }) => hash === each.hash) === i);
 }
 
@@ -20,14 +20,14 @@ export function HandoutPage(props: HandoutPageProps): ReactElement {
   const { lesson, protocol, route } = props;
   const { notes } = route;
   useTitle(`${lesson.title} · ${route.seen ? 'Lecture record' : notes ? 'Lecturer’s copy' : 'Handout'}`);
-  const [seen] = useState(() => (route.seen ? shownOnce(seenOf(lesson.id)) : undefined));
+  const [seen] = useState(() => (route.seen ? shownOnce(recordOf(lesson.id)) : undefined));
   const { drawings, all, failed } = useDrawings(props, notes, seen);
   const isWhole = drawings.length === all;
   const parts = useMemo(
     () =>
       isWhole
         ? seen
-          ? seenParts(lesson, protocol.title, seen, drawings)
+          ? recordParts(lesson, protocol.title, seen, drawings)
           : lessonParts(lesson, protocol.title, drawings, notes)
         : [],
     [isWhole, seen, lesson, protocol, drawings, notes],

@@ -2,38 +2,38 @@
 import type { ReactElement } from 'react';
 import { plainId } from '../../../lesson/ids/id.ts';
 import { writeRoute } from '../../../links/route.ts';
-import { isWhatIf, seenOf } from './lecture-record.ts';
+import { isWhatIf, recordOf } from './lecture-record.ts';
 
 const describeRecord = (stops: number, whatIfs: number): string =>
   `${stops === 1 ? 'one stop' : `${stops} stops`} shown, ${whatIfs === 0 ? 'nothing else tried' : whatIfs === 1 ? 'one what-if tried' : `${whatIfs} what-ifs tried`}`;
 
 /** `lesson` is the lesson's id. */
 export function PrintSection({ lesson }: { readonly lesson: string }): ReactElement {
-  const seen = seenOf(lesson);
+  const seen = recordOf(lesson);
   const whatIfs = seen.filter(isWhatIf).length;
-  const way = (notes: boolean, today: boolean): string =>
+  const solution = (notes: boolean, today: boolean): string =>
     writeRoute({ page: 'handout', lesson, notes, seen: today });
   return (
     <section className="share-part" aria-label="Print or assign">
       <h3>Print or assign</h3>
       <p className="share-says">A handout with one figure per step, the questions, and an answer key.</p>
       <div className="share-row flow">
-        <a className="button button-default button-medium" href={way(false, false)}>
+        <a className="button button-default button-medium" href={solution(false, false)}>
           Handout
         </a>
-        <a className="button button-default button-medium" href={way(true, false)}>
+        <a className="button button-default button-medium" href={solution(true, false)}>
           For the lecturer
         </a>
         <a className="button button-default button-medium" href={`#/assign/lesson/${plainId(lesson)}`}>
           Assign
         </a>
         {seen.length > 0 && (
-          <a className="button button-default button-medium" href={way(false, true)}>
+          <a className="button button-default button-medium" href={solution(false, true)}>
             Lecture record
           </a>
         )}
       </div>
-      <p className="share-said">{seen.length > 0 && describeRecord(seen.length - whatIfs, whatIfs)}</p>
+      <p className="share-status">{seen.length > 0 && describeRecord(seen.length - whatIfs, whatIfs)}</p>
     </section>
   );
 }

@@ -57,7 +57,12 @@ export function Measure({
       if (column.current.querySelector('[aria-busy]')) return;
       const heights = [...column.current.children].map((child) => child.getBoundingClientRect().height);
       const sheets = sheetsOf(
-        parts.map(({ first, keep, together }, i) => ({ first, keep, together, height: heights[i]! })),
+        parts.map(({ first, keepWithNext, keepTogether }, i) => ({
+          first,
+          keepWithNext,
+          keepTogether,
+          height: heights[i]!,
+        })),
         ROOM,
       );
       onSheets(sheets.map((on) => on.map((i) => parts[i]!)));

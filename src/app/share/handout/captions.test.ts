@@ -18,14 +18,14 @@ const markupOf = (parts: readonly Pick<HandoutPart, 'node'>[]): string =>
   renderToStaticMarkup(createElement(Fragment, {}, ...parts.map(({ node }) => node)));
 
 function expectCaptionsWithAnswers(steps: readonly Step[], print: Print): void {
-  const drawings = steps.map((_, i) => ({ said: `Event ${i} happens.` }) as Drawing);
+  const drawings = steps.map((_, i) => ({ narration: `Event ${i} happens.` }) as Drawing);
   const students = print(drawings, false);
   const key = markupOf(students.filter((part) => part.key.startsWith('answer')));
   const [handout, lecturers] = [markupOf(students), markupOf(print(drawings, true))];
   const asks = steps.map(({ blocks }) => blocks.some((block) => block.kind === 'predict' && !isPoll(block)));
   for (const [i, { fig }] of steps.entries()) {
-    const { said } = drawings[i]!;
-    expect([handout.includes(said), lecturers.includes(said)], said).toEqual([
+    const { narration } = drawings[i]!;
+    expect([handout.includes(narration), lecturers.includes(narration)], narration).toEqual([
       !asks[i] && !asks[i - 1],
       true,
     ]);

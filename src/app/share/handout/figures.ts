@@ -8,7 +8,7 @@ import { openLesson } from '../../course/open-lesson.ts';
 import { readRoute } from '../../../links/route.ts';
 import { type Offscreen, type OffscreenScene, openOffscreen } from '../Offscreen.tsx';
 import { pictureOf } from '../image/image.ts';
-import type { Seen } from './lecture-record.ts';
+import type { RecordEntry } from './lecture-record.ts';
 import { isOwn } from '../../../lesson/ids/id.ts';
 import { loadLesson } from '../../course/load-lesson.ts';
 import { NETWORK_ALONE } from '../../workbench/Figure.tsx';
@@ -22,7 +22,7 @@ export interface Drawing {
   /** Width divided by height. */
   readonly aspect: number;
   /** What just happened, in a sentence; empty at the start. */
-  readonly said: string;
+  readonly narration: string;
 }
 
 /** Render sizes in px, for one figure and for two side by side. */
@@ -38,7 +38,7 @@ export interface FigureRenderer {
   /** A step's figure at its first question, so that it does not reveal the answer; otherwise at its end. */
   readonly step: (index: number, atEnd: boolean) => Promise<Drawing>;
   /** The figure for an entry of the lecture record. */
-  readonly seen: (seen: Seen) => Promise<Drawing>;
+  readonly seen: (seen: RecordEntry) => Promise<Drawing>;
   readonly close: () => void;
 }
 
@@ -49,7 +49,7 @@ async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> 
   const view = currentStopView(from);
   const { step, show, focus } = view;
   const [width, height] = step.hidesBeside ? ALONE : sizeFor(lesson);
-  const isAlone = focus !== undefined && focus !== 'stage';
+  const isAlone = focus !== undefined && focus !== 'network';
   const scale = focus === 'sequence' ? SEQUENCE : isAlone ? SINGLE_PICTURE : 1;
   Object.assign(offscreen.element.style, { width: `${width * scale}px`, height: `${height * scale}px` });
   const scene: OffscreenScene = {
@@ -66,9 +66,12 @@ async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> 
   if (!figure) throw new Error('there is no figure');
   const { branch } = player.run();
   const event = eventAt(branch, player.store.getState().index);
-  const said = event ? narrate(player.protocol, event).happened : '';
-  const picture = pictureOf(figure, { title: said === '' ? step.title : said, ground: false });
-  return { picture, aspect: width / height, said };
+  const narration = event ? narrate(player.protocol, event).happened : '';
+  const picture = pictureOf(figure, {
+    title: narration === '' ? step.title : narration,
+    hasBackground: false,
+  });
+  return { picture, aspect: width / height, narration };
 }
 
 function atStep(lessonPlayer: LessonPlayer, index: number, atEnd: boolean): LessonPlayer {

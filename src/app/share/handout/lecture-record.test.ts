@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { isWhatIf, noteSeen, type Seen, seenNext, seenOf } from './lecture-record.ts';
+import { isWhatIf, addToRecord, type RecordEntry, withEntry, recordOf } from './lecture-record.ts';
 
 const kept = new Map<string, string>();
 
@@ -11,14 +11,14 @@ beforeEach(() => {
   });
 });
 
-const show = (place: string): void => noteSeen('log', `#/lesson/log/${place}`, place);
-const seen = (): readonly string[] => seenOf('log').map(({ hash }) => hash.replace('#/lesson/log/', ''));
+const show = (place: string): void => addToRecord('log', `#/lesson/log/${place}`, place);
+const seen = (): readonly string[] => recordOf('log').map(({ hash }) => hash.replace('#/lesson/log/', ''));
 
 describe('the lecture record', () => {
   it('lists stops in visit order without consecutive duplicates', () => {
     for (const place of ['one', 'one', 'two', 'two?beat=1', 'one', 'one']) show(place);
     expect(seen()).toEqual(['one', 'two', 'two?beat=1', 'one']);
-    expect(seenOf('other')).toEqual([]);
+    expect(recordOf('other')).toEqual([]);
   });
 
   it('keeps only the latest state of a what-if', () => {
@@ -34,7 +34,7 @@ describe('the lecture record', () => {
       'one',
       'one?from=4&do=4.2.crash.S2&at=5',
     ]);
-    expect(seenOf('log').filter(isWhatIf)).toHaveLength(2);
+    expect(recordOf('log').filter(isWhatIf)).toHaveLength(2);
   });
 
   it('is limited to 400 entries', () => {
@@ -46,17 +46,17 @@ describe('the lecture record', () => {
   it('ignores missing or corrupt storage', () => {
     for (const text of ['{', '7', '[1, null, {"hash": "javascript:alert(1)"}]']) {
       kept.set('parley.seen.log', text);
-      expect(seenOf('log')).toEqual([]);
+      expect(recordOf('log')).toEqual([]);
     }
     vi.stubGlobal('sessionStorage', undefined);
     show('one');
-    expect(seenOf('log')).toEqual([]);
+    expect(recordOf('log')).toEqual([]);
   });
 });
 
 const hashesAfter = (hashes: readonly string[]) =>
   hashes
-    .reduce<readonly Seen[]>((seen, hash) => seenNext(seen, { hash, step: '', at: 0 }), [])
+    .reduce<readonly RecordEntry[]>((seen, hash) => withEntry(seen, { hash, step: '', at: 0 }), [])
     .map(({ hash }) => hash);
 
 it('replaces a what-if that is continued, but neither a stop nor another what-if', () => {

@@ -62,7 +62,7 @@ export function lessonParts(
     // A step without a figure is a slide or a practice problem, which is read as a whole.
     parts.push({
       key: `${id} picture`,
-      together: !drawing && below.length > 0,
+      keepTogether: !drawing && below.length > 0,
       drawing,
       node: (
         <>
@@ -77,7 +77,7 @@ export function lessonParts(
               <i>
                 Fig. {i + 1}. {(notes || !blocks.some(hasAnswer) ? fig : undefined) ?? title}
               </i>{' '}
-              {isNarrated && drawing.said}
+              {isNarrated && drawing.narration}
             </p>
           )}
           {beside.map(({ key, node }) => (
@@ -87,7 +87,7 @@ export function lessonParts(
       ),
     });
     parts.push(
-      ...below.map(({ key, node }, j) => ({ key, node, together: !drawing && j + 1 < below.length })),
+      ...below.map(({ key, node }, j) => ({ key, node, keepTogether: !drawing && j + 1 < below.length })),
     );
   });
   parts.push(...answersOf(lesson, questions, !notes));

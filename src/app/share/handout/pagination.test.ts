@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { sheetsOf } from './pagination.ts';
 
-const part = (height: number, { first = false, keep = false, together = false } = {}) => ({
+const part = (height: number, { first = false, keepWithNext = false, keepTogether = false } = {}) => ({
   height,
   first,
-  keep,
-  together,
+  keepWithNext,
+  keepTogether,
 });
 
 describe('sheets', () => {
@@ -21,14 +21,14 @@ describe('sheets', () => {
   });
 
   it('never end with a heading', () => {
-    const parts = [part(80), part(10, { keep: true }), part(15, { keep: true }), part(5)];
+    const parts = [part(80), part(10, { keepWithNext: true }), part(15, { keepWithNext: true }), part(5)];
     expect(sheetsOf(parts, 100)).toEqual([[0], [1, 2, 3]]);
   });
 
   it('keep a problem on one sheet, unless it is longer than a sheet', () => {
     const problem = (height: number) => [
-      part(20, { together: true }),
-      part(20, { together: true }),
+      part(20, { keepTogether: true }),
+      part(20, { keepTogether: true }),
       part(height),
     ];
     expect(sheetsOf([part(50), ...problem(20)], 100)).toEqual([[0], [1, 2, 3]]);
@@ -37,7 +37,7 @@ describe('sheets', () => {
 
   it('hold every part once and in order, whatever its height', () => {
     const parts = Array.from({ length: 60 }, (_, i) =>
-      part((i * 37) % 150, { first: i % 11 === 0, keep: i % 3 === 0 }),
+      part((i * 37) % 150, { first: i % 11 === 0, keepWithNext: i % 3 === 0 }),
     );
     expect(sheetsOf(parts, 100).flat()).toEqual(parts.map((_, i) => i));
   });

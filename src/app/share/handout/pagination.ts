@@ -7,9 +7,9 @@ export interface MeasuredPart {
   /** Begins a sheet. */
   readonly first?: boolean | undefined;
   /** Keeps the part with the next one, as for a heading. */
-  readonly keep?: boolean | undefined;
-  /** Like `keep`, but only if the parts fit on one sheet. */
-  readonly together?: boolean | undefined;
+  readonly keepWithNext?: boolean | undefined;
+  /** Like `keepWithNext`, but only if the parts fit on one sheet. */
+  readonly keepTogether?: boolean | undefined;
 }
 
 const heightOf = (parts: readonly MeasuredPart[]): number =>
@@ -32,8 +32,8 @@ export function sheetsOf(parts: readonly MeasuredPart[], room: number): readonly
   let left = 0;
   for (let i = 0; i < parts.length;) {
     // Place a keep-with-next group as a unit.
-    const whole = groupAt(parts, i, ({ keep, together }) => keep || together);
-    const group = heightOf(whole) <= room ? whole : groupAt(parts, i, ({ keep }) => keep);
+    const whole = groupAt(parts, i, ({ keepWithNext, keepTogether }) => keepWithNext || keepTogether);
+    const group = heightOf(whole) <= room ? whole : groupAt(parts, i, ({ keepWithNext }) => keepWithNext);
     const [end, height] = [i + group.length - 1, heightOf(group)];
     const needsSheet = sheets.length === 0 || group[0]!.first || height > left;
     if (needsSheet) {

@@ -7,8 +7,8 @@ import type { Drawing } from './figures.ts';
 export interface HandoutPart {
   readonly key: string;
   readonly first?: boolean | undefined;
-  readonly keep?: boolean | undefined;
-  readonly together?: boolean | undefined;
+  readonly keepWithNext?: boolean | undefined;
+  readonly keepTogether?: boolean | undefined;
   readonly node: ReactNode;
   readonly drawing?: Drawing | undefined;
 }

@@ -101,7 +101,7 @@ export function answersOf(
   const title = (key: string, words: string, first: boolean): HandoutPart => ({
     key,
     first,
-    keep: true,
+    keepWithNext: true,
     node: <h2 className="paper-step">{words}</h2>,
   });
   const judged = questions.filter(({ prediction }) => !isPoll(prediction));

@@ -6,13 +6,13 @@ import type { Drawing } from './figures.ts';
 import { absolute } from '../link/LinkSection.tsx';
 import { pack } from '../../../links/short-link.ts';
 import { LONGEST_CODE, QrCode } from '../link/QrCode.tsx';
-import { isWhatIf, type Seen } from './lecture-record.ts';
+import { isWhatIf, type RecordEntry } from './lecture-record.ts';
 
 /** One figure per entry, with a link and QR code for each what-if. */
-export function seenParts(
+export function recordParts(
   lesson: Lesson,
   protocol: string,
-  seen: readonly Seen[],
+  seen: readonly RecordEntry[],
   drawings: readonly Drawing[],
 ): readonly HandoutPart[] {
   const time = (at: number): string =>
@@ -36,7 +36,7 @@ export function seenParts(
             </h2>
             <div className={isTried ? 'paper-seen paper-tried' : 'paper-seen'}>
               <div>
-                <p>{drawing?.said}</p>
+                <p>{drawing?.narration}</p>
                 {link !== '' && <a href={link}>{link}</a>}
               </div>
               {isTried && link !== '' && link.length <= LONGEST_CODE && <QrCode text={link} name={link} />}

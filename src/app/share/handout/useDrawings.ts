@@ -3,13 +3,13 @@ import { useEffect, useState } from 'react';
 import { messageOf } from '../../../engine/words.ts';
 import type { LoadedLesson } from '../../course/loaded-lesson.ts';
 import { type Drawing, openDrawing } from './figures.ts';
-import type { Seen } from './lecture-record.ts';
+import type { RecordEntry } from './lecture-record.ts';
 
 /** The figures rendered so far, or an error. */
 export function useDrawings(
   { lesson, protocol, beside }: LoadedLesson,
   notes: boolean,
-  seen: readonly Seen[] | undefined,
+  seen: readonly RecordEntry[] | undefined,
 ) {
   const [drawn, setDrawn] = useState<{ readonly drawings: readonly Drawing[]; readonly failed?: string }>({
     drawings: [],

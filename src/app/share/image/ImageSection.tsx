@@ -8,7 +8,7 @@ import { exportFailedMessage, savedMessage, save } from '../../shell/download.ts
 
 /** Controls to omit from the image. The viewpoint menu stays if a node is chosen. */
 const CONTROLS =
-  '.heal-button, .picture-switch, .figure-choice, .figure-hint, .figure-eyes:has(option[value=""]:checked)';
+  '.heal-button, .picture-switch, .figure-choice, .figure-hint, .figure-viewpoint:has(option[value=""]:checked)';
 
 /** PNG pixels per CSS pixel. */
 const SCALE = 2;
@@ -72,7 +72,7 @@ export function ImageSection({ name, scene }: ImageSectionProps): ReactElement {
         <Button onClick={() => take('png')}>PNG</Button>
         <Button onClick={() => take('svg')}>SVG</Button>
       </div>
-      <p className="share-said" role="status">
+      <p className="share-status" role="status">
         {said}
       </p>
     </section>

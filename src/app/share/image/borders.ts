@@ -1,11 +1,11 @@
 /** Converts CSS borders to SVG. */
 import {
-  colourOf,
+  colorOf,
   type Corners,
   filled,
-  type Four,
-  grown,
-  grownCorners,
+  type SideWidths,
+  expandedBox,
+  expandedCorners,
   outline,
   type PaintedBox,
   type Definitions,
@@ -21,7 +21,7 @@ export function paintBorders(
   style: CSSStyleDeclaration,
   box: PaintedBox,
   corners: Corners,
-  widths: Four,
+  widths: SideWidths,
   definitions: Definitions,
 ): void {
   const sides = SIDES.map((side, i) => ({
@@ -34,13 +34,15 @@ export function paintBorders(
   if (!first) return;
   const isEven = seen.every(({ kind, paint }) => kind === first.kind && paint === first.paint);
   if (isEven && (first.kind === 'solid' || first.kind === 'double')) {
-    const colour = colourOf(first.paint);
-    if (!colour) return;
+    const color = colorOf(first.paint);
+    if (!color) return;
     const ring = (from: number, to: number): void => {
-      const outer = widths.map((width) => -width * from) as unknown as Four;
-      const inner = widths.map((width) => -width * to) as unknown as Four;
-      const d = [outer, inner].map((by) => outline(grown(box, by), grownCorners(corners, by))).join('');
-      target.append(svg('path', { d, 'fill-rule': 'evenodd', ...filled(colour) }));
+      const outer = widths.map((width) => -width * from) as unknown as SideWidths;
+      const inner = widths.map((width) => -width * to) as unknown as SideWidths;
+      const d = [outer, inner]
+        .map((by) => outline(expandedBox(box, by), expandedCorners(corners, by)))
+        .join('');
+      target.append(svg('path', { d, 'fill-rule': 'evenodd', ...filled(color) }));
     };
     if (first.kind === 'solid') ring(0, 1);
     else {
@@ -69,9 +71,9 @@ function ringBySide(
   corners: Corners,
   definitions: Definitions,
 ): void {
-  const widths = sides.map(({ width }) => -width) as unknown as Four;
-  const inside = grown(box, widths);
-  const d = `${outline(box, corners)}${outline(inside, grownCorners(corners, widths))}`;
+  const widths = sides.map(({ width }) => -width) as unknown as SideWidths;
+  const inside = expandedBox(box, widths);
+  const d = `${outline(box, corners)}${outline(inside, expandedCorners(corners, widths))}`;
   const around = rim(box);
   // Extend the clip inward to include the whole curve.
   const reach = Math.min(box.width, box.height) / 2;
@@ -82,8 +84,8 @@ function ringBySide(
     return [x + dx * Math.max(far, 1), y + dy * Math.max(far, 1)];
   });
   for (const paint of new Set(sides.map((side) => side.paint))) {
-    const colour = colourOf(paint);
-    if (!colour) continue;
+    const color = colorOf(paint);
+    if (!color) continue;
     const cut = sides.flatMap((side, i) => {
       if (side.paint !== paint || side.width === 0) return [];
       const next = (i + 1) % 4;
@@ -95,7 +97,7 @@ function ringBySide(
     const clip = svg('clipPath', { id });
     clip.append(svg('path', { d: cut.join('') }));
     definitions.defs.append(clip);
-    target.append(svg('path', { d, 'fill-rule': 'evenodd', 'clip-path': `url(#${id})`, ...filled(colour) }));
+    target.append(svg('path', { d, 'fill-rule': 'evenodd', 'clip-path': `url(#${id})`, ...filled(color) }));
   }
 }
 
@@ -131,17 +133,17 @@ function dashes({ width, kind }: Side, length: number): Readonly<Record<string, 
 
 /** A dashed or dotted line all round. */
 function strokeAlong(target: SVGElement, side: Side, box: PaintedBox, corners: Corners): void {
-  const colour = colourOf(side.paint);
-  if (!colour) return;
+  const color = colorOf(side.paint);
+  if (!color) return;
   const half = -side.width / 2;
-  const by: Four = [half, half, half, half];
+  const by: SideWidths = [half, half, half, half];
   if (corners.every(([x]) => x <= 0)) {
     [0, 1, 2, 3].forEach((i) => strokeSide(target, side, box, i));
     return;
   }
-  const d = outline(grown(box, by), grownCorners(corners, by));
-  const path = svg('path', { d, fill: 'none', stroke: colour.hex, 'stroke-width': side.width });
-  if (colour.alpha < 1) path.setAttribute('stroke-opacity', short(colour.alpha));
+  const d = outline(expandedBox(box, by), expandedCorners(corners, by));
+  const path = svg('path', { d, fill: 'none', stroke: color.hex, 'stroke-width': side.width });
+  if (color.alpha < 1) path.setAttribute('stroke-opacity', short(color.alpha));
   const length = path.getTotalLength();
   for (const [name, value] of Object.entries(dashes(side, length + side.width)))
     if (value !== undefined) path.setAttribute(name, value);
@@ -150,8 +152,8 @@ function strokeAlong(target: SVGElement, side: Side, box: PaintedBox, corners: C
 
 /** One side of a box whose sides differ: 0 top, 1 right, 2 bottom, 3 left. */
 function strokeSide(target: SVGElement, side: Side, { x, y, width, height }: PaintedBox, i: number): void {
-  const colour = colourOf(side.paint);
-  if (!colour) return;
+  const color = colorOf(side.paint);
+  if (!color) return;
   const half = side.width / 2;
   const isFlat = i % 2 === 0;
   const at = [y + half, x + width - half, y + height - half, x + half][i]!;
@@ -159,9 +161,9 @@ function strokeSide(target: SVGElement, side: Side, { x, y, width, height }: Pai
   target.append(
     svg('line', {
       ...ends,
-      stroke: colour.hex,
+      stroke: color.hex,
       'stroke-width': side.width,
-      'stroke-opacity': colour.alpha < 1 ? colour.alpha : undefined,
+      'stroke-opacity': color.alpha < 1 ? color.alpha : undefined,
       ...dashes(side, isFlat ? width : height),
     }),
   );

@@ -1,5 +1,5 @@
 /** Copies inline SVG with its computed styles as attributes. */
-import { colourOf, type PaintedBox, type Definitions, short, svg } from './svg.ts';
+import { colorOf, type PaintedBox, type Definitions, short, svg } from './svg.ts';
 
 /** The presentation properties to copy, with their defaults. */
 const STYLE_DEFAULTS: Readonly<Record<string, string>> = {
@@ -75,9 +75,9 @@ function copyShape(from: Element, into: SVGElement, prefix: string, definitions:
 function paint(copy: SVGElement, which: 'fill' | 'stroke', style: CSSStyleDeclaration, prefix: string): void {
   const value = style.getPropertyValue(which);
   const pattern = /url\("?#([^")]+)"?\)/.exec(value)?.[1];
-  const colour = colourOf(value);
-  const opacity = Number(style.getPropertyValue(`${which}-opacity`)) * (colour?.alpha ?? 1);
-  copy.setAttribute(which, pattern === undefined ? (colour?.hex ?? 'none') : `url(#${prefix}-${pattern})`);
+  const color = colorOf(value);
+  const opacity = Number(style.getPropertyValue(`${which}-opacity`)) * (color?.alpha ?? 1);
+  copy.setAttribute(which, pattern === undefined ? (color?.hex ?? 'none') : `url(#${prefix}-${pattern})`);
   if (opacity < 1) copy.setAttribute(`${which}-opacity`, short(opacity));
   else copy.removeAttribute(`${which}-opacity`);
 }
@@ -102,7 +102,7 @@ function turned(from: SVGElement, copy: SVGElement, style: CSSStyleDeclaration):
 }
 
 function dropShadow(text: string, definitions: Definitions): string {
-  const colour = colourOf(/(?:rgba?|color)\([^)]*\)/.exec(text)?.[0] ?? '');
+  const color = colorOf(/(?:rgba?|color)\([^)]*\)/.exec(text)?.[0] ?? '');
   const [dx = 0, dy = 0, blur = 0] = (
     text.replace(/(?:rgba?|color)\([^)]*\)/, '').match(/-?[\d.]+px/g) ?? []
   ).map(Number.parseFloat);
@@ -113,8 +113,8 @@ function dropShadow(text: string, definitions: Definitions): string {
       dx,
       dy,
       stdDeviation: blur / 2,
-      'flood-color': colour?.hex ?? '#000000',
-      'flood-opacity': colour?.alpha ?? 1,
+      'flood-color': color?.hex ?? '#000000',
+      'flood-opacity': color?.alpha ?? 1,
     }),
   );
   definitions.defs.append(filter);

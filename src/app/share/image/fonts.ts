@@ -1,7 +1,8 @@
 /** Embeds the fonts that an exported image uses. */
+import { toDataUrl } from '../../../encoding/base64.ts';
 
 /** A font-face rule of the page. */
-interface NodeDisplay {
+interface FontFaceRule {
   readonly family: string;
   readonly style: string;
   readonly weight: string;
@@ -10,7 +11,7 @@ interface NodeDisplay {
 }
 
 /** All font faces. Unreadable cross-origin sheets contain none of ours. */
-function facesOf(sheets: Iterable<CSSStyleSheet>): readonly NodeDisplay[] {
+function facesOf(sheets: Iterable<CSSStyleSheet>): readonly FontFaceRule[] {
   return [...sheets].flatMap((sheet) => {
     try {
       return [...sheet.cssRules].flatMap((rule) => {
@@ -53,12 +54,7 @@ function asData(source: string): Promise<string | undefined> {
   let data = fetched.get(source);
   if (!data) {
     data = fetch(source)
-      .then(async (answer) => {
-        const bytes = new Uint8Array(await answer.arrayBuffer());
-        let text = '';
-        for (const byte of bytes) text += String.fromCharCode(byte);
-        return `data:font/woff2;base64,${btoa(text)}`;
-      })
+      .then(async (answer) => toDataUrl('font/woff2', new Uint8Array(await answer.arrayBuffer())))
       .catch(() => undefined);
     fetched.set(source, data);
   }

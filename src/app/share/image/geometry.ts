@@ -1,6 +1,6 @@
 /** Maps element boxes to image coordinates, including under transforms. */
 import { bordersOf } from './paint.ts';
-import { grown, type PaintedBox, px } from './svg.ts';
+import { expandedBox, type PaintedBox, px } from './svg.ts';
 
 /** A group with a z-index. */
 export interface Layer {
@@ -125,7 +125,7 @@ export function boxesOf(
 /** The box of an element's content. */
 export const inner = (box: PaintedBox, style: CSSStyleDeclaration): PaintedBox => {
   const [t, r, b, l] = bordersOf(style);
-  return grown(box, [
+  return expandedBox(box, [
     -t - px(style.paddingTop),
     -r - px(style.paddingRight),
     -b - px(style.paddingBottom),

@@ -1,5 +1,5 @@
 /** CSS gradients as SVG gradients. */
-import { type Colour, colourOf, type PaintedBox, splitList, type Definitions, px, svg } from './svg.ts';
+import { type Color, colorOf, type PaintedBox, splitList, type Definitions, px, svg } from './svg.ts';
 
 /** A gradient as a fill; undefined if unsupported. */
 export function gradient(text: string, box: PaintedBox, definitions: Definitions): string | undefined {
@@ -10,10 +10,11 @@ export function gradient(text: string, box: PaintedBox, definitions: Definitions
   const isStop = (part: string): boolean => /^(rgba?|color)\(/.test(part);
   const head = parts[0] !== undefined && !isStop(parts[0]) ? parts.shift()! : '';
   const radius = Math.min(box.width, box.height) / 2;
-  const centre = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const center = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const angle = ((head.endsWith('deg') ? px(head) : (TO[head] ?? 180)) * Math.PI) / 180;
-  const way = { x: Math.sin(angle), y: -Math.cos(angle) };
-  const length = shape === 'radial' ? radius : Math.abs(box.width * way.x) + Math.abs(box.height * way.y);
+  const solution = { x: Math.sin(angle), y: -Math.cos(angle) };
+  const length =
+    shape === 'radial' ? radius : Math.abs(box.width * solution.x) + Math.abs(box.height * solution.y);
   if (length <= 0) return undefined;
   const stops = stopsOf(parts, length);
   const first = repeating === undefined ? 0 : stops[0]!.at;
@@ -24,24 +25,24 @@ export function gradient(text: string, box: PaintedBox, definitions: Definitions
     gradientUnits: 'userSpaceOnUse',
     spreadMethod: repeating === undefined ? undefined : 'repeat',
   };
-  const start = { x: centre.x - (way.x * length) / 2, y: centre.y - (way.y * length) / 2 };
+  const start = { x: center.x - (solution.x * length) / 2, y: center.y - (solution.y * length) / 2 };
   const element =
     shape === 'radial'
-      ? svg('radialGradient', { ...common, cx: centre.x, cy: centre.y, r: radius })
+      ? svg('radialGradient', { ...common, cx: center.x, cy: center.y, r: radius })
       : svg('linearGradient', {
           ...common,
-          x1: start.x + way.x * first,
-          y1: start.y + way.y * first,
-          x2: start.x + way.x * last,
-          y2: start.y + way.y * last,
+          x1: start.x + solution.x * first,
+          y1: start.y + solution.y * first,
+          x2: start.x + solution.x * last,
+          y2: start.y + solution.y * last,
         });
-  for (const { colour, at } of stops) {
+  for (const { color, at } of stops) {
     const offset = (at - first) / (last - first || 1);
     element.append(
       svg('stop', {
         offset: String(Math.round(offset * 1e4) / 1e4),
-        'stop-color': colour.hex,
-        'stop-opacity': colour.alpha < 1 ? colour.alpha : undefined,
+        'stop-color': color.hex,
+        'stop-opacity': color.alpha < 1 ? color.alpha : undefined,
       }),
     );
   }
@@ -58,12 +59,12 @@ const TO: Readonly<Record<string, number>> = {
 
 /** A color stop as written. No color means transparent, and no position (px) means automatic. */
 interface RawStop {
-  readonly colour: Colour | undefined;
+  readonly color: Color | undefined;
   readonly at: number | undefined;
 }
 
 interface Stop {
-  readonly colour: Colour;
+  readonly color: Color;
   readonly at: number;
 }
 
@@ -72,16 +73,16 @@ function stopsOf(parts: readonly string[], length: number): readonly Stop[] {
   const raw = parts.flatMap((part): readonly RawStop[] => {
     const paint = /^(?:rgba?|color)\([^)]*\)/.exec(part)?.[0] ?? '';
     const places = part.slice(paint.length).trim().split(' ').filter(Boolean);
-    const colour = colourOf(paint);
+    const color = colorOf(paint);
     const read = (word: string): number => (word.endsWith('%') ? (px(word) / 100) * length : px(word));
     return places.length === 0
-      ? [{ colour, at: undefined }]
-      : places.map((word) => ({ colour, at: read(word) }));
+      ? [{ color, at: undefined }]
+      : places.map((word) => ({ color, at: read(word) }));
   });
-  return raw.map(({ colour, at }, i) => {
-    const near = raw[i - 1]?.colour ?? raw[i + 1]?.colour;
+  return raw.map(({ color, at }, i) => {
+    const near = raw[i - 1]?.color ?? raw[i + 1]?.color;
     return {
-      colour: colour ?? { hex: near?.hex ?? '#000000', alpha: 0 },
+      color: color ?? { hex: near?.hex ?? '#000000', alpha: 0 },
       at: at ?? (i / Math.max(raw.length - 1, 1)) * length,
     };
   });

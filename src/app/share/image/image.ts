@@ -1,6 +1,6 @@
 /** Exports a DOM element as a standalone SVG or PNG. */
 import { facesFor } from './fonts.ts';
-import { colourOf, filled, svg } from './svg.ts';
+import { colorOf, filled, svg } from './svg.ts';
 import { walk, type WalkOptions } from './walk.ts';
 import { magnificationOf } from './geometry.ts';
 
@@ -10,13 +10,13 @@ export interface PictureOptions extends WalkOptions {
   /** The accessible title. */
   readonly title?: string | undefined;
   /** Whether to draw the background (the default). Handouts omit it. */
-  readonly ground?: boolean | undefined;
+  readonly hasBackground?: boolean | undefined;
 }
 
 /** Converts an element to a detached SVG. */
 export function pictureOf(
   element: Element,
-  { title, ground = true, ...options }: PictureOptions = {},
+  { title, hasBackground = true, ...options }: PictureOptions = {},
 ): SVGSVGElement {
   const shown = element.getBoundingClientRect();
   const factor = magnificationOf(element);
@@ -35,8 +35,8 @@ export function pictureOf(
   }
   const defs = svg('defs');
   picture.append(defs);
-  const colour = ground ? backgroundOf(element) : undefined;
-  if (colour) picture.append(svg('rect', { width, height, ...filled(colour) }));
+  const color = hasBackground ? backgroundOf(element) : undefined;
+  if (color) picture.append(svg('rect', { width, height, ...filled(color) }));
   const prefix = `p${(pictures += 1)}`;
   let names = 0;
   walk(element, picture, { defs, name: () => `${prefix}-${(names += 1)}` }, options);
@@ -44,10 +44,10 @@ export function pictureOf(
 }
 
 /** The nearest background color behind an element. */
-function backgroundOf(element: Element): ReturnType<typeof colourOf> {
+function backgroundOf(element: Element): ReturnType<typeof colorOf> {
   for (let at: Element | null = element; at; at = at.parentElement) {
-    const colour = colourOf(getComputedStyle(at).backgroundColor);
-    if (colour && colour.alpha > 0.99) return colour;
+    const color = colorOf(getComputedStyle(at).backgroundColor);
+    if (color && color.alpha > 0.99) return color;
   }
   return undefined;
 }

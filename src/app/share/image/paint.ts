@@ -2,12 +2,12 @@
 import { paintBorders } from './borders.ts';
 import { gradient } from './gradient.ts';
 import {
-  colourOf,
+  colorOf,
   type Corners,
   filled,
-  type Four,
-  grown,
-  grownCorners,
+  type SideWidths,
+  expandedBox,
+  expandedCorners,
   outline,
   type PaintedBox,
   splitList,
@@ -17,7 +17,7 @@ import {
 } from './svg.ts';
 
 /** The widths of a box's borders. */
-export const bordersOf = (style: CSSStyleDeclaration): Four => [
+export const bordersOf = (style: CSSStyleDeclaration): SideWidths => [
   px(style.borderTopWidth),
   px(style.borderRightWidth),
   px(style.borderBottomWidth),
@@ -50,12 +50,12 @@ export function paintBox(
   const shadows = [...splitList(style.boxShadow === 'none' ? '' : style.boxShadow)].reverse();
   for (const shadow of shadows)
     if (!shadow.includes('inset')) castShadow(target, shadow, box, corners, definitions);
-  const colour = colourOf(style.backgroundColor);
-  if (colour) target.append(svg('path', { d: outline(box, corners), ...filled(colour) }));
+  const color = colorOf(style.backgroundColor);
+  if (color) target.append(svg('path', { d: outline(box, corners), ...filled(color) }));
   const images = style.backgroundImage === 'none' ? [] : [...splitList(style.backgroundImage)].reverse();
   const borders = bordersOf(style);
   for (const image of images) {
-    const inside = grown(box, borders.map((width) => -width) as unknown as Four);
+    const inside = expandedBox(box, borders.map((width) => -width) as unknown as SideWidths);
     const fill = gradient(image, inside, definitions);
     if (fill !== undefined) target.append(svg('path', { d: outline(box, corners), fill }));
   }
@@ -66,10 +66,10 @@ export function paintBox(
 
 /** Parses a shadow's offsets, blur, spread and color. */
 function shadowOf(text: string) {
-  const colour = colourOf(/(?:rgba?|color)\([^)]*\)/.exec(text)?.[0] ?? '');
+  const color = colorOf(/(?:rgba?|color)\([^)]*\)/.exec(text)?.[0] ?? '');
   const lengths = text.replace(/(?:rgba?|color)\([^)]*\)/, '').match(/-?[\d.]+px/g) ?? [];
   const [x = 0, y = 0, blur = 0, spread = 0] = lengths.map(px);
-  return { colour, x, y, blur, spread };
+  return { color, x, y, blur, spread };
 }
 
 function castShadow(
@@ -79,13 +79,13 @@ function castShadow(
   corners: Corners,
   definitions: Definitions,
 ): void {
-  const { colour, x, y, blur, spread } = shadowOf(text);
-  if (!colour) return;
-  const by: Four = [spread, spread, spread, spread];
-  const wide = grown({ ...box, x: box.x + x, y: box.y + y }, by);
+  const { color, x, y, blur, spread } = shadowOf(text);
+  if (!color) return;
+  const by: SideWidths = [spread, spread, spread, spread];
+  const wide = expandedBox({ ...box, x: box.x + x, y: box.y + y }, by);
   // A shadow must not show through its own box.
-  const d = `${outline(wide, grownCorners(corners, by))}${blur > 0 ? '' : outline(box, corners)}`;
-  const path = svg('path', { d, 'fill-rule': 'evenodd', ...filled(colour) });
+  const d = `${outline(wide, expandedCorners(corners, by))}${blur > 0 ? '' : outline(box, corners)}`;
+  const path = svg('path', { d, 'fill-rule': 'evenodd', ...filled(color) });
   if (blur > 0) {
     const id = definitions.name();
     const filter = svg('filter', { id, x: '-50%', y: '-50%', width: '200%', height: '200%' });
@@ -101,19 +101,19 @@ function insetShadow(
   text: string,
   box: PaintedBox,
   corners: Corners,
-  borders: Four,
+  borders: SideWidths,
 ): void {
-  const { colour, x, y, spread } = shadowOf(text);
-  if (!colour) return;
-  const inwards = borders.map((width) => -width) as unknown as Four;
-  const inside = grown(box, inwards);
-  const round = grownCorners(corners, inwards);
-  const by: Four = [
+  const { color, x, y, spread } = shadowOf(text);
+  if (!color) return;
+  const inwards = borders.map((width) => -width) as unknown as SideWidths;
+  const inside = expandedBox(box, inwards);
+  const round = expandedCorners(corners, inwards);
+  const by: SideWidths = [
     -spread - Math.max(y, 0),
     -spread + Math.min(x, 0),
     -spread + Math.min(y, 0),
     -spread - Math.max(x, 0),
   ];
-  const d = `${outline(inside, round)}${outline(grown(inside, by), grownCorners(round, by))}`;
-  target.append(svg('path', { d, 'fill-rule': 'evenodd', ...filled(colour) }));
+  const d = `${outline(inside, round)}${outline(expandedBox(inside, by), expandedCorners(round, by))}`;
+  target.append(svg('path', { d, 'fill-rule': 'evenodd', ...filled(color) }));
 }

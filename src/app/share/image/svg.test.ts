@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { colourOf, filled, grown, grownCorners, outline, px, short, splitList } from './svg.ts';
+import { colorOf, filled, expandedBox, expandedCorners, outline, px, short, splitList } from './svg.ts';
 
 const box = { x: 10, y: 20, width: 40, height: 20 };
 
@@ -11,7 +11,7 @@ it('reads computed colors, and treats a transparent one as none', () => {
       'color(srgb 1.2 -0.1 0.2 / 25%)',
       'rgba(0, 0, 0, 0)',
       'oklch(1 2 3)',
-    ].map(colourOf),
+    ].map(colorOf),
   ).toEqual([
     { hex: '#ff000a', alpha: 1 },
     { hex: '#010203', alpha: 0.5 },
@@ -26,10 +26,10 @@ it('reads computed colors, and treats a transparent one as none', () => {
 });
 
 it('grows each side by its own amount, never below nothing', () => {
-  expect(grown(box, [1, 2, 3, 4])).toEqual({ x: 6, y: 19, width: 46, height: 24 });
-  expect(grown(box, [-30, -30, -30, -30])).toMatchObject({ width: 0, height: 0 });
+  expect(expandedBox(box, [1, 2, 3, 4])).toEqual({ x: 6, y: 19, width: 46, height: 24 });
+  expect(expandedBox(box, [-30, -30, -30, -30])).toMatchObject({ width: 0, height: 0 });
   expect(
-    grownCorners(
+    expandedCorners(
       [
         [5, 5],
         [5, 5],

@@ -20,7 +20,7 @@ export function svg<K extends keyof SVGElementTagNameMap>(
 export const short = (value: number): string => String(Math.round(value * 100) / 100);
 
 /** A hex color, for portability, with an opacity in [0, 1]. */
-export interface Colour {
+export interface Color {
   readonly hex: string;
   readonly alpha: number;
 }
@@ -35,7 +35,7 @@ const hex = (parts: readonly number[]): string =>
     .join('')}`;
 
 /** Parses a computed color: `rgb(…)`, `rgba(…)` or `color(srgb …)`. Undefined if it is transparent. */
-export function colourOf(text: string): Colour | undefined {
+export function colorOf(text: string): Color | undefined {
   const numbers = (text.match(/-?[\d.]+(?:e-?\d+)?%?/g) ?? []).map((word) =>
     word.endsWith('%') ? Number(word.slice(0, -1)) / 100 : Number(word),
   );
@@ -46,7 +46,7 @@ export function colourOf(text: string): Colour | undefined {
 }
 
 /** Attributes that fill with a color. */
-export const filled = ({ hex: fill, alpha }: Colour): Readonly<Record<string, Value>> => ({
+export const filled = ({ hex: fill, alpha }: Color): Readonly<Record<string, Value>> => ({
   fill,
   'fill-opacity': alpha < 1 ? alpha : undefined,
 });
@@ -63,7 +63,7 @@ export interface PaintedBox {
 export type Corners = readonly (readonly [x: number, y: number])[];
 
 /** Expands a box by top, right, bottom and left amounts. Negative amounts shrink it. */
-export const grown = (box: PaintedBox, [t, r, b, l]: Four): PaintedBox => ({
+export const expandedBox = (box: PaintedBox, [t, r, b, l]: SideWidths): PaintedBox => ({
   x: box.x - l,
   y: box.y - t,
   width: Math.max(box.width + l + r, 0),
@@ -71,7 +71,7 @@ export const grown = (box: PaintedBox, [t, r, b, l]: Four): PaintedBox => ({
 });
 
 /** The radii after expanding a box. Square corners stay square. */
-export const grownCorners = (corners: Corners, [t, r, b, l]: Four): Corners => {
+export const expandedCorners = (corners: Corners, [t, r, b, l]: SideWidths): Corners => {
   const across = [l, r, r, l];
   const down = [t, t, b, b];
   return corners.map(([x, y], i) =>
@@ -145,7 +145,7 @@ export interface Definitions {
 }
 
 /** A width for each side: top, right, bottom, left. */
-export type Four = readonly [number, number, number, number];
+export type SideWidths = readonly [number, number, number, number];
 
 /** A length in px as a number; 0 for `auto`. */
 export const px = (text: string): number => Number.parseFloat(text) || 0;

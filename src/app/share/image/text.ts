@@ -1,5 +1,5 @@
 /** Converts HTML text to SVG text with the browser's line breaks. */
-import { colourOf, filled, type PaintedBox, splitList, short, svg } from './svg.ts';
+import { colorOf, filled, type PaintedBox, splitList, short, svg } from './svg.ts';
 
 /** A line of text and its box in page px. */
 export interface TextRun {
@@ -97,8 +97,8 @@ export function ellipsed(run: TextRun, style: CSSStyleDeclaration, right: number
 
 /** Appends a run as an SVG text element. */
 export function setRun(target: SVGElement, { text, box }: TextRun, style: CSSStyleDeclaration): void {
-  const colour = colourOf(style.color);
-  if (!colour) return;
+  const color = colorOf(style.color);
+  if (!color) return;
   const baseline = box.y + ascentOf(style);
   const element = svg('text', {
     x: box.x,
@@ -108,7 +108,7 @@ export function setRun(target: SVGElement, { text, box }: TextRun, style: CSSSty
     'font-weight': style.fontWeight === '400' ? undefined : style.fontWeight,
     'font-style': style.fontStyle === 'normal' ? undefined : style.fontStyle,
     'letter-spacing': style.letterSpacing === 'normal' ? undefined : Number.parseFloat(style.letterSpacing),
-    ...filled(colour),
+    ...filled(color),
     ...haloOf(style),
   });
   element.setAttributeNS('http://www.w3.org/XML/1998/namespace', 'xml:space', 'preserve');
@@ -122,10 +122,10 @@ export function setRun(target: SVGElement, { text, box }: TextRun, style: CSSSty
 function haloOf(style: CSSStyleDeclaration): Readonly<Record<string, string | undefined>> {
   if (style.textShadow === 'none') return {};
   const first = splitList(style.textShadow)[0] ?? '';
-  const colour = colourOf(/(?:rgba?|color)\([^)]*\)/.exec(first)?.[0] ?? '');
-  if (!colour) return {};
+  const color = colorOf(/(?:rgba?|color)\([^)]*\)/.exec(first)?.[0] ?? '');
+  if (!color) return {};
   return {
-    stroke: colour.hex,
+    stroke: color.hex,
     'stroke-width': '4',
     'stroke-opacity': '0.75',
     'stroke-linejoin': 'round',
@@ -144,19 +144,19 @@ export function decorate(
     const own = at === element ? style : getComputedStyle(at);
     const line = own.textDecorationLine;
     if (line !== 'none') {
-      const colour = colourOf(own.textDecorationColor);
+      const color = colorOf(own.textDecorationColor);
       const size = Number.parseFloat(own.fontSize);
       const width = Number.parseFloat(own.textDecorationThickness) || Math.max(size / 16, 1);
       const base = box.y + ascentOf(style);
       const y = line.includes('line-through') ? base - size * 0.3 : base + width / 2 + size * 0.1;
-      if (colour)
+      if (color)
         target.append(
           svg('line', {
             x1: box.x,
             x2: box.x + box.width,
             y1: y,
             y2: y,
-            stroke: colour.hex,
+            stroke: color.hex,
             'stroke-width': width,
             'stroke-dasharray':
               own.textDecorationStyle === 'dotted' ? `${short(width)} ${short(width)}` : undefined,

@@ -7,9 +7,9 @@ import { decorate, ellipsed, runsOf, setRun } from './text.ts';
 import { bordersOf, cornersOf, paintBox } from './paint.ts';
 import { boxesOf, inner, magnificationOf, rotationOf, toFrame, type DrawContext } from './geometry.ts';
 import {
-  type Four,
-  grown,
-  grownCorners,
+  type SideWidths,
+  expandedBox,
+  expandedCorners,
   outline,
   type PaintedBox,
   type Definitions,
@@ -89,8 +89,8 @@ export function walk(
     }
     let { clips } = place;
     if (box && isClipping(style)) {
-      const cut = bordersOf(style).map((width) => -width) as unknown as Four;
-      const id = clip(outline(grown(box, cut), grownCorners(cornersOf(style, box), cut)));
+      const cut = bordersOf(style).map((width) => -width) as unknown as SideWidths;
+      const id = clip(outline(expandedBox(box, cut), expandedCorners(cornersOf(style, box), cut)));
       const clipped = svg('g', { 'clip-path': `url(#${id})` });
       here.append(clipped);
       here = clipped;
@@ -158,7 +158,7 @@ export function walk(
     if (style.content === 'none' || style.content === 'normal' || style.display === 'none') return;
     // Alternative text may follow a slash.
     const text = /^"(.*?)"(?: \/ .*)?$/.exec(style.content)?.[1] ?? '';
-    const around = grown(
+    const around = expandedBox(
       box,
       bordersOf(of).map((width) => -width) as unknown as readonly [number, number, number, number],
     );

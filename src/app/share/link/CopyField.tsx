@@ -48,7 +48,7 @@ export function CopyField(props: {
           Copy
         </Button>
       </div>
-      <p className="share-said" role="status">
+      <p className="share-status" role="status">
         {said}
       </p>
     </div>

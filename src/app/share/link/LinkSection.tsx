@@ -120,7 +120,7 @@ function OwnFile({ markdown }: { readonly markdown: string }): ReactElement {
   return (
     <div className="share-field">
       <Button onClick={() => void give()}>Download the lesson</Button>
-      <p className="share-said" role="status">
+      <p className="share-status" role="status">
         {said}
       </p>
     </div>

@@ -17,7 +17,7 @@ export function ShortPage({ link }: { readonly link: string }): ReactElement | n
   }, [found]);
   if (found.ok) return null;
   return (
-    <main className="lost" id="main">
+    <main className="error-page" id="main">
       <h1>This link cannot be read</h1>
       <p role="alert">
         {found.why === 'newer'

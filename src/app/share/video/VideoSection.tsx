@@ -133,7 +133,7 @@ export function VideoSection({ player, beside, titles, lesson, name }: VideoSect
   };
 
   return (
-    <section className="share-part share-film" aria-label="Video">
+    <section className="share-part share-video" aria-label="Video">
       <h3>Video</h3>
       <p className="share-says">
         {isByStep
@@ -177,7 +177,7 @@ export function VideoSection({ player, beside, titles, lesson, name }: VideoSect
         </Button>
       </div>
       {progress === undefined ? (
-        <p className="share-said" role="status">
+        <p className="share-status" role="status">
           {said ||
             (plan.length === 0
               ? 'Nothing happens in this range. Choose a longer one.'
@@ -185,7 +185,7 @@ export function VideoSection({ player, beside, titles, lesson, name }: VideoSect
           {!hasVideo && ' This browser cannot encode video, so only GIF is available.'}
         </p>
       ) : (
-        <div className="share-progress abreast">
+        <div className="share-progress hstack">
           <progress max={progress.all} value={progress.done} aria-label="Rendering" />
           <span>
             Frame {progress.done} of {progress.all}

@@ -1,6 +1,6 @@
 /** Plans a video's frames: the virtual time and duration of each. */
 import { uniformSchedule } from '../../../player/uniform-schedule.ts';
-import { type Schedule, standing } from '../../../timeline/schedule.ts';
+import { type Schedule, positionAfter } from '../../../timeline/schedule.ts';
 import type { LessonStop } from '../../../lesson/stops.ts';
 import type { Branch } from '../../../timeline/timeline.ts';
 
@@ -73,7 +73,7 @@ function frames(
   const ms = 1000 / fps;
   const count = Math.ceil(timing.ms / ms);
   const moving = Array.from({ length: count }, (_, i): PlannedFrame => {
-    const { t, index } = standing(timing, branch, i * ms);
+    const { t, index } = positionAfter(timing, branch, i * ms);
     const isResting = branch.moments[index]!.world.now === t;
     return {
       t,

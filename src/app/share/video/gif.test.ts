@@ -5,11 +5,15 @@ const WIDTH = 40;
 const HEIGHT = 30;
 
 /** A solid frame with a patch of another color in its corner. */
-function picture(ground: readonly number[], patch: readonly number[], size: number): Uint8ClampedArray {
+function picture(
+  hasBackground: readonly number[],
+  patch: readonly number[],
+  size: number,
+): Uint8ClampedArray {
   const rgba = new Uint8ClampedArray(WIDTH * HEIGHT * 4);
   for (let y = 0; y < HEIGHT; y++)
     for (let x = 0; x < WIDTH; x++)
-      rgba.set([...(x < size && y < size ? patch : ground), 255], (y * WIDTH + x) * 4);
+      rgba.set([...(x < size && y < size ? patch : hasBackground), 255], (y * WIDTH + x) * 4);
   return rgba;
 }
 
@@ -45,7 +49,7 @@ describe('a GIF', () => {
     gif.add(picture(PAPER, TINT, 12), 100);
     gif.add(picture(PAPER, RED, 10), 100);
     const bytes = gif.finish();
-    for (const colour of [PAPER, TINT, RED]) expect(holds(bytes, colour)).toBe(true);
+    for (const color of [PAPER, TINT, RED]) expect(holds(bytes, color)).toBe(true);
   });
 
   it('stays small while nothing changes', () => {

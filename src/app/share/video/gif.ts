@@ -68,17 +68,17 @@ export function createGif(width: number, height: number): GifWriter {
 function histogramOf(rgba: Uint8ClampedArray): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();
   for (let i = 0; i < rgba.length; i += 12) {
-    const colour = (rgba[i]! << 16) | (rgba[i + 1]! << 8) | rgba[i + 2]!;
-    counts.set(colour, (counts.get(colour) ?? 0) + 1);
+    const color = (rgba[i]! << 16) | (rgba[i + 1]! << 8) | rgba[i + 2]!;
+    counts.set(color, (counts.get(color) ?? 0) + 1);
   }
   return counts;
 }
 
 /** A color of 24 bits in its channels. */
-const channels = (colour: number): readonly [r: number, g: number, b: number] => [
-  colour >> 16,
-  (colour >> 8) & 255,
-  colour & 255,
+const channels = (color: number): readonly [r: number, g: number, b: number] => [
+  color >> 16,
+  (color >> 8) & 255,
+  color & 255,
 ];
 
 /** Whether the palette has a color within `near` per channel. */
@@ -94,12 +94,12 @@ const isKnown = (
 /** Builds a palette from frequent, vivid and quantized colors, leaving one index for transparency. */
 function paletteOf(rgba: Uint8ClampedArray): Palette {
   const counts = [...histogramOf(rgba)].sort(([, a], [, b]) => b - a);
-  const chosen = counts.slice(0, EXACT).map(([colour]) => channels(colour));
+  const chosen = counts.slice(0, EXACT).map(([color]) => channels(color));
   const vivid = counts
     .slice(EXACT)
     .filter(([, count]) => count > 2)
-    .map(([colour, count]) => {
-      const parts = channels(colour);
+    .map(([color, count]) => {
+      const parts = channels(color);
       return { parts, weight: count * (1 + (Math.max(...parts) - Math.min(...parts)) / 8) };
     })
     .sort((a, b) => b.weight - a.weight);
@@ -121,10 +121,10 @@ function keepSame(index: Uint8Array, rgba: Uint8ClampedArray, before: Uint8Clamp
 /** Whether a frame has a significant color that the palette lacks. */
 function needsNewPalette(rgba: Uint8ClampedArray, palette: Palette): boolean {
   const wide = rgba.length / 12 / 200;
-  for (const [colour, count] of histogramOf(rgba)) {
+  for (const [color, count] of histogramOf(rgba)) {
     // In a wide patch a small difference shows.
     const near = count > wide ? FLAT : NEAR;
-    if (count >= NOTICED && !isKnown(palette, channels(colour), near)) return true;
+    if (count >= NOTICED && !isKnown(palette, channels(color), near)) return true;
   }
   return false;
 }

@@ -12,7 +12,7 @@ export const tooLongToAsk = (rows: readonly LogRow[]): string | undefined =>
     ? `Questions cover logs of at most ${MAX_ENTRIES} entries.`
     : undefined;
 
-interface Takeovers {
+interface LeaderChanges {
   readonly words: LogWords;
   rowsOf(world: World): readonly LogRow[];
   /** The servers with whose log the next epoch can start. */
@@ -51,7 +51,7 @@ function spansOf(
 export function entryFates(
   { world, witnessFor }: Situation,
   isCommittedAt: (index: number, epoch: number) => boolean,
-  takeovers: Takeovers,
+  takeovers: LeaderChanges,
 ): StateQuestion {
   const { words, winners, protection } = takeovers;
   const rows = takeovers.rowsOf(world);

@@ -1,5 +1,5 @@
 /** How Raft's messages are compared with a log: the consistency check and the election restriction. */
-import type { LogComparison, RunEvent, Word } from '../../../engine/view-model.ts';
+import type { LogComparison, RunEvent, ValueDisplay } from '../../../engine/view-model.ts';
 import { type Body, type Message, type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import {
   type AppendEntries,
@@ -15,15 +15,19 @@ import {
 
 const stateOf = (world: World, id: NodeId): ServerState => nodeOf(world, id).state as ServerState;
 
-const ok = (text: string): Word => ({ text, tone: 'ok' });
-const bad = (text: string): Word => ({ text, tone: 'bad' });
-const plain = (text: string): Word => ({ text, tone: 'plain' });
+const ok = (text: string): ValueDisplay => ({ text, tone: 'ok' });
+const bad = (text: string): ValueDisplay => ({ text, tone: 'bad' });
+const plain = (text: string): ValueDisplay => ({ text, tone: 'plain' });
 
 /** Why the receiver refused or ignored the message. It is read from the rules, because some may be switched off. */
 const objection = ({ fired }: RunEvent): string | undefined =>
   fired.flatMap(({ notes }) => notes).find(({ what }) => what === 'refused' || what === 'ignored')?.because;
 
-function consistencyCheck(body: AppendEntries, { log, currentTerm }: ServerState, because?: string): Word {
+function consistencyCheck(
+  body: AppendEntries,
+  { log, currentTerm }: ServerState,
+  because?: string,
+): ValueDisplay {
   const { term, prevLogIndex, prevLogTerm } = body;
   if (term < currentTerm && because !== undefined && because !== 'log')
     return bad(`stale term: ${term} < ${currentTerm}`);
@@ -34,7 +38,7 @@ function consistencyCheck(body: AppendEntries, { log, currentTerm }: ServerState
   return bad(because === undefined ? `${difference}, but accepted` : difference);
 }
 
-function electionRestriction(body: RequestVote | PreVote, self: ServerState, because?: string): Word {
+function electionRestriction(body: RequestVote | PreVote, self: ServerState, because?: string): ValueDisplay {
   const { lastLogIndex, lastLogTerm } = body;
   const { log, currentTerm, votedFor } = self;
   if (because === 'term') return bad(`already in term ${currentTerm}`);
@@ -55,11 +59,12 @@ function electionRestriction(body: RequestVote | PreVote, self: ServerState, bec
 }
 
 /** What a reply did to the leader's record of the follower. */
-function progress({ from, to }: Message, { before, after }: RunEvent): Word {
+function progress({ from, to }: Message, { before, after }: RunEvent): NonNullable<LogComparison['outcome']> {
   const [was, is] = [stateOf(before, to), stateOf(after, to)];
   if (was.role === 'leader' && is.role !== 'leader') return plain(`${to} steps down`);
   const changed = (['nextIndex', 'matchIndex'] as const).find((name) => was[name][from] !== is[name][from]);
-  return plain(changed ? `${changed} ${was[changed][from]} → ${is[changed][from]}` : 'no change');
+  if (!changed) return plain('no change');
+  return { ...plain(`${changed} ${was[changed][from]} → ${is[changed][from]}`), mark: changed };
 }
 
 function isNews(body: AppendEntriesReply, from: NodeId, leader: ServerState): boolean {

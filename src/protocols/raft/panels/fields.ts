@@ -44,7 +44,7 @@ function serverFields({ state }: Server, all: number): readonly Field[] {
     ),
     field('lastApplied', state.lastApplied, false, 'The highest index applied to the state machine.'),
   ];
-  const { snapshot, members, polled, reads, reign } = state;
+  const { snapshot, members, preVotesFrom, reads, whileLeader } = state;
   if (snapshot)
     fields.push(
       field(
@@ -63,11 +63,11 @@ function serverFields({ state }: Server, all: number): readonly Field[] {
         'The latest configuration in its log, committed or not.',
       ),
     );
-  if (polled.length > 0)
+  if (preVotesFrom.length > 0)
     fields.push(
       field(
         'preVotesGranted',
-        listInWords(polled),
+        listInWords(preVotesFrom),
         false,
         'The pre-votes received, including its own. Only those of members count.',
       ),
@@ -83,11 +83,11 @@ function serverFields({ state }: Server, all: number): readonly Field[] {
         'Pending reads, each with its read index.',
       ),
     );
-  if (reign.change && reign.change.learners.length > 0)
+  if (whileLeader.change && whileLeader.change.learners.length > 0)
     fields.push(
       field(
         'learners',
-        `${listInWords(reign.change.learners)}, round ${reign.change.round} through ${reign.change.until}`,
+        `${listInWords(whileLeader.change.learners)}, round ${whileLeader.change.round} through ${whileLeader.change.until}`,
         false,
         'Non-voting members that are catching up.',
       ),

@@ -7,9 +7,8 @@ import { playLines } from '../../../../tools/testing/scenes.ts';
 import { raft } from '../raft.ts';
 import { viewModel, serverAt } from '../view-model.ts';
 import { candidacyOf } from '../electable.ts';
-import { panelsOf } from './panels.ts';
+import { panels } from './panels.ts';
 
-const panels = panelsOf(viewModel);
 const language = languageOf(raft);
 
 function begun(servers: number, options: Options = {}): Run {
@@ -27,10 +26,10 @@ function played(run: Run, ...lines: readonly string[]): World {
 
 const membershipIn = (world: World) => panels.membership!(world);
 const electable = (world: World) =>
-  panels.candidacies!(world)
+  panels.electable!(world)
     .filter(({ wins }) => wins)
     .map(({ node }) => node);
-const pagesIn = (world: World) => panels.notebooks!(world);
+const pagesIn = (world: World) => panels.quorumProgress!(world);
 
 describe('the membership', () => {
   it('is hidden while all servers are members', () => {
@@ -121,17 +120,17 @@ describe('electability', () => {
     return run;
   };
   const answersOf = (world: World, id: string) =>
-    panels.candidacies!(world)
+    panels.electable!(world)
       .find(({ node }) => node === id)!
-      .ballots.map(({ answer }) => answer);
+      .votes.map(({ answer }) => answer);
 
   it('requires a log as up to date as a majority’s', () => {
     const world = played(split());
     expect(electable(world)).toEqual(['S1', 'S2', 'S3']);
     expect(answersOf(world, 'S4')).toEqual(['log', 'log', 'log', 'yes', 'yes']);
-    expect(panels.candidacies!(world)[3]).toMatchObject({
+    expect(panels.electable!(world)[3]).toMatchObject({
       end: { index: 0, epoch: 0 },
-      counts: [{ had: 2, needed: 3, size: 5 }],
+      counts: [{ granted: 2, needed: 3, size: 5 }],
     });
   });
 
@@ -139,7 +138,7 @@ describe('electability', () => {
     const world = played(split(), 'crash S3', 'partition S1 S2 | S4 S5');
     expect(electable(world)).toEqual([]);
     expect(answersOf(world, 'S1')).toEqual(['yes', 'yes', 'down', 'cut', 'cut']);
-    expect(panels.candidacies!(world)[2]!.bars).toBe('down');
+    expect(panels.electable!(world)[2]!.ineligible).toBe('down');
   });
 
   it('extends to all servers without the election restriction', () => {
@@ -152,15 +151,15 @@ describe('electability', () => {
     const run = begun(5, { voters: 3, catchUp: false });
     played(run, 'elect S1', 'settle', 'write X=3 to S1', 'settle', 'beat S1', 'settle', 'settle');
     const world = played(run, 'partition S1 S2 | S3 S4 S5', 'change members to S2 S3 S4 at S1');
-    const [s1, , , , s5] = panels.candidacies!(world);
+    const [s1, , , , s5] = panels.electable!(world);
     expect(s1).toMatchObject({
       wins: false,
       counts: [
-        { had: 2, needed: 2 },
-        { had: 1, needed: 2 },
+        { granted: 2, needed: 2 },
+        { granted: 1, needed: 2 },
       ],
     });
-    expect(s5).toMatchObject({ bars: 'outside', wins: false });
+    expect(s5).toMatchObject({ ineligible: 'outside', wins: false });
   });
 
   it('agrees with the lesson claim for every server and state', () => {
@@ -175,7 +174,7 @@ describe('electability', () => {
     ];
     for (const line of lines) {
       const world = played(run, line);
-      for (const { node, wins } of panels.candidacies!(world)) {
+      for (const { node, wins } of panels.electable!(world)) {
         const claim = language.claim(`electable ${node}`, { nodes: world.setup.cluster.ids });
         expect(claim.ok && claim.test(claimContextOf(run, 0)) === true, `${node} after ${line}`).toBe(wins);
         expect(candidacyOf(world, serverAt(world, node)).wins).toBe(wins);
@@ -190,7 +189,7 @@ describe('the vote and replication tallies', () => {
     expect(pagesIn(played(run, 'timeout S2', 'deliver RequestVote S2 -> S3'))).toMatchObject([
       {
         node: 'S2',
-        tallies: [{ needed: 3, answers: [{ from: 'S2' }] }],
+        tallies: [{ needed: 3, responses: [{ from: 'S2' }] }],
         verdict: 'It needs 2 more to win.',
       },
     ]);
@@ -221,7 +220,7 @@ describe('the vote and replication tallies', () => {
     expect(pagesIn(w)).toMatchObject([
       {
         node: 'S1',
-        tallies: [{ label: 'entry 1, Y=1', needed: 3, answers: [{ from: 'S1' }, { from: 'S2' }] }],
+        tallies: [{ label: 'entry 1, Y=1', needed: 3, responses: [{ from: 'S1' }, { from: 'S2' }] }],
         verdict: 'Entry 1 must be stored by 1 more.',
       },
     ]);
@@ -238,7 +237,7 @@ describe('the vote and replication tallies', () => {
         'rep S1 -> S3',
       ),
     );
-    expect(page).toMatchObject({ tone: 'bad', tallies: [{ answers: [{}, {}, {}] }] });
+    expect(page).toMatchObject({ tone: 'bad', tallies: [{ responses: [{}, {}, {}] }] });
     expect(page!.verdict).toBe(
       'Entry 1 is on a majority, but from term 1. The leader commits it only by committing an entry from term 2.',
     );
@@ -273,7 +272,7 @@ describe('a compacted log', () => {
     );
     const picture = raft.viewModel.log(nodeOf(world, 'S1'))!;
     expect([picture.first, picture.last]).toEqual([3, 2]);
-    expect(picture.folded).toEqual({
+    expect(picture.snapshot).toEqual({
       index: 2,
       epoch: 1,
       values: [

@@ -1,12 +1,18 @@
 /** The lazily loaded part of Raft's view model: membership, electability and tallies. */
-import type { Membership, Notebook, ViewModel, Tally, Tone, VotingSet } from '../../../engine/view-model.ts';
+import type {
+  Membership,
+  QuorumProgress,
+  ViewModel,
+  Tally,
+  Tone,
+  VotingSet,
+} from '../../../engine/view-model.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
 import { allMembers, isMember, setsOf } from '../configuration.ts';
 import { type Server, serversOf } from '../history.ts';
 import { candidacyOf, neededOf } from '../electable.ts';
 import { comparison } from './comparison.ts';
 import { fields } from './fields.ts';
-import { headline } from './headline.ts';
 import { isUpToDate, lastTerm, type Members, termAt } from '../state.ts';
 
 const isSame = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
@@ -24,7 +30,7 @@ function referenceServer(servers: readonly Server[]): Server {
   );
 }
 
-const goesBy = ({ state }: Server, set: readonly NodeId[]): boolean =>
+const usesVoterSet = ({ state }: Server, set: readonly NodeId[]): boolean =>
   setsOf(state.members).some((own) => isSame(own, set));
 
 const isSameFor = (a: Members, b: Members): boolean => {
@@ -37,15 +43,15 @@ function membership(world: World): Membership | undefined {
   const servers = serversOf(world);
   const ids = servers.map(({ id }) => id);
   const reference = referenceServer(servers);
-  const { members, reign } = reference.state;
-  const learners = reign.change?.learners ?? [];
+  const { members, whileLeader } = reference.state;
+  const learners = whileLeader.change?.learners ?? [];
   const isPlain = servers.every(({ state }) => state.members.at === 0 && isSame(state.members.voters, ids));
-  if (isPlain && reign.change === null) return undefined;
+  if (isPlain && whileLeader.change === null) return undefined;
 
   const sets: VotingSet[] = [];
   const add = (kind: VotingSet['kind'], set: readonly NodeId[]): void => {
     if (set.length === 0 || sets.some((known) => isSame(known.members, set))) return;
-    const by = servers.filter((server) => goesBy(server, set)).map(({ id }) => id);
+    const by = servers.filter((server) => usesVoterSet(server, set)).map(({ id }) => id);
     sets.push({ kind, members: set, needed: neededOf(world, set.length), by });
   };
   if (members.next) add('old', members.voters);
@@ -93,7 +99,7 @@ function talliesOf(
   return sets.map((set, i) => ({
     label: sets.length === 1 ? label : words.of(label, i),
     needed: neededOf(world, set.length),
-    answers: set.flatMap((from) => {
+    responses: set.flatMap((from) => {
       const text = did(from);
       return text === undefined ? [] : [{ from, text }];
     }),
@@ -102,16 +108,16 @@ function talliesOf(
 
 /** Describes each set's shortfall; empty if all have a majority. */
 const lacking = (tallies: readonly Tally[]): readonly string[] =>
-  tallies.flatMap(({ needed, answers }, i) =>
-    answers.length >= needed
+  tallies.flatMap(({ needed, responses }, i) =>
+    responses.length >= needed
       ? []
-      : [words.moreOf(needed - answers.length, tallies.length === 1 ? undefined : i)],
+      : [words.moreOf(needed - responses.length, tallies.length === 1 ? undefined : i)],
   );
 
 /** A server's votes or pre-votes. */
-function ballotPage(world: World, { id, state }: Server): Notebook {
+function electionProgress(world: World, { id, state }: Server): QuorumProgress {
   const asks = state.role !== 'candidate';
-  const had = asks ? state.polled : state.votesGranted;
+  const had = asks ? state.preVotesFrom : state.votesGranted;
   const text = asks ? 'would' : 'voted';
   const did = (voter: NodeId) => (had.includes(voter) ? (voter === id ? 'itself' : text) : undefined);
   const tallies = talliesOf(world, state.members, asks ? 'would vote' : 'votes', did);
@@ -141,7 +147,7 @@ interface Run {
 const MAX_RUNS = 3;
 
 /** A leader's uncommitted entries and the servers that store them. */
-function leaderPage(world: World, { id, state }: Server): Notebook {
+function commitProgress(world: World, { id, state }: Server): QuorumProgress {
   const { log, members, matchIndex, commitIndex, currentTerm } = state;
   const ids = allMembers(members);
   const stored = (server: NodeId) => (server === id ? log.length : (matchIndex[server] ?? 0));
@@ -179,21 +185,20 @@ function leaderPage(world: World, { id, state }: Server): Notebook {
 }
 
 /** The tallies of leaders, candidates and pre-candidates, in node order. */
-function notebooks(world: World): readonly Notebook[] {
+function quorumProgress(world: World): readonly QuorumProgress[] {
   return serversOf(world).flatMap((server) => {
     if (!server.up) return [];
-    const { role, polled } = server.state;
-    if (role === 'leader') return [leaderPage(world, server)];
-    return role === 'candidate' || polled.length > 0 ? [ballotPage(world, server)] : [];
+    const { role, preVotesFrom } = server.state;
+    if (role === 'leader') return [commitProgress(world, server)];
+    return role === 'candidate' || preVotesFrom.length > 0 ? [electionProgress(world, server)] : [];
   });
 }
 
 /** Completes the view model. */
-export const panelsOf = (seen: Pick<ViewModel, 'nodeDisplay' | 'decided'>): Partial<ViewModel> => ({
-  headline: (...happened) => headline(seen, ...happened),
+export const panels: Partial<ViewModel> = {
   fields,
   comparison,
   membership,
-  candidacies: (world) => serversOf(world).map((server) => candidacyOf(world, server)),
-  notebooks,
-});
+  electable: (world) => serversOf(world).map((server) => candidacyOf(world, server)),
+  quorumProgress,
+};

@@ -6,7 +6,7 @@ import { violation, WORDS } from './invariants.ts';
 import { rowsOf } from './moves.ts';
 import { plan } from './plan.ts';
 import { questions } from './questions.ts';
-import { NOBODY, readServers, SERVER_COLUMNS, unmet } from './servers.ts';
+import { NOBODY, readServers, SERVER_COLUMNS, differencesFrom } from './servers.ts';
 
 export const raftStates: StateModel = {
   kind: 'server',
@@ -27,7 +27,7 @@ export const raftStates: StateModel = {
     ]),
   violation: (grid) => violation(readServers(grid)),
   plan: (grid, options) => plan(readServers(grid), options),
-  unmet: (grid, world) => unmet(readServers(grid), world),
+  unmet: (grid, world) => differencesFrom(readServers(grid), world),
   force: (grid) => (recorder) => {
     readServers(grid).forEach(
       ({ log, epoch = log.at(-1)?.epoch ?? 0, role, votedFor = NOBODY, commitIndex }, row) => {

@@ -48,7 +48,7 @@ export const readServers = (grid: Grid): readonly ServerRow[] =>
     };
   });
 
-export const unmet = (rows: readonly ServerRow[], world: World): readonly string[] =>
+export const differencesFrom = (rows: readonly ServerRow[], world: World): readonly string[] =>
   rows.flatMap((wanted, row) =>
     (['role', 'votedFor', 'commitIndex'] as const).flatMap((field) => {
       const actual = stateOf(world, serverId(row))[field] ?? NOBODY;

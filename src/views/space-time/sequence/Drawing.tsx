@@ -44,12 +44,12 @@ function Interval({
 /** A lifeline, except where its node is down or paused. */
 function alive(y: number, { intervals, frame }: SequenceScene): string {
   const width = frame.right - frame.left;
-  const downs = intervals.filter(({ kind, top }) => (kind === 'down' || kind === 'paused') && top === y);
-  return `M${-width} ${y}${downs.map(({ left, right }) => `H${left}M${right} ${y}`).join('')}H${width}`;
+  const downtimes = intervals.filter(({ kind, top }) => (kind === 'down' || kind === 'paused') && top === y);
+  return `M${-width} ${y}${downtimes.map(({ left, right }) => `H${left}M${right} ${y}`).join('')}H${width}`;
 }
 
 export function Drawing({ scene, weight, pointed }: Props): ReactElement {
-  const { frame, bands, arrows, marks, intervals, tears, unit } = scene;
+  const { frame, bands, arrows, marks, intervals, partitions, unit } = scene;
   const { top, header, bottom, ys, gap } = frame;
   const shown = pointed ? [...arrows, { ...pointed, emphasis: 'stop' as const, isRoutine: false }] : arrows;
   const flying = arrows.filter(
@@ -83,10 +83,10 @@ export function Drawing({ scene, weight, pointed }: Props): ReactElement {
       {intervals.map((interval, i) => (
         <Interval key={i} interval={interval} gap={gap} />
       ))}
-      {tears.map(({ x, heals }) => (
+      {partitions.map(({ x, heals }) => (
         <path
           key={x}
-          className={heals ? 'sequence-heal' : 'sequence-tear'}
+          className={heals ? 'sequence-heal' : 'sequence-partition'}
           d={heals ? `M${x} ${header}V${bottom}` : zigzag(x, header, bottom)}
         />
       ))}
@@ -99,16 +99,16 @@ export function Drawing({ scene, weight, pointed }: Props): ReactElement {
       />
       {flying.length <= FEW_IN_FLIGHT && (
         <path
-          className="sequence-way"
+          className="sequence-path"
           d={flying.map(({ start, end }) => `M${start.x} ${start.y}L${end.x} ${end.y}`).join('')}
         />
       )}
-      {batchesOf(shown, weight).map(({ key, ink, width, opacity, lines, heads, lost, unheard }) => (
+      {batchesOf(shown, weight).map(({ key, ink, width, opacity, lines, heads, lost, undeliverable }) => (
         <g key={key} opacity={opacity}>
           <path d={lines} fill="none" stroke={ink} strokeWidth={width} strokeLinecap="round" />
           <path d={heads} fill={ink} />
           {lost !== '' && <path className="sequence-lost" d={lost} />}
-          {unheard !== '' && <path className="sequence-unheard" d={unheard} />}
+          {undeliverable !== '' && <path className="sequence-undeliverable" d={undeliverable} />}
         </g>
       ))}
       {arrows.flatMap(({ id, notes, start, end, emphasis }) =>

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../engine/world.ts';
 import type { Branch } from '../../../timeline/timeline.ts';
 import { pointIn } from '../../geometry.ts';
 import type { Marks } from '../../marks.ts';
-import { useStanding } from '../../motion.ts';
+import { usePausedTime } from '../../motion.ts';
 import { type NetworkProps, useNetworkInput } from '../../network-input.ts';
 import { type Size, useSize } from '../../size.ts';
 import { describeSequence } from './description.ts';
@@ -67,7 +67,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
   );
   const { frame, lifelines, bands, arrows } = scene;
   const { left, right, top, header, fontSize, lineHeight } = frame;
-  const pausedAt = useStanding(playhead);
+  const pausedAt = usePausedTime(playhead);
   const isPlaying = pausedAt === undefined;
   const labels = useMemo(() => labelsOf(scene.arrows, scene.frame), [scene]);
   const input = useNetworkInput(
@@ -162,7 +162,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
                   isPointed={arrow.id === pointedId}
                   isStill={!isPlaying}
                   onPress={input.pressMessage}
-                  onDrop={input.takeAway}
+                  onDrop={input.dropMessage}
                   onPoint={setPointedId}
                 />
               ),

@@ -61,7 +61,7 @@ const RECENT_BANDS = 2;
 const ENDINGS = {
   delivered: '',
   lost: ' Lost.',
-  unheard: ' Its receiver was down.',
+  undeliverable: ' Its receiver was down.',
   'in flight': ' In flight.',
 };
 const NOTES = { forged: ' Forged.', delayed: ' Delayed.', duplicate: ' A duplicate.' };
@@ -131,8 +131,10 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
       isRoutine: routine,
       notes,
       label: display.label,
-      isValue: display.word !== undefined,
-      isTitled: display.label === '♥' || display.label.toLowerCase() === traced.column.title.toLowerCase(),
+      isValue: display.value !== undefined,
+      isTitled:
+        (display.shape === 'heartbeat' && display.label === display.glyph) ||
+        display.label.toLowerCase() === traced.column.title.toLowerCase(),
       says: `${display.says}${notes.map((note) => NOTES[note]).join('')}${ENDINGS[state]}`,
       touched,
       sentAt: message.sentAt,

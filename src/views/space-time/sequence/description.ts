@@ -21,7 +21,10 @@ const MAX_BROADCASTS = 5;
 function trafficInWords(arrows: readonly SequenceArrow[], { lifelines }: SequenceScene): string {
   const receivers = new Map<string, string[]>();
   for (const { fromRow, toRow, label, state, notes } of arrows) {
-    const remarks = [...notes, ...(state === 'delivered' ? [] : [state === 'unheard' ? 'down' : state])];
+    const remarks = [
+      ...notes,
+      ...(state === 'delivered' ? [] : [state === 'undeliverable' ? 'down' : state]),
+    ];
     const key = `${lifelines[fromRow]!.id} sends ${label}`;
     const to = `${lifelines[toRow]!.id}${remarks.length > 0 ? ` (${remarks.join(', ')})` : ''}`;
     receivers.set(key, [...(receivers.get(key) ?? []), to]);

@@ -118,10 +118,10 @@ describe('Paxos', () => {
       'delivered',
       'delivered duplicate',
       'lost',
-      'unheard delayed',
+      'undeliverable delayed',
     ]);
     const crash = scene.marks.find(({ kind }) => kind === 'crash')!;
-    expect(prepares.find(({ state }) => state === 'unheard')!.end.x).toBeGreaterThan(crash.x);
+    expect(prepares.find(({ state }) => state === 'undeliverable')!.end.x).toBeGreaterThan(crash.x);
     expect(describeSequence(scene).slice(0, 2)).toEqual([
       'Prepare: P1 sends prepare 1 to A1, A2 (lost), A3 (delayed, down) and A1 (duplicate).',
       'crash: A3 crashes.',
@@ -259,10 +259,14 @@ describe('Raft', () => {
     const run = played(raft, nodes);
     while (latest(run).index < 20_000) tick(run);
     for (const index of [1_000, 10_007, 20_000]) {
-      const { present } = tracesAt({ branch: run.branch, viewModel: raft.viewModel }, index, {
-        from: 0,
-        to: 20_000,
-      });
+      const { present } = tracesAt(
+        { branch: run.branch, facts: raft.facts, viewModel: raft.viewModel },
+        index,
+        {
+          from: 0,
+          to: 20_000,
+        },
+      );
       expect(index - present.start).toBeLessThanOrEqual(300);
       expect(sceneOf(run, { index }).arrows.length).toBeLessThanOrEqual(16);
     }

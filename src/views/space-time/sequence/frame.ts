@@ -1,6 +1,6 @@
 /** Divides the container among the names, the titles, the lifelines and what the nodes hold. Lengths are in px. */
 import type { Size } from '../../size.ts';
-import { textWidth } from './text-width.ts';
+import { labelWidth } from './fit-text.ts';
 
 export interface SequenceFrame {
   readonly fontSize: number;
@@ -40,7 +40,7 @@ export function sequenceFrame({ width, height }: Size, names: readonly string[])
   const gap = clamp((height - titles - 2 * lane) / rows, 1, MAX_GAP);
   const top = Math.max(0, Math.round((height - titles - 2 * lane - gap * rows) / 2));
   const header = top + titles;
-  const longest = Math.max(...names.map((name) => textWidth(name, fontSize + 1)));
+  const longest = Math.max(...names.map((name) => labelWidth(name, fontSize + 1)));
   return {
     fontSize,
     lineHeight,

@@ -3,7 +3,7 @@ import { CausalGrid, type ColumnKind, MIDDLE } from './grid.ts';
 
 const phase = (title: string): ColumnKind => ({ kind: 'phase', title });
 const [BEAT, ACK] = [
-  { kind: 'beat', title: '' },
+  { kind: 'heartbeat', title: '' },
   { kind: 'ack', title: '' },
 ] as const;
 const start = (grid: CausalGrid, row: number, kind: ColumnKind) =>

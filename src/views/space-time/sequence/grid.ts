@@ -15,7 +15,7 @@ export const MIDDLE = Infinity;
 
 /** What a column holds. A round of heartbeats is a column of `beat` and usually one of `ack`. */
 export interface ColumnKind {
-  readonly kind: 'phase' | 'fault' | 'beat' | 'ack';
+  readonly kind: 'phase' | 'fault' | 'heartbeat' | 'ack';
   readonly title: string;
 }
 
@@ -34,7 +34,7 @@ export interface GridBand extends ColumnKind {
 const SLACK = 2;
 const MAX_LEAD = 4;
 
-export const isRoutine = ({ kind }: ColumnKind): boolean => kind === 'beat' || kind === 'ack';
+export const isRoutine = ({ kind }: ColumnKind): boolean => kind === 'heartbeat' || kind === 'ack';
 
 export class CausalGrid {
   readonly bands: GridBand[] = [];
@@ -140,12 +140,12 @@ export class CausalGrid {
       if (continuesRound || !this.isEventful) {
         band.last = column;
         if (!continuesRound) band.shownFrom = column;
-        if (kind.kind === 'beat') band.rounds++;
+        if (kind.kind === 'heartbeat') band.rounds++;
         return;
       }
     }
     this.isEventful = false;
-    const rounds = kind.kind === 'beat' ? 1 : 0;
+    const rounds = kind.kind === 'heartbeat' ? 1 : 0;
     this.bands.push({ ...kind, since, first: column, shownFrom: column, last: column, rounds });
   }
 }

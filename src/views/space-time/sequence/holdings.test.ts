@@ -15,12 +15,10 @@ function shown(display: object, room: number, gap?: number) {
 }
 it('shortens received values to initials, and then to the decision or their number', () => {
   const [attack, retreat] = ['ATTACK', 'RETREAT'].map((text) => ({ text, tone: 'plain' }));
-  expect([300, 120, 60].map((room) => shown({ heard: [attack, retreat], decision: retreat }, room))).toEqual([
-    ['ATTACK', 'RETREAT', '→', 'RETREAT'],
-    ['A', 'R', '→', 'RETREAT'],
-    ['RETREAT'],
-  ]);
-  expect(shown({ heard: [attack, retreat] }, 20)).toEqual(['2 values']);
+  expect(
+    [300, 120, 60].map((room) => shown({ received: [attack, retreat], decision: retreat }, room)),
+  ).toEqual([['ATTACK', 'RETREAT', '→', 'RETREAT'], ['A', 'R', '→', 'RETREAT'], ['RETREAT']]);
+  expect(shown({ received: [attack, retreat] }, 20)).toEqual(['2 values']);
 });
 
 it('drops a role that says nothing or does not fit, and joins lines between close lifelines', () => {

@@ -1,13 +1,13 @@
 /** What each node holds, for the right edge of the diagram. */
 
 import type { Protocol } from '../../../engine/protocol.ts';
-import type { NodeDisplay, Word } from '../../../engine/view-model.ts';
+import type { NodeDisplay, ValueDisplay } from '../../../engine/view-model.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
 import { latestVotes } from '../../latest-votes.ts';
 import { type Hue, hueOfTone } from '../../epoch.ts';
 import { clockInWords } from '../../status-line.ts';
 import type { SequenceFrame } from './frame.ts';
-import { clipped, textWidth, twoLines } from './text-width.ts';
+import { clipped, labelWidth, twoLines } from './fit-text.ts';
 
 /** A small box. Without a hue it is only text, and without text an empty slot. */
 export interface HeldChip {
@@ -39,7 +39,7 @@ const roomIn = ({ width, right }: SequenceFrame): number => width - right - INDE
 export const hasRoomForHoldings = (frame: SequenceFrame): boolean => roomIn(frame) > 0;
 
 const fit = (chips: readonly HeldChip[], frame: SequenceFrame): boolean =>
-  chips.reduce((sum, { text }) => sum + textWidth(text || 'S4', frame.fontSize) + CHIP, 0) <= roomIn(frame);
+  chips.reduce((sum, { text }) => sum + labelWidth(text || 'S4', frame.fontSize) + CHIP, 0) <= roomIn(frame);
 
 /** The signed votes of the latest phase that has been heard, for protocols that collect certificates. */
 export function votesHeld(
@@ -52,9 +52,9 @@ export function votesHeld(
   const { name } = latest;
   const byNode = new Map<NodeId, Holding>();
   for (const row of latest.rows) {
-    const { node, seals } = row;
+    const { node, signatures } = row;
     const missing = hidesHints ? 0 : row.missing;
-    const chips = seals.flatMap(({ by, hue, isCertificate }) => {
+    const chips = signatures.flatMap(({ by, hue, isCertificate }) => {
       const isSolid = isCertificate && !hidesHints;
       return by.map(({ id }): HeldChip => ({ text: id, hue: isSolid ? hueOfTone('ok') : hue, isSolid }));
     });
@@ -63,10 +63,12 @@ export function votesHeld(
       hue: undefined,
       isSolid: false,
     }));
-    const count = seals[0]?.by.length ?? 0;
+    const count = signatures[0]?.by.length ?? 0;
     const all = [...chips, ...slots];
-    const total = { hue: seals[0]?.hue ?? hueOfTone('plain'), isSolid: false, ...chips[0] };
-    const votes = seals.map(({ by, text }) => `${by.map(({ id }) => id).join(', ')} for ${text}`).join('; ');
+    const total = { hue: signatures[0]?.hue ?? hueOfTone('plain'), isSolid: false, ...chips[0] };
+    const votes = signatures
+      .map(({ by, text }) => `${by.map(({ id }) => id).join(', ')} for ${text}`)
+      .join('; ');
     byNode.set(node, {
       chips: fit(all, frame)
         ? all
@@ -76,38 +78,42 @@ export function votesHeld(
     });
   }
   const title = `${name}s held`;
-  const isShort = textWidth(title, frame.fontSize) > roomIn(frame);
+  const isShort = labelWidth(title, frame.fontSize) > roomIn(frame);
   return { title: isShort ? clipped(`${name}s`, roomIn(frame), frame.fontSize) : title, byNode };
 }
 
-function wordsHeld(heard: readonly Word[], decision: Word | undefined, frame: SequenceFrame): Holding {
-  const chipOf = ({ text, tone }: Word, isShort: boolean, isSolid = false): HeldChip => ({
+function wordsHeld(
+  received: readonly ValueDisplay[],
+  decision: ValueDisplay | undefined,
+  frame: SequenceFrame,
+): Holding {
+  const chipOf = ({ text, tone }: ValueDisplay, isShort: boolean, isSolid = false): HeldChip => ({
     text: isShort ? text.charAt(0) : text,
     hue: hueOfTone(tone),
     isSolid,
   });
-  const result = decision ? [...(heard.length > 0 ? [THEREFORE] : []), chipOf(decision, false, true)] : [];
-  const initials = heard.map((word) => chipOf(word, true));
-  const count = { text: `${heard.length} values`, hue: hueOfTone('plain'), isSolid: false };
+  const result = decision ? [...(received.length > 0 ? [THEREFORE] : []), chipOf(decision, false, true)] : [];
+  const initials = received.map((word) => chipOf(word, true));
+  const count = { text: `${received.length} values`, hue: hueOfTone('plain'), isSolid: false };
   const choices = [
-    [...heard.map((word) => chipOf(word, false)), ...result],
+    [...received.map((word) => chipOf(word, false)), ...result],
     [...initials, ...result],
   ];
-  const received = heard.length > 0 ? [`received ${heard.map(({ text }) => text).join(', ')}`] : [];
+  const inWords = received.length > 0 ? [`received ${received.map(({ text }) => text).join(', ')}`] : [];
   return {
     chips: choices.find((chips) => fit(chips, frame)) ?? (decision ? result.slice(-1) : [count]),
     lines: [],
-    says: [...received, ...(decision ? [`decided ${decision.text}`] : [])].join(', '),
+    says: [...inWords, ...(decision ? [`decided ${decision.text}`] : [])].join(', '),
   };
 }
 
 /** A summary of what the network figure shows of a node. */
 export function stateHeld(display: NodeDisplay, kind: string, frame: SequenceFrame): Holding {
-  const { role, card, epoch, badge, result, heard, decision } = display;
-  if (heard || decision) return wordsHeld(heard ?? [], decision, frame);
-  const fits = (text: string): boolean => textWidth(text, frame.fontSize) <= roomIn(frame);
-  // The titles of the columns already count the rounds.
-  const isInRounds = epoch?.word === 'round';
+  const { role, card, epoch, badge, result, received, decision } = display;
+  if (received || decision) return wordsHeld(received ?? [], decision, frame);
+  const fits = (text: string): boolean => labelWidth(text, frame.fontSize) <= roomIn(frame);
+  // The columns already show the rounds.
+  const isInRounds = epoch?.isRound === true;
   const clock = isInRounds ? '' : clockInWords(epoch);
   const status = [role === kind ? '' : role, clock].filter(Boolean);
   // Each line has wordings from the fullest to the shortest.

@@ -5,7 +5,7 @@
 import type { SequenceArrow } from './arrows.ts';
 import type { SequenceFrame } from './frame.ts';
 import { hidesTip } from './rest.ts';
-import { clipped, textWidth } from './text-width.ts';
+import { clipped, labelWidth } from './fit-text.ts';
 
 /** A box of one line, with its top left corner. */
 export interface ArrowLabel {
@@ -134,7 +134,7 @@ export function labelsOf(
         (isBelow ? (ys[row + 1] ?? Math.floor(ys[row]! + gap)) : ys[row]!) -
         Math.round((gap + lineHeight) / 2);
     const text = clipped(label, right - left - 2 * PADDING, fontSize);
-    const width = textWidth(text, fontSize) + 2 * PADDING;
+    const width = labelWidth(text, fontSize) + 2 * PADDING;
     const x = Math.max(0, at === 'start' ? start.x + PADDING : end.x - 0.7 * width);
     return { id, text, ink, x: Math.min(x, right - left - width), y, width };
   };

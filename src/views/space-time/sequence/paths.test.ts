@@ -11,10 +11,10 @@ it('joins the arrows of one style, gives heads only to delivered ones, and paint
     arrowAt(0, 'delivered'),
     arrowAt(10, 'lost'),
     arrowAt(20, 'in flight'),
-    arrowAt(30, 'unheard', 'earlier'),
+    arrowAt(30, 'undeliverable', 'earlier'),
   ];
-  const drawn = batchesOf(arrows, 1).map(({ lines, heads, lost, unheard }) =>
-    [lines, heads, lost, unheard].map((path) => path.split('M').length - 1),
+  const drawn = batchesOf(arrows, 1).map(({ lines, heads, lost, undeliverable }) =>
+    [lines, heads, lost, undeliverable].map((path) => path.split('M').length - 1),
   );
   expect(drawn).toEqual([
     [1, 0, 0, 1],

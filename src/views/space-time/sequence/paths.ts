@@ -12,7 +12,7 @@ export interface ArrowBatch {
   heads: string;
   /** Crosses where messages were lost, and where they reached a crashed node. */
   lost: string;
-  unheard: string;
+  undeliverable: string;
 }
 
 const WIDTHS = { stop: 2.4, plain: 1.6, earlier: 1.3 } as const;
@@ -66,7 +66,7 @@ export function batchesOf(arrows: readonly SequenceArrow[], weight: number): rea
       lines: '',
       heads: '',
       lost: '',
-      unheard: '',
+      undeliverable: '',
     };
     batches.set(key, batch);
     const bend = start.y === end.y ? { x: (start.x + end.x) / 2, y: start.y - LOOP } : undefined;

@@ -1,7 +1,7 @@
 /** Chooses the bands that fit, and maps places to px from the left end of the lifelines. */
 import type { MomentSpan } from '../../marks.ts';
 import type { SequenceFrame } from './frame.ts';
-import { piecesOf, textWidth } from './text-width.ts';
+import { piecesOf, labelWidth } from './fit-text.ts';
 import { type GridBand, type GridPlace, isRoutine, MIDDLE } from './grid.ts';
 import type { Traces } from './stretch.ts';
 
@@ -75,7 +75,7 @@ function windowOf(
     .flatMap((band) => (band.kind === 'phase' ? piecesOf(band.title) : []));
   const narrowest = Math.max(
     NARROWEST * fontSize,
-    ...pieces.map((piece) => Math.min(textWidth(piece, fontSize), COMFORTABLE * fontSize)),
+    ...pieces.map((piece) => Math.min(labelWidth(piece, fontSize), COMFORTABLE * fontSize)),
   );
   // What came before a pause, which heartbeats mark, is another story.
   const pause = all.findLastIndex((band, i) => isRoutine(band) && (own < 0 || i < own));

@@ -82,7 +82,11 @@ describe.each(cases)('$protocol.id: $scenario.id', ({ protocol, scenario }) => {
   const samples = Array.from({ length: 12 }, (_, i) => Math.round(((i + 1) * last) / 12));
 
   it('keeps the order of events on each lifeline, and starts each message in its own phase', () => {
-    const trace = tracesAt({ branch, viewModel: protocol.viewModel }, last, undefined).present;
+    const trace = tracesAt(
+      { branch, facts: protocol.facts, viewModel: protocol.viewModel },
+      last,
+      undefined,
+    ).present;
     const events = [
       ...trace.messages.flatMap(({ from, to, start, sent, end, touched, isCopy }) => [
         // A copy leaves from where its original did.
@@ -121,12 +125,12 @@ describe.each(cases)('$protocol.id: $scenario.id', ({ protocol, scenario }) => {
   it('takes nothing from the future but the scale of its step', () => {
     const size = { width: 40_000, height: 700 };
     /** Everything that does not depend on the scale. */
-    const contents = ({ arrows, bands, marks, lifelines, tears }: SequenceScene) => [
+    const contents = ({ arrows, bands, marks, lifelines, partitions }: SequenceScene) => [
       arrows.map(({ says, column, reach, end }) => [says, column, reach, end.y]),
       bands.map(({ title }) => title),
       marks.map(({ kind, node }) => [kind, node]),
       lifelines,
-      tears.length,
+      partitions.length,
     ];
     for (const index of samples.filter((_, i) => i % 3 === 0)) {
       const past = { ...branch, moments: branch.moments.slice(0, index + 1) };

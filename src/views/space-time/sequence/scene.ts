@@ -12,7 +12,7 @@ import { hasRoomForHoldings, type Holding, NOTHING_HELD, stateHeld, votesHeld } 
 import { rowOrder } from './rows.ts';
 import { type PlacedBand, type SequenceScale, sequenceScale } from './scale.ts';
 import { tracesAt } from './stretch.ts';
-import { clipped, piecesOf, textWidth, twoLines } from './text-width.ts';
+import { clipped, piecesOf, labelWidth, twoLines } from './fit-text.ts';
 import type { Trace, TracedInterval, TracedMark } from './trace.ts';
 
 export interface Lifeline {
@@ -68,7 +68,7 @@ export interface SequenceScene {
   readonly arrows: readonly SequenceArrow[];
   readonly marks: readonly LifelineMark[];
   readonly intervals: readonly LifelineInterval[];
-  readonly tears: readonly { readonly x: number; readonly heals: boolean }[];
+  readonly partitions: readonly { readonly x: number; readonly heals: boolean }[];
   /** The heading of what the nodes hold; may be empty. */
   readonly heldTitle: string;
 }
@@ -90,7 +90,7 @@ function linesOf(
   width: number,
   { fontSize, lineHeight, top, header }: SequenceFrame,
 ): readonly string[] {
-  const fits = (text: string): boolean => textWidth(text, fontSize) <= width;
+  const fits = (text: string): boolean => labelWidth(text, fontSize) <= width;
   if (fits(title)) return [title];
   // The symbol of a fault is clearer than half its name.
   if (kind === 'fault') return [];
@@ -172,7 +172,7 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
   const frame = sequenceFrame(size, ids);
   const rowOf = ids.map((_, node) => order.indexOf(node));
   const yOf = rowOf.map((row) => frame.ys[row]!);
-  const traces = tracesAt({ branch, viewModel, viewpoint }, index, step);
+  const traces = tracesAt({ branch, facts: protocol.facts, viewModel, viewpoint }, index, step);
   const trace = traces.present;
   const scale = sequenceScale(traces, step, frame);
   const arrows = arrowsOf(trace, {
@@ -233,7 +233,7 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
       .filter((mark) => isInView(mark) && !isHint(mark))
       .map(({ kind, node, place }) => ({ kind, node: ids[node]!, x: scale.xOf(place), y: yOf[node]! })),
     intervals: intervalsIn(trace, scale, rowOf, frame),
-    tears: trace.tears
+    partitions: trace.partitions
       .filter(({ place }) => place.boundary >= scale.first)
       .map(({ place, heals }) => ({ x: scale.xOf(place), heals })),
     heldTitle: votes && hasRoomForHoldings(frame) ? votes.title : '',

@@ -1,5 +1,7 @@
 /** Reads a stretch of a branch into arrows, marks and intervals, each with its place in causal order. */
 import type { Action } from '../../../engine/action.ts';
+import type { Facts } from '../../../engine/facts.ts';
+import { KEY_EVENT_CATEGORIES } from '../../../engine/key-event.ts';
 import {
   displayName,
   type MessageDisplay,
@@ -64,6 +66,7 @@ export interface TracedInterval {
 
 export interface TraceSource {
   readonly branch: Branch;
+  readonly facts: Facts;
   readonly viewModel: ViewModel;
   /** Leaves out the messages and marks of other nodes, so that they do not affect the layout either. */
   readonly viewpoint?: NodeId | undefined;
@@ -77,13 +80,14 @@ export class Trace {
   readonly marks: TracedMark[] = [];
   readonly intervals: TracedInterval[] = [];
   /** Where links were cut or restored. */
-  readonly tears: { readonly place: GridPlace; readonly heals: boolean }[] = [];
+  readonly partitions: { readonly place: GridPlace; readonly heals: boolean }[] = [];
   /** The indexes of the first and the latest moment read. */
   readonly start: number;
   index: number;
   private readonly source: TraceSource;
   private readonly inFlight = new Map<number, TracedMessage>();
   private readonly displays: (NodeDisplay | undefined)[] = [];
+  private readonly ledEpochs: (number | undefined)[] = [];
   private readonly ongoing: (TracedInterval | undefined)[] = [];
   private cutOff: readonly TracedInterval[] = [];
 
@@ -123,7 +127,7 @@ export class Trace {
         return this.readChange(action, message!, world, sent);
       case 'cut':
       case 'heal':
-        return this.readTear(action.kind === 'heal', world, before);
+        return this.readPartition(action.kind === 'heal', world, before);
       case 'crash':
       case 'restart':
       case 'fire':
@@ -177,11 +181,11 @@ export class Trace {
     traced.touched = this.index;
   }
 
-  private readTear(heals: boolean, world: World, before: World): void {
+  private readPartition(heals: boolean, world: World, before: World): void {
     if (world.cuts.every((row, i) => row === before.cuts[i]) || this.source.viewpoint !== undefined) return;
     const title = heals ? 'heal' : cutOffGroups(world).length > 0 ? 'partition' : 'link cut';
     const place = this.grid.fault([...world.nodes.keys()], title, this.index);
-    this.tears.push({ place, heals });
+    this.partitions.push({ place, heals });
     this.readCuts(world, place);
   }
 
@@ -258,20 +262,21 @@ export class Trace {
     if (isViolation && this.source.viewpoint === undefined) this.mark('violation', node, place);
   }
 
-  /** Whether the node committed or decided. Without a log or a decision, the protocol's headline tells. */
+  /** Whether the node committed or decided. Without a log or a decision, its key events tell. */
   private settles(node: number, moment: Moment, before: World, was: NodeDisplay | undefined): boolean {
-    const { viewModel, branch } = this.source;
+    const { facts, viewModel, branch } = this.source;
     const { world, index, history } = moment;
     const { id } = world.nodes[node]!;
     if (id in world.byzantine) return false;
     const { decision } = this.displays[node] ?? {};
     if (decision) return decision.text !== was?.decision?.text;
-    const log = viewModel.log(world.nodes[node]!);
-    if (log) return log.commit > (viewModel.log(before.nodes[node]!)?.commit ?? 0);
-    // The default headline reports every change of state.
-    if (viewModel.ledger === undefined && !viewModel.further?.answers.includes('ledger')) return false;
+    const log = facts.log(world.nodes[node]!);
+    if (log) return log.committed > (facts.log(before.nodes[node]!)?.committed ?? 0);
+    // A protocol without declarations reports every change of state as a result.
+    if (viewModel.ledger === undefined && !viewModel.lazy?.queries.includes('ledger')) return false;
     const past = branch.moments[index - 1]!.history;
-    return viewModel.headline?.(eventAt(branch, index)!, history, past)?.sign === 'settled';
+    const event = facts.keyEvent(eventAt(branch, index)!, history, past);
+    return event !== undefined && KEY_EVENT_CATEGORIES[event.kind] === 'result';
   }
 
   /** Ends and begins the node's intervals. Returns whether it has begun to lead. */
@@ -279,13 +284,12 @@ export class Trace {
     const { viewModel } = this.source;
     const { id, up } = world.nodes[node]!;
     if (!this.isSeen(id)) return false;
-    const was = this.displays[node];
-    const display = up ? viewModel.nodeDisplay(world.nodes[node]!, world) : undefined;
-    this.displays[node] = display;
-    const epoch = epochLed(display);
+    this.displays[node] = up ? viewModel.nodeDisplay(world.nodes[node]!, world) : undefined;
+    const [was, epoch] = [this.ledEpochs[node], epochLed(this.source, world.nodes[node]!, world)];
+    this.ledEpochs[node] = epoch?.number;
     const kind = !up ? 'down' : isPaused(world.nodes[node]!) ? 'paused' : epoch && 'leads';
     const ongoing = this.ongoing[node];
-    if (ongoing?.kind === kind && epoch?.number === epochLed(was)?.number) return false;
+    if (ongoing?.kind === kind && epoch?.number === was) return false;
     if (ongoing && place) ongoing.to = place;
     const hue = hueOfEpoch(epoch, viewModel.firstEpoch);
     const next: TracedInterval | undefined = kind && { kind, nodes: [node], hue, from: place };
@@ -335,10 +339,11 @@ export class Trace {
     cause: TracedMessage | undefined,
   ): ColumnKind {
     const { viewModel } = this.source;
-    const answersBeat = cause?.column.kind === 'beat' && cause.message.from === message.to;
-    if (answersBeat && (shape === 'success' || shape === 'beat')) return { kind: 'ack', title: HEARTBEATS };
+    const answersHeartbeat = cause?.column.kind === 'heartbeat' && cause.message.from === message.to;
+    if (answersHeartbeat && (shape === 'success' || shape === 'heartbeat'))
+      return { kind: 'ack', title: HEARTBEATS };
     const title = viewModel.phaseOf?.(message) ?? viewModel.phases?.[this.phaseIndex(message)]?.title;
-    if (title === undefined && shape === 'beat') return { kind: 'beat', title: HEARTBEATS };
+    if (title === undefined && shape === 'heartbeat') return { kind: 'heartbeat', title: HEARTBEATS };
     return { kind: 'phase', title: title ?? displayName(viewModel, message.body.type) };
   }
 

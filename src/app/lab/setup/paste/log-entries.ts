@@ -117,7 +117,7 @@ function partsOf(phrase: Tokens): readonly Tokens[] {
 }
 
 /** Whether the only group of a log is one entry with a command or names, as in `(2, X=1)`. */
-export function isWordyTuple(group: PasteToken): boolean {
+export function isSingleEntryTuple(group: PasteToken): boolean {
   const members = membersOf(group);
   const isEntryLike = ([first]: Tokens): boolean =>
     first!.kind === 'number' ||

@@ -2,7 +2,7 @@
 import { type LogWords, MAX_EPOCH } from '../../../../protocols/kit/states/log-grid.ts';
 import type { PasteContext } from './fields.ts';
 import { isGroup, membersOf, quote } from './groups.ts';
-import { entriesOf, type PastedEntry, isGap, isWordyTuple, notAnEntry } from './log-entries.ts';
+import { entriesOf, type PastedEntry, isGap, isSingleEntryTuple, notAnEntry } from './log-entries.ts';
 import { noteFirstIndex } from './tables.ts';
 import { isSymbol, PasteError, type Tokens } from './tokens.ts';
 
@@ -147,7 +147,7 @@ export function readLogs(
   context: PasteContext,
 ): readonly LogsReading[] {
   const isEnclosed = (value: Tokens): boolean =>
-    value.length === 1 && isGroup(value[0]) && !isWordyTuple(value[0]!);
+    value.length === 1 && isGroup(value[0]) && !isSingleEntryTuple(value[0]!);
   const couldBeTuple = ([group]: Tokens): boolean => group!.items.length > 0 && !group!.items.some(isGroup);
   const parse = (isTuple: (value: Tokens) => boolean): Logs =>
     values.map((value) =>

@@ -1,0 +1,64 @@
+# Learning paths: lesson ids, grouped by class meeting. Prerequisites must come first.
+# `core` is the default, and has one group for each topic. Lessons that are not on it are further reading.
+- id: core
+  title: Core course
+  meetings:
+    - lessons: [five-servers]
+    - lessons: [two-machines, same-order, two-generals, dead-or-slow, consensus-problem, never-decides]
+    - lessons: [quorums-whom, linearizability, quorums-reading]
+    - lessons:
+        [
+          raft-one-leader,
+          raft-replication,
+          raft-log-repair,
+          raft-best-leader,
+          raft-figure-8,
+          raft-clients,
+          raft-reading,
+          raft-snapshots,
+          raft-membership,
+        ]
+    - lessons: [paxos-four-phases, paxos-already-chosen, paxos-duel, paxos-multi]
+    - lessons: [vr-primary, vr-primary-fails]
+    - lessons: [two-phase-commit-blocks]
+    - lessons: [generals-camp, generals-signed]
+    - lessons: [pbft-one-lies, pbft-overlap, pbft-three-phases, pbft-new-view, pbft-forgetting]
+- id: half-hour
+  title: Half an hour
+  meetings:
+    - lessons: [five-servers, dead-or-slow]
+- id: lecture
+  title: One lecture
+  meetings:
+    - lessons: [two-machines, same-order, dead-or-slow, five-servers]
+- id: term
+  title: One semester
+  meetings:
+    - title: Replication and failures
+      lessons: [five-servers, two-machines, same-order, two-generals, dead-or-slow]
+    - title: The consensus problem and FLP
+      lessons: [consensus-problem, leader-collects, deciding-in-rounds, never-decides]
+    - title: Quorums and linearizability
+      lessons: [quorums-whom, linearizability, quorums-reading, quorums-your-own]
+    - title: 'Raft: elections, replication and repair'
+      lessons: [raft-one-leader, raft-terms-and-votes, raft-replication, raft-log-repair]
+    - title: 'Raft: safety'
+      lessons: [raft-best-leader, raft-figure-8, raft-six-followers]
+    - title: 'Raft: clients, reads and snapshots'
+      lessons: [raft-clients, raft-reading, raft-snapshots, raft-old-leaders]
+    - title: 'Raft: operating a cluster'
+      lessons: [raft-membership, raft-peace, raft-why-every-rule]
+    - title: 'Paxos: choosing one value'
+      lessons: [paxos-four-phases, paxos-already-chosen, paxos-dies-in-accept]
+    - title: From Paxos to a replicated log
+      lessons: [paxos-duel, paxos-multi, paxos-beside-raft]
+    - title: Viewstamped Replication
+      lessons: [vr-primary, vr-primary-fails, vr-back-from-nothing, two-phase-commit-blocks]
+    - title: The Byzantine generals problem
+      lessons: [generals-camp, generals-signed, generals-seven, shuttle]
+    - title: 'PBFT: the normal case'
+      lessons: [pbft-one-lies, pbft-overlap, pbft-three-phases, pbft-answers]
+    - title: 'PBFT: view changes and checkpoints'
+      lessons: [pbft-new-view, pbft-silent, pbft-forgetting, pbft-faster]
+    - title: Other Byzantine protocols, and their cost
+      lessons: [pbft-cost, leaderless-from-paxos, tangaroa-can-raft, pbft-beside]

@@ -1,0 +1,159 @@
+/** The facts of users' protocols: declared, derived from the run, or read from an older view model. */
+import { describe, expect, it } from 'vitest';
+import { listEvents } from '../app/lab/event-list.ts';
+import { act, advance, latest, startRun } from '../drivers/run.ts';
+import { setupOf } from '../drivers/setup.ts';
+import { KEY_EVENT_CATEGORIES } from '../engine/key-event.ts';
+import { explainedEventAt } from '../timeline/evidence.ts';
+import { keyEventsOf } from '../timeline/key-events.ts';
+import { waitsAt } from '../timeline/waits.ts';
+import { defineProtocol, type Node, type Protocol, rulesFor, send, set } from './index.ts';
+import { keyEventText } from '../views/narration/key-event-text.ts';
+
+interface State {
+  readonly role: string;
+  readonly votes: number;
+}
+const { onCommand, onMessage } = rulesFor<State, { readonly type: 'Ask' } | { readonly type: 'Vote' }>();
+const text = { cite: 'Test', says: 'A rule.' };
+
+/** An election that counts its votes in a number, so that its state does not say who voted. */
+const election = (declarations: object, rest: object = {}): Protocol =>
+  defineProtocol({
+    id: 'election',
+    title: 'Election',
+    cite: 'Test',
+    kinds: {
+      server: {
+        letter: 'S',
+        initial: () => ({ role: 'follower', votes: 0 }),
+        durable: () => [],
+        timers: () => ({}),
+        rules: {
+          ASK: onCommand({
+            ...text,
+            then: ({ peers }) => [
+              set({ role: 'candidate' }),
+              ...peers.map((peer) => send(peer, { type: 'Ask' } as const)),
+            ],
+          }),
+          VOTE: onMessage('Ask', { ...text, then: ({ from }) => [send(from, { type: 'Vote' })] }),
+          COUNT: onMessage('Vote', {
+            ...text,
+            then: ({ self: { votes } }) => [
+              set({ votes: votes + 1, ...(votes === 1 && { role: 'leader' }) }),
+            ],
+          }),
+        },
+        ...declarations,
+      },
+    },
+    properties: {},
+    scenarios: [{ id: 'five', title: 'Five', says: 'Five servers.', nodes: { server: 5 } }],
+    ...rest,
+  });
+
+function elected(protocol: Protocol) {
+  const run = startRun(protocol, setupOf(protocol, { nodes: { server: 5 } }));
+  act(run, { kind: 'command', node: 'S1', command: 'go' }, 'workload');
+  advance(run, Infinity);
+  const { branch } = run;
+  const { events } = keyEventsOf({ protocol, branch, start: 0 });
+  const { world } = latest(run);
+  const texts = listEvents(protocol, branch, events).map((one) => one.text);
+  return { branch, events, texts, world, first: world.nodes[0]! };
+}
+
+const role = { role: (state: State) => state.role };
+
+describe('with only a role declared', () => {
+  const protocol = election(role);
+  const { branch, events } = elected(protocol);
+
+  it('reports the election once, although the leader has no epoch and takes further steps', () => {
+    expect(events).toMatchObject([{ kind: 'elected', subject: 'S1' }]);
+  });
+
+  it('finds the messages that made up the quorum', () => {
+    const { rule, evidence } = explainedEventAt(protocol, branch, events[0]!.index)!;
+    const votes = branch.moments.filter(({ message }) => message?.body.type === 'Vote');
+    expect(rule).toBe('COUNT');
+    expect(evidence).toEqual(votes.slice(0, 2));
+  });
+
+  it('knows whom the candidate is waiting for', () => {
+    const { index, message } = branch.moments.find((one) => one.message?.body.type === 'Vote')!;
+    const missing = ['S2', 'S3', 'S4', 'S5'].filter((id) => id !== message!.from);
+    expect(waitsAt(protocol, branch, index)).toEqual([
+      { node: 'S1', request: 'Ask', had: [message!.from], missing },
+    ]);
+  });
+});
+
+describe('keyEvent', () => {
+  const reporting = (found: object): Protocol =>
+    election(role, {
+      keyEvent: ({ action }: { action: { kind: string } }) => (action.kind === 'command' ? found : undefined),
+    });
+
+  it.each(Object.keys(KEY_EVENT_CATEGORIES))('words "%s" from a subject and a value alone', (kind) => {
+    const protocol = reporting({ kind, subject: 'S1', value: 'cat' });
+    const { branch, events } = elected(protocol);
+    const texts = events.map((event) => keyEventText(protocol, branch, event));
+    expect(texts).toEqual([expect.stringMatching(/^\S.*\S\.$/)]);
+    expect(texts[0]).not.toMatch(/undefined|false/);
+  });
+
+  it('explains a wrong kind or subject', () => {
+    expect(() => elected(reporting({ kind: 'elcted', subject: 'S1' }))).toThrow(
+      /unknown kind "elcted".*elected/,
+    );
+    expect(() => elected(reporting({ kind: 'elected' }))).toThrow(/subject of "elected", but gave undefined/);
+  });
+});
+
+describe('an older protocol', () => {
+  const nodeDisplay = ({ state }: Node<State>) => ({
+    role: `${state.role} of something`,
+    mark: state.role === 'leader' ? 'crown' : 'none',
+    epoch: { word: 'term', number: state.votes },
+    badge: 'voted cat',
+  });
+
+  it('gets its facts from its drawing', () => {
+    const protocol = election({}, { viewModel: { nodeDisplay } });
+    const { first, world } = elected(protocol);
+    expect(protocol.facts.node(first, world)).toMatchObject({
+      role: 'leader',
+      leads: true,
+      epoch: 4,
+      vote: 'cat',
+    });
+  });
+
+  it('is believed where it declares something', () => {
+    const protocol = election(
+      { epoch: () => 9, leads: () => false, vote: () => 'dog' },
+      { viewModel: { nodeDisplay } },
+    );
+    const { first, world } = elected(protocol);
+    expect(protocol.facts.node(first, world)).toMatchObject({ leads: false, epoch: 9, vote: 'dog' });
+  });
+
+  it('keeps the words of its headlines, and merges those that repeat', () => {
+    const headline = ({ message }: { message?: { from: string; body: { type: string } } }) =>
+      message?.body.type === 'Vote'
+        ? { sign: 'settled', says: 'S1 has a vote', more: 'in this term' }
+        : undefined;
+    const { events, texts } = elected(election({}, { viewModel: { headline } }));
+    expect(texts).toEqual(['S1 has a vote in this term.']);
+    expect(events).toMatchObject([{ subject: 'S1' }]);
+  });
+
+  it('reports a change of its main field if it declares nothing', () => {
+    expect(elected(election({}, { fields: { role: 'Its role.' } })).texts).toEqual([
+      'S1: role candidate.',
+      'S1: role leader.',
+    ]);
+  });
+});

@@ -1,0 +1,363 @@
+/**
+ * Runs the stages of a search: random runs, shrinking, then exhaustive search. It is a generator that yields its
+ * progress every few milliseconds, so that the caller can report it or give up.
+ */
+import type { Action } from '../engine/action.ts';
+import type { Guide, Protocol } from '../engine/protocol.ts';
+import type { World } from '../engine/world.ts';
+import { writeScenarioActions } from '../drivers/scenario-actions.ts';
+import { latest, type Run } from '../drivers/run.ts';
+import { shrink, violatesWithRulesOn } from '../drivers/shrink.ts';
+import { BreadthFirst } from './exhaustive/breadth-first.ts';
+import { clusterOf } from './coverage.ts';
+import type { ExhaustiveSearch } from './exhaustive/exhaustive.ts';
+import { MessageSetSearch, canUseMessageSet } from './exhaustive/message-set.ts';
+import { drawStart, type Start, writeModel } from './models.ts';
+import { paced } from '../drivers/paced.ts';
+import { type Origin, RandomSearch } from './random/random-search.ts';
+import { warningsOf } from './report.ts';
+import type { Rng } from './rng.ts';
+import type { Counterexample, Search, SearchEnding, SearchOutcome, SearchProgress } from './search-types.ts';
+import { switchesOff } from './timed/timed-run.ts';
+import { TimedStage } from './timed/timed-stage.ts';
+import { ExerciseRecorder } from './unexercised.ts';
+
+export type { Counterexample, Search, SearchEnding, SearchOutcome, SearchProgress, Start };
+
+/** Opens a start as its link would. */
+export type OpenStart = (start: Start) => Run;
+
+const YIELD_INTERVAL_MS = 12;
+
+/** After the first counterexample, random search looks for a shorter one until either limit is reached. */
+const AFTER_FIRST = { seconds: 1, finds: 6 };
+
+/** How long exhaustive search may try to show that a counterexample is the shortest. */
+const CERTIFYING_SECONDS = 5;
+
+/**
+ * Relative shares of the time, for the stages that run. Exhaustive search tends to finish at once or not at all, so it
+ * gets little, unless the search is confined to the one cluster that it could certify.
+ */
+const SHARES = { random: 0.6, guided: 0.1, exhaustive: { elsewhere: 0.08, here: 0.3 } };
+
+/** The share of the time for progress, when safety is checked too. */
+const PROGRESS_SHARE = 0.2;
+
+/** The given start is searched alone at first, and keeps a share of the runs afterwards. */
+const OWN_START = { seconds: 1, share: 0.15 };
+
+const MAX_CACHED_ORIGINS = 2_000;
+
+interface Finding {
+  readonly origin: Origin;
+  readonly actions: readonly Action[];
+  readonly property: string;
+  readonly by: Counterexample['by'];
+  readonly guide?: Guide | undefined;
+}
+
+const lengthOf = ({ actions }: Pick<Finding, 'actions'>): number =>
+  actions.filter(({ kind }) => kind !== 'switch' && kind !== 'network').length;
+
+/** Exhaustive search treats all nodes of a kind alike. */
+const hasNodeFaults = ({ offAt }: Search, { nodes }: World): boolean =>
+  offAt !== undefined ||
+  nodes.some(({ faults }) => (faults?.off ?? faults?.synced ?? faults?.pausedAt) !== undefined);
+
+class Stages {
+  private doing: SearchProgress['doing'] = 'random';
+  private where: SearchProgress['where'] = 'here';
+  private stepRate = 0;
+  private best: Finding | undefined;
+  /** A known flaw of the protocol, reported only if nothing is found that depends on the switches. */
+  private fallback: Finding | undefined;
+  private exhaustive: ExhaustiveSearch | undefined;
+  private readonly random: RandomSearch;
+  private readonly timed: TimedStage;
+  private readonly exercise: ExerciseRecorder;
+  private readonly seen = new Set<string>();
+  private readonly origins = new Map<string, Origin>();
+  private readonly here: Origin;
+  private readonly began: number;
+  private readonly protocol: Protocol;
+  private readonly search: Search;
+  private readonly open: OpenStart;
+  private readonly clock: () => number;
+  private readonly isSought = (id: string): boolean =>
+    this.search.seek.length === 0 || this.search.seek.includes(id);
+
+  constructor(protocol: Protocol, search: Search, open: OpenStart, clock: () => number) {
+    this.search = search;
+    this.open = open;
+    this.clock = clock;
+    this.began = clock();
+    this.here = { start: search.start, from: latest(open(search.start)) };
+    this.exercise = new ExerciseRecorder(
+      protocol,
+      [...this.here.from.world.off, ...search.off],
+      this.isSought,
+    );
+    this.protocol = this.exercise.protocol;
+    this.timed = new TimedStage(this.protocol, search, open, clock);
+    this.random = new RandomSearch(
+      this.protocol,
+      switchesOff(search.off, search.offAt),
+      this.isSought,
+      search.seed * 7919 + search.share.index,
+    );
+  }
+
+  *run(guides: readonly Guide[]): Generator<SearchProgress, SearchOutcome> {
+    const { search, off, share } = this.search;
+    yield* this.timedStage();
+    const { found, isAlone } = this.timed;
+    if (found ?? isAlone) {
+      const progress = this.progress();
+      const warnings = found ? [] : warningsOf(this.protocol, progress, this.search);
+      return { found, ending: found ? 'found' : 'time', progress, never: [], warnings };
+    }
+    const isExhaustive =
+      search !== 'random' && share.index === 0 && !hasNodeFaults(this.search, this.here.from.world);
+    if (search !== 'exhaustive')
+      yield* this.randomStages(
+        guides.filter((guide) => off.includes(guide.off)),
+        isExhaustive,
+      );
+    const isShortest = isExhaustive && (yield* this.exhaustiveStage());
+    const find = this.best ?? this.fallback;
+    const progress = this.progress();
+    const { ending = 'time', dropped = 0 } = this.exhaustive ?? {};
+    return {
+      found: find && this.counterexample(find, isShortest),
+      ending: find ? 'found' : ending === 'exhausted' && dropped > 0 ? 'inconclusive' : ending,
+      progress,
+      never: Object.keys(this.protocol.sometimes).filter((id) => !this.seen.has(id)),
+      warnings: find ? [] : warningsOf(this.protocol, progress, this.search),
+    };
+  }
+
+  private seconds(): number {
+    return (this.clock() - this.began) / 1000;
+  }
+
+  private progress(): SearchProgress {
+    const { doing, where, random, timed, exhaustive, best } = this;
+    const {
+      states = 0,
+      waiting = 0,
+      tried = 0,
+      rate = this.stepRate,
+      depth = 0,
+      bytes = 0,
+    } = exhaustive ?? {};
+    return {
+      doing,
+      where,
+      seconds: this.seconds(),
+      walks: random.runs + timed.runs,
+      steps: random.steps + timed.steps,
+      states,
+      waiting,
+      tried,
+      rate,
+      depth,
+      bytes,
+      best: best && lengthOf(best),
+      seen: [...this.seen],
+      unexercised: this.exercise.snapshot(),
+      explored: {
+        ...(random.runs > 0 && { random: random.coverage.snapshot() }),
+        ...(timed.runs > 0 && { timed: timed.coverage() }),
+        ...(exhaustive && { exhaustive: exhaustive.explored() }),
+      },
+    };
+  }
+
+  private originOf(start: Start): Origin {
+    let origin = this.origins.get(start.options);
+    if (!origin) {
+      if (this.origins.size >= MAX_CACHED_ORIGINS) this.origins.clear();
+      this.origins.set(start.options, (origin = { start, from: latest(this.open(start)) }));
+    }
+    return origin;
+  }
+
+  private *timedStage(): Generator<SearchProgress, void> {
+    const { timed, search } = this;
+    const until = search.seconds * (timed.isAlone ? 1 : PROGRESS_SHARE);
+    this.where = search.elsewhere ? 'elsewhere' : 'here';
+    for (let yielded = 0; timed.isNeeded && !timed.found && this.seconds() < until;) {
+      const shorten = timed.run();
+      if (!shorten && (this.seconds() - yielded) * 1000 < YIELD_INTERVAL_MS) continue;
+      yielded = this.seconds();
+      this.stepRate = timed.steps / yielded;
+      this.doing = shorten ? 'shrink' : 'random';
+      yield this.progress();
+      shorten?.();
+    }
+    this.doing = 'random';
+  }
+
+  private *randomStages(guides: readonly Guide[], leavesTime: boolean): Generator<SearchProgress, void> {
+    const { protocol, here } = this;
+    const { seconds, elsewhere } = this.search;
+    const began = this.timed.runs > 0 ? this.seconds() : 0;
+    const exhaustive = SHARES.exhaustive[elsewhere ? 'elsewhere' : 'here'];
+    const unit =
+      (seconds - began) /
+      (SHARES.random + (guides.length > 0 ? SHARES.guided : 0) + (leavesTime ? exhaustive : 0));
+    const unguided = began + unit * SHARES.random;
+    yield* this.randomRuns(
+      'here',
+      () => here,
+      elsewhere ? began + Math.min(OWN_START.seconds, (unguided - began) / 2) : unguided,
+    );
+    if (elsewhere)
+      yield* this.randomRuns(
+        'elsewhere',
+        (rng) => (rng.chance(OWN_START.share) ? here : this.originOf(drawStart(protocol, rng))),
+        unguided,
+      );
+    for (const [i, guide] of guides.entries()) {
+      const start = writeModel(protocol, guide.nodes, guide.options ?? {});
+      const until = unguided + (unit * SHARES.guided * (i + 1)) / guides.length;
+      yield* this.randomRuns('guided', () => this.originOf(start), until, guide);
+    }
+  }
+
+  /** Unless there is a counterexample already, plays random runs until the search is `until` seconds old. */
+  private *randomRuns(
+    where: SearchProgress['where'],
+    nextOrigin: (rng: Rng) => Origin,
+    until: number,
+    guide?: Guide,
+  ): Generator<SearchProgress, void> {
+    if (this.best) return;
+    const { protocol, random, seen } = this;
+    this.where = where;
+    random.forget();
+    let yielded = { at: this.seconds(), steps: random.steps };
+    for (let finds = 0, now = yielded.at; now < until && finds < AFTER_FIRST.finds; now = this.seconds()) {
+      if ((now - yielded.at) * 1000 > YIELD_INTERVAL_MS) {
+        this.stepRate = (random.steps - yielded.steps) / (now - yielded.at);
+        yielded = { at: now, steps: random.steps };
+        yield this.progress();
+      }
+      const { origin, trial } = random.run(nextOrigin, guide);
+      for (const [id, { test }] of Object.entries(protocol.sometimes))
+        if (!seen.has(id) && test(trial.world, trial.moment.history)) seen.add(id);
+      if (trial.violated === undefined) continue;
+      yield* this.consider({
+        origin,
+        actions: trial.actions(),
+        property: trial.violated,
+        by: 'random',
+        guide,
+      });
+      if (this.best && finds++ === 0)
+        until = Math.min(this.search.seconds, this.seconds() + AFTER_FIRST.seconds);
+    }
+  }
+
+  private isIndependent({ origin: { from }, actions, property }: Finding): boolean {
+    return (
+      this.search.off.length > 0 &&
+      from.world.off.length === 0 &&
+      violatesWithRulesOn(this.protocol, from, actions, property)
+    );
+  }
+
+  private *consider(long: Finding): Generator<SearchProgress, void> {
+    const { origin, actions, property } = long;
+    const isKnownFlaw = (find: Finding): boolean =>
+      this.protocol.unsafe?.includes(property) === true && this.isIndependent(find);
+    if (this.fallback && isKnownFlaw(long)) return;
+    this.doing = 'shrink';
+    yield this.progress();
+    const find = { ...long, actions: shrink(this.protocol, origin.from, actions, property) };
+    if (isKnownFlaw(find)) this.fallback = find;
+    else if (!this.best || lengthOf(find) < lengthOf(this.best)) this.best = find;
+    this.doing = 'random';
+    yield this.progress();
+  }
+
+  /** Looks for a counterexample, or for a shorter one. Returns whether `best` is then known to be the shortest. */
+  private *exhaustiveStage(): Generator<SearchProgress, boolean> {
+    const { protocol, best, seen, isSought } = this;
+    const { off, bounds, states, seconds, unreduced = false } = this.search;
+    const origin = best?.origin ?? this.here;
+    this.doing = 'exhaustive';
+    this.where = origin === this.here ? 'here' : 'elsewhere';
+    const options = {
+      off,
+      isSought,
+      states,
+      seen,
+      onNew: (id: string) => seen.add(id),
+      bounds: best ? { ...bounds, depth: lengthOf(best) - 1 } : bounds,
+    };
+    // Only per-message search measures depth in the engine's steps, so only it can show that a run is the shortest.
+    const usesSet = !best && !unreduced && canUseMessageSet(protocol, origin.from.world);
+    // From coarse to exact. The next one takes over when a violation can be neither reproduced nor ruled out.
+    const models = [
+      ...(usesSet ? [true, false] : []).map(
+        (merges) => () => new MessageSetSearch(protocol, origin.from, { ...options, merges }),
+      ),
+      () => new BreadthFirst(protocol, origin.from, { ...options, reduced: !unreduced }),
+    ];
+    this.exhaustive = models.shift()!();
+    const until = best ? Math.min(seconds, this.seconds() + CERTIFYING_SECONDS) : seconds;
+    while (this.seconds() < until) {
+      if (!this.exhaustive.searchFor(YIELD_INTERVAL_MS)) {
+        const { ending, dropped } = this.exhaustive;
+        if (models.length === 0 || ending !== 'exhausted' || dropped === 0) break;
+        this.exhaustive = models.shift()!();
+      }
+      yield this.progress();
+    }
+    const { find, ending, dropped, findsShortest } = this.exhaustive;
+    if (find) {
+      const shorter: Finding = { ...find, origin, by: 'exhaustive' };
+      if (best && this.isIndependent(shorter) && !this.isIndependent(best)) return false;
+      this.best = shorter;
+    }
+    return dropped === 0 && (find ? findsShortest : best !== undefined && ending === 'exhausted');
+  }
+
+  /** Writes a find as a link, and checks that opening the link shows the violation. */
+  private counterexample(find: Finding, shortest: boolean): Counterexample {
+    const { origin, actions, property, by, guide } = find;
+    const { setup } = origin.from.world;
+    const { branch } = paced(this.open(origin.start), actions, property);
+    // Opening a link plays the scenario's script, so the link holds only what follows it.
+    const scriptEnd = latest(this.open({ ...origin.start, userActions: '' })).index;
+    const start = {
+      ...origin.start,
+      userActions: writeScenarioActions(branch, scriptEnd),
+    };
+    const violation = latest(this.open(start)).broken.find((one) => one.property === property);
+    if (!violation)
+      throw new Error(`${property} was violated, but the link to the counterexample does not replay it.`);
+    return {
+      property,
+      says: violation.says,
+      start,
+      cluster: clusterOf(setup),
+      length: lengthOf(find),
+      by,
+      guide: guide?.says,
+      shortest,
+      independent: this.isIndependent(find),
+    };
+  }
+}
+
+/** Searches for a violation. `guides` are tried after unguided random search; `clock` returns the time in ms. */
+export const searching = (
+  protocol: Protocol,
+  search: Search,
+  open: OpenStart,
+  guides: readonly Guide[] = [],
+  clock: () => number = () => performance.now(),
+): Generator<SearchProgress, SearchOutcome> => new Stages(protocol, search, open, clock).run(guides);

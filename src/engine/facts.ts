@@ -1,0 +1,74 @@
+/**
+ * What a protocol's states and events mean, free of any wording. Logic reads these records and never the view model,
+ * so rewording cannot change behavior.
+ */
+import type { IndexedLog, CollectedQuorum, Value } from './declarations.ts';
+import type { RunEvent } from './event.ts';
+import { sameContent } from './fingerprint.ts';
+import type { KeyEvent } from './key-event.ts';
+import type { Message, Node, NodeId, World } from './world.ts';
+
+export interface NodeFacts {
+  readonly role: string;
+  /** A node that is down neither leads nor elects. */
+  readonly leads: boolean;
+  readonly isElecting: boolean;
+  readonly epoch: number | undefined;
+  readonly vote: NonNullable<Value> | undefined;
+  readonly decision: NonNullable<Value> | undefined;
+}
+
+export interface LogFacts extends IndexedLog {
+  /** How far the node knows the log to be committed. */
+  readonly committed: number;
+}
+
+/** The facts of single states. All are pure functions. */
+export interface StateFacts {
+  node(this: void, node: Node, world: World): NodeFacts;
+  /** Undefined for a kind that keeps no log. */
+  log(this: void, node: Node): LogFacts | undefined;
+  /** The declared quorums. `waitsOf` adds those of `whenEnough` rules. */
+  quorums(this: void, node: Node, world: World): readonly CollectedQuorum[];
+}
+
+export interface Facts extends StateFacts {
+  /** Whether the message turns down a request. */
+  isRefusal(this: void, message: Message, world: World): boolean;
+  /** `is` and `was` are the history after and before the event. */
+  keyEvent(this: void, event: RunEvent, is: unknown, was: unknown): KeyEvent | undefined;
+}
+
+/** How a protocol recognizes its key events. */
+export type KeyEventFinder = (
+  event: RunEvent,
+  context: { readonly facts: StateFacts; readonly is: unknown; readonly was: unknown },
+) => KeyEvent | undefined;
+
+export const isSameValue = (a: Value, b: Value): boolean =>
+  a === b || (typeof a === 'object' && typeof b === 'object' && sameContent(a, b));
+
+export interface Leader {
+  readonly id: NodeId;
+  readonly epoch: number;
+}
+
+/** The nodes that consider themselves leader, in cluster order. */
+export function leadersOf(facts: StateFacts, world: World): readonly Leader[] {
+  const leaders: Leader[] = [];
+  for (const node of world.nodes) {
+    const { leads, epoch = 0 } = facts.node(node, world);
+    if (leads) leaders.push({ id: node.id, epoch });
+  }
+  return leaders;
+}
+
+/** The first of the highest epoch. */
+export const newestOf = (leaders: readonly Leader[]): Leader | undefined =>
+  leaders.reduce<Leader | undefined>(
+    (best, one) => (best && best.epoch >= one.epoch ? best : one),
+    undefined,
+  );
+
+export const keepsLogs = (facts: StateFacts, { nodes }: World): boolean =>
+  nodes.some((node) => facts.log(node) !== undefined);

@@ -1,0 +1,8 @@
+/** What the messages between a replicated service and its clients mean. */
+import type { Message } from '../../engine/world.ts';
+import { type ClientBody, REFUSED } from './client.ts';
+
+export function refusesClient({ body }: Message): boolean {
+  const reply = body as ClientBody;
+  return reply.type === 'ClientReply' && (reply.status !== 'ok' || reply.response.startsWith(REFUSED));
+}

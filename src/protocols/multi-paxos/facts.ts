@@ -1,0 +1,58 @@
+/** What the states, messages and events of Multi-Paxos mean. */
+import type { Declarations } from '../../engine/declarations.ts';
+import type { Message, World } from '../../engine/world.ts';
+import { refusesClient } from '../kit/client-facts.ts';
+import type { CommittedTasks } from '../kit/decided.ts';
+import { commitment, firstOf, fromNotes, leadership } from '../kit/key-events.ts';
+import { chosenIn, type PaxosHistory, serversOf } from './history.ts';
+import { isSameValue, majority, type ServerState } from './state.ts';
+
+export const serverFacts: Declarations<ServerState> = {
+  role: ({ role }) => role,
+  epoch: ({ role, np, ballot }) => (role === 'follower' ? np : ballot),
+  log: ({ log }) => ({
+    first: 1,
+    last: log.length,
+    entry(slot) {
+      const cell = log.at(slot);
+      return cell && { value: cell.entry.command, epoch: cell.ballot };
+    },
+  }),
+  committed: ({ chosen }) => chosen,
+  quorums({ role, promises, leading, tallies, ballot }, _, { setup }) {
+    if (role === 'follower') return [];
+    const voters = setup.cluster.byKind.get('server')!;
+    const quorum = { needed: majority(voters.length), voters };
+    if (role === 'candidate' || leading!.asking > 0)
+      return [{ ...quorum, awaits: 'Promise', had: promises.map(({ from }) => from) }];
+    return tallies
+      .filter((tally) => tally.ballot === ballot)
+      .map(({ slot, by }) => ({ ...quorum, awaits: 'Accepted', had: by, position: slot }));
+  },
+};
+
+export const isRefusal = (message: Message): boolean =>
+  message.body.type === 'Nack' || refusesClient(message);
+
+export function chosenLog(world: World, past: unknown): CommittedTasks {
+  const history = past as PaxosHistory;
+  const correct = serversOf(world).filter(({ id }) => world.byzantine[id] === undefined);
+  // The chosen prefix may end beyond what any server knows.
+  let through = Math.max(0, ...correct.map(({ state }) => state.chosen));
+  while (chosenIn(history, through + 1, world).length > 0) through++;
+  return {
+    through,
+    at(slot) {
+      const [first, ...others] = chosenIn(history, slot, world);
+      if (!first) return undefined;
+      const lost = others.some(({ entry }) => !isSameValue(entry, first.entry));
+      return { ...first.entry, epoch: first.ballot, lost };
+    },
+  };
+}
+
+const preemption = fromNotes(({ because }, by, { message }) =>
+  because === 'promised' && message ? { kind: 'preempted', subject: message.from, by } : undefined,
+);
+
+export const keyEvent = firstOf(leadership, commitment(chosenLog), preemption);

@@ -1,0 +1,92 @@
+/** What PBFT's states and events mean. */
+import type { Declarations } from '../../engine/declarations.ts';
+import type { RunEvent } from '../../engine/event.ts';
+import type { KeyEvent, KeyEventKind } from '../../engine/key-event.ts';
+import { type Node, nodesOf } from '../../engine/world.ts';
+import { changedNode } from '../kit/judging.ts';
+import { firstOf, leadership } from '../kit/key-events.ts';
+import type { Task } from '../kit/machine.ts';
+import { assumedFaults, primaryOf } from './quorums.ts';
+import { lastAssigned } from './shared-steps.ts';
+import type { Order, ReplicaState } from './state.ts';
+
+/** The paper's null request has the value null. */
+const valueOf = ({ command, noop }: Task): string | null => (noop ? null : command);
+
+/** The orders in the log. A prepared one from an earlier view outlasts the view's other messages. */
+export const ordersIn = ({ orders, prepared }: ReplicaState): readonly Order[] => [
+  ...orders,
+  ...prepared.map(({ says }) => says),
+];
+
+export const replicaFacts: Declarations<ReplicaState> = {
+  role({ active, view }, id, { setup }) {
+    if (!active) return 'view-change';
+    return primaryOf(view, setup.cluster.byKind.get('server')!) === id ? 'primary' : 'backup';
+  },
+  isElecting: ({ active }) => !active,
+  epoch: ({ view }) => view,
+  log(state) {
+    const orders = ordersIn(state);
+    return {
+      first: state.stable + 1,
+      last: Math.max(lastAssigned(state), state.executed, ...orders.map(({ n }) => n)),
+      entry(index) {
+        const order = orders.findLast(({ n }) => n === index);
+        const request = (state.committed.find(({ n }) => n === index) ?? order)?.request;
+        return request && { value: valueOf(request), epoch: order?.view ?? 0 };
+      },
+    };
+  },
+  committed: ({ executed }) => executed,
+};
+
+interface Phase {
+  readonly kind: KeyEventKind;
+  readonly orders: (state: ReplicaState) => readonly Order[];
+}
+
+/** Latest first, because one event can complete several. */
+const PHASES: readonly Phase[] = [
+  { kind: 'committed locally', orders: ({ committed }) => committed },
+  { kind: 'prepared', orders: ({ prepared }) => prepared.map(({ says }) => says) },
+  { kind: 'pre-prepared', orders: ({ orders }) => orders },
+];
+
+/**
+ * Reports the first correct replica to reach each phase, and the execution by f + 1 of them, which is as many as
+ * the client needs. The paper's global `committed` is left out: no replica can observe it.
+ */
+function phaseReached(event: RunEvent): KeyEvent | undefined {
+  const { after } = event;
+  const change = changedNode(event);
+  if (change?.is.kind !== 'server' || change.is.id in after.byzantine) return undefined;
+  const { id } = change.is;
+  const [was, is] = [change.was.state, change.is.state] as [ReplicaState, ReplicaState];
+  const replicas = nodesOf(after, 'server') as readonly Node<ReplicaState>[];
+  const others = replicas
+    .filter((one) => one.id !== id && !(one.id in after.byzantine))
+    .map(({ state }) => state);
+  for (const { kind, orders } of PHASES) {
+    const isNews = ({ n, view }: Order): boolean =>
+      [was, ...others].every(
+        (state) => state.executed < n && !orders(state).some((one) => one.n === n && one.view === view),
+      );
+    const order = orders(is).find(isNews);
+    if (order) return { kind, value: valueOf(order.request), by: id, position: order.n, epoch: order.view };
+  }
+  const f = assumedFaults(after.setup, replicas.length);
+  const executed = [...was.committed, ...is.committed].findLast(
+    ({ n }) => was.executed < n && n <= is.executed && others.filter((one) => one.executed >= n).length === f,
+  );
+  return (
+    executed && {
+      kind: 'executed',
+      value: valueOf(executed.request),
+      count: f + 1,
+      epoch: executed.view,
+    }
+  );
+}
+
+export const keyEvent = firstOf(leadership, phaseReached);

@@ -1,0 +1,98 @@
+/** What Raft's states, messages and events mean. */
+import type { Declarations, CollectedQuorum } from '../../engine/declarations.ts';
+import { indexedLog } from '../../engine/declared-facts.ts';
+import type { KeyEventFinder } from '../../engine/facts.ts';
+import type { Message, NodeId, World } from '../../engine/world.ts';
+import { refusesClient } from '../kit/client-facts.ts';
+import type { CommittedTasks } from '../kit/decided.ts';
+import { commitment, firstOf, fromNotes, leadership } from '../kit/key-events.ts';
+import { quorumSize, setsOf } from './configuration.ts';
+import { changedServer, committedEntries, type RaftHistory } from './history.ts';
+import type { RaftBody, ServerState } from './state.ts';
+
+const isPreCandidate = ({ role, preVotesFrom }: ServerState): boolean =>
+  role === 'follower' && preVotesFrom.length > 0;
+
+/** Whom the server counts, and for what; undefined if it has nothing to collect. */
+function collecting(
+  state: ServerState,
+  id: NodeId,
+):
+  | (Pick<CollectedQuorum, 'awaits' | 'position'> & { counts(this: void, voter: NodeId): boolean })
+  | undefined {
+  const { role, votesGranted, preVotesFrom, log, commitIndex, matchIndex, currentTerm } = state;
+  if (role === 'candidate')
+    return { awaits: 'RequestVoteReply', counts: (voter) => votesGranted.includes(voter) };
+  if (isPreCandidate(state))
+    return { awaits: 'PreVoteReply', counts: (voter) => preVotesFrom.includes(voter) };
+  if (role !== 'leader') return undefined;
+  // Replicas are counted only for an entry of the leader's own term (§5.4.2).
+  let position = commitIndex + 1;
+  while (position <= log.length && log.at(position)?.term !== currentTerm) position++;
+  const counts = (voter: NodeId): boolean => voter === id || (matchIndex[voter] ?? 0) >= position;
+  return position <= log.length ? { awaits: 'AppendEntriesReply', position, counts } : undefined;
+}
+
+export const serverFacts: Declarations<ServerState> = {
+  role: (state) => (isPreCandidate(state) ? 'pre-candidate' : state.role),
+  isElecting: (state) => state.role === 'candidate' || isPreCandidate(state),
+  epoch: ({ currentTerm }) => currentTerm,
+  vote: ({ votedFor }) => votedFor,
+  log: ({ log }) =>
+    indexedLog(log, ({ command, term, members }) => ({
+      value: command,
+      epoch: term,
+      isConfiguration: members !== undefined,
+    })),
+  committed: ({ commitIndex }) => commitIndex,
+  // A joint configuration needs a majority of each of its two sets.
+  quorums(state, id, { off }) {
+    const collected = collecting(state, id);
+    if (!collected) return [];
+    const { counts, ...what } = collected;
+    return setsOf(state.members).map((voters) => ({
+      ...what,
+      needed: quorumSize(voters.length, off.includes('SW-QUORUM')),
+      had: voters.filter(counts),
+      voters,
+    }));
+  },
+};
+
+export function isRefusal(message: Message): boolean {
+  const body = message.body as RaftBody;
+  if (body.type === 'RequestVoteReply') return !body.voteGranted;
+  if (body.type === 'PreVoteReply') return !body.granted;
+  return body.type === 'AppendEntriesReply' ? !body.success : refusesClient(message);
+}
+
+export function committedLog(_: World, history: unknown): CommittedTasks {
+  const { overwritten } = history as RaftHistory;
+  const committed = committedEntries(history as RaftHistory);
+  return {
+    through: committed.length,
+    at(index) {
+      const entry = committed.at(index);
+      return entry && { ...entry, epoch: entry.term, lost: overwritten.includes(index) };
+    },
+  };
+}
+
+const leadershipWithVotes: KeyEventFinder = (event, context) => {
+  const found = leadership(event, context);
+  if (found?.kind !== 'elected') return found;
+  const { votesGranted, members } = changedServer(event)!.is.state;
+  return { ...found, count: votesGranted.length, outOf: members.voters.length };
+};
+
+const setback = fromNotes(({ what, about, because, at: position }, node) => {
+  if (what === 'split vote') return { kind: 'lost election', subject: node };
+  if (what === 'deleted') return { kind: 'deleted', subject: node, position: position! };
+  if (what !== 'refused' || about === undefined) return undefined;
+  if (because === 'log' && position !== undefined) return { kind: 'mismatched', subject: node, position };
+  return because === 'term' || because === 'log'
+    ? { kind: 'refused', subject: about, by: node, because }
+    : undefined;
+});
+
+export const keyEvent = firstOf(leadershipWithVotes, commitment(committedLog), setback);

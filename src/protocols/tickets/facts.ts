@@ -1,0 +1,52 @@
+/** What the states, messages and events of the ticket machines mean. */
+import type { Declarations } from '../../engine/declarations.ts';
+import type { KeyEventFinder } from '../../engine/facts.ts';
+import type { Message, Node, NodeId } from '../../engine/world.ts';
+import type { ClientState } from '../kit/client.ts';
+import { changedNode } from '../kit/judging.ts';
+import { ownedBy, seatsOf, type TicketBody, type TicketState } from './state.ts';
+
+const seatOf = (state: ClientState, id: NodeId): string | undefined => seatsOf({ id, state })[0];
+
+/** The customer asked for a seat, and did not get it. */
+export const isRefused = (state: ClientState, id: NodeId): boolean =>
+  state.pending === null &&
+  seatOf(state, id) === undefined &&
+  /^\d+$/.test(state.answers.at(-1)?.command ?? '');
+
+export const customerFacts: Declarations<ClientState> = {
+  role: (state, id) => (isRefused(state, id) ? 'refused' : 'client'),
+  decision: seatOf,
+};
+
+export const machineFacts: Declarations<TicketState> = {
+  role(_, id, { setup, off }) {
+    const [first, second] = setup.cluster.byKind.get('server')!;
+    const isOrdered = second !== undefined && !off.includes('KSW-TELL') && !off.includes('KSW-ORDER');
+    return isOrdered && id === first ? 'leader' : 'machine';
+  },
+  // The first machine is never elected or replaced.
+  leads: null,
+  log: ({ tasks }) => tasks.map(({ client, command }) => `${client} ${command}`),
+};
+
+/** Any reply but the sale of a seat. */
+export function isRefusal({ to, body }: Message): boolean {
+  const reply = body as TicketBody;
+  return reply.type === 'ClientReply' && reply.response !== ownedBy(reply.response.split(' ')[0]!, to);
+}
+
+/** A customer's request completes. */
+export const keyEvent: KeyEventFinder = (event) => {
+  const { was, is } = (changedNode(event) ?? {}) as {
+    readonly was?: Node<ClientState>;
+    readonly is?: Node<ClientState>;
+  };
+  if (is?.kind !== 'client' || !was!.state.pending || is.state.pending) return undefined;
+  const { id: subject, state } = is;
+  const seat = seatOf(state, subject);
+  if (seat !== undefined) return { kind: 'completed', subject, value: seat };
+  return is.up && isRefused(state, subject)
+    ? { kind: 'refused', subject }
+    : { kind: 'learned', subject, value: state.answers.at(-1)?.response ?? '' };
+};

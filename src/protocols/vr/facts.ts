@@ -1,0 +1,59 @@
+/** What the states and events of Viewstamped Replication mean. */
+import type { Declarations } from '../../engine/declarations.ts';
+import { indexedLog } from '../../engine/declared-facts.ts';
+import { type Node, nodesOf, type World } from '../../engine/world.ts';
+import type { CommittedTasks } from '../kit/decided.ts';
+import { commitment, firstOf, leadership } from '../kit/key-events.ts';
+import { groupAskedFor } from './epochs.ts';
+import { isSameRequest, type VrHistory } from './history.ts';
+import { primaryOf, quorumOf } from './shared-steps.ts';
+import type { ReplicaState } from './state.ts';
+
+export const replicaFacts: Declarations<ReplicaState> = {
+  role({ status, view, members, epoch }, id) {
+    if (status === 'outside') return epoch > 0 ? 'retired' : 'spare';
+    if (status !== 'normal') return status;
+    return primaryOf(view, members) === id ? 'primary' : 'backup';
+  },
+  isElecting: ({ status }) => status === 'view-change',
+  // A replica knows no view from its crash until it has recovered.
+  epoch: ({ status, view }) =>
+    status === 'leaving' || status === 'outside' ? undefined : status === 'recovering' ? 0 : view,
+  log: ({ log }) =>
+    indexedLog(log, ({ command, view }) => ({
+      value: command,
+      epoch: view,
+      isConfiguration: groupAskedFor(command) !== undefined,
+    })),
+  committed: ({ executed }) => executed,
+  quorums({ status, view, members: voters, log, executed, acknowledgedOps }, id) {
+    if (status !== 'normal' || primaryOf(view, voters) !== id || executed >= log.length) return [];
+    const had = voters.filter((voter) => voter === id || (acknowledgedOps[voter] ?? 0) > executed);
+    return [{ awaits: 'PrepareOK', needed: quorumOf(voters.length), had, voters, position: executed + 1 }];
+  },
+};
+
+export function committedLog(world: World, history: unknown): CommittedTasks {
+  const { committed, tasks, disputed } = history as VrHistory;
+  return {
+    through: committed.length,
+    at(n) {
+      const entry = committed.at(n);
+      if (!entry) return undefined;
+      const { task, epoch, view } = entry;
+      const isDropped = (nodesOf(world, 'server') as readonly Node<ReplicaState>[]).some(
+        ({ id, state }) =>
+          primaryOf(state.lastNormal, state.members) === id &&
+          state.epoch === epoch &&
+          state.lastNormal > view &&
+          !isSameRequest(state.log.at(n), task),
+      );
+      return {
+        ...task,
+        lost: isDropped || disputed.includes(n) || !isSameRequest(tasks.at(n) ?? task, task),
+      };
+    },
+  };
+}
+
+export const keyEvent = firstOf(leadership, commitment(committedLog));

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { clipped, piecesOf, labelWidth, twoLines } from './fit-text.ts';
+
+it('scales with the font, and assumes that an unknown character is wide', () => {
+  expect([labelWidth('猫猫', 10), labelWidth('猫猫', 20), labelWidth('i', 10)]).toEqual([20, 40, 3]);
+});
+
+it('clips only what does not fit, and leaves room for the ellipsis', () => {
+  expect([40, 39, 30, 5].map((width) => clipped('一二三四', width, 10))).toEqual([
+    '一二三四',
+    '一二…',
+    '一二…',
+    '…',
+  ]);
+});
+
+it('breaks at the last space, hyphen or capital that fits', () => {
+  expect(piecesOf('pre-vote AppendEntries OK')).toEqual(['pre-', 'vote ', 'Append', 'Entries ', 'OK']);
+  expect(twoLines('一 二 三四', 25, 10)).toEqual(['一 二', '三四']);
+  expect(twoLines('一二三四', 25, 10)).toEqual(['一…']);
+});

@@ -1,0 +1,32 @@
+/** Fits the diagram's labels into a width. */
+import { textWidth } from '../../text-width.ts';
+
+/** In whole px. */
+export const labelWidth = (text: string, fontSize: number): number =>
+  Math.ceil(textWidth(text, 'sans-measured', fontSize));
+
+/** The text, or as much of its beginning as fits with an ellipsis. */
+export function clipped(text: string, width: number, fontSize: number): string {
+  if (labelWidth(text, fontSize) <= width) return text;
+  let [kept, room] = ['', width / fontSize - 1];
+  for (const character of text) {
+    room -= textWidth(character, 'sans-measured', 1);
+    if (room < 0) break;
+    kept += character;
+  }
+  return `${kept.trimEnd()}…`;
+}
+
+/** The parts of a text between which a line may break. */
+export const piecesOf = (text: string): readonly string[] => text.split(/(?<=[ -])|(?<=[a-z])(?=[A-Z])/);
+
+/** Breaks a text that is too wide into two lines, if it has a place to break. */
+export function twoLines(text: string, width: number, fontSize: number): readonly string[] {
+  const pieces = piecesOf(text);
+  const head = (count: number): string => pieces.slice(0, count).join('').trim();
+  const at = Math.max(
+    1,
+    pieces.findLastIndex((_, i) => labelWidth(head(i), fontSize) <= width),
+  );
+  return [head(at), pieces.slice(at).join('')].filter(Boolean).map((line) => clipped(line, width, fontSize));
+}

@@ -1,0 +1,34 @@
+/** Estimates the width of text without a document, so that scenes stay pure. */
+
+/** The usual width of a character, in em. */
+const AVERAGE_WIDTHS = { mono: 0.61, serif: 0.46, sans: 0.533, 'sans-wide': 0.575, 'sans-capitals': 0.658 };
+
+/** The widths of characters in the semibold sans-serif face, in em, rounded up. Any other counts as 1 em. */
+const MEASURED_WIDTHS = new Map(
+  Object.entries({
+    ' Iijl': 0.27,
+    "!',.:;·": 0.33,
+    '()[]t|/fr': 0.39,
+    '1{}-_': 0.46,
+    '–*?s7JLackxz': 0.57,
+    '5EFehnouvy': 0.6,
+    '#23689bdgpq': 0.63,
+    '$&+04<=>BPRSTZ~×': 0.66,
+    KADVXYCGHNU: 0.74,
+    'OQw✓✕': 0.84,
+  }).flatMap(([characters, width]) => [...characters].map((one) => [one, width])),
+);
+
+/**
+ * `sans-wide` leaves room for bold text and digits. `sans-measured` adds up each character's own width, for text that
+ * is cut to fit.
+ */
+export type Font = keyof typeof AVERAGE_WIDTHS | 'sans-measured';
+
+/** In px, for a font size in px. `spacing` is added to each character, in em, like CSS `letter-spacing`. */
+export function textWidth(text: string, font: Font, size: number, spacing = 0): number {
+  if (font !== 'sans-measured') return text.length * (AVERAGE_WIDTHS[font] + spacing) * size;
+  let width = 0;
+  for (const character of text) width += (MEASURED_WIDTHS.get(character) ?? 1) + spacing;
+  return width * size;
+}

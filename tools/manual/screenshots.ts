@@ -1,0 +1,191 @@
+/** What each picture in docs/pictures shows, and how a user gets there. */
+import type { Locator, Page, ViewportSize } from '@playwright/test';
+import { raft } from '../../src/exercise/raft/raft.ts';
+import { startRecorder } from './recorder.ts';
+import { smallPng } from './small-png.ts';
+
+export interface Screenshot {
+  readonly file: string;
+  readonly viewport?: ViewportSize;
+  readonly take: (page: Page) => Promise<Buffer>;
+}
+
+const LAB = 'lab/raft/five?mode=paused&workload=on';
+
+const button = (page: Page, name: string | RegExp): Locator =>
+  page.getByRole('button', { name, exact: true });
+
+/** Waits until the page has stopped changing, because its parts load on demand. */
+async function settle(page: Page): Promise<void> {
+  await page.waitForLoadState('networkidle');
+  for (let before = '', now = await page.content(); now !== before; now = await page.content()) {
+    before = now;
+    await page.waitForTimeout(700);
+  }
+}
+
+async function open(page: Page, route: string): Promise<void> {
+  await page.goto(`#/${route}`);
+  await page.locator('#main').waitFor();
+  await settle(page);
+}
+
+async function press(page: Page, key: string, times: number): Promise<void> {
+  for (let i = 0; i < times; i++) {
+    await page.keyboard.press(key);
+    await settle(page);
+  }
+}
+
+async function screenshot(page: Page): Promise<Buffer> {
+  await page.mouse.move(0, 0);
+  await settle(page);
+  return smallPng(page);
+}
+
+/** An element, and where its number goes: -1 is just outside its left or top edge, and 1 its right or bottom edge. */
+type Mark = readonly [selector: string, x: number, y: number];
+
+/** Numbers the marks as the table in docs/figures.md does. */
+async function annotate(page: Page, marks: readonly Mark[]): Promise<void> {
+  for (const [index, [selector, x, y]] of marks.entries())
+    await page
+      .locator(selector)
+      .first()
+      .evaluate(
+        (element, [number, across, down]) => {
+          const box = element.getBoundingClientRect();
+          const badge = document.body.appendChild(document.createElement('div'));
+          badge.textContent = String(number);
+          badge.style.cssText = `position: fixed; z-index: 99; translate: -50% -50%; width: 26px; border-radius: 50%;
+          left: ${box.x + box.width / 2 + across * (box.width / 2 + 18)}px;
+          top: ${box.y + box.height / 2 + down * (box.height / 2 + 12)}px;
+          font-size: 16px; font-weight: 700; line-height: 26px; text-align: center; color: white; background: rebeccapurple`;
+        },
+        [index + 1, x, y] as const,
+      );
+}
+
+export const screenshots: readonly Screenshot[] = [
+  {
+    file: 'leader-crash.gif',
+    viewport: { width: 1100, height: 720 },
+    async take(page) {
+      await page.clock.install();
+      await open(page, LAB);
+      await press(page, 'n', 3);
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await settle(page);
+      const recorder = await startRecorder(page);
+      await button(page, 'Play').click({ force: true });
+      await recorder.record(1000);
+      await page.locator('.network [data-node][aria-label*=", leader,"]').click({ force: true });
+      await recorder.skip(500);
+      await button(page, /^Crash S\d/).hover({ force: true });
+      await recorder.skip(300);
+      await recorder.hold(1500);
+      await button(page, /^Crash S\d/).click({ force: true });
+      await page.mouse.move(0, 0);
+      await recorder.record(7000);
+      await recorder.hold(2000);
+      return recorder.finish();
+    },
+  },
+  {
+    file: 'lesson.png',
+    async take(page) {
+      await open(page, 'lesson/raft-log-repair/conflict');
+      await press(page, 'ArrowRight', 1);
+      return screenshot(page);
+    },
+  },
+  {
+    file: 'figure.png',
+    viewport: { width: 1280, height: 800 },
+    async take(page) {
+      await open(page, LAB);
+      await press(page, 'n', 3);
+      await page.locator('.network [data-node="S4"]').click();
+      await button(page, 'Crash S4').click();
+      await settle(page);
+      await press(page, 'n', 2);
+      await page.evaluate(() => (document.activeElement as HTMLElement).blur());
+      await annotate(page, [
+        ['.network .mark-crown', -1, 0],
+        ['.network [data-node="S2"]', 0.3, -1.2],
+        ['.network [data-node="S4"]', 1, 0.7],
+        ['.network .flight-heartbeat .arrow-shaft', 1, -1],
+        ['.logs .row-common .cell >> nth=-1', 1, 0],
+        ['.logs .row-leads .pointer-commit', 1, 0.5],
+        ['text=No safety violation', -1.4, 0],
+        ['.run-strip-track', 0.8, 0],
+      ]);
+      return screenshot(page);
+    },
+  },
+  {
+    file: 'model-checker.png',
+    async take(page) {
+      await open(page, 'lab/raft/three?mode=find');
+      await page.getByLabel('Switch a rule off…').selectOption('SW-UPTODATE');
+      await button(page, 'Start search').click();
+      await page.getByLabel('Speed').selectOption('8');
+      await button(page, 'Play counterexample').click({ timeout: 300_000 });
+      await button(page, /^\d+ violation/).waitFor();
+      return screenshot(page);
+    },
+  },
+  {
+    file: 'projector.png',
+    async take(page) {
+      await open(page, 'lesson/pbft-three-phases/good');
+      // Full screen would change the size of the picture.
+      await page.evaluate(() =>
+        Object.defineProperty(document.documentElement, 'requestFullscreen', { value: undefined }),
+      );
+      await button(page, 'Present').click();
+      await settle(page);
+      await press(page, 'ArrowRight', 1);
+      return screenshot(page);
+    },
+  },
+  {
+    file: 'lecture.png',
+    async take(page) {
+      await open(page, 'lectures');
+      await button(page, /^Copy and edit/)
+        .last()
+        .click();
+      await page.getByText('Replication and consensus', { exact: true }).first().click();
+      return screenshot(page);
+    },
+  },
+  {
+    file: 'editor.png',
+    async take(page) {
+      await open(page, 'write');
+      await page.locator('.write-gallery button').first().click();
+      await page.locator('.findings-head', { hasText: 'all true' }).waitFor();
+      return screenshot(page);
+    },
+  },
+  {
+    file: 'build.png',
+    viewport: { width: 1440, height: 810 },
+    async take(page) {
+      await open(page, 'build/raft/commitment');
+      await page.getByRole('textbox', { name: 'Your code' }).click();
+      await page.keyboard.press('ControlOrMeta+a');
+      // The mistake of Figure 8: the leader commits an entry of an earlier term by counting replicas.
+      await page.keyboard.insertText(
+        raft.stages[4]!.reference.replace(' && termAt(s, index) === s.currentTerm', '').replace(
+          / *\/\/ An entry of an earlier term.*\n.*\n/,
+          '',
+        ),
+      );
+      await button(page, /^Run tests/).click();
+      await button(page, /Step \d+: A1 is committed/).click({ timeout: 300_000 });
+      return screenshot(page);
+    },
+  },
+];

@@ -1,0 +1,13 @@
+/**
+ * Vitest turns every use of an import into a call of a getter, which slows down the simulator. A test tier therefore
+ * lets Node.js load those layers. Other runs do not, because Vitest could then not tell which tests a change affects.
+ */
+
+/** These layers import only each other, so no module is loaded both ways. */
+export const SIMULATOR_MODULES = /\/src\/(engine|protocols|timeline|drivers|checker)\/(?!.*\.test\.).*\.ts$/;
+
+const hook = new URL('strip-types.mjs', import.meta.url).href;
+const registration = `import { register } from 'node:module'; register(${JSON.stringify(hook)});`;
+
+/** The flag with which Node.js can load them. */
+export const LOAD_TYPESCRIPT = `--import=data:text/javascript,${encodeURIComponent(registration)}`;
