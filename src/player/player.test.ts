@@ -122,6 +122,17 @@ describe('the player', () => {
     expect(linked.branch.moments[arrival.index]!.action).toEqual(p.moment().action);
   });
 
+  it('pauses at the moment that its clock shows, however long that takes to draw', () => {
+    const p = player();
+    p.toStart();
+    p.play();
+    time.stall(8000);
+    const stop = p.store.subscribe(() => time.stall(8000));
+    p.pause();
+    stop();
+    expect(p.moment().index).toBe(indexAt(p.run().branch, p.head.t));
+  });
+
   it('requests frames only when an event is due', () => {
     const p = player(1);
     p.toStart();

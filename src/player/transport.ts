@@ -133,7 +133,6 @@ export function createTransport(
 
   /** While a frame is late, the clock passes events that are not shown yet. An action would then come after them. */
   function holdBeforeNextEvent(): void {
-    clock.pause();
     const next = state().index === lineEnd() ? upcoming(run(), state().workload) : undefined;
     if (next && clock.t >= next.at) clock.seek(Math.max(moment().world.now, next.at - JUST_BEFORE));
   }
@@ -146,6 +145,8 @@ export function createTransport(
       store.setState({ playing: true });
     },
     pause() {
+      // The clock stops first, because catching up takes time in which it would pass further events.
+      clock.pause();
       // Catch up on events since the last frame, so that a link created now shows the same moment.
       if (state().playing && !followed) onFrame(clock.t);
       if (scheduled && !followed) holdBeforeNextEvent();
