@@ -285,7 +285,29 @@ export async function pressUntil(
           const said = `${it.getAttribute('aria-label') ?? ''} ${it.textContent}`;
           return typeof words === 'string' ? said.includes(words) : words.test(said);
         }).length >= wanted;
+      // What is awaited may be drawn by a part that loads on demand, and the presses leave it no time to arrive.
+      const loaded = new Set<HTMLLinkElement>();
+      const nextTask = () =>
+        new Promise((done) => {
+          const { port1, port2 } = new MessageChannel();
+          port1.onmessage = done;
+          port2.postMessage(0);
+        });
+      const arrival = (link: HTMLLinkElement) =>
+        link.rel === 'modulepreload'
+          ? import(link.href)
+          : (link.sheet ?? new Promise((done) => Object.assign(link, { onload: done, onerror: done })));
+      const loadParts = async (): Promise<void> => {
+        const links = document.querySelectorAll<HTMLLinkElement>('[rel=modulepreload], [rel=stylesheet]');
+        const added = [...links].filter((link) => !loaded.has(link));
+        if (added.length === 0) return;
+        for (const link of added) loaded.add(link);
+        await Promise.allSettled(added.map(async (link) => arrival(link)));
+        for (let tasks = 0; tasks < 8; tasks++) await nextTask();
+        await loadParts();
+      };
       let [pressed, unheard] = [0, 0];
+      await loadParts();
       while (pressed < 200 && unheard < 1000 && !isSo()) {
         const event = { key: sign, code: sign, bubbles: true, cancelable: true };
         const isHeard = !(document.activeElement ?? document.body).dispatchEvent(
@@ -295,6 +317,7 @@ export async function pressUntil(
           pressed++;
           // React renders within a microtask.
           await Promise.resolve();
+          await loadParts();
         } else {
           // Key listeners attach shortly after the first render.
           unheard++;
