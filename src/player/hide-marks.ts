@@ -1,6 +1,7 @@
 /** A protocol whose figures leave out the marks and properties that a lesson has not introduced yet. */
 import type { Protocol } from '../engine/protocol.ts';
 import { displayName, type MessageDisplay, type ViewModel } from '../engine/view-model.ts';
+import { nodeOf } from '../engine/world.ts';
 
 const REPLIES: Partial<Record<MessageDisplay['shape'], string>> = { success: '✓ OK', refusal: '✕ Rejected' };
 
@@ -37,7 +38,9 @@ function hideIn(viewModel: ViewModel, hidden: readonly string[]): ViewModel {
     pointers: (world) => viewModel.pointers(world).filter(({ kind }) => !hidden.includes(`${kind}Index`)),
     messageDisplay(message, world) {
       const display = viewModel.messageDisplay(message, world);
-      return hidden.includes('fields') && /\d/.test(display.label)
+      // What a client asks and is told is the story itself, and no field of the protocol.
+      const isClients = [message.from, message.to].some((id) => nodeOf(world, id).kind === 'client');
+      return hidden.includes('fields') && !isClients && /\d/.test(display.label)
         ? { ...display, label: REPLIES[display.shape] ?? displayName(viewModel, message.body.type) }
         : display;
     },

@@ -12,7 +12,7 @@ export interface Hue {
 const COLOURS = 8;
 
 /** Their places in the palette. */
-const NAMED: Readonly<Record<NamedHue, number>> = { amber: 3, violet: 5, teal: 6, indigo: 7, olive: 8 };
+const NAMED: Readonly<Record<NamedHue, number>> = { amber: 2, violet: 3, teal: 4, olive: 6, indigo: 7 };
 
 /** An epoch's hue; neutral for none, or for one before the first. */
 export function hueOf(epoch: number | undefined, first = 1): Hue {
@@ -25,7 +25,11 @@ export function hueOf(epoch: number | undefined, first = 1): Hue {
 
 /** The hue of a node's epoch: its own, or that of its number. */
 export const hueOfEpoch = (epoch: EpochDisplay | undefined, first?: number): Hue =>
-  epoch?.hue === undefined ? hueOf(epoch?.number, first) : hueOf(epoch.hue);
+  epoch?.hue === undefined
+    ? hueOf(epoch?.number, first)
+    : typeof epoch.hue === 'number'
+      ? hueOf(epoch.hue)
+      : hueOfTone(epoch.hue);
 
 /** The hue of a tone; `epoch` takes that of the epoch given. */
 export function hueOfTone(tone: Tone, epoch?: number, first?: number): Hue {

@@ -216,7 +216,7 @@ function QuorumFigure({ n, quorums, draft, onPress }: QuorumFigureProps): ReactE
           <path
             key={quorum}
             className={miss.includes(quorum) ? 'quorums-stroke quorums-disjoint' : 'quorums-stroke'}
-            style={{ color: `var(--epoch-${(quorums.indexOf(quorum) % 7) + 2}-tint)` }}
+            style={{ color: `var(--epoch-${(quorums.indexOf(quorum) % 7) + 1}-tint)` }}
             d={strokeThrough(quorum, n)}
           />
         ))}

@@ -17,14 +17,14 @@ export interface ValueDisplay {
 export interface EpochDisplay {
   readonly word: string;
   readonly number: number;
-  readonly hue?: number;
+  readonly hue?: number | Tone;
   /** Displayed instead of `number`, such as the epoch that a crashed node has on disk. */
   readonly shown?: number;
   /** It counts exchanges of messages, which the sequence diagram already shows as columns. */
   readonly isRound?: boolean;
 }
 
-/** A line of text on a node's card. `strong` emphasizes it. */
+/** A line of text on a node's card. `strong` marks the one that matters, which is drawn as large as it fits. */
 export interface CardLine {
   readonly text: string;
   /** Replaces `text` on a card that is too narrow for it. */
@@ -84,6 +84,8 @@ export interface MessageDisplay {
   readonly signatures?: readonly { readonly signer: NodeId; readonly isValid: boolean }[];
   /** The original value, if the message was altered. */
   readonly original?: ValueDisplay;
+  /** Replaces the label of a refusal whose rule noted this reason, as in `note('refused', { because: 'log' })`. */
+  readonly reasons?: Readonly<Record<string, string>>;
   /** Its fields, for the Messages panel: `view 1, log a b`. Absent: `says` is shown. */
   readonly contents?: string;
   /** One sentence for the inspector and the screen reader: what it says and to whom. */

@@ -103,7 +103,7 @@ export const benOr = defineProtocol({
       return {
         role: up ? (now.hasMissedRounds ? 'inactive' : 'process') : 'crashed',
         mark: 'none',
-        epoch: { word: 'round', isRound: true, number: now.round, hue: decided === undefined ? 0 : 4 },
+        epoch: { word: 'round', isRound: true, number: now.round, hue: decided === undefined ? 0 : 'ok' },
         card: [
           { text: `prefers ${text}` },
           { text: decided === undefined ? 'undecided' : `decided ${decided}`, strong: true },

@@ -98,6 +98,13 @@ const PHASES: Readonly<Record<string, string>> = {
   PreVoteReply: 'pre-votes',
 };
 
+const DENIALS = {
+  term: '✕ stale term',
+  vote: '✕ already voted',
+  log: '✕ log is behind',
+  leader: '✕ has a leader',
+};
+
 function messageDisplay({ from, to, body }: Message<RaftBody>, world: World): MessageDisplay {
   const who = `${from} to ${to}`;
   switch (body.type) {
@@ -123,6 +130,7 @@ function messageDisplay({ from, to, body }: Message<RaftBody>, world: World): Me
         : {
             label: '✕ denied',
             glyph: 'V✕',
+            reasons: DENIALS,
             shape: 'refusal',
             tone: 'bad',
             epoch: body.term,
@@ -177,6 +185,7 @@ function messageDisplay({ from, to, body }: Message<RaftBody>, world: World): Me
           ? `✕ newer term ${body.term}`
           : `✕ reject index ${body.prevLogIndex}`,
         glyph: 'A✕',
+        reasons: { log: `✕ no match at ${body.prevLogIndex}`, term: `✕ newer term ${body.term}` },
         shape: 'refusal',
         tone: 'bad',
         epoch: body.term,
@@ -194,6 +203,7 @@ function messageDisplay({ from, to, body }: Message<RaftBody>, world: World): Me
       return {
         label: body.granted ? '✓ pre-vote' : '✕ pre-vote',
         glyph: body.granted ? 'P✓' : 'P✕',
+        reasons: DENIALS,
         shape: body.granted ? 'success' : 'refusal',
         tone: body.granted ? 'ok' : 'bad',
         says: body.granted

@@ -1,5 +1,5 @@
-/** How the messages of the two registers are labeled. */
-import type { MessageDisplay } from '../../engine/view-model.ts';
+/** How the messages of the two registers are labeled, and their values colored. */
+import type { MessageDisplay, NodeDisplay, Tone } from '../../engine/view-model.ts';
 import type { Message } from '../../engine/world.ts';
 import type { RegisterBody } from './state.ts';
 import type { Time, TwoPhaseBody } from './two-phase-state.ts';
@@ -9,6 +9,16 @@ const timestampOf = ({ t, by }: Time): string => (by ? `(${t}, ${by})` : String(
 
 export const registerNames = { Ask: 'Query', Told: 'Reply', Store: 'Update', Stored: 'Ack', again: 'retry' };
 export const twoPhaseNames = { Done: 'Ack', Answer: 'Reply', patience: 'retry' };
+
+const TONES: readonly Tone[] = ['accent', 'violet', 'teal', 'olive', 'amber'];
+
+/** A value has one color on every replica and message. Consecutive digits or letters differ. */
+const toneOf = (value: string): Tone =>
+  TONES[[...value].reduce((sum, character) => sum + character.codePointAt(0)!, 0) % TONES.length]!;
+
+export const coloredBy = (value: string): Pick<NodeDisplay, 'epoch'> => ({
+  epoch: { word: '', number: 0, hue: toneOf(value) },
+});
 
 /** The glyph of each response that carries no value. */
 const RESPONSES: Readonly<Record<string, string>> = { OK: 'OK', Ack: '✓', Reply: '–', Advanced: 'A✓' };
@@ -30,8 +40,8 @@ const displayWith =
     if (name === 'Abort') return { ...text, glyph: '✕', shape: 'refusal', tone: 'bad' };
     const response = RESPONSES[name];
     return response
-      ? { ...text, glyph: value.charAt(0) || response, shape: 'success', tone: 'ok' }
-      : { ...text, glyph: name.charAt(0), shape: 'request', tone: value ? 'accent' : 'plain' };
+      ? { ...text, glyph: value.charAt(0) || response, shape: 'success', tone: value ? toneOf(value) : 'ok' }
+      : { ...text, glyph: name.charAt(0), shape: 'request', tone: value ? toneOf(value) : 'plain' };
   };
 
 export const registerMessageDisplay = displayWith(registerNames, 'timestamp');

@@ -2,6 +2,7 @@
 import type {
   MessageDisplay,
   CardLine,
+  Tone,
   NodeDisplay,
   Field,
   RunEvent,
@@ -25,10 +26,10 @@ import { isKnownBlocked } from './facts.ts';
 
 /** Hues for undecided, in doubt, committed and aborted. */
 const OPEN = 0;
-const DOUBT = 3;
-const HUES: Readonly<Record<Outcome, number>> = { commit: 4, abort: 7 };
+const DOUBT = 'amber';
+const HUES: Readonly<Record<Outcome, Tone>> = { commit: 'ok', abort: 'indigo' };
 
-const withHue = (hue: number): Pick<NodeDisplay, 'epoch'> => ({ epoch: { word: '', number: 0, hue } });
+const withHue = (hue: number | Tone): Pick<NodeDisplay, 'epoch'> => ({ epoch: { word: '', number: 0, hue } });
 
 function timerDisplay({ timers }: Member, world: World): Pick<NodeDisplay, 'timer'> {
   const [ring] = Object.keys(timers);

@@ -1,12 +1,12 @@
 /** A selectable node, drawn as a disc or card, with its role mark, timer ring and caption. */
 import type { CSSProperties, KeyboardEvent, ReactElement } from 'react';
-import type { CardLine } from '../../engine/view-model.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { Playhead } from '../../timeline/playhead.ts';
 import { hueStyle } from '../epoch.ts';
 import { memoByShape } from '../memo.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
 import { Dagger } from '../Dagger.tsx';
+import type { SizedLine } from './card-lines.ts';
 import { Crown, QuestionMark } from './marks.tsx';
 import { Ring } from './Ring.tsx';
 import type { NodeShape } from './node-shape.ts';
@@ -60,11 +60,15 @@ function Tally({ had: count, needed }: { readonly had: number; readonly needed: 
 }
 
 /** What is written on a card. */
-function Lines({ lines }: { readonly lines: readonly CardLine[] }): ReactElement {
+function Lines({ lines }: { readonly lines: readonly SizedLine[] }): ReactElement {
   return (
     <>
-      {lines.map(({ text, strong }, i) => (
-        <span key={i} className={strong ? 'card-line card-strong' : 'card-line'}>
+      {lines.map(({ text, strong, size }, i) => (
+        <span
+          key={i}
+          className={`card-line${strong ? ' card-strong' : ''}${size ? ' card-large' : ''}`}
+          style={{ fontSize: size }}
+        >
           {text}
         </span>
       ))}
@@ -88,20 +92,6 @@ function Caption({ nodeShape }: { readonly nodeShape: NodeShape }): ReactElement
         )}
       </Presence>
       {nodeShape.thought !== '' && <span className="thought">“{nodeShape.thought}”</span>}
-      {(nodeShape.before ?? nodeShape.cells[0]) && (
-        <span className="mini-log">
-          {nodeShape.before && (
-            <i className={`mini-${nodeShape.before}`}>{nodeShape.before === 'earlier' && '…'}</i>
-          )}
-          {nodeShape.cells.map(({ index, hue, kind }) => (
-            <i
-              key={index}
-              className={`mini-cell mini-${kind} ${hue ? (hue.hatched ? 'hatched' : '') : 'mini-gap'}`}
-              style={hue && hueStyle(hue)}
-            />
-          ))}
-        </span>
-      )}
     </div>
   );
 }
@@ -140,6 +130,7 @@ function NetworkNodeView({
           : 'node-card',
     );
   if (nodeShape.card && nodeShape.decided) names.push('node-decided');
+  if (nodeShape.card?.lines.some(({ size }) => size)) names.push('node-valued');
   if (selected) names.push('node-selected');
   if (pickable) names.push('node-pickable');
   return (

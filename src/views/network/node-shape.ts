@@ -1,13 +1,13 @@
-/** A node as shapes: its body, marks, ring, caption and tiny log. */
+/** A node as shapes: its body, marks, ring and caption. */
 import { isPaused, timerTime } from '../../engine/node-faults.ts';
-import type { CardLine, NodeDisplay, LogCell, ViewModel, Quorum } from '../../engine/view-model.ts';
+import type { NodeDisplay, ViewModel, Quorum } from '../../engine/view-model.ts';
 import type { NodeId, World } from '../../engine/world.ts';
-import { type Hue, hueOf, hueOfEpoch, hueOfTone } from '../epoch.ts';
+import { type Hue, hueOfEpoch, hueOfTone } from '../epoch.ts';
 import { faultLabels, shortFaultLabel } from '../fault-labels.ts';
 import type { Point } from '../geometry.ts';
 import { clockInWords, statusLine } from '../status-line.ts';
 import { textWidth } from '../text-width.ts';
-import { fittedLines } from './card-lines.ts';
+import { fittedLines, type SizedLine, sizedLines } from './card-lines.ts';
 import type { CaptionSide, NetworkLayout, NodePlace } from './layout.ts';
 import { toneOf } from './loop-shape.ts';
 
@@ -18,7 +18,7 @@ export interface NodeShape {
   readonly radius: number;
   readonly caption: CaptionSide;
   /** Its size and lines if it is a card. */
-  readonly card: (NonNullable<NodePlace['card']> & { readonly lines: readonly CardLine[] }) | undefined;
+  readonly card: (NonNullable<NodePlace['card']> & { readonly lines: readonly SizedLine[] }) | undefined;
   /** Overrides the caption width, in px. */
   readonly room: number | undefined;
   /** The thought bubble's text; empty if there is none or no room. */
@@ -45,14 +45,6 @@ export interface NodeShape {
   readonly timer: { readonly startedAt: number; readonly dueAt: number } | undefined;
   /** When timers were frozen, in virtual ms. The ring shows that time. */
   readonly heldSince: number | undefined;
-  /** A gap has no hue. */
-  readonly cells: readonly {
-    readonly index: number;
-    readonly hue: Hue | undefined;
-    readonly kind: LogCell['kind'];
-  }[];
-  /** What precedes the visible entries: a snapshot or more entries. */
-  readonly before: 'folded' | 'earlier' | undefined;
   /** Member of more than one quorum. */
   readonly shared: boolean;
   /** Member of a quorum that decides: a card then has a strong outline. */
@@ -88,13 +80,6 @@ export function nodeShapeOf(
   if (!node) return undefined;
   const display = viewModel.nodeDisplay(node, world);
   const log = viewModel.log(node);
-  const first = log ? Math.max(log.first, log.last - (layout.wide ? 8 : 4) + 1) : 0;
-  const cells = log
-    ? Array.from({ length: Math.max(0, log.last - first + 1) }, (_, i) => ({
-        index: first + i,
-        cell: log.cell(first + i),
-      }))
-    : [];
   // A small node has room for the first letter only.
   const word = place.radius < 31 ? (display.epoch?.word[0] ?? '') : `${display.epoch?.word} `;
   // Where there is room for very little, the number alone.
@@ -137,7 +122,11 @@ export function nodeShapeOf(
     caption: place.caption,
     card: place.card && {
       ...place.card,
-      lines: place.card.isBrief ? fittedLines(lines, place.card.width) : lines,
+      lines: sizedLines(
+        place.card.isBrief ? fittedLines(lines, place.card.width) : lines,
+        place.card,
+        display.tally !== undefined,
+      ),
     },
     room: place.room,
     thought,
@@ -170,12 +159,6 @@ export function nodeShapeOf(
     timer: timer && { startedAt: timer.startedAt, dueAt: timer.dueAt },
     heldSince:
       timer && isPaused(node) ? timerTime(world, node, timer) : world.held ? world.heldSince : undefined,
-    cells: cells.map(({ index, cell }) => ({
-      index,
-      hue: cell && hueOf(cell.epoch, viewModel.firstEpoch),
-      kind: cell?.kind,
-    })),
-    before: first < 2 ? undefined : log?.first === first ? 'folded' : 'earlier',
     shared: ofQuorums.length > 1,
     decided: ofQuorums.some((quorum) => quorum.decides && toneOf(quorum) === 'ok'),
     says: says.filter((part) => part !== '').join(', '),
