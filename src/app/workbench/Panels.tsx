@@ -6,14 +6,13 @@ import type { Picture } from '../../lesson/picture.ts';
 import type { Player } from '../../player/player.ts';
 import { MotionRoot } from '../../ui/MotionRoot.tsx';
 import { Segmented } from '../../ui/Segmented.tsx';
-import { useMarks } from '../../views/marks.ts';
 import type { Pickable } from '../../views/network-input.ts';
 import type { PanelKind, PanelProps } from '../../views/Panel.tsx';
 import { panels } from '../../views/panels.ts';
 import type { Selection } from '../../views/selection.ts';
 import { useSize } from '../../views/size.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
-import { isAboutPanels, panelsOffered } from './panel-choice.ts';
+import { panelsOffered } from './panel-choice.ts';
 import { Select } from '../../ui/Select.tsx';
 
 interface PanelSource {
@@ -82,12 +81,11 @@ const ROOMY = 760;
 
 /** Renders nothing if no panel applies. */
 export function Panels(props: PanelsProps): ReactElement | null {
-  const { main, other, show } = props;
+  const { main, show } = props;
   const shared = usePanelProps(props);
   const root = useRef<HTMLDivElement>(null);
   const width = useSize(root)?.width ?? 0;
   const [chosen, onChoose] = useState<string>();
-  const { mainPanels } = useMarks();
   const all = panelsOffered(shared.viewModel, shared.moment.world, show, main);
   const leaderOf = (panel: PanelKind): PanelKind =>
     (width >= ABREAST && all.find(({ id }) => id === panel.beside)) || panel;
@@ -102,13 +100,11 @@ export function Panels(props: PanelsProps): ReactElement | null {
   const head =
     choices.length > 1 &&
     (isTight ? <Select aria-label="Panel" {...choice} /> : <Segmented label="Panel" {...choice} />);
-  const isSubject = main === 'network' && !(other && open.isWide) && isAboutPanels(all, mainPanels);
   return (
     <div
       className="figure-panels"
       data-panel={choice.value}
       data-tabs={choices.length > 1 || undefined}
-      data-subject={isSubject || undefined}
       data-wide={open.isWide}
       data-low={(all.length === 1 && open.isLow) || undefined}
     >
