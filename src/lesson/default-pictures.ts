@@ -56,9 +56,7 @@ function panelsOfQuestion(
   if (isEnglish) return panelsIn(`${plain(question)} ${plain(why)} ${claims}`, ENGLISH);
   if (claims !== '') return panelsIn(claims, CLAIMS);
   // The only evidence left is that the author asked for a panel.
-  return pictures.filter(
-    (picture) => picture !== 'network' && picture !== 'sequence' && show.includes(picture),
-  );
+  return pictures.filter((picture) => picture !== 'network' && show.some((panel) => panel === picture));
 }
 
 /** The block with the panels that it is about. `show` lists those of its step, and `lang` is the language of its text. */

@@ -172,7 +172,19 @@ export type Block =
       readonly impossible: boolean;
     }
   | Prediction
+  | FigureBlock
   | NoteBlock;
+
+/** What the picture of its stop shows, one thing per line. */
+export interface FigureBlock {
+  readonly kind: 'figure';
+  readonly line: number;
+  readonly lines: readonly ScriptLine[];
+  /** Replaces the step's caption. */
+  readonly caption?: string;
+  /** The main picture, if the author named it or the lines call for one. */
+  readonly focus?: Picture;
+}
 
 export interface NoteBlock {
   readonly kind: 'note';

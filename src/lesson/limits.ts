@@ -133,7 +133,8 @@ export function tooLarge(lesson: Lesson): readonly Problem[] {
     check(step.line, step.blocks.length, limits.blocks, 'blocks in one step');
     let pieces = 0;
     for (const block of step.blocks) {
-      if (block.kind === 'do' || block.kind === 'given') actions += block.lines.length;
+      if (block.kind === 'do' || block.kind === 'given' || block.kind === 'figure')
+        actions += block.lines.length;
       if (block.kind === 'check') claims += block.claims.length;
       if (block.kind === 'prose' || block.kind === 'note') pieces += piecesOf(block.prose);
       if (block.kind === 'predict') {

@@ -1,7 +1,8 @@
-/** The views that can be a stop's main picture: the network, the sequence diagram, or one of the panels. */
+/** The views that can be a stop's main picture: the network, the sequence diagram, the argument of a `figure` block, or one of the panels. */
 export const pictures = [
   'network',
   'sequence',
+  'argument',
   'certificates',
   'operations',
   'logs',

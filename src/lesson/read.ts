@@ -5,6 +5,7 @@ import type { Lesson } from './lesson.ts';
 import { limits, onBudget, within } from './limits.ts';
 import { type Parsed, parseLesson, protocolsNamedIn } from './parser/parse.ts';
 import { type CheckedPlayback, checkClaims } from './checks/check-claims.ts';
+import { checkFigures } from './checks/check-figures.ts';
 import { checkTask } from './checks/check-task.ts';
 
 /** Loads the protocols that a lesson names, and parses it. `teaches` are the valid syllabus ids, if they are to be checked. */
@@ -14,7 +15,7 @@ export async function readLesson(text: string, teaches?: readonly string[]): Pro
   return parseLesson(text, { ...known, loaded: loaded.filter((protocol) => protocol !== undefined) });
 }
 
-/** Runs a lesson within the limit on events, and checks its claims and its task. */
+/** Runs a lesson within the limit on events, and checks its claims, its figures and its task. */
 export function checkLesson(
   lesson: Lesson,
   protocol: Protocol,
@@ -24,6 +25,12 @@ export function checkLesson(
     const playback = checkClaims(lesson, onBudget(protocol), beside && onBudget(beside));
     return playback.problems.length > 0
       ? playback
-      : { ...playback, problems: checkTask(lesson, onBudget(protocol), playback) };
+      : {
+          ...playback,
+          problems: [
+            ...checkFigures(lesson, onBudget(protocol), playback),
+            ...checkTask(lesson, onBudget(protocol), playback),
+          ],
+        };
   });
 }

@@ -2,7 +2,7 @@
  * Divides a step into stops. Each has a passage, the actions written below it, and any text that follows
  * them.
  */
-import { type Block, isReasoned, type Prediction, type Step } from './lesson.ts';
+import { type Block, type FigureBlock, isReasoned, type Prediction, type Step } from './lesson.ts';
 
 /** The part of a step that one press of Next reveals. */
 export interface StopOutline {
@@ -93,4 +93,18 @@ export function stopOutlinesOf(step: Step, index: number): readonly StopOutline[
     if (asks !== undefined) open = [...open, asks];
     return { ...stop, answers };
   });
+}
+
+/** The stop whose picture `stop` shows, with its figure. One with neither actions nor a figure keeps the picture before it. */
+export function picturedStop<Stop extends StopOutline>(
+  step: Step,
+  stops: readonly Stop[],
+  stop: Stop,
+): { readonly stop: Stop; readonly figure: FigureBlock | undefined } {
+  const blocks = step.blocks.slice(...stop.blocks);
+  const figure = blocks.find((block) => block.kind === 'figure');
+  const isOwn = figure !== undefined || blocks.some((block) => 'lines' in block && block.lines.length > 0);
+  const previous =
+    !isOwn && stops.find((one) => one.step === stop.step && one.stopNumber === stop.stopNumber - 1);
+  return previous ? picturedStop(step, stops, previous) : { stop, figure };
 }

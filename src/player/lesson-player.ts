@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Action } from '../engine/action.ts';
 import type { Protocol } from '../engine/protocol.ts';
-import type { StopOutline, LessonStop } from '../lesson/stops.ts';
+import { type LessonStop, picturedStop, type StopOutline } from '../lesson/stops.ts';
 import { type Lesson, plainProse, type Prediction, takesMany } from '../lesson/lesson.ts';
 import type { Playback } from '../lesson/playback/playback.ts';
 import { playbackOf } from '../lesson/playback/recent-playbacks.ts';
@@ -193,7 +193,11 @@ export function playRecording(
       clearTimeout(next);
       if (!motion) stop();
       if (isOff()) player.goTo(0, target.from);
-      store.setState({ stopIndex: to, moving: motion && target.to > target.from });
+      // An argument takes the place of the run, so there is nothing to watch, unless the run answers a question first.
+      const isUnseen =
+        target.answers.length === 0 &&
+        picturedStop(lesson.steps[target.step]!, stops, target).figure?.focus === 'argument';
+      store.setState({ stopIndex: to, moving: motion && !isUnseen && target.to > target.from });
       if (state().moving) move(target);
       else {
         seekStop(target, 'to');

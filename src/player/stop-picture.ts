@@ -1,5 +1,5 @@
 /** Chooses the main picture of a stop from the lesson's data. */
-import type { Panel, Prediction, Step } from '../lesson/lesson.ts';
+import type { FigureBlock, Panel, Prediction, Step } from '../lesson/lesson.ts';
 import type { Picture } from '../lesson/picture.ts';
 import type { StopOutline } from '../lesson/stops.ts';
 
@@ -7,6 +7,7 @@ import type { StopOutline } from '../lesson/stops.ts';
 export interface PictureEvidence {
   readonly step: Step;
   readonly stop: StopOutline;
+  readonly figure: FigureBlock | undefined;
   /** The question that the author's `focus` may be written on. */
   readonly question: Prediction | undefined;
   /** The panels that the stop's words are about. */
@@ -22,11 +23,12 @@ export interface StopPicture {
   readonly show: readonly Panel[];
 }
 
-/** The most specific `focus` wins: the question's, then the stop's, then the step's. */
-export function pictureOf({ step, stop, question, topics }: PictureEvidence): StopPicture {
+/** The most specific `focus` wins: the question's, then the passage's, then the figure's, then the step's. */
+export function pictureOf({ step, stop, figure, question, topics }: PictureEvidence): StopPicture {
   const passages = step.blocks
     .slice(...stop.blocks)
     .flatMap((block) => (block.kind === 'prose' ? block.prose : []));
-  const focus = question?.focus ?? passages.find((passage) => passage.focus)?.focus ?? step.focus;
-  return { focus, mainPanels: focus ? [] : topics, show: step.show };
+  const focus =
+    question?.focus ?? passages.find((passage) => passage.focus)?.focus ?? figure?.focus ?? step.focus;
+  return { focus, mainPanels: focus || figure ? [] : topics, show: step.show };
 }

@@ -1,6 +1,7 @@
 /** What a stop shows. The lesson page, the projector, embeds, phones, articles and handouts all render this. */
 import {
   type Block,
+  type FigureBlock,
   isStudyNote,
   type Lesson,
   type NoteBlock,
@@ -10,7 +11,7 @@ import {
   type Prose,
   type Step,
 } from '../lesson/lesson.ts';
-import type { StopOutline } from '../lesson/stops.ts';
+import { picturedStop, type StopOutline } from '../lesson/stops.ts';
 import { type LessonPlayer, pickKey } from './lesson-player.ts';
 import { pictureOf, type StopPicture } from './stop-picture.ts';
 import { isWhatIf } from './what-if.ts';
@@ -80,7 +81,10 @@ export interface StopView extends StopPicture {
     readonly firedRules: boolean;
   };
   /** The words of the question or sentence that the stop is about, for finding the property that it names. */
-  readonly subject: string;
+  readonly words: string;
+  /** What the author points at. It describes the scripted run, and may show an answer, so it waits for that. */
+  readonly figure: FigureBlock | undefined;
+  readonly caption: string;
 }
 
 /** The question that this stop answers or leads toward answering, if any. */
@@ -138,6 +142,8 @@ export function stopView(
     ...((isAsking ? undefined : about?.answerTopics) ?? about?.topics ?? []),
     ...said.flatMap((block) => block.topics ?? []),
   ];
+  const isAnswering = isMoving && stop.answers.length > 0;
+  const figure = isWhatIf || isAnswering ? undefined : picturedStop(step, stops, stop).figure;
 
   return {
     step,
@@ -158,11 +164,13 @@ export function stopView(
     notes: isMoving || hasAnswersAhead ? [] : visible.filter(isStudyNote),
     question,
     hidden: { hints, violations: hints && !isWhatIf, firedRules: isMoving || isOpen },
-    subject: [
+    figure,
+    caption: figure?.caption ?? step.fig ?? step.title,
+    words: [
       ...(about ? [wordsOf(about), ...about.options.flatMap(({ claim }) => claim?.text ?? [])] : []),
       ...said.map(wordsOf),
     ].join(' '),
-    ...pictureOf({ step, stop, question: question?.prediction, topics }),
+    ...pictureOf({ step, stop, figure, question: question?.prediction, topics }),
   };
 }
 

@@ -12,7 +12,7 @@ export interface Hue {
 const COLOURS = 8;
 
 /** Their places in the palette. */
-const NAMED: Readonly<Record<NamedHue, number>> = { amber: 2, violet: 3, teal: 4, olive: 6, indigo: 7 };
+const NAMED: Readonly<Record<NamedHue, number>> = { violet: 2, amber: 3, teal: 4, olive: 6, indigo: 7 };
 
 /** An epoch's hue; neutral for none, or for one before the first. */
 export function hueOf(epoch: number | undefined, first = 1): Hue {

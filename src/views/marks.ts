@@ -1,6 +1,7 @@
 /** Highlights what a sentence mentions, in both the text and the figure. */
 import { createContext, useContext } from 'react';
 import type { NodeId } from '../engine/world.ts';
+import type { Argument, Subject } from '../timeline/subject.ts';
 
 /** Two indexes of moments in a branch. */
 export interface MomentSpan {
@@ -17,17 +18,17 @@ export interface Marks {
   /** The step has more actions for the second run alone than for the first alone. */
   readonly favorsRightRun?: boolean;
   /** The stop's question, verdict or sentence. Among the step's properties, those that it names are shown first. */
-  readonly subject?: string;
+  readonly stopText?: string;
   /** The ids of the panels that are a better main picture than the network. */
   readonly mainPanels?: readonly string[];
   /** The moments at which the step begins and ends. */
   readonly step?: MomentSpan | undefined;
   /** The same for the stop. */
   readonly stop?: MomentSpan;
-  /** The index of the event that the stop's sentence describes. Absent if the stop has no events. */
-  readonly point?: number | undefined;
-  /** `step` and `stop` in the second run, if there is one. */
-  readonly beside?: Pick<Marks, 'step' | 'stop'> | undefined;
+  readonly subject?: Subject | undefined;
+  readonly argument?: Argument | undefined;
+  /** What differs in the second run, if there is one. */
+  readonly beside?: Partial<Pick<Marks, 'step' | 'stop' | 'subject' | 'nodes' | 'texts'>> | undefined;
   /** Properties appear only if they are violated or `stepText` names them. */
   readonly hidesOtherProperties?: boolean;
   /** A question is open, so nothing may be drawn that answers it. */

@@ -205,8 +205,8 @@ it('tells Ben-Or’s reports from proposals', () => {
 });
 
 it('names the violated property that a verdict is about, if the step discusses several', () => {
-  const { protocol, moment, stepText, subject } = last('consensus-problem/never');
-  expect(visibleProperties(propertyItemsOf(protocol, moment), 1, stepText, subject)).toMatchObject([
+  const { protocol, moment, stepText, stopText } = last('consensus-problem/never');
+  expect(visibleProperties(propertyItemsOf(protocol, moment), 1, stepText, stopText)).toMatchObject([
     { name: 'Termination' },
   ]);
 });

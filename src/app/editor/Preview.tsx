@@ -59,7 +59,7 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
             right={{ selection: besideSelection, onSelect: setBesideSelection }}
             titles={lesson.beside?.titles}
             viewpoint={step.viewpoint}
-            caption={figureCaption(lessonPlayer.currentStop().step + 1, step.fig ?? step.title)}
+            caption={figureCaption(lessonPlayer.currentStop().step + 1, view.caption)}
             compact
             isDivided
           />

@@ -56,7 +56,20 @@ const BLOCK_HELP = {
   check: 'Claims that must hold here, one per line',
   predict: 'A multiple-choice question',
   given: 'Sets node states directly, one per line',
+  figure: 'What the picture of this stop shows, one thing per line',
   task: 'A final task that students solve in the figure',
+};
+
+const FIGURE_HELP = {
+  messages: 'messages S1 -> S2 "label", or a type in place of this word',
+  entry: 'entry 3 of S1 "label"',
+  deleted: 'deleted entries of S1',
+  quorum: 'quorum S1 S2 store X=1, or quorum S1 S2 sent Ack to C1',
+  any: 'any 3 of 5: quorums whose size the reader can change',
+  timer: 'timer election of S2: a bar on its lifeline',
+  run: 'run crash S1 then settle "Title": one of up to three runs',
+  view: 'view of S1: checks that the runs look the same to it',
+  caption: 'caption "The caption of this stop"',
 };
 
 const TASK_HELP = {
@@ -155,6 +168,12 @@ export function complete(
       return inQuestion(before, head, main);
     case 'task':
       return inTask(before, head, main);
+    case 'figure':
+      return words(
+        before,
+        [...(/\S\s/.test(before) ? [] : Object.keys(FIGURE_HELP)), ...head.nodes],
+        FIGURE_HELP,
+      );
     case 'given':
       return /\s/.test(before.trim()) ? none(column) : words(before, head.nodes);
     case 'prose':
@@ -186,6 +205,7 @@ const fences: readonly Suggestion[] = [
     info: BLOCK_HELP.predict,
   },
   { label: '```given', template: '```given\n${1}\n```\n', info: BLOCK_HELP.given },
+  { label: '```figure', template: '```figure\n${1}\n```\n', info: BLOCK_HELP.figure },
   {
     label: '```task',
     template: `\`\`\`task\n\${1:${PLACEHOLDERS.task}}\n:= \${2}\n=> \${3}\nWhy: \${4:${PLACEHOLDERS.why}}\n\`\`\`\n`,

@@ -6,10 +6,10 @@ import { tags } from '@lezer/highlight';
 /** The tokenizer's state at the start of a line. */
 interface State {
   /** `head` between the two `---`, a block's name inside of it, else `prose`. */
-  part: 'start' | 'head' | 'prose' | 'do' | 'check' | 'predict' | 'given' | 'task' | 'other';
+  part: 'start' | 'head' | 'prose' | 'do' | 'check' | 'predict' | 'given' | 'figure' | 'task' | 'other';
 }
 
-const BLOCKS = ['do', 'check', 'predict', 'given', 'task'] as const;
+const BLOCKS = ['do', 'check', 'predict', 'given', 'figure', 'task'] as const;
 
 /** Consumes a token and returns its type. */
 function token(stream: StringStream, state: State): string | null {
@@ -63,6 +63,7 @@ function scriptToken(stream: StringStream, part: State['part'], begins: boolean)
     if (!stream.match(/^[^:]+/)) stream.next();
     return null;
   }
+  if (stream.match(/^"[^"]*"/)) return 'string';
   if (stream.match(/^(beside|both):/)) return 'meta';
   if (begins && part === 'do' && stream.match(/^\w+/)) return 'keyword';
   if (stream.match(/^\p{Lu}\p{L}{0,3}\d+(?=$|[\s,|])/u)) return 'variableName';

@@ -7,7 +7,7 @@ export type LineContext =
   | { readonly in: 'heading' }
   /** The line that opens a block. */
   | { readonly in: 'fence' }
-  | { readonly in: 'do' | 'check' | 'predict' | 'given' | 'task' }
+  | { readonly in: 'do' | 'check' | 'predict' | 'given' | 'figure' | 'task' }
   | { readonly in: 'note' }
   | { readonly in: 'prose' };
 
@@ -20,7 +20,7 @@ export interface FrontMatterFields {
 }
 
 const FENCE = /^\s{0,3}(`{3,}|~{3,})\s*(\w*)/;
-const KINDS = ['do', 'check', 'predict', 'given', 'task'] as const;
+const KINDS = ['do', 'check', 'predict', 'given', 'figure', 'task'] as const;
 
 /** The index of the line that ends the front matter, or -1. */
 const headEnd = (lines: readonly string[]): number =>

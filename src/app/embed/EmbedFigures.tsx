@@ -21,7 +21,10 @@ export function EmbedFigures({ lessonPlayer, shown, selection, onSelect }: Props
   const beside = shownBeside(lessonPlayer);
   const { step, show, focus, marks, pickable, isWhatIf } = useStopView(lessonPlayer);
   return (
-    <div className={`embed-figure scaled${beside ? ' figures-both' : ''}`} data-shown={shown}>
+    <div
+      className={`embed-figure scaled${beside && focus !== 'argument' ? ' figures-both' : ''}`}
+      data-shown={shown}
+    >
       <MarksContext value={marks}>
         <FigurePair
           {...{ player, beside, selection, onSelect, pickable, focus }}

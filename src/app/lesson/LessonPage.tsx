@@ -57,7 +57,7 @@ export function LessonPage({
   const page = usePage(player, route.also);
   const { selection, onSelect, dialog, setDialog } = page;
   const here = lessonPlayer.playback.stops[stopIndex]!;
-  const { step, show, focus, hidden, marks, pickable, isWhatIf: isOff } = useStopView(lessonPlayer);
+  const { step, show, focus, hidden, marks, caption, pickable, isWhatIf: isOff } = useStopView(lessonPlayer);
   const isLast = stopIndex === lessonPlayer.playback.stops.length - 1;
   useTitle(`${step.title} · ${lesson.title}`);
 
@@ -99,7 +99,7 @@ export function LessonPage({
           player={player}
           beside={shownBeside(lessonPlayer)}
           titles={lesson.beside?.titles}
-          caption={figureCaption(here.step + 1, step.fig ?? step.title)}
+          caption={figureCaption(here.step + 1, caption)}
           selection={selection}
           onSelect={onSelect}
           pickable={pickable}

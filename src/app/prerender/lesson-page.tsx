@@ -3,7 +3,7 @@ import { type ReactElement } from 'react';
 import { course } from 'virtual:course';
 import { lessonsOf } from '../../lesson/course/order.ts';
 import { type Block, type Lesson, plainProse, type Prose } from '../../lesson/lesson.ts';
-import type { LessonStop } from '../../lesson/stops.ts';
+import { type LessonStop, picturedStop } from '../../lesson/stops.ts';
 import { rootOf, type StaticPage } from '../../links/static-page.ts';
 import { endOf } from '../course/open-lesson.ts';
 import { entryHref } from '../glossary/glossary.ts';
@@ -44,8 +44,11 @@ const playHref = (lesson: Lesson, { step, stopNumber }: LessonStop): string =>
 const runsOf = ({ lesson, runs }: PlayedLesson, { step }: LessonStop): PlayedLesson['runs'] =>
   lesson.steps[step]!.hidesBeside ? runs.slice(0, 1) : runs;
 
-const passageClass = (runs: PlayedLesson['runs']): string =>
-  runs.length > 1 ? 'article-passage article-pair' : 'article-passage';
+const passageClass = (played: PlayedLesson, stop: LessonStop): string =>
+  runsOf(played, stop).length > 1 &&
+  picturedStop(played.lesson.steps[stop.step]!, played.stops, stop).figure?.focus !== 'argument'
+    ? 'article-passage article-pair'
+    : 'article-passage';
 
 const PlainTermLink = ({ meanings, children }: TermLinkProps): ReactElement => (
   <a className="term-link" href={entryHref(meanings[0]!)} title={meanings[0]!.means}>
@@ -73,7 +76,12 @@ function headStop({ lesson, stops, keyStop }: PlayedLesson): LessonStop {
   const { blocks } = lesson.steps[own.step]!;
   const next = blocks.slice(blocks.indexOf(opening) + 1).find(({ kind }) => kind !== 'note');
   if (next?.kind !== 'prose' && leadOf(opening.prose).length === opening.prose.length) return own;
-  return { ...own, to: own.from, ...(own.beside && { beside: { ...own.beside, to: own.beside.from } }) };
+  return {
+    ...own,
+    blocks: [own.blocks[0], blocks.indexOf(opening) + 1],
+    to: own.from,
+    ...(own.beside && { beside: { ...own.beside, to: own.beside.from } }),
+  };
 }
 
 function Opening(played: PlayedLesson): ReactElement {
@@ -86,7 +94,7 @@ function Opening(played: PlayedLesson): ReactElement {
   const runs = runsOf(played, shown);
   const place = `step ${shown.step + 1}`;
   return (
-    <div className={`${passageClass(runs)} static-opening`}>
+    <div className={`${passageClass(played, shown)} static-opening`}>
       <div className="article-text">
         <h1>{lesson.title}</h1>
         {opening && <ProseView prose={leadOf(opening.prose)} />}
@@ -129,13 +137,16 @@ function StepSection({
       <h2 id={`step-${step.id}`}>
         {index + 1}. {step.title}
       </h2>
-      {passagesOf(played.stops.filter((stop) => stop.step === index)).map((stops, j, { length }) => {
-        const shown = framesOf(stops).at(-1)!;
+      {passagesOf(
+        step,
+        played.stops.filter((stop) => stop.step === index),
+      ).map((stops, j, { length }) => {
+        const shown = framesOf(step, stops).at(-1)!;
         const runs = runsOf(played, shown);
         const number = length > 1 ? `${index + 1}.${j + 1}` : `${index + 1}`;
         const caption = captionOf(step, stops, j === length - 1, false);
         return (
-          <div key={j} className={passageClass(runs)}>
+          <div key={j} className={passageClass(played, shown)}>
             <div className="article-text">
               {stops
                 .flatMap((stop) => blocksOf(step, stop, stops))

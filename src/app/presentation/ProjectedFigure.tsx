@@ -59,7 +59,9 @@ export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
       data-right-violated={violationsOf(beside ?? player, other).length > 0 || undefined}
       data-asking={view.hidden.hints || undefined}
     >
-      <div className={`presentation-magnified scaled${beside ? ' presentation-two' : ''}`}>
+      <div
+        className={`presentation-magnified scaled${beside && main !== 'argument' ? ' presentation-two' : ''}`}
+      >
         <FigurePair
           {...{ player, beside, selection, onSelect, show }}
           focus={main}

@@ -20,7 +20,7 @@ import {
   survives,
   tree,
   weighted,
-} from './quorums.ts';
+} from '../../views/quorum-system/quorums.ts';
 import './quorums.css';
 import { keepAddress } from '../shell/address.ts';
 import { listInWords } from '../../engine/words.ts';

@@ -64,7 +64,7 @@ function Scene({
   return (
     <MarksContext value={marks}>
       {caption !== undefined && <Head player={player} caption={caption} />}
-      {beside ? (
+      {beside && focus !== 'argument' ? (
         <div className="figures">
           <div className="figures-both">{figures}</div>
         </div>

@@ -221,6 +221,7 @@ function BlockView({
         </ul>
       );
     case 'do':
+    case 'figure':
     case 'given':
       return null;
   }

@@ -5,14 +5,14 @@ import type { Lesson } from '../../lesson/lesson.ts';
 import type { Playback } from '../../lesson/playback/playback.ts';
 import { hideMarks } from '../../player/hide-marks.ts';
 import { stopView } from '../../player/stop-view.ts';
-import { MarksContext, NO_MARKS } from '../../views/marks.ts';
+import { MarksContext } from '../../views/marks.ts';
 import { Still } from '../workbench/Still.tsx';
-import { spansOf } from './stop-marks.ts';
+import { pictureMarks } from './stop-marks.ts';
 
 interface StopStillProps {
   readonly lesson: Pick<Lesson, 'steps' | 'beside'>;
   readonly protocol: Protocol;
-  readonly playback: Pick<Playback, 'branch' | 'stops'>;
+  readonly playback: Pick<Playback, 'branch' | 'stops' | 'beside'>;
   /** The index of the stop. */
   readonly index: number;
   /** In CSS px. */
@@ -26,10 +26,11 @@ export const StopStill = memo(function StopStill({
   index,
   width,
 }: StopStillProps): ReactElement {
-  const { branch, stops } = playback;
+  const { branch, stops, beside } = playback;
   const stop = stops[index]!;
-  const { step, focus = 'network', hidden } = stopView(lesson, stops, { index }, { isProjected: true });
-  const marks = { ...NO_MARKS, ...spansOf(stop, stops), hidesHints: hidden.hints };
+  const view = stopView(lesson, stops, { index }, { isProjected: true });
+  const { step, focus = 'network' } = view;
+  const marks = pictureMarks(view, stop, stops, [{ protocol, branch }, ...(beside ? [beside] : [])]);
   return (
     <MarksContext value={marks}>
       <Still

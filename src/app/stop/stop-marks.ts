@@ -1,9 +1,11 @@
 /** Tells the figure what a stop is about, so that it can give that priority. */
-import type { World } from '../../engine/world.ts';
+import type { Run } from '../../drivers/run.ts';
+import { readFigure, stretchesOf } from '../../lesson/figure/figure.ts';
 import { plainProse, quotedIn } from '../../lesson/lesson.ts';
-import type { LessonStop } from '../../lesson/stops.ts';
+import { type LessonStop, picturedStop } from '../../lesson/stops.ts';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import { type StopView, wordsOf } from '../../player/stop-view.ts';
+import { defaultSubject } from '../../views/default-subject.ts';
 import { type Marks, marksOf, NO_MARKS } from '../../views/marks.ts';
 
 /** The moments of a stop and of its step. `stops` includes those of the step. */
@@ -20,41 +22,64 @@ export function spansOf(
   };
 }
 
-/** The marks of a figure that is drawn apart from its text. The text describes the scripted run, so a what-if has none. */
-export function figureMarks(
-  { isWhatIf, hidden }: StopView,
-  lessonPlayer: LessonPlayer,
-  stop = lessonPlayer.currentStop(),
+/** What the picture of a stop shows, wherever it is drawn. `stops` includes those of its step. */
+export function pictureMarks(
+  view: StopView,
+  stop: LessonStop,
+  stops: readonly LessonStop[],
+  runs: readonly Run[],
 ): Marks {
-  if (isWhatIf) return NO_MARKS;
+  const stretches = stretchesOf(picturedStop(view.step, stops, stop).stop, runs);
+  const figure = view.figure && readFigure(view.figure, stretches);
+  const { ids } = runs[0]!.branch.moments[0]!.world.setup.cluster;
+  const mentioned = marksOf(plainProse(view.lead), quotedIn(view.lead), ids);
+  const [first, second] = stretches.map((stretch, side): Marks => {
+    const [usual, named] = [defaultSubject(stretch), figure?.subjects[side]];
+    if (!named) return { ...mentioned, subject: usual };
+    return {
+      nodes: new Set(named.nodes.map(({ node }) => node)),
+      texts: NO_MARKS.texts,
+      subject: { ...named, changed: usual.changed, deletions: [...named.deletions, ...usual.deletions] },
+    };
+  });
+  const { beside, ...spans } = spansOf(stop, stops);
   return {
-    ...NO_MARKS,
-    ...spansOf(stop, lessonPlayer.playback.stops),
-    point: stop.to > stop.from ? lessonPlayer.scheduleOf(stop).point : undefined,
-    hidesHints: hidden.hints,
+    ...first!,
+    ...spans,
+    beside: beside && { ...beside, ...second },
+    argument: figure?.argument,
+    hidesHints: view.hidden.hints,
   };
 }
 
-/** The nodes and entries that a stop's sentence names. They also decide which message the logs show. */
-export const sentenceMarks = ({ lead }: StopView, { setup }: World): Marks =>
-  marksOf(plainProse(lead), quotedIn(lead), setup.cluster.ids);
+/** The same for a player. The text describes the scripted run, so a what-if has no marks. */
+export function figureMarks(
+  view: StopView,
+  lessonPlayer: LessonPlayer,
+  stop = lessonPlayer.currentStop(),
+): Marks {
+  if (view.isWhatIf) return NO_MARKS;
+  const { stops, branch, beside } = lessonPlayer.playback;
+  return pictureMarks(view, stop, stops, [
+    { protocol: lessonPlayer.player.protocol, branch },
+    ...(beside ? [beside] : []),
+  ]);
+}
 
 /** `index` is that of the stop. */
 export function stopMarks(view: StopView, lessonPlayer: LessonPlayer, index: number): Marks {
-  const { step, subject, mainPanels, isWhatIf } = view;
+  const { step, words, mainPanels, isWhatIf } = view;
   const hidesOtherProperties = !step.show.includes('properties');
   if (isWhatIf) return { ...NO_MARKS, hidesOtherProperties };
   const actions = step.blocks.flatMap((block) => (block.kind === 'do' ? block.lines : []));
   const count = (pattern: RegExp): number => actions.filter(({ text }) => pattern.test(text)).length;
-  const { stops, branch } = lessonPlayer.playback;
-  const stop = stops[index]!;
+  const stop = lessonPlayer.playback.stops[index]!;
   return {
     ...figureMarks(view, lessonPlayer, stop),
-    ...sentenceMarks(view, branch.moments[stop.to]!.world),
     hidesOtherProperties,
     favorsRightRun: count(/^beside:/) > count(/^(?!beside:|both:)/),
     stepText: step.blocks.map(wordsOf).join(' '),
-    subject,
+    stopText: words,
     mainPanels,
   };
 }

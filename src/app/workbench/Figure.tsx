@@ -1,7 +1,9 @@
 /** A player's figure: the main picture with its narration, and the supporting picture below it. */
 import { type CSSProperties, type ReactElement, type ReactNode, useMemo, useState } from 'react';
 import type { Action } from '../../engine/action.ts';
+import type { Quorum } from '../../engine/view-model.ts';
 import type { NodeId } from '../../engine/world.ts';
+import { useMarks } from '../../views/marks.ts';
 import type { Pickable } from '../../views/network-input.ts';
 import type { Panel } from '../../lesson/lesson.ts';
 import type { Picture } from '../../lesson/picture.ts';
@@ -11,10 +13,12 @@ import type { Selection } from '../../views/selection.ts';
 import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer, useQuorums } from './hooks.ts';
 import {
+  ComparedRuns,
   MainPanel,
   PanelMenu,
   PictureSwitch,
   PropertyStatus,
+  QuorumOverlap,
   SequenceFigure,
   ViewpointMenu,
 } from './lazy-figure-parts.ts';
@@ -99,7 +103,19 @@ export function Figure(props: FigureProps): ReactElement {
   } = props;
   const { moment, event } = usePlayer(player);
   const off = moment.world.off.filter((rule) => !player.protocol.viewModel.hidden?.includes(rule));
-  const quorums = useQuorums(player);
+  const { argument, subject } = useMarks();
+  const formed = useQuorums(player);
+  const named = useMemo(
+    () =>
+      subject?.quorums.map(({ members, label = 'quorum' }): Quorum => ({
+        members,
+        says: label,
+        decides: true,
+        tone: 'accent',
+      })),
+    [subject],
+  );
+  const quorums = named?.length && subject?.at === moment.index ? named : formed;
   const choice = usePictureChoice(useFeaturedSpan(player)?.span.picture ?? props.focus, props.switchScope);
   const [chosenPanels, setChosenPanels] = useState<readonly Panel[]>([]);
   const act = (action: Action): void => {
@@ -121,7 +137,9 @@ export function Figure(props: FigureProps): ReactElement {
   const setViewpoint = (next: NodeId | undefined): void =>
     setChosen({ requested: viewpoint, viewpoint: next });
   const quorumSystem = show?.find((panel) => panel.includes(':'));
-  const main = quorumSystem ? 'network' : choice.main;
+  const shownArgument = choice.main === 'argument' ? argument : undefined;
+  const main = !shownArgument && (quorumSystem || choice.main === 'argument') ? 'network' : choice.main;
+  const hint = !shownArgument && props.hint;
   const canSwitch = props.switchScope !== undefined && !quorumSystem;
   const names = ['figure'];
   if (main === 'network' && player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
@@ -167,7 +185,7 @@ export function Figure(props: FigureProps): ReactElement {
         <div className="figure-bar">
           {canSwitch && <PictureSwitch player={player} {...choice} />}
           <p className="figure-caption aside">{caption}</p>
-          {canSwitch && viewpointMenu}
+          {canSwitch && !shownArgument && viewpointMenu}
           {canSwitch && !show && (
             <PanelMenu player={player} main={main} show={chosenPanels} onChoose={setChosenPanels} />
           )}
@@ -186,10 +204,14 @@ export function Figure(props: FigureProps): ReactElement {
       )}
       <div
         className="figure-main"
-        data-hinted={Boolean(props.hint) || undefined}
+        data-hinted={Boolean(hint) || undefined}
         data-quiet={quiet || isPresented || undefined}
       >
-        {main === 'network' ? (
+        {shownArgument?.kind === 'runs' ? (
+          <ComparedRuns comparison={shownArgument} />
+        ) : shownArgument ? (
+          <QuorumOverlap argument={shownArgument} />
+        ) : main === 'network' ? (
           network
         ) : main === 'sequence' ? (
           <SequenceFigure {...picture} onSelect={select} />
@@ -203,7 +225,7 @@ export function Figure(props: FigureProps): ReactElement {
           isHidden={quiet || isPresented}
           waitsForPause={props.narratesWhenPaused}
         />
-        {Boolean(props.hint) && <div className="figure-hint aside">{props.hint}</div>}
+        {Boolean(hint) && <div className="figure-hint aside">{hint}</div>}
       </div>
       {/* On a projector, the sequence diagram and the tables need all the room. */}
       {(main === 'network' || !isPresented) && (

@@ -19,7 +19,7 @@ const NO_SELECTION = { selection: undefined, onSelect: (): void => undefined };
 /** The marks count moments in the first run, and the second has its own. */
 function SecondRunMarks({ children }: { readonly children: ReactElement }): ReactElement {
   const marks = useMarks();
-  const own = useMemo(() => ({ ...marks, ...marks.beside, point: undefined }), [marks]);
+  const own = useMemo(() => ({ ...marks, ...marks.beside }), [marks]);
   return <MarksContext value={own}>{children}</MarksContext>;
 }
 
@@ -27,6 +27,8 @@ function SecondRunMarks({ children }: { readonly children: ReactElement }): Reac
 export function FigurePair(props: FigurePairProps): ReactElement {
   const { player, beside, titles, right = NO_SELECTION, isDivided, showProperties, ...shared } = props;
   if (!beside) return <Figure {...shared} player={player} />;
+  if (shared.focus === 'argument')
+    return <Figure {...shared} player={player} caption="" switchScope={undefined} hint="" />;
   const half = { ...shared, showProperties, caption: '', compact: true, switchScope: undefined, hint: '' };
   const second = (
     <SecondRunMarks>

@@ -98,6 +98,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     switchScope = '',
   } = props;
   const pairChoice = usePictureChoice(props.focus, switchScope);
+  const isArgument = pairChoice.main === 'argument';
   const isRequested = useStore(timelineStore);
   // The controls also explain an action that was refused.
   const hasNotice = useStore(player.store, ({ notice }) => notice !== undefined);
@@ -137,8 +138,8 @@ export function Workbench(props: WorkbenchProps): ReactElement {
                 <PictureSwitch player={player} {...pairChoice} />
                 <p className="figure-caption aside">{caption}</p>
               </div>
-              <div className="figures-both">{figures}</div>
-              {Boolean(hint) && <div className="figure-hint aside">{hint}</div>}
+              {isArgument ? figures : <div className="figures-both">{figures}</div>}
+              {Boolean(hint) && !isArgument && <div className="figure-hint aside">{hint}</div>}
             </div>
           ) : (
             figures

@@ -12,3 +12,11 @@ export const PanelMenu = lazyPart(async () => (await import('./PanelMenu.tsx')).
 export const SequenceFigure = lazyPart(async () => (await import('./SequenceFigure.tsx')).SequenceFigure);
 
 export const MainPanel = lazyPart(async () => (await import('./Panels.tsx')).MainPanel);
+
+export const QuorumOverlap = lazyPart(
+  async () => (await import('../../views/quorum-system/Overlap.tsx')).QuorumOverlap,
+);
+
+export const ComparedRuns = lazyPart(
+  async () => (await import('../../views/space-time/sequence/ComparedRuns.tsx')).ComparedRuns,
+);

@@ -13,6 +13,8 @@ export function panelsOffered(
   show: readonly Panel[] | undefined,
   main: Picture = 'network',
 ): readonly PanelKind[] {
+  // An argument is not about the present state.
+  if (main === 'argument') return [];
   const available = panels.filter(({ isAvailable }) => isAvailable(viewModel, world));
   const usual = available.filter(({ isFallback }) => !isFallback);
   const there = show?.length && !usual.some(({ id }) => show.includes(id as Panel)) ? available : usual;
@@ -37,6 +39,7 @@ export function picturesOffered(
   return [
     { id: 'network', title: 'Network' },
     { id: 'sequence', title: 'Sequence' },
+    ...(requested === 'argument' ? [{ id: requested, title: 'Diagram' }] : []),
     ...tables.map(({ id, title }) => ({ id: id as Picture, title })),
   ];
 }

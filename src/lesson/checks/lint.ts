@@ -170,5 +170,8 @@ function epochsIn({ viewModel }: Protocol, world: World): readonly number[] {
       : [];
     return [epoch?.hue ?? epoch?.number ?? 0, ...entries.map((entry) => entry?.epoch ?? 0)];
   });
-  return [...new Set(found)].filter((epoch) => epoch > 0).sort((a, b) => a - b);
+  return [...new Set(found)]
+    .filter((epoch) => typeof epoch === 'number')
+    .filter((epoch) => epoch > 0)
+    .sort((a, b) => a - b);
 }

@@ -1,4 +1,4 @@
-/** The fenced blocks: do, check, predict, given, and the task of a lesson. */
+/** The fenced blocks: do, check, predict, given, figure, and the task of a lesson. */
 import type { Code } from 'mdast';
 import { readAttributes } from './attributes.ts';
 import type { ParseContext } from './context.ts';
@@ -10,6 +10,7 @@ import type { Report } from '../problem.ts';
 import { readTask } from './task.ts';
 import { LEADING_ARROW, plainScript, plainSpaces } from './typography.ts';
 import { DIRECTIVE } from './script-match.ts';
+import { figureBlock } from './figure.ts';
 import { focusField } from './focus.ts';
 
 /** A line longer than this is rejected. */
@@ -20,6 +21,7 @@ const attributesOf: Readonly<Record<FenceKind, readonly string[]>> = {
   check: [],
   predict: ['pick', 'look', 'focus'],
   given: ['impossible'],
+  figure: ['focus'],
   task: ['moves', 'only', 'show', 'beside'],
 };
 
@@ -38,7 +40,7 @@ export function readFence(kind: FenceKind, code: Code, context: ParseContext): B
     attributesOf[kind],
     report,
   );
-  if (id && (kind === 'check' || kind === 'task'))
+  if (id && (kind === 'check' || kind === 'figure' || kind === 'task'))
     report(line, id.column, `a ${kind} block cannot have an id`, `remove #${id.value}`);
   const explicit = idField(id, line, report);
   const lines = linesOf(code, source, line, report);
@@ -48,6 +50,8 @@ export function readFence(kind: FenceKind, code: Code, context: ParseContext): B
       return { ...actionBlock(line, lines), ...explicit };
     case 'check':
       return { kind, line, claims: lines.map(cleanScript).filter(({ text }) => text !== '') };
+    case 'figure':
+      return figureBlock(line, lines, focusField(named.focus, line, report).focus);
     case 'given':
       return {
         kind,

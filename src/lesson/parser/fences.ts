@@ -3,7 +3,7 @@ import type { Code, Literal } from 'mdast';
 import { didYouMean } from '../../engine/spelling.ts';
 import type { ParseContext } from './context.ts';
 
-const kinds = ['do', 'check', 'predict', 'given', 'task'] as const;
+const kinds = ['do', 'check', 'predict', 'given', 'figure', 'task'] as const;
 
 /** The name of a block of the lesson language. */
 export type FenceKind = (typeof kinds)[number];

@@ -31,7 +31,7 @@ interface Named {
 const namedIn = (block: Block): readonly Named[] =>
   block.kind === 'prose'
     ? block.prose.map(({ focus, endLine = block.line }) => ({ focus, line: endLine }))
-    : block.kind === 'predict'
+    : block.kind === 'predict' || block.kind === 'figure'
       ? [block]
       : [];
 
@@ -39,10 +39,13 @@ const namedIn = (block: Block): readonly Named[] =>
 export function panelsWithFocus(step: Step, report: Report): readonly Panel[] {
   const all = [step, ...step.blocks.flatMap(namedIn)];
   const named = all.flatMap(({ focus, line }) =>
-    focus && focus !== 'network' && focus !== 'sequence' ? [{ focus, line }] : [],
+    focus && focus !== 'network' && focus !== 'sequence' && focus !== 'argument' ? [{ focus, line }] : [],
   );
   // An empty list would have shown the fired rules as well.
-  if (step.show.length === 0 && all.some(({ focus = 'network' }) => focus !== 'network'))
+  if (
+    step.show.length === 0 &&
+    all.some(({ focus = 'network' }) => focus !== 'network' && focus !== 'argument')
+  )
     return ['network', ...new Set(named.map(({ focus }) => focus)), 'algorithm'];
   for (const { focus, line } of named) {
     if (!step.show.includes(focus))

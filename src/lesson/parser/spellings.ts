@@ -19,8 +19,9 @@ const spellings = <Id extends string>(
 
 export const panelSpellings: Spellings<Panel> = spellings(panels, currentPanelName);
 
-export const pictureSpellings: Spellings<Picture> = spellings(pictures, (word) =>
-  word === 'space-time' ? 'sequence' : currentPanelName(word),
+export const pictureSpellings: Spellings<Picture> = spellings<Picture>(
+  pictures.filter((id) => id !== 'argument'),
+  (word) => (word === 'space-time' ? 'sequence' : currentPanelName(word)),
 );
 
 const MOVE_NAMES: Partial<Record<MoveKind, string>> = {

@@ -135,6 +135,13 @@ function endsWithIntroduction(prose: Prose): boolean {
 /** Merges consecutive passages into one block, except that the passage directly above an action gets its own. */
 function append(blocks: Block[], block: Block): void {
   const last = blocks.at(-1);
+  // A figure between a passage and its actions must not separate them.
+  if (last?.kind === 'figure' && (block.kind === 'do' || block.kind === 'given')) {
+    blocks.pop();
+    append(blocks, block);
+    blocks.push(last);
+    return;
+  }
   const isLater = blocks.some(({ kind }) => kind === 'do' || kind === 'given' || kind === 'predict');
   if (isLater && last?.kind === 'prose' && (block.kind === 'do' || block.kind === 'given')) {
     const own = endsWithIntroduction(last.prose) ? 2 : 1;

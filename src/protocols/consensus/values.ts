@@ -31,8 +31,8 @@ export function inputOf(id: NodeId, options: Options): Value | null {
 }
 
 /** Message tones and card hues, assigned to distinct inputs in node order. */
-const TONES: readonly Tone[] = ['accent', 'gold', 'ok'];
-const HUES = [1, 2, 3, 4, 5, 6, 7] as const;
+const TONES: readonly Tone[] = ['accent', 'gold', 'violet'];
+const HUES = [1, 3, 2, 4, 5, 6, 7] as const;
 const LAST_HUE = 8;
 
 /** The index among the distinct inputs; -1 if the value was never proposed. */

@@ -198,7 +198,7 @@ export const detector = defineProtocol({
       return {
         role: up ? 'watcher' : 'crashed',
         mark: up && suspects ? 'question' : 'none',
-        epoch: { word: '', number: 0, hue: suspects ? 2 : 1 },
+        epoch: { word: '', number: 0, hue: suspects ? 'amber' : 'accent' },
         card: [{ text: `${patience} ms` }, { text: suspects ? 'suspects P' : 'trusts P', strong: true }],
         ...(timers.patience && !held && { timer: 'patience' }),
       };

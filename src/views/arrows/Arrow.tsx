@@ -117,6 +117,7 @@ function ArrowView({
   if (lost) names.push('flight-lost');
   if (selected) names.push('flight-selected');
   if (pointed) names.push('flight-pointed');
+  if (arrow.recedes) names.push('flight-recedes');
   if (rest) names.push('flight-resting');
   const style = {
     ...hueStyle(arrow.hue),

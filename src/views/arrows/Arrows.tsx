@@ -6,10 +6,12 @@ import { useMarks } from '../marks.ts';
 import { usePlaying } from '../motion.ts';
 import type { NetworkInput, NetworkProps } from '../network-input.ts';
 import { textWidth } from '../text-width.ts';
+import type { Annotations } from './annotations.ts';
 import { Arrow } from './Arrow.tsx';
 import { type ArrowShape, wordings } from './arrow-shape.ts';
 import { type EstimatedParts, type FigureParts, type RestingFigure, useRestingFigure } from './at-rest.ts';
 import { BESIDE } from './resting.ts';
+import { Trails } from './Trails.tsx';
 import './arrows.css';
 
 interface Props
@@ -18,7 +20,7 @@ interface Props
   /** It must keep its identity. */
   readonly parts: FigureParts;
   readonly estimate: (() => EstimatedParts) | undefined;
-  readonly arrows: readonly ArrowShape[];
+  readonly annotations: Annotations;
   /** The figure's width in px. */
   readonly width: number;
 }
@@ -55,17 +57,18 @@ export function Arrows({
   root,
   parts,
   estimate,
-  arrows,
+  annotations,
   width,
   playhead,
   selection,
   pressMessage,
   dropMessage,
 }: Props): ReactElement {
+  const { arrows } = annotations;
   const marks = useMarks();
   const playing = usePlaying(playhead);
   const [pointed, setPointed] = useState<number>();
-  const resting = useRestingFigure(root, parts, arrows, playhead, estimate);
+  const resting = useRestingFigure(root, parts, annotations, playhead, estimate);
   // Moving labels cannot avoid each other, so each wording rides on one arrow: the last to arrive.
   const riders = resting
     ? []
@@ -78,6 +81,11 @@ export function Arrows({
   };
   return (
     <div className="flights">
+      <Trails
+        {...annotations}
+        trails={resting?.trails ?? annotations.trails}
+        labels={resting?.annotations ?? []}
+      />
       {resting && (
         <svg className="arrow-leaders" aria-hidden="true">
           <path d={leadersOf(resting)} />

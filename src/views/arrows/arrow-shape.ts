@@ -23,6 +23,10 @@ export interface ArrowShape {
   readonly isDelayed: boolean;
   /** It says something other than what an honest sender would. */
   readonly isForged: boolean;
+  /** Its label is the author's or gives a reason, so even a heartbeat shows it. */
+  readonly isWorded?: boolean;
+  /** The picture is about other messages. */
+  readonly recedes?: boolean;
   readonly length: number;
   /** The path of its middle from `sentAt` to `endsAt`. */
   readonly path: readonly Point[];
@@ -34,7 +38,7 @@ export interface ArrowShape {
 export const FEW = 6;
 
 /** Arrows keep to the right of their link by this much, so that opposite directions pass each other. */
-const LANE = 5;
+export const LANE = 5;
 export const SHORTEST = 16;
 const LONGEST = 46;
 /** With more messages than this, all arrows are short, so that several fit on a link. */
@@ -79,6 +83,7 @@ export function wordings(
   const named = ({ from, to }: ArrowShape): number => Number(nodes.has(from)) + Number(nodes.has(to));
   const groups = new Map<string, ArrowShape[]>();
   for (const arrow of arrows.toSorted((a, b) => named(b) - named(a) || b.sentAt - a.sentAt))
-    if (arrow.label !== '') groups.set(arrow.label, [...(groups.get(arrow.label) ?? []), arrow]);
+    if (arrow.label !== '' && !arrow.recedes)
+      groups.set(arrow.label, [...(groups.get(arrow.label) ?? []), arrow]);
   return [...groups.values()].slice(0, FEW);
 }

@@ -6,6 +6,13 @@ import { sameShape } from '../memo.ts';
 import { usePausedTime } from '../motion.ts';
 import type { Size } from '../size.ts';
 import { textWidth } from '../text-width.ts';
+import {
+  type AnnotationLabel,
+  annotationLabels,
+  clearOfTexts,
+  trailFootprints,
+} from './annotation-labels.ts';
+import type { Annotations, Trail } from './annotations.ts';
 import { type ArrowShape, FEW, wordings } from './arrow-shape.ts';
 import { type Footprint, nearestFree, overlaps } from './placement.ts';
 import {
@@ -41,6 +48,8 @@ export interface EstimatedParts {
 export interface RestingFigure {
   readonly arrows: Readonly<Record<number, RestingArrow>>;
   readonly labels: Readonly<Record<number, RestingLabel>>;
+  readonly trails: readonly Trail[];
+  readonly annotations: readonly AnnotationLabel[];
 }
 
 /** A label's padding and borders in px. */
@@ -59,13 +68,20 @@ function shiftOf(element: Element, isMovable: boolean): readonly [x: number, y: 
 const shaftsOf = (placed: ReadonlyMap<number, RestingArrow>): readonly Footprint[] =>
   [...placed.values()].filter(({ count }) => count > 0).flatMap(footprintsOf);
 
+const endedFootprints = (trails: readonly Trail[]): readonly Footprint[] =>
+  trailFootprints(trails.filter(({ state }) => state !== 'in flight'));
+
 function arrange(
   root: HTMLElement,
   parts: FigureParts,
-  arrows: readonly ArrowShape[],
+  annotations: Annotations,
   groups: readonly (readonly ArrowShape[])[],
   time: number,
 ): RestingFigure {
+  const { arrows, trails, notes } = annotations;
+  const elements = parts.movable.flatMap((selector) => [...root.querySelectorAll<HTMLElement>(selector)]);
+  if (arrows.length + trails.length + notes.length + elements.length === 0)
+    return { arrows: {}, labels: {}, trails, annotations: [] };
   const frame = { width: root.offsetWidth, height: root.offsetHeight };
   const origin = root.getBoundingClientRect();
   // Presentation mode and thumbnails scale the figure.
@@ -87,19 +103,21 @@ function arrange(
   const all = (selector: string): readonly Footprint[] =>
     [...root.parentElement!.querySelectorAll(selector)].map((element) => footprint(element));
 
-  const movables = parts.movable
-    .flatMap((selector) => [...root.querySelectorAll<HTMLElement>(selector)])
-    .map((element) => ({ element, box: footprint(element, true) }));
-  if (arrows.length === 0 && movables.length === 0) return { arrows: {}, labels: {} };
+  const movables = elements.map((element) => ({ element, box: footprint(element, true) }));
   const texts = [...all(parts.texts)];
   const fixed = [...texts, ...all(parts.nodes)];
   const spared = (movables.length > 0 && parts.spared?.(root)) || [];
-  const em = parseFloat(getComputedStyle(root.querySelector('.flight') ?? root).fontSize);
+  const cleared = trails.map((trail) => clearOfTexts(trail, texts));
+  const lines = endedFootprints(cleared);
+  const em = parseFloat(getComputedStyle(root.querySelector('.flights') ?? root).fontSize);
 
   let resting = restingArrows(arrows, time, texts);
   for (const { element, box } of movables) {
     const taken = [...fixed, ...shaftsOf(resting)];
-    const free = nearestFree(box, [...taken, ...spared], frame) ?? nearestFree(box, taken, frame);
+    const free =
+      (lines.length > 0 ? nearestFree(box, [...taken, ...spared, ...lines], frame, box.width) : undefined) ??
+      nearestFree(box, [...taken, ...spared], frame) ??
+      nearestFree(box, taken, frame);
     const { x = 0, y = 0 } = free ?? nearestFree(box, fixed, frame) ?? {};
     const placed = { ...box, x: box.x + x, y: box.y + y };
     // Without room between the arrows, they give way. If one cannot, an optional part is left out.
@@ -112,11 +130,14 @@ function arrange(
     fixed.push(placed);
     texts.push(placed);
   }
-  return labelled(arrows, groups, resting, { frame, fixed, em });
+  return labelled({ ...annotations, trails: cleared }, groups, resting, { frame, fixed, em });
 }
 
+const lettersIn = (labels: ReadonlyMap<number, RestingLabel>): number =>
+  [...labels.values()].reduce((sum, { text }) => sum + text.length, 0);
+
 function labelled(
-  arrows: readonly ArrowShape[],
+  annotations: Annotations,
   groups: readonly (readonly ArrowShape[])[],
   resting: ReadonlyMap<number, RestingArrow>,
   { frame, fixed, em }: { readonly frame: Size; readonly fixed: readonly Footprint[]; readonly em: number },
@@ -126,20 +147,27 @@ function labelled(
     width: Math.ceil(textWidth(text, 'mono', em)) + LABEL_FRAME.width,
     height: Math.ceil(em) + LABEL_FRAME.height,
   });
-  const labels = restingLabels(
-    groups,
-    resting,
-    { frame, taken: [...fixed, ...shafts], sizeOf },
-    arrows.length <= FEW,
-  );
-  return { arrows: Object.fromEntries(resting), labels: Object.fromEntries(labels) };
+  const lines = endedFootprints(annotations.trails);
+  const repeats = annotations.arrows.length <= FEW && lines.length === 0;
+  // A message in flight can be pressed, so its whole label matters more than a clear view of the trails.
+  const [labels] = (lines.length > 0 ? [lines, []] : [[]])
+    .map((avoided) =>
+      restingLabels(groups, resting, { frame, taken: [...fixed, ...shafts, ...avoided], sizeOf }, repeats),
+    )
+    .sort((a, b) => lettersIn(b) - lettersIn(a)) as [ReadonlyMap<number, RestingLabel>];
+  return {
+    arrows: Object.fromEntries(resting),
+    labels: Object.fromEntries(labels),
+    trails: annotations.trails,
+    annotations: annotationLabels(annotations, frame, [...fixed, ...shafts, ...labels.values()], em),
+  };
 }
 
-/** Undefined while the figure plays. `arrows` must change its identity whenever the figure's content does. */
+/** Undefined while the figure plays. `annotations` must change its identity whenever the figure's content does. */
 export function useRestingFigure(
   root: RefObject<HTMLElement | null>,
   parts: FigureParts,
-  arrows: readonly ArrowShape[],
+  annotations: Annotations,
   playhead: Playhead,
   estimate: (() => EstimatedParts) | undefined,
 ): RestingFigure | undefined {
@@ -151,13 +179,18 @@ export function useRestingFigure(
     // A video is rendered from paused frames, in which messages must move smoothly.
     if (!element || time === undefined || element.closest('[data-video]')) return;
     const update = (): void => {
-      const next = arrange(element, parts, arrows, wordings(arrows, marks), time);
+      const next = arrange(element, parts, annotations, wordings(annotations.arrows, marks), time);
       setFigure((before) => (sameShape(before, next) ? before : next));
     };
     update();
     // Fonts and lazily loaded labels can change while the arrows stay the same.
     const observer = new MutationObserver((changes) => {
-      if (changes.some(({ target }) => !target.parentElement?.closest('.flights'))) update();
+      if (
+        changes.some(
+          ({ target }) => !(target instanceof Element ? target : target.parentElement)?.closest('.flights'),
+        )
+      )
+        update();
     });
     observer.observe(element.parentElement!, { childList: true, characterData: true, subtree: true });
     document.fonts.addEventListener('loadingdone', update);
@@ -165,11 +198,11 @@ export function useRestingFigure(
       observer.disconnect();
       document.fonts.removeEventListener('loadingdone', update);
     };
-  }, [root, parts, arrows, marks, time]);
+  }, [root, parts, annotations, marks, time]);
   if (import.meta.env.SSR && estimate) {
     const { frame, nodes, texts } = estimate();
-    const resting = restingArrows(arrows, playhead.t, texts);
-    return labelled(arrows, wordings(arrows, marks), resting, {
+    const resting = restingArrows(annotations.arrows, playhead.t, texts);
+    return labelled(annotations, wordings(annotations.arrows, marks), resting, {
       frame,
       fixed: [...nodes, ...texts],
       em: USUAL_EM,

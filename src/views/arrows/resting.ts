@@ -172,8 +172,8 @@ export function restingLabels(
   const groups = wordings.toSorted((a, b) => a.length - b.length);
   const label = (isShort: boolean): readonly (string | undefined)[] =>
     groups.map((group) => {
-      const { label: whole, glyph, shape } = group[0]!;
-      const texts = isShort || shape === 'heartbeat' ? [glyph] : [whole, glyph];
+      const { label: whole, glyph, shape, isWorded } = group[0]!;
+      const texts = isShort || (shape === 'heartbeat' && !isWorded) ? [glyph] : [whole, glyph];
       const reaches = isShort ? [BESIDE, WITH_LINE, Infinity] : [BESIDE, WITH_LINE];
       return texts.find((text) => reaches.some((reach) => group.some((one) => place(one, text, reach))));
     });

@@ -5,6 +5,7 @@ import { distanceToSegment, type Point } from '../geometry.ts';
 import { type NetworkProps, useNetworkInput } from '../network-input.ts';
 import { usePlaying } from '../motion.ts';
 import { useSize } from '../size.ts';
+import { annotationsOf } from '../arrows/annotations.ts';
 import { Arrows } from '../arrows/Arrows.tsx';
 import type { FigureParts } from '../arrows/at-rest.ts';
 import { Partition } from '../partition/Partition.tsx';
@@ -15,6 +16,7 @@ import { General } from './General.tsx';
 import { CampBackground } from './Background.tsx';
 import { type CampLayout, campLayout } from './layout.ts';
 import { Messenger } from './Messenger.tsx';
+import { campFigure } from './messenger-shape.ts';
 import { campScene, type RoadShape } from './scene.ts';
 import { useMarks } from '../marks.ts';
 import '../faces.css';
@@ -82,10 +84,22 @@ export function CampView(props: CampViewProps): ReactElement {
     [size, ids, compact, isPresented],
   );
   const selectedMessage = selection?.kind === 'message' ? selection.id : undefined;
+  // Only an arrow can take the author's label, or recede.
+  const asArrows = marks.subject?.isNamed === true && marks.subject.messages.some(({ ended }) => !ended);
   const scene = useMemo(
-    () => layout && campScene(world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history),
-    [world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history],
+    () =>
+      layout &&
+      campScene(world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, asArrows),
+    [world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, asArrows],
   );
+  const annotations = useMemo(
+    () =>
+      layout &&
+      scene &&
+      annotationsOf(marks, moment.index, scene.arrows, campFigure(viewModel, layout, viewpoint)),
+    [marks, moment.index, viewModel, layout, scene, viewpoint],
+  );
+  const hasTrails = asArrows || annotations?.trails.some(({ state }) => state !== 'in flight') === true;
 
   const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, ids, props);
   const pressGround = (at: Point): void => {
@@ -96,6 +110,7 @@ export function CampView(props: CampViewProps): ReactElement {
   const link = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   const names = ['camp', 'faces'];
   if (playing) names.push('camp-playing');
+  if (hasTrails) names.push('camp-annotated');
   if (compact) names.push('camp-close');
   return (
     <div
@@ -104,7 +119,7 @@ export function CampView(props: CampViewProps): ReactElement {
       aria-label={`Camp of ${ids.join(', ')}${viewpoint === undefined ? '' : `, as ${viewpoint} sees it`}; ${world.inFlight.length} messages in flight`}
       className={names.join(' ')}
     >
-      {scene && layout && (
+      {scene && layout && annotations && (
         <>
           <CampBackground
             width={layout.width}
@@ -112,7 +127,9 @@ export function CampView(props: CampViewProps): ReactElement {
             roads={scene.roads}
             selected={scene.roads.find(({ from, to }) => link.includes(from) && link.includes(to))?.key}
           />
-          {layout.city && <CityArt city={layout.city} named={layout.named && scene.more === 0} />}
+          {layout.city && (
+            <CityArt city={layout.city} named={layout.named && scene.more === 0 && !hasTrails} />
+          )}
           {scene.clock && layout.clock && (
             <p className="camp-clock detail hstack" style={boxStyle(layout.clock)}>
               <CampClock clock={scene.clock} playhead={playhead} />
@@ -173,7 +190,7 @@ export function CampView(props: CampViewProps): ReactElement {
                   })
                 : undefined
             }
-            arrows={scene.arrows}
+            annotations={annotations}
             width={layout.width}
           />
         </>

@@ -1,6 +1,7 @@
 /** Computes messenger shapes: runners or scrolls while there are few and they have room, and otherwise arrows. */
 import type { MessageDisplay, ViewModel } from '../../engine/view-model.ts';
 import type { Message, NodeId, World } from '../../engine/world.ts';
+import type { AnnotatedFigure } from '../arrows/annotations.ts';
 import { type ArrowShape, arrowOf, FEW } from '../arrows/arrow-shape.ts';
 import { type Hue, hueOf, hueOfTone } from '../epoch.ts';
 import type { Point } from '../geometry.ts';
@@ -126,6 +127,30 @@ const inWords = (display: MessageDisplay, original: string): string =>
     .map((words, i) => (i === 0 ? words.replace(/\.$/, '') : words))
     .join('; ');
 
+/** In full and in short. Signatures are what a signed order is judged by, so both list them. */
+function arrowLabels({ value, label, glyph, signatures = [] }: MessageDisplay): readonly [string, string] {
+  const signed = signatures.map(({ signer, isValid }) => `:${signer}${isValid ? '' : '✕'}`).join('');
+  return [(value?.text ?? label) + signed, (value?.text[0] ?? glyph) + signed];
+}
+
+/** How the camp lays out and words the messages that stay. */
+export const campFigure = (
+  viewModel: ViewModel,
+  layout: CampLayout,
+  viewpoint: NodeId | undefined,
+): AnnotatedFigure => ({
+  viewModel,
+  viewpoint,
+  centerOf: (node) => layout.plots.find(({ id }) => id === node)?.at,
+  linkOf: ({ from, to }) => waysAt(layout, 'arrow').get(`${from} ${to}`),
+  lossOf: ({ lost }) => (lost === 'cut' ? TORN : ASTRAY),
+  labelsOf(display) {
+    const labels = arrowLabels(display);
+    const source = display.signatures?.length ? undefined : display.route?.at(-2);
+    return source === undefined ? labels : [`${source} said ${labels[0]}`, ...labels];
+  },
+});
+
 /** A message whose content the viewpoint cannot know. */
 const UNSEEN = {
   label: '',
@@ -143,13 +168,14 @@ export function messengersOf(
   layout: CampLayout,
   viewpoint: NodeId | undefined,
   selected: number | undefined,
+  asArrows = false,
 ): {
   readonly flights: readonly MessengerShape[];
   readonly arrows: readonly ArrowShape[];
   readonly more: number;
 } {
   const all = world.inFlight.filter(({ from, to }) => from !== to);
-  const level = levelOf(all, layout);
+  const level = asArrows ? 'arrow' : levelOf(all, layout);
   const oneIn = all.length <= DRAWN ? 1 : 2 ** Math.ceil(Math.log2(all.length / DRAWN));
   const kept = all.filter(({ id }) => (id + Math.floor(id / PER_LINK)) % oneIn === 0 || id === selected);
   const indexOf = (id: NodeId) => world.setup.cluster.index.get(id) ?? 0;
@@ -176,11 +202,9 @@ export function messengersOf(
     const says = inWords(display, original);
     const signatures = display.signatures ?? [];
     if (level === 'arrow') {
-      // Signatures are what a signed order is judged by, so its label lists them.
-      const signed = signatures.map(({ signer, isValid }) => `:${signer}${isValid ? '' : '✕'}`).join('');
-      const glyph = (display.value?.text[0] ?? display.glyph) + signed;
+      const [label, glyph] = arrowLabels(display);
       const look = {
-        label: text + signed,
+        label,
         glyph,
         shape: 'request',
         hue,

@@ -83,6 +83,7 @@ export function campScene(
   viewpoint?: NodeId,
   selected?: number,
   history?: unknown,
+  asArrows?: boolean,
 ): CampScene {
   const known = viewpoint === undefined ? world : asKnownTo(world, viewpoint);
   const bound = viewModel.faultBound?.(world, history);
@@ -106,7 +107,7 @@ export function campScene(
       );
       return general ? [general] : [];
     }),
-    ...messengersOf(known, viewModel, layout, viewpoint, selected),
+    ...messengersOf(known, viewModel, layout, viewpoint, selected, asArrows),
     roads: layout.roads
       .filter((road) => !isAcross(road))
       .map((road) => ({

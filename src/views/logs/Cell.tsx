@@ -36,7 +36,7 @@ function Entry({
   tabStop,
   onPress,
 }: Omit<Props, 'index' | 'cell'> & { readonly entry: LogCellShape }): ReactElement {
-  const { texts } = useMarks();
+  const { texts, subject } = useMarks();
   const ref = useRef<HTMLButtonElement>(null);
   // An entry that comes with its place, as when the table opens, does not arrive.
   const isInitial = use(PresenceContext)?.initial === false;
@@ -46,6 +46,8 @@ function Entry({
   if (entry.isUnsynced) names.push('cell-unsynced');
   if (entry.kind) names.push(`cell-${entry.kind}`);
   if (selected) names.push('cell-selected');
+  const isNamed = subject?.entries.some((one) => one.node === node && one.indexes.includes(entry.index));
+  if (isNamed) names.push('cell-named');
   if (texts.has(entry.text)) names.push('cell-marked');
   return (
     <m.button

@@ -7,6 +7,7 @@ import { NodeName } from '../Panel.tsx';
 import { memoByShape } from '../memo.ts';
 import { LogCellView, Snapshot } from './Cell.tsx';
 import { sum } from './columns.ts';
+import type { RowNote } from './row-notes.ts';
 import type { DecidedRow, LogRowShape, PointerShape } from './scene.ts';
 
 /** A row with the width of each column, in px. */
@@ -40,6 +41,8 @@ interface Props {
   readonly large: LargeRow | undefined;
   /** The first index shown. */
   readonly first: number;
+  /** `left` is in px from the first column. */
+  readonly note: (RowNote & { readonly left: number }) | undefined;
   readonly selectedIndex: number | undefined;
   readonly tabIndexAt: number | undefined;
   readonly onPress: (node: NodeId, index: number) => void;
@@ -71,8 +74,17 @@ function Mark({
   );
 }
 
+export const NoteText = ({ note: { deleted, label } }: { readonly note: RowNote }): ReactElement => (
+  <>
+    {deleted.map((text, i) => (
+      <del key={i}>{text}</del>
+    ))}
+    <mark>{label}</mark>
+  </>
+);
+
 function RowView(props: Props): ReactElement {
-  const { row, large, first, selectedIndex, tabIndexAt, onPress } = props;
+  const { row, large, first, note, selectedIndex, tabIndexAt, onPress } = props;
   // The first index after the snapshot.
   const open = first + (row.snapshot?.span ?? 0);
   const says = row.pointers.flatMap(({ kind, by, index }) =>
@@ -101,6 +113,11 @@ function RowView(props: Props): ReactElement {
             <Mark key={pointer.key} pointer={pointer} first={first} widths={row.widths} />
           ))}
         </span>
+        {note && (
+          <span className="row-note" style={{ marginLeft: note.left }}>
+            <NoteText note={note} />
+          </span>
+        )}
       </th>
       {row.snapshot && (
         <Snapshot
@@ -179,4 +196,4 @@ function DecidedLogRow({ row, first, longest }: CommonProps): ReactElement {
 export const DecidedLog = memoByShape(DecidedLogRow, 'row');
 
 /** A row; rerenders only when something in it changes. */
-export const LogRow = memoByShape(RowView, 'row', 'large');
+export const LogRow = memoByShape(RowView, 'row', 'large', 'note');

@@ -6,8 +6,10 @@ import { useMarks } from '../marks.ts';
 import { MANY, Panel, type PanelProps } from '../Panel.tsx';
 import { useSize } from '../size.ts';
 import { useStableCallback } from '../memo.ts';
-import { DecidedLog, LogRow } from './Row.tsx';
-import { columnsOf } from './columns.ts';
+import { DecidedLog, LogRow, NoteText } from './Row.tsx';
+import { sum } from './columns.ts';
+import { notedColumns } from './note-layout.ts';
+import { type RowNote, rowNotes } from './row-notes.ts';
 import { exchangeAt, type LogExchange } from './exchange.ts';
 import { Exchange } from './ExchangeView.tsx';
 import { rowHeights } from './row-heights.ts';
@@ -25,6 +27,8 @@ const CLASSES = {
 };
 /** Cells narrower than this (px) use tighter letter spacing. */
 const SLIM = 56;
+/** In px: the height of a line of notes below the table, and the room for the names before a note. */
+const [NOTE_LINE, NOTE_NAMES] = [20, 40];
 
 export function LogsView(props: PanelProps): ReactElement {
   return props.isMain ? <MainLogs {...props} /> : <LogTable {...props} />;
@@ -58,10 +62,22 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const request = exchange?.request;
   const compared = request && Math.min(request.index, request.against ?? Infinity);
   const from = scrolled ?? compared;
-  const columns = useMemo(
-    () => columnsOf([{ moment, viewModel }, ...(other ? [other] : [])], width, from, isMain),
-    [moment, viewModel, other, width, from, isMain],
+  const { ids } = moment.world.setup.cluster;
+  const { columns, inRows, below, overhang } = useMemo(
+    () =>
+      notedColumns(
+        [{ moment, viewModel }, ...(other ? [other] : [])],
+        rowNotes(marks, viewModel, ids, isMain === true),
+        width,
+        from,
+        isMain === true,
+      ),
+    [moment, viewModel, other, marks, ids, width, from, isMain],
   );
+  const isDue = (note: RowNote): boolean => note.from <= moment.index && moment.index <= marks.subject!.at;
+  const footer =
+    NOTE_LINE *
+    Math.min(below.length, Math.ceil(sum(below.map((note) => note.width + NOTE_NAMES)) / (0.8 * width)) || 0);
   const { layout, names, first, newest, widths } = columns;
   const fit = widths.length;
   const scene = useMemo(
@@ -108,7 +124,9 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const rowOf = (node: NodeId): number => scene.rows.findIndex(({ id }) => id === node);
   const wanted = request && ([rowOf(request.message.from), rowOf(request.message.to)] as const);
   const heights =
-    isMain && size ? rowHeights(size, scene.rows.length, Boolean(scene.decided), wanted) : undefined;
+    isMain && size
+      ? rowHeights({ width, height: size.height - footer }, scene.rows.length, Boolean(scene.decided), wanted)
+      : undefined;
   const ends = heights?.ends;
   const style = {
     '--names': `${names}px`,
@@ -129,7 +147,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
         <>
           <div className="logs-frame">
             {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys move between the buttons inside */}
-            <table onKeyDown={walk}>
+            <table onKeyDown={walk} style={{ marginRight: overhang }}>
               <caption className="visually-hidden">
                 Logs by index; each cell shows its {scene.epochWord} and its entry
               </caption>
@@ -176,6 +194,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
                       }
                     }
                     first={first}
+                    note={inRows.find((note) => note.node === row.id && isDue(note))}
                     selectedIndex={
                       selection?.kind === 'entry' && selection.node === row.id ? selection.index : undefined
                     }
@@ -192,6 +211,15 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
               />
             )}
           </div>
+          {below.length > 0 && (
+            <p className="logs-notes">
+              {below.filter(isDue).map((note) => (
+                <span key={note.node} className="row-note">
+                  {note.node} <NoteText note={note} />
+                </span>
+              ))}
+            </p>
+          )}
           <Legend
             scene={scene}
             onLater={() => {

@@ -31,7 +31,7 @@ const TRAFFIC: ReadonlySet<string | undefined> = new Set([
 ]);
 
 /** What the reader's attention is on. */
-export interface LogFocus extends Pick<Marks, 'nodes' | 'point' | 'step' | 'stop' | 'hidesHints'> {
+export interface LogFocus extends Pick<Marks, 'nodes' | 'subject' | 'step' | 'stop' | 'hidesHints'> {
   /** The id of the selected message. */
   readonly selected?: number | undefined;
   readonly isPlaying?: boolean | undefined;
@@ -42,8 +42,9 @@ export function exchangeAt(
   branch: Branch,
   now: number,
   viewModel: ViewModel,
-  { nodes, point, step, stop, hidesHints, selected, isPlaying }: LogFocus,
+  focus: LogFocus,
 ): LogExchange | undefined {
+  const { nodes, subject, step, stop, hidesHints, selected, isPlaying } = focus;
   const { moments } = branch;
   const { world } = moments[now]!;
   const inFlight = (message: Message | undefined): ComparedMessage | undefined => {
@@ -90,19 +91,32 @@ export function exchangeAt(
   const chosen = complete(inFlight(selected === undefined ? undefined : findInFlight(world, selected)));
   if (chosen) return chosen;
 
+  // On the way to a stop, the picture follows only the link on which it will rest.
+  if (stop && stop.from <= now && now < stop.to) {
+    const goal = exchangeAt(branch, stop.to, viewModel, { ...focus, isPlaying: false })?.request.message;
+    const isOnLink = (message: Message | undefined): boolean =>
+      goal !== undefined && message?.from === goal.from && message.to === goal.to;
+    const flying = world.inFlight.findLast(isOnLink);
+    const last = moments
+      .slice(Math.max(step?.from ?? 0, now - REACH), now + 1)
+      .findLast(({ message }) => isOnLink(message));
+    if (last && last.message!.id === goal!.id && last.action!.kind === 'deliver')
+      return complete(delivered(last.index));
+    return complete(inFlight(flying) ?? (last && delivered(last.index)));
+  }
+  if (subject?.isNamed && subject.at === now)
+    return subject.messages
+      .map(({ message, ended }) => complete(ended ? delivered(ended.index) : inFlight(message)))
+      .find(Boolean);
+  // During free playback the rows would change size with every delivery.
+  if (isPlaying && now !== stop?.to) return undefined;
+
   const recent: ComparedMessage[] = [];
   for (let index = now; index > Math.max(step?.from ?? 0, now - REACH); index--) {
     if (!TRAFFIC.has(moments[index]!.action?.kind)) break;
     const one = delivered(index);
     if (one) recent.push(one);
   }
-  const described = point !== undefined && point <= now ? delivered(point) : undefined;
-  const awaited =
-    point !== undefined && point > now
-      ? inFlight(findInFlight(world, moments[point]?.message?.id ?? -1))
-      : undefined;
-  // During playback the rows would change size with every delivery, so only the sentence's own message is followed.
-  if (isPlaying) return complete(described ?? awaited);
   const ofStop = ({ deliveredAt = 0 }: ComparedMessage): boolean => deliveredAt > (stop?.from ?? now - 1);
   const named = ({ message }: ComparedMessage): number =>
     Number(nodes.has(message.from)) + Number(nodes.has(message.to));
@@ -114,9 +128,9 @@ export function exchangeAt(
   const candidates = [
     // An open question hides outcomes, and asks about what comes next.
     ...(hidesHints ? flying : []),
-    ...[described ?? awaited, ...recent.filter(ofStop)].filter(matters),
-    described,
+    ...recent.filter(ofStop).filter(matters),
     ...flying,
+    ...(stop ? recent.filter(ofStop) : []),
     ...recent.filter((one) => !ofStop(one)).filter(matters),
   ].filter((one) => one !== undefined);
   for (const one of candidates.toSorted((a, b) => named(b) - named(a))) {

@@ -17,6 +17,8 @@ interface Props {
   readonly selected: boolean;
   /** Mentioned by the current sentence. */
   readonly marked: boolean;
+  /** The stop has changed its value. */
+  readonly isChanged: boolean;
   readonly pickable: boolean;
   /** The one node that Tab reaches; arrow keys go on from there. */
   readonly tabStop: boolean;
@@ -101,6 +103,7 @@ function NetworkNodeView({
   playhead,
   selected,
   marked,
+  isChanged,
   pickable,
   tabStop,
   onPress,
@@ -131,6 +134,7 @@ function NetworkNodeView({
     );
   if (nodeShape.card && nodeShape.decided) names.push('node-decided');
   if (nodeShape.card?.lines.some(({ size }) => size)) names.push('node-valued');
+  if (isChanged) names.push('node-changed');
   if (selected) names.push('node-selected');
   if (pickable) names.push('node-pickable');
   return (

@@ -6,9 +6,11 @@ import { type NetworkProps, useNetworkInput } from '../network-input.ts';
 import { useMarks } from '../marks.ts';
 import { distanceToSegment, type Point } from '../geometry.ts';
 import { useSize } from '../size.ts';
+import { annotationsOf } from '../arrows/annotations.ts';
 import { Arrows } from '../arrows/Arrows.tsx';
 import type { FigureParts } from '../arrows/at-rest.ts';
 import { estimatedParts } from './estimated-parts.ts';
+import { networkFigure } from './flight-shape.ts';
 import { Background } from './Background.tsx';
 import { type RowOfNodes, type NetworkLayout, networkLayout } from './layout.ts';
 import { outlineBorders } from './outline-borders.ts';
@@ -112,6 +114,19 @@ export function NetworkView(props: NetworkProps): ReactElement {
     () => layout && networkScene(world, viewModel, layout, quorums),
     [world, viewModel, layout, quorums],
   );
+  const annotations = useMemo(
+    () =>
+      layout &&
+      scene &&
+      annotationsOf(
+        marks,
+        moment.index,
+        scene.flights,
+        networkFigure(viewModel, layout, scene.partitionLines),
+      ),
+    [marks, moment.index, viewModel, layout, scene],
+  );
+  const changed = marks.subject?.at === moment.index ? marks.subject.changed : [];
   const order = layout ? [...layout.ring, ...layout.aside] : [];
 
   const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, order, props);
@@ -132,7 +147,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
       aria-label={`Network of ${cluster.ids.join(', ')}; ${world.inFlight.length} messages in flight`}
       className={`network${compact ? ' network-compact' : ''}${rows === undefined ? '' : ' network-rows'}${layout?.low ? ' network-low' : ''}`}
     >
-      {scene && layout && (
+      {scene && layout && annotations && (
         <>
           <Background
             width={layout.width}
@@ -154,6 +169,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
               playhead={playhead}
               selected={selection?.kind === 'node' && selection.id === nodeShape.id}
               marked={marks.nodes.has(nodeShape.id)}
+              isChanged={changed.includes(nodeShape.id)}
               pickable={pickable?.nodes.includes(nodeShape.id) ?? false}
               tabStop={nodeShape.id === stop}
               onPress={press}
@@ -169,7 +185,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
             {...{ root, playhead, selection, pressMessage, dropMessage }}
             parts={PARTS}
             estimate={import.meta.env.SSR ? () => estimatedParts(layout, scene) : undefined}
-            arrows={scene.flights}
+            annotations={annotations}
             width={layout.width}
           />
         </>

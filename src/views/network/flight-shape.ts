@@ -1,6 +1,7 @@
 /** The network's messages as arrows. */
 import type { ViewModel } from '../../engine/view-model.ts';
 import type { World } from '../../engine/world.ts';
+import type { AnnotatedFigure } from '../arrows/annotations.ts';
 import { type ArrowShape, arrowOf } from '../arrows/arrow-shape.ts';
 import { hueOfTone } from '../epoch.ts';
 import type { PartitionLine } from '../partition/partition-line.ts';
@@ -12,22 +13,39 @@ import { pathBetween } from './route.ts';
 const CUT = 0.48;
 const ASTRAY = 0.6;
 
-export function flightsOf(
-  world: World,
+/** How the network lays out and words a message. */
+export function networkFigure(
   viewModel: ViewModel,
   layout: NetworkLayout,
   partitionLines: readonly PartitionLine[],
-): readonly ArrowShape[] {
+): AnnotatedFigure {
+  const { places } = layout;
   const lines = partitionLines.map((partitionLine) => partitionLine.middle);
+  return {
+    viewModel,
+    centerOf: (node) => places.get(node)?.at,
+    linkOf: ({ from, to }) =>
+      from !== to && places.has(from) && places.has(to) ? pathBetween(layout, from, to) : undefined,
+    lossOf: ({ lost }, link) => (lost === 'cut' ? (fractionUntil(link, lines) ?? CUT) : ASTRAY),
+    labelsOf: ({ label, glyph, shape }) => [
+      shape === 'success' && !label.startsWith('✓') ? `✓ ${label}` : label,
+      glyph,
+    ],
+  };
+}
+
+export function flightsOf(
+  world: World,
+  { viewModel, linkOf, lossOf, labelsOf }: AnnotatedFigure,
+): readonly ArrowShape[] {
   return world.inFlight.flatMap((message) => {
-    const { from, to, lost } = message;
-    if (from === to || !layout.places.has(from) || !layout.places.has(to)) return [];
-    const { label, glyph, shape, says, tone, epoch } = viewModel.messageDisplay(message, world);
-    const link = pathBetween(layout, from, to);
-    const end = lost === '' ? 1 : lost === 'cut' ? (fractionUntil(link, lines) ?? CUT) : ASTRAY;
-    return arrowOf(message, world, link, end, {
+    const link = linkOf(message);
+    if (!link) return [];
+    const display = viewModel.messageDisplay(message, world);
+    const { glyph, shape, says, tone, epoch } = display;
+    return arrowOf(message, world, link, message.lost === '' ? 1 : lossOf(message, link), {
       ...{ glyph, shape, says },
-      label: shape === 'success' && !label.startsWith('✓') ? `✓ ${label}` : label,
+      label: labelsOf(display)[0]!,
       hue: hueOfTone(tone, epoch, viewModel.firstEpoch),
       isForged: message.meant !== undefined,
     });

@@ -40,16 +40,7 @@ it('says that a node has crashed, on the node itself if it has no caption', () =
     mark: 'none',
     badge: '',
     timer: undefined,
-    cells: [],
-    before: undefined,
   });
   expect(nodeShape('S3').says).toMatch(/^S3, crashed, .*log 0 entries$/);
   expect([nodeShape('S3').clock, nodeShape('S3', { caption: 'none' }).clock]).toEqual(['term 0', 'down']);
-});
-
-it('shows the end of a long log, and marks that more comes before it', () => {
-  const { last } = raft.viewModel.log(world.nodes[0]!)!;
-  expect(nodeShape('S1').cells.map(({ index }) => last - index)).toEqual([3, 2, 1, 0]);
-  expect(nodeShape('S1').before).toBe('earlier');
-  expect(nodeShape('S1', {}, { wide: true })).toMatchObject({ cells: { length: last }, before: undefined });
 });

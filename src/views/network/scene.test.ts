@@ -161,18 +161,13 @@ describe('nodes', () => {
       hatched: true,
     });
   });
-  it('show the eight newest entries and indicate earlier ones', () => {
-    expect(nodeShapes[0]?.cells.map((cell) => cell.index)).toEqual([7, 8, 9, 10, 11, 12, 13, 14]);
-    expect(nodeShapes[0]?.before).toBe('earlier');
-  });
   it('have a timer ring that freezes while timers are held', () => {
     expect(nodeShapes[1]?.timer).toEqual({ startedAt: 5, dueAt: 90 });
     const held = sceneOf(world({ held: true, heldSince: 12 })).nodeShapes[1];
     expect([held?.timer?.dueAt, held?.heldSince]).toEqual([90, 12]);
   });
-  it('lose their marks in a crash, and keep their log', () => {
+  it('lose their marks in a crash', () => {
     expect(nodeShapes[4]).toMatchObject({ up: false, mark: 'none', badge: '', role: 'crashed' });
-    expect(nodeShapes[4]?.cells).toHaveLength(8);
   });
 });
 

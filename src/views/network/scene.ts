@@ -3,7 +3,7 @@ import type { ViewModel, Quorum } from '../../engine/view-model.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { cutBetween, groupsOfRing } from '../partition/cuts.ts';
 import type { ArrowShape } from '../arrows/arrow-shape.ts';
-import { flightsOf } from './flight-shape.ts';
+import { flightsOf, networkFigure } from './flight-shape.ts';
 import type { NetworkLayout } from './layout.ts';
 import { type LinkShape, linksOf } from './link-shape.ts';
 import { type LoopShape, loopsOf } from './loop-shape.ts';
@@ -115,7 +115,7 @@ export function networkScene(
       const isConnected = layout.ring.every((other) => cutBetween(world, id, other) === 'none');
       return side || isConnected ? { ...nodeShape, role: `reaches ${side?.join(' ') ?? 'all'}` } : nodeShape;
     }),
-    flights: flightsOf(world, viewModel, layout, partitionLines),
+    flights: flightsOf(world, networkFigure(viewModel, layout, partitionLines)),
     links,
     partitionLines,
     loops: cachedLoops(quorums, layout),

@@ -36,7 +36,7 @@ export function PropertyBadges({ protocol, moment, compact }: PropertyBadgesProp
   const close = useCallback(() => {
     setAnchor(undefined);
   }, []);
-  const { stepText, subject, hidesOtherProperties } = useMarks();
+  const { stepText, stopText, hidesOtherProperties } = useMarks();
   const bad = items.some((item) => item.broken);
   const relevant = hidesOtherProperties
     ? items.filter((item) => item.broken ?? isNamedIn(item, stepText))
@@ -44,7 +44,7 @@ export function PropertyBadges({ protocol, moment, compact }: PropertyBadgesProp
   if (hidesOtherProperties && relevant.length === 0) return null;
   return (
     <div ref={row} className="property-status" role="group" aria-label="Properties">
-      {visibleProperties(relevant, compact, stepText, subject).map((property) => (
+      {visibleProperties(relevant, compact, stepText, stopText).map((property) => (
         <StatusBadge key={property.id} state={stateOf(property)} why={property.open} onPress={open}>
           {property.name}
         </StatusBadge>

@@ -7,7 +7,7 @@ import { fingerprintOf } from '../../engine/fingerprint.ts';
 import type { Message, World } from '../../engine/world.ts';
 import { indexAt, type Branch } from '../../timeline/timeline.ts';
 import { hueOfTone } from '../epoch.ts';
-import { endOf, type MessageEnd } from './events.ts';
+import { endOf, type MessageEnd } from '../../timeline/messages.ts';
 import type { SpaceTimeFrame } from './frame.ts';
 import type { TimeRange } from './time-range.ts';
 

@@ -164,7 +164,7 @@ export function FigureItem({ player, page, header, progress, onNext }: ItemProps
   const { step, item } = current;
   const source = useMemo(() => inSourceLesson(lessonPlayer, current), [lessonPlayer, current]);
   usePlayedFaults(lessonPlayer);
-  const { focus, marks, pickable, hidden, isWhatIf } = useStopView(lessonPlayer);
+  const { focus, marks, caption, pickable, hidden, isWhatIf } = useStopView(lessonPlayer);
   return (
     <Workbench
       kind="lesson"
@@ -175,7 +175,7 @@ export function FigureItem({ player, page, header, progress, onNext }: ItemProps
       show={panelsAt(current, lessonPlayer)}
       focus={focus}
       viewpoint={step.viewpoint}
-      caption={detour ? (step.fig ?? '') : figureCaption(index + 1, step.fig ?? step.title)}
+      caption={detour ? (step.fig ?? '') : figureCaption(index + 1, caption)}
       marks={marks}
       pickable={pickable}
       asking={hidden.hints}

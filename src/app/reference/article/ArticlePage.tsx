@@ -1,5 +1,5 @@
 /** A whole lesson as one scrolling page, with its figures, notes and answers. */
-import { type ReactElement, useState } from 'react';
+import { type ReactElement, useMemo, useState } from 'react';
 import type { Run } from '../../../drivers/run.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
 import { playLesson } from '../../../lesson/playback/playback.ts';
@@ -67,7 +67,10 @@ export function ArticlePage({
             <h2 id={`step-${step.id}`} tabIndex={-1}>
               {i + 1}. {step.title}
             </h2>
-            {passagesOf(played.stops.filter((stop) => stop.step === i)).map((stops, j, { length }) => (
+            {passagesOf(
+              step,
+              played.stops.filter((stop) => stop.step === i),
+            ).map((stops, j, { length }) => (
               <Passage
                 key={j}
                 {...{ lesson, stops, withAnswers }}
@@ -112,12 +115,16 @@ interface PassageProps {
 
 /** Text beside a figure of where it ends. Numbered buttons show the earlier moments that the text describes. */
 function Passage({ lesson, runs, stops, number, caption, withAnswers }: PassageProps): ReactElement {
-  const frames = framesOf(stops);
+  const step = lesson.steps[stops[0]!.step]!;
+  const frames = framesOf(step, stops);
   const [shown, setShown] = useState(frames.at(-1)!);
-  const step = lesson.steps[shown.step]!;
   const hidesHints = !withAnswers && asksQuestion(lesson, stops);
+  const figures = useMemo(
+    () => figuresOf({ lesson, runs, stops, shown, number, hidesHints }),
+    [lesson, runs, stops, shown, number, hidesHints],
+  );
   return (
-    <div className={runs.length > 1 ? 'article-passage article-pair' : 'article-passage'}>
+    <div className={figures.length > 1 ? 'article-passage article-pair' : 'article-passage'}>
       <div className="article-text">
         {stops.map((stop) => (
           <div
@@ -134,7 +141,7 @@ function Passage({ lesson, runs, stops, number, caption, withAnswers }: PassageP
         ))}
       </div>
       <figure data-asking={hidesHints || undefined}>
-        {figuresOf({ lesson, runs, stops, shown, number, hidesHints }).map((figure, side) => (
+        {figures.map((figure, side) => (
           <ArticleFigure key={side} {...figure} />
         ))}
         <figcaption className="flow">

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../lesson/lesson.ts';
 import type { LessonStop } from '../../../lesson/stops.ts';
 import { hideMarks } from '../../../player/hide-marks.ts';
 import { stopView } from '../../../player/stop-view.ts';
-import { sentenceMarks, spansOf } from '../../stop/stop-marks.ts';
+import { pictureMarks } from '../../stop/stop-marks.ts';
 import type { ArticleFigureProps } from './ArticleFigure.tsx';
 
 export interface PassageMoment {
@@ -32,16 +32,16 @@ export function figuresOf({
 }: PassageMoment): readonly ArticleFigureProps[] {
   const view = stopView(lesson, stops, { index: stops.indexOf(shown) });
   const { step, focus = 'network' } = view;
-  const named = sentenceMarks(view, runs[0]!.branch.moments[shown.to]!.world);
-  const spans = spansOf(shown, stops);
-  return runs.map((run, side) => ({
+  const marks = pictureMarks(view, shown, stops, runs);
+  const drawn = focus === 'argument' ? runs.slice(0, 1) : runs;
+  return drawn.map((run, side) => ({
     name: `Figure ${number}`,
     run: { ...run, protocol: hideMarks(run.protocol, step.hidden) },
     step: { ...step, focus },
-    marks: { ...named, ...(side === 0 ? spans : spans.beside), hidesHints },
+    marks: { ...marks, ...(side > 0 && marks.beside), hidesHints },
     index: side === 0 ? shown.to : shown.beside!.to,
     title:
-      runs.length > 1
+      drawn.length > 1
         ? `${side === 0 ? 'Left' : 'Right'}: ${lesson.beside?.titles?.[side] ?? run.protocol.title}`
         : undefined,
   }));

@@ -19,9 +19,13 @@ function expectComplete(lesson: Lesson) {
   const { stops } = playLesson(lesson, protocols[lesson.protocol]!, protocols[lesson.beside?.protocol ?? '']);
   for (const [i, step] of lesson.steps.entries()) {
     const { blocks, fig } = step;
-    const passages = passagesOf(stops.filter((stop) => stop.step === i));
+    const passages = passagesOf(
+      lesson.steps[i]!,
+      stops.filter((stop) => stop.step === i),
+    );
     expect(passages.flat().flatMap((stop) => blocks.slice(...stop.blocks))).toEqual(blocks);
-    if (fig) expect(captionOf(step, passages.at(-1)!, true, true)).toBe(fig);
+    const captions = [fig, ...blocks.map((block) => block.kind === 'figure' && block.caption)];
+    if (fig) expect(captions).toContain(captionOf(step, passages.at(-1)!, true, true));
     for (const passage of passages)
       expect(captionOf(step, passage, passage === passages.at(-1), false)).toMatch(/\w/);
     for (const passage of passages) {
@@ -37,8 +41,8 @@ function expectComplete(lesson: Lesson) {
     }
     for (const passage of passages)
       for (const { to } of passage.filter(({ asks }) => asks !== undefined)) {
-        expect(framesOf(passage).at(-1)!.to).toBe(to);
-        expect(captionOf(step, passage, passage === passages.at(-1), false)).not.toBe(fig);
+        expect(framesOf(lesson.steps[i]!, passage).at(-1)!.to).toBe(to);
+        expect(captions).not.toContain(captionOf(step, passage, passage === passages.at(-1), false));
       }
   }
 }

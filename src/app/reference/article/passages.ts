@@ -1,16 +1,20 @@
 /** Divides a step into the passages of an article, each of which has one figure. */
 import type { Block, Step } from '../../../lesson/lesson.ts';
-import type { LessonStop } from '../../../lesson/stops.ts';
+import { type LessonStop, picturedStop } from '../../../lesson/stops.ts';
 
 const isSameMoment = (a: LessonStop, b: LessonStop): boolean =>
   a.to === b.to && a.beside?.to === b.beside?.to;
 
-/** A passage ends at each question, so that its figure shows the state that the question is about. */
-export function passagesOf(stops: readonly LessonStop[]): readonly (readonly LessonStop[])[] {
+/** A passage ends at each question, so that its figure shows the state that the question is about. An argument has one to itself. */
+export function passagesOf(step: Step, stops: readonly LessonStop[]): readonly (readonly LessonStop[])[] {
   const passages: LessonStop[][] = [];
   let asked: LessonStop | undefined;
-  for (const stop of stops) {
-    if (passages.length === 0 || (asked && !isSameMoment(asked, stop))) {
+  const argumentOf = (stop: LessonStop): Block | undefined => {
+    const { figure } = picturedStop(step, stops, stop);
+    return figure?.focus === 'argument' ? figure : undefined;
+  };
+  for (const [i, stop] of stops.entries()) {
+    if (i === 0 || argumentOf(stop) !== argumentOf(stops[i - 1]!) || (asked && !isSameMoment(asked, stop))) {
       passages.push([]);
       asked = undefined;
     }
@@ -22,14 +26,15 @@ export function passagesOf(stops: readonly LessonStop[]): readonly (readonly Les
 
 /** The author's caption can give away an answer, so it goes under a step's last figure, and never beside an unanswered question. */
 export function captionOf(
-  { fig, title }: Step,
+  step: Step,
   passage: readonly LessonStop[],
   isLast: boolean,
   withAnswers: boolean,
 ): string {
   const asks = passage.some((stop) => stop.asks !== undefined);
-  if (isLast && fig !== undefined && (withAnswers || !asks)) return fig;
-  return asks ? 'The moment that the question is about.' : title;
+  const fig = picturedStop(step, passage, passage.at(-1)!).figure?.caption ?? (isLast ? step.fig : undefined);
+  if (fig !== undefined && (withAnswers || !asks)) return fig;
+  return asks ? 'The moment that the question is about.' : step.title;
 }
 
 /** The text of a stop. Where it shows the outcome of a question from an earlier passage, the explanation stands beside that figure. */
@@ -50,6 +55,12 @@ export function blocksOf(
   return [...blocks.slice(from, stop.after), ...outcomes, ...blocks.slice(stop.after, to)];
 }
 
-/** The stops of a passage that show different moments. */
-export const framesOf = (passage: readonly LessonStop[]): readonly LessonStop[] =>
-  passage.filter((stop, i) => i === 0 || !isSameMoment(passage[i - 1]!, stop));
+/** The stops of a passage that show different pictures. One that follows its question could give the answer away. */
+export const framesOf = (step: Step, passage: readonly LessonStop[]): readonly LessonStop[] =>
+  passage.filter(
+    (stop, i) =>
+      i === 0 ||
+      !isSameMoment(passage[i - 1]!, stop) ||
+      (picturedStop(step, [], stop).figure !== undefined &&
+        passage.slice(0, i).every(({ asks }) => asks === undefined)),
+  );

@@ -50,7 +50,7 @@ async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> 
   const { step, show, focus } = view;
   const [width, height] = step.hidesBeside ? ALONE : sizeFor(lesson);
   const isAlone = focus !== undefined && focus !== 'network';
-  const scale = focus === 'sequence' ? SEQUENCE : isAlone ? SINGLE_PICTURE : 1;
+  const scale = focus === 'sequence' || focus === 'argument' ? SEQUENCE : isAlone ? SINGLE_PICTURE : 1;
   Object.assign(offscreen.element.style, { width: `${width * scale}px`, height: `${height * scale}px` });
   const scene: OffscreenScene = {
     player,

@@ -116,6 +116,7 @@ function blockOf(block: Block, questions: readonly Numbered[], notes: boolean): 
       );
     case 'check':
     case 'do':
+    case 'figure':
     case 'given':
       return null;
   }

@@ -1,4 +1,4 @@
-/** Draws what stands still between events: bands, intervals, arrows that have ended, and marks. */
+/** Draws what stands still between events: bands, intervals, bars, arrows and marks. */
 import type { ReactElement } from 'react';
 import { between } from '../../geometry.ts';
 import type { SequenceArrow } from './arrows.ts';
@@ -15,10 +15,10 @@ interface Props {
 }
 
 /** Where along an arrow its first note is, and the distance to the next, in px. */
-const [NOTE_AT, NOTE_SPACING] = [0.24, 16];
+const [NOTE_AT, NOTE_SPACING] = [0.18, 16];
 const TOOTH = 7;
-/** So few messages in flight get a faint line to their receivers. */
-const FEW_IN_FLIGHT = 6;
+/** The distance between the marks of cut links, in px. */
+const LINK_SPACING = 10;
 
 function zigzag(x: number, top: number, bottom: number): string {
   const teeth = Math.max(2, Math.round((bottom - top) / TOOTH));
@@ -52,9 +52,8 @@ export function Drawing({ scene, weight, pointed }: Props): ReactElement {
   const { frame, bands, arrows, marks, intervals, partitions, unit } = scene;
   const { top, header, bottom, ys, gap } = frame;
   const shown = pointed ? [...arrows, { ...pointed, emphasis: 'stop' as const, isRoutine: false }] : arrows;
-  const flying = arrows.filter(
-    ({ state, isRoutine, emphasis }) => state === 'in flight' && !isRoutine && emphasis !== 'earlier',
-  );
+  const links = intervals.filter(({ kind }) => kind === 'cut link');
+  const bar = Math.max(0, Math.min(gap - 2, frame.lineHeight + 8));
   // Symbols shrink with the distance between lifelines.
   const size = Math.min(1.15, Math.max(0.75, gap / 40));
   return (
@@ -79,10 +78,25 @@ export function Drawing({ scene, weight, pointed }: Props): ReactElement {
             />
           ),
       )}
+      {scene.lifelines.map(
+        ({ id, y, isObserver }) =>
+          isObserver && (
+            <rect
+              key={id}
+              className="sequence-observed"
+              y={y - bar / 2}
+              width={frame.right - frame.left}
+              height={bar}
+              rx={bar / 2}
+            />
+          ),
+      )}
       <path className="sequence-lifelines" d={ys.map((y) => alive(y, scene)).join('')} />
-      {intervals.map((interval, i) => (
-        <Interval key={i} interval={interval} gap={gap} />
-      ))}
+      {intervals
+        .filter((one) => !links.includes(one))
+        .map((interval, i) => (
+          <Interval key={i} interval={interval} gap={gap} />
+        ))}
       {partitions.map(({ x, heals }) => (
         <path
           key={x}
@@ -97,20 +111,44 @@ export function Drawing({ scene, weight, pointed }: Props): ReactElement {
           .flatMap(({ x }) => ys.slice(1).map((y) => `M${x + unit * 0.15 - 5} ${y - gap / 2}h0m5 0h0m5 0h0`))
           .join('')}
       />
-      {flying.length <= FEW_IN_FLIGHT && (
-        <path
-          className="sequence-path"
-          d={flying.map(({ start, end }) => `M${start.x} ${start.y}L${end.x} ${end.y}`).join('')}
+      {links.map((link, i) => {
+        const x =
+          Math.max(LINK_SPACING, link.left) +
+          LINK_SPACING * links.slice(0, i).filter(({ left }) => left === link.left).length;
+        const y = link.top + gap / 2;
+        const ends = `M${x - 4} ${link.top}h8m-4 0V${y - 4}m0 8V${link.bottom}m-4 0h8`;
+        return <path key={i} className="sequence-cut-link" d={`${ends}M${x - 6} ${y - 1}l12-6m0 8l-12 6`} />;
+      })}
+      {scene.bars.map(({ left, y, width, hue }, i) => (
+        <rect
+          key={i}
+          className="sequence-bar"
+          x={left}
+          y={y - bar / 2}
+          width={width}
+          height={bar}
+          rx="5"
+          fill={hue.tint}
+          stroke={hue.ink}
         />
-      )}
-      {batchesOf(shown, weight).map(({ key, ink, width, opacity, lines, heads, lost, undeliverable }) => (
-        <g key={key} opacity={opacity}>
-          <path d={lines} fill="none" stroke={ink} strokeWidth={width} strokeLinecap="round" />
-          <path d={heads} fill={ink} />
-          {lost !== '' && <path className="sequence-lost" d={lost} />}
-          {undeliverable !== '' && <path className="sequence-undeliverable" d={undeliverable} />}
-        </g>
       ))}
+      {batchesOf(shown, weight).map(
+        ({ key, ink, width, opacity, isInFlight, lines, heads, lost, undeliverable }) => (
+          <g key={key} opacity={opacity}>
+            <path
+              d={lines}
+              fill="none"
+              stroke={ink}
+              strokeWidth={width}
+              strokeLinecap="round"
+              strokeDasharray={isInFlight ? '4 5' : undefined}
+            />
+            <path d={heads} fill={isInFlight ? 'var(--bg)' : ink} stroke={isInFlight ? ink : undefined} />
+            {lost !== '' && <path className="sequence-lost" d={lost} />}
+            {undeliverable !== '' && <path className="sequence-undeliverable" d={undeliverable} />}
+          </g>
+        ),
+      )}
       {arrows.flatMap(({ id, notes, start, end, emphasis }) =>
         notes.map((note, i) => {
           const length = Math.max(1, Math.hypot(end.x - start.x, end.y - start.y));

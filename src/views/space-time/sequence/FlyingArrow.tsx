@@ -1,4 +1,4 @@
-/** A message in flight: a dashed arrow that slides out of its sender's lifeline, on the compositor. */
+/** A message in flight: a dot that moves along its arrow, on the compositor. */
 import { type ReactElement, useMemo, useRef } from 'react';
 import type { Playhead } from '../../../timeline/playhead.ts';
 import { distance } from '../../geometry.ts';
@@ -6,12 +6,12 @@ import { memoByShape } from '../../memo.ts';
 import { useVirtualAnimation } from '../../motion.ts';
 import { messageTarget } from '../../nearest-message.ts';
 import type { SequenceArrow } from './arrows.ts';
-import { headOf } from './paths.ts';
-import { TIP_TARGET } from './rest.ts';
+import { DOT, TIP_TARGET } from './rest.ts';
 
 interface Props {
   readonly arrow: SequenceArrow;
-  readonly stroke: number;
+  /** The factor for its size. */
+  readonly weight: number;
   readonly playhead: Playhead;
   readonly isSelected: boolean;
   readonly isPointed: boolean;
@@ -26,7 +26,7 @@ interface Props {
 const HALF = TIP_TARGET / 2;
 
 function FlyingArrowView(props: Props): ReactElement {
-  const { arrow, stroke, playhead, isSelected, isPointed, isStill, onPress, onDrop, onPoint } = props;
+  const { arrow, weight, playhead, isSelected, isPointed, isStill, onPress, onDrop, onPoint } = props;
   const { id, start, end, reach, ink } = arrow;
   const button = useRef<HTMLButtonElement>(null);
   const length = Math.round(distance(start, end));
@@ -36,7 +36,6 @@ function FlyingArrowView(props: Props): ReactElement {
     [from, to, length],
   );
   const place = useVirtualAnimation(button, keyframes, arrow.sentAt, arrow.endsAt, playhead);
-  const head = headOf(stroke);
   const angle = Math.atan2(end.y - start.y, end.x - start.x);
   const track = { left: start.x, top: start.y - HALF, width: length + HALF, height: TIP_TARGET };
   return (
@@ -61,13 +60,12 @@ function FlyingArrowView(props: Props): ReactElement {
         onBlur={() => onPoint(undefined)}
       >
         <svg width={TIP_TARGET} height={TIP_TARGET} aria-hidden="true">
-          <path className="sequence-grip" data-line d={`M${HALF} ${HALF}h${-length}`} />
-          <path className="sequence-dashes" d={`M${HALF - head} ${HALF}h${-length}`} strokeWidth={stroke} />
           <path
-            className="sequence-head"
-            d={`M${HALF} ${HALF}l${-head} ${head * 0.38}v${-head * 0.76}Z`}
-            fill="currentColor"
+            className="sequence-grip"
+            data-line
+            d={`M${HALF + (1 - from) * length} ${HALF}h${(from - 1 - to) * length}`}
           />
+          <circle className="sequence-head" cx={HALF} cy={HALF} r={DOT * weight} fill="currentColor" />
         </svg>
       </button>
     </div>

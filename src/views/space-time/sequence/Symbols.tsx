@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { DAGGER_PATH } from '../../Dagger.tsx';
 import type { ArrowNote } from './arrows.ts';
-import { cross } from './paths.ts';
+import { cross } from '../../arrows/arrow-paths.ts';
 import type { LifelineMark } from './scene.ts';
 
 const ORIGIN = { x: 0, y: 0 };

@@ -14,7 +14,7 @@ import { FlyingArrow } from './FlyingArrow.tsx';
 import { INDENT } from './holdings.ts';
 import { labelsOf } from './labels.ts';
 import { LifelineEnds } from './LifelineEnds.tsx';
-import { arrowNear, strokeOf, weightOf } from './paths.ts';
+import { arrowNear, weightOf } from './paths.ts';
 import { resting } from './rest.ts';
 import { sequenceScene } from './scene.ts';
 import { useSlide } from './slide.ts';
@@ -26,7 +26,9 @@ export interface SequenceViewProps extends Pick<
 > {
   readonly protocol: Protocol;
   readonly branch: Branch;
-  readonly marks: Pick<Marks, 'nodes' | 'step' | 'stop' | 'hidesHints'>;
+  readonly marks: Pick<Marks, 'nodes' | 'step' | 'stop' | 'subject' | 'hidesHints'>;
+  /** Draws these lifelines of the step alone, as a picture that cannot be operated. */
+  readonly excerpt?: readonly NodeId[];
   readonly viewpoint?: NodeId | undefined;
 }
 
@@ -46,8 +48,10 @@ export function SequenceView(props: SequenceViewProps): ReactElement {
 }
 
 function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactElement {
-  const { protocol, branch, moment, playhead, selection, pickable, viewpoint, size } = props;
-  const { nodes, step, stop, hidesHints = false } = props.marks;
+  const { protocol, branch, moment, playhead, selection, pickable, viewpoint, excerpt, size } = props;
+  // Every option of a question needs its lifeline.
+  const lanes = pickable ? moment.world.setup.cluster.ids : excerpt;
+  const { nodes, step, stop, subject, hidesHints = false } = props.marks;
   const { index } = moment;
   const root = useRef<HTMLDivElement>(null);
   const sheet = useRef<HTMLDivElement>(null);
@@ -60,16 +64,19 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
         size,
         viewpoint,
         hidesHints,
+        subject,
+        lanes,
+        isExcerpt: excerpt !== undefined,
         ...(step && { step }),
         ...(stop && { stop }),
       }),
-    [protocol, branch, index, size, viewpoint, step, stop, hidesHints],
+    [protocol, branch, index, size, viewpoint, step, stop, subject, lanes, excerpt, hidesHints],
   );
   const { frame, lifelines, bands, arrows } = scene;
   const { left, right, top, header, fontSize, lineHeight } = frame;
   const pausedAt = usePausedTime(playhead);
   const isPlaying = pausedAt === undefined;
-  const labels = useMemo(() => labelsOf(scene.arrows, scene.frame), [scene]);
+  const labels = useMemo(() => labelsOf(scene), [scene]);
   const input = useNetworkInput(
     root,
     lifelines.map(({ id }) => id),
@@ -97,104 +104,135 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
   const weight = weightOf(scene);
 
   return (
-    <div ref={root} className="sequence-inside" style={{ fontSize, lineHeight: `${lineHeight}px` }}>
-      {lifelines.map((lifeline) => (
-        <LifelineEnds
-          key={lifeline.id}
-          lifeline={lifeline}
-          frame={frame}
-          isSelected={selection?.kind === 'node' && selection.id === lifeline.id}
-          isMarked={nodes.has(lifeline.id)}
-          isPickable={pickable?.nodes.includes(lifeline.id) === true}
-          isTabStop={input.stop === lifeline.id}
-          onPress={input.press}
-          onWalk={input.walk}
-        />
-      ))}
-      <div className="sequence-window" style={{ left, width: right - left }}>
-        <div ref={sheet} className="sequence-sheet">
-          <Drawing scene={scene} weight={weight} pointed={pointed} />
-          {ended.length > 0 && (
-            <div
-              className="sequence-history"
-              role="slider"
-              tabIndex={0}
-              aria-label="Earlier messages"
-              aria-valuemin={1}
-              aria-valuemax={ended.length}
-              aria-valuenow={position < 0 ? ended.length : position + 1}
-              aria-valuetext={ended.at(position)!.says}
-              onKeyDown={walk}
-              onFocus={({ currentTarget }) =>
-                currentTarget.matches(':focus-visible') && setPointedId(ended.at(-1)!.id)
-              }
-              onBlur={() => setPointedId(undefined)}
-              // A click must not take the arrow keys away from the lesson.
-              onMouseDown={(event) => event.preventDefault()}
-              onPointerDown={point}
-              onPointerMove={point}
-              onPointerLeave={({ pointerType }) => pointerType !== 'touch' && setPointedId(undefined)}
-            />
-          )}
-          {bands.map(({ key, kind, lines, x, width, isCurrent }) => (
-            <div
-              key={key}
-              className="sequence-title"
-              style={{ left: x, top, width, height: header - top }}
-              data-kind={kind}
-              data-current={isCurrent ? '' : undefined}
-              aria-hidden="true"
-            >
-              {lines.map((line) => (
-                <span key={line}>{line}</span>
-              ))}
-            </div>
-          ))}
-          {arrows.map(
-            (arrow) =>
-              arrow.state === 'in flight' && (
-                <FlyingArrow
-                  key={arrow.id}
-                  arrow={isPlaying ? arrow : resting(arrow, pausedAt, labels, lineHeight)}
-                  stroke={strokeOf(arrow, weight)}
-                  playhead={playhead}
-                  isSelected={arrow.id === selectedId}
-                  isPointed={arrow.id === pointedId}
-                  isStill={!isPlaying}
-                  onPress={input.pressMessage}
-                  onDrop={input.dropMessage}
-                  onPoint={setPointedId}
-                />
-              ),
-          )}
-          {(pointed ? labelsOf(arrows, frame, pointed) : labels).map(({ id, text, ink, x, y }) => (
-            <span
-              key={id}
-              className="sequence-label"
-              style={{ left: x, top: y, color: ink }}
-              aria-hidden="true"
-            >
-              {text}
-            </span>
-          ))}
+    <>
+      <div
+        ref={root}
+        inert={excerpt !== undefined}
+        className="sequence-inside"
+        style={{ fontSize, lineHeight: `${lineHeight}px` }}
+      >
+        {lifelines.map((lifeline) => (
+          <LifelineEnds
+            key={lifeline.id}
+            lifeline={lifeline}
+            frame={frame}
+            isSelected={selection?.kind === 'node' && selection.id === lifeline.id}
+            isMarked={nodes.has(lifeline.id)}
+            isPickable={pickable?.nodes.includes(lifeline.id) === true}
+            isTabStop={input.stop === lifeline.id}
+            onPress={input.press}
+            onWalk={input.walk}
+          />
+        ))}
+        <div className="sequence-window" style={{ left, width: right - left }}>
+          <div ref={sheet} className="sequence-sheet">
+            <Drawing scene={scene} weight={weight} pointed={pointed} />
+            {ended.length > 0 && (
+              <div
+                className="sequence-history"
+                role="slider"
+                tabIndex={0}
+                aria-label="Earlier messages"
+                aria-valuemin={1}
+                aria-valuemax={ended.length}
+                aria-valuenow={position < 0 ? ended.length : position + 1}
+                aria-valuetext={ended.at(position)!.says}
+                onKeyDown={walk}
+                onFocus={({ currentTarget }) =>
+                  currentTarget.matches(':focus-visible') && setPointedId(ended.at(-1)!.id)
+                }
+                onBlur={() => setPointedId(undefined)}
+                // A click must not take the arrow keys away from the lesson.
+                onMouseDown={(event) => event.preventDefault()}
+                onPointerDown={point}
+                onPointerMove={point}
+                onPointerLeave={({ pointerType }) => pointerType !== 'touch' && setPointedId(undefined)}
+              />
+            )}
+            {bands.map(({ key, kind, lines, x, width, shift, isCurrent }) => (
+              <div
+                key={key}
+                className="sequence-title"
+                style={{ left: x + shift.x, top: top + shift.y, width, height: header - top }}
+                data-kind={kind}
+                data-current={isCurrent ? '' : undefined}
+                aria-hidden="true"
+              >
+                {lines.map((line) => (
+                  <span key={line}>{line}</span>
+                ))}
+              </div>
+            ))}
+            {scene.bars.map(({ left: x, y, text, hue }, i) => (
+              <span
+                key={i}
+                className="sequence-bar-label"
+                style={{
+                  left: x + 0.8 * fontSize,
+                  top: y - lineHeight / 2,
+                  color: hue.ink,
+                  background: hue.tint,
+                }}
+                aria-hidden="true"
+              >
+                {text}
+              </span>
+            ))}
+            {scene.bars.length > 0 && (
+              <span
+                className="sequence-title"
+                style={{ right: fontSize, top: header - lineHeight }}
+                aria-hidden="true"
+              >
+                time →
+              </span>
+            )}
+            {arrows.map(
+              (arrow) =>
+                arrow.state === 'in flight' && (
+                  <FlyingArrow
+                    key={arrow.id}
+                    arrow={isPlaying ? arrow : resting(arrow, pausedAt, labels, lineHeight)}
+                    weight={weight}
+                    playhead={playhead}
+                    isSelected={arrow.id === selectedId}
+                    isPointed={arrow.id === pointedId}
+                    isStill={!isPlaying}
+                    onPress={input.pressMessage}
+                    onDrop={input.dropMessage}
+                    onPoint={setPointedId}
+                  />
+                ),
+            )}
+            {(pointed ? labelsOf(scene, pointed) : labels).map(({ id, text, ink, x, y, width }) => (
+              <span
+                key={id}
+                className={ink ? 'sequence-label' : 'sequence-label sequence-note'}
+                style={{ left: x, top: y, width, color: ink }}
+                aria-hidden="true"
+              >
+                {text}
+              </span>
+            ))}
+          </div>
         </div>
+        {scene.heldTitle !== '' && (
+          <div
+            className="sequence-title sequence-held-title"
+            style={{ left: right + INDENT, top, height: header - top }}
+            aria-hidden="true"
+          >
+            <span>{scene.heldTitle}</span>
+          </div>
+        )}
       </div>
-      {scene.heldTitle !== '' && (
-        <div
-          className="sequence-title sequence-held-title"
-          style={{ left: right + INDENT, top, height: header - top }}
-          aria-hidden="true"
-        >
-          <span>{scene.heldTitle}</span>
-        </div>
-      )}
       {!isPlaying && (
         <ol className="visually-hidden" aria-label="Phases">
           {describeSequence(scene).map((sentence, i) => (
-            <li key={bands[i]?.key ?? ''}>{sentence}</li>
+            <li key={bands[i]?.key ?? i}>{sentence}</li>
           ))}
         </ol>
       )}
-    </div>
+    </>
   );
 }

@@ -4,7 +4,7 @@ import type { NodeId, World } from '../../../engine/world.ts';
 import { hueOfTone } from '../../epoch.ts';
 import type { Point } from '../../geometry.ts';
 import type { MomentSpan } from '../../marks.ts';
-import type { MessageEnd } from '../events.ts';
+import type { MessageEnd } from '../../../timeline/messages.ts';
 import { isRoutine } from './grid.ts';
 import type { SequenceScale } from './scale.ts';
 import type { Trace, TracedMessage } from './trace.ts';
@@ -50,12 +50,17 @@ export interface ArrowOptions {
   readonly yOf: readonly number[];
   readonly cuts: World['cuts'];
   readonly stop: MomentSpan | undefined;
+  /** The ids of the messages that the author names. The others recede, or in a diagram of timers are left out. */
+  readonly named?: ReadonlySet<number> | undefined;
+  readonly isTimed?: boolean;
+  /** The words that replace a message's own label. */
+  readonly relabel?: (traced: TracedMessage) => string | undefined;
   readonly hidesHints: boolean;
   readonly viewpoint: NodeId | undefined;
 }
 
-/** A message just sent is already long enough to show its direction, and one that is due has visibly not arrived. */
-const REACH = [0.44, 0.82] as const;
+/** A message just sent is already clear of its sender, and one that is due has visibly not arrived. */
+const REACH = [0.3, 0.82] as const;
 /** Without a stop, messages fade once this many bands have begun after theirs. */
 const RECENT_BANDS = 2;
 const ENDINGS = {
@@ -74,7 +79,7 @@ function lossAt(fromRow: number, toRow: number, cuts: number, rowOf: readonly nu
   const rows = Math.abs(toRow - fromRow);
   if (rows < 2) return 0.5;
   const away = rowOf.map((row, node) =>
-    cuts & (1 << node) ? (row - fromRow) * Math.sign(toRow - fromRow) : 0,
+    row >= 0 && cuts & (1 << node) ? (row - fromRow) * Math.sign(toRow - fromRow) : 0,
   );
   const barrier = Math.min(...away.filter((distance) => distance > 0));
   return ((barrier <= rows ? barrier : Math.floor(rows / 2) + 1) - 0.5) / rows;
@@ -89,16 +94,28 @@ function notesOf({ message, isDelayed, isCopy, isForged }: TracedMessage): reado
 }
 
 export function arrowsOf(trace: Trace, options: ArrowOptions): readonly SequenceArrow[] {
-  const { viewModel, scale, rowOf, yOf, cuts, stop, hidesHints, viewpoint } = options;
+  const { viewModel, scale, rowOf, yOf, cuts, stop, named, isTimed, relabel, hidesHints, viewpoint } =
+    options;
   const recent = scale.bands.at(-RECENT_BANDS)?.band.first ?? 0;
   const arrows: SequenceArrow[] = [];
   for (const traced of trace.messages) {
     const { message, display, from, to, start, end, touched } = traced;
     const routine = isRoutine(traced.column);
+    if (
+      yOf[from] === undefined ||
+      yOf[to] === undefined ||
+      (isTimed && (named ? !named.has(message.id) : routine))
+    )
+      continue;
     const due = end?.place ?? trace.grid.arrival(to, start.boundary, traced.isDelayed);
     // A message that the run has left behind waits in its own column, instead of crossing all later ones.
-    const isLeftBehind = !end && !traced.isDelayed && due.boundary > start.boundary + 2;
-    const place = isLeftBehind ? { boundary: start.boundary + 1, slot: -1 } : due;
+    const isOvertaken = !end && !traced.isDelayed && due.boundary > start.boundary + 2;
+    const isLeftBehind = isOvertaken && !named?.has(message.id);
+    const place = isLeftBehind
+      ? { boundary: start.boundary + 1, slot: -1 }
+      : isOvertaken
+        ? { boundary: due.boundary + 1, slot: 0 }
+        : due;
     if (end && (place.boundary <= scale.first || (routine && scale.isFolded(start.boundary)))) continue;
     if (end?.how === 'lost' && start.boundary < scale.first) continue;
     // A node knows of a message to it only once it arrives, and never learns that its own was lost.
@@ -110,31 +127,38 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
       state === 'lost' || isDoomed
         ? lossAt(fromRow, toRow, message.lost === 'cut' ? (end?.cuts ?? cuts[from]!) : 0, rowOf)
         : 1;
-    const origin = { x: scale.xOf(start), y: yOf[from]! };
+    const origin = { x: scale.xOf(start, message.sentAt), y: yOf[from] };
+    if (isTimed && origin.x < 0) continue;
     // A message that is still on its way from before the window points at its first band.
-    const x = scale.xOf(place.boundary > scale.first ? place : { boundary: scale.first + 1, slot: 0 });
+    const x = scale.xOf(
+      place.boundary > scale.first ? place : { boundary: scale.first + 1, slot: 0 },
+      end?.time ?? message.endsAt,
+    );
     const part = state === 'lost' ? loss : 1;
     const goal = Math.max(x, origin.x + scale.unit / 8);
-    const isOwn = stop !== undefined && touched > stop.from;
+    const isOwn = named ? named.has(message.id) : stop !== undefined && touched > stop.from;
+    const label = relabel?.(traced);
     const isEarlier = stop ? stop.to > stop.from : place.boundary <= recent;
     const notes = viewpoint === undefined ? notesOf(traced) : [];
     arrows.push({
       id: message.id,
       state,
       start: origin,
-      end: { x: origin.x + (goal - origin.x) * part, y: origin.y + (yOf[to]! - origin.y) * part },
+      end: { x: origin.x + (goal - origin.x) * part, y: origin.y + (yOf[to] - origin.y) * part },
       fromRow,
       toRow,
       column: start.boundary,
       ink: hueOfTone(display.tone, display.epoch, viewModel.firstEpoch).ink,
-      emphasis: isOwn ? 'stop' : isLeftBehind || (end && isEarlier) ? 'earlier' : 'plain',
-      isRoutine: routine,
+      emphasis: isOwn ? 'stop' : named || isLeftBehind || (end && isEarlier) ? 'earlier' : 'plain',
+      isRoutine: routine && !named?.has(message.id),
       notes,
-      label: display.label,
-      isValue: display.value !== undefined,
+      label: label ?? display.label,
+      isValue: !named && display.value !== undefined,
       isTitled:
-        (display.shape === 'heartbeat' && display.label === display.glyph) ||
-        display.label.toLowerCase() === traced.column.title.toLowerCase(),
+        label === undefined &&
+        !isTimed &&
+        ((display.shape === 'heartbeat' && display.label === display.glyph) ||
+          display.label.toLowerCase() === traced.column.title.toLowerCase()),
       says: `${display.says}${notes.map((note) => NOTES[note]).join('')}${ENDINGS[state]}`,
       touched,
       sentAt: message.sentAt,

@@ -40,6 +40,15 @@ function trafficInWords(arrows: readonly SequenceArrow[], { lifelines }: Sequenc
 
 export function describeSequence(scene: SequenceScene): readonly string[] {
   const { bands, arrows, marks, intervals, lifelines } = scene;
+  const origin = scene.bars[0]?.since;
+  if (origin !== undefined)
+    return [
+      ...scene.bars.map(
+        ({ node, label, since, until }) =>
+          `${node}: ${label}, from ${Math.round(since - origin)} ms${until < Infinity ? ` to ${Math.round(until - origin)} ms` : ''}.`,
+      ),
+      trafficInWords(arrows, scene),
+    ].filter(Boolean);
   if (bands.length === 0) return ['No message has been sent yet.'];
   return bands.map(({ kind, title, x, width, columns: [first, last] }, i) => {
     const sent = arrows.filter(

@@ -43,8 +43,8 @@ const sceneOf = (run: Run, more: Partial<SequenceOptions> = {}): SequenceScene =
     ...more,
   });
 const titles = ({ bands }: SequenceScene): readonly string[] => bands.map(({ title }) => title);
-const labels = ({ arrows, frame }: SequenceScene): readonly string[] =>
-  labelsOf(arrows, frame)
+const labels = (scene: SequenceScene): readonly string[] =>
+  labelsOf(scene)
     .map(({ text }) => text)
     .toSorted();
 const held = ({ lifelines }: SequenceScene, id: string): readonly string[] =>

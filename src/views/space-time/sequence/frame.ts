@@ -19,7 +19,7 @@ export interface SequenceFrame {
   readonly width: number;
 }
 
-const MAX_GAP = 104;
+export const MAX_GAP = 104;
 /** In less, the arrows need the room. */
 const NARROWEST_WITH_HOLDINGS = 300;
 /** The margin at the container's sides. */
@@ -29,7 +29,11 @@ export const BADGE = 22;
 
 const clamp = (value: number, least: number, most: number): number => Math.min(most, Math.max(least, value));
 
-export function sequenceFrame({ width, height }: Size, names: readonly string[]): SequenceFrame {
+export function sequenceFrame(
+  { width, height }: Size,
+  names: readonly string[],
+  hasHoldings = true,
+): SequenceFrame {
   const rows = names.length;
   const fontSize = Math.round(clamp(Math.min(width / 56, height / (rows + 1) / 3.4), 13, 16));
   const lineHeight = fontSize + 3;
@@ -45,7 +49,9 @@ export function sequenceFrame({ width, height }: Size, names: readonly string[])
     fontSize,
     lineHeight,
     left: Math.min(EDGE + BADGE + longest + 8, Math.round(width / 4)),
-    right: width - (width < NARROWEST_WITH_HOLDINGS ? EDGE : Math.round(clamp(width * 0.21, 90, 180))),
+    right:
+      width -
+      (!hasHoldings || width < NARROWEST_WITH_HOLDINGS ? EDGE : Math.round(clamp(width * 0.21, 90, 180))),
     top,
     header,
     bottom: header + 2 * lane + gap * rows,

@@ -33,6 +33,8 @@ export interface GridBand extends ColumnKind {
 /** How many columns the latest arrival may be ahead of another before that one is drawn as late. */
 const SLACK = 2;
 const MAX_LEAD = 4;
+/** The slots between two arrivals with effects, as a multiple of those before a boundary. */
+const APART = 3;
 
 export const isRoutine = ({ kind }: ColumnKind): boolean => kind === 'heartbeat' || kind === 'ack';
 
@@ -43,6 +45,8 @@ export class CausalGrid {
   private readonly columns: ColumnKind[] = [];
   /** The latest place on each lifeline. */
   private readonly latest: GridPlace[];
+  /** The boundary of the latest arrival with an effect on each lifeline. */
+  private readonly acted: number[] = [];
   /** The furthest boundary that an arrival or a fault has reached. */
   private frontier = 0;
   /** Something worth seeing happened during the latest round of heartbeats, so it must not be folded away. */
@@ -66,9 +70,18 @@ export class CausalGrid {
 
   /** Places an arrival. One that has an effect is moved up to the boundary, where the messages that it causes begin. */
   receive(row: number, column: number, isDelayed: boolean, hasEffect: boolean): GridPlace {
-    const place = this.arrival(row, column, isDelayed);
+    const due = this.arrival(row, column, isDelayed);
+    const latest = this.placeOf(row);
+    let place = hasEffect ? { ...due, slot: Math.max(0, due.slot) } : due;
+    // The order of two events with effects matters, so they stand clearly apart. An overtaken message lands a column later.
+    if (hasEffect && latest.boundary === due.boundary && this.acted[row] === due.boundary)
+      place =
+        column + 1 < due.boundary && due.boundary < this.columns.length
+          ? { boundary: due.boundary + 1, slot: 0 }
+          : { boundary: due.boundary, slot: latest.slot + APART * this.lead };
+    if (hasEffect) this.acted[row] = place.boundary;
     this.frontier = Math.max(this.frontier, place.boundary);
-    return this.settle(row, hasEffect ? { ...place, slot: Math.max(0, place.slot) } : place);
+    return this.settle(row, place);
   }
 
   /** Places an event that no message caused, such as a timeout, after all that has arrived so far. */

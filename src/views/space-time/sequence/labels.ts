@@ -1,17 +1,20 @@
-/**
- * Labels the arrows that matter. A label lies in a lane that runs along a lifeline, on the side away from its arrows.
- * Lanes do not overlap and each is filled from left to right, so labels cannot collide.
- */
+/** Labels the arrows that matter, and places the author's notes. A label sits on its arrow, and a note on its lifeline. */
+import { labelOnPath } from '../../arrows/label-on-path.ts';
+import { type Footprint, nearestFree } from '../../arrows/placement.ts';
+import type { Point } from '../../geometry.ts';
+import type { Size } from '../../size.ts';
 import type { SequenceArrow } from './arrows.ts';
-import type { SequenceFrame } from './frame.ts';
-import { hidesTip } from './rest.ts';
 import { clipped, labelWidth } from './fit-text.ts';
+import { hidesTip } from './rest.ts';
+import type { SequenceScene } from './scene.ts';
 
 /** A box of one line, with its top left corner. */
 export interface ArrowLabel {
-  readonly id: number;
+  /** That of its message, or of a note's node. */
+  readonly id: number | string;
   readonly text: string;
-  readonly ink: string;
+  /** A note has none. */
+  readonly ink: string | undefined;
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -19,130 +22,97 @@ export interface ArrowLabel {
 
 /** With more labels than this, fewer arrows are labeled. */
 const MAX_LABELS = 7;
-const PADDING = 3;
-const SPACING = 4;
-/** How much of a label that is pushed aside must still lie over its place. */
-const OVERLAP = 24;
-/** The distance from a lifeline, which clears the arrowheads and marks on it. */
-const CLEARANCE = 6;
+/** So many arrows of one wording are tried. */
+const CANDIDATES = 4;
+/** In px: around a label's text, and the side of a mark. */
+const [PADDING, MARK] = [4, 16];
 
-/** A label for arrows that say the same, at the end that they share or that tells them apart. */
-interface Wanted {
-  readonly arrows: readonly SequenceArrow[];
-  readonly at: 'start' | 'end';
-  /** The row above which it lies, if not the row of that end. */
-  readonly above?: number;
-}
-
-function groupBy(
-  arrows: readonly SequenceArrow[],
-  keyOf: (arrow: SequenceArrow) => number | string,
-): readonly (readonly SequenceArrow[])[] {
-  const groups = new Map<number | string, SequenceArrow[]>();
-  for (const arrow of arrows) {
-    const group = groups.get(keyOf(arrow));
-    if (group) group.push(arrow);
-    else groups.set(keyOf(arrow), [arrow]);
-  }
-  return [...groups.values()];
-}
-
-const agree = (arrows: readonly SequenceArrow[]): boolean =>
-  arrows.every(({ label }) => label === arrows[0]!.label);
-
-/** One label for a column or a broadcast that agrees, and otherwise one at each receiver. `all` tells which agree. */
-function wantedFor(chosen: readonly SequenceArrow[], all: readonly SequenceArrow[]): readonly Wanted[] {
-  return groupBy(chosen, ({ column }) => column).flatMap((inColumn): readonly Wanted[] => {
-    const { column, isValue, isRoutine } = inColumn[0]!;
-    const others = all.filter((arrow) => arrow.column === column && arrow.isRoutine === isRoutine);
-    const senders = groupBy(inColumn, ({ fromRow }) => fromRow).toSorted(
-      (a, b) => a[0]!.fromRow - b[0]!.fromRow,
-    );
-    if (!isValue && agree(others)) {
-      // Outside the column's arrows: below them if one node sends them all upward, and otherwise above.
-      const isFanUp = others.every(({ fromRow, toRow }) => fromRow === others[0]!.fromRow && toRow < fromRow);
-      const above = Math.min(...others.flatMap(({ fromRow, toRow }) => [fromRow, toRow]));
-      return [{ arrows: senders[0]!, at: 'start', ...(!isFanUp && { above }) }];
-    }
-    return senders.flatMap((sent): readonly Wanted[] =>
-      agree(others.filter(({ fromRow }) => fromRow === sent[0]!.fromRow))
-        ? [{ arrows: sent, at: 'start' }]
-        : groupBy(sent, ({ toRow, label }) => `${toRow} ${label}`).map((arrows) => ({ arrows, at: 'end' })),
-    );
-  });
-}
-
-/** The widest choice of arrows that needs few labels. */
-function choose(arrows: readonly SequenceArrow[]): readonly Wanted[] {
+/** The widest choice of arrows that needs few labels, in groups that share one. Each sender's value gets its own. */
+function choose(arrows: readonly SequenceArrow[]): readonly (readonly SequenceArrow[])[] {
   const news = arrows.filter(({ isRoutine }) => !isRoutine);
   const own = arrows.filter(({ emphasis }) => emphasis === 'stop');
   const ownNews = own.filter(({ isRoutine }) => !isRoutine);
   const latest = Math.max(...news.map(({ touched }) => touched));
   const choices = [
     news.filter(({ isValue }) => isValue),
-    news.filter(({ emphasis, state }) => emphasis === 'stop' || state === 'in flight'),
+    news.filter(
+      ({ emphasis, state }) => emphasis === 'stop' || (state === 'in flight' && emphasis === 'plain'),
+    ),
     ownNews,
     ownNews.filter(({ state }) => state !== 'in flight'),
     ownNews.length === 0 ? own : [],
     news.filter(({ touched, emphasis }) => touched === latest && emphasis !== 'earlier'),
   ];
   for (const chosen of choices) {
-    const wanted = wantedFor(
-      chosen.filter(({ isTitled }) => !isTitled),
-      arrows,
-    );
-    if (wanted.length > 0 && wanted.length <= MAX_LABELS) return wanted;
+    const groups = new Map<string, SequenceArrow[]>();
+    for (const arrow of chosen.filter(({ isTitled }) => !isTitled)) {
+      const key = `${arrow.column} ${arrow.label} ${arrow.isValue ? arrow.fromRow : ''}`;
+      groups.set(key, [...(groups.get(key) ?? []), arrow]);
+    }
+    // A message that differs from the rest says the most, so it gets room first.
+    if (groups.size > 0 && groups.size <= MAX_LABELS)
+      return [...groups.values()].sort((a, b) => a.length - b.length);
   }
   return [];
 }
 
-/** Moves the labels of a lane apart. One that would stray from its arrow is left out. */
-function fill(lane: readonly ArrowLabel[], width: number): readonly ArrowLabel[] {
-  const placed: ArrowLabel[] = [];
-  let right = width;
-  // From the right, so that the latest labels are kept.
-  for (const label of lane.toSorted((a, b) => b.x - a.x)) {
-    const x = Math.min(label.x, right - label.width);
-    if (x < 0 || (placed.length > 0 && label.x - x > label.width - OVERLAP)) continue;
-    placed.push({ ...label, x });
-    right = x - SPACING;
-  }
-  return placed;
-}
+const pathOf = ({ start, end }: SequenceArrow): readonly Point[] => [start, end];
+const rowsOf = ({ fromRow, toRow }: SequenceArrow): number => Math.abs(fromRow - toRow);
 
-/** `only` labels that one arrow instead.  */
+/** `only` labels that one arrow instead. */
 export function labelsOf(
-  arrows: readonly SequenceArrow[],
-  { left, right, ys, gap, fontSize, lineHeight }: SequenceFrame,
+  { arrows, frame, marks, bars, lifelines }: SequenceScene,
   only?: SequenceArrow,
 ): readonly ArrowLabel[] {
-  const hasTwoLanes = gap >= 2 * (lineHeight + CLEARANCE);
-  const wanted: readonly Wanted[] = only
-    ? [{ arrows: [only], at: 'start' }]
-    : gap >= lineHeight + 2
-      ? choose(arrows)
-      : [];
-  const place = ({ arrows: group, at, above }: Wanted): ArrowLabel => {
-    const { id, label, ink, fromRow, toRow, start, end } = group[0]!;
-    const row = above ?? (at === 'start' ? fromRow : toRow);
-    const isBelow =
-      above === undefined && group.every((arrow) => (at === 'start' ? arrow.toRow : arrow.fromRow) < row);
-
-    const y = hasTwoLanes
-      ? ys[row]! + (isBelow ? CLEARANCE : -CLEARANCE - lineHeight)
-      : // The lane below a lifeline is the one above the next.
-        (isBelow ? (ys[row + 1] ?? Math.floor(ys[row]! + gap)) : ys[row]!) -
-        Math.round((gap + lineHeight) / 2);
-    const text = clipped(label, right - left - 2 * PADDING, fontSize);
-    const width = labelWidth(text, fontSize) + 2 * PADDING;
-    const x = Math.max(0, at === 'start' ? start.x + PADDING : end.x - 0.7 * width);
-    return { id, text, ink, x: Math.min(x, right - left - width), y, width };
+  const { left, right, header, bottom, gap, fontSize, lineHeight } = frame;
+  const area = { width: right - left, height: Math.floor(bottom) };
+  const taken: Footprint[] = [
+    { x: area.width / 2, y: header / 2, width: area.width, height: header },
+    ...marks.map(({ x, y }) => ({ x, y, width: MARK, height: MARK })),
+    ...bars.map(({ left: x, y, width }) => ({ x: x + width / 2, y, width, height: lineHeight + PADDING })),
+  ];
+  const fitted = (words: string): Size & { readonly text: string } => {
+    const text = clipped(words, area.width - 4 * PADDING, fontSize);
+    return { text, width: labelWidth(text, fontSize) + 2 * PADDING + 2, height: lineHeight + 2 };
   };
-  const lanes = new Map<number, ArrowLabel[]>();
-  for (const one of wanted) {
-    const first = place(one);
-    const label = hidesTip(first, arrows, lineHeight) ? place({ arrows: one.arrows, at: 'end' }) : first;
-    lanes.set(label.y, [...(lanes.get(label.y) ?? []), label]);
+  const labels: ArrowLabel[] = [];
+  const add = (box: Footprint, label: Pick<ArrowLabel, 'id' | 'text' | 'ink'>): boolean => {
+    const placed = {
+      ...label,
+      x: box.x - box.width / 2 + 1,
+      y: box.y - lineHeight / 2,
+      width: box.width - 2,
+    };
+    if (!only && hidesTip([...labels, placed], arrows, lineHeight)) return false;
+    taken.push(box);
+    labels.push(placed);
+    return true;
+  };
+  for (const { id, y, note } of lifelines) {
+    if (note === undefined) continue;
+    const size = fitted(note);
+    const box = { ...size, x: area.width - size.width / 2 - PADDING, y: y + Math.min(gap / 3, lineHeight) };
+    const by = nearestFree(box, taken, area, gap);
+    if (by) add({ ...box, x: box.x + by.x, y: box.y + by.y }, { id, text: size.text, ink: undefined });
   }
-  return [...lanes.values()].flatMap((lane) => fill(lane, right - left));
+  for (const group of only ? [[only]] : gap >= lineHeight + 2 ? choose(arrows) : []) {
+    const { label, column } = group[0]!;
+    const size = fitted(label);
+    const tried = group.toSorted((a, b) => rowsOf(b) - rowsOf(a)).slice(0, CANDIDATES);
+    const others = arrows
+      .filter((one) => one.emphasis !== 'earlier' && (one.label !== label || one.column !== column))
+      .map(pathOf);
+    // A place that leaves a message in flight no room gives way to the next best.
+    const refused: Footprint[] = [];
+    while (refused.length < CANDIDATES) {
+      const box = labelOnPath(tried.map(pathOf), size, {
+        frame: area,
+        taken: [...taken, ...refused],
+        others,
+      });
+      if (!box || add(box, { id: tried[box.on]!.id, text: size.text, ink: tried[box.on]!.ink })) break;
+      refused.push({ ...box, width: 1, height: 1 });
+    }
+  }
+  return labels;
 }

@@ -1,4 +1,5 @@
-/** The SVG paths of arrows that have ended. Those of one style are joined, so that there are few elements. */
+/** The SVG paths of the arrows. Those of one style are joined, so that there are few elements. */
+import { arrowhead, cross } from '../../arrows/arrow-paths.ts';
 import { between, direction, distance, type Point } from '../../geometry.ts';
 import type { SequenceArrow } from './arrows.ts';
 import type { SequenceScene } from './scene.ts';
@@ -8,6 +9,8 @@ export interface ArrowBatch {
   readonly ink: string;
   readonly width: number;
   readonly opacity: number;
+  /** Its lines are dashed, and its heads hollow. */
+  readonly isInFlight: boolean;
   lines: string;
   heads: string;
   /** Crosses where messages were lost, and where they reached a crashed node. */
@@ -30,21 +33,13 @@ export function weightOf({ arrows, frame }: SequenceScene): number {
 }
 
 /** The stroke's width in px. */
-export const strokeOf = ({ emphasis, isRoutine, state }: SequenceArrow, weight: number): number =>
+const strokeOf = ({ emphasis, isRoutine, state }: SequenceArrow, weight: number): number =>
   weight * (isRoutine ? WIDTHS.earlier : state === 'in flight' ? WIDTHS.plain : WIDTHS[emphasis]);
 
 const at = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
 
 /** The length of the arrowhead on a stroke, in px. */
-export const headOf = (stroke: number): number => 3.6 + 3 * stroke;
-
-function head(tip: Point, { x, y }: Point, length: number): string {
-  const [back, side] = [{ x: tip.x - x * length, y: tip.y - y * length }, length * 0.38];
-  return `M${at(tip)}L${at({ x: back.x - y * side, y: back.y + x * side })}L${at({ x: back.x + y * side, y: back.y - x * side })}Z`;
-}
-
-export const cross = ({ x, y }: Point, arm: number): string =>
-  `M${at({ x: x - arm, y: y - arm })}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`;
+const headOf = (stroke: number): number => 3.6 + 3 * stroke;
 
 /** How far a message from a node to itself rises above the lifeline, in px. */
 const LOOP = 22;
@@ -54,8 +49,9 @@ export function batchesOf(arrows: readonly SequenceArrow[], weight: number): rea
   const batches = new Map<string, ArrowBatch>();
   for (const arrow of arrows) {
     const { state, start, end, ink, emphasis, isRoutine } = arrow;
-    if (state === 'in flight') continue;
-    const key = `${ink} ${emphasis} ${isRoutine}`;
+    const isInFlight = state === 'in flight';
+    const hasHead = isInFlight || state === 'delivered';
+    const key = `${isInFlight} ${ink} ${emphasis} ${isRoutine}`;
     const width = strokeOf(arrow, weight);
     const opacity = OPACITIES[emphasis] * (isRoutine ? 0.75 : 1);
     const batch = batches.get(key) ?? {
@@ -63,6 +59,7 @@ export function batchesOf(arrows: readonly SequenceArrow[], weight: number): rea
       ink,
       width,
       opacity,
+      isInFlight,
       lines: '',
       heads: '',
       lost: '',
@@ -71,10 +68,10 @@ export function batchesOf(arrows: readonly SequenceArrow[], weight: number): rea
     batches.set(key, batch);
     const bend = start.y === end.y ? { x: (start.x + end.x) / 2, y: start.y - LOOP } : undefined;
     const last = bend ?? start;
-    const length = state === 'delivered' ? headOf(width) : 0;
+    const length = hasHead ? headOf(width) : 0;
     const neck = between(last, end, Math.max(0, 1 - (0.8 * length) / Math.max(1, distance(last, end))));
     batch.lines += `M${at(start)}${bend ? `Q${at(bend)} ` : 'L'}${at(neck)}`;
-    if (state === 'delivered') batch.heads += head(end, direction(last, end), length);
+    if (hasHead) batch.heads += arrowhead(end, direction(last, end), length);
     else batch[state] += cross(end, state === 'lost' ? 4.5 : 3);
   }
   return [...batches.values()].sort((a, b) => a.opacity - b.opacity);

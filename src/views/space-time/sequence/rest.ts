@@ -1,5 +1,5 @@
-/** Where the tip of an arrow in flight rests while the run is paused. */
-import { between, direction } from '../../geometry.ts';
+/** Where the dot of a message in flight rests on its arrow while the run is paused. */
+import { between } from '../../geometry.ts';
 import type { SequenceArrow } from './arrows.ts';
 
 /** A label's top left corner and width. */
@@ -11,8 +11,8 @@ interface Place {
 
 /** The side of the button around a tip, in px. */
 export const TIP_TARGET = 24;
-/** How far that button may reach into a label, in px. */
-const OVERLAP = 3;
+/** The radius of the dot, in px. */
+export const DOT = 4;
 /** The fractions of its way at which a tip may rest. */
 const STOPS = Array.from({ length: 40 }, (_, i) => 0.16 + i * 0.02);
 
@@ -22,8 +22,7 @@ function clearOf(
   labels: readonly Place[],
   lineHeight: number,
 ): (part: number) => boolean {
-  const way = direction(start, end);
-  const margin = (TIP_TARGET / 2) * (Math.abs(way.x) + Math.abs(way.y)) - OVERLAP;
+  const margin = DOT + 3;
   return (part) => {
     const { x, y } = between(start, end, part);
     return labels.every(
@@ -36,11 +35,15 @@ function clearOf(
   };
 }
 
-/** Whether a label leaves some arrow in flight no place to rest. */
-export const hidesTip = (label: Place, arrows: readonly SequenceArrow[], lineHeight: number): boolean =>
-  arrows.some((arrow) => arrow.state === 'in flight' && !STOPS.some(clearOf(arrow, [label], lineHeight)));
+/** Whether the labels leave some arrow in flight no place to rest. */
+export const hidesTip = (
+  labels: readonly Place[],
+  arrows: readonly SequenceArrow[],
+  lineHeight: number,
+): boolean =>
+  arrows.some((arrow) => arrow.state === 'in flight' && !STOPS.some(clearOf(arrow, labels, lineHeight)));
 
-/** The arrow at time `t`, drawn a little longer or shorter if a label would hide its tip. */
+/** The arrow at time `t`, with its dot moved if a label would hide it. */
 export function resting(
   arrow: SequenceArrow,
   t: number,

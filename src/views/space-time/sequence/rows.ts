@@ -24,3 +24,18 @@ export function cutOffGroups({ cuts, setup }: World): readonly (readonly number[
     sides.at(groups.findIndex((group) => group.some((node) => areLinked(client, node))))!.push(client);
   return sides.slice(1).filter(({ length }) => length > 0);
 }
+
+/** The cut links that lie within one side of the partition. Each starts at a node that cannot send on it. */
+export function cutLinks(
+  { cuts }: World,
+  groups: readonly (readonly number[])[],
+): readonly (readonly [number, number])[] {
+  const isCut = (a: number, b: number): boolean => (cuts[a]! & (1 << b)) !== 0;
+  const sideOf = (node: number): number => groups.findIndex((group) => group.includes(node));
+  const all = [...cuts.keys()];
+  return all.flatMap((a) =>
+    all
+      .filter((b) => isCut(a, b) && (a < b || !isCut(b, a)) && sideOf(a) === sideOf(b))
+      .map((b) => [a, b] as const),
+  );
+}

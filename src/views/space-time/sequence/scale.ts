@@ -17,23 +17,26 @@ export interface SequenceScale {
   readonly bands: readonly PlacedBand[];
   /** The first boundary in view. */
   readonly first: number;
-  readonly xOf: (place: GridPlace) => number;
+  /** `time` is in virtual ms. A scale uses one of the two. */
+  readonly xOf: (place: GridPlace, time: number) => number;
   /** Whether the column is an earlier round of heartbeats. */
   readonly isFolded: (column: number) => boolean;
 }
 
-/** Widths of a phase in units of the font size: the least, the least with which earlier steps are added, and the most. */
-const [NARROWEST, COMFORTABLE, WIDEST] = [4.6, 6.4, 18];
+/** Widths of a phase in units of the font size: the least, the least for a title, the least with which earlier steps are added, and the most. */
+const [TIGHTEST, NARROWEST, COMFORTABLE, WIDEST] = [1.2, 4.6, 6.4, 18];
+/** However narrow the picture is, it holds a whole round of a protocol, and this many phases of a step. */
+const [ROUND, STEP] = [5, 9];
 /** The numbers of phases that a young run has room for. */
 const ROOMS = [3, 4, 6];
 /** The rest are fractions of a phase's width. */
 const FAULT = 0.62;
 /** The room for the slots on either side of a boundary. */
-const SLOTS = 0.14;
+const SLOTS = 0.22;
 /** The room for folded heartbeats. */
 const FOLD = 0.3;
 /** The room before the first boundary and after the last, in px. */
-const MARGIN = 10;
+export const MARGIN = 10;
 
 const weightOf = ({ kind }: GridBand): number => (kind === 'fault' ? FAULT : 1);
 const sum = (bands: readonly GridBand[]): number => bands.reduce((all, band) => all + weightOf(band), 0);
@@ -49,10 +52,11 @@ function windowOf(
   { present, whole }: Traces,
   step: MomentSpan | undefined,
   { left, right, fontSize }: SequenceFrame,
+  named: ReadonlySet<number>,
 ): { readonly first: number; readonly unit: number } {
   const width = Math.max(1, right - left - 2 * MARGIN);
   const roomAt = (unit: number): number => Math.max(2, width / unit - SLOTS);
-  const fewest = Math.min(3, roomAt(NARROWEST * fontSize));
+  const fewest = Math.min(ROUND, roomAt(TIGHTEST * fontSize));
   const now = present.grid.bands;
   if (!whole || !step) {
     const most = Math.max(fewest, Math.floor(roomAt(COMFORTABLE * fontSize)));
@@ -66,7 +70,7 @@ function windowOf(
   const all = whole.grid.bands;
   // The step's own bands are those in which its messages were sent.
   const columns = whole.messages
-    .filter(({ touched }) => touched > step.from)
+    .filter(({ touched, message }) => touched > step.from || named.has(message.id))
     .map(({ start }) => start.boundary);
   const earliest = Math.min(...columns);
   const own = all.findIndex(({ last, since }) => last >= earliest || since > step.from);
@@ -79,25 +83,28 @@ function windowOf(
   );
   // What came before a pause, which heartbeats mark, is another story.
   const pause = all.findLastIndex((band, i) => isRoutine(band) && (own < 0 || i < own));
-  const context = Math.max(pause, firstFitting(all, Math.max(fewest, roomAt(COMFORTABLE * fontSize))));
-  // The band before its own is kept, so that a step never opens on empty lifelines.
-  const wanted =
-    own < 0 ? context : Math.min(Math.max(0, own - Number(all[own]!.since > step.from)), context);
+  const context = Math.max(
+    own < 0 ? pause : pause + 1,
+    firstFitting(all, Math.max(fewest, roomAt(COMFORTABLE * fontSize))),
+  );
+  const wanted = own < 0 ? context : Math.min(own, context);
   const room = Math.min(
-    Math.max(sum(all.slice(wanted)), roomAt(WIDEST * fontSize)),
-    Math.max(fewest, roomAt(narrowest)),
+    Math.max(sum(all.slice(wanted)), 1),
+    Math.max(Math.min(STEP, roomAt(TIGHTEST * fontSize)), roomAt(narrowest)),
   );
   // A step that does not fit scrolls like a run without steps.
   const first = sum(all.slice(wanted)) > room ? firstFitting(now, room) : Math.min(wanted, now.length);
   return { first, unit: width / (room + SLOTS) };
 }
 
+/** The messages with the ids `named` count as the step's own. */
 export function sequenceScale(
   traces: Traces,
   step: MomentSpan | undefined,
   frame: SequenceFrame,
+  named: ReadonlySet<number> = new Set(),
 ): SequenceScale {
-  const { first, unit } = windowOf(traces, step, frame);
+  const { first, unit } = windowOf(traces, step, frame, named);
   const { grid } = traces.present;
   const bands: PlacedBand[] = [];
   const boundaries: number[] = [];
@@ -117,7 +124,7 @@ export function sequenceScale(
   boundaries.push(x);
   const firstColumn = bands[0]?.band.first ?? (grid.bands.at(-1)?.last ?? -1) + 1;
   const slots = SLOTS * unit;
-  const pitch = Math.min(9, slots / grid.lead);
+  const pitch = Math.min(10, slots / grid.lead);
   const xOf = ({ boundary, slot }: GridPlace): number => {
     const at = boundaries[Math.min(boundary - firstColumn, boundaries.length - 1)];
     if (at === undefined) return MARGIN - unit / 2;

@@ -51,7 +51,7 @@ const compare = (a: GridPlace, b: GridPlace): number => a.boundary - b.boundary 
 function faultsOf(scene: SequenceScene, { width, height }: Size): readonly string[] {
   const { frame, arrows, bands, lifelines } = scene;
   const room = frame.right - frame.left;
-  const labels = labelsOf(arrows, frame);
+  const labels = labelsOf(scene);
   const apart = (a: (typeof labels)[number], b: typeof a): boolean =>
     a.x + a.width <= b.x || b.x + b.width <= a.x || Math.abs(a.y - b.y) >= frame.lineHeight;
   return [

@@ -5,14 +5,17 @@ import type { Branch } from '../../../timeline/timeline.ts';
 import type { Hue } from '../../epoch.ts';
 import type { Marks } from '../../marks.ts';
 import type { Size } from '../../size.ts';
+import { nodeLabel, relabeled } from '../../subject-labels.ts';
 import { arrowsOf, type SequenceArrow } from './arrows.ts';
+import { bandsOf, type SequenceBand } from './bands.ts';
 import { type SequenceFrame, sequenceFrame } from './frame.ts';
-import { type ColumnKind, type GridBand, isRoutine, MIDDLE } from './grid.ts';
+import { MIDDLE } from './grid.ts';
 import { hasRoomForHoldings, type Holding, NOTHING_HELD, stateHeld, votesHeld } from './holdings.ts';
+import { activeNodes } from './lanes.ts';
 import { rowOrder } from './rows.ts';
-import { type PlacedBand, type SequenceScale, sequenceScale } from './scale.ts';
-import { tracesAt } from './stretch.ts';
-import { clipped, piecesOf, labelWidth, twoLines } from './fit-text.ts';
+import { type SequenceScale, sequenceScale } from './scale.ts';
+import { excerptOf, tracesAt } from './stretch.ts';
+import { barsOf, type LifelineBar, timerSpans, timeScale } from './timers.ts';
 import type { Trace, TracedInterval, TracedMark } from './trace.ts';
 
 export interface Lifeline {
@@ -21,25 +24,11 @@ export interface Lifeline {
   readonly up: boolean;
   readonly badge: 'crown' | 'dagger' | undefined;
   readonly holding: Holding;
+  /** The author's label. */
+  readonly note: string | undefined;
+  /** The picture is about what this node sees. */
+  readonly isObserver: boolean;
   readonly says: string;
-}
-
-export interface SequenceBand {
-  /** Stays the same while the diagram scrolls. */
-  readonly key: string;
-  readonly kind: ColumnKind['kind'];
-  readonly title: string;
-  /** The title as it is written. */
-  readonly lines: readonly string[];
-  readonly x: number;
-  readonly width: number;
-  /** The range of its columns. */
-  readonly columns: readonly [first: number, last: number];
-  readonly isShaded: boolean;
-  /** It holds the latest event. */
-  readonly isCurrent: boolean;
-  /** Earlier rounds of heartbeats are left out. */
-  readonly isFolded: boolean;
 }
 
 export interface LifelineMark {
@@ -68,77 +57,28 @@ export interface SequenceScene {
   readonly arrows: readonly SequenceArrow[];
   readonly marks: readonly LifelineMark[];
   readonly intervals: readonly LifelineInterval[];
+  readonly bars: readonly LifelineBar[];
   readonly partitions: readonly { readonly x: number; readonly heals: boolean }[];
   /** The heading of what the nodes hold; may be empty. */
   readonly heldTitle: string;
 }
 
-export interface SequenceOptions extends Pick<Marks, 'step' | 'stop' | 'hidesHints'> {
+export interface SequenceOptions extends Pick<Marks, 'step' | 'stop' | 'subject' | 'hidesHints'> {
   readonly protocol: Protocol;
   readonly branch: Branch;
   readonly index: number;
   readonly size: Size;
+  /** The nodes to draw. Default: those that take part in the step, or without one, all. */
+  readonly lanes?: readonly NodeId[] | undefined;
+  /** Draws the step alone, without what came before or what the nodes hold. */
+  readonly isExcerpt?: boolean | undefined;
   readonly viewpoint?: NodeId | undefined;
 }
 
+/** A diagram of timers leaves these out, because they would lie on its bars. */
+const QUIET: readonly TracedMark['kind'][] = ['settled', 'leads', 'fault', 'pause', 'resume'];
+
 const CRASHED: Holding = { chips: [], lines: [{ text: 'crashed', isStrong: false }], says: 'crashed' };
-
-/** Fits a title into the lines that the header has. */
-function linesOf(
-  title: string,
-  kind: ColumnKind['kind'],
-  width: number,
-  { fontSize, lineHeight, top, header }: SequenceFrame,
-): readonly string[] {
-  const fits = (text: string): boolean => labelWidth(text, fontSize) <= width;
-  if (fits(title)) return [title];
-  // The symbol of a fault is clearer than half its name.
-  if (kind === 'fault') return [];
-  if (kind !== 'phase' && !fits(piecesOf(title)[0]!.trim())) return [title.replace(/^\S+/, '♥')];
-  return header - top < 2 * lineHeight ? [clipped(title, width, fontSize)] : twoLines(title, width, fontSize);
-}
-
-/** The last column with a large share of the stop's messages, or else that of the latest event. */
-function currentColumn(newest: GridBand | undefined, arrows: readonly SequenceArrow[]): number | undefined {
-  const latest = Math.max(...arrows.map(({ touched }) => touched));
-  if (newest?.kind === 'fault' && newest.since >= latest) return newest.first;
-  const own = arrows.filter(({ emphasis, isRoutine }) => emphasis === 'stop' && !isRoutine);
-  const columns = (own.length > 0 ? own : arrows.filter(({ touched }) => touched === latest)).map(
-    ({ column }) => column,
-  );
-  const counts = new Map<number, number>();
-  for (const column of columns) counts.set(column, (counts.get(column) ?? 0) + 1);
-  const most = Math.max(...counts.values());
-  return [...counts].filter(([, count]) => 2 * count > most).sort((a, b) => b[0] - a[0])[0]?.[0];
-}
-
-function bandsOf(
-  trace: Trace,
-  placed: readonly PlacedBand[],
-  arrows: readonly SequenceArrow[],
-  frame: SequenceFrame,
-): readonly SequenceBand[] {
-  const current = currentColumn(placed.at(-1)?.band, arrows);
-  const offset = trace.grid.bands.length - placed.length;
-  return placed.map(({ band, x, width }, i) => {
-    const { kind, since, first, last, rounds } = band;
-    // The count is unknown if the heartbeats began before the stretch that was read.
-    const isCounted = isRoutine(band) && rounds > 1 && (first > 0 || trace.start === 0);
-    const title = isCounted ? `${band.title} ×${rounds}` : band.title;
-    return {
-      key: `${since} ${band.title}`,
-      kind,
-      title,
-      lines: linesOf(title, kind, width, frame),
-      x,
-      width,
-      columns: [first, last],
-      isShaded: (offset + i) % 2 === 1,
-      isCurrent: current !== undefined && first <= current && current <= last,
-      isFolded: band.shownFrom > first,
-    };
-  });
-}
 
 function intervalsIn(
   trace: Trace,
@@ -146,35 +86,71 @@ function intervalsIn(
   rowOf: readonly number[],
   { ys, left, right }: SequenceFrame,
 ): readonly LifelineInterval[] {
-  return trace.intervals.flatMap(({ kind, nodes, hue, from, to }) => {
-    if (to && to.boundary < first) return [];
-    const rows = nodes.map((node) => rowOf[node]!).sort((a, b) => a - b);
-    // An interval that continues beyond the window is drawn far enough to stay whole while the window slides.
-    const span = {
-      left: from && from.boundary >= first ? xOf(from) : left - right,
-      right: to ? xOf(to) : right - left,
-    };
-    return rows
-      .filter((row) => !rows.includes(row - 1))
-      .map((top) => {
-        const bottom = rows.find((row) => row >= top && !rows.includes(row + 1))!;
-        return { kind, hue, ...span, top: ys[top]!, bottom: ys[bottom]! };
-      });
-  });
+  return trace.intervals.flatMap(
+    ({ kind, nodes, hue, from, to, since, until }): readonly LifelineInterval[] => {
+      if (to && to.boundary < first) return [];
+      const rows = nodes
+        .map((node) => rowOf[node]!)
+        .filter((row) => row >= 0)
+        .sort((a, b) => a - b);
+      // An interval that continues beyond the window is drawn far enough to stay whole while the window slides.
+      const span = {
+        left: from && from.boundary >= first ? xOf(from, since) : left - right,
+        right: to ? xOf(to, until!) : right - left,
+      };
+      if (kind === 'cut link')
+        return rows.length < 2 ? [] : [{ kind, hue, ...span, top: ys[rows[0]!]!, bottom: ys[rows[1]!]! }];
+      return rows
+        .filter((row) => !rows.includes(row - 1))
+        .map((top) => {
+          const bottom = rows.find((row) => row >= top && !rows.includes(row + 1))!;
+          return { kind, hue, ...span, top: ys[top]!, bottom: ys[bottom]! };
+        });
+    },
+  );
 }
 
 export function sequenceScene(options: SequenceOptions): SequenceScene {
-  const { protocol, branch, index, size, viewpoint, step, stop, hidesHints = false } = options;
+  const {
+    protocol,
+    branch,
+    index,
+    size,
+    viewpoint,
+    step,
+    stop,
+    subject,
+    isExcerpt,
+    hidesHints = false,
+  } = options;
   const { viewModel } = protocol;
   const { world } = branch.moments[index]!;
   const { ids } = world.setup.cluster;
-  const order = rowOrder(world, viewModel);
-  const frame = sequenceFrame(size, ids);
+  const source = { branch, facts: protocol.facts, viewModel, viewpoint };
+  const traces = isExcerpt ? excerptOf(source, step!) : tracesAt(source, index, step);
+  const trace = traces.present;
+  const named =
+    subject?.isNamed && subject.messages.length > 0
+      ? new Set(subject.messages.map(({ message }) => message.id))
+      : undefined;
+  const lanesIn = (whole: Trace): readonly NodeId[] => {
+    const { first } = sequenceScale({ present: whole, whole }, step, sequenceFrame(size, ids), named);
+    return activeNodes(ids, whole, subject, ({ boundary }, at) => boundary > first || at > step!.from);
+  };
+  const lanes = options.lanes ?? (traces.whole ? lanesIn(traces.whole) : ids);
+  const order = rowOrder(world, viewModel).filter((node) => lanes.includes(ids[node]!));
+  const isTimed = subject !== undefined && subject.timers.length > 0 && index <= subject.at;
+  const frame = sequenceFrame(size, lanes, !isExcerpt && !isTimed);
   const rowOf = ids.map((_, node) => order.indexOf(node));
   const yOf = rowOf.map((row) => frame.ys[row]!);
-  const traces = tracesAt({ branch, facts: protocol.facts, viewModel, viewpoint }, index, step);
-  const trace = traces.present;
-  const scale = sequenceScale(traces, step, frame);
+  const scale = isTimed
+    ? timeScale(
+        timerSpans(protocol, branch, subject.at, subject),
+        subject,
+        branch.moments[subject.at]!.world.now,
+        frame,
+      )
+    : sequenceScale(traces, step, frame, named);
   const arrows = arrowsOf(trace, {
     viewModel,
     scale,
@@ -182,6 +158,10 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     yOf,
     cuts: world.cuts,
     stop,
+    named,
+    isTimed,
+    relabel: ({ message, display, sent }) =>
+      relabeled(options, index, message.id, display, branch.moments[sent]),
     hidesHints,
     viewpoint,
   });
@@ -191,10 +171,14 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     const node = world.nodes[at]!;
     const { id, kind } = node;
     const y = yOf[at]!;
+    const note = nodeLabel(options, index, id);
+    const isObserver = subject?.observer === id;
     if (viewpoint !== undefined && viewpoint !== id)
       return {
         id,
         y,
+        note,
+        isObserver,
         up: true,
         badge: undefined,
         holding: NOTHING_HELD,
@@ -205,10 +189,12 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     const faulty = viewModel.scenery === 'camp' ? 'traitor' : 'Byzantine';
     const own = node.up ? stateHeld(display, kind, frame) : undefined;
     const holding = own ? (votes?.byNode.get(id) ?? own) : CRASHED;
-    const facts = [id, isTraitor && faulty, holding !== own && own?.says, holding.says];
+    const facts = [id, isTraitor && faulty, holding !== own && own?.says, holding.says, note];
     return {
       id,
       y,
+      note,
+      isObserver,
       up: node.up,
       badge: isTraitor ? 'dagger' : node.up && display.mark === 'crown' ? 'crown' : undefined,
       holding: hasRoomForHoldings(frame) ? holding : NOTHING_HELD,
@@ -230,12 +216,25 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     bands: bandsOf(trace, scale.bands, arrows, frame),
     arrows,
     marks: trace.marks
-      .filter((mark) => isInView(mark) && !isHint(mark))
-      .map(({ kind, node, place }) => ({ kind, node: ids[node]!, x: scale.xOf(place), y: yOf[node]! })),
+      .filter(
+        (mark) =>
+          rowOf[mark.node]! >= 0 &&
+          isInView(mark) &&
+          !isHint(mark) &&
+          !(isTimed && QUIET.includes(mark.kind)),
+      )
+      .map(({ kind, node, place, index: at }) => ({
+        kind,
+        node: ids[node]!,
+        x: scale.xOf(place, branch.moments[at]!.world.now),
+        y: yOf[node]!,
+      }))
+      .filter(({ x }) => !isTimed || x >= 0),
+    bars: isTimed ? barsOf(timerSpans(protocol, branch, index, subject), trace, ids, yOf, scale, frame) : [],
     intervals: intervalsIn(trace, scale, rowOf, frame),
     partitions: trace.partitions
       .filter(({ place }) => place.boundary >= scale.first)
-      .map(({ place, heals }) => ({ x: scale.xOf(place), heals })),
+      .map(({ place, time, heals }) => ({ x: scale.xOf(place, time), heals })),
     heldTitle: votes && hasRoomForHoldings(frame) ? votes.title : '',
   };
 }

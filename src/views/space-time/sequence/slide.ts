@@ -1,7 +1,7 @@
 /** Slides the diagram when it scrolls during playback, so that the eye can follow the bands. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { useSliding } from '../../entrance.ts';
-import type { SequenceBand } from './scene.ts';
+import type { SequenceBand } from './bands.ts';
 
 /** In real ms. */
 const DURATION = 320;

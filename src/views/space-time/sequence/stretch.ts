@@ -1,4 +1,5 @@
 /** Chooses the stretch of a branch to read, which is bounded however long the run is, and reuses its trace. */
+import { runStart } from '../../../timeline/messages.ts';
 import type { Moment } from '../../../timeline/timeline.ts';
 import type { MomentSpan } from '../../marks.ts';
 import { Trace, type TraceSource } from './trace.ts';
@@ -39,6 +40,12 @@ export interface Traces {
   readonly present: Trace;
   /** Only the scale may depend on it. */
   readonly whole: Trace | undefined;
+}
+
+/** A stretch that is drawn whole, and without what came before it. */
+export function excerptOf(source: TraceSource, { from, to }: MomentSpan): Traces {
+  const trace = traceOf(source, Math.max(from, runStart(source.branch, to)), to, false);
+  return { present: trace, whole: trace };
 }
 
 export function tracesAt(source: TraceSource, index: number, step: MomentSpan | undefined): Traces {

@@ -14,9 +14,11 @@ import { findInFlight, type Message, type NodeId, slownessOf, type World } from 
 import { type Branch, eventAt, type Moment } from '../../../timeline/timeline.ts';
 import { type Hue, hueOfEpoch } from '../../epoch.ts';
 import { clockLabel, NO_FSYNC } from '../../fault-labels.ts';
-import { endOf, epochLed, hasCuts, type MessageEnd, sentBetween } from '../events.ts';
+import { endOf, type MessageEnd, sentBetween } from '../../../timeline/messages.ts';
+import { epochLed, hasCuts } from '../events.ts';
+import { clockInWords } from '../../status-line.ts';
 import { type ColumnKind, CausalGrid, type GridPlace, isRoutine } from './grid.ts';
-import { cutOffGroups } from './rows.ts';
+import { cutLinks, cutOffGroups } from './rows.ts';
 
 /** A message. `from` and `to` are indexes in the cluster. */
 export interface TracedMessage {
@@ -31,7 +33,7 @@ export interface TracedMessage {
   readonly sent: number;
   touched: number;
   /** `cuts` are the sender's cut links at that time. */
-  end?: { readonly how: MessageEnd; readonly place: GridPlace; readonly cuts: number };
+  end?: { readonly how: MessageEnd; readonly place: GridPlace; readonly time: number; readonly cuts: number };
   isDelayed: boolean;
   readonly isCopy: boolean;
   /** A Byzantine node constructed it. */
@@ -55,13 +57,18 @@ export interface TracedMark {
   readonly index: number;
 }
 
-/** An interval in which nodes lead, are down or paused, or are cut off together. Without `from`, it began before the stretch. */
+/** An interval in which nodes lead, are down or paused, are cut off together, or have lost the link between them. Without `from`, it began before the stretch. */
 export interface TracedInterval {
-  readonly kind: 'leads' | 'down' | 'paused' | 'cut off';
+  readonly kind: 'leads' | 'down' | 'paused' | 'cut off' | 'cut link';
   readonly nodes: readonly number[];
   readonly hue?: Hue;
   readonly from: GridPlace | undefined;
   to?: GridPlace;
+  /** The same in virtual ms. */
+  readonly since: number;
+  until?: number;
+  /** The epoch that it leads, in words. */
+  readonly epoch?: string | undefined;
 }
 
 export interface TraceSource {
@@ -80,7 +87,7 @@ export class Trace {
   readonly marks: TracedMark[] = [];
   readonly intervals: TracedInterval[] = [];
   /** Where links were cut or restored. */
-  readonly partitions: { readonly place: GridPlace; readonly heals: boolean }[] = [];
+  readonly partitions: { readonly place: GridPlace; readonly time: number; readonly heals: boolean }[] = [];
   /** The indexes of the first and the latest moment read. */
   readonly start: number;
   index: number;
@@ -165,7 +172,7 @@ export class Trace {
         how === 'lost'
           ? this.grid.arrival(node, start.boundary, isDelayed)
           : this.grid.receive(node, start.boundary, isDelayed, sent.length > 0);
-      traced.end = { how, place, cuts: world.cuts[traced.from]! };
+      traced.end = { how, place, time: world.now, cuts: world.cuts[traced.from]! };
       traced.touched = index;
     }
     if (how === 'delivered') this.readEffects(node, moment, before, sent, traced);
@@ -185,15 +192,19 @@ export class Trace {
     if (world.cuts.every((row, i) => row === before.cuts[i]) || this.source.viewpoint !== undefined) return;
     const title = heals ? 'heal' : cutOffGroups(world).length > 0 ? 'partition' : 'link cut';
     const place = this.grid.fault([...world.nodes.keys()], title, this.index);
-    this.partitions.push({ place, heals });
+    if (title !== 'link cut') this.partitions.push({ place, time: world.now, heals });
     this.readCuts(world, place);
   }
 
   private readCuts(world: World, place: GridPlace | undefined): void {
     if (this.source.viewpoint !== undefined) return;
-    if (place) for (const interval of this.cutOff) interval.to = place;
+    if (place) for (const interval of this.cutOff) Object.assign(interval, { to: place, until: world.now });
     const groups = hasCuts(world) ? cutOffGroups(world) : [];
-    this.cutOff = groups.map((nodes) => ({ kind: 'cut off', nodes, from: place }));
+    const start = { from: place, since: world.now };
+    this.cutOff = [
+      ...groups.map((nodes) => ({ kind: 'cut off' as const, nodes, ...start })),
+      ...cutLinks(world, groups).map((nodes) => ({ kind: 'cut link' as const, nodes, ...start })),
+    ];
     this.intervals.push(...this.cutOff);
   }
 
@@ -290,9 +301,16 @@ export class Trace {
     const kind = !up ? 'down' : isPaused(world.nodes[node]!) ? 'paused' : epoch && 'leads';
     const ongoing = this.ongoing[node];
     if (ongoing?.kind === kind && epoch?.number === was) return false;
-    if (ongoing && place) ongoing.to = place;
+    if (ongoing && place) Object.assign(ongoing, { to: place, until: world.now });
     const hue = hueOfEpoch(epoch, viewModel.firstEpoch);
-    const next: TracedInterval | undefined = kind && { kind, nodes: [node], hue, from: place };
+    const next: TracedInterval | undefined = kind && {
+      kind,
+      nodes: [node],
+      hue,
+      from: place,
+      since: world.now,
+      epoch: clockInWords(epoch),
+    };
     this.ongoing[node] = next;
     if (next) this.intervals.push(next);
     this.grid.noteEvent();

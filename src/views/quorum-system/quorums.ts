@@ -34,8 +34,16 @@ export const smallest = (sets: readonly Servers[]): readonly Servers[] =>
 const smallestOf = (n: number, isEnough: (set: Servers) => boolean): readonly Servers[] =>
   smallest(Array.from({ length: all(n) }, (_, i) => i + 1).filter(isEnough));
 
+/** Every set of this size. */
+export const ofSize = (n: number, size: number): readonly Servers[] =>
+  smallestOf(n, (set) => sizeOf(set) === size);
+
+/** The last of the quorums that share the fewest servers with a set. */
+export const farthestFrom = (set: Servers, quorums: readonly Servers[]): Servers =>
+  quorums.reduce((best, one) => (sizeOf(one & set) <= sizeOf(best & set) ? one : best));
+
 /** Every set of more than half. */
-export const majority = (n: number): readonly Servers[] => smallestOf(n, (set) => 2 * sizeOf(set) > n);
+export const majority = (n: number): readonly Servers[] => ofSize(n, Math.floor(n / 2) + 1);
 
 /** Every set that has more than half of the votes (Gifford 1979). */
 export function weighted(votes: readonly number[]): readonly Servers[] {

@@ -1,0 +1,35 @@
+/** A `figure` block. Its lines are read later, against the run. */
+import type { FigureBlock, ScriptLine } from '../lesson.ts';
+import type { Picture } from '../picture.ts';
+import { plainScript } from './typography.ts';
+
+const CAPTION = /^caption:?\s+"?(.*?)"?$/i;
+
+/** Like an action, except that a label keeps its punctuation and may contain `#`. */
+function cleaned({ text, ...place }: ScriptLine): ScriptLine {
+  const plain = text
+    .split(/["“”„«»]/)
+    .map((part, i) => (i % 2 === 0 ? plainScript(part) : part))
+    .join('"');
+  return { ...place, text: plain.replace(/("[^"]*")|(?:^|\s)#.*/g, '$1').trim() };
+}
+
+function pictureFor(lines: readonly ScriptLine[]): Picture | undefined {
+  const count = (start: string): number =>
+    lines.filter(({ text }) => new RegExp(`^${start}\\s`, 'i').test(text)).length;
+  const isOverlap = count('(both:\\s*)?quorum') > 1 || count('(both|beside):\\s*quorum') > 1;
+  if (isOverlap || count('(\\w+:\\s*)?(any|run)') > 0) return 'argument';
+  return count('(\\w+:\\s*)?timer') > 0 ? 'sequence' : undefined;
+}
+
+export function figureBlock(
+  line: number,
+  written: readonly ScriptLine[],
+  named: Picture | undefined,
+): FigureBlock {
+  const all = written.map(cleaned).filter(({ text }) => text !== '');
+  const lines = all.filter(({ text }) => !CAPTION.test(text));
+  const caption = all.flatMap(({ text }) => CAPTION.exec(text)?.[1] ?? []).join(' ');
+  const focus = named ?? pictureFor(lines);
+  return { kind: 'figure', line, lines, ...(caption && { caption }), ...(focus && { focus }) };
+}
