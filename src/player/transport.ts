@@ -11,6 +11,11 @@ import type { Player } from './player-types.ts';
 /** Limits the work per frame, so that fast playback does not block the page. */
 const MAX_EVENTS_PER_FRAME = 400;
 
+/**
+ * Events within some real ms are drawn together, while the arrows move on. The more messages are in flight, the less a
+ * single arrival shows, and the more it costs to draw.
+ */
+const batchMs = ({ inFlight }: World): number => Math.min(200, 50 + 5 * inFlight.length);
 /** In virtual ms. */
 const JUST_BEFORE = 0.01;
 
@@ -44,7 +49,12 @@ export function createTransport(
   /** The position in the schedule, in real ms at speed 1. */
   const scheduleClock = createClock(1, (ms) => {
     if (!scheduled) return Infinity;
-    const { t, rate, index: next, next: again } = positionAfter(scheduled.schedule, scheduled.branch, ms);
+    const {
+      t,
+      rate,
+      index: next,
+      next: again,
+    } = positionAfter(scheduled.schedule, scheduled.branch, ms, batchMs(moment().world) * state().speed);
     if (again === Infinity) {
       controls.finish();
       return Infinity;

@@ -182,8 +182,8 @@ export interface SchedulePosition {
   readonly next: number;
 }
 
-/** The position after `ms` real milliseconds. */
-export function positionAfter({ legs }: Schedule, branch: Branch, ms: number): SchedulePosition {
+/** The position after `ms` real milliseconds. Within a leg, the next change is at least `gap` ms away. */
+export function positionAfter({ legs }: Schedule, branch: Branch, ms: number, gap = 1): SchedulePosition {
   let began = 0;
   for (const leg of legs) {
     const { from, to, index, rest } = leg;
@@ -194,7 +194,7 @@ export function positionAfter({ legs }: Schedule, branch: Branch, ms: number): S
       const here = Math.min(indexAt(branch, t), index);
       const following = branch.moments[here + 1];
       const next = following && here < index ? began + (following.world.now - from) / rate : landed;
-      return { t, rate, index: here, next: Math.min(Math.max(next, ms + 1), landed) };
+      return { t, rate, index: here, next: Math.min(Math.max(next, ms + gap), landed) };
     }
     if (ms < over) return { t: to, rate: 0, index, next: over };
     began = over;

@@ -36,6 +36,10 @@ test('nothing depends on CSS zoom, which engines treat differently, or on featur
   ).toEqual([]);
 });
 
+test('no rule selects any sibling of any element, which makes Chromium restyle a whole figure when one arrow goes', () => {
+  expect(sheets.filter((file) => /\* [+~] \*/.test(readFileSync(file, 'utf8')))).toEqual([]);
+});
+
 /** The classes that are styled in the sheets below a folder. */
 const classesIn = (folder: string): readonly (readonly [name: string, file: string])[] =>
   sheets

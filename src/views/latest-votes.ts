@@ -22,7 +22,7 @@ export function latestVotes(
   world: World,
   viewpoint: NodeId | undefined,
 ): LatestVotes | undefined {
-  const table = certificatesScene(protocol, world, undefined, { viewpoint });
+  const table = certificatesScene(protocol, world, { viewpoint });
   const rows = table?.rows.filter(({ cells }) => cells.length > 0) ?? [];
   const phases = protocol.viewModel.phases?.filter(({ perSequenceNumber }) => perSequenceNumber) ?? [];
   const isCast = (phase: number): boolean =>

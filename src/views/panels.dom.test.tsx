@@ -240,7 +240,7 @@ it('tells complete certificates from partial ones', () =>
   atMomentsOf(['pbft/three-phases', 'pbft/overlap'], async (props, agree) => {
     await showPanel('certificates', props);
     const sequenceNumber = Number(/\d+/.exec(text('.certificates-chooser b'))?.[0]);
-    const scene = certificatesScene(props.protocol, props.moment.world, props.before?.world, {
+    const scene = certificatesScene(props.protocol, props.moment.world, {
       sequenceNumber,
     });
     const rows = scene?.rows ?? [];

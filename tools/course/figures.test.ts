@@ -143,9 +143,7 @@ describe('PBFT and VR', () => {
 
   it('describes two accomplices in one sentence', () => {
     const { protocol, world } = last('pbft-answers/accomplice');
-    expect(certificatesScene(protocol, world, undefined)!.says).toMatch(
-      /^S1 and S2 have each signed [^.]*\. [^.]*\.$/,
-    );
+    expect(certificatesScene(protocol, world)!.says).toMatch(/^S1 and S2 have each signed [^.]*\. [^.]*\.$/);
   });
 
   it('calls a checkpoint a checkpoint', () => {
@@ -156,9 +154,11 @@ describe('PBFT and VR', () => {
 
   it('shows signers even if one PREPARE is enough', () => {
     const { protocol, world } = last('pbft-overlap/behind', 'beside');
-    expect(
-      certificatesScene(protocol, world, undefined)!.rows[1]!.cells.map(({ isProposal }) => isProposal),
-    ).toEqual([true, false, false]);
+    expect(certificatesScene(protocol, world)!.rows[1]!.cells.map(({ isProposal }) => isProposal)).toEqual([
+      true,
+      false,
+      false,
+    ]);
   });
 
   it('draws leases, and no partition line between clients and a primary that they reach', () => {

@@ -116,7 +116,7 @@ function PendingMessages({
   const { protocol } = player;
   const mails = rewritableMessages(id, world, protocol.viewModel, adversary);
   if (mails.length === 0) return null;
-  const scene = certificatesScene(protocol, world, undefined);
+  const scene = certificatesScene(protocol, world);
   const sentValues = scene?.rows.find(({ node }) => node === id)?.sentValues;
   const write = (message: number, text: string): void => {
     player.act(text === NOTHING ? { kind: 'drop', message } : { kind: 'tamper', message, text });

@@ -119,11 +119,11 @@ function ArrowView({
   if (pointed) names.push('flight-pointed');
   if (arrow.recedes) names.push('flight-recedes');
   if (rest) names.push('flight-resting');
+  // Custom properties on the layer itself would make each of its moves a full restyle.
   const style = {
     ...hueStyle(arrow.hue),
     '--side-x': (-heading.y * side).toFixed(2),
     '--side-y': (heading.x * side).toFixed(2),
-    transform: rest && translation(rest.at),
   } as CSSProperties;
   const drawing = (
     <span ref={body} className="arrow" data-line style={{ transform: rotation(heading) }}>
@@ -138,12 +138,13 @@ function ArrowView({
     .filter(Boolean)
     .join(', ');
   return (
-    <div ref={layer} className={names.join(' ')} style={style}>
+    <div ref={layer} className={names.join(' ')} style={rest && { transform: translation(rest.at) }}>
       {arrow.label === '' ? (
-        drawing
+        <span style={style}>{drawing}</span>
       ) : (
         <button
           type="button"
+          style={style}
           {...messageTarget(id, onPress, onPoint)}
           aria-label={notes === '' ? arrow.says : `${arrow.says} (${notes})`}
           aria-pressed={selected}

@@ -78,7 +78,9 @@ export function restingArrows(
     const { path, length, sentAt, endsAt } = bundle[0]!;
     const whole = lengthOf(path);
     const margin = Math.min(whole / 3, MARGIN);
-    const gone = clamp((whole * (time - sentAt)) / (endsAt - sentAt || 1), margin, whole - margin);
+    // In whole steps, so that a small seek moves few arrows.
+    const steps = Math.round((whole * (time - sentAt)) / (endsAt - sentAt || 1) / STEP);
+    const gone = clamp(steps * STEP, margin, whole - margin);
     const stations = [
       gone,
       whole,

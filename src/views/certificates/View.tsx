@@ -1,6 +1,5 @@
 /** The certificates panel: the signatures for one sequence number, by node and phase. */
-import { memo, type ReactElement, useMemo, useRef } from 'react';
-import { type Entrance, useEntrance } from '../entrance.ts';
+import { memo, type ReactElement, useMemo } from 'react';
 import { hueStyle } from '../epoch.ts';
 import { Dagger } from '../Dagger.tsx';
 import { memoByShape } from '../memo.ts';
@@ -18,13 +17,12 @@ import { useSharedFocus } from './shared-focus.ts';
 import './view.css';
 
 export function CertificatesView(props: PanelProps): ReactElement | null {
-  const { moment, before, protocol, viewpoint } = props;
+  const { moment, protocol, viewpoint } = props;
   const extent = useMemo(() => extentOf(protocol, moment.world), [protocol, moment]);
   const { ref, peer, chosen, choose } = useSharedFocus(extent);
   const scene = useMemo(
-    () =>
-      certificatesScene(protocol, moment.world, before?.world, { viewpoint, sequenceNumber: chosen, peer }),
-    [protocol, moment, before, viewpoint, chosen, peer],
+    () => certificatesScene(protocol, moment.world, { viewpoint, sequenceNumber: chosen, peer }),
+    [protocol, moment, viewpoint, chosen, peer],
   );
   if (!scene) return null;
   const { sequenceNumber, sequenceNumbers, newest, phases, rows, says, isLie } = scene;
@@ -184,19 +182,9 @@ function ReceivedSignatures({
   );
 }
 
-const STAMP: Entrance = {
-  keyframes: [
-    { opacity: 0, transform: 'scale(1.7)' },
-    { opacity: 1, transform: 'scale(1)' },
-  ],
-  ms: 200,
-};
-
-const Seal = memo(function Seal({ id, fresh }: Signatures['by'][number]): ReactElement {
-  const ref = useRef<HTMLSpanElement>(null);
-  useEntrance(ref, fresh ? STAMP : undefined);
+const Seal = memo(function Seal({ id }: { readonly id: string }): ReactElement {
   return (
-    <span ref={ref} className="signature" aria-hidden="true">
+    <span className="signature" aria-hidden="true">
       <span className="signature-letter">{id.replace(/\d+$/, '')}</span>
       {/\d*$/.exec(id)?.[0]}
     </span>
@@ -219,8 +207,8 @@ function Row({
       <b className="signatures-count" aria-hidden="true">
         {isCertificate ? '✓' : `${by.length}/${by.length + missing}`}
       </b>
-      {by.map(({ id, fresh }) => (
-        <Seal key={id} id={id} fresh={fresh} />
+      {by.map(({ id }) => (
+        <Seal key={id} id={id} />
       ))}
       {Array.from({ length: isConflicting ? 0 : missing }, (_, i) => (
         <span key={i} className="signature signature-missing" aria-hidden="true" />

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runOf, scenesOf } from '../../../tools/testing/scenes.ts';
 import { pbftModel } from '../../../tools/testing/models/pbft.ts';
-import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
+import { advance, latest, type Run, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import type { ViewModel } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
@@ -45,7 +45,7 @@ describe('the certificates panel', () => {
   it('shows present and missing signatures until they form a certificate', () => {
     const run = begun();
     const prepares = () => {
-      const { rows } = certificatesScene(protocol, latest(run).world, undefined)!;
+      const { rows } = certificatesScene(protocol, latest(run).world)!;
       return rows.map(({ cells }) => cells[1]!.signatures.map(({ by, missing }) => [by.length, missing]));
     };
     expect(prepares()[0]).toEqual([[1, 2]]);
@@ -56,7 +56,7 @@ describe('the certificates panel', () => {
 
   it('explains the circles only if there are any', () => {
     const caption = (heard: readonly Signed[]) =>
-      certificatesScene(protocol, worldWhere({ R2: heard }, 'R4'), undefined)!.says;
+      certificatesScene(protocol, worldWhere({ R2: heard }, 'R4'))!.says;
     expect(caption([toA])).toMatch(/^No vote has arrived yet/);
     expect(caption([toA, says('R3', 'Prepare', 'a')])).toMatch(/^Each circle/);
   });
@@ -72,7 +72,7 @@ describe('the certificates panel', () => {
       };
       const cell = (index: number) => ({ index, epoch: 0, text: 'a' });
       const drawn = { ...protocol, viewModel: { ...viewModel, log: () => ({ ...log, cell }) } };
-      return certificatesScene(drawn, latest(begun()).world, undefined)!.rows[0]!.executed;
+      return certificatesScene(drawn, latest(begun()).world)!.rows[0]!.executed;
     };
     expect(done()).toMatchObject({ text: 'a', tentative: false });
     expect(done(1)).toMatchObject({ text: 'a', tentative: true });
@@ -89,9 +89,9 @@ describe('the certificates panel', () => {
 
   it('shows the same sequence number in the same colors for two runs', () => {
     const worlds = [finalWorld('BSW-CARRY', true), finalWorld('BSW-CARRY', false)];
-    expect(worlds.map((world) => certificatesScene(pbft, world, undefined)!.sequenceNumber)).toEqual([2, 1]);
+    expect(worlds.map((world) => certificatesScene(pbft, world)!.sequenceNumber)).toEqual([2, 1]);
     const [left, right] = worlds.map((world, i) =>
-      certificatesScene(pbft, world, undefined, { peer: extentOf(pbft, worlds[1 - i]!) })!,
+      certificatesScene(pbft, world, { peer: extentOf(pbft, worlds[1 - i]!) })!,
     );
     expect([left!.sequenceNumber, right!.sequenceNumber]).toEqual([1, 1]);
     expect(left!.rows[1]!.executed).toEqual(right!.rows[2]!.executed);
@@ -99,7 +99,7 @@ describe('the certificates panel', () => {
   });
 
   it('shows the PRE-PREPAREs in a NEW-VIEW', () => {
-    const { rows } = certificatesScene(pbft, finalWorld('BSW-NULL', true), undefined, { sequenceNumber: 1 })!;
+    const { rows } = certificatesScene(pbft, finalWorld('BSW-NULL', true), { sequenceNumber: 1 })!;
     expect(rows[2]!.cells[0]!.signatures).toMatchObject([{ text: 'null', by: [{ id: 'S2' }] }]);
   });
 
@@ -108,33 +108,19 @@ describe('the certificates panel', () => {
     const { rows } = certificatesScene(
       protocol,
       worldWhere({ R2: [toA, ...votes], R3: [toB, ...votes] }, 'R1'),
-      undefined,
     )!;
     expect([1, 2].map((i) => rows[i]!.cells[1]!.signatures[0]!.isCertificate)).toEqual([false, true]);
   });
 
-  it('marks new signatures', () => {
-    const run = begun();
-    const before = latest(run).world;
-    const { world } = act(run, { kind: 'deliver', message: before.inFlight[0]!.id });
-    const fresh = (was: World | undefined) =>
-      certificatesScene(protocol, world, was)!
-        .rows.flatMap(({ cells }) => cells.flatMap(({ signatures }) => signatures.flatMap(({ by }) => by)))
-        .filter((seal) => seal.fresh).length;
-    expect(fresh(before)).toBeGreaterThan(0);
-    expect(fresh(undefined)).toBe(0);
-    expect(fresh(world)).toBe(0);
-  });
-
   it('shows what a Byzantine node sent to whom, except from another node’s viewpoint', () => {
     const world = worldWhere({ R2: [toA], R3: [toB], R4: [toB] }, 'R1');
-    const scene = certificatesScene(protocol, world, undefined)!;
+    const scene = certificatesScene(protocol, world)!;
     expect(scene.rows[0]!.sentValues?.map(({ text, to }) => [text, to])).toEqual([
       ['a', 'to R2'],
       ['b', 'to R3 R4'],
     ]);
     expect(scene.isLie).toBe(true);
-    const own = certificatesScene(protocol, world, undefined, { viewpoint: 'R2' })!;
+    const own = certificatesScene(protocol, world, { viewpoint: 'R2' })!;
     expect(own.rows.map(({ node }) => node)).toEqual(['R2']);
     expect(own.isLie).toBe(false);
   });

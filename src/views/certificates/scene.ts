@@ -42,7 +42,7 @@ export interface ProposedValue {
 
 /** Matching signed messages. */
 export interface Signatures extends ProposedValue {
-  readonly by: readonly { readonly id: NodeId; readonly fresh: boolean }[];
+  readonly by: readonly { readonly id: NodeId }[];
   readonly missing: number;
   /** None is missing, and the node holds the proposal that they vote for. */
   readonly isCertificate: boolean;
@@ -85,7 +85,7 @@ export interface CertificatesScene {
 }
 
 /** Hues for conflicting values: blue, amber, olive, violet. */
-const CONFLICT_HUES = [2, 3, 8, 5];
+const CONFLICT_HUES = [1, 3, 6, 2];
 
 /** A run's sequence numbers and statements. */
 export interface CertificateExtent extends Pick<CertificatesScene, 'sequenceNumbers' | 'newest'> {
@@ -125,7 +125,6 @@ interface SceneOptions {
 export function certificatesScene(
   protocol: Protocol,
   world: World,
-  before: World | undefined,
   { viewpoint, sequenceNumber: wanted, peer }: SceneOptions = {},
 ): CertificatesScene | undefined {
   const { viewModel } = protocol;
@@ -140,7 +139,6 @@ export function certificatesScene(
   const newest = Math.min(extent.newest || other.newest, other.newest || extent.newest);
   const sequenceNumber = wanted !== undefined && sequenceNumbers.includes(wanted) ? wanted : newest;
   const here = statements.filter((one) => one.sequenceNumber === sequenceNumber);
-  const was = before && statementsIn(before, viewModel);
   const inBoth = [...here, ...other.statements.filter((one) => one.sequenceNumber === sequenceNumber)];
   // Sort by name so that colors do not depend on message order.
   const words = [...new Set(inBoth.map(({ value }) => value))].sort();
@@ -164,22 +162,12 @@ export function certificatesScene(
       .flatMap((value): readonly Signatures[] => {
         const same = heard.filter((one) => one.value === value && one.epoch === newest);
         if (same.length === 0) return [];
-        const isNew = ({ by, type }: SignedStatement) =>
-          was !== undefined &&
-          !was.some(
-            (one) =>
-              one.by === by &&
-              one.type === type &&
-              one.sequenceNumber === sequenceNumber &&
-              one.value === value &&
-              one.receivedBy.includes(id),
-          );
         const missing = Math.max(0, needed - same.length);
         return [
           {
             text: value,
             hue: hueOfWord(value),
-            by: same.map((one) => ({ id: one.by, fresh: isNew(one) })),
+            by: same.map((one) => ({ id: one.by })),
             missing,
             isConflicting: own !== undefined && own !== value,
             isCertificate:

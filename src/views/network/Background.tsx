@@ -1,9 +1,7 @@
 /** The layer below the nodes: links, partitions and quorum outlines. */
-import { type ReactElement, useId, useRef } from 'react';
-import { type Entrance, useEntrance } from '../entrance.ts';
+import { type ReactElement, useId } from 'react';
 import { between, direction, moved, pathThrough } from '../geometry.ts';
 import { memoByShape } from '../memo.ts';
-import { Moving, Presence } from '../../ui/Moving.tsx';
 import type { LinkShape } from './link-shape.ts';
 import { loopClasses, type LoopShape } from './loop-shape.ts';
 import { jitter, type PartitionLine } from '../partition/partition-line.ts';
@@ -46,18 +44,6 @@ function Break({ link }: { readonly link: LinkShape }): ReactElement {
   );
 }
 
-const DRAWING: Entrance = {
-  keyframes: [{ strokeDasharray: '0 1' }, { strokeDasharray: '1 1' }],
-  ms: 250,
-};
-
-/** An outline that is drawn from its start to its end when it appears. */
-function DrawnLine({ path }: { readonly path: string }): ReactElement {
-  const ref = useRef<SVGPathElement>(null);
-  useEntrance(ref, DRAWING);
-  return <path ref={ref} className="loop-line" d={path} pathLength={1} />;
-}
-
 function BackgroundView({ width, height, links, partitionLines, loops, selected }: Props): ReactElement {
   const hatch = useId();
   return (
@@ -84,26 +70,12 @@ function BackgroundView({ width, height, links, partitionLines, loops, selected 
         </g>
       ))}
       <PartitionLines partitionLines={partitionLines} />
-      <Presence>
-        {loops.map((loop) => (
-          <Moving
-            as="g"
-            key={loop.key}
-            className={`loop ${loopClasses(loop)}`}
-            initial={{ opacity: 0 }}
-            animate={{ opacity: 1 }}
-            exit={{ opacity: 0 }}
-            transition={{ duration: 0.2 }}
-          >
-            <path className="loop-fill" d={loop.path} {...(!loop.decides && { fill: `url(#${hatch})` })} />
-            {loop.decides && !loop.written && !loop.isDashed ? (
-              <DrawnLine path={loop.path} />
-            ) : (
-              <path className="loop-line" d={loop.path} />
-            )}
-          </Moving>
-        ))}
-      </Presence>
+      {loops.map((loop) => (
+        <g key={loop.key} className={`loop ${loopClasses(loop)}`}>
+          <path className="loop-fill" d={loop.path} {...(!loop.decides && { fill: `url(#${hatch})` })} />
+          <path className="loop-line" d={loop.path} />
+        </g>
+      ))}
     </svg>
   );
 }

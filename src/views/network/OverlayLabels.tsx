@@ -1,6 +1,5 @@
 /** The network figure's quorum labels and heal button. */
 import { memo, type ReactElement } from 'react';
-import { Moving, Presence } from '../../ui/Moving.tsx';
 import type { NetworkLayout, NodePlace } from './layout.ts';
 import { loopClasses } from './loop-shape.ts';
 import type { NetworkScene } from './scene.ts';
@@ -26,10 +25,9 @@ const LoopWords = memo(function LoopWords({
   layout,
 }: Pick<NetworkScene, 'loops'> & { readonly layout: NetworkLayout }): ReactElement {
   return (
-    <Presence>
+    <>
       {(layout.small ? [] : loops).map((loop) => (
-        <Moving
-          as="p"
+        <p
           key={loop.key}
           data-optional
           className={`loop-words loop-words-${loop.tone}${loop.written ? ' loop-words-written' : layout.tight ? ' loop-words-tight' : ''}`}
@@ -40,16 +38,12 @@ const LoopWords = memo(function LoopWords({
             maxWidth: loop.written ? layout.width - 16 : Math.min(250, layout.width * 0.4),
             transform: `translate(${loop.written === 'start' ? '0' : loop.written === 'end' ? '-100%' : '-50%'}, ${loop.written ? '0' : '-50%'})`,
           }}
-          initial={{ opacity: 0 }}
-          animate={{ opacity: 1 }}
-          exit={{ opacity: 0 }}
-          transition={{ duration: 0.2 }}
         >
           {loop.decides && <span aria-hidden="true">{loop.tone === 'bad' ? '✕' : '✓'} </span>}
           {loop.says}
-        </Moving>
+        </p>
       ))}
-    </Presence>
+    </>
   );
 });
 

@@ -145,7 +145,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
       ref={root}
       role="group"
       aria-label={`Network of ${cluster.ids.join(', ')}; ${world.inFlight.length} messages in flight`}
-      className={`network${compact ? ' network-compact' : ''}${rows === undefined ? '' : ' network-rows'}${layout?.low ? ' network-low' : ''}`}
+      className={`network${compact ? ' network-compact' : ''}${rows === undefined ? '' : ' network-rows'}${layout?.low ? ' network-low' : ''}${compact && quorums.length > 1 ? ' network-loops' : ''}`}
     >
       {scene && layout && annotations && (
         <>
