@@ -293,7 +293,7 @@ export async function pressUntil(
           port1.onmessage = done;
           port2.postMessage(0);
         });
-      const arrival = (link: HTMLLinkElement) =>
+      const arrival = (link: HTMLLinkElement): unknown =>
         link.rel === 'modulepreload'
           ? import(link.href)
           : (link.sheet ?? new Promise((done) => Object.assign(link, { onload: done, onerror: done })));
@@ -302,7 +302,7 @@ export async function pressUntil(
         const added = [...links].filter((link) => !loaded.has(link));
         if (added.length === 0) return;
         for (const link of added) loaded.add(link);
-        await Promise.allSettled(added.map(async (link) => arrival(link)));
+        await Promise.allSettled(added.map((link) => Promise.resolve(arrival(link))));
         for (let tasks = 0; tasks < 8; tasks++) await nextTask();
         await loadParts();
       };

@@ -104,7 +104,7 @@ export async function walk([width, height]: readonly [number, number]): Promise<
       }
     });
     for (const cover of root.querySelectorAll(
-      '[data-message]:not(.flight *, .sequence-flight), .sequence-head, .arrow-label, .exchange-card, .loop-words, .mark > *, .heal-button, .node-tag, .node-body, .figure-viewpoint, .camp-thought, .camp-banner',
+      '[data-message]:not(.flight *, .sequence-flight), .sequence-head, .arrow-label, .trail-label, .exchange-card, .loop-words, .mark > *, .heal-button, .node-tag, .node-body, .figure-viewpoint, .camp-thought, .camp-banner',
     )) {
       if (!cover.checkVisibility({ visibilityProperty: true })) continue;
       if (lookOf(cover).isFaint || lookOf(cover.parentElement!).isFaint) continue;

@@ -31,6 +31,8 @@ export interface Marks {
   readonly beside?: Partial<Pick<Marks, 'step' | 'stop' | 'subject' | 'nodes' | 'texts'>> | undefined;
   /** Properties appear only if they are violated or `stepText` names them. */
   readonly hidesOtherProperties?: boolean;
+  /** The run has been reset since the previous stop. */
+  readonly isNewRun?: boolean;
   /** A question is open, so nothing may be drawn that answers it. */
   readonly hidesHints?: boolean;
 }

@@ -57,9 +57,26 @@ describe('the message in the logs', () => {
   });
 
   it('names both terms of a conflict', () => {
-    expect(told('raft-log-repair/conflict')).toContain(
-      'AppendEntries S1->S3 at 6: term 2, not 3; nextIndex 7 → 6',
-    );
+    expect(told('raft-log-repair/conflict')).toContain('AppendEntries S1->S3 at 6: term 2, not 3');
+  });
+
+  it('turns to the new follower as soon as the stop begins', () => {
+    const [atStart] = readStops('raft-log-repair/conflict', (lessonPlayer) => {
+      const marks = stopMarks(
+        currentStopView(lessonPlayer),
+        lessonPlayer,
+        lessonPlayer.store.getState().stopIndex,
+      );
+      return [true, false].map(
+        (isPlaying) =>
+          exchangeAt(lessonPlayer.playback.branch, marks.stop!.from, viewModels.raft, { ...marks, isPlaying })
+            ?.request,
+      );
+    });
+    expect(atStart!.map((request) => [request?.message.to, request?.outcome])).toEqual([
+      ['S3', undefined],
+      ['S3', undefined],
+    ]);
   });
 
   it('compares the last entries in an election, and is gone after a crash', () => {

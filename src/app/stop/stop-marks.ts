@@ -73,12 +73,15 @@ export function stopMarks(view: StopView, lessonPlayer: LessonPlayer, index: num
   if (isWhatIf) return { ...NO_MARKS, hidesOtherProperties };
   const actions = step.blocks.flatMap((block) => (block.kind === 'do' ? block.lines : []));
   const count = (pattern: RegExp): number => actions.filter(({ text }) => pattern.test(text)).length;
-  const stop = lessonPlayer.playback.stops[index]!;
+  const { stops, branch } = lessonPlayer.playback;
+  const stop = stops[index]!;
+  const sincePrevious = branch.moments.slice((stops[index - 1] ?? stop).to + 1, stop.to + 1);
   return {
     ...figureMarks(view, lessonPlayer, stop),
     hidesOtherProperties,
     favorsRightRun: count(/^beside:/) > count(/^(?!beside:|both:)/),
     stepText: step.blocks.map(wordsOf).join(' '),
+    isNewRun: sincePrevious.some(({ action }) => action?.kind === 'again'),
     stopText: words,
     mainPanels,
   };

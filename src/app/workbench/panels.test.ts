@@ -8,8 +8,10 @@ test('lessons can ask for every panel by its name', () => {
   expect(new Set(panels.map(({ id }) => id)).size).toBe(panels.length);
 });
 
-test('the network, the sequence diagram and every panel can be the main picture, and nothing else', () => {
-  expect(pictures.toSorted()).toEqual(['network', 'sequence', ...panels.map(({ id }) => id)].sort());
+test('the network, the sequence diagram, an argument and every panel can be the main picture, and nothing else', () => {
+  expect(pictures.toSorted()).toEqual(
+    ['network', 'sequence', 'argument', ...panels.map(({ id }) => id)].sort(),
+  );
 });
 
 test('every panel’s neighbor exists', () => {

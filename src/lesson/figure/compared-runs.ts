@@ -19,7 +19,10 @@ function play({ args, fail }: FigureLine, run: Run, since: number, value: number
       else fail(action.message, action.hint);
       return action.ok;
     } catch (error) {
-      fail(`"${text}" failed: ${messageOf(error)}`);
+      fail(
+        `"${text}" failed: ${messageOf(error)}`,
+        'a run continues from the end of its stop; to begin anew, add: start reset',
+      );
       return false;
     }
   });

@@ -56,7 +56,7 @@ export function readFigureLines(
   return lines.flatMap(({ line, column, text }) => {
     const fail = (message: string, hint?: string): void => report(line, column, message, hint);
     const [, phrase = text, quoted] = /^(.*?)\s*"([^"]*)"$/.exec(text) ?? [];
-    const label = quoted?.trim() || undefined;
+    const label = /\S(.*\S)?/.exec(quoted ?? '')?.[0];
     if (text.split('"').length % 2 === 0)
       fail('this label has no closing quotation mark', 'write it at the end of the line: S1 "leader"');
     else if (label && label.length > LONGEST_LABEL)

@@ -68,7 +68,12 @@ export function countsOf(votes: readonly string[]): readonly (readonly [word: st
   return [...counts].sort((a, b) => b[1] - a[1]);
 }
 
-const TONES: Readonly<Record<string, Tone>> = { ATTACK: 'accent', EAT: 'ok', NAP: 'gold', RETREAT: 'plain' };
+const TONES: Readonly<Record<string, Tone>> = {
+  ATTACK: 'accent',
+  EAT: 'violet',
+  NAP: 'gold',
+  RETREAT: 'plain',
+};
 
 /** An order with its tone. */
 export const valueDisplay = (text: string): ValueDisplay => ({ text, tone: TONES[text] ?? 'gold' });

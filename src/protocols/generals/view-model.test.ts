@@ -163,7 +163,7 @@ describe('nodes and messages', () => {
     expect(generals.viewModel.messageDisplay(lie, world)).toMatchObject({
       label: 'EAT',
       glyph: 'E',
-      tone: 'ok',
+      tone: 'violet',
       route: ['C', 'L3'],
       original: { text: 'ATTACK', tone: 'accent' },
     });

@@ -22,9 +22,6 @@ interface Props {
   readonly onNavigate: (id: NodeId, event: KeyboardEvent) => void;
 }
 
-const RAISE = { opacity: 0, y: 14 };
-const UP = { opacity: 1, y: 0 };
-
 function ChipMark({ chip }: { readonly chip: ReceivedChip }): ReactElement {
   return (
     <span className="chip camp-chip" style={hueStyle(chip.hue)}>
@@ -63,8 +60,9 @@ function Head({ general }: { readonly general: GeneralShape }): ReactElement {
             key={`decision ${decision.text}`}
             className="camp-banner"
             style={hueStyle(decision.hue)}
-            initial={RAISE}
-            animate={UP}
+            // It only fades, because labels are placed around it at once.
+            initial={{ opacity: 0 }}
+            animate={{ opacity: 1 }}
             exit={{ opacity: 0 }}
             transition={{ duration: 0.25, ease: 'easeOut' }}
           >

@@ -66,7 +66,7 @@ function chapters(epoch: string): readonly LegendSection[] {
         meaning(
           'request',
           'An arrow',
-          'is a message on its way. While there are many, point at one to read it. An arrow marked ×3 stands for three messages.',
+          'is a message on its way. In a lesson it may stay as a whole arrow, which ends in a cross if it was lost. While there are many, point at one to read it. An arrow marked ×3 stands for three messages.',
         ),
         meaning('success', 'A dot at the tail', 'marks a positive reply.'),
         meaning('refusal', 'A cross at the tail', 'marks a rejection.'),

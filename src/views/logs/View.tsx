@@ -12,7 +12,7 @@ import { notedColumns } from './note-layout.ts';
 import { type RowNote, rowNotes } from './row-notes.ts';
 import { exchangeAt, type LogExchange } from './exchange.ts';
 import { Exchange } from './ExchangeView.tsx';
-import { rowHeights } from './row-heights.ts';
+import { type RowHeights, rowHeights } from './row-heights.ts';
 import { MARK_LABELS, type LogsScene, logsScene } from './scene.ts';
 import './view.css';
 import './main.css';
@@ -28,7 +28,7 @@ const CLASSES = {
 /** Cells narrower than this (px) use tighter letter spacing. */
 const SLIM = 56;
 /** In px: the height of a line of notes below the table, and the room for the names before a note. */
-const [NOTE_LINE, NOTE_NAMES] = [20, 40];
+const [NOTE_LINE, NOTE_NAMES] = [22, 40];
 
 export function LogsView(props: PanelProps): ReactElement {
   return props.isMain ? <MainLogs {...props} /> : <LogTable {...props} />;
@@ -77,7 +77,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const isDue = (note: RowNote): boolean => note.from <= moment.index && moment.index <= marks.subject!.at;
   const footer =
     NOTE_LINE *
-    Math.min(below.length, Math.ceil(sum(below.map((note) => note.width + NOTE_NAMES)) / (0.8 * width)) || 0);
+    (sum(below.map((note) => note.width + NOTE_NAMES)) < width ? Math.min(1, below.length) : below.length);
   const { layout, names, first, newest, widths } = columns;
   const fit = widths.length;
   const scene = useMemo(
@@ -123,10 +123,13 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const stop = stopOf(scene, tabStop);
   const rowOf = (node: NodeId): number => scene.rows.findIndex(({ id }) => id === node);
   const wanted = request && ([rowOf(request.message.from), rowOf(request.message.to)] as const);
-  const heights =
-    isMain && size
-      ? rowHeights({ width, height: size.height - footer }, scene.rows.length, Boolean(scene.decided), wanted)
-      : undefined;
+  const heightsIn = (height: number): RowHeights =>
+    rowHeights({ width, height }, scene.rows.length, Boolean(scene.decided), wanted);
+  const full = isMain && size ? heightsIn(size.height) : undefined;
+  const reduced = full && heightsIn(size!.height - footer);
+  // The rows and the message come before the notes.
+  const hasFooter = !reduced || (reduced.ends === full.ends && reduced.bottom + footer <= size!.height);
+  const heights = hasFooter ? reduced : full;
   const ends = heights?.ends;
   const style = {
     '--names': `${names}px`,
@@ -211,7 +214,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
               />
             )}
           </div>
-          {below.length > 0 && (
+          {hasFooter && below.length > 0 && (
             <p className="logs-notes">
               {below.filter(isDue).map((note) => (
                 <span key={note.node} className="row-note">

@@ -125,12 +125,18 @@ export function exchangeAt(
     .toSorted((a, b) => b.sentAt - a.sentAt)
     .map(inFlight)
     .filter(matters);
+  const decisive = recent.filter(ofStop).find(({ message, deliveredAt }) => {
+    const [before, after] = [-1, 0].map((by) =>
+      standingOf(viewModel, moments[deliveredAt! + by]!.world, message.to),
+    );
+    return before !== after;
+  });
   const candidates = [
     // An open question hides outcomes, and asks about what comes next.
     ...(hidesHints ? flying : []),
-    ...recent.filter(ofStop).filter(matters),
+    ...[decisive, ...recent.filter(ofStop)].filter(matters),
+    decisive,
     ...flying,
-    ...(stop ? recent.filter(ofStop) : []),
     ...recent.filter((one) => !ofStop(one)).filter(matters),
   ].filter((one) => one !== undefined);
   for (const one of candidates.toSorted((a, b) => named(b) - named(a))) {
@@ -139,6 +145,13 @@ export function exchangeAt(
     if (exchange) return exchange;
   }
   return undefined;
+}
+
+/** What the table shows of a node, in short. */
+function standingOf(viewModel: ViewModel, world: World, id: NodeId): string {
+  const node = nodeOf(world, id);
+  const [log, { mark, epoch }] = [viewModel.log(node), viewModel.nodeDisplay(node, world)];
+  return [mark, epoch?.number, log?.last, log?.commit].join();
 }
 
 function entryOf(viewModel: ViewModel, world: World, node: NodeId, index: number): string {

@@ -30,8 +30,8 @@ export function notedColumns(
     logsOf(runs[0]!.moment.world, runs[0]!.viewModel).map(({ id, log }) => [id, log.last]),
   );
   const own = notes.filter(({ node }) => lasts.has(node));
-  // Two runs side by side must keep the same columns.
-  for (const less of runs.length > 1 ? [0] : NARROWINGS) {
+  // Two runs side by side must keep the same columns, and a slender table has none to spare.
+  for (const less of runs.length > 1 || whole.layout === 'slender' ? [0] : NARROWINGS) {
     const columns = columnsOf(runs, width - less, from, isMain);
     if (columns.newest !== whole.newest || columns.layout !== whole.layout) break;
     const inRows = own.map((note) => ({

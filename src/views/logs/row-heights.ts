@@ -16,6 +16,8 @@ export interface RowHeights {
   readonly top: number;
   readonly header: number;
   readonly decided: number;
+  /** Where the last strip ends. */
+  readonly bottom: number;
   /** `shift` is the room that has opened above a row. */
   readonly rows: readonly (LogStrip & { readonly shift: number })[];
   /** The room for the message, on the sender's side of the receiver, and for the outcome, on its other side. */
@@ -100,7 +102,7 @@ export function rowHeights(
     if (i === ends?.[1]) open(isDown ? 'outcome' : 'card');
     return row;
   });
-  return { top, header, decided, rows, ...strips, isTall, isFlat, ends };
+  return { top, header, decided, bottom: y, rows, ...strips, isTall, isFlat, ends };
 }
 
 const repeat = (part: Part, times: number): readonly Part[] => Array<Part>(Math.max(0, times)).fill(part);

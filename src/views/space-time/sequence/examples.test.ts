@@ -10,10 +10,10 @@ import { generals } from '../../../protocols/generals/generals.ts';
 import { paxos } from '../../../protocols/paxos/paxos.ts';
 import { pbft } from '../../../protocols/pbft/pbft.ts';
 import { raft } from '../../../protocols/raft/raft.ts';
-import { between } from '../../geometry.ts';
+import { between, distanceToSegment } from '../../geometry.ts';
 import { describeSequence } from './description.ts';
 import { labelsOf } from './labels.ts';
-import { resting } from './rest.ts';
+import { DOT, resting } from './rest.ts';
 import { type SequenceOptions, type SequenceScene, sequenceScene } from './scene.ts';
 import { tracesAt } from './stretch.ts';
 
@@ -146,7 +146,7 @@ describe('Paxos', () => {
     );
   });
 
-  it('rests the tip of an arrow in flight clear of the labels', () => {
+  it('rests the dot of an arrow in flight clear of the labels', () => {
     const run = played(paxos, nodes, 'propose cat by P1', 'A1 A2 receive Prepare from P1');
     const { arrows, frame } = sceneOf(run);
     const arrow = arrows.find(({ column, fromRow }) => column === 1 && fromRow === 2)!;
@@ -154,7 +154,61 @@ describe('Paxos', () => {
     const label = { id: 0, text: 'in the way', ink: '', x: x - 40, y: y - 8, width: 80 };
     expect(resting(arrow, arrow.sentAt, [], frame.lineHeight)).toBe(arrow);
     const { reach } = resting(arrow, arrow.sentAt, [label], frame.lineHeight);
-    expect(Math.abs(between(arrow.start, arrow.end, reach[0]).y - y)).toBeGreaterThan(frame.lineHeight);
+    expect(Math.abs(between(arrow.start, arrow.end, reach[0]).y - y)).toBeGreaterThan(
+      frame.lineHeight / 2 + DOT,
+    );
+  });
+
+  it('hides idle lifelines in a step, and fills the width with it', () => {
+    const run = played(
+      paxos,
+      { ...nodes, proposer: 3 },
+      'propose cat by P1',
+      'A1 A2 receive Prepare from P1',
+    );
+    const { lifelines, bands, frame } = sceneOf(run, { step: { from: 0, to: latest(run).index } });
+    expect(lifelines.map(({ id }) => id)).toEqual(['P1', 'A1', 'A2', 'A3']);
+    expect(bands.at(-1)!.x + bands.at(-1)!.width).toBeGreaterThan(0.85 * (frame.right - frame.left));
+  });
+
+  it('puts each label on its arrow', () => {
+    const scene = sceneOf(played(paxos, nodes, 'propose cat by P1', 'A1 A2 receive Prepare from P1'));
+    const distances = labelsOf(scene).map(({ id, x, y, width }) => {
+      const { start, end } = scene.arrows.find((arrow) => arrow.id === id)!;
+      return distanceToSegment({ x: x + width / 2, y: y + scene.frame.lineHeight / 2 }, start, end);
+    });
+    expect(distances.map((distance) => distance < 2)).toEqual([true, true]);
+  });
+
+  it.each([
+    ['two rival Prepares', ['propose dog by P2', 'deliver Prepare P2->A2', 'deliver Prepare P1->A2']],
+    [
+      'a Prepare and the Accept that it overtook',
+      ['prepare P1 with A1 A2', 'propose dog by P2', 'deliver Prepare P2->A2', 'deliver Accept P1->A2'],
+    ],
+  ])('keeps the arrivals of %s apart', (_, lines) => {
+    const { arrows, lifelines } = sceneOf(
+      played(paxos, { ...nodes, proposer: 2 }, 'propose cat by P1', ...lines),
+    );
+    const [last, earlier] = arrows
+      .filter(({ toRow, state }) => state === 'delivered' && lifelines[toRow]!.id === 'A2')
+      .sort((a, b) => b.touched - a.touched);
+    expect(last!.end.x - earlier!.end.x).toBeGreaterThan(20);
+  });
+
+  it('draws a cut link between its two lifelines', () => {
+    const { intervals, frame } = sceneOf(played(paxos, nodes, 'cut P1 - A2', 'propose cat by P1'));
+    expect(intervals.filter(({ kind }) => kind === 'cut link')).toMatchObject([
+      { top: frame.ys[0], bottom: frame.ys[2] },
+    ]);
+  });
+
+  it.each([195, 330, 390])('keeps every phase in %i px', (width) => {
+    const run = played(paxos, nodes, 'propose cat by P1', 'settle');
+    const step = { from: 0, to: latest(run).index };
+    expect(titles(sceneOf(run, { step, size: { width, height: 320 } }))).toEqual(
+      titles(sceneOf(run, { step })),
+    );
   });
 
   it('keeps a message that is left behind in its column, and shows how late it arrives', () => {

@@ -48,7 +48,7 @@ export function sequenceFrame(
   return {
     fontSize,
     lineHeight,
-    left: Math.min(EDGE + BADGE + longest + 8, Math.round(width / 4)),
+    left: Math.min(EDGE + BADGE + longest + 8, Math.round(width / 3)),
     right:
       width -
       (!hasHoldings || width < NARROWEST_WITH_HOLDINGS ? EDGE : Math.round(clamp(width * 0.21, 90, 180))),

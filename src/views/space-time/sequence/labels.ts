@@ -1,6 +1,6 @@
 /** Labels the arrows that matter, and places the author's notes. A label sits on its arrow, and a note on its lifeline. */
 import { labelOnPath } from '../../arrows/label-on-path.ts';
-import { type Footprint, nearestFree } from '../../arrows/placement.ts';
+import type { Footprint } from '../../arrows/placement.ts';
 import type { Point } from '../../geometry.ts';
 import type { Size } from '../../size.ts';
 import type { SequenceArrow } from './arrows.ts';
@@ -88,20 +88,24 @@ export function labelsOf(
     labels.push(placed);
     return true;
   };
+  const bold = arrows.filter(({ emphasis }) => emphasis !== 'earlier');
+  // On a lifeline, a label would seem to describe that node.
+  const lines = frame.ys.map((y) => [0, 2 * area.width].map((x) => ({ x, y })));
   for (const { id, y, note } of lifelines) {
     if (note === undefined) continue;
     const size = fitted(note);
-    const box = { ...size, x: area.width - size.width / 2 - PADDING, y: y + Math.min(gap / 3, lineHeight) };
-    const by = nearestFree(box, taken, area, gap);
-    if (by) add({ ...box, x: box.x + by.x, y: box.y + by.y }, { id, text: size.text, ink: undefined });
+    const stretch = [Math.max(0, area.width - 2 * size.width), area.width].map((x) => ({ x, y }));
+    const box = labelOnPath([stretch], size, { frame: area, taken, others: bold.map(pathOf) });
+    if (box) add(box, { id, text: size.text, ink: undefined });
   }
   for (const group of only ? [[only]] : gap >= lineHeight + 2 ? choose(arrows) : []) {
     const { label, column } = group[0]!;
     const size = fitted(label);
     const tried = group.toSorted((a, b) => rowsOf(b) - rowsOf(a)).slice(0, CANDIDATES);
-    const others = arrows
-      .filter((one) => one.emphasis !== 'earlier' && (one.label !== label || one.column !== column))
-      .map(pathOf);
+    const others = [
+      ...lines,
+      ...bold.filter((one) => one.label !== label || one.column !== column).map(pathOf),
+    ];
     // A place that leaves a message in flight no room gives way to the next best.
     const refused: Footprint[] = [];
     while (refused.length < CANDIDATES) {

@@ -6,7 +6,7 @@ type Arrow = Parameters<typeof batchesOf>[0][number];
 const arrowAt = (x: number, state: Arrow['state'], emphasis: Arrow['emphasis'] = 'plain') =>
   ({ start: { x, y: 0 }, end: { x, y: 100 }, state, emphasis, ink: 'red', isRoutine: false }) as Arrow;
 
-it('joins the arrows of one style, gives heads only to delivered ones, and paints the faint ones first', () => {
+it('joins the arrows of one style, gives a head or a cross to each, and paints the faint ones first', () => {
   const arrows = [
     arrowAt(0, 'delivered'),
     arrowAt(10, 'lost'),
@@ -19,6 +19,7 @@ it('joins the arrows of one style, gives heads only to delivered ones, and paint
   expect(drawn).toEqual([
     [1, 0, 0, 1],
     [2, 1, 1, 0],
+    [1, 1, 0, 0],
   ]);
 });
 

@@ -137,7 +137,8 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     const { first } = sequenceScale({ present: whole, whole }, step, sequenceFrame(size, ids), named);
     return activeNodes(ids, whole, subject, ({ boundary }, at) => boundary > first || at > step!.from);
   };
-  const lanes = options.lanes ?? (traces.whole ? lanesIn(traces.whole) : ids);
+  // Who takes part later could answer an open question.
+  const lanes = options.lanes ?? (traces.whole ? lanesIn(hidesHints ? trace : traces.whole) : ids);
   const order = rowOrder(world, viewModel).filter((node) => lanes.includes(ids[node]!));
   const isTimed = subject !== undefined && subject.timers.length > 0 && index <= subject.at;
   const frame = sequenceFrame(size, lanes, !isExcerpt && !isTimed);

@@ -68,8 +68,8 @@ export function timerSpans(
   });
 }
 
-/** A bar that is this many times as long as the shortest runs off the edge. */
-const OVERLONG = 2;
+/** Running timers get this much room, as a multiple of the median one. So the scale holds still when one of them changes. */
+const AHEAD = 1.45;
 
 /** Fits the timers and the subject's messages. Once a timer is over, the picture ends at the present. */
 export function timeScale(
@@ -84,11 +84,8 @@ export function timeScale(
     ...spans.map(({ since }) => since),
     ...messages.map(({ message }) => message.sentAt),
   );
-  const first = Math.min(...spans.map(({ until }) => until));
-  const ends =
-    first < now
-      ? []
-      : spans.map(({ until }) => until).filter((until) => until - from <= OVERLONG * (first - from));
+  const deadlines = spans.map(({ until }) => until).sort((a, b) => a - b);
+  const ends = deadlines[0]! >= now ? [from + AHEAD * (deadlines[deadlines.length >> 1]! - from)] : [];
   const to = Math.max(
     from + 1,
     now,
