@@ -103,9 +103,12 @@ test('the review page keeps the question, and then the verdict, in sight with a 
   await expectInSight(page.locator('.figure-main'));
 });
 
-test('a worked solution about logs pins them', async ({ page }) => {
+test('a worked solution about logs selects them, until the reader selects the network', async ({ page }) => {
   await arrive(page, '#/practice/raft-commit/3/solution');
-  await expect(page.locator('.figure-panels')).toHaveCSS('position', 'sticky');
+  const pictures = page.getByRole('group', { name: 'Picture' });
+  await expect(pictures.getByRole('button', { pressed: true })).toHaveText('Logs');
   await expectInSight(page.locator('.logs table'));
   await expectInSight(page.locator('.narration').last());
+  await pictures.getByRole('button', { name: 'Network' }).tap();
+  await expectInSight(page.locator('.figure-main:has(.network)'));
 });

@@ -108,28 +108,28 @@ test('on a phone, the panel tabs of a side-by-side lesson do not cover its logs'
   expect((await logs.locator('table').boundingBox())!.y).toBeGreaterThanOrEqual(tabs.y + tabs.height);
 });
 
-for (const [stop, evidence] of [
-  ['paxos-two-leaders/broken?stop=deliver-accept', '.figure-main'],
-  ['raft-peace/finish?stop=write-b', '.logs table'],
+for (const [stop, evidence, pictures] of [
+  ['paxos-two-leaders/broken?stop=deliver-accept', '.figure-main', 2],
+  ['raft-peace/finish?stop=write-b', '.logs table', 1],
 ] as const)
   test(`a phone shows both runs of ${stop} left and right, above the sentence`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openLesson(page, stop);
     const [left, right] = [page.locator(evidence).first(), page.locator(evidence).last()];
-    await expect(page.locator('.figure-panels table')).toHaveCount(2);
+    await expect(page.locator('.panels table')).toHaveCount(2);
     const sentence = page.locator('.narration').last();
     await sentence.evaluate((text) => text.scrollIntoView({ block: 'end' }));
     for (const part of [left, right, sentence]) await expect(part).toBeInViewport({ ratio: 0.9 });
     const titles = await page
       .locator('.figure > :is(.figure-main, .figure-panels)')
       .evaluateAll((parts) => parts.map((part) => getComputedStyle(part, '::before').content));
-    expect(titles).toHaveLength(4);
+    expect(titles).toHaveLength(2 * pictures);
     for (const [i, title] of titles.entries())
       expect(title).toContain(
         await page
           .locator('.figure-title')
-          .nth(i >> 1)
+          .nth(Math.floor(i / pictures))
           .textContent(),
       );
     expect((await left.boundingBox())!.x).toBeLessThan(20);

@@ -30,5 +30,5 @@ export function pictureOf({ step, stop, figure, question, topics }: PictureEvide
     .flatMap((block) => (block.kind === 'prose' ? block.prose : []));
   const focus =
     question?.focus ?? passages.find((passage) => passage.focus)?.focus ?? figure?.focus ?? step.focus;
-  return { focus, mainPanels: focus || (figure && stop.asks === undefined) ? [] : topics, show: step.show };
+  return { focus, mainPanels: focus || figure ? [] : topics, show: step.show };
 }

@@ -102,13 +102,14 @@ it.each(lessons)('%s marks no decision as unsafe while every rule is on', (lesso
   expect(marked.filter(({ tone }) => tone === 'bad')).toEqual([]);
 });
 
-it.each(['five-servers/promise', 'raft-old-leaders/refused'])(
-  '%s pins the logs that its text points to',
-  (path) => {
-    const { view } = stops(path).find((stop) => stop.stop.asks !== undefined)!;
-    expect(view.mainPanels).toContain(logs.id);
-  },
-);
+it.each(['raft-old-leaders/refused'])('%s pins the logs that its text points to', (path) => {
+  const { view } = stops(path).find((stop) => stop.stop.asks !== undefined)!;
+  expect(view.mainPanels).toContain(logs.id);
+});
+
+it('keeps the picture that the author has illustrated, whatever the question’s words', () => {
+  expect(stops('five-servers/two').flatMap(({ view }) => view.mainPanels)).toEqual([]);
+});
 
 it('pins the network when CheckQuorum makes the leader step down', () => {
   const { view } = stops('raft-peace/deaf').at(-1)!;

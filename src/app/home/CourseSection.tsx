@@ -1,5 +1,5 @@
 /** The home page's course section: the table of contents, with learning paths and a map of prerequisites. */
-import { type ReactElement, type ReactNode, useState, useSyncExternalStore } from 'react';
+import { type ReactElement, type ReactNode, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { CoursePlan, LessonCard } from '../../lesson/course/catalog.ts';
 import { corePath, lessonsOf, lessonsOnPath } from '../../lesson/course/order.ts';
@@ -7,22 +7,12 @@ import type { LearningPath } from '../../lesson/course/topics.ts';
 import type { AllProgress } from '../course/progress.ts';
 import { CourseMap } from './CourseMap.tsx';
 import { STUDY_PAGES } from '../search/pages.ts';
+import { useMediaQuery } from '../../ui/useMediaQuery.ts';
 import { type ContentsChapter, Contents, describeLessons } from './Contents.tsx';
 import './course.css';
 
 /** From this width on there is room for the map. */
 const WIDE = '(min-width: 900px)';
-
-function useWide(): boolean {
-  return useSyncExternalStore(
-    (listener) => {
-      const query = window.matchMedia(WIDE);
-      query.addEventListener('change', listener);
-      return () => query.removeEventListener('change', listener);
-    },
-    () => window.matchMedia(WIDE).matches,
-  );
-}
 
 export interface CourseSectionProps {
   readonly course: CoursePlan;
@@ -69,7 +59,7 @@ export function CourseSection({
   onPath,
   children,
 }: CourseSectionProps): ReactElement {
-  const isWide = useWide();
+  const isWide = useMediaQuery(WIDE);
   const all = lessonsOf(course);
   const done = new Set(all.flatMap(({ id }) => (progress[id]?.done ? [id] : [])));
   const [pointed, setPointed] = useState<string>();

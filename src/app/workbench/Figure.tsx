@@ -54,6 +54,8 @@ export interface FigureProps {
   readonly show?: readonly Panel[] | undefined;
   /** The main picture. By default, the network. */
   readonly focus?: Picture | undefined;
+  /** Replaces `focus` until the reader chooses. */
+  readonly suggested?: Picture | undefined;
   /** Lets the reader choose the pictures. The choice lasts until this value or `focus` changes. */
   readonly switchScope?: string | undefined;
   /** A line below the main picture, which says what can be done with it. */
@@ -116,7 +118,11 @@ export function Figure(props: FigureProps): ReactElement {
     [subject],
   );
   const quorums = named?.length && subject?.at === moment.index ? named : formed;
-  const choice = usePictureChoice(useFeaturedSpan(player)?.span.picture ?? props.focus, props.switchScope);
+  const choice = usePictureChoice(
+    useFeaturedSpan(player)?.span.picture ?? props.focus,
+    props.switchScope,
+    props.suggested,
+  );
   const [chosenPanels, setChosenPanels] = useState<readonly Panel[]>([]);
   const act = (action: Action): void => {
     player.act(action);

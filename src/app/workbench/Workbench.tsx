@@ -18,6 +18,7 @@ import { ViolationBanner } from './ViolationBanner.tsx';
 import './workbench.css';
 import './phone-lesson.css';
 import { SelectionMenu } from './lazy-parts.ts';
+import { useMediaQuery } from '../../ui/useMediaQuery.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { PictureSwitch } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
@@ -26,6 +27,9 @@ import { timelineStore } from './timeline-store.ts';
 import { FigurePair } from './FigurePair.tsx';
 
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
+
+/** As in phone-lesson.css. */
+const PHONE = '(max-width: 820px)';
 
 export interface WorkbenchProps {
   readonly player: Player;
@@ -97,7 +101,11 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     onToggle,
     switchScope = '',
   } = props;
-  const pairChoice = usePictureChoice(props.focus, switchScope);
+  // A phone has one picture in sight, so it selects the table that a stop is about. At half width, only logs fit there.
+  const table = show?.find((panel) => marks?.mainPanels?.includes(panel));
+  const suggested =
+    useMediaQuery(PHONE) && (!beside || table === 'logs') ? (table as Picture | undefined) : undefined;
+  const pairChoice = usePictureChoice(props.focus, switchScope, suggested);
   const isArgument = pairChoice.main === 'argument';
   const isRequested = useStore(timelineStore);
   // The controls also explain an action that was refused.
@@ -115,6 +123,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     <FigurePair
       {...{ player, beside, selection, onSelect, pickable, show, viewpoint, caption, hint, switchScope }}
       focus={beside ? pairChoice.main : props.focus}
+      suggested={beside ? undefined : suggested}
       titles={[titles?.[0], rightTitle]}
       right={{ selection: besideSelection, onSelect: setBesideSelection }}
       quiet={narrated}

@@ -9,10 +9,18 @@ export interface PictureChoice {
   readonly choose: (picture: Picture) => void;
 }
 
-/** A choice lasts until another picture is requested, or `scope`, such as the step, changes. */
-export function usePictureChoice(requested: Picture = 'network', scope = ''): PictureChoice {
+/** A choice lasts until another picture is requested, or `scope`, such as the step, changes. It outlasts any `suggested` one. */
+export function usePictureChoice(
+  requested: Picture = 'network',
+  scope = '',
+  suggested = requested,
+): PictureChoice {
   const key = `${requested} ${scope}`;
   const [chosen, setChosen] = useState<{ readonly key: string; readonly picture: Picture }>();
   if (chosen && chosen.key !== key) setChosen(undefined);
-  return { main: chosen?.picture ?? requested, requested, choose: (picture) => setChosen({ key, picture }) };
+  return {
+    main: chosen?.picture ?? suggested,
+    requested: suggested,
+    choose: (picture) => setChosen({ key, picture }),
+  };
 }

@@ -27,6 +27,8 @@ const CLASSES = {
 };
 /** Cells narrower than this (px) use tighter letter spacing. */
 const SLIM = 56;
+/** In less (px), as in half a phone, the logs need the room of the message. */
+const NARROWEST = 260;
 /** In px: the height of a line of notes below the table, and the room for the names before a note. */
 const [NOTE_LINE, NOTE_NAMES] = [22, 40];
 
@@ -59,7 +61,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const [tabStop, setTabStop] = useState<{ readonly node: NodeId; readonly index: number }>();
 
   const width = size?.width ?? 0;
-  const request = exchange?.request;
+  const request = width >= NARROWEST || props.isPresented ? exchange?.request : undefined;
   const compared = request && Math.min(request.index, request.against ?? Infinity);
   const from = scrolled ?? compared;
   const { ids } = moment.world.setup.cluster;

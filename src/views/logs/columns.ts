@@ -135,7 +135,8 @@ function columnsIn(
     );
     // A snapshot that ends in the first column has only that column for its label.
     const snapshot = isFirst && logs.find((log) => log.snapshot?.index === index)?.snapshot;
-    if (snapshot) needs.push(cellWidth(rangeUpTo(index), snapshot.epoch) + PLEATS);
+    if (snapshot)
+      needs.push(cellWidth(rangeUpTo(index), snapshot.epoch) + PLEATS + (isStacked ? CORNERS : 0));
     return Math.min(room, WIDEST, Math.max(least, ...needs));
   };
   const widened = (needs: readonly number[], to: number): readonly number[] =>
