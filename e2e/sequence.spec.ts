@@ -61,7 +61,7 @@ test('the keyboard reaches names, earlier messages and messages in flight', asyn
   await openLesson(page, 'paxos-four-phases/howdy?stop=promises');
   await name(page, 'P1').focus();
   await page.keyboard.press('ArrowDown');
-  await expect(name(page, 'P2')).toBeFocused();
+  await expect(name(page, 'A1')).toBeFocused();
 
   await page.keyboard.press('Tab');
   const earlier = diagram(page).getByRole('slider', { name: 'Earlier messages' });

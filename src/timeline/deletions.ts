@@ -10,6 +10,8 @@ export interface Deletion {
   readonly indexes: readonly number[];
   /** The moment at which they were gone. */
   readonly at: number;
+  /** They were not on disk when it crashed. */
+  readonly isLost: boolean;
 }
 
 /** Only the end of a long log is compared. */
@@ -35,7 +37,7 @@ export function deletionsIn(
         const [old, current] = [was.entry(index), index <= is.last ? is.entry(index) : undefined];
         if (old && !(current && isSameValue(old.value, current.value))) indexes.push(index);
       }
-      if (indexes.length > 0) latest.set(i, { before, indexes, at });
+      if (indexes.length > 0) latest.set(i, { before, indexes, at, isLost: !node.up });
     }
   }
   return [...latest.values()];

@@ -7,6 +7,7 @@ import { endOf, type MessageRecord, messagesUpTo, runStart } from '../timeline/m
 import type { Stretch } from '../timeline/schedule.ts';
 import { emptySubject, type Subject } from '../timeline/subject.ts';
 import { eventAt } from '../timeline/timeline.ts';
+import { quorumsAt } from './quorums-at.ts';
 
 /** How much a message matters. */
 const [ROUTINE, ORDINARY, EFFECTIVE, DECISIVE] = [0, 1, 2, 3];
@@ -74,9 +75,11 @@ export function defaultSubject(stretch: Stretch): Subject {
   const [before, after] = [branch.moments[from]!.world, branch.moments[to]!.world];
   const valueIn = (world: World, i: number): string | undefined =>
     protocol.viewModel.nodeDisplay(world.nodes[i]!, world).card?.find(({ strong }) => strong)?.text;
+  // Two quorums already tell the story, and leave no room for arrows.
+  const hasOutlines = quorumsAt(protocol.viewModel, branch, to).length > 1;
   return {
     ...emptySubject(to),
-    messages: [...keptOf(ended, flying, stretch), ...flying],
+    messages: [...(hasOutlines ? [] : keptOf(ended, flying, stretch)), ...flying],
     changed: after.nodes
       .filter(({ up }, i) => up && valueIn(before, i) !== valueIn(after, i))
       .map(({ id }) => id),

@@ -24,7 +24,7 @@ export function StaticFigure({ caption, href, ...moment }: StaticFigureProps): R
           key={side}
           className="static-picture"
           role="img"
-          aria-label={`${figure.title ?? figure.name}. ${narrationAt(figure.run, figure.index)?.happened ?? 'The initial state.'}`}
+          aria-label={`${figure.title ?? figure.name}. ${figure.step.focus === 'argument' ? caption : (narrationAt(figure.run, figure.index)?.happened ?? 'The initial state.')}`}
         >
           {Object.entries(LAYOUTS).map(([name, width]) => (
             <div

@@ -75,9 +75,9 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
   const hasBanner = !hasWidePair(lessonPlayer) && !hidden.violations;
   const violated =
     hasBanner && !isMoving && !view.isWhatIf && propertyToExplain(lessonPlayer, marks.stepText);
-  const narration = <ProjectedNarration lessonPlayer={lessonPlayer} />;
+  const narration = main === 'argument' ? <></> : <ProjectedNarration lessonPlayer={lessonPlayer} />;
   // The narration labels what the network has no room for. Beside another picture, the algorithm says more.
-  const hasCode = main !== 'network' && !beside && show.includes('algorithm');
+  const hasCode = main !== 'network' && main !== 'argument' && !beside && show.includes('algorithm');
   const comment: ReactNode = violated ? (
     <ViolatedProperty of={violated} />
   ) : (

@@ -10,7 +10,7 @@ const timestampOf = ({ t, by }: Time): string => (by ? `(${t}, ${by})` : String(
 export const registerNames = { Ask: 'Query', Told: 'Reply', Store: 'Update', Stored: 'Ack', again: 'retry' };
 export const twoPhaseNames = { Done: 'Ack', Answer: 'Reply', patience: 'retry' };
 
-const TONES: readonly Tone[] = ['violet', 'accent', 'olive', 'amber', 'teal'];
+const TONES: readonly Tone[] = ['violet', 'olive', 'accent', 'amber', 'teal'];
 
 /** A value has one color on every replica and message. Consecutive digits or letters differ. */
 const toneOf = (value: string): Tone =>

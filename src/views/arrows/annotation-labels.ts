@@ -74,7 +74,7 @@ export function annotationLabels(
   };
   const ended = trails.filter(({ state }) => state !== 'in flight');
   const placeOn = (group: readonly Trail[], text: string, isRepeat: boolean): boolean => {
-    const others = trails.filter((trail) => trail.labels[0] !== group[0]!.labels[0]).map(({ path }) => path);
+    const others = trails.filter((trail) => !group.includes(trail)).map(({ path }) => path);
     const found = labelOnPath(
       group.map(({ path }) => path),
       sizeOf(text),
@@ -96,8 +96,9 @@ export function annotationLabels(
     const text = group[0]!.labels.find((one) => placeOn(group, one, false));
     for (const trail of group) wordings.set(trail, text);
   }
+  const tips = trails.flatMap((trail) => trailFootprints([trail]).slice(0, 2));
   for (const { node, text, at } of notes) {
-    const box = near(at, text, REACH.note, lines) ?? near(at, text, REACH.note, []);
+    const box = near(at, text, REACH.note, lines) ?? near(at, text, REACH.note, tips);
     if (box) labels.push({ ...box, key: node, text, fontSize });
   }
   for (const [trail, text] of wordings)

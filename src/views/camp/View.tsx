@@ -7,12 +7,14 @@ import { usePlaying } from '../motion.ts';
 import { useSize } from '../size.ts';
 import { annotationsOf } from '../arrows/annotations.ts';
 import { Arrows } from '../arrows/Arrows.tsx';
-import type { FigureParts } from '../arrows/at-rest.ts';
+import type { EstimatedParts, FigureParts } from '../arrows/at-rest.ts';
+import type { Footprint } from '../arrows/placement.ts';
 import { Partition } from '../partition/Partition.tsx';
-import { boxStyle } from './box.ts';
+import { type Box, boxStyle } from './box.ts';
 import { CityArt } from './CityArt.tsx';
 import { CampClock } from './Clock.tsx';
 import { General } from './General.tsx';
+import { obstaclesOf } from './general-place.ts';
 import { CampBackground } from './Background.tsx';
 import { type CampLayout, campLayout } from './layout.ts';
 import { Messenger } from './Messenger.tsx';
@@ -36,6 +38,19 @@ const PARTS: FigureParts = {
   movable: ['.heal-button', '.camp-flight'],
   pieces: '.camp-message, .camp-signatures, .camp-runner-head, .camp-runner-legs',
 };
+
+const footprintOf = ({ left, top, right, bottom }: Box): Footprint => ({
+  x: (left + right) / 2,
+  y: (top + bottom) / 2,
+  width: right - left,
+  height: bottom - top,
+});
+
+const estimatedParts = (layout: CampLayout): EstimatedParts => ({
+  frame: layout,
+  nodes: layout.plots.flatMap(obstaclesOf).map(footprintOf),
+  texts: layout.clock ? [footprintOf(layout.clock)] : [],
+});
 
 const ROAD_REACH = 12;
 
@@ -181,15 +196,7 @@ export function CampView(props: CampViewProps): ReactElement {
           <Arrows
             {...{ root, playhead, selection, pressMessage, dropMessage }}
             parts={PARTS}
-            estimate={
-              import.meta.env.SSR
-                ? () => ({
-                    frame: layout,
-                    nodes: layout.plots.map(({ at }) => ({ ...at, width: 48, height: 48 })),
-                    texts: [],
-                  })
-                : undefined
-            }
+            estimate={import.meta.env.SSR ? () => estimatedParts(layout) : undefined}
             annotations={annotations}
             width={layout.width}
           />

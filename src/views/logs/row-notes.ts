@@ -32,7 +32,7 @@ export function rowNotes(
     const own = [...subject.entries, ...(isMain ? subject.nodes : [])].find(
       (one) => one.node === node && one.label,
     );
-    const label = deletion ? (deletion.label ?? 'deleted') : own?.label;
+    const label = deletion ? (deletion.label ?? (deletion.isLost ? 'lost' : 'deleted')) : own?.label;
     if (label === undefined) return [];
     const log = deletion && viewModel.log(deletion.before);
     const texts =

@@ -18,7 +18,7 @@ const UNDER_CRAMPED_CARDS = 11;
 /** Keeps the stroke of an outline off the edge. */
 const OUTLINE_MARGIN = 2;
 const CRAMPED = 240;
-const MAX_GAP = 150;
+const MAX_GAP = 210;
 const MAX_PITCH = 178;
 /** The minimum caption width beside a node. */
 const WORDS = 76;
@@ -52,7 +52,9 @@ export function rowsLayout(
   // In a compact figure it abbreviates them instead.
   const isBrief = compact && breaks;
   const cardHeight = Math.round(
-    isBrief ? clamp(height * 0.21, 58, 72) : clamp(height * 0.19, breaks ? 98 : 62, breaks ? 104 : 92),
+    isBrief
+      ? clamp(height * 0.21, 58, 72)
+      : clamp((height * 0.57) / clamp(rows.length, 2, 3), breaks ? 98 : 62, breaks ? 104 : 92),
   );
   const last = rows.length - 1;
   // The bottom row (learners) is drawn smaller.

@@ -64,7 +64,7 @@ export function worstOverlap(
     isSafe: correct > 0,
     verdict:
       correct > 0
-        ? `They always share ${plural(correct, faulty > 0 ? 'correct node' : 'node')}, and survive ${crashes || 'no'} ${crashes > 1 ? 'crashes' : 'crash'}.`
+        ? `They always share ${plural(correct, faulty > 0 ? 'correct node' : 'node')}, and tolerate ${crashes || 'no'} ${crashes > 1 ? 'crashes' : 'crash'}.`
         : shared.length > 0
           ? 'They can share only faulty nodes.'
           : 'They can miss each other.',

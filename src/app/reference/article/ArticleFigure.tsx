@@ -45,7 +45,7 @@ export function ArticleFigure({
   const said = useNarration(player)?.happened ?? 'The initial state.';
   return (
     <div className="article-picture" ref={disableNodes}>
-      <p className="visually-hidden">{said}</p>
+      {focus !== 'argument' && <p className="visually-hidden">{said}</p>}
       <MarksContext value={marks}>
         <Figure
           {...{ player, show, focus, viewpoint, title }}

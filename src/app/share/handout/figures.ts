@@ -66,7 +66,7 @@ async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> 
   if (!figure) throw new Error('there is no figure');
   const { branch } = player.run();
   const event = eventAt(branch, player.store.getState().index);
-  const narration = event ? narrate(player.protocol, event).happened : '';
+  const narration = event && focus !== 'argument' ? narrate(player.protocol, event).happened : '';
   const picture = pictureOf(figure, {
     title: narration === '' ? step.title : narration,
     hasBackground: false,

@@ -21,6 +21,7 @@ const lanesOf = ({ protocol: { facts, viewModel }, branch, from, subject }: Comp
     branch.moments[0]!.world.setup.cluster.ids,
     excerptOf({ branch, facts, viewModel }, { from, to: subject.at }).present,
     subject,
+    () => subject.messages.length === 0 || subject.observer !== undefined,
   );
 
 function RunDiagram({

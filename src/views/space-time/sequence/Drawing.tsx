@@ -15,7 +15,7 @@ interface Props {
 }
 
 /** Where along an arrow its first note is, and the distance to the next, in px. */
-const [NOTE_AT, NOTE_SPACING] = [0.18, 16];
+const [NOTE_AT, NOTE_SPACING] = [0.24, 16];
 const TOOTH = 7;
 /** The distance between the marks of cut links, in px. */
 const LINK_SPACING = 10;

@@ -63,7 +63,7 @@ function FlyingArrowView(props: Props): ReactElement {
           <path
             className="sequence-grip"
             data-line
-            d={`M${HALF + (1 - from) * length} ${HALF}h${(from - 1 - to) * length}`}
+            d={`M${HALF} ${HALF}h${-length}M${HALF} ${HALF}h${(1 - from) * length}`}
           />
           <circle className="sequence-head" cx={HALF} cy={HALF} r={DOT * weight} fill="currentColor" />
         </svg>

@@ -49,8 +49,7 @@ export function SequenceView(props: SequenceViewProps): ReactElement {
 
 function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactElement {
   const { protocol, branch, moment, playhead, selection, pickable, viewpoint, excerpt, size } = props;
-  // Every option of a question needs its lifeline.
-  const lanes = pickable ? moment.world.setup.cluster.ids : excerpt;
+  const required = pickable?.nodes;
   const { nodes, step, stop, subject, hidesHints = false } = props.marks;
   const { index } = moment;
   const root = useRef<HTMLDivElement>(null);
@@ -65,12 +64,12 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
         viewpoint,
         hidesHints,
         subject,
-        lanes,
-        isExcerpt: excerpt !== undefined,
+        required,
+        excerpt,
         ...(step && { step }),
         ...(stop && { stop }),
       }),
-    [protocol, branch, index, size, viewpoint, step, stop, subject, lanes, excerpt, hidesHints],
+    [protocol, branch, index, size, viewpoint, step, stop, subject, required, excerpt, hidesHints],
   );
   const { frame, lifelines, bands, arrows } = scene;
   const { left, right, top, header, fontSize, lineHeight } = frame;

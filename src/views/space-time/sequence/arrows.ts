@@ -60,7 +60,7 @@ export interface ArrowOptions {
 }
 
 /** A message just sent is already clear of its sender, and one that is due has visibly not arrived. */
-const REACH = [0.3, 0.82] as const;
+const REACH = [0.44, 0.82] as const;
 /** Without a stop, messages fade once this many bands have begun after theirs. */
 const RECENT_BANDS = 2;
 const ENDINGS = {

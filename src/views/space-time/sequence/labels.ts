@@ -28,7 +28,7 @@ const CANDIDATES = 4;
 const [PADDING, MARK] = [4, 16];
 
 /** The widest choice of arrows that needs few labels, in groups that share one. Each sender's value gets its own. */
-function choose(arrows: readonly SequenceArrow[]): readonly (readonly SequenceArrow[])[] {
+function choose(arrows: readonly SequenceArrow[], isNamed: boolean): readonly (readonly SequenceArrow[])[] {
   const news = arrows.filter(({ isRoutine }) => !isRoutine);
   const own = arrows.filter(({ emphasis }) => emphasis === 'stop');
   const ownNews = own.filter(({ isRoutine }) => !isRoutine);
@@ -50,7 +50,7 @@ function choose(arrows: readonly SequenceArrow[]): readonly (readonly SequenceAr
       groups.set(key, [...(groups.get(key) ?? []), arrow]);
     }
     // A message that differs from the rest says the most, so it gets room first.
-    if (groups.size > 0 && groups.size <= MAX_LABELS)
+    if (groups.size > 0 && (isNamed || groups.size <= MAX_LABELS))
       return [...groups.values()].sort((a, b) => a.length - b.length);
   }
   return [];
@@ -61,7 +61,7 @@ const rowsOf = ({ fromRow, toRow }: SequenceArrow): number => Math.abs(fromRow -
 
 /** `only` labels that one arrow instead. */
 export function labelsOf(
-  { arrows, frame, marks, bars, lifelines }: SequenceScene,
+  { arrows, frame, marks, bars, lifelines, isNamed }: SequenceScene,
   only?: SequenceArrow,
 ): readonly ArrowLabel[] {
   const { left, right, header, bottom, gap, fontSize, lineHeight } = frame;
@@ -98,7 +98,7 @@ export function labelsOf(
     const box = labelOnPath([stretch], size, { frame: area, taken, others: bold.map(pathOf) });
     if (box) add(box, { id, text: size.text, ink: undefined });
   }
-  for (const group of only ? [[only]] : gap >= lineHeight + 2 ? choose(arrows) : []) {
+  for (const group of only ? [[only]] : gap >= lineHeight + 2 ? choose(arrows, isNamed) : []) {
     const { label, column } = group[0]!;
     const size = fitted(label);
     const tried = group.toSorted((a, b) => rowsOf(b) - rowsOf(a)).slice(0, CANDIDATES);

@@ -9,13 +9,14 @@ export function activeNodes(
   ids: readonly NodeId[],
   whole: Trace,
   subject: Subject | undefined,
-  isInView: (place: GridPlace, index: number) => boolean = () => true,
+  isInView: (place: GridPlace, index: number) => boolean,
 ): readonly NodeId[] {
   const { nodes, timers, messages } = subject?.isNamed ? subject : emptySubject(0);
-  const shown =
+  const traffic =
     timers.length > 0 && messages.length > 0
-      ? messages
+      ? []
       : whole.messages.filter(({ end, touched }) => !end || isInView(end.place, touched));
+  const shown = [...messages, ...traffic];
   const active = new Set([
     ...shown.flatMap(({ message }) => [message.from, message.to]),
     ...whole.marks.filter(({ place, index }) => isInView(place, index)).map(({ node }) => ids[node]),

@@ -18,8 +18,8 @@ it('joins the arrows of one style, gives a head or a cross to each, and paints t
   );
   expect(drawn).toEqual([
     [1, 0, 0, 1],
-    [2, 1, 1, 0],
     [1, 1, 0, 0],
+    [2, 1, 1, 0],
   ]);
 });
 

@@ -53,7 +53,7 @@ export function batchesOf(arrows: readonly SequenceArrow[], weight: number): rea
     const hasHead = isInFlight || state === 'delivered';
     const key = `${isInFlight} ${ink} ${emphasis} ${isRoutine}`;
     const width = strokeOf(arrow, weight);
-    const opacity = OPACITIES[emphasis] * (isRoutine ? 0.75 : 1);
+    const opacity = OPACITIES[emphasis] * (isRoutine || (isInFlight && emphasis === 'plain') ? 0.75 : 1);
     const batch = batches.get(key) ?? {
       key,
       ink,

@@ -55,6 +55,8 @@ export interface SequenceScene {
   readonly lifelines: readonly Lifeline[];
   readonly bands: readonly SequenceBand[];
   readonly arrows: readonly SequenceArrow[];
+  /** The author has chosen the bold arrows, so all of them are labeled. */
+  readonly isNamed: boolean;
   readonly marks: readonly LifelineMark[];
   readonly intervals: readonly LifelineInterval[];
   readonly bars: readonly LifelineBar[];
@@ -68,10 +70,10 @@ export interface SequenceOptions extends Pick<Marks, 'step' | 'stop' | 'subject'
   readonly branch: Branch;
   readonly index: number;
   readonly size: Size;
-  /** The nodes to draw. Default: those that take part in the step, or without one, all. */
-  readonly lanes?: readonly NodeId[] | undefined;
-  /** Draws the step alone, without what came before or what the nodes hold. */
-  readonly isExcerpt?: boolean | undefined;
+  /** Nodes that are drawn even if they take no part in the step, such as the options of a question. */
+  readonly required?: readonly NodeId[] | undefined;
+  /** Draws the step alone on these lifelines, without what came before or what the nodes hold. */
+  readonly excerpt?: readonly NodeId[] | undefined;
   readonly viewpoint?: NodeId | undefined;
 }
 
@@ -120,14 +122,14 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     step,
     stop,
     subject,
-    isExcerpt,
+    excerpt,
     hidesHints = false,
   } = options;
   const { viewModel } = protocol;
   const { world } = branch.moments[index]!;
   const { ids } = world.setup.cluster;
   const source = { branch, facts: protocol.facts, viewModel, viewpoint };
-  const traces = isExcerpt ? excerptOf(source, step!) : tracesAt(source, index, step);
+  const traces = excerpt ? excerptOf(source, step!) : tracesAt(source, index, step);
   const trace = traces.present;
   const named =
     subject?.isNamed && subject.messages.length > 0
@@ -135,13 +137,19 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
       : undefined;
   const lanesIn = (whole: Trace): readonly NodeId[] => {
     const { first } = sequenceScale({ present: whole, whole }, step, sequenceFrame(size, ids), named);
-    return activeNodes(ids, whole, subject, ({ boundary }, at) => boundary > first || at > step!.from);
+    const active = activeNodes(
+      ids,
+      whole,
+      subject,
+      ({ boundary }, at) => boundary > first || at > step!.from,
+    );
+    return [...new Set([...active, ...(options.required ?? [])])];
   };
   // Who takes part later could answer an open question.
-  const lanes = options.lanes ?? (traces.whole ? lanesIn(hidesHints ? trace : traces.whole) : ids);
+  const lanes = excerpt ?? (traces.whole ? lanesIn(hidesHints ? trace : traces.whole) : ids);
   const order = rowOrder(world, viewModel).filter((node) => lanes.includes(ids[node]!));
   const isTimed = subject !== undefined && subject.timers.length > 0 && index <= subject.at;
-  const frame = sequenceFrame(size, lanes, !isExcerpt && !isTimed);
+  const frame = sequenceFrame(size, lanes, !excerpt && !isTimed);
   const rowOf = ids.map((_, node) => order.indexOf(node));
   const yOf = rowOf.map((row) => frame.ys[row]!);
   const scale = isTimed
@@ -216,6 +224,7 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     lifelines,
     bands: bandsOf(trace, scale.bands, arrows, frame),
     arrows,
+    isNamed: named !== undefined,
     marks: trace.marks
       .filter(
         (mark) =>
