@@ -15,7 +15,7 @@ const MAX_EVENTS_PER_FRAME = 400;
  * Events within some real ms are drawn together, while the arrows move on. The more messages are in flight, the less a
  * single arrival shows, and the more it costs to draw.
  */
-const batchMs = ({ inFlight }: World): number => Math.min(200, 50 + 5 * inFlight.length);
+const batchMs = ({ inFlight }: World): number => Math.min(250, 50 + 8 * inFlight.length);
 /** In virtual ms. */
 const JUST_BEFORE = 0.01;
 

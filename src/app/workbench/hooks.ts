@@ -33,21 +33,18 @@ function throttledStore(store: StoreApi<PlayerState>, throttleMs: number): Store
   const follower = createStore(() => store.getState());
   known.set(throttleMs, follower);
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let dueAt = 0;
+  let dueAt = performance.now() + throttleMs;
   const follow = (): void => {
     clearTimeout(timer);
     timer = undefined;
+    dueAt = performance.now() + throttleMs;
     follower.setState(store.getState(), true);
   };
   store.subscribe((now, before) => {
     const { index, version } = before;
     if (!now.playing || !shallow({ ...now, index, version }, before)) follow();
-    else if (timer !== undefined) {
-      if (performance.now() >= dueAt) follow();
-    } else if (throttleMs < Infinity) {
-      dueAt = performance.now() + throttleMs;
-      timer = setTimeout(follow, throttleMs + GRACE_MS);
-    }
+    else if (performance.now() >= dueAt) follow();
+    else if (throttleMs < Infinity) timer ??= setTimeout(follow, throttleMs + GRACE_MS);
   });
   return follower;
 }
