@@ -105,7 +105,7 @@ export function Figure(props: FigureProps): ReactElement {
   } = props;
   const { moment, event } = usePlayer(player);
   const off = moment.world.off.filter((rule) => !player.protocol.viewModel.hidden?.includes(rule));
-  const { argument, subject } = useMarks();
+  const { argument, subject, hidesHints } = useMarks();
   const formed = useQuorums(player);
   const named = useMemo(
     () =>
@@ -117,7 +117,9 @@ export function Figure(props: FigureProps): ReactElement {
       })),
     [subject],
   );
-  const quorums = named?.length && subject?.at === moment.index ? named : formed;
+  // At an open question, an author's figure shows no verdict that it does not name.
+  const isReticent = hidesHints === true && subject?.isNamed === true;
+  const quorums = named && (named.length > 0 || isReticent) && subject?.at === moment.index ? named : formed;
   const choice = usePictureChoice(
     useFeaturedSpan(player)?.span.picture ?? props.focus,
     props.switchScope,
@@ -202,7 +204,7 @@ export function Figure(props: FigureProps): ReactElement {
           <h2 className="figure-title">{title}</h2>
           {showProperties && <PropertyStatus player={player} compact={1} />}
           {off.length > 0 && !isPresented && (
-            <p className="figure-off aside">
+            <p className="figure-off aside" style={isReticent ? { visibility: 'hidden' } : undefined}>
               {off.map((rule) => player.protocol.switches[rule]?.says ?? rule).join(' ')}
             </p>
           )}

@@ -15,7 +15,7 @@ it('keeps its parts in order and inside the container, with the lifelines evenly
       );
       for (const ascending of [
         [0, top, header, ...ys, bottom, size.height + 1],
-        [0, left, size.width / 4 + 1, right, size.width],
+        [0, left, size.width / 3 + 1, right, size.width],
         [13, fontSize, 16],
       ])
         expect(ascending).toEqual(ascending.toSorted((a, b) => a - b));
