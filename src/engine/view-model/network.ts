@@ -40,6 +40,8 @@ export interface NodeDisplay {
   readonly mark: 'none' | 'crown' | 'question' | 'mask' | 'client';
   /** Its logical clock (term, ballot, view), which picks the hue; absent for clients. */
   readonly epoch?: EpochDisplay;
+  /** Colors a node by something other than its epoch, such as its value. */
+  readonly tone?: Tone;
   /** Draws the node as a card with up to two lines, instead of a circle. */
   readonly card?: readonly CardLine[];
   /** A first-person speech bubble, shown if there is room. */

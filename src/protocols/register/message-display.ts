@@ -1,5 +1,5 @@
 /** How the messages of the two registers are labeled, and their values colored. */
-import type { MessageDisplay, NodeDisplay, Tone } from '../../engine/view-model.ts';
+import type { MessageDisplay, Tone } from '../../engine/view-model.ts';
 import type { Message } from '../../engine/world.ts';
 import type { RegisterBody } from './state.ts';
 import type { Time, TwoPhaseBody } from './two-phase-state.ts';
@@ -13,12 +13,8 @@ export const twoPhaseNames = { Done: 'Ack', Answer: 'Reply', patience: 'retry' }
 const TONES: readonly Tone[] = ['violet', 'olive', 'accent', 'amber', 'teal'];
 
 /** A value has one color on every replica and message. Consecutive digits or letters differ. */
-const toneOf = (value: string): Tone =>
+export const toneOf = (value: string): Tone =>
   TONES[[...value].reduce((sum, character) => sum + character.codePointAt(0)!, 0) % TONES.length]!;
-
-export const coloredBy = (value: string): Pick<NodeDisplay, 'epoch'> => ({
-  epoch: { word: '', number: 0, hue: toneOf(value) },
-});
 
 /** The glyph of each response that carries no value. */
 const RESPONSES: Readonly<Record<string, string>> = { OK: 'OK', Ack: '✓', Reply: '–', Advanced: 'A✓' };

@@ -13,7 +13,7 @@ import { withText } from '../kit/rule-text.ts';
 import { cite, clientRules, replicaRules } from './abd.ts';
 import { clientDisplay, queueRules, rows, workload } from './client-queue.ts';
 import { endsOperation, history, linearizability, sometimes } from './history.ts';
-import { coloredBy, registerMessageDisplay, registerNames } from './message-display.ts';
+import { toneOf, registerMessageDisplay, registerNames } from './message-display.ts';
 import { clientClaims, keyEventText, operations } from './operations.ts';
 import { pseudocode } from './pseudocode.ts';
 import { scenarios } from './scenarios.ts';
@@ -107,7 +107,7 @@ export const register = defineProtocol({
       return {
         role: node.up ? 'replica' : 'crashed',
         mark: 'none',
-        ...coloredBy(value),
+        tone: toneOf(value),
         card: [
           { text: value, strong: true },
           by ? { text: `ts ${t},${by}`, short: `${t},${by}` } : { text: 'ts 0' },

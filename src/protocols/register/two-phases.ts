@@ -7,7 +7,7 @@ import type { Node } from '../../engine/world.ts';
 import { messagesSent, messagesWere } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
-import { coloredBy, twoPhaseMessageDisplay, twoPhaseNames } from './message-display.ts';
+import { toneOf, twoPhaseMessageDisplay, twoPhaseNames } from './message-display.ts';
 import { clientDisplay, rows, workload } from './client-queue.ts';
 import { history, linearizability, sometimes } from './history.ts';
 import { clientClaims, keyEventText, operations } from './operations.ts';
@@ -84,7 +84,7 @@ export const twoPhases = defineProtocol({
       return {
         role: node.up ? 'replica' : 'crashed',
         mark: 'none',
-        ...coloredBy(memberOf(node).held.value),
+        tone: toneOf(memberOf(node).held.value),
         card: [
           { text: memberOf(node).held.value, strong: true },
           lock ? { text: `lock: ${lock}`, short: 'locked' } : { text: 'unlocked' },

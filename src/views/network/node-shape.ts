@@ -114,6 +114,7 @@ export function nodeShapeOf(
   const hasBadge = !layout.tight && place.caption !== 'none';
   const outcome =
     hasBadge || !node.up ? undefined : display.decision ? `✓ ${display.decision.text}` : display.result;
+  const tone = display.mark === 'client' ? 'gold' : display.tone;
   const ofQuorums = quorums.filter((quorum) => quorum.members.includes(id));
   return {
     id,
@@ -130,7 +131,7 @@ export function nodeShapeOf(
     },
     room: place.room,
     thought,
-    hue: display.mark === 'client' ? hueOfTone('gold') : hueOfEpoch(display.epoch, viewModel.firstEpoch),
+    hue: tone ? hueOfTone(tone) : hueOfEpoch(display.epoch, viewModel.firstEpoch),
     isPlain: node.up && display.epoch?.hue === 0,
     up: node.up,
     aside: layout.aside.includes(id),
