@@ -142,8 +142,9 @@ export function stopView(
     ...((isAsking ? undefined : about?.answerTopics) ?? about?.topics ?? []),
     ...said.flatMap((block) => block.topics ?? []),
   ];
-  const isAnswering = isMoving && stop.answers.length > 0;
-  const figure = isWhatIf || isAnswering ? undefined : picturedStop(step, stops, stop).figure;
+  const written = picturedStop(step, stops, stop).figure;
+  const isEarly = isMoving && (stop.answers.length > 0 || written?.focus === 'argument');
+  const figure = isWhatIf || isEarly ? undefined : written;
 
   return {
     step,

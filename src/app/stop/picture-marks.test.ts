@@ -90,6 +90,11 @@ describe('where the author points', () => {
     ]);
   });
 
+  it('shows the run, and not the sizes that a question asks for, while its stop is replayed', () => {
+    const asking = figureLesson(LOSS, ['any 2 of 3'], QUESTION);
+    expect(pictureAt(asking, { index: 0, isMoving: true }).marks.argument).toBeUndefined();
+  });
+
   it('draws a timer twice as long on a clock that runs at half speed', () => {
     const lines = [
       'slider 100 50',
