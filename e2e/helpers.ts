@@ -302,7 +302,12 @@ export async function pressUntil(
         const added = [...links].filter((link) => !loaded.has(link));
         if (added.length === 0) return;
         for (const link of added) loaded.add(link);
-        await Promise.allSettled(added.map((link) => Promise.resolve(arrival(link))));
+        // Some tests hold a file back for good.
+        const patience = new Promise((later) => setTimeout(later, 10_000));
+        await Promise.race([
+          patience,
+          Promise.allSettled(added.map((link) => Promise.resolve(arrival(link)))),
+        ]);
         for (let tasks = 0; tasks < 8; tasks++) await nextTask();
         await loadParts();
       };

@@ -6,6 +6,7 @@ test.beforeEach(({ page }) => page.setViewportSize({ width: 390, height: 844 }))
 
 test('a narrow figure has a button that heals the partition in both runs', async ({ page }) => {
   await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
+  await page.getByRole('button', { name: 'Network', exact: true }).click();
   const partitionLines = page.locator('.network .partition-line');
   await expect(partitionLines).toHaveCount(2);
   await page.locator('.network').last().getByRole('button', { name: 'Heal' }).click();
