@@ -11,6 +11,7 @@ function student() {
   const lessonPlayer = play(lesson);
   const view = embeddedLesson(lessonPlayer);
   const posted: { subject: string; score?: number }[] = [];
+  const migrate = vi.spyOn(view, 'migrate');
   const onBlocked = vi.fn();
   const splice = beginSplice(
     view,
@@ -30,7 +31,9 @@ function student() {
     },
     async reply(fields: object) {
       splice.handleMessage({ subject: 'SPLICE.getState.response', ...fields });
-      await vi.dynamicImportSettled();
+      // A migration loads code in several stages, which takes real time.
+      await Promise.allSettled(migrate.mock.results.map(({ value }) => value as Promise<unknown>));
+      await vi.advanceTimersByTimeAsync(0);
     },
     async scores() {
       await vi.advanceTimersByTimeAsync(600_000);
