@@ -76,3 +76,8 @@ it('leaves the script and the ids of stops alone, so that links keep working', (
     plain!.steps[0]!.stops,
   ]);
 });
+
+it.each(['fixture', 'figures'])('still displays a block called %s as code', (name) => {
+  const { blocks } = figureLesson(WRITE, [], `~~~${name}\nsome text\n~~~`).steps[0]!;
+  expect(blocks.at(-1)).toMatchObject({ kind: 'prose', prose: [{ kind: 'code' }] });
+});

@@ -32,7 +32,9 @@ export function reportMisnamed(code: Code, { source, matcher, report }: ParseCon
     return;
   }
   const word = /[a-z]+/i.exec(name)?.[0].toLowerCase() ?? '';
-  const suggestion = word === '' ? undefined : didYouMean(word.replace(/ion$/, ''), kinds);
+  // Released lessons may display code under a name that resembles `figure`, such as `fixture`.
+  const reserved = kinds.filter((kind) => kind !== 'figure');
+  const suggestion = word === '' ? undefined : didYouMean(word.replace(/ion$/, ''), reserved);
   const isScript = (text: string): boolean =>
     fenceKind(text) === 'predict' ||
     /^[-*]\s+\[[ xX]\]|^:=|^[A-Z]\d+ .*\bterm \d+ :/.test(text) ||
