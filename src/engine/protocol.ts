@@ -68,6 +68,7 @@ export interface ClaimSpec {
 
 /** The input to a claim: the global state and the events of the current lesson step. */
 export interface ClaimContext {
+  readonly facts: Facts;
   readonly world: World;
   /** The value kept by the protocol's `History`. */
   readonly history: unknown;

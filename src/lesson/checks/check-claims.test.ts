@@ -89,7 +89,7 @@ describe('reports the line of', () => {
   it('an incorrectly marked option', () => {
     const wrong = text.replace('- [ ] One. ', '- [x] One. ').replace('- [x] Two.', '- [ ] Two.');
     expect(complaints(wrong)).toEqual([
-      `${file}:${lineOf('- [ ] One.')}:1  step "short": the option "One." is marked correct, but "rejections of S4 are 1" is false   hint: there were 2`,
+      `${file}:${lineOf('- [ ] One.')}:1  step "short": the option "One." is marked correct, but "rejections of S4 are 1" is false   hint: rejections of S4 are 2`,
       `${file}:${lineOf('- [x] Two.')}:1  step "short": the option "Two." is marked incorrect, but "rejections of S4 are 2" is true`,
     ]);
   });

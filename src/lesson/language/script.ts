@@ -104,6 +104,7 @@ function createLanguage(protocol: Protocol): Language {
 export function claimContextOf(run: Run, since: number, other?: Run): ClaimContext {
   return {
     ...(other && { other: latest(other).world }),
+    facts: run.protocol.facts,
     world: latest(run).world,
     history: latest(run).history,
     before: run.branch.moments[since]!.world,

@@ -3,10 +3,12 @@
  * terminate, like every deterministic asynchronous algorithm (Fischer, Lynch and Paterson 1985).
  */
 import type { Declarations } from '../../engine/declarations.ts';
-import { type Node, nodeOf, type World } from '../../engine/world.ts';
+import type { Node, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
 import { claim, crashAfterReaching, unless } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
+import { allNodes } from '../kit/node-groups.ts';
+import { valueClaim } from '../kit/value-claim.ts';
 import { maxCrashes, cite, type BenOrBody, type BenOrState, OPEN } from './ben-or-process.ts';
 import { benOrProcess } from './ben-or-kind.ts';
 import { benOrHistory, oneProposal } from './one-proposal.ts';
@@ -117,13 +119,11 @@ export const benOr = defineProtocol({
     ),
   claims: [
     ...claims.filter(({ pattern }) => !/knows|received/.test(pattern)),
-    claim<{ node: string; word: string }>(
+    valueClaim(
+      allNodes,
       '{node} proposes {word}',
       'P3 proposes 1',
-      ({ world }, { node, word }) => {
-        const { proposed } = (nodeOf(world, node) as BenOrNode).state;
-        return unless(proposed === word, `${node} proposes ${proposed ?? OPEN}`);
-      },
+      (node) => (node as BenOrNode).state.proposed,
     ),
     claim<{ text: string }>(
       'preferences are {text}',

@@ -26,7 +26,7 @@ function startClaim(text: string): boolean | string {
   const claim = languageOf(consensus).claim(text, { nodes: latest(run).world.setup.cluster.ids });
   if (!claim.ok) throw new Error(claim.message);
   const { world, history } = latest(run);
-  return claim.test({ world, history, before: world, events: [], broken: [] });
+  return claim.test({ world, history, before: world, facts: consensus.facts, events: [], broken: [] });
 }
 
 describe('given', () => {
@@ -46,14 +46,14 @@ describe('given', () => {
 describe('claims', () => {
   it.each([
     ['P1 decided 10', 'P1 has decided nothing'],
-    ['P1 proposed 3', 'P1 proposes 10'],
-    ['P1 proposed nothing', 'P1 proposes 10'],
+    ['P1 proposed 3', 'P1 proposed 10'],
+    ['P1 proposed nothing', 'P1 proposed 10'],
     ['P2 received 10 from P1', 'P2 received nothing from P1'],
     ['P1 knows 0 10', 'P1 knows 10'],
     ['99 was proposed by somebody', 'no process proposed 99'],
     ['99 was proposed by a correct process', 'no process proposed 99'],
     ['every correct process proposed 10', 'P2 proposes 0'],
-    ['round of P1 is 1', 'it is 0'],
+    ['round of P1 is 1', 'round of P1 is 0'],
     ['messages in all are 3', 'there were 0'],
   ])('"%s" fails and reports the actual state', (text, instead) => {
     expect(startClaim(text)).toBe(instead);
@@ -63,9 +63,10 @@ describe('claims', () => {
     act(run, { kind: 'crash', node: 'P1' });
     const { world, history } = latest(run);
     const claim = languageOf(consensus).claim('10 was proposed by a correct process', { nodes: [] });
-    expect(claim.ok && claim.test({ world, history, before: world, events: [], broken: [] })).toBe(
-      'P1 proposed it, and crashed',
-    );
+    expect(
+      claim.ok &&
+        claim.test({ world, history, before: world, facts: consensus.facts, events: [], broken: [] }),
+    ).toBe('P1 proposed it, and crashed');
   });
 });
 

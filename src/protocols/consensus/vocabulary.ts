@@ -9,12 +9,15 @@ import {
   crashAfterReaching,
   each,
   messagesSent,
-  namedIn,
   deliverAllMatching,
   type ClaimResult,
   unless,
   verb,
 } from '../kit/phrases.ts';
+import { nodeFact } from '../kit/fact-claims.ts';
+import { allNodes, type NodeGroup } from '../kit/node-groups.ts';
+import { type Receipt, receivedClaims } from '../kit/received-claims.ts';
+import { valueClaim } from '../kit/value-claim.ts';
 import { refusalOf } from './manual.ts';
 import { type ConsensusHistory, sentIn } from './history.ts';
 import { isFlood, type ProcessState, type Value } from './state.ts';
@@ -23,11 +26,8 @@ import { valuesInWords, union } from './values.ts';
 
 type Process = Node<ProcessState>;
 
-const processAt = (world: World, id: NodeId): Process => nodeOf(world, id) as Process;
-
-/** The processes that a phrase names. */
-const named = (world: World, nodes: unknown): readonly Process[] =>
-  namedIn(world, nodes) as readonly Process[];
+const processes = allNodes as NodeGroup<Process>;
+const { named, at: processAt } = processes;
 
 const decidedInWords = ({ id, state }: Process): string =>
   state.decisions.length === 0
@@ -43,15 +43,15 @@ const knownTo = ({ state }: Process): readonly Value[] =>
     state.heard.flatMap(({ values }) => values),
   );
 
-const receivedFrom = (world: World, node: NodeId, from: NodeId): readonly Value[] =>
+const receivedFrom = (world: World, { node, node2: from }: Receipt): readonly Value[] =>
   processAt(world, node).state.heard.find((one) => one.from === from)?.values ?? [];
 
 /** Processes that have not crashed so far. */
 const correctIn = (world: World, history: unknown): readonly Process[] =>
   named(world, 'all').filter(({ id }) => !(history as ConsensusHistory).crashed.includes(id));
 
-const whoProposed = (processes: readonly Process[], value: Value): readonly NodeId[] =>
-  processes.filter(({ state }) => state.input === value).map(({ id }) => id);
+const whoProposed = (all: readonly Process[], value: Value): readonly NodeId[] =>
+  all.filter(({ state }) => state.input === value).map(({ id }) => id);
 
 interface OnNodes extends Readonly<Record<string, unknown>> {
   readonly nodes: unknown;
@@ -68,36 +68,13 @@ export const claims: readonly ClaimSpec[] = [
       decidedInWords,
     ),
   ),
-  claim<OnNodes>('{nodes} decided nothing', 'P3 decided nothing', ({ world }, { nodes }) =>
-    each(named(world, nodes), ({ state }) => state.decisions.length === 0, decidedInWords),
-  ),
+  valueClaim(processes, '{nodes} decided nothing', 'P3 decided nothing', nodeFact('decision')),
   claim<OnNodes>('{nodes} decided', 'every live node decided', ({ world }, { nodes }) =>
     each(named(world, nodes), ({ state }) => state.decisions.length > 0, decidedInWords),
   ),
-  claim<OnNodesAndValue>('{nodes} proposed {word}', 'P1 proposed 10', ({ world }, { nodes, word }) =>
-    each(named(world, nodes), ({ state }) => state.input === word, proposedInWords),
-  ),
-  claim<OnNodes>('{nodes} proposed nothing', 'P3 proposed nothing', ({ world }, { nodes }) =>
-    each(named(world, nodes), ({ state }) => state.input === null, proposedInWords),
-  ),
-  claim<{ node: NodeId; word: string; node2: NodeId }>(
-    '{node} received {word} from {node}',
-    'P2 received 10 from P1',
-    ({ world }, { node, word, node2 }) => {
-      const values = receivedFrom(world, node, node2);
-      return unless(values.includes(word), `${node} received ${valuesInWords(values)} from ${node2}`);
-    },
-    ['{node} heard {word} from {node}'],
-  ),
-  claim<{ node: NodeId; node2: NodeId }>(
-    '{node} received nothing from {node}',
-    'P3 received nothing from P1',
-    ({ world }, { node, node2 }) => {
-      const values = receivedFrom(world, node, node2);
-      return unless(values.length === 0, `${node} received ${valuesInWords(values)} from ${node2}`);
-    },
-    ['{node} heard nothing from {node}'],
-  ),
+  valueClaim(processes, '{nodes} proposed {word}', 'P1 proposed 10', ({ state }) => state.input),
+  valueClaim(processes, '{nodes} proposed nothing', 'P3 proposed nothing', ({ state }) => state.input),
+  ...receivedClaims('from {node}', 'P2 received 10 from P1', receivedFrom),
   claim<{ nodes: unknown; text: string }>(
     '{nodes} knows|know {text}',
     'P3 knows 0 5',
@@ -137,14 +114,7 @@ export const claims: readonly ClaimSpec[] = [
   claim('every correct process decided', 'every correct process decided', ({ world, history }) =>
     each(correctIn(world, history), ({ state }) => state.decisions.length > 0, decidedInWords),
   ),
-  claim<{ node: NodeId; number: number }>(
-    'round of {node} is {number}',
-    'round of P1 is 2',
-    ({ world }, { node, number }) => {
-      const { round } = processAt(world, node).state;
-      return unless(round === number, `it is ${round}`);
-    },
-  ),
+  valueClaim(processes, 'round of {node} is {number}', 'round of P1 is 2', ({ state }) => state.round),
   claim(
     'a message from a running process was dropped',
     'a message from a running process was dropped',
@@ -168,8 +138,7 @@ export const claims: readonly ClaimSpec[] = [
 
 /** Issues a command; throws if the process would refuse it. */
 function ask(driver: ScriptDriver, id: NodeId, command: string, to?: NodeId): void {
-  const { up, state } = processAt(driver.world, id);
-  if (!up) throw new Error(`${id} has crashed: restart it first`);
+  const { state } = processes.running(driver.world, id);
   const refusal = refusalOf({ self: state, command });
   if (refusal !== undefined) throw new Error(`${id} rejects the command: ${refusalInWords(refusal, state)}`);
   driver.perform({ kind: 'command', node: id, command, ...(to !== undefined && { to }) });
@@ -281,10 +250,10 @@ export function requests(world: World): readonly Action[] {
  * lost.
  */
 export function crashFaults(world: World, f: number): readonly Action[] {
-  const processes = named(world, 'all');
-  const crashCount = processes.filter(({ up, state }) => !up || state.hasMissedRounds).length;
+  const all = named(world, 'all');
+  const crashCount = all.filter(({ up, state }) => !up || state.hasMissedRounds).length;
   return [
-    ...processes.flatMap(({ id, up }): readonly Action[] => {
+    ...all.flatMap(({ id, up }): readonly Action[] => {
       if (!up) return [{ kind: 'restart', node: id }];
       return crashCount < f ? [{ kind: 'crash', node: id }] : [];
     }),

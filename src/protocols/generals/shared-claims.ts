@@ -4,9 +4,10 @@ import type { ClaimContext, ClaimSpec } from '../../engine/protocol.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { claim, each, type ClaimResult, unless } from '../kit/phrases.ts';
+import { hasNoted } from '../kit/fact-claims.ts';
 import { commanderOf, idsIn } from './paths.ts';
 import type { GeneralsHistory } from './history.ts';
-import { readOrder } from './orders.ts';
+import { readOrder, readOrders } from './orders.ts';
 import { type Decider, loyalIn, loyalOrder } from './interactive-consistency.ts';
 import type { CommanderState } from './state.ts';
 
@@ -114,21 +115,9 @@ export const sharedClaims = (findAttack: (world: World) => WorstCase): readonly 
     return unless(round === number, `it is round ${round}`);
   }),
 
-  claim<{ node: NodeId; node2: NodeId }>(
-    '{node} discarded a message from {node}',
-    'L1 discarded a message from L2',
-    ({ events }, { node, node2 }) =>
-      unless(
-        events.some(({ fired }) =>
-          fired.some(
-            (one) =>
-              one.node === node && one.notes.some(({ what, about }) => what === 'refused' && about === node2),
-          ),
-        ),
-        `${node} discarded no message from ${node2}`,
-      ),
-    ['{node} threw away what {node} brought'],
-  ),
+  claim('{node} discarded a message from {node}', 'L1 discarded a message from L2', hasNoted('refused'), [
+    '{node} threw away what {node} brought',
+  ]),
 
   claim<{ number: number }>('{number} messages were sent', '9 messages were sent', (scene, { number }) => {
     const count = past(scene).sent.reduce((sum, some) => sum + some, 0);
@@ -168,3 +157,17 @@ export const sharedClaims = (findAttack: (world: World) => WorstCase): readonly 
     ['some lie of {nodes} breaks {word}'],
   ),
 ];
+
+/** The claim that a lieutenant holds exactly these orders, in any sequence. */
+export const holdsClaim = (
+  example: string,
+  ordersOf: (world: World, node: NodeId) => readonly string[],
+): ClaimSpec =>
+  claim<{ node: NodeId; text: string }>(
+    '{node} holds {text}',
+    `L1 holds ${example}`,
+    ({ world }, { node, text }) => {
+      const held = ordersOf(world, node).toSorted().join(' ');
+      return unless(held === readOrders(text).toSorted().join(' '), `it holds ${held || 'nothing'}`);
+    },
+  );

@@ -6,8 +6,11 @@ import type { MessageDisplay, NodeDisplay, LogCell, Quorum } from '../../engine/
 import { listInWords } from '../../engine/words.ts';
 import type { Message, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
-import { claim, crashAfterReaching, each, messagesSent, namedIn, unless, verb } from '../kit/phrases.ts';
+import { claim, crashAfterReaching, each, messagesSent, verb } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
+import { logEntries, nodeFact } from '../kit/fact-claims.ts';
+import { ofKind } from '../kit/node-groups.ts';
+import { valueClaim } from '../kit/value-claim.ts';
 import { BIRMAN as cite } from './context.ts';
 import { member } from './member.ts';
 import {
@@ -21,6 +24,8 @@ import {
 } from './properties.ts';
 import { type GroupBody, idOf, type LogEntry, type MemberState } from './state.ts';
 import { keyEvent, memberFacts } from './facts.ts';
+
+const members = ofKind<Member>('member');
 
 const viewInWords = ({ view }: MemberState): string => (view.n === 0 ? 'outside' : `view ${view.n}`);
 
@@ -210,44 +215,22 @@ export const groups = defineProtocol({
     },
   },
   claims: [
-    claim<{ nodes: unknown; number: number }>(
-      'view of {nodes} is {number}',
-      'view of P1 P2 is 2',
-      ({ world }, { nodes, number }) =>
-        each(
-          namedIn(world, nodes) as readonly Member[],
-          ({ state }) => state.view.n === number,
-          ({ id, state }) => `${id} is ${state.view.n === 0 ? 'outside' : `in ${viewInWords(state)}`}`,
-        ),
-    ),
-    claim<{ node: string; text: string }>(
+    valueClaim(members, 'view of {nodes} is {number}', 'view of P1 P2 is 2', nodeFact('epoch')),
+    valueClaim(
+      members,
       'members of {node} are {text}',
       'members of P1 are P1 P2',
-      ({ world }, { node, text }) => {
-        const now = (namedIn(world, [node])[0] as Member).state.view.members.join(' ');
-        return unless(now === text.trim(), `they are ${now || 'nobody'}`);
-      },
+      ({ state }) => state.view.members,
     ),
-    claim<{ nodes: unknown; text: string }>(
-      'history of {nodes} is {text}',
-      'history of P1 P2 is 1 M 2',
-      ({ world }, { nodes, text }) => {
-        const inWords = ({ state: { log } }: Member): string =>
-          log.map((branch) => (branch.isView ? branch.view.n : branch.text)).join(' ');
-        return each(
-          namedIn(world, nodes) as readonly Member[],
-          (one) => inWords(one) === text.trim(),
-          (one) => `the history of ${one.id} is ${inWords(one)}`,
-        );
-      },
-      ['{nodes} remembers|remember {text}'],
-    ),
+    valueClaim(members, 'history of {nodes} is {text}', 'history of P1 P2 is 1 M 2', logEntries('value'), [
+      '{nodes} remembers|remember {text}',
+    ]),
     claim<{ nodes: unknown }>(
       '{nodes} is|are blocked',
       'P4 P5 are blocked',
       ({ world }, { nodes }) =>
         each(
-          namedIn(world, nodes) as readonly Member[],
+          members.named(world, nodes),
           ({ state }) => state.closed,
           ({ id, state }) => `${id} is active in ${viewInWords(state)}`,
         ),
@@ -266,14 +249,14 @@ export const groups = defineProtocol({
       '{nodes} suspects|suspect {nodes}',
       'Their failure detectors suspect these processes.',
       (driver, { nodes, nodes2 }) => {
-        const names = namedIn(driver.world, nodes2).map(({ id }) => id);
-        for (const { id: node } of namedIn(driver.world, nodes))
+        const names = members.named(driver.world, nodes2).map(({ id }) => id);
+        for (const { id: node } of members.named(driver.world, nodes))
           driver.perform({ kind: 'command', node, command: `suspect ${names.join(' ')}` });
       },
     ),
     crashAfterReaching,
   ],
-  commands: (world, id) => ['hello', ...suspicions(namedIn(world, [id])[0] as Member)],
+  commands: (world, id) => ['hello', ...suspicions(members.at(world, id))],
   requests: (world) =>
     membersOf(world).flatMap(({ id: node, up, state }) =>
       up && !state.closed ? [{ kind: 'command', node, command: `${node}.${state.log.length}` } as const] : [],

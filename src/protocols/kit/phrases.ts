@@ -1,6 +1,7 @@
 /** Helpers for defining a protocol's lesson claims and verbs. */
 import type { ClaimContext, ClaimSpec, ScriptDriver, VerbSpec } from '../../engine/protocol.ts';
-import { type Message, type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import type { Message, NodeId } from '../../engine/world.ts';
+import { allNodes } from './node-groups.ts';
 
 type Args = Readonly<Record<string, unknown>>;
 
@@ -25,14 +26,6 @@ export const verb = <A extends Args>(
 
 /** True if the claim holds, otherwise the description of the actual state. */
 export const unless = (holds: boolean, instead: string): ClaimResult => holds || instead;
-
-/** Resolves `{nodes}`: a list, all nodes, or the running ones. */
-export const namedIn = (world: World, nodes: unknown): readonly Node[] =>
-  nodes === 'all'
-    ? world.nodes
-    : nodes === 'live'
-      ? world.nodes.filter(({ up }) => up)
-      : (nodes as readonly NodeId[]).map((id) => nodeOf(world, id));
 
 /** Tests every node, and describes the first that fails. */
 export function each<N>(
@@ -74,7 +67,7 @@ export const crashAfterReaching = verb<{ node: NodeId; nodes: unknown }>(
   'crash {node} after reaching {nodes}',
   'The node crashes, and its messages in flight to all other nodes are lost.',
   (driver, { node, nodes }) => {
-    const reached = namedIn(driver.world, nodes).map(({ id }) => id);
+    const reached = allNodes.named(driver.world, nodes).map(({ id }) => id);
     driver.dropAll(({ from, to }) => from === node && !reached.includes(to));
     driver.perform({ kind: 'crash', node });
   },

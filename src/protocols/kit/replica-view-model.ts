@@ -28,13 +28,6 @@ export const logDisplay = <E extends Task>(
   },
 });
 
-/** Its entries in words: `a@0 b@2`. */
-export const logInWords = <E extends Task>(log: Log<E>, epochOf: (entry: E) => number): string =>
-  log
-    .slice(1)
-    .map((entry) => `${entry.command}@${epochOf(entry)}`)
-    .join(' ');
-
 /** Inspector fields, in the order of the keys of `says`. */
 export const fieldsFrom = <K extends string>(
   says: Readonly<Record<K, string>>,

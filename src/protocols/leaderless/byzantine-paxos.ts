@@ -9,8 +9,6 @@ import { serverFacts, spec } from './leaderless.ts';
 import { cite, leaderOf } from './real-leader.ts';
 import { switchesOfBallots } from './switches.ts';
 
-const { proposals: _, ...fields } = spec.fields;
-
 const server: typeof serverWithLeader = {
   ...serverWithLeader,
   ...serverFacts,
@@ -27,7 +25,7 @@ export const byzantinePaxos = defineProtocol({
   switches: switchesOfBallots('BP.2'),
   viewModel: {
     ...spec.viewModel,
-    fields: (node, world) => spec.viewModel.fields(node, world).filter(({ name }) => name in fields),
+    fields: (node, world) => spec.viewModel.fields(node, world).filter(({ name }) => name !== 'proposals'),
   },
   scenarios: [
     {
@@ -45,6 +43,6 @@ export const byzantinePaxos = defineProtocol({
       seed: 1,
     },
   ],
-  fields,
+  claims: spec.claims.filter(({ pattern }) => !pattern.startsWith('proposals ')),
   ruleGroups: { LP: 'Ballots', BP: 'The leader' },
 });

@@ -15,26 +15,13 @@ import { defineProtocol, type ProtocolSpec } from '../kit/protocol.ts';
 import { adversary } from './adversary.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './kinds.ts';
-import { vector } from './virtual-leader.ts';
 import { type LeaderlessBody, names, unwrapRelay, type ServerState, type Vote } from './state.ts';
 import { switches } from './switches.ts';
 import { decision } from '../kit/key-events.ts';
+import { fieldClaims } from '../kit/field-claims.ts';
+import { fields, fieldValues, vectorInWords } from './fields.ts';
 
 const cite = 'Lamport 2011';
-
-const fields = {
-  input: 'The value it proposes if every value is safe.',
-  ballot: 'Its current ballot (maxBal).',
-  proposals: 'Each server’s proposal for the virtual leader; · if it has none, or conflicting ones.',
-  picked: 'The value of the leader’s 1c message in this ballot.',
-  voted: 'Its latest 2b vote (maxVVal@maxVBal).',
-  decided: 'The value it has decided.',
-};
-
-const vectorInWords = (state: ServerState, { setup }: World): string =>
-  vector(state, setup.cluster.ids)
-    .map((one) => one?.value ?? '·')
-    .join(' ');
 
 /** What a small figure writes on a server: its vector and pick, or the last step that it took in this ballot. */
 function shortStatus(state: ServerState, world: World): string | undefined {
@@ -203,17 +190,7 @@ export const spec = {
         ...(result && { result }),
       };
     },
-    fields(node, world) {
-      const own = node.state as ServerState;
-      return fieldsFrom(fields, {
-        input: own.input,
-        ballot: own.ballot,
-        proposals: vectorInWords(own, world),
-        picked: own.picked ?? '',
-        voted: own.voted ? `${own.voted.value}@${own.voted.ballot}` : '',
-        decided: own.decided ?? '',
-      });
-    },
+    fields: (node, world) => fieldsFrom(fields, fieldValues(node as Node<ServerState>, world)),
     quorums: ({ fired }) =>
       fired.flatMap(({ rule, proof }): readonly Quorum[] => {
         const says = { 'LP.7': 'sent 2av for', 'LP.8': 'sent 2b for' }[rule];
@@ -245,8 +222,7 @@ export const spec = {
       id in byzantine || (state as ServerState).decided !== null ? [] : [id],
     ),
   tolerates: ({ cluster }) => toleratedFaults(cluster.ids.length),
-  claims: [messagesSent, messagesWere('Back')],
-  fields,
+  claims: [messagesSent, messagesWere('Back'), ...fieldClaims(fields, fieldValues)],
   ruleGroups: { LP: 'Ballots' },
   sizes: [{ server: [4, 7] }],
   searchClusters: [{ server: 4 }, { server: 5 }],

@@ -7,11 +7,12 @@ import { nodeOf, type Options } from '../../engine/world.ts';
 import { languageOf, claimContextOf } from '../../lesson/language/script.ts';
 import { eventAt } from '../../timeline/timeline.ts';
 import { openScenario } from '../../player/scenario.ts';
-import { viewModel, serverAt } from './view-model.ts';
+import { viewModel } from './view-model.ts';
 import { scenarios } from './scenarios.ts';
 import { multiPaxos } from './multi-paxos.ts';
 import type { ClientState } from '../kit/client.ts';
 import { ballotAfter, leaderOf } from './state.ts';
+import { servers } from './vocabulary.ts';
 
 const language = languageOf(multiPaxos);
 
@@ -187,9 +188,9 @@ describe('Multi-Paxos', () => {
     expect(waits.map((time, i) => time - (waits[i - 1] ?? 0))).toEqual([100, 100, 200, 400]);
     say(run, 'restart S2');
     say(run, 'run until leaders are 1');
-    expect(serverAt(latest(run).world, 'S1').state.patience).toBeLessThanOrEqual(8);
+    expect(servers.at(latest(run).world, 'S1').state.patience).toBeLessThanOrEqual(8);
     const leader = latest(run).world.nodes.find(({ id }) => judge(run, `${id} is leader`) === true)!;
-    expect(serverAt(latest(run).world, leader.id).state.patience).toBe(1);
+    expect(servers.at(latest(run).world, leader.id).state.patience).toBe(1);
   });
 
   it('does not retry immediately after a Nack', () => {
@@ -246,7 +247,7 @@ describe('Multi-Paxos', () => {
       for (const action of multiPaxos.requests(latest(run).world)) act(run, action);
     }
     advance(run, 60 * 70 + 2_000);
-    const states = ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) => serverAt(latest(run).world, id).state);
+    const states = ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) => servers.at(latest(run).world, id).state);
     expect(states[0]!.executed).toBeGreaterThan(50);
     expect(new Set(states.map(({ executed }) => executed)).size).toBe(1);
     expect(new Set(states.map(({ machine, sessions }) => fingerprintOf([machine, sessions]))).size).toBe(1);
@@ -277,16 +278,16 @@ describe('Multi-Paxos', () => {
     );
     const instead = [
       ['S1 is leader', 'S1 is a follower'],
-      ['ballot of every node is 4', 'S1 has promised ballot 3'],
-      ['commands of S1 are a b c d', 'the commands of S1 are a b - d'],
-      ['slots of S1 are 3 3 3 3', 'the ballots in the slots of S1 are 3 3 - 3'],
-      ['slot 3 of S1 is c', 'it is empty'],
+      ['ballot of every node is 4', 'ballot of S1 is 3'],
+      ['commands of S1 are a b c d', 'commands of S1 are a b - d'],
+      ['slots of S1 are 3 3 3 3', 'slots of S1 are 3 3 - 3'],
+      ['slot 3 of S1 is c', 'slot 3 of S1 is nothing'],
       ['slot 4 of S1 is empty', 'it holds d'],
       ['slot 3 is chosen', 'no value has a majority in one ballot'],
       ['c is chosen at slot 2', 'b is'],
       ['slot 2 is not chosen', 'b is chosen there'],
       ['S1 knows slot 4', 'S1 knows slots up to 1'],
-      ['executed of S1 is 4', 'S1 has executed 1'],
+      ['executed of S1 is 4', 'executed of S1 is 1'],
       ['leaders are 1', 'there is none'],
       ['S2 refused S1', 'S2 refused nobody'],
       ['Prepare messages were 2', 'there were 0'],
@@ -314,7 +315,7 @@ describe('Multi-Paxos', () => {
     );
     say(run, 'crash S1');
     const cells = () => {
-      const log = viewModel.log(serverAt(latest(run).world, 'S2'))!;
+      const log = viewModel.log(servers.at(latest(run).world, 'S2'))!;
       return Array.from({ length: log.last - 133 }, (_, i) => {
         const cell = log.cell(134 + i);
         return cell && `${cell.text} ${cell.kind ?? 'plain'}${cell.known ? ' known' : ''}`;
@@ -370,7 +371,7 @@ describe('Multi-Paxos', () => {
       scenarios.find(({ id }) => id === 'waiting')!,
     );
     const { world } = latest(run);
-    expect(viewModel.nodeDisplay(serverAt(world, 'S2'), world).thought).toContain('slot 2');
+    expect(viewModel.nodeDisplay(servers.at(world, 'S2'), world).thought).toContain('slot 2');
     say(run, 'ask C1 to write A=1 at S2');
     say(run, 'run until executed of S2 is 3');
     expect(judge(run, 'commands of S2 are X=1 A=1 Z=3')).toBe(true);
@@ -382,7 +383,7 @@ describe('Multi-Paxos', () => {
       act(run, { kind: 'network', loss: 0, duplication: 0 });
       advance(run, latest(run).world.now + 10_000);
       const { world, broken } = latest(run);
-      const states = ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) => serverAt(world, id).state);
+      const states = ['S1', 'S2', 'S3', 'S4', 'S5'].map((id) => servers.at(world, id).state);
       expect(broken, `seed ${seed}`).toEqual([]);
       expect(new Set(states.map(({ executed }) => executed)).size, `seed ${seed}`).toBe(1);
       expect(states[0]!.executed, `seed ${seed}`).toBe(states[0]!.log.length);

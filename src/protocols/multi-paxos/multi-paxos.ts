@@ -3,13 +3,14 @@ import { clientOf } from '../kit/client-kinds.ts';
 import { waiting } from '../kit/client.ts';
 import { clientRetry, electionTimes, heartbeat } from '../kit/options.ts';
 import { defineProtocol } from '../kit/protocol.ts';
+import { leaderRequests } from '../kit/leader-phrases.ts';
 import { history } from './history.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
 import { switches } from './switches.ts';
-import { claims, requests, verbs } from './vocabulary.ts';
+import { claims, verbs } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
 import { pseudocode } from './pseudocode.ts';
 import { isRefusal, keyEvent, serverFacts } from './facts.ts';
@@ -79,7 +80,7 @@ export const multiPaxos = defineProtocol({
   keyEvent,
   isRefusal,
   viewModel,
-  requests,
+  requests: leaderRequests,
   waiting,
   claims,
   verbs,

@@ -10,7 +10,7 @@ import type {
   Tone,
 } from '../../engine/view-model.ts';
 import { listInWords, plural } from '../../engine/words.ts';
-import { indexOf, type Message, type Node, type NodeId, type World } from '../../engine/world.ts';
+import type { Message, Node, NodeId, World } from '../../engine/world.ts';
 import { comparison } from './comparison.ts';
 import { type Change, changedServer, type Server, serversOf, slotsNoted } from './history.ts';
 import { gapsOf, mergePromises } from './phase1.ts';
@@ -376,10 +376,3 @@ export const viewModel = {
       .filter(({ up, state }) => up && isInPhase1(state))
       .map((server) => progressOf(server, world)),
 } satisfies OwnViewModel;
-
-/** Throws if the node is a client. */
-export function serverAt(world: World, id: NodeId): Server {
-  const node = world.nodes[indexOf(world.setup.cluster, id)]!;
-  if (!isServer(node)) throw new Error(`${id} is a client, not a server`);
-  return node;
-}

@@ -1,13 +1,11 @@
 /** Lesson claims and verbs for Multi-Paxos. */
 import type { ClaimContext, ClaimSpec, ScriptDriver, VerbSpec } from '../../engine/protocol.ts';
 import { listInWords } from '../../engine/words.ts';
-import { type Message, type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { chosenIn, type PaxosHistory, type Server, serversOf } from './history.ts';
-import { serverAt } from './view-model.ts';
+import type { Message, NodeId, World, Node } from '../../engine/world.ts';
+import { chosenIn, type PaxosHistory, type Server } from './history.ts';
 import type { ClientState } from '../kit/client.ts';
 import {
   claim,
-  each,
   fireTimerReaching,
   isBetween,
   messagesWere,
@@ -16,30 +14,17 @@ import {
   unless,
   verb,
 } from '../kit/phrases.ts';
-import { replicaWords } from '../kit/replicas.ts';
+import { entryValue, hasNoted, leaderClaim, logEntries, logFact } from '../kit/fact-claims.ts';
+import { allNodes, ofKind } from '../kit/node-groups.ts';
+import { valueClaim } from '../kit/value-claim.ts';
+import { leaderClaims, leaderVerbs, requireLeader } from '../kit/leader-phrases.ts';
 import { knows, type PaxosBody } from './state.ts';
 import { tallyOf } from './tallies.ts';
 
-const words = replicaWords(serversOf, serverAt);
-const { named, leadersOf, requireLeader, requireRunning, timeout } = words;
+export const servers = ofKind<Server>('server');
 
-export const { requests } = words;
-
-const namesOf = (world: World, nodes: unknown): readonly NodeId[] => named(world, nodes).map(({ id }) => id);
-
-/** A word for each slot of a server's log, `-` for a gap. */
-function slotWords({ state: { log } }: Server, word: (slot: number) => string): string {
-  return (
-    Array.from({ length: log.length }, (_, i) => (log.at(i + 1) ? word(i + 1) : '-')).join(' ') || 'nothing'
-  );
-}
-
-const commandsOf = (server: Server): string =>
-  slotWords(server, (slot) => server.state.log.at(slot)!.entry.command);
-const ballotsOf = (server: Server): string =>
-  slotWords(server, (slot) => String(server.state.log.at(slot)!.ballot));
-
-const tidy = (text: string): string => text.trim().replace(/\s+/g, ' ');
+const namesOf = (world: World, nodes: unknown): readonly NodeId[] =>
+  servers.named(world, nodes).map(({ id }) => id);
 
 const commandIn = (server: Server, slot: number): string | undefined =>
   server.state.log.at(slot)?.entry.command;
@@ -51,87 +36,33 @@ function chosenAt({ history, world }: ClaimContext, slot: number): readonly stri
 }
 
 function knowledge({ world }: ClaimContext, node: NodeId, slot: number, expected: boolean): ClaimResult {
-  const { state } = serverAt(world, node);
+  const { state } = servers.at(world, node);
   if (knows(state, slot) === expected) return true;
   return expected
     ? `${node} knows ${state.chosen === 0 ? 'of no slot' : `slots up to ${state.chosen}`}${state.chosenAfterGap.length > 0 ? ` and ${state.chosenAfterGap.join(' ')}` : ''}`
-    : `${node} knows that ${commandIn(serverAt(world, node), slot)} is chosen there`;
+    : `${node} knows that ${commandIn(servers.at(world, node), slot)} is chosen there`;
 }
 
 /** A server's number of promises, or a client's number of completed requests. */
-function answersOf(world: World, id: NodeId): number {
-  const node = nodeOf(world, id);
-  if (node.kind === 'server') return serverAt(world, id).state.promises.length;
+function answersOf(node: Node): number {
+  if (node.kind === 'server') return (node as Server).state.promises.length;
   const { nextSeq, pending } = node.state as ClientState;
   return nextSeq - 1 - (pending ? 1 : 0);
-}
-
-function refused({ events }: ClaimContext, node: NodeId, other: NodeId): ClaimResult {
-  const fired = events.flatMap((event) => event.fired).filter((one) => one.node === node);
-  const notes = fired.flatMap((one) => one.notes).filter(({ what }) => what === 'refused');
-  const rejected = [...new Set(notes.map(({ about }) => about ?? 'nobody'))];
-  return unless(
-    rejected.includes(other),
-    rejected.length === 0 ? `${node} refused nobody` : `${node} refused ${listInWords(rejected)}`,
-  );
 }
 
 type OfNodes = Readonly<Record<'nodes', unknown>>;
 
 export const claims: readonly ClaimSpec[] = [
-  ...words.claims,
-  claim<{ number: number; node: NodeId }>(
-    'leader of ballot {number} is {node}',
-    'leader of ballot 4 is S1',
-    ({ world }, { number, node }) => {
-      const leader = leadersOf(world).find(({ state }) => state.ballot === number);
-      return unless(leader?.id === node, leader ? `it is ${leader.id}` : `nobody leads ballot ${number} now`);
-    },
-  ),
-  claim<OfNodes & { number: number }>(
-    'ballot of {nodes} is {number}',
-    'ballot of S2 is 4',
-    ({ world }, { nodes, number }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => state.np === number,
-        ({ id, state }) =>
-          state.np === 0 ? `${id} has promised nothing` : `${id} has promised ballot ${state.np}`,
-      ),
-  ),
-  claim<OfNodes & { text: string }>(
-    'commands of {nodes} are {text}',
-    'commands of S1 are a b NOOP d',
-    ({ world }, { nodes, text }) =>
-      each(
-        named(world, nodes),
-        (server) => commandsOf(server) === tidy(text),
-        (server) => `the commands of ${server.id} are ${commandsOf(server)}`,
-      ),
-  ),
-  claim<OfNodes & { text: string }>(
-    'slots of {nodes} are {text}',
-    'slots of S1 are 3 3 - 3',
-    ({ world }, { nodes, text }) =>
-      each(
-        named(world, nodes),
-        (server) => ballotsOf(server) === tidy(text),
-        (server) => `the ballots in the slots of ${server.id} are ${ballotsOf(server)}`,
-      ),
-  ),
-  claim<{ number: number; node: NodeId; word: string }>(
-    'slot {number} of {node} is {word}',
-    'slot 2 of S1 is b',
-    ({ world }, { number, node, word }) => {
-      const command = commandIn(serverAt(world, node), number);
-      return unless(command === word, command === undefined ? 'it is empty' : `it is ${command}`);
-    },
-  ),
+  ...leaderClaims,
+  leaderClaim('ballot'),
+  valueClaim(servers, 'ballot of {nodes} is {number}', 'ballot of S2 is 4', ({ state }) => state.np),
+  valueClaim(servers, 'slots of {nodes} are {text}', 'slots of S1 are 3 3 - 3', logEntries('epoch')),
+  valueClaim(servers, 'slot {number} of {node} is {word}', 'slot 2 of S1 is b', entryValue),
   claim<{ number: number; node: NodeId }>(
     'slot {number} of {node} is empty',
     'slot 3 of S1 is empty',
     ({ world }, { number, node }) => {
-      const command = commandIn(serverAt(world, node), number);
+      const command = commandIn(servers.at(world, node), number);
       return unless(command === undefined, `it holds ${command}`);
     },
   ),
@@ -161,38 +92,17 @@ export const claims: readonly ClaimSpec[] = [
     'S2 does not know slot 3',
     (scene, { node, number }) => knowledge(scene, node, number, false),
   ),
-  claim<OfNodes & { number: number }>(
+  valueClaim(
+    servers,
     'executed of {nodes} is {number}',
     'executed of S1 is 3',
-    ({ world }, { nodes, number }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => state.executed === number,
-        ({ id, state }) => `${id} has executed ${state.executed}`,
-      ),
+    ({ state }) => state.executed,
   ),
-  claim<OfNodes & { number: number }>(
-    'commit of {nodes} is {number}',
-    'commit of S1 is 3',
-    ({ world }, { nodes, number }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => state.chosen === number,
-        ({ id, state }) => `${id} knows of ${state.chosen}`,
-      ),
-  ),
-  claim<{ node: NodeId; node2: NodeId }>('{node} refused {node}', 'S2 refused S1', (scene, args) =>
-    refused(scene, args.node, args.node2),
-  ),
-  claim<{ node: NodeId; number: number }>(
-    'replies to {node} are {number}',
-    'replies to C1 are 2',
-    ({ world }, { node, number }) => {
-      const count = answersOf(world, node);
-      return unless(count === number, `${node} has ${count}`);
-    },
-    ['answers of {node} are {number}'],
-  ),
+  valueClaim(servers, 'commit of {nodes} is {number}', 'commit of S1 is 3', logFact('committed')),
+  claim('{node} refused {node}', 'S2 refused S1', hasNoted('refused')),
+  valueClaim(allNodes, 'replies to {node} are {number}', 'replies to C1 are 2', answersOf, [
+    'answers of {node} are {number}',
+  ]),
   messagesWere('Accept'),
 ];
 
@@ -201,20 +111,16 @@ type Flight = Message<PaxosBody>;
 /** Adapts a predicate on Multi-Paxos messages to untyped ones. */
 const isFlight = (which: (message: Flight) => boolean) => (message: Message) => which(message as Flight);
 
-/** Runs phase 1. If `voters` is given, Prepares to other servers are dropped. */
-function elect(driver: ScriptDriver, id: NodeId, voters?: readonly NodeId[]): void {
-  timeout(driver, id);
-  const { ballot } = serverAt(driver.world, id).state;
+/** Runs phase 1. Prepares to servers other than `voters` are dropped. */
+function campaign(driver: ScriptDriver, id: NodeId, voters: readonly NodeId[]): void {
+  const { ballot } = servers.at(driver.world, id).state;
   const isOfPhase1 = isFlight(({ from, to, body }) => {
-    if (body.type === 'Prepare')
-      return from === id && body.ballot === ballot && (!voters || voters.includes(to));
+    if (body.type === 'Prepare') return from === id && body.ballot === ballot && voters.includes(to);
     return (body.type === 'Promise' || body.type === 'Nack') && to === id && body.ballot === ballot;
   });
   // Drop first, so that the last event shown is a reply.
   driver.dropAll(
-    isFlight(
-      ({ from, to, body }) => from === id && body.type === 'Prepare' && voters?.includes(to) === false,
-    ),
+    isFlight(({ from, to, body }) => from === id && body.type === 'Prepare' && !voters.includes(to)),
   );
   deliverAllMatching(driver, isOfPhase1);
 }
@@ -226,8 +132,9 @@ function isPending({ state }: Server, slot: number, by?: NodeId): boolean {
 
 /** Brings one server up to date, retransmitting if nothing is in flight. */
 function replicate(driver: ScriptDriver, id: NodeId, to: NodeId): void {
-  const leader = requireLeader(driver, id, 'replicates nothing');
-  requireRunning(driver, to);
+  requireLeader(driver, id, 'replicates nothing');
+  const leader = servers.at(driver.world, id);
+  servers.running(driver.world, to);
   const underWay = driver.world.inFlight.filter((message) => message.from === id && message.to === to);
   const isSent = (slot: number): boolean =>
     underWay.some(isFlight(({ body }) => body.type === 'Accept' && body.slot === slot));
@@ -239,7 +146,8 @@ function replicate(driver: ScriptDriver, id: NodeId, to: NodeId): void {
 
 /** Runs phase 2 for one slot with these voters, and drops the other Accepts. */
 function acceptWith(driver: ScriptDriver, slot: number, id: NodeId, voters: readonly NodeId[]): void {
-  const leader = requireLeader(driver, id, 'sends no Accepts');
+  requireLeader(driver, id, 'sends no Accepts');
+  const leader = servers.at(driver.world, id);
   const { ballot } = leader.state;
   const isAsked = isFlight(
     ({ from, body }) => from === id && body.type === 'Accept' && body.slot === slot && body.ballot === ballot,
@@ -267,17 +175,7 @@ function notProposed({ id, state }: Server, slot: number): string {
 }
 
 export const verbs: readonly VerbSpec[] = [
-  ...words.verbs,
-  verb<{ node: NodeId }>(
-    'elect {node}',
-    'The server runs phase 1 with all reachable servers. Any Accepts stay in flight.',
-    (driver, { node }) => elect(driver, node),
-  ),
-  verb<OfNodes & { node: NodeId }>(
-    'elect {node} with {nodes}',
-    'The server runs phase 1 with these servers only.',
-    (driver, { node, nodes }) => elect(driver, node, namesOf(driver.world, nodes)),
-  ),
+  ...leaderVerbs(campaign),
   verb<{ node: NodeId; node2: NodeId }>(
     'rep {node} -> {node}',
     'The leader brings this one server up to date.',

@@ -15,30 +15,19 @@ import {
   unless,
   verb,
 } from '../kit/phrases.ts';
+import { hasNoted, nodeFact } from '../kit/fact-claims.ts';
+import { allNodes, nodeGroup } from '../kit/node-groups.ts';
+import { valueClaim } from '../kit/value-claim.ts';
 import type { Chosen, PaxosHistory } from './history.ts';
 import { isUsable } from './proposer.ts';
 import type { AcceptorState, LearnerState, PaxosBody, ProposerState } from './state.ts';
 import { atBallot } from './words.ts';
 
-const some = (names: readonly NodeId[]): string => listInWords(names) || 'nobody';
-
-/** Throws if the node is not an acceptor. */
-function acceptorAt(world: World, id: NodeId): Node<AcceptorState> {
-  const all = acceptorsOf(idsIn(world));
-  if (!all.includes(id)) throw new Error(`${id} is not an acceptor: the acceptors are ${some(all)}`);
-  return nodeOf(world, id) as Node<AcceptorState>;
-}
-
-/** Throws if the node is not a proposer. */
-function proposerAt(world: World, id: NodeId): Node<ProposerState> {
-  const all = proposersOf(idsIn(world));
-  if (!all.includes(id)) throw new Error(`${id} is not a proposer: the proposers are ${some(all)}`);
-  return nodeOf(world, id) as Node<ProposerState>;
-}
+const acceptors = nodeGroup<Node<AcceptorState>>('acceptors', (world) => acceptorsOf(idsIn(world)));
+const proposers = nodeGroup<Node<ProposerState>>('proposers', (world) => proposersOf(idsIn(world)));
 
 /** The value that a learner or proposer knows to be chosen. */
-function knowledge(world: World, id: NodeId): string | null {
-  const { kind, state } = nodeOf(world, id);
+function knowledge({ id, kind, state }: Node): string | null {
   const { chosen = null } = state as Partial<LearnerState>;
   if (chosen) return chosen.v;
   if (kind === 'acceptor') throw new Error(`${id} is an acceptor, so it does not learn the chosen value`);
@@ -55,51 +44,11 @@ const chosenInWords = (scene: ClaimContext): string => {
     : `${listInWords(chosen.map(({ n, v }) => atBallot(v, n)))} is chosen`;
 };
 
-/** The context for predicting an acceptor's reply. */
-const acceptorContext = (world: World, id: NodeId) => ({
-  self: acceptorAt(world, id).state,
-  isEnabled: (rule: string) => !world.off.includes(rule),
-});
-
-/** The nodes that this node has rejected since the lesson step began. */
-const refusals = ({ events }: ClaimContext, node: NodeId): readonly (NodeId | undefined)[] =>
-  events.flatMap(({ fired }) =>
-    fired
-      .filter((one) => one.node === node)
-      .flatMap(({ notes }) =>
-        notes
-          .filter(({ what, because }) => what === 'refused' && because === 'promised')
-          .map(({ about }) => about),
-      ),
-  );
-
-/** The acceptors that a phrase names. */
-function acceptorsNamed(world: World, nodes: unknown): readonly Node<AcceptorState>[] {
-  const all = acceptorsOf(idsIn(world)).map((id) => acceptorAt(world, id));
-  if (nodes === 'all') return all;
-  if (nodes === 'live') return all.filter(({ up }) => up);
-  return (nodes as readonly NodeId[]).map((id) => acceptorAt(world, id));
-}
-
-/** Tests the named acceptors, and describes the first that fails. */
-const eachAcceptor = (
-  world: World,
-  nodes: unknown,
-  holds: (state: AcceptorState) => boolean,
-  instead: (state: AcceptorState) => string,
-): ClaimResult =>
-  each(
-    acceptorsNamed(world, nodes),
-    ({ state }) => holds(state),
-    ({ id, state }) => `${id} ${instead(state)}`,
-  );
-
-const hasPromised = ({ np }: AcceptorState): string => (np === 0 ? 'promised nothing' : `promised ${np}`);
 const hasAccepted = ({ na, va }: AcceptorState): string =>
   na === 0 ? 'accepted nothing' : `accepted ${va} at ${na}`;
 
 /** The value of a proposer's current or successful phase 2. */
-const proposal = ({ phase, value }: ProposerState): string | null =>
+const proposal = ({ state: { phase, value } }: Node<ProposerState>): string | null =>
   phase === 'accepting' || phase === 'done' ? value : null;
 
 /** Whether an acceptor's Promise for a ballot, in flight at some point of this step, reports this proposal. */
@@ -117,60 +66,40 @@ function reported(
   return unless(report === proposal, `${id} reported ${report}`);
 }
 
+/** The claims that an acceptor would, and would not, accept or promise a ballot. */
+const predictions = (reply: string, may: typeof mayAccept): readonly ClaimSpec[] =>
+  [true, false].map((expected) => {
+    const would = `${expected ? 'would' : 'would not'} ${reply}`;
+    return claim<{ node: NodeId; number: number }>(
+      `{node} ${would} {number}`,
+      `A1 ${would} ${expected ? 9002 : 9000}`,
+      ({ world }, { node, number }) => {
+        const self = acceptors.at(world, node).state;
+        const isEnabled = (rule: string): boolean => !world.off.includes(rule);
+        return unless(
+          may({ self, isEnabled }, number) === expected,
+          `${node} promised ${self.np || 'nothing'}`,
+        );
+      },
+    );
+  });
+
 export const claims: readonly ClaimSpec[] = [
-  claim<{ nodes: unknown; number: number }>(
-    '{nodes} promised {number}',
-    'A1 promised 9001',
-    ({ world }, { nodes, number }) => eachAcceptor(world, nodes, ({ np }) => np === number, hasPromised),
-  ),
-  claim<{ nodes: unknown }>('{nodes} promised nothing', 'A3 promised nothing', ({ world }, { nodes }) =>
-    eachAcceptor(world, nodes, ({ np }) => np === 0, hasPromised),
-  ),
+  valueClaim(acceptors, '{nodes} promised {number}', 'A1 promised 9001', ({ state }) => state.np),
+  valueClaim(acceptors, '{nodes} promised nothing', 'A3 promised nothing', ({ state }) => state.np || null),
   claim<{ nodes: unknown; word: string; number: number }>(
     '{nodes} accepted {word} at {number}',
     'A1 accepted cat at 9001',
     ({ world }, { nodes, word, number }) =>
-      eachAcceptor(world, nodes, ({ na, va }) => na === number && va === word, hasAccepted),
-  ),
-  claim<{ nodes: unknown }>('{nodes} accepted nothing', 'A3 accepted nothing', ({ world }, { nodes }) =>
-    eachAcceptor(world, nodes, ({ na }) => na === 0, hasAccepted),
-  ),
-  claim<{ node: NodeId; number: number }>(
-    '{node} would accept {number}',
-    'A1 would accept 9002',
-    ({ world }, { node, number }) =>
-      unless(
-        mayAccept(acceptorContext(world, node), number),
-        `no: ${node} ${hasPromised(acceptorAt(world, node).state)}`,
+      each(
+        acceptors.named(world, nodes),
+        ({ state }) => state.na === number && state.va === word,
+        ({ id, state }) => `${id} ${hasAccepted(state)}`,
       ),
   ),
-  claim<{ node: NodeId; number: number }>(
-    '{node} would not accept {number}',
-    'A1 would not accept 9000',
-    ({ world }, { node, number }) =>
-      unless(
-        !mayAccept(acceptorContext(world, node), number),
-        `it would: ${node} ${hasPromised(acceptorAt(world, node).state)}`,
-      ),
-  ),
-  claim<{ node: NodeId; number: number }>(
-    '{node} would promise {number}',
-    'A1 would promise 9002',
-    ({ world }, { node, number }) =>
-      unless(
-        mayPromise(acceptorContext(world, node), number),
-        `no: ${node} ${hasPromised(acceptorAt(world, node).state)}`,
-      ),
-  ),
-  claim<{ node: NodeId; number: number }>(
-    '{node} would not promise {number}',
-    'A1 would not promise 9000',
-    ({ world }, { node, number }) =>
-      unless(
-        !mayPromise(acceptorContext(world, node), number),
-        `it would: ${node} ${hasPromised(acceptorAt(world, node).state)}`,
-      ),
-  ),
+  valueClaim(acceptors, '{nodes} accepted nothing', 'A3 accepted nothing', nodeFact('vote')),
+  ...predictions('accept', mayAccept),
+  ...predictions('promise', mayPromise),
   claim<{ word: string }>('{word} is chosen', 'cat is chosen', (scene, { word }) =>
     unless(
       chosenIn(scene).some(({ v }) => v === word),
@@ -192,71 +121,31 @@ export const claims: readonly ClaimSpec[] = [
   claim('something is chosen', 'something is chosen', (scene) =>
     unless(chosenIn(scene).length > 0, chosenInWords(scene)),
   ),
-  claim<{ node: NodeId; word: string }>(
-    '{node} proposes {word}',
-    'P2 proposes cat',
-    ({ world }, { node, word }) => {
-      const value = proposal(proposerAt(world, node).state);
-      return unless(value === word, `${node} proposes ${value ?? 'nothing'}`);
-    },
-  ),
-  claim<{ node: NodeId }>('{node} proposes nothing', 'P2 proposes nothing', ({ world }, { node }) => {
-    const value = proposal(proposerAt(world, node).state);
-    return unless(value === null, `${node} proposes ${value}`);
-  }),
+  valueClaim(proposers, '{node} proposes {word}', 'P2 proposes cat', proposal),
+  valueClaim(proposers, '{node} proposes nothing', 'P2 proposes nothing', proposal),
   claim<{ node: NodeId; choice: string }>(
     '{node} is idle|preparing|accepting|done',
     'P1 is preparing',
     ({ world }, { node, choice }) => {
-      const { up, state } = proposerAt(world, node);
+      const { up, state } = proposers.at(world, node);
       return unless(up && state.phase === choice, `${node} is ${up ? state.phase : 'down'}`);
     },
   ),
-  claim<{ node: NodeId; number: number }>(
+  valueClaim(
+    proposers,
     'ballot of {node} is {number}',
     'ballot of P1 is 9001',
-    ({ world }, { node, number }) => {
-      const { ballot, myn } = proposerAt(world, node).state;
-      const at = ballot === 0 ? myn : ballot;
-      return unless(at === number, at === 0 ? `${node} has started no ballot` : `it is ${at}`);
-    },
+    ({ state }) => state.ballot || state.myn,
   ),
-  claim<{ node: NodeId; number: number }>(
+  valueClaim(
+    proposers,
     'promises of {node} are {number}',
     'promises of P2 are 3',
-    ({ world }, { node, number }) => {
-      const { promises } = proposerAt(world, node).state;
-      return unless(
-        promises.length === number,
-        `${node} has ${promises.length}${promises.length > 0 ? `: ${listInWords(promises.map(({ from }) => from))}` : ''}`,
-      );
-    },
+    ({ state }) => state.promises.length,
   ),
-  claim<{ node: NodeId; node2: NodeId }>(
-    '{node} refused {node}',
-    'A2 refused P1',
-    (scene, { node, node2 }) => {
-      const whom = refusals(scene, acceptorAt(scene.world, node).id);
-      return unless(
-        whom.includes(proposerAt(scene.world, node2).id),
-        whom.length === 0
-          ? `${node} refused nobody`
-          : `${node} refused ${some([...new Set(whom)].map((id) => id ?? ''))}`,
-      );
-    },
-  ),
-  claim<{ node: NodeId; word: string }>(
-    '{node} knows {word}',
-    'L1 knows cat',
-    ({ world }, { node, word }) => {
-      const known = knowledge(world, node);
-      return unless(known === word, `${node} knows ${known ?? 'nothing'}`);
-    },
-  ),
-  claim<{ node: NodeId }>('{node} knows nothing', 'L1 knows nothing', ({ world }, { node }) => {
-    const known = knowledge(world, node);
-    return unless(known === null, `${node} knows ${known}`);
-  }),
+  claim('{node} refused {node}', 'A2 refused P1', hasNoted('refused', 'promised')),
+  valueClaim(allNodes, '{node} knows {word}', 'L1 knows cat', knowledge),
+  valueClaim(allNodes, '{node} knows nothing', 'L1 knows nothing', knowledge),
   claim<{ node: NodeId; word: string; number: number; number2: number }>(
     '{node} reported {word} at {number} for {number}',
     'A1 reported cat at 8999 for 9001',
@@ -268,7 +157,7 @@ export const claims: readonly ClaimSpec[] = [
     (scene, { node, number }) => reported(scene, node, number, 'nothing'),
   ),
   claim<{ node: NodeId }>('{node} acts as leader', 'P2 acts as leader', ({ world }, { node }) => {
-    const { up, state } = proposerAt(world, node);
+    const { up, state } = proposers.at(world, node);
     if (world.setup.options.leader !== 'one') return 'this cluster elects no leader';
     return up ? unless(state.leader === node, `${node} follows ${state.leader}`) : `${node} is down`;
   }),
@@ -276,16 +165,9 @@ export const claims: readonly ClaimSpec[] = [
   messagesWere('Promise'),
 ];
 
-/** Throws if the proposer is down. */
-function requireRunning(driver: ScriptDriver, id: NodeId): ProposerState {
-  const { up, state } = proposerAt(driver.world, id);
-  if (!up) throw new Error(`${id} is down: restart it first`);
-  return state;
-}
-
 /** Submits a value; throws if the proposer would refuse it. */
 function propose(driver: ScriptDriver, id: NodeId, value: string, number?: number): void {
-  const state = requireRunning(driver, id);
+  const state = proposers.running(driver.world, id).state;
   const { chosen = null } = state as Partial<LearnerState>;
   if (chosen) throw new Error(`${id} knows that ${chosen.v} is chosen, so it proposes nothing`);
   const { options } = driver.world.setup;
@@ -298,7 +180,7 @@ function propose(driver: ScriptDriver, id: NodeId, value: string, number?: numbe
 
 /** Starts a proposer's next ballot, ending its backoff or current ballot. */
 function retry(driver: ScriptDriver, id: NodeId): void {
-  if (requireRunning(driver, id).own === null) throw new Error(`${id} has nothing to propose`);
+  if (proposers.running(driver.world, id).state.own === null) throw new Error(`${id} has nothing to propose`);
   if (nodeOf(driver.world, id).timers.backoff) driver.perform({ kind: 'fire', node: id, timer: 'backoff' });
   else driver.perform({ kind: 'command', node: id, command: 'retry' });
 }
@@ -314,7 +196,7 @@ function exchange(
   questions: readonly string[],
   answers: readonly string[],
 ): void {
-  const { ballot, phase } = requireRunning(driver, id);
+  const { ballot, phase } = proposers.running(driver.world, id).state;
   const isQuestion = ({ from, body }: Flight): boolean => {
     const { n = ballot } = body as Partial<Extract<PaxosBody, { readonly n: number }>>;
     return from === id && questions.includes(body.type) && n === ballot;
@@ -325,7 +207,7 @@ function exchange(
     nodes === 'all' || nodes === 'live' ? asked : (nodes as readonly NodeId[]).filter((node) => node !== id);
   const missed = reached.find((node) => !asked.includes(node));
   if (missed !== undefined)
-    throw new Error(`no ${noun} from ${id} to ${missed} is in flight, only to ${some(asked)}`);
+    throw new Error(`no ${noun} from ${id} to ${missed} is in flight, only to ${listInWords(asked)}`);
   const concerns = (message: Flight): boolean =>
     isQuestion(message)
       ? reached.includes(message.to)
@@ -368,12 +250,12 @@ export const verbs: readonly VerbSpec[] = [
 /** Once a value has been submitted, the nodes that have yet to learn the decision. */
 export function waiting(world: World): readonly NodeId[] {
   const idsOf = idsIn(world);
-  const proposers = proposersOf(idsOf);
-  if (proposers.every((id) => proposerAt(world, id).state.own === null)) return [];
-  return [...new Set([...proposers, ...learnersOf(idsOf)])].filter(
+  const ids = proposersOf(idsOf);
+  if (ids.every((id) => proposers.at(world, id).state.own === null)) return [];
+  return [...new Set([...ids, ...learnersOf(idsOf)])].filter(
     (id) =>
-      knowledge(world, id) === null &&
-      (nodeOf(world, id).kind !== 'proposer' || proposerAt(world, id).state.own !== null),
+      knowledge(nodeOf(world, id)) === null &&
+      (nodeOf(world, id).kind !== 'proposer' || proposers.at(world, id).state.own !== null),
   );
 }
 

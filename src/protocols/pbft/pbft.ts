@@ -8,7 +8,7 @@ import { adversary } from './adversary.ts';
 import { logClaims } from './claims.ts';
 import { client } from './client.ts';
 import { optimizedReplica } from './replica.ts';
-import { fields, viewModel } from './view-model.ts';
+import { viewModel } from './view-model.ts';
 import { toleratedFaults } from '../kit/lies.ts';
 import { askVerb, clientClaims, machineClaim, requestsOf, withConflictingReads } from '../kit/replicas.ts';
 import { history } from './history.ts';
@@ -19,7 +19,9 @@ import { onWire } from './state.ts';
 import { switches } from './switches.ts';
 import { pseudocode } from './pseudocode.ts';
 import { refusesClient } from '../kit/client-facts.ts';
+import { fieldClaims } from '../kit/field-claims.ts';
 import { keyEvent, replicaFacts } from './facts.ts';
+import { fields, fieldValues } from './fields.ts';
 
 const cite = 'Castro & Liskov 1999';
 
@@ -98,9 +100,9 @@ export const pbft = defineProtocol({
     ...clientClaims,
     messagesSent,
     messagesWere('Prepare'),
+    ...fieldClaims(fields, fieldValues),
   ],
   verbs: [askVerb],
-  fields,
   pseudocode,
   ruleGroups: {
     RQ: 'Requests',

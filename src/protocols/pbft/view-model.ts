@@ -1,7 +1,6 @@
 /** The view model of PBFT. */
 import type {
   NodeDisplay,
-  Field,
   RunEvent,
   LogDisplay,
   AgreementInstance,
@@ -13,7 +12,6 @@ import type { ClientState } from '../kit/client.ts';
 import { committedRow } from '../kit/committed.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
-import type { Task } from '../kit/machine.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
 import { conflictingQuorums } from './conflict.ts';
@@ -21,18 +19,12 @@ import { ordersIn } from './facts.ts';
 import { messageDisplay, nameOf, names } from './messages.ts';
 import { primaryOf } from './quorums.ts';
 import { lastAssigned } from './shared-steps.ts';
-import type { Order, PbftBody, ReplicaState } from './state.ts';
+import type { PbftBody, ReplicaState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
+import { fields, fieldValues, logFields, tentativeOf } from './fields.ts';
 
 type Replica = Node<ReplicaState>;
 const isReplica = (node: Node): node is Replica => node.kind === 'server';
-
-const numbered = (list: readonly { readonly n: number; readonly request: Task }[]): string =>
-  list.map(({ n, request }) => `${n} ${nameOf(request)}`).join(' · ');
-
-/** The tentatively executed request, which may still be rolled back. */
-const tentativeOf = ({ tentative, executed }: ReplicaState): readonly Order[] =>
-  tentative && tentative.n > executed ? [tentative] : [];
 
 function replicaDisplay({ id, up, state }: Replica, { byzantine }: World): Partial<NodeDisplay> {
   if (!up) return { role: 'crashed' };
@@ -110,36 +102,6 @@ function logOf({ state }: Replica): LogDisplay {
     },
   };
 }
-
-/** Descriptions of the inspector fields, which lessons can also use in claims. */
-export const fields = {
-  view: 'Its current view, or the one it is changing to.',
-  waiting: 'Requests that it has received but not executed.',
-  executed: 'The last sequence number it has executed.',
-  stable: 'Its last stable checkpoint: the low water mark h.',
-};
-
-export const logFields = {
-  prePrepared: 'The PRE-PREPAREs it has accepted in this view.',
-  prepared: 'Requests for which it holds a prepared certificate.',
-  committed: 'Requests for which it also holds 2f + 1 COMMITs (committed-local).',
-  tentative: 'A request that it has executed tentatively and may roll back.',
-};
-
-const fieldsOf = ({ state }: Replica): readonly Field[] =>
-  fieldsFrom(
-    { ...fields, ...logFields },
-    {
-      view: `${state.view}${state.active ? '' : ', not begun'}`,
-      waiting: state.waiting.map(nameOf).join(' '),
-      prePrepared: numbered(state.orders),
-      prepared: numbered(state.prepared.map(({ says }) => says)),
-      committed: numbered(state.committed),
-      executed: state.executed,
-      tentative: numbered(tentativeOf(state)),
-      stable: state.stable,
-    },
-  );
 
 /** The certificates completed in this step. */
 const completedQuorums = ({ fired, after }: RunEvent): readonly Quorum[] =>
@@ -224,7 +186,9 @@ export const viewModel = {
   pointers: () => [],
   fields: (node, { setup }) =>
     isReplica(node)
-      ? fieldsOf(node).filter(({ name }) => name !== 'tentative' || setup.options.answers === 'prepare')
+      ? fieldsFrom({ ...fields, ...logFields }, fieldValues(node)).filter(
+          ({ name }) => name !== 'tentative' || setup.options.answers === 'prepare',
+        )
       : clientFields(node.state as ClientState),
   machine: (node) => (isReplica(node) ? Object.entries(node.state.machine) : []),
   quorums: quorumsOf,

@@ -8,7 +8,7 @@ import type {
   Pointer,
   Quorum,
 } from '../../engine/view-model.ts';
-import { indexOf, type Message, type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import { type Message, type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { changedServer, committedEntries, type RaftHistory, type Server, serversOf } from './history.ts';
 import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
@@ -413,10 +413,3 @@ export const viewModel = {
     load: async () => (await import('./panels/panels.ts')).panels,
   },
 } satisfies OwnViewModel;
-
-/** Throws if the node is a client. */
-export function serverAt(world: World, id: NodeId): Server {
-  const node = world.nodes[indexOf(world.setup.cluster, id)]!;
-  if (!isServer(node)) throw new Error(`${id} is a client, not a server`);
-  return node;
-}

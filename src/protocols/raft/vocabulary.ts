@@ -2,13 +2,11 @@
 import type { Action } from '../../engine/action.ts';
 import type { Electability } from '../../engine/view-model.ts';
 import type { ClaimContext, ClaimSpec, ScriptDriver, VerbSpec } from '../../engine/protocol.ts';
-import { indexOf, type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { committedEntries, type RaftHistory, type Server, serversOf } from './history.ts';
-import { serverAt } from './view-model.ts';
 import { properties } from './properties.ts';
 import {
   claim,
-  each,
   fireTimerReaching,
   isBetween,
   messagesWere,
@@ -17,8 +15,20 @@ import {
   unless,
   verb,
 } from '../kit/phrases.ts';
-import type { ClientState } from '../kit/client.ts';
-import { clientClaims, replicaWords, withConflictingReads, withReads } from '../kit/replicas.ts';
+import { clientClaims, withConflictingReads, withReads, clients } from '../kit/replicas.ts';
+import {
+  entryValue,
+  hasNoted,
+  leaderClaim,
+  leaderIn,
+  logEntries,
+  logFact,
+  nodeFact,
+  notesOf,
+} from '../kit/fact-claims.ts';
+import { allNodes, ofKind } from '../kit/node-groups.ts';
+import { valueClaim } from '../kit/value-claim.ts';
+import { leaderClaims, leaderRequests, leaderVerbs, requireLeader } from '../kit/leader-phrases.ts';
 import { allMembers, membersInWords } from './configuration.ts';
 import { readsByLog } from './shared-steps.ts';
 import { TAKE_SNAPSHOT } from './snapshots.ts';
@@ -27,13 +37,7 @@ import { type RaftBody, termAt } from './state.ts';
 import { switches } from './switches.ts';
 import { listInWords } from '../../engine/words.ts';
 
-const words = replicaWords(serversOf, serverAt);
-const { named, leadersOf, requireLeader, timeout } = words;
-
-const termsOf = ({ state }: Server): readonly number[] => state.log.slice(1).map(({ term }) => term);
-const commandsOf = ({ state }: Server): readonly string[] => state.log.slice(1).map(({ command }) => command);
-const inWords = (list: readonly (string | number)[]): string =>
-  list.length > 0 ? list.join(' ') : 'nothing';
+export const servers = ofKind<Server>('server');
 
 const countIs = (actual: number, claimed: number): ClaimResult =>
   unless(actual === claimed, `it is ${actual}`);
@@ -43,118 +47,43 @@ const votesFor = ({ votes }: Electability): readonly NodeId[] =>
   votes.flatMap(({ node, answer }) => (answer === 'yes' ? [node] : []));
 
 function electable({ world }: ClaimContext, id: NodeId): ClaimResult {
-  const candidacy = candidacyOf(world, serverAt(world, id));
+  const candidacy = candidacyOf(world, servers.at(world, id));
   if (candidacy.ineligible === 'down') return `${id} is down`;
   const asked = candidacy.votes.filter(({ answer }) => answer !== 'outside');
   return unless(candidacy.wins, `${id} would get ${votesFor(candidacy).length} of ${asked.length} votes`);
 }
 
-function notesOf(
-  scene: ClaimContext,
-  what: string,
-): readonly {
-  readonly node: NodeId;
-  readonly rule: string;
-  readonly about?: NodeId;
-  readonly because?: string;
-}[] {
-  return scene.events.flatMap(({ fired }) =>
-    fired.flatMap(({ node, rule, notes }) =>
-      notes.filter((note) => note.what === what).map((note) => ({ ...note, node, rule })),
-    ),
-  );
-}
-
 export const claims: readonly ClaimSpec[] = [
-  ...words.claims,
-  claim<{ node: NodeId; choice: string }>('{node} is down|up', 'S3 is down', ({ world }, { node, choice }) =>
-    unless(
-      world.nodes[indexOf(world.setup.cluster, node)]!.up === (choice === 'up'),
-      `${node} is ${choice === 'up' ? 'down' : 'up'}`,
-    ),
-  ),
-  claim<{ number: number; node: NodeId }>(
-    'leader of term {number} is {node}',
-    'leader of term 2 is S1',
-    ({ world }, { number, node }) => {
-      const leader = leadersOf(world).find(({ state }) => state.currentTerm === number);
-      return unless(leader?.id === node, leader ? `it is ${leader.id}` : `term ${number} has no leader now`);
-    },
-  ),
-  claim<{ number: number }>(
-    'term {number} has no leader',
-    'term 1 has no leader',
-    ({ world }, { number }) => {
-      const leader = leadersOf(world).find(({ state }) => state.currentTerm === number);
-      return unless(leader === undefined, `${leader?.id} leads it`);
-    },
-  ),
-  claim<{ nodes: unknown; number: number }>(
-    'term of {nodes} is {number}',
-    'term of every node is 2',
-    ({ world }, { nodes, number }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => state.currentTerm === number,
-        ({ id, state }) => `${id} is in term ${state.currentTerm}`,
-      ),
-  ),
-  claim<{ nodes: unknown; numbers: readonly number[] }>(
-    'log of {nodes} is {numbers}',
-    'log of S1 is 1 1 2',
-    ({ world }, { nodes, numbers }) =>
-      each(
-        named(world, nodes),
-        (server) => inWords(termsOf(server)) === inWords(numbers),
-        (server) => `the log of ${server.id} is ${inWords(termsOf(server))}`,
-      ),
-  ),
-  claim<{ nodes: unknown; text: string }>(
-    'commands of {nodes} are {text}',
-    'commands of S1 are X=3 Y=8',
-    ({ world }, { nodes, text }) =>
-      each(
-        named(world, nodes),
-        (server) => inWords(commandsOf(server)) === text.trim().replace(/\s+/g, ' '),
-        (server) => `the commands of ${server.id} are ${inWords(commandsOf(server))}`,
-      ),
-  ),
-  claim<{ nodes: unknown; number: number }>(
-    'commitIndex of {nodes} is {number}',
-    'commitIndex of S1 is 3',
-    ({ world }, { nodes, number }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => state.commitIndex === number,
-        ({ id, state }) => `${id} has commitIndex ${state.commitIndex}`,
-      ),
-    ['commit of {nodes} is {number}'],
-  ),
+  ...leaderClaims,
+  leaderClaim('term'),
+  claim<{ number: number }>('term {number} has no leader', 'term 1 has no leader', (scene, { number }) => {
+    const leader = leaderIn(scene, number);
+    return unless(leader === undefined, `${leader} leads it`);
+  }),
+  valueClaim(servers, 'term of {nodes} is {number}', 'term of every node is 2', nodeFact('epoch')),
+  valueClaim(servers, 'log of {nodes} is {numbers}', 'log of S1 is 1 1 2', logEntries('epoch')),
+  valueClaim(servers, 'commitIndex of {nodes} is {number}', 'commitIndex of S1 is 3', logFact('committed'), [
+    'commit of {nodes} is {number}',
+  ]),
   claim<{ node: NodeId }>('electable {node}', 'electable S2', (scene, { node }) => electable(scene, node)),
   claim<{ node: NodeId }>('not electable {node}', 'not electable S3', (scene, { node }) => {
     return unless(
       electable(scene, node) !== true,
-      `${node} would get ${listInWords(votesFor(candidacyOf(scene.world, serverAt(scene.world, node))))}`,
+      `${node} would get ${listInWords(votesFor(candidacyOf(scene.world, servers.at(scene.world, node))))}`,
     );
   }),
-  claim<{ node: NodeId; number: number }>(
+  valueClaim(
+    allNodes,
     'rejections of {node} are {number}',
     'rejections of S3 are 2',
-    (scene, { node, number }) => {
-      const count = notesOf(scene, 'refused').filter(
-        (note) => note.node === node && note.rule === 'AE.2',
-      ).length;
-      return unless(count === number, `there were ${count}`);
-    },
+    ({ id }, scene) => notesOf(scene, id, 'refused').filter(({ rule }) => rule === 'AE.2').length,
     ['refusals of {node} are {number}'],
   ),
   claim<{ node: NodeId; node2: NodeId; word: string }>(
     '{node} rejected {node} because {word}',
     'S2 rejected S1 because log',
     (scene, args) => {
-      const reasons = notesOf(scene, 'refused').filter(
-        (note) => note.node === args.node && note.about === args.node2,
-      );
+      const reasons = notesOf(scene, args.node, 'refused').filter((note) => note.about === args.node2);
       if (reasons.length === 0) return `${args.node} did not reject ${args.node2}`;
       return unless(
         reasons.some((note) => note.because === args.word),
@@ -163,75 +92,44 @@ export const claims: readonly ClaimSpec[] = [
     },
     ['{node} refused {node} because {word}'],
   ),
-  claim<{ node: NodeId; node2: NodeId }>(
-    '{node} voted for {node}',
-    'S2 voted for S1',
-    ({ world }, { node, node2 }) => {
-      const { votedFor, currentTerm } = serverAt(world, node).state;
-      return unless(
-        votedFor === node2,
-        votedFor
-          ? `in term ${currentTerm} it voted for ${votedFor}`
-          : `in term ${currentTerm} it has not voted`,
-      );
-    },
-  ),
-  claim<{ node: NodeId; number: number }>(
+  valueClaim(servers, '{node} voted for {node}', 'S2 voted for S1', nodeFact('vote')),
+  valueClaim(
+    servers,
     'votes of {node} are {number}',
     'votes of S1 are 3',
-    ({ world }, { node, number }) => {
-      const { votesGranted } = serverAt(world, node).state;
-      return unless(votesGranted.length === number, `it has ${votesGranted.length}`);
-    },
+    ({ state }) => state.votesGranted.length,
   ),
-  claim<{ node: NodeId; node2: NodeId; number: number }>(
+  valueClaim(
+    servers,
     'nextIndex of {node} at {node} is {number}',
     'nextIndex of S3 at S1 is 6',
-    ({ world }, { node, node2, number }) => {
-      const next = serverAt(world, node2).state.nextIndex[node];
-      return unless(next === number, next === undefined ? `${node2} has no nextIndex` : `it is ${next}`);
-    },
+    ({ id }, { world }, { node2 }) => servers.at(world, node2).state.nextIndex[id],
     ['next of {node} at {node} is {number}'],
   ),
-  claim<{ node: NodeId; node2: NodeId; number: number }>(
+  valueClaim(
+    servers,
     'matchIndex of {node} at {node} is {number}',
     'matchIndex of S3 at S1 is 5',
-    ({ world }, { node, node2, number }) => {
-      const match = serverAt(world, node2).state.matchIndex[node];
-      return unless(match === number, match === undefined ? `${node2} has no matchIndex` : `it is ${match}`);
-    },
+    ({ id }, { world }, { node2 }) => servers.at(world, node2).state.matchIndex[id],
   ),
-  claim<{ nodes: unknown; text: string }>(
+  valueClaim(
+    servers,
     'members of {nodes} are {text}',
     'members of S1 are S1 S2 S3 + S3 S4 S5',
-    ({ world }, { nodes, text }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => (membersInWords(state.members) || 'none') === text.trim().replace(/\s+/g, ' '),
-        ({ id, state }) => `${id} uses ${membersInWords(state.members) || 'none'}`,
-      ),
+    ({ state }) => membersInWords(state.members) || 'none',
     ['members of {nodes} is {text}'],
   ),
-  claim<{ nodes: unknown; number: number }>(
+  valueClaim(
+    servers,
     'snapshot of {nodes} is {number}',
     'snapshot of S1 is 5',
-    ({ world }, { nodes, number }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => (state.snapshot?.index ?? 0) === number,
-        ({ id, state }) =>
-          state.snapshot ? `the snapshot of ${id} covers ${state.snapshot.index}` : `${id} has no snapshot`,
-      ),
+    ({ state }) => state.snapshot?.index ?? 0,
   ),
-  claim<{ nodes: unknown; number: number }>(
+  valueClaim(
+    servers,
     'lastApplied of {nodes} is {number}',
     'lastApplied of S1 is 3',
-    ({ world }, { nodes, number }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => state.lastApplied === number,
-        ({ id, state }) => `${id} has applied ${state.lastApplied}`,
-      ),
+    ({ state }) => state.lastApplied,
     ['applied of {nodes} is {number}'],
   ),
   ...clientClaims,
@@ -239,7 +137,7 @@ export const claims: readonly ClaimSpec[] = [
     '{node} refused to change because {text}',
     'S1 refused to change because own term',
     (scene, { node, text }) => {
-      const reasons = notesOf(scene, 'refused').filter((note) => note.node === node && note.rule === 'CF.1n');
+      const reasons = notesOf(scene, node, 'refused').filter((note) => note.rule === 'CF.1n');
       return unless(
         reasons.some(({ because }) => because === text.trim()),
         reasons.length === 0
@@ -248,54 +146,32 @@ export const claims: readonly ClaimSpec[] = [
       );
     },
   ),
-  claim<{ node: NodeId; node2: NodeId }>('{node} ignored {node}', 'S2 ignored S4', (scene, { node, node2 }) =>
-    unless(
-      notesOf(scene, 'ignored').some((note) => note.node === node && note.about === node2),
-      `${node} did not ignore ${node2}`,
-    ),
-  ),
+  claim('{node} ignored {node}', 'S2 ignored S4', hasNoted('ignored')),
   claim<{ node: NodeId; node2: NodeId }>(
     '{node} would vote for {node}',
     'S2 would vote for S1',
     ({ world }, { node, node2 }) =>
       unless(
-        wouldVote(serverAt(world, node2), serverAt(world, node)),
+        wouldVote(servers.at(world, node2), servers.at(world, node)),
         `the log of ${node} is more up to date`,
       ),
   ),
-  claim<{ node: NodeId; number: number }>(
+  valueClaim(
+    clients,
     'replies to {node} are {number}',
     'replies to C1 are 1',
-    ({ world }, { node, number }) => {
-      const { kind, state } = nodeOf(world, node);
-      if (kind !== 'client') throw new Error(`${node} is not a client`);
-      const { length } = (state as ClientState).answers;
-      return unless(length === number, `${node} has had ${length}`);
-    },
+    ({ state }) => state.answers.length,
     ['answers to {node} are {number}'],
   ),
   messagesWere('AppendEntries'),
-  claim<{ number: number; nodes: unknown; text: string }>(
-    'entry {number} of {nodes} is {text}',
-    'entry 2 of S1 is X=3',
-    ({ world }, { number, nodes, text }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => state.log.at(number)?.command === text.trim(),
-        ({ id, state }) => `${id} has ${state.log.at(number)?.command ?? 'nothing'}`,
-      ),
-  ),
-  claim<{ node: NodeId; number: number; number2: number }>(
+  valueClaim(servers, 'entry {number} of {nodes} is {text}', 'entry 2 of S1 is X=3', entryValue),
+  valueClaim(
+    servers,
     'entry {number} of {node} has term {number}',
     'entry 2 of S1 has term 1',
-    ({ world }, { number, node, number2 }) =>
-      countIs(serverAt(world, node).state.log.at(number)?.term ?? 0, number2),
+    ({ state }, _, { number }) => state.log.at(number)?.term ?? 0,
   ),
-  claim<{ node: NodeId; number: number }>(
-    'last index of {node} is {number}',
-    'last index of S1 is 3',
-    ({ world }, { node, number }) => countIs(serverAt(world, node).state.log.length, number),
-  ),
+  valueClaim(servers, 'last index of {node} is {number}', 'last index of S1 is 3', logFact('last')),
   claim<{ number: number }>(
     'committed entries are {number}',
     'committed entries are 3',
@@ -305,12 +181,12 @@ export const claims: readonly ClaimSpec[] = [
     '{node} would get {number} votes',
     'S1 would get 3 votes',
     ({ world }, { node, number }) =>
-      countIs(votesFor(candidacyOf(world, serverAt(world, node))).length, number),
+      countIs(votesFor(candidacyOf(world, servers.at(world, node))).length, number),
   ),
   claim<{ node: NodeId; node2: NodeId }>(
     '{node} has a session for {node}',
     'S1 has a session for C1',
-    ({ world }, { node, node2 }) => Object.hasOwn(serverAt(world, node).state.sessions, node2),
+    ({ world }, { node, node2 }) => Object.hasOwn(servers.at(world, node).state.sessions, node2),
   ),
   claim<{ word: string; node: NodeId }>(
     '{word} is on at {node}',
@@ -334,16 +210,15 @@ export const claims: readonly ClaimSpec[] = [
 /** The request types of an election. */
 const CAMPAIGN = ['PreVote', 'RequestVote'] as const;
 
-/** Runs an election, including any pre-vote. If `voters` is given, requests to other servers are dropped. */
-function elect(driver: ScriptDriver, id: NodeId, voters?: readonly NodeId[]): void {
-  timeout(driver, id);
+/** Runs an election, including any pre-vote. Requests to servers other than `voters` are dropped. */
+function campaign(driver: ScriptDriver, id: NodeId, voters: readonly NodeId[]): void {
   const isOfCampaign = ({ from, to, body }: World['inFlight'][number]): boolean => {
     const { type, term } = body as { readonly type: string; readonly term: number };
     if (CAMPAIGN.some((question) => type === question))
       return (
         from === id &&
-        term === serverAt(driver.world, id).state.currentTerm + (type === 'PreVote' ? 1 : 0) &&
-        (!voters || voters.includes(to))
+        term === servers.at(driver.world, id).state.currentTerm + (type === 'PreVote' ? 1 : 0) &&
+        voters.includes(to)
       );
     return to === id && CAMPAIGN.some((question) => type === `${question}Reply`);
   };
@@ -374,17 +249,7 @@ function replicate(
 }
 
 export const verbs: readonly VerbSpec[] = [
-  ...words.verbs,
-  verb<{ node: NodeId }>(
-    'elect {node}',
-    'The server starts an election, and all reachable servers reply.',
-    (driver, { node }) => elect(driver, node),
-  ),
-  verb<{ node: NodeId; nodes: readonly NodeId[] }>(
-    'elect {node} with {nodes}',
-    'The server starts an election, and only these servers reply.',
-    (driver, { node, nodes }) => elect(driver, node, nodes),
-  ),
+  ...leaderVerbs(campaign),
   verb<{ node: NodeId; node2: NodeId }>(
     'replicate {node} -> {node}',
     'The leader brings only this follower up to date.',
@@ -401,14 +266,14 @@ export const verbs: readonly VerbSpec[] = [
         node2,
         (body) =>
           body.type !== 'AppendEntries' ||
-          termAt(serverAt(driver.world, node2).state.log, body.prevLogIndex) !== body.prevLogTerm,
+          termAt(servers.at(driver.world, node2).state.log, body.prevLogIndex) !== body.prevLogTerm,
       ),
   ),
   verb<{ node: NodeId }>(
     'snapshot {node}',
     'The server compacts its applied entries.',
     (driver, { node }) => {
-      words.requireRunning(driver, node);
+      servers.running(driver.world, node);
       driver.perform({ kind: 'command', node, command: TAKE_SNAPSHOT });
     },
   ),
@@ -419,7 +284,8 @@ export const verbs: readonly VerbSpec[] = [
       order(
         driver,
         node,
-        `change members to ${named(driver.world, nodes)
+        `change members to ${servers
+          .named(driver.world, nodes)
           .map(({ id }) => id)
           .join(' ')}`,
       ),
@@ -443,7 +309,7 @@ export const verbs: readonly VerbSpec[] = [
     'ask {node} to read {word} at {node}',
     'The client reads a value from the server.',
     (driver, { node, word, node2 }) => {
-      if (nodeOf(driver.world, node).kind !== 'client') throw new Error(`${node} is not a client`);
+      clients.at(driver.world, node);
       driver.perform({ kind: 'command', node, command: `${word}?`, to: node2 });
     },
   ),
@@ -451,7 +317,7 @@ export const verbs: readonly VerbSpec[] = [
     'end stickiness of {nodes}',
     'Their minimum election timeout passes, so they may vote again.',
     (driver, { nodes }) => {
-      for (const { id, timers } of named(driver.world, nodes))
+      for (const { id, timers } of servers.named(driver.world, nodes))
         if (timers.lull) driver.perform({ kind: 'fire', node: id, timer: 'lull' });
     },
     ['lull {nodes}'],
@@ -461,14 +327,14 @@ export const verbs: readonly VerbSpec[] = [
 /** The workload of writes and reads. Only a client's read can bypass the log. */
 export function requests(world: World): readonly Action[] {
   const mayBeStale = !readsByLog(world.setup) && world.setup.cluster.byKind.has('client');
-  return (mayBeStale ? withConflictingReads : withReads)(world, words.requests(world));
+  return (mayBeStale ? withConflictingReads : withReads)(world, leaderRequests(world));
 }
 
 /** The commands that add or remove one server. */
-const changesOf = ({ state }: Server, servers: readonly NodeId[]): readonly string[] => {
+const changesOf = ({ state }: Server, ids: readonly NodeId[]): readonly string[] => {
   const now = state.members.next ?? state.members.voters;
   return [
-    ...servers.filter((id) => !now.includes(id)).map((id) => `add ${id}`),
+    ...ids.filter((id) => !now.includes(id)).map((id) => `add ${id}`),
     ...(now.length > 1 ? now.map((id) => `remove ${id}`) : []),
   ];
 };
@@ -496,7 +362,7 @@ export function adminCommands(world: World): readonly Action[] {
 export function commands(world: World, id: NodeId): readonly string[] {
   const node = nodeOf(world, id);
   if (node.kind === 'client') return ['X=1', 'X?'];
-  const server = serverAt(world, id);
+  const server = servers.at(world, id);
   const folds = server.state.lastApplied > server.state.log.base ? [TAKE_SNAPSHOT] : [];
   if (server.state.role !== 'leader') return folds;
   const ids = serversOf(world).map((each) => each.id);

@@ -10,6 +10,7 @@ import { messagesSent } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
 import { withText } from '../kit/rule-text.ts';
+import { fieldClaims, type FieldValues } from '../kit/field-claims.ts';
 import { cite, clientRules, replicaRules } from './abd.ts';
 import { clientDisplay, queueRules, rows, workload } from './client-queue.ts';
 import { endsOperation, history, linearizability, sometimes } from './history.ts';
@@ -51,6 +52,13 @@ const fields = {
 
 const isClient = (node: Node): boolean => node.kind === 'client';
 const heldBy = (node: Node): Versioned => (node.state as ServerState).held;
+
+const fieldValues = (node: Node): FieldValues<typeof fields> => ({
+  holds: heldBy(node).value,
+  version: `${heldBy(node).t} ${heldBy(node).by}`.trim(),
+});
+
+const fieldNames = { holds: 'value', version: 'timestamp' };
 
 export const register = defineProtocol({
   id: 'register',
@@ -115,13 +123,7 @@ export const register = defineProtocol({
       };
     },
     messageDisplay: registerMessageDisplay,
-    fields: (node) =>
-      isClient(node)
-        ? []
-        : fieldsFrom(fields, {
-            holds: heldBy(node).value,
-            version: `${heldBy(node).t} ${heldBy(node).by}`.trim(),
-          }),
+    fields: (node) => (isClient(node) ? [] : fieldsFrom(fields, fieldValues(node))),
     names: registerNames,
     rows,
     quorums: ({ fired, before, message }) =>
@@ -139,9 +141,8 @@ export const register = defineProtocol({
     keyEventText,
   },
   scenarios,
-  fields,
-  fieldNames: { holds: 'value', version: 'timestamp' },
-  claims: [...clientClaims, messagesSent],
+  fieldNames,
+  claims: [...clientClaims, messagesSent, ...fieldClaims(fields, fieldValues, fieldNames)],
   pseudocode,
   ruleGroups: { S: 'Replicas', C: 'Clients' },
   sizes: [{ server: [1, 9], client: [1, 4] }],

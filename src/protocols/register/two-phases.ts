@@ -7,6 +7,7 @@ import type { Node } from '../../engine/world.ts';
 import { messagesSent, messagesWere } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
+import { fieldClaims, type FieldValues } from '../kit/field-claims.ts';
 import { toneOf, twoPhaseMessageDisplay, twoPhaseNames } from './message-display.ts';
 import { clientDisplay, rows, workload } from './client-queue.ts';
 import { history, linearizability, sometimes } from './history.ts';
@@ -26,6 +27,15 @@ const lockOf = (node: Node): string =>
   memberOf(node)
     .pending.map(({ write }) => writerOf(write))
     .join(' ');
+
+const fieldValues = (node: Node): FieldValues<typeof fields> => ({
+  holds: memberOf(node).held.value,
+  time: `${memberOf(node).held.t} ${memberOf(node).held.by}`.trim(),
+  locked: lockOf(node),
+  clock: memberOf(node).clock,
+});
+
+const fieldNames = { holds: 'value' };
 
 export const twoPhases = defineProtocol({
   id: 'two-phases',
@@ -92,22 +102,13 @@ export const twoPhases = defineProtocol({
       };
     },
     messageDisplay: twoPhaseMessageDisplay,
-    fields: (node) =>
-      node.kind === 'client'
-        ? []
-        : fieldsFrom(fields, {
-            holds: memberOf(node).held.value,
-            time: `${memberOf(node).held.t} ${memberOf(node).held.by}`.trim(),
-            locked: lockOf(node),
-            clock: memberOf(node).clock,
-          }),
+    fields: (node) => (node.kind === 'client' ? [] : fieldsFrom(fields, fieldValues(node))),
     names: twoPhaseNames,
     rows,
     operations,
     keyEventText,
   },
-  fields,
-  fieldNames: { holds: 'value' },
+  fieldNames,
   scenarios: [
     {
       id: 'three',
@@ -127,7 +128,12 @@ export const twoPhases = defineProtocol({
       script: ['tell C1 X=7'],
     },
   ],
-  claims: [...clientClaims, messagesSent, messagesWere('Commit')],
+  claims: [
+    ...clientClaims,
+    messagesSent,
+    messagesWere('Commit'),
+    ...fieldClaims(fields, fieldValues, fieldNames),
+  ],
   ruleGroups: { M: 'Replicas', W: 'Clients' },
   sizes: [{ server: [1, 9], client: [1, 4] }],
   ...workload,

@@ -17,15 +17,8 @@ import { field } from '../kit/field.ts';
 import { type Computer, computersOf } from './properties.ts';
 import { levelInWords, samplesOf, thresholdOf } from './signal.ts';
 import type { MdmState, ComputerState, ShuttleBody } from './state.ts';
-import { groupsOf, majorityOf } from './vote.ts';
-
-/** The computers that any computer has voted out. */
-export const votedOut = (world: World): readonly NodeId[] => [
-  ...new Set(computersOf(world).flatMap(({ state }) => state.votedOut)),
-];
-
-const statesIn = (computers: readonly Computer[]): ReadonlyMap<NodeId, string> =>
-  new Map(computers.map(({ id, state }) => [id, state.state]));
+import { majorityOf } from './vote.ts';
+import { splitOf, statesIn, votedOut } from './split.ts';
 
 /** Numbers the groups of computers with equal states, starting at 1 for the largest. */
 export function groupNumbers(world: World): ReadonlyMap<NodeId, number> {
@@ -34,12 +27,6 @@ export function groupNumbers(world: World): ReadonlyMap<NodeId, number> {
   for (const { state } of computers) sizes.set(state.state, (sizes.get(state.state) ?? 0) + 1);
   const texts = [...sizes].sort(([, a], [, b]) => b - a).map(([text]) => text);
   return new Map(computers.map(({ id, state }) => [id, texts.indexOf(state.state) + 1]));
-}
-
-/** How the computers are split by their states: `3-1`; empty before the first sample. */
-export function splitOf(world: World): string {
-  const states = statesIn(computersOf(world));
-  return [...states.values()].every((text) => text === '') ? '' : groupsOf(states).join('-');
 }
 
 /** Hues by group number. */

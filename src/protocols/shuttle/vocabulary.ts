@@ -2,27 +2,15 @@
 import type { Action } from '../../engine/action.ts';
 import type { ClaimSpec, ScriptDriver, VerbSpec } from '../../engine/protocol.ts';
 import { listInWords } from '../../engine/words.ts';
-import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import type { World } from '../../engine/world.ts';
 import { claim, each, deliverAllMatching, unless, verb, messagesWere } from '../kit/phrases.ts';
-import { votedOut, splitOf } from './view-model.ts';
+import { ofKind } from '../kit/node-groups.ts';
+import { valueClaim } from '../kit/value-claim.ts';
+import { votedOut, splitOf } from './split.ts';
 import { type Computer, computersOf } from './properties.ts';
 import type { MdmState, ComputerState } from './state.ts';
 
-function computerAt(world: World, id: NodeId): Computer {
-  const node = nodeOf(world, id);
-  if (node.kind !== 'computer')
-    throw new Error(
-      `${id} is not a computer: the computers are ${listInWords(computersOf(world).map((one) => one.id))}`,
-    );
-  return node as Computer;
-}
-
-/** The computers that a phrase names. */
-function named(world: World, nodes: unknown): readonly Computer[] {
-  if (nodes === 'all') return computersOf(world);
-  if (nodes === 'live') return computersOf(world).filter(({ up }) => up);
-  return (nodes as readonly NodeId[]).map((id) => computerAt(world, id));
-}
+const computers = ofKind<Computer>('computer');
 
 /** What it read last: `0`, `1` or `nothing`. */
 function lastRead({ phase, reading, readings }: ComputerState): string {
@@ -38,31 +26,15 @@ const outInWords = (world: World): string => {
 };
 
 export const claims: readonly ClaimSpec[] = [
-  claim<{ nodes: unknown; word: string }>(
-    '{nodes} read|reads {word}',
-    'GPC4 read 0',
-    ({ world }, { nodes, word }) =>
-      each(
-        named(world, nodes),
-        ({ state }) => lastRead(state) === word,
-        ({ id, state }) => `${id} read ${lastRead(state)}`,
-      ),
-  ),
-  claim<{ node: NodeId; word: string }>(
+  valueClaim(computers, '{nodes} read|reads {word}', 'GPC4 read 0', ({ state }) => lastRead(state)),
+  valueClaim(
+    computers,
     'state of {node} is {word}',
     'state of GPC4 is 10',
-    ({ world }, { node, word }) => {
-      const { state } = computerAt(world, node).state;
-      return unless(state === word, `it is ${state === '' ? 'empty' : state}`);
-    },
+    ({ state }) => state.state || null,
   ),
-  claim<{ node: NodeId; word: string }>(
-    'input of {node} is {word}',
-    'input of GPC4 is 1110',
-    ({ world }, { node, word }) => {
-      const input = computerAt(world, node).state.inputs.at(-1);
-      return unless(input === word, `it is ${input ?? 'empty'}`);
-    },
+  valueClaim(computers, 'input of {node} is {word}', 'input of GPC4 is 1110', ({ state }) =>
+    state.inputs.at(-1),
   ),
   claim<{ word: string }>('the split is {word}', 'the split is 3-1', ({ world }, { word }) => {
     const split = splitOf(world);
@@ -71,7 +43,7 @@ export const claims: readonly ClaimSpec[] = [
   claim<{ nodes: unknown }>('{nodes} is|are voted out', 'GPC4 is voted out', ({ world }, { nodes }) => {
     const out = votedOut(world);
     return each(
-      named(world, nodes),
+      computers.named(world, nodes),
       ({ id }) => out.includes(id),
       () => outInWords(world),
     );

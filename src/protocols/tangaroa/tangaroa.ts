@@ -13,16 +13,20 @@ import { messagesSent, messagesWere } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { askVerb, clientClaims, machineClaim, requestsOf } from '../kit/replicas.ts';
 import { type ServiceHistory, serviceHistory, serviceProperties } from '../kit/service.ts';
+import { fieldClaims } from '../kit/field-claims.ts';
 import { adversary } from './adversary.ts';
 import { withCommitment } from './commitment.ts';
-import { fields, viewModel } from './view-model.ts';
+import { viewModel } from './view-model.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
 import type { ServerState } from './state.ts';
 import { switches } from './switches.ts';
 import { isRefusal, keyEvent, serverFacts } from './facts.ts';
+import { fields, fieldValues } from './fields.ts';
 
 const cite = 'Copeland & Zhong 2014';
+
+const fieldNames = { print: 'hash', drawer: 'lazyVote' };
 
 export const tangaroa = defineProtocol({
   id: 'tangaroa',
@@ -110,10 +114,16 @@ export const tangaroa = defineProtocol({
     ),
   },
   requests: requestsOf,
-  claims: [committedClaim, machineClaim, ...clientClaims, messagesSent, messagesWere('Stored')],
+  claims: [
+    committedClaim,
+    machineClaim,
+    ...clientClaims,
+    messagesSent,
+    messagesWere('Stored'),
+    ...fieldClaims(fields, fieldValues, fieldNames),
+  ],
   verbs: [askVerb],
-  fields,
-  fieldNames: { print: 'hash', drawer: 'lazyVote' },
+  fieldNames,
   ruleGroups: {
     SRV: 'Startup',
     CR: 'Requests',

@@ -7,12 +7,13 @@ import { clientMessageDisplay, clientDisplay } from '../kit/client-view-model.ts
 import { clientFields } from '../kit/client-fields.ts';
 import { committedRow } from '../kit/committed.ts';
 import { describedMessages } from '../kit/described-messages.ts';
-import { fieldsFrom, logInWords, logDisplay } from '../kit/replica-view-model.ts';
+import { fieldsFrom, logDisplay } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
 import { quorum } from './checks.ts';
 import { entryLabel } from './words.ts';
 import { type Entry, names, type ServerState, type TangaroaBody } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
+import { fields, fieldValues, shortHash } from './fields.ts';
 
 type Server = Node<ServerState>;
 const isServer = (node: Node): node is Server => node.kind === 'server';
@@ -20,8 +21,6 @@ const termOf = ({ term }: Entry): number => term;
 /** Whether it has executed an entry at an index where another server had already executed a different one. */
 const hasDiverged = ({ state }: Server, { disputed, tasks }: ServiceHistory): boolean =>
   disputed.some((n) => n <= state.executed && state.log.at(n)?.command !== tasks.at(n)?.command);
-/** A fingerprint as four hex digits. */
-const short = (print: number): string => (print >>> 0).toString(16).padStart(8, '0').slice(0, 4);
 
 /** The signed votes that a candidate holds for its term. */
 function votesOf({ id, state, heard = [] }: Server, { setup }: World): Pick<NodeDisplay, 'tally' | 'badge'> {
@@ -103,27 +102,16 @@ function messageDisplay(message: Message<TangaroaBody>): MessageDisplay {
       );
     case 'Stored':
       return made(
-        `Ack #${short(body.print)}`,
+        `Ack #${shortHash(body.print)}`,
         '#',
         'success',
         'plain',
-        `index ${body.n}, hash ${short(body.print)}`,
+        `index ${body.n}, hash ${shortHash(body.print)}`,
       );
     default:
       return clientMessageDisplay({ from, to, body });
   }
 }
-
-/** Descriptions of the inspector fields, which lessons can also use in claims. */
-export const fields = {
-  term: 'The latest term in which it has voted or verified a leader.',
-  leader: 'The leader whose votes it has verified.',
-  ignored: 'The leader that a client has complained about.',
-  log: 'Its entries, each with the term in which it was created.',
-  print: 'The incremental hash of its log.',
-  executed: 'The last index that it knows to be committed and has executed.',
-  drawer: 'The candidate it will vote for if its election timer expires.',
-};
 
 const quorumsOf: ViewModel['quorums'] = ({ fired, after }, history) =>
   fired.flatMap(({ node, rule, proof }): readonly Quorum[] => {
@@ -157,17 +145,7 @@ export const viewModel = {
   decided: committedRow,
   pointers: () => [],
   fields: (node) =>
-    isServer(node)
-      ? fieldsFrom(fields, {
-          term: node.state.term,
-          leader: node.state.leader ?? '',
-          ignored: node.state.ignored ?? '',
-          log: logInWords(node.state.log, termOf),
-          print: node.state.log.length === 0 ? '' : short(node.state.log.fingerprint),
-          executed: node.state.executed,
-          drawer: node.state.lazyVote?.candidate ?? '',
-        })
-      : clientFields(node.state as ClientState),
+    isServer(node) ? fieldsFrom(fields, fieldValues(node)) : clientFields(node.state as ClientState),
   machine: (node) => (isServer(node) ? Object.entries(node.state.machine) : []),
   quorums: quorumsOf,
 } satisfies OwnViewModel;

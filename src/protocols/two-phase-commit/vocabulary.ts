@@ -9,12 +9,14 @@ import {
   each,
   messagesSent,
   messagesWere,
-  namedIn,
   deliverAllMatching,
   type ClaimResult,
   unless,
   verb,
 } from '../kit/phrases.ts';
+import { nodeFact } from '../kit/fact-claims.ts';
+import { allNodes, type NodeGroup, ofKind } from '../kit/node-groups.ts';
+import { valueClaim } from '../kit/value-claim.ts';
 import {
   type Coordinator,
   coordinatorOf,
@@ -27,25 +29,9 @@ import {
 } from './nodes.ts';
 import { decisionOf, pastTense, isInDoubt } from './state.ts';
 
-/** The members that a phrase names. */
-const named = (world: World, nodes: unknown): readonly Member[] => namedIn(world, nodes) as readonly Member[];
-
-/** The participants among them; throws if the coordinator is named, for it does not vote. */
-function voters(world: World, nodes: unknown): readonly Participant[] {
-  const members = named(world, nodes);
-  const found = members.filter((node): node is Participant => node.kind === 'participant');
-  if (Array.isArray(nodes) && found.length < members.length)
-    throw new Error(
-      `${coordinatorOf(world).id} has no vote: participants are ${listInWords(participantsOf(world).map(({ id }) => id))}`,
-    );
-  return found;
-}
-
-function coordinatorAt(world: World, id: NodeId): Coordinator {
-  const node = memberAt(world, id);
-  if (node.kind !== 'coordinator') throw new Error(`${id} does not count votes: only C does`);
-  return node;
-}
+const members = allNodes as NodeGroup<Member>;
+const participants = ofKind<Participant>('participant');
+const coordinators = ofKind<Coordinator>('coordinator');
 
 const decidedInWords = ({ id, state }: Member): string => {
   const decision = decisionOf(state);
@@ -72,7 +58,7 @@ export const claims: readonly ClaimSpec[] = [
     'every node committed',
     ({ world }, { nodes, choice }) =>
       each(
-        named(world, nodes),
+        members.named(world, nodes),
         ({ state }) => {
           const decision = decisionOf(state);
           return decision !== null && pastTense(decision) === choice;
@@ -80,9 +66,7 @@ export const claims: readonly ClaimSpec[] = [
         decidedInWords,
       ),
   ),
-  claim<OnNodes>('{nodes} decided nothing', 'P1 P2 decided nothing', ({ world }, { nodes }) =>
-    each(named(world, nodes), ({ state }) => decisionOf(state) === null, decidedInWords),
-  ),
+  valueClaim(members, '{nodes} decided nothing', 'P1 P2 decided nothing', nodeFact('decision')),
   claim<{ choice: string }>('nobody committed|aborted', 'nobody committed', ({ world }, { choice }) => {
     const who = membersOf(world).filter(({ state }) => {
       const decision = decisionOf(state);
@@ -92,28 +76,22 @@ export const claims: readonly ClaimSpec[] = [
   }),
   claim<OnNodesAndChoice>('{nodes} voted yes|no', 'P1 P2 voted yes', ({ world }, { nodes, choice }) =>
     each(
-      voters(world, nodes),
+      participants.named(world, nodes),
       ({ state }) => state.vote === choice,
       ({ id, state }) => (state.vote === null ? `${id} did not vote` : `${id} voted ${state.vote}`),
     ),
   ),
-  claim<OnNodes>('{nodes} voted nothing', 'P3 voted nothing', ({ world }, { nodes }) =>
-    each(
-      voters(world, nodes),
-      ({ state }) => state.vote === null,
-      ({ id, state }) => `${id} voted ${state.vote}`,
-    ),
-  ),
+  valueClaim(participants, '{nodes} voted nothing', 'P3 voted nothing', nodeFact('vote')),
   claim<OnNodes>('{nodes} is|are in doubt', 'P1 P2 are in doubt', ({ world }, { nodes }) =>
     each(
-      voters(world, nodes),
+      participants.named(world, nodes),
       ({ state }) => isInDoubt(state),
       (node) => statusInWords(world, node),
     ),
   ),
   claim<OnNodes>('{nodes} is|are blocked', 'P1 P2 are blocked', ({ world }, { nodes }) =>
     each(
-      voters(world, nodes),
+      participants.named(world, nodes),
       (node) => isBlocked(world, node),
       (node) => statusInWords(world, node),
     ),
@@ -126,27 +104,26 @@ export const claims: readonly ClaimSpec[] = [
     '{node} could not help {node}',
     'P2 could not help P1',
     ({ world }, { node, node2 }): ClaimResult => {
-      const [asker] = voters(world, [node2]);
+      const asker = participants.at(world, node2);
       return unless(
-        asker!.state.peersInDoubt.includes(node),
-        asker!.state.peersInDoubt.length === 0
+        asker.state.peersInDoubt.includes(node),
+        asker.state.peersInDoubt.length === 0
           ? `nobody has told ${node2} that it is in doubt as well`
-          : `only ${listInWords(asker!.state.peersInDoubt)} told ${node2} so`,
+          : `only ${listInWords(asker.state.peersInDoubt)} told ${node2} so`,
       );
     },
   ),
-  claim<{ node: NodeId; number: number }>(
+  valueClaim(
+    coordinators,
     'votes of {node} are {number}',
     'votes of C are 2',
-    ({ world }, { node, number }) => {
-      const { length } = coordinatorAt(world, node).state.yes;
-      return unless(length === number, `it has ${length}`);
-    },
+    ({ state }) => state.yes.length,
   ),
   claim<{ node: NodeId }>(
     '{node} may forget the transaction',
     'C may forget the transaction',
-    ({ world }, { node }) => unless(coordinatorAt(world, node).state.isFinished, 'not all have acknowledged'),
+    ({ world }, { node }) =>
+      unless(coordinators.at(world, node).state.isFinished, 'not all have acknowledged'),
   ),
   messagesSent,
   messagesWere('Commit'),
@@ -154,7 +131,7 @@ export const claims: readonly ClaimSpec[] = [
 
 /** Issues a command; throws if the node is down. */
 function order(driver: ScriptDriver, id: NodeId, command: string): void {
-  if (!memberAt(driver.world, id).up) throw new Error(`${id} has crashed: restart it first`);
+  members.running(driver.world, id);
   driver.perform({ kind: 'command', node: id, command });
 }
 
@@ -165,7 +142,7 @@ export const verbs: readonly VerbSpec[] = [
     order(driver, id, 'begin');
   }),
   verb<OnNodes>('{nodes} votes|vote no', 'These participants will vote no.', (driver, { nodes }) =>
-    voters(driver.world, nodes).forEach(({ id, state }) => {
+    participants.named(driver.world, nodes).forEach(({ id, state }) => {
       if (state.vote !== null || state.decision !== null)
         throw new Error(
           `too late: ${statusInWords(driver.world, memberAt(driver.world, id) as Participant)}`,
@@ -180,7 +157,7 @@ export const verbs: readonly VerbSpec[] = [
     '{nodes} times|time out',
     'Each requests the decision, or aborts if it has not voted.',
     (driver, { nodes }) =>
-      voters(driver.world, nodes).forEach(({ id, timers }) => {
+      participants.named(driver.world, nodes).forEach(({ id, timers }) => {
         if (!timers.patience) throw new Error(`${id} is not waiting for anything`);
         driver.perform({ kind: 'fire', node: id, timer: 'patience' });
       }),

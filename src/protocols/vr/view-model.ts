@@ -6,7 +6,7 @@ import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
-import { fieldsFrom, logInWords, logDisplay } from '../kit/replica-view-model.ts';
+import { fieldsFrom, logDisplay } from '../kit/replica-view-model.ts';
 import { membersInShort } from '../kit/members.ts';
 import { messageDisplay } from './message-display.ts';
 import { groupAskedFor } from './epochs.ts';
@@ -14,6 +14,7 @@ import { primaryOf, quorumOf } from './shared-steps.ts';
 import type { Entry, ReplicaState, VrBody } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { committedLog } from './facts.ts';
+import { fields, fieldValues } from './fields.ts';
 
 type Replica = Node<ReplicaState>;
 const isReplica = (node: Node): node is Replica => node.kind === 'server';
@@ -54,37 +55,15 @@ function replicaDisplay({ id, up, state, heard, timers }: Replica, world: World)
   };
 }
 
-/** Descriptions of the inspector fields, which lessons can also use in claims. */
-export const fields = {
-  view: 'The view-number, which determines the primary.',
-  status: 'A replica processes requests only while its status is normal.',
-  log: 'The requests in op-number order, each with the view that assigned its op-number.',
-  'op-number': 'The position of the last request in its log.',
-  executed: 'The op-number of the last operation that it knows is committed, and has executed.',
-  lastNormal: 'v′: the latest view in which its status was normal.',
-  promised: 'The latest view change that it has joined.',
-  epoch: 'The epoch-number, which counts reconfigurations.',
-  members: 'The configuration, in the order in which its members become primary.',
-};
-
 const viewOf = ({ view }: Entry): number => view;
 
 const OF_GROUPS = ['epoch', 'members'];
 
 /** Shows the epoch and members only if some server is outside the group. */
-const fieldsOf = ({ state }: Replica, { setup }: World): readonly Field[] =>
-  fieldsFrom(
-    fields,
-    {
-      ...state,
-      'op-number': state.log.length,
-      log: logInWords(state.log, viewOf),
-      members: state.members.join(' '),
-    },
-    (name) => name === 'promised' || OF_GROUPS.includes(name),
-  ).filter(
+const fieldsOf = (replica: Replica, { setup }: World): readonly Field[] =>
+  fieldsFrom(fields, fieldValues(replica), (name) => name === 'promised' || OF_GROUPS.includes(name)).filter(
     ({ name }) =>
-      !OF_GROUPS.includes(name) || state.members.length < setup.cluster.byKind.get('server')!.length,
+      !OF_GROUPS.includes(name) || replica.state.members.length < setup.cluster.byKind.get('server')!.length,
   );
 
 /** The quorums completed in this step. */

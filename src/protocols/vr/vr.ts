@@ -7,7 +7,7 @@ import { clientRetry, leaseOf } from '../kit/options.ts';
 import { claim, messagesSent, messagesWere, unless } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { askVerb, clientClaims, machineClaim, requestsOf, withConflictingReads } from '../kit/replicas.ts';
-import { fields, viewModel } from './view-model.ts';
+import { viewModel } from './view-model.ts';
 import { CHANGE } from './epochs.ts';
 import { history } from './history.ts';
 import { properties, sometimes } from './properties.ts';
@@ -18,7 +18,11 @@ import type { ReplicaState } from './state.ts';
 import { switches } from './switches.ts';
 import { pseudocode } from './pseudocode.ts';
 import { refusesClient } from '../kit/client-facts.ts';
+import { ofKind } from '../kit/node-groups.ts';
+import { valueClaim } from '../kit/value-claim.ts';
+import { fieldClaims } from '../kit/field-claims.ts';
 import { keyEvent, replicaFacts } from './facts.ts';
+import { fields, fieldValues } from './fields.ts';
 
 const isPrimary = claim<{ node: NodeId; number: number }>(
   '{node} is primary of view {number}',
@@ -33,16 +37,14 @@ const isPrimary = claim<{ node: NodeId; number: number }>(
 );
 
 /** Raft's wording of the field claim `members of S1 is …`. */
-const membersAre = claim<{ node: NodeId; text: string }>(
+const membersAre = valueClaim(
+  ofKind<Node<ReplicaState>>('server'),
   'members of {node} are {text}',
   'members of S1 are S1 S2 S3',
-  ({ world }, { node, text }) => {
-    const { kind, state } = nodeOf(world, node) as Node<ReplicaState>;
-    if (kind !== 'server') return `${node} is a client`;
-    const members = state.members.join(' ');
-    return unless(members === text.trim().replace(/\s+/g, ' '), `${node} uses ${members}`);
-  },
+  ({ state }) => state.members,
 );
+
+const fieldNames = { executed: 'commit-number' };
 
 export const vr = defineProtocol({
   id: 'vr',
@@ -142,10 +144,17 @@ export const vr = defineProtocol({
     Number(world.setup.options.lease) > 0
       ? withConflictingReads(world, requestsOf(world))
       : requestsOf(world),
-  claims: [isPrimary, membersAre, machineClaim, ...clientClaims, messagesSent, messagesWere('Prepare')],
+  claims: [
+    isPrimary,
+    membersAre,
+    machineClaim,
+    ...clientClaims,
+    messagesSent,
+    messagesWere('Prepare'),
+    ...fieldClaims(fields, fieldValues, fieldNames),
+  ],
   verbs: [askVerb],
-  fields,
-  fieldNames: { executed: 'commit-number' },
+  fieldNames,
   pseudocode,
   ruleGroups: {
     N: 'Normal operation',

@@ -5,9 +5,10 @@ import { nodeOf, type Options, type World } from '../../../engine/world.ts';
 import { languageOf, claimContextOf } from '../../../lesson/language/script.ts';
 import { playLines } from '../../../../tools/testing/scenes.ts';
 import { raft } from '../raft.ts';
-import { viewModel, serverAt } from '../view-model.ts';
+import { viewModel } from '../view-model.ts';
 import { candidacyOf } from '../electable.ts';
 import { panels } from './panels.ts';
+import { servers } from '../vocabulary.ts';
 
 const language = languageOf(raft);
 
@@ -177,7 +178,7 @@ describe('electability', () => {
       for (const { node, wins } of panels.electable!(world)) {
         const claim = language.claim(`electable ${node}`, { nodes: world.setup.cluster.ids });
         expect(claim.ok && claim.test(claimContextOf(run, 0)) === true, `${node} after ${line}`).toBe(wins);
-        expect(candidacyOf(world, serverAt(world, node)).wins).toBe(wins);
+        expect(candidacyOf(world, servers.at(world, node)).wins).toBe(wins);
       }
     }
   });
