@@ -8,10 +8,10 @@
 import type { Arguments } from '../src/cli/command.ts';
 import { searchOf } from '../src/cli/search-request.ts';
 import { searching } from '../src/checker/search.ts';
+import { withLemmas } from '../src/drivers/monitor.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { messageOf } from '../src/engine/words.ts';
 import { openRun } from '../src/lab/open-run.ts';
-import { withLemmas } from '../src/protocols/lemmas.ts';
 import { mutantOf } from '../tools/mutations/mutant.ts';
 import type { Mutation } from '../tools/mutations/mutation.ts';
 import { mutationsIn, SETS } from '../tools/mutations/sets.ts';

@@ -6,11 +6,10 @@
 import { writeModel } from '../src/checker/models.ts';
 import { RandomSearch } from '../src/checker/random/random-search.ts';
 import { DIRECTED, type TacticWeights, UNDIRECTED } from '../src/checker/random/tactic-weights.ts';
-import { monitored } from '../src/drivers/monitor.ts';
+import { monitored, withLemmas } from '../src/drivers/monitor.ts';
 import { latest } from '../src/drivers/run.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { openRun } from '../src/lab/open-run.ts';
-import { withLemmas } from '../src/protocols/lemmas.ts';
 import { mutantOf } from '../tools/mutations/mutant.ts';
 import type { Witness } from '../tools/mutations/mutation.ts';
 import { mutationsIn } from '../tools/mutations/sets.ts';

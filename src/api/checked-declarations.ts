@@ -3,6 +3,7 @@ import type { Declarations } from '../engine/declarations.ts';
 import type { KeyEventFinder } from '../engine/facts.ts';
 import { KEY_EVENT_CATEGORIES, type KeyEvent, WITHOUT_SUBJECT } from '../engine/key-event.ts';
 import { Log } from '../engine/log.ts';
+import type { QuorumNeed, QuorumRule } from '../engine/quorum.ts';
 import { didYouMean } from '../engine/spelling.ts';
 import type { World } from '../engine/world.ts';
 import { DefinitionError } from './validate.ts';
@@ -45,6 +46,20 @@ export function withCheckedDeclarations<K extends object>(name: string, kind: K)
   });
   return { ...kind, ...Object.fromEntries(checked) };
 }
+
+export const checkedQuorum =
+  (rule: QuorumRule): QuorumRule =>
+  (world, node) => {
+    const found = rule(world, node);
+    const isValid = ({ voters, needed }: QuorumNeed): boolean =>
+      Number.isInteger(needed) &&
+      Array.isArray(voters) &&
+      needed <= voters.length &&
+      voters.every((id: string) => world.setup.cluster.index.has(id));
+    if ([found ?? []].flat().every(isValid)) return found;
+    const message = `quorum must return { voters, needed }, with the ids of nodes and a whole number up to their count, but returned ${JSON.stringify(found)}`;
+    throw new DefinitionError([{ path: ['quorum'], message }]);
+  };
 
 /** Without this check, a wrong kind or subject would fail only later, when the event is put into words. */
 export const checkedKeyEvent =

@@ -7,6 +7,10 @@ import { KEY_EVENT_CATEGORIES } from '../engine/key-event.ts';
 import { explainedEventAt } from '../timeline/evidence.ts';
 import { keyEventsOf } from '../timeline/key-events.ts';
 import { waitsAt } from '../timeline/waits.ts';
+import { outcomeAt } from '../explanation/situation.ts';
+import { promptsOf } from '../lab/prompts.ts';
+import { workloadOf } from '../lab/workload.ts';
+import { openScenario } from '../player/scenario.ts';
 import { defineProtocol, type Node, type Protocol, rulesFor, send, set } from './index.ts';
 import { keyEventText } from '../views/narration/key-event-text.ts';
 
@@ -156,4 +160,43 @@ describe('an older protocol', () => {
       'S1: role leader.',
     ]);
   });
+});
+
+describe('a user’s protocol describes itself like a bundled one', () => {
+  const voters = ['S1', 'S2', 'S3'];
+  function afterCrash(rest: object) {
+    const protocol = election({ role: ({ role }: State) => role }, rest);
+    const { run } = openScenario(protocol, { ...protocol.scenarios[0]!, nodes: { server: 3 } });
+    act(run, { kind: 'command', node: 'S1', command: 'go' });
+    return outcomeAt({ run, index: act(run, { kind: 'crash', node: 'S3' }).index, start: 0 });
+  }
+
+  it('with its quorum and its reasons', () => {
+    const teaching = { mustWait: 'Everybody has a veto.', electionRule: 'COUNT' };
+    expect(afterCrash({ quorum: () => ({ voters, needed: 3 }), teaching })).toMatchObject({
+      kind: 'stuck',
+      reasons: [
+        'S3 is down. S1 needs 3 of the 3 servers to be elected, but it can reach only itself and S2.',
+        'Everybody has a veto.',
+      ],
+      rule: { id: 'COUNT' },
+    });
+  });
+
+  it('with its prompts and workload', () => {
+    const scenario = election({}).scenarios[0]!;
+    const protocol = election(
+      {},
+      { workload: null, teaching: { lab: { scenarios: [scenario.id], prompts: ['Crash S1.'] } } },
+    );
+    expect([promptsOf(protocol, scenario, false), workloadOf(protocol)]).toEqual([['Crash S1.'], undefined]);
+  });
+
+  it.each([
+    [{ quorum: () => 2 }, /quorum must return \{ voters, needed \}.*returned 2/],
+    [{ quorum: () => ({ voters: ['S9'], needed: 1 }) }, /ids of nodes/],
+    [{ teaching: { mustwait: '' } }, /teaching.mustwait is not a known key.*mustWait/],
+    [{ teaching: { rules: { 'ASK VOET': ['', 'Why.'] } } }, /unknown rule "VOET"/],
+    [{ commitment: {} }, /commitment.log is missing/],
+  ])('and is told what is wrong with %o', (rest, message) => expect(() => afterCrash(rest)).toThrow(message));
 });

@@ -4,7 +4,7 @@ import { withCurrentNames, withOldNames } from '../engine/old-names.ts';
 import { type NodeId, nodeOf as findNode, type World } from '../engine/world.ts';
 import { defineProtocol as withDefaults } from '../protocols/kit/protocol.ts';
 import { withFactsFromViewModel } from '../protocols/kit/view-model-adapter.ts';
-import { checkedKeyEvent, withCheckedDeclarations } from './checked-declarations.ts';
+import { checkedKeyEvent, withCheckedDeclarations, checkedQuorum } from './checked-declarations.ts';
 import { validateDefinition } from './validate.ts';
 import { formatObject } from './format.ts';
 import { checkedInvariant } from './checked-invariant.ts';
@@ -19,6 +19,8 @@ export { type Happening, type Portrait, state } from '../engine/old-names.ts';
 export { kindFromHandlers } from './handlers/kind.ts';
 export type { HandlerNode, Handlers, HandlerState } from './handlers/types.ts';
 export type { KeyEvent } from '../engine/key-event.ts';
+export type { Teaching } from '../engine/teaching.ts';
+export type { StateModel } from '../protocols/kit/states/model.ts';
 export { Log } from '../engine/log.ts';
 export type { RunEvent, ViewModel } from '../engine/view-model.ts';
 export type { History, Property } from '../engine/property.ts';
@@ -59,8 +61,16 @@ export const defineProtocol: typeof withDefaults = (written) => {
     fields: handlerFields(spec, protocol.viewModel),
     messageDisplay: spec.viewModel?.messageDisplay ?? styledMessages(protocol, spec.formatObject),
   };
+  const quorum = protocol.quorum && checkedQuorum(protocol.quorum);
   const lemmas = definition.lemmas && ownLemmas(definition.lemmas as Record<string, OwnLemma>, spec.cite);
-  return withOldNames(withFactsFromViewModel(spec, { ...protocol, viewModel, ...(lemmas && { lemmas }) }));
+  return withOldNames(
+    withFactsFromViewModel(spec, {
+      ...protocol,
+      viewModel,
+      ...(lemmas && { lemmas }),
+      ...(quorum && { quorum }),
+    }),
+  );
 };
 
 /** The action that submits a command to a node, for use in `requests`. */

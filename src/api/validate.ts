@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { listOf } from '../engine/pseudocode.ts';
 import { didYouMean } from '../engine/spelling.ts';
+import type { Teaching } from '../engine/teaching.ts';
 import { isId } from '../lesson/ids/id.ts';
 import type { ProtocolSpec } from '../protocols/kit/definition.ts';
 
@@ -108,6 +109,7 @@ const scenario = object({
   network: unchecked,
   timeouts: unchecked,
   held: unchecked,
+  awaitsUser: unchecked,
   script: v.optional(texts),
 });
 
@@ -141,6 +143,25 @@ const procedure = object({
   isRoutine: unchecked,
   lines: list(codeLine),
 });
+
+const rationale = v.tuple([text, text], "must be ['lesson/step', 'The reason.']");
+const teaching = object({
+  ...v.entriesFromList(
+    ['mustWait', 'tolerance', 'blocks', 'waitsFor', 'stalled', 'halted', 'quorumFor'],
+    v.optional(text),
+  ),
+  ...v.entriesFromList(
+    ['firstRoles', 'idle', 'timeout', 'unchanged', 'allServed', 'assumes'],
+    v.optional(text),
+  ),
+  electionRule: v.optional(text),
+  commitRule: v.optional(text),
+  decides: v.optional(v.tuple([text, text], "must be ['decides', 'decide']")),
+  hasTraitors: unchecked,
+  majorityIsNotEnough: v.optional(rationale),
+  rules: v.optional(byName(rationale)),
+  lab: v.optional(object({ scenarios: texts, prompts: list(text) })),
+} satisfies Record<keyof Teaching, unknown>);
 
 const definition = object({
   id,
@@ -181,7 +202,46 @@ const definition = object({
   requests: optionalCallback,
   waiting: optionalCallback,
   mayStall: optionalCallback,
+  quorum: optionalCallback,
   isQuorum: optionalCallback,
+  commitment: v.optional(
+    object({
+      log: callback('(world, history) => ({ through, at })'),
+      bySlot: unchecked,
+      countsOwnEpoch: unchecked,
+    }),
+  ),
+  rotatesLeader: unchecked,
+  mainTimer: optionalCallback,
+  workload: v.nullish(object({ next: optionalCallback, allows: optionalCallback, awaitsLeader: unchecked })),
+  teaching: v.optional(teaching),
+  searchGuides: v.optional(
+    v.array(
+      object({
+        off: text,
+        says: text,
+        nodes: counts,
+        options: unchecked,
+        allows: callback('(action) => true'),
+      }),
+      'must be an array',
+    ),
+  ),
+  stateModel: v.optional(
+    v.looseObject(
+      {
+        kind: text,
+        columns: list(v.unknown()),
+        help: text,
+        example: text,
+        ...v.entriesFromList(
+          ['clusters', 'unsupported', 'gridOf', 'violation', 'plan', 'questions'],
+          v.function('must be a function'),
+        ),
+      },
+      'is missing',
+    ),
+  ),
   adminCommands: optionalCallback,
   commands: optionalCallback,
   isOrder: optionalCallback,
@@ -191,7 +251,7 @@ const definition = object({
   symmetric: optionalCallback,
   mayCrash: optionalCallback,
   faults: optionalCallback,
-} satisfies Record<keyof ProtocolSpec, unknown>);
+} satisfies Record<Exclude<keyof ProtocolSpec, 'importLemmas'>, unknown>);
 
 const issueAt = (path: readonly string[], problem: string): DefinitionIssue => ({
   path,
@@ -213,6 +273,12 @@ function* referenceIssues(spec: v.InferOutput<typeof definition>): Generator<Def
         issueAt(path, `names the unknown ${what} "${name}"; defined: ${known[what].join(', ') || 'none'}`),
       );
 
+  const { electionRule = [], commitRule = [], rules: reasons = {} } = spec.teaching ?? {};
+  yield* unknown(
+    'rule',
+    [electionRule, commitRule, ...Object.keys(reasons).map((ids) => ids.split(' '))].flat(),
+    'teaching',
+  );
   for (const [i, { id: name, nodes, options = {} }] of spec.scenarios.entries()) {
     yield* unknown('kind', Object.keys(nodes), 'scenarios', `${i}`, 'nodes');
     yield* unknown('option', Object.keys(options), 'scenarios', `${i}`, 'options');

@@ -3,9 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { callsIn, isLinearizable } from '../../tools/testing/client-history.ts';
 import { mayHappen } from '../engine/enabled.ts';
+import { load } from '../engine/on-demand.ts';
 import { openRun } from '../lab/open-run.ts';
 import type { Guide, Protocol } from '../engine/protocol.ts';
-import { guidesOf } from '../protocols/guides.ts';
 import { allProtocols } from '../protocols/index.ts';
 import { faultRatesOf, randomWalkFrom } from '../drivers/random-walk.ts';
 import { act, latest, type Run } from '../drivers/run.ts';
@@ -14,6 +14,7 @@ import { type Search, searching, type SearchOutcome, type SearchProgress, type S
 import { searchClustersOf, writeModel } from './models.ts';
 
 const protocols = await allProtocols();
+const guidesOf = async (id: string) => (await load(protocols[id]!.searchGuides)) ?? [];
 
 function openIn(protocol: Protocol): (start: Start) => Run {
   return (start) => {

@@ -1,9 +1,9 @@
 /** A search reports the cause of a failure, and goes on from there to harm. */
 import { expect, it } from 'vitest';
 import { outcomeOf } from '../../tools/testing/models/harness.ts';
+import { withLemmas } from '../drivers/monitor.ts';
 import { latest } from '../drivers/run.ts';
 import { openRun } from '../lab/open-run.ts';
-import { withLemmas } from '../protocols/lemmas.ts';
 import { raft as plain } from '../protocols/raft/raft.ts';
 import type { Search, Start } from './search.ts';
 

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { DEFAULT_BOUNDS } from '../checker/exhaustive/bounds.ts';
 import { PROGRESS } from '../checker/search-types.ts';
 import { raft } from '../protocols/raft/raft.ts';
+import { guides as raftGuides } from '../protocols/raft/search-guides.ts';
 import type { Arguments } from './command.ts';
 import { guidesFor, searchOf } from './search-request.ts';
-import { guidesOf } from '../protocols/guides.ts';
 
 function argumentsOf(flags: Readonly<Record<string, string>>): Arguments {
   const all = (name: string) => (name in flags ? [flags[name]!] : []);
@@ -60,7 +60,7 @@ it.each([
 });
 
 it('uses a guide only for its own switch and number of nodes', async () => {
-  const guide = (await guidesOf('raft'))[0]!;
+  const guide = raftGuides[0]!;
   const isUsed = async (flags: Readonly<Record<string, string>>, off = [guide.off]) =>
     (await guidesFor(raft, off, argumentsOf(flags))).usable.includes(guide);
   const [fitting, other] = [0, 1].map((more) => ({ nodes: String(guide.nodes.server! + more) }));

@@ -4,8 +4,8 @@ import { protectedBy, withProgress } from '../checker/sought.ts';
 import { BUDGETS, type Bounds, MOST_COUNTED, DEFAULT_BOUNDS } from '../checker/exhaustive/bounds.ts';
 import { writeModel } from '../checker/models.ts';
 import type { Search, Start } from '../checker/search.ts';
+import { load } from '../engine/on-demand.ts';
 import type { Guide, Protocol } from '../engine/protocol.ts';
-import { guidesOf } from '../protocols/guides.ts';
 import { type Arguments, UsageError } from './command.ts';
 
 const SEARCH_KINDS = new Map<string, Search['search']>([
@@ -111,7 +111,7 @@ export async function guidesFor(
 ): Promise<{ readonly usable: readonly Guide[]; readonly skipped: readonly Guide[] }> {
   const guides = has('no-guides')
     ? []
-    : (await guidesOf(protocol.id)).filter((guide) => off.includes(guide.off));
+    : ((await load(protocol.searchGuides)) ?? []).filter((guide) => off.includes(guide.off));
   const fits = ({ nodes }: Guide): boolean =>
     !['scenario', 'options', 'clients', 'at'].some(has) &&
     (!has('nodes') || nodes[mainKind(protocol)] === Number(last('nodes')));

@@ -1,10 +1,9 @@
 import { expect, it } from 'vitest';
 import { playLines } from '../../tools/testing/scenes.ts';
 import { lemmaSet, type NodeStep } from '../engine/lemma.ts';
-import { withLemmas } from '../protocols/lemmas.ts';
 import { raft } from '../protocols/raft/raft.ts';
 import type { ServerState } from '../protocols/raft/state.ts';
-import { monitored } from './monitor.ts';
+import { monitored, withLemmas } from './monitor.ts';
 import { act, forkRun, latest, startRun } from './run.ts';
 import { setupOf } from './setup.ts';
 

@@ -167,3 +167,9 @@ export function monitored(run: Run): Run {
   for (const { action, by, world } of rest) act(copy, action!, by, world.now);
   return copy;
 }
+
+/** The protocol with its lemmas, if it has any. Only such a copy records the steps that they need. */
+export const withLemmas = async (protocol: Protocol): Promise<Protocol> =>
+  protocol.importLemmas && !protocol.lemmas
+    ? { ...protocol, lemmas: (await protocol.importLemmas()).lemmas }
+    : protocol;

@@ -11,6 +11,8 @@ export interface EntryFacts {
   readonly epoch: number;
   /** It changes the cluster's membership. */
   readonly isConfiguration?: boolean;
+  /** The node knows that it is committed, even if it lies beyond the committed prefix. */
+  readonly isKnown?: boolean;
 }
 
 /** A log whose entries are computed only when they are read. `first - 1` entries have been compacted. */
@@ -50,7 +52,7 @@ export interface Declarations<S> {
   /** Its current term, ballot, view or round. `--epoch` bounds it. */
   readonly epoch?: Declaration<S, number | undefined>;
   /** Its log. In an array or `Log`, an entry is a value, or `{ value, epoch }`. */
-  readonly log?: ((state: S) => readonly Value[] | Log<Value> | IndexedLog) | null;
+  readonly log?: ((state: S, isUp: boolean) => readonly Value[] | Log<Value> | IndexedLog) | null;
   /** How many entries of its log it knows to be committed. */
   readonly committed?: ((state: S) => number) | null;
   /** The value that it has voted for, accepted or locked, which may yet be overruled. */

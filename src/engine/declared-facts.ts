@@ -2,6 +2,7 @@
 import type { Declarations, EntryFacts, IndexedLog, Value } from './declarations.ts';
 import type { NodeFacts, StateFacts } from './facts.ts';
 import { Log } from './log.ts';
+import { asSwitchedAt } from './node-faults.ts';
 
 const present = (value: Value): NodeFacts['vote'] => (value === null || value === '' ? undefined : value);
 
@@ -51,12 +52,12 @@ export const declaredFacts = (kinds: Readonly<Record<string, Declarations<never>
       decision: present(decision?.(state, id, world)),
     };
   },
-  log({ kind, state }) {
+  log({ kind, state, up }) {
     const { log, committed } = kinds[kind]!;
     if (!log) return undefined;
-    const { first, last, entry } = indexed(log(state as never));
+    const { first, last, entry } = indexed(log(state as never, up));
     return { first, last, entry, committed: committed?.(state as never) ?? 0 };
   },
   quorums: ({ id, kind, up, state }, world) =>
-    (up && kinds[kind]!.quorums?.(state as never, id, world)) || [],
+    (up && kinds[kind]!.quorums?.(state as never, id, asSwitchedAt(world, id))) || [],
 });

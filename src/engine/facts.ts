@@ -2,7 +2,7 @@
  * What a protocol's states and events mean, free of any wording. Logic reads these records and never the view model,
  * so rewording cannot change behavior.
  */
-import type { IndexedLog, CollectedQuorum, Value } from './declarations.ts';
+import type { IndexedLog, CollectedQuorum, Value, EntryFacts } from './declarations.ts';
 import type { RunEvent } from './event.ts';
 import { sameContent } from './fingerprint.ts';
 import type { KeyEvent } from './key-event.ts';
@@ -21,6 +21,30 @@ export interface NodeFacts {
 export interface LogFacts extends IndexedLog {
   /** How far the node knows the log to be committed. */
   readonly committed: number;
+}
+
+export interface CommittedEntry {
+  /** As in the nodes' logs. */
+  readonly value: Value;
+  readonly epoch?: number | undefined;
+  /** It has been overwritten since. */
+  readonly lost?: boolean;
+}
+
+export interface CommittedLog<E = CommittedEntry> {
+  /** Every entry up to this position is committed. */
+  readonly through: number;
+  at(this: void, position: number): E | undefined;
+}
+
+/** A replicated log's condition for commitment. */
+export interface Commitment<W = World, H = unknown> {
+  /** The entries that meet it, whether or not any node knows that yet. */
+  readonly log: (world: W, history: H) => CommittedLog;
+  /** Positions are decided one by one, so copies of a value are the same entry whatever their epochs. */
+  readonly bySlot?: boolean;
+  /** A leader counts the copies only of entries of its own epoch. */
+  readonly countsOwnEpoch?: boolean;
 }
 
 /** The facts of single states. All are pure functions. */
@@ -47,6 +71,9 @@ export type KeyEventFinder = (
 
 export const isSameValue = (a: Value, b: Value): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && sameContent(a, b));
+
+export const entryAt = (log: LogFacts | undefined, position: number): EntryFacts | undefined =>
+  log && position >= log.first && position <= log.last ? log.entry(position) : undefined;
 
 export interface Leader {
   readonly id: NodeId;

@@ -2,13 +2,17 @@
 import type { Action } from './action.ts';
 import type { Adversary } from './adversary.ts';
 import type { Fired } from './event.ts';
-import type { Facts } from './facts.ts';
+import type { Facts, Commitment } from './facts.ts';
 import type { LemmaSet } from './lemma.ts';
+import type { OnDemand } from './on-demand.ts';
+import type { QuorumRule } from './quorum.ts';
+import type { Teaching } from './teaching.ts';
 import type { ViewModel } from './view-model.ts';
 import type { History, Property, Sometimes } from './property.ts';
 import type { Procedure } from './pseudocode.ts';
 import type { Kind } from './rule.ts';
-import type { Body, NodeId, Options, Setup, World } from './world.ts';
+import type { WorkloadSpec } from './workload.ts';
+import type { Body, NodeId, Options, Setup, World, Node } from './world.ts';
 
 /** A rule that can be turned off to see why it is there. */
 export interface RuleSwitch {
@@ -125,6 +129,8 @@ export interface Scenario {
   readonly network?: Partial<World['setup']['network']>;
   readonly timeouts?: World['setup']['timeouts'];
   readonly held?: boolean;
+  /** It sets the stage for the user's move, so the lab starts neither playback nor the workload. */
+  readonly awaitsUser?: boolean;
   /** Actions in the syntax of a lesson's `do` block, played before the user takes over. */
   readonly script?: readonly string[];
 }
@@ -160,20 +166,33 @@ export interface Protocol {
   readonly properties: Readonly<Record<string, Property>>;
   /** What its proof requires of each step. A built-in protocol gets them from `withLemmas`. */
   readonly lemmas?: LemmaSet;
+  readonly importLemmas?: () => Promise<{ readonly lemmas: LemmaSet }>;
+  readonly searchGuides?: OnDemand<readonly Guide[]>;
+  /** The reasons that explanations give, and the lab's prompts. */
+  readonly teaching?: OnDemand<Teaching>;
+  /** A `StateModel`, with which users can enter a state in the lab and ask about it. */
+  readonly stateModel?: OnDemand<object>;
   /** The ids of the properties that only serve the proof of the others. A search goes on from their violation. */
   readonly auxiliary?: readonly string[];
   /** Reachability conditions by id. The model checker reports those that it never reached. */
   readonly sometimes: Readonly<Record<string, Sometimes>>;
   /** What its states and events mean. */
   readonly facts: Facts;
+  readonly commitment?: Commitment;
+  /** The voters lead in turn, by the number of the epoch, instead of being elected. */
+  readonly rotatesLeader?: boolean;
+  /** The timer that the action `timeout` fires. Default: the first of those that are running. */
+  readonly mainTimer?: (world: World, node: Node) => string | undefined;
   /** The second names of timers and message types, which text uses and scripts accept. */
   readonly names: Readonly<Record<string, string>>;
   /** How it is drawn and worded. Only views and pages may read it. */
   readonly viewModel: ViewModel;
   /** The wire form of a message, for example with a digest in place of a request. Default: the whole body. */
   readonly onWire?: (body: Body) => unknown;
-  /** The workload: the client requests possible now, for random runs, the model checker and menus. */
+  /** The client requests possible now, for random runs, the model checker and menus. */
   requests(world: World): readonly Action[];
+  /** How the lab issues them. Null: the protocol runs without any. */
+  readonly workload?: WorkloadSpec | null;
   /**
    * The nodes awaiting a result, for liveness tests. Omit it only if the protocol ends after a fixed number
    * of rounds.
@@ -181,10 +200,9 @@ export interface Protocol {
   readonly waiting?: (world: World) => readonly NodeId[];
   /** Whether the protocol promises no progress in this state, so that a search does not report a stall there. */
   readonly mayStall?: (world: World) => boolean;
-  /**
-   * Whether these nodes suffice for progress in this state. A search's partial partition leaves such a group
-   * connected. Default: a majority of the nodes other than clients, or all but those that `tolerates` allows.
-   */
+  /** Its voters and the sizes of its quorums, for explanations, the model checker and the lab. */
+  readonly quorum?: QuorumRule;
+  /** For quorums that are not a count: whether these nodes suffice for progress. Only the model checker can use that. */
   readonly isQuorum?: (world: World, nodes: readonly NodeId[]) => boolean;
   /**
    * The administrative commands possible now, such as membership changes, for random runs and the model

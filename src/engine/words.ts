@@ -14,3 +14,9 @@ export function messageOf(error: unknown): string {
 export function plural(count: number, one: string, many = `${one.replace(/([^aeiou])y$/, '$1ie')}s`): string {
   return `${count < 1000 ? count : count.toLocaleString('en')} ${count === 1 ? one : many}`;
 }
+
+/** `S1 is`, `S1 and S2 are`. */
+export const withVerb = (ids: readonly string[], one: string, many: string): string =>
+  `${listInWords(ids)} ${ids.length === 1 ? one : many}`;
+
+export const pluralOf = (noun: string): string => (noun.endsWith('s') ? `${noun}es` : `${noun}s`);

@@ -1,34 +1,30 @@
 /** Explains whether a log entry is committed. */
 import { highestEpoch } from '../checker/timed/time-scale.ts';
 import type { Run } from '../drivers/run.ts';
-import type { Decided, DecidedCell, LogCell, LogDisplay } from '../engine/view-model.ts';
+import type { EntryFacts } from '../engine/declarations.ts';
+import { type CommittedEntry, type CommittedLog, entryAt, isSameValue } from '../engine/facts.ts';
+import { isMetBy } from '../engine/quorum.ts';
+import { teachingOf } from '../engine/teaching.ts';
+import { pluralOf, withVerb } from '../engine/words.ts';
 import { type Node, type NodeId, nodeOf, nodesOf } from '../engine/world.ts';
-import { quorumNeedOf } from '../protocols/quorum-needs.ts';
 import { runStart } from '../timeline/messages.ts';
 import { lastChange } from './analysis/last-change.ts';
+import { committedText, committedWord, entryText } from './display-text.ts';
 import { messagesAt, pictureOf } from './evidence-picture.ts';
 import { reasonFor } from './explain-step.ts';
 import { citedRule, type Explanation } from './explanation.ts';
-import { guideOf } from './guides/index.ts';
-import { pluralOf, sentences, withVerb } from './phrases.ts';
-
-export const cellAt = (log: LogDisplay | undefined, position: number): LogCell | undefined =>
-  log && position >= log.first && position <= log.last ? log.cell(position) : undefined;
-
-/** A log and the row of decided entries may label a no-op differently. */
-export const isEntry = (cell: LogCell | undefined, decided: DecidedCell): boolean =>
-  cell?.text === decided.text || (cell?.kind === 'noop' && decided.kind === 'noop');
+import { sentences } from './phrases.ts';
 
 /** An entry of an earlier epoch is not committed by its number of copies, so this says what did commit it. */
 function originOf(
   { protocol, branch }: Run,
   index: number,
   position: number,
-  { epoch }: LogCell,
+  { epoch }: EntryFacts,
 ): string | undefined {
-  const decidedAt = (at: number): Decided =>
-    protocol.viewModel.decided!(branch.moments[at]!.world, branch.moments[at]!.history);
-  if (epoch === undefined || epoch >= highestEpoch(protocol, branch.moments[index]!.world)) return undefined;
+  const decidedAt = (at: number): CommittedLog =>
+    protocol.commitment!.log(branch.moments[at]!.world, branch.moments[at]!.history);
+  if (epoch >= highestEpoch(protocol, branch.moments[index]!.world)) return undefined;
   let [low, high] = [runStart(branch, index), index];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -46,47 +42,49 @@ function originOf(
 /** Undefined if the node has no such entry, or the protocol does not say what is committed. */
 export function explainEntry(run: Run, index: number, id: NodeId, position: number): Explanation | undefined {
   const { protocol, branch } = run;
-  const { viewModel } = protocol;
-  const { world, history } = branch.moments[index]!;
+  const { facts, commitment } = protocol;
+  const moment = branch.moments[index]!;
+  const { world, history } = moment;
   const owner = nodeOf(world, id);
-  const log = viewModel.log(owner);
-  const cell = cellAt(log, position);
-  const decided = viewModel.decided?.(world, history);
-  if (!log || !cell || !decided) return undefined;
-  const { word } = decided;
-  const winner = decided.at(position);
-  const isCommitted =
-    winner !== undefined && isEntry(cell, winner) && (winner.epoch ?? cell.epoch) === cell.epoch;
+  const log = facts.log(owner);
+  const entry = entryAt(log, position);
+  if (!log || !entry || !commitment) return undefined;
+  const word = committedWord(protocol, moment);
+  const isSame = ({ value, epoch = entry.epoch }: CommittedEntry): boolean =>
+    isSameValue(value, entry.value) && (commitment.bySlot === true || epoch === entry.epoch);
+  const winner = commitment.log(world, history).at(position);
+  const isCommitted = winner !== undefined && isSame(winner);
   const stores = (node: Node): boolean => {
-    const own = viewModel.log(node);
-    const copy = cellAt(own, position);
-    return copy
-      ? copy.text === cell.text && (log.bySlot === true || copy.epoch === cell.epoch)
-      : isCommitted && position < (own?.first ?? 0);
+    const own = facts.log(node);
+    const copy = entryAt(own, position);
+    return copy ? isSame(copy) : isCommitted && position < (own?.first ?? 0);
   };
   const peers = nodesOf(world, owner.kind);
   const holders = peers.filter(stores).map((node) => node.id);
-  const guide = guideOf(protocol);
-  const needed = quorumNeedOf(world)?.needed;
-  const exception =
-    !winner && needed !== undefined && holders.length >= needed ? guide.majorityIsNotEnough : undefined;
+  const teaching = teachingOf(protocol);
+  // A switch can make a node settle for fewer copies, but those do not commit anything.
+  const needs = [protocol.quorum?.({ ...world, off: [] }, owner) ?? []].flat();
+  const isOnQuorum = !winner && needs.length > 0 && isMetBy(needs, holders);
+  const exception = isOnQuorum ? teaching.majorityIsNotEnough : undefined;
+  const size = needs.length > 1 ? ' of each configuration' : needs[0] ? ` of ${needs[0].needed}` : '';
   const stored = `${withVerb(holders, 'stores', 'store')} it, which is ${holders.length} of the ${peers.length} ${pluralOf(owner.kind)}.`;
-  const isKnown = cell.known ?? position <= log.commit;
+  const isKnown = entry.isKnown || position <= log.committed;
   const verdict = isCommitted
     ? winner.lost
       ? 'It has been overwritten since, which violates safety.'
-      : guide.commitRule && reasonFor(run, index, id, guide.commitRule)
+      : teaching.commitRule && reasonFor(run, index, id, teaching.commitRule)
     : winner
-      ? `Another entry, ${winner.text}, is ${word} at this position and will replace it.`
-      : (exception?.[1] ??
-        `Until a quorum${needed === undefined ? '' : ` of ${needed}`} has accepted it, a new leader may replace it.`);
-  const rule = citedRule(protocol, guide.commitRule);
+      ? `Another entry, ${committedText(protocol, moment, position)}, is ${word} at this position and will replace it.`
+      : isOnQuorum
+        ? (exception?.[1] ?? `The number of copies alone does not make an entry ${word} in this protocol.`)
+        : `Until a quorum${size} has accepted it, a new leader may replace it.`;
+  const rule = citedRule(protocol, teaching.commitRule);
   return {
     kind: 'answer',
-    headline: `${cell.text} is ${isCommitted ? '' : exception ? 'on a majority, but not ' : 'not '}${word}`,
+    headline: `${entryText(protocol, owner, position)} is ${isCommitted ? '' : isOnQuorum ? 'on a majority, but not ' : 'not '}${word}`,
     reasons: sentences(
       stored,
-      isCommitted && guide.commitsOwnEpoch && originOf(run, index, position, cell),
+      isCommitted && commitment.countsOwnEpoch && originOf(run, index, position, entry),
       verdict,
       isCommitted && !isKnown && `${id} does not know yet that it is ${word}.`,
     ),

@@ -1,11 +1,15 @@
 /** Says what the user's actions lead to, why, and whether anything was lost. */
+import { absenceInWords } from '../checker/quorums/reach-in-words.ts';
+import { absentees } from '../checker/quorums/reach.ts';
 import { explainStall } from '../checker/timed/explain-stall.ts';
 import { latest } from '../drivers/run.ts';
+import { teachingOf } from '../engine/teaching.ts';
+import { withVerb } from '../engine/words.ts';
 import { decidesOnce } from '../lab/workload.ts';
 import { choiceIn, undecidedIn } from './analysis/decided.ts';
 import { RESTLESS } from './analysis/forecast.ts';
 import { indexOfViolation, type OutcomeQuery, outcomeOf, type RunOutcome } from './analysis/outcome.ts';
-import { absentees } from './analysis/reach.ts';
+import { isDrawnAsHeartbeat } from './display-text.ts';
 import { outdatedNote, pictureOf } from './evidence-picture.ts';
 import { explainProgress } from './explain-progress.ts';
 import { offerOf, repairInWords } from './explain-repair.ts';
@@ -14,8 +18,7 @@ import { explainKeyEvent } from './explain-step.ts';
 import { explainStuck, resultInWords } from './explain-stuck.ts';
 import { explainViolation } from './explain-violation.ts';
 import type { Explanation } from './explanation.ts';
-import { guideOf } from './guides/index.ts';
-import { absenceInWords, sentences, supposed, withVerb } from './phrases.ts';
+import { sentences, supposed } from './phrases.ts';
 import { decisionsInWords } from './progress/findings.ts';
 import { outnumberedInWords } from './progress/recovery.ts';
 import { rerunOffer } from './rerun.ts';
@@ -135,7 +138,7 @@ function open({ forecast, trial, at, repair, isRestless }: Of<'open'>): Explanat
       absent.length > 0 && `${absenceInWords(absent, witness)}.`,
       resultInWords(forecast),
       isIdle
-        ? ((undecided.length > 0 ? guideOf(protocol).idle : undefined) ??
+        ? ((undecided.length > 0 ? teachingOf(protocol).idle : undefined) ??
             'No message can arrive and no timer is running, so nothing happens until you act.')
         : 'No node has reached a result so far.',
     ),
@@ -188,11 +191,9 @@ function inWords(outcome: RunOutcome, query: OutcomeQuery): Explanation {
 export function explainOutcome(query: OutcomeQuery): ExplainedOutcome {
   const outcome = outcomeOf(query);
   const words = inWords(outcome, query);
-  const { viewModel } = query.run.protocol;
   // A heartbeat's fields are beside the point here.
   const messages = words.subject.messages.map((one) =>
-    !decidesOnce(query.run.protocol) &&
-    viewModel.messageDisplay(one.message, one.sent.world).shape === 'heartbeat'
+    !decidesOnce(query.run.protocol) && isDrawnAsHeartbeat(query.run.protocol, one)
       ? { ...one, label: 'heartbeat' }
       : one,
   );

@@ -1,4 +1,5 @@
 /** Explains where a run stands, without a forecast. That suits a user who schedules every message, as in a task. */
+import { lacksQuorum } from '../checker/quorums/reach.ts';
 import { act, forkRun, latest, type Run } from '../drivers/run.ts';
 import type { KeyEventKind } from '../engine/key-event.ts';
 import { keyEventOf } from '../timeline/key-events.ts';
@@ -8,7 +9,6 @@ import { narrate } from '../views/narration/narration.ts';
 import { hasDecided } from './analysis/decided.ts';
 import { waitingIn } from './analysis/forecast.ts';
 import { indexOfViolation } from './analysis/outcome.ts';
-import { lacksQuorum } from './analysis/reach.ts';
 import { blockageAt } from './analysis/stall.ts';
 import { pictureOf } from './evidence-picture.ts';
 import { explainOutcome } from './explain-outcome.ts';

@@ -1,4 +1,5 @@
 /** Explains why a protocol gets on despite a fault, either unchanged or after a recovery. */
+import { reachesIn } from '../checker/quorums/reach.ts';
 import { latest } from '../drivers/run.ts';
 import { decidesOnce } from '../lab/workload.ts';
 import { keyEventOf } from '../timeline/key-events.ts';
@@ -8,7 +9,6 @@ import type { Subject } from '../timeline/subject.ts';
 import { keyEventText } from '../views/narration/key-event-text.ts';
 import type { IndexedEvent } from './analysis/forecast.ts';
 import { type OutcomeQuery, RECENT, turningPoints } from './analysis/outcome.ts';
-import { reachesIn } from './analysis/reach.ts';
 import { pictureOf } from './evidence-picture.ts';
 import { offerOf } from './explain-repair.ts';
 import { explainKeyEvent } from './explain-step.ts';
@@ -113,7 +113,8 @@ export function explainProgress(outcome: ProgressOutcome, { cause, start }: Outc
       : forecast;
   const { world } = latest(source.run);
   const event = earlierAbort(outcome, start) ?? tellingEvent(source, source === forecast ? at : Infinity);
-  const able = reachesIn(protocol, world)?.filter(({ suffices }) => suffices);
+  // In a joint configuration, no single count is enough.
+  const able = reachesIn(protocol, world)?.filter(({ suffices, isJoint }) => suffices && !isJoint);
   const findings: Findings = {
     ...{ outcome, cause, start, source, protocol, world, event },
     why: event && explainKeyEvent(source.run, event.index),

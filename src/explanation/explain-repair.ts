@@ -1,12 +1,12 @@
 /** Puts a repair into words, or the reason why there is none. */
+import { obstacleAt } from '../checker/quorums/reach.ts';
 import type { Action } from '../engine/action.ts';
 import type { Protocol } from '../engine/protocol.ts';
-import { listInWords } from '../engine/words.ts';
+import { listInWords, withVerb } from '../engine/words.ts';
 import type { NodeId, World } from '../engine/world.ts';
-import { obstacleAt } from './analysis/reach.ts';
 import type { Repair } from './analysis/repair.ts';
 import type { Explanation, OfferedMove } from './explanation.ts';
-import { capitalized, withVerb } from './phrases.ts';
+import { capitalized } from './phrases.ts';
 
 function remedyInWords(action: Action, targets: string): string {
   switch (action.kind) {

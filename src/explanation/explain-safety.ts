@@ -1,14 +1,14 @@
 /** Says whether anything has been lost in a run whose outcome is not itself a violation. */
 import { latest, type Run } from '../drivers/run.ts';
-import { keepsLogs } from '../engine/facts.ts';
-import type { Decided, LogDisplay } from '../engine/view-model.ts';
+import { keepsLogs, type CommittedLog, entryAt, isSameValue, type LogFacts } from '../engine/facts.ts';
+import { teachingOf } from '../engine/teaching.ts';
+import { withVerb } from '../engine/words.ts';
 import { decidesOnce } from '../lab/workload.ts';
 import { indexOfViolation, type RunOutcome } from './analysis/outcome.ts';
-import { cellAt, isEntry } from './explain-entry.ts';
+import { committedText, committedWord } from './display-text.ts';
 import { explainViolation } from './explain-violation.ts';
 import type { Explanation } from './explanation.ts';
-import { guideOf } from './guides/index.ts';
-import { weakeningInWords, withVerb } from './phrases.ts';
+import { weakeningInWords } from './phrases.ts';
 
 /** The most important violation in a run, of the properties that are not `hidden`. */
 export function earlierViolation(run: Run, hidden: readonly string[] = []): Explanation | undefined {
@@ -25,12 +25,17 @@ export function earlierViolation(run: Run, hidden: readonly string[] = []): Expl
 /** How many of the latest committed entries are looked for. Any replica that has those has the earlier ones too. */
 const LATEST = 20;
 
-/** A committed entry that no log or snapshot has at its position. */
-function missingEntry(decided: Decided, logs: readonly (LogDisplay | undefined)[]): string | undefined {
+/** The position of a committed entry that no log or snapshot has there. */
+function missingEntry(decided: CommittedLog, logs: readonly (LogFacts | undefined)[]): number | undefined {
   for (let position = decided.through; position > Math.max(0, decided.through - LATEST); position--) {
     const entry = decided.at(position);
-    if (entry && !logs.some((log) => log && (position < log.first || isEntry(cellAt(log, position), entry))))
-      return entry.text;
+    if (
+      entry &&
+      !logs.some(
+        (log) => log && (position < log.first || isSameValue(entryAt(log, position)?.value, entry.value)),
+      )
+    )
+      return position;
   }
   return undefined;
 }
@@ -40,8 +45,9 @@ export function safetyOf(
   hidden: readonly string[] | undefined,
 ): Explanation['safety'] {
   const { protocol } = forecast.run;
-  const { facts, viewModel } = protocol;
-  const { world, history, broken } = latest(forecast.run);
+  const { facts, commitment } = protocol;
+  const moment = latest(forecast.run);
+  const { world, history, broken } = moment;
   if (broken.length > 0) {
     const earlier = earlierViolation(forecast.run, hidden);
     // The lesson has yet to reveal the violation.
@@ -59,29 +65,25 @@ export function safetyOf(
       }
     );
   }
-  const decided = keepsLogs(facts, world) ? viewModel.decided?.(world, history) : undefined;
-  const gone =
-    decided &&
-    missingEntry(
-      decided,
-      world.nodes.map((node) => viewModel.log(node)),
-    );
+  const decided = keepsLogs(facts, world) ? commitment?.log(world, history) : undefined;
+  const word = committedWord(protocol, moment);
+  const gone = decided && missingEntry(decided, world.nodes.map(facts.log));
   if (gone !== undefined)
     return {
       holds: false,
-      says: `${gone} was ${decided!.word}, but no replica holds it at that position any more.`,
+      says: `${committedText(protocol, moment, gone)} was ${word}, but no replica holds it at that position any more.`,
     };
   const discarders = [
     ...new Set(forecast.events.flatMap((event) => (event.kind === 'deleted' ? event.subject! : []))),
   ];
   const says = decided
-    ? `No ${decided.word} entry is lost.${discarders.length > 0 ? ` ${withVerb(discarders, 'discards', 'discard')} entries that conflict with the leader’s log and were never ${decided.word}.` : ''}`
+    ? `No ${word} entry is lost.${discarders.length > 0 ? ` ${withVerb(discarders, 'discards', 'discard')} entries that conflict with the leader’s log and were never ${word}.` : ''}`
     : decidesOnce(protocol)
       ? 'No two correct nodes disagree.'
       : 'No safety property is violated.';
   const risk = world.off.find((id) => protocol.switches[id]!.breaks.length > 0);
   const prefix =
-    kind === 'stuck' && !guideOf(protocol).stalled ? `Stuck, but safe${risk ? ' so far' : ''}. ` : '';
+    kind === 'stuck' && !teachingOf(protocol).stalled ? `Stuck, but safe${risk ? ' so far' : ''}. ` : '';
   return {
     holds: true,
     says: prefix + says,

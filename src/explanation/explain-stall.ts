@@ -1,17 +1,18 @@
 /** Puts a stall into words. */
+import { absenceInWords, shortfallInWords } from '../checker/quorums/reach-in-words.ts';
+import { type Absentee, reachesIn } from '../checker/quorums/reach.ts';
 import type { Run } from '../drivers/run.ts';
-import { keepsLogs } from '../engine/facts.ts';
 import type { Protocol } from '../engine/protocol.ts';
+import { collectorsOf } from '../engine/quorum.ts';
+import { teachingOf } from '../engine/teaching.ts';
 import { displayName } from '../engine/view-model.ts';
-import { listInWords } from '../engine/words.ts';
+import { listInWords, pluralOf, withVerb } from '../engine/words.ts';
 import { type NodeId, nodeOf, type World } from '../engine/world.ts';
 import { decidesOnce } from '../lab/workload.ts';
 import { hasDecided } from './analysis/decided.ts';
-import { type Absentee, reachesIn } from './analysis/reach.ts';
 import type { Blockage } from './analysis/stall.ts';
 import { citedRule, type Explanation } from './explanation.ts';
-import { guideOf } from './guides/index.ts';
-import { absenceInWords, pluralOf, sentences, withVerb } from './phrases.ts';
+import { sentences } from './phrases.ts';
 
 const MUST_WAIT =
   'It must wait, because it cannot tell whether the missing nodes have stopped or are carrying on without it.';
@@ -26,11 +27,11 @@ const REPLIES: Readonly<Record<string, string>> = {
 };
 
 function awaitedInWords(
-  { viewModel }: Protocol,
+  protocol: Protocol,
   { awaits, request }: Extract<Blockage, { node: NodeId }>,
 ): string | undefined {
-  if (awaits !== undefined) return REPLIES[awaits] ?? `${displayName(viewModel, awaits)} messages`;
-  return request === undefined ? undefined : `answers to its ${displayName(viewModel, request)}`;
+  if (awaits !== undefined) return REPLIES[awaits] ?? `${displayName(protocol, awaits)} messages`;
+  return request === undefined ? undefined : `answers to its ${displayName(protocol, request)}`;
 }
 
 /** A Byzantine replica is reachable, but no quorum can rely on it. */
@@ -61,16 +62,16 @@ export function stallInWords(
   const { protocol } = run;
   const { world } = run.branch.moments[index]!;
   const isDecided = hasDecided(run, index);
-  const guide = guideOf(protocol);
+  const teaching = teachingOf(protocol);
   const isOnce = decidesOnce(protocol);
   const areClients = unserved.length > 0 && unserved.every((id) => nodeOf(world, id).kind === 'client');
   const general = isOnce
     ? 'Nothing can be decided'
-    : keepsLogs(protocol.facts, world) && guide.commitRule
+    : protocol.commitment
       ? 'Nothing new can be committed'
-      : (guide.halted ?? 'No request can complete');
+      : (teaching.halted ?? 'No request can complete');
   const particular =
-    guide.stalled ??
+    teaching.stalled ??
     (unserved.length === 0
       ? general
       : areClients
@@ -78,7 +79,7 @@ export function stallInWords(
         : isDecided
           ? `${listInWords(unserved)} cannot learn the outcome`
           : `${withVerb(unserved, 'is', 'are')} blocked`);
-  const result = guide.waitsFor ?? (isOnce ? 'the outcome' : areClients ? 'a reply' : 'the others');
+  const result = teaching.waitsFor ?? (isOnce ? 'the outcome' : areClients ? 'a reply' : 'the others');
   switch (blockage.kind) {
     case 'timers held':
       return {
@@ -103,43 +104,36 @@ export function stallInWords(
       const { node, need, present, absent, isGeneral, leads } = blockage;
       const isElection = !isOnce && !leads && blockage.isElecting;
       const awaited = blockage.awaits === undefined ? undefined : awaitedInWords(protocol, blockage);
-      const size = `${need.needed} of the ${need.voters.length} ${pluralOf(need.noun)}`;
+      const replies = REPLIES[blockage.awaits ?? ''];
       const purpose = isElection
-        ? protocol.epoch === 'view'
-          ? ' for a new view'
-          : ' to be elected'
-        : leads && !isOnce && guide.commitRule
-          ? ' to commit'
-          : '';
-      const reach =
-        present.length === 0
-          ? 'it can reach none'
-          : present.join() === node
-            ? 'it is alone'
-            : `it can reach only ${listInWords([...(present.includes(node) ? ['itself'] : []), ...present.filter((id) => id !== node)])}`;
-      const isCounted = awaited !== undefined && !awaited.endsWith('messages');
+        ? protocol.rotatesLeader
+          ? `for a new ${protocol.epoch}`
+          : 'to be elected'
+        : leads && protocol.commitment
+          ? 'to commit'
+          : undefined;
       return {
         headline:
           !isGeneral || isDecided
             ? particular
             : isElection
-              ? protocol.epoch === 'view'
-                ? 'No new view can start'
+              ? protocol.rotatesLeader
+                ? `No new ${protocol.epoch} can start`
                 : 'Nobody can be elected'
               : general,
         reasons: sentences(
-          `${absenceInWords(absent, node)}. ${node} needs ${isCounted ? `${awaited} from ` : ''}${size}${purpose}, but ${reach}.`,
-          awaited !== undefined && !isCounted && !isDecided && `It waits for ${awaited} that cannot arrive.`,
+          shortfallInWords(blockage, replies, purpose),
+          awaited !== undefined && !replies && !isDecided && `It waits for ${awaited} that cannot arrive.`,
           present.length > 0 &&
             !isDecided &&
-            ((protocol.tolerates?.(world.setup) === 0 ? undefined : guide.mustWait) ?? MUST_WAIT),
+            ((protocol.tolerates?.(world.setup) === 0 ? undefined : teaching.mustWait) ?? MUST_WAIT),
           isGeneral &&
             !isDecided &&
             absent.some(({ obstacle }) => obstacle === 'cut off') &&
-            need.collectors.length > 1 &&
+            collectorsOf(protocol, world).length > 1 &&
             `No other ${need.voters.includes(node) ? need.noun : nodeOf(world, node).kind} can reach a quorum either.`,
         ),
-        rule: citedRule(protocol, isElection ? guide.electionRule : guide.commitRule),
+        rule: citedRule(protocol, isElection ? teaching.electionRule : teaching.commitRule),
         label: `reaches ${present.length}, needs ${need.needed}`,
       };
     }
@@ -183,9 +177,9 @@ export function stallInWords(
             !reachesIn(protocol, world) &&
             `${withVerb(repliers, 'is', 'are')} within reach, but cannot answer alone.`,
           excessInWords(protocol, world, blockage.absent) ??
-            (counted && !isOnce ? MUST_WAIT : world.off.length === 0 && guide.blocks),
+            (counted && !isOnce ? MUST_WAIT : world.off.length === 0 && teaching.blocks),
         ),
-        rule: citedRule(protocol, guide.commitRule),
+        rule: citedRule(protocol, teaching.commitRule),
         label: counted ? `has ${had}, needs ${needed}` : `waits for ${result}`,
       };
     }

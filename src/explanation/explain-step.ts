@@ -1,8 +1,9 @@
 /** Explains one step of a node: what it had received, what its rule made of that, and why the rule is there. */
 import type { Run } from '../drivers/run.ts';
 import { isEnabledAt } from '../engine/node-faults.ts';
+import { teachingOf, rationaleOf } from '../engine/teaching.ts';
 import { displayName } from '../engine/view-model.ts';
-import { listInWords } from '../engine/words.ts';
+import { listInWords, pluralOf, withVerb } from '../engine/words.ts';
 import { type NodeId, nodeOf, nodesOf } from '../engine/world.ts';
 import { type ExplainedEvent, explainedEventAt, type ExplainedStep } from '../timeline/evidence.ts';
 import type { MessageRecord } from '../timeline/messages.ts';
@@ -13,9 +14,7 @@ import { narrate, sentencesOf } from '../views/narration/narration.ts';
 import { failedAttempts } from './analysis/attempt.ts';
 import { messagesAt, pictureOf } from './evidence-picture.ts';
 import { citedRule, type Explanation } from './explanation.ts';
-import { rationaleOf } from './guides/guide.ts';
-import { guideOf } from './guides/index.ts';
-import { pluralOf, sentences, valueInWords, weakeningInWords, withVerb } from './phrases.ts';
+import { sentences, valueInWords, weakeningInWords } from './phrases.ts';
 
 /** Why a rule is there. With a switch that weakens it, that argument would be false, so the switch is named instead. */
 export function reasonFor(
@@ -34,7 +33,7 @@ export function reasonFor(
   // The reasons rely on each other.
   return off.some(([, { breaks }]) => breaks.length > 0)
     ? undefined
-    : rationaleOf(guideOf(protocol), rule)?.[1];
+    : rationaleOf(teachingOf(protocol), rule)?.[1];
 }
 
 /** The evidence of a timeout is what failed while the timer ran: the node's own request, or a message to it. */
@@ -78,7 +77,7 @@ export function explainStep(
   const received =
     senders.length > 0 &&
     !isNamed &&
-    `${node} ${senders.includes(node) ? 'has' : 'receives'} ${displayName(protocol.viewModel, type!)}${senders.length > 1 ? ' messages' : ''} from ${listInWords(senders.map((id) => (id === node ? 'itself' : id)))}.`;
+    `${node} ${senders.includes(node) ? 'has' : 'receives'} ${displayName(protocol, type!)}${senders.length > 1 ? ' messages' : ''} from ${listInWords(senders.map((id) => (id === node ? 'itself' : id)))}.`;
   const informants = [...new Set(messages.map(({ message }) => message.from))].sort();
   const heard =
     type === undefined &&
@@ -115,7 +114,7 @@ function explainCommit(
       ),
     ),
   ].sort();
-  const rule = guideOf(protocol).commitRule ?? storing;
+  const rule = teachingOf(protocol).commitRule ?? storing;
   const stored =
     position === undefined ? withVerb(holders, 'accepted', 'accepted') : withVerb(holders, 'stores', 'store');
   return {

@@ -1,4 +1,6 @@
 /** Explains a run that is stuck: the stall, what has been achieved despite it, and the repair. */
+import { absenceInWords } from '../checker/quorums/reach-in-words.ts';
+import { absentees } from '../checker/quorums/reach.ts';
 import { highestEpoch } from '../checker/timed/time-scale.ts';
 import { latest } from '../drivers/run.ts';
 import { leadersOf } from '../engine/facts.ts';
@@ -11,13 +13,13 @@ import { keyEventText } from '../views/narration/key-event-text.ts';
 import { choiceIn } from './analysis/decided.ts';
 import type { Forecast } from './analysis/forecast.ts';
 import type { RunOutcome } from './analysis/outcome.ts';
-import { absentees } from './analysis/reach.ts';
+import { isDrawn } from './display-text.ts';
 import { pictureOf } from './evidence-picture.ts';
 import { repairInWords } from './explain-repair.ts';
 import { stallInWords } from './explain-stall.ts';
 import { explainKeyEvent } from './explain-step.ts';
 import type { Explanation } from './explanation.ts';
-import { absenceInWords, sentences, supposed } from './phrases.ts';
+import { sentences, supposed } from './phrases.ts';
 import { decisionsInWords, staleLeaderInWords, tellingEvent } from './progress/findings.ts';
 
 /** What a protocol that decides once has achieved. */
@@ -44,8 +46,7 @@ function bystandersInWords(protocol: Protocol, world: World, said: readonly stri
   const { ids } = world.setup.cluster;
   const named = nodesIn(said.join(' '), ids);
   const others = ids.filter(
-    (id) =>
-      !named.includes(id) && !isActive(nodeOf(world, id)) && id !== protocol.viewModel.absentNode?.(world),
+    (id) => !named.includes(id) && !isActive(nodeOf(world, id)) && isDrawn(protocol, world, id),
   );
   return (
     others.length > 0 && `Besides that, ${absenceInWords(absentees(protocol, world, others[0]!, others))}.`

@@ -2,24 +2,17 @@
 import type { Run } from '../drivers/run.ts';
 import type { Action } from '../engine/action.ts';
 import type { Violation } from '../engine/property.ts';
-import { listInWords, plural } from '../engine/words.ts';
+import { teachingOf } from '../engine/teaching.ts';
+import { listInWords, plural, withVerb } from '../engine/words.ts';
 import { type NodeId, nodeOf } from '../engine/world.ts';
 import { explainedEventAt } from '../timeline/evidence.ts';
 import { endOf, runStart } from '../timeline/messages.ts';
 import type { Moment } from '../timeline/timeline.ts';
+import { shownBound } from './display-text.ts';
 import { messagesAt, pictureOf } from './evidence-picture.ts';
 import { explainKeyEvent } from './explain-step.ts';
 import type { Explanation } from './explanation.ts';
-import { guideOf } from './guides/index.ts';
-import {
-  asClause,
-  asSentence,
-  boundInWords,
-  capitalized,
-  sentences,
-  weakeningInWords,
-  withVerb,
-} from './phrases.ts';
+import { asClause, asSentence, boundInWords, capitalized, sentences, weakeningInWords } from './phrases.ts';
 
 /** `past` ends with the violation. */
 type Cause = (
@@ -55,8 +48,9 @@ const rulesOff =
 
 /** In synchronous rounds, silence cannot be told from a lie, so crashes and lost messages count toward the bound. */
 const boundExceeded: Cause = ({ protocol }, past) => {
-  const { world, history } = past.at(-1)!;
-  const bound = protocol.viewModel.faultBound?.(world, history);
+  const { world } = past.at(-1)!;
+  const { hasTraitors } = teachingOf(protocol);
+  const bound = shownBound(protocol, past.at(-1)!);
   if (!bound || bound.holds || world.off.length > 0) return false;
   const traitors = Object.keys(world.byzantine);
   const stopped = targetsOf(past, 'crash', 'pause').filter((id) => !traitors.includes(id));
@@ -64,8 +58,8 @@ const boundExceeded: Cause = ({ protocol }, past) => {
     ...new Set(past.flatMap((one) => (endOf(one) === 'lost' ? one.message!.from : []))),
   ].filter((id) => ![...traitors, ...stopped].includes(id));
   const count = traitors.length + stopped.length + unheard.length;
-  if (count === traitors.length || protocol.viewModel.scenery !== 'camp')
-    return `${traitors.length > 0 && protocol.viewModel.scenery === 'camp' ? `${withVerb(traitors, 'is a traitor', 'are traitors')}. ` : ''}The run exceeds what the algorithm promises: ${asClause(boundInWords(bound))}`;
+  if (count === traitors.length || !hasTraitors)
+    return `${traitors.length > 0 && hasTraitors ? `${withVerb(traitors, 'is a traitor', 'are traitors')}. ` : ''}The run exceeds what the algorithm promises: ${asClause(boundInWords(bound))}`;
   const faults = sentences(
     traitors.length > 0 && `${traitors.length > 1 ? 'the traitors' : 'the traitor'} ${listInWords(traitors)}`,
     stopped.length > 0 && `the crash of ${listInWords(stopped)}`,
@@ -77,7 +71,7 @@ const boundExceeded: Cause = ({ protocol }, past) => {
 
 const tooManyByzantine: Cause = ({ protocol }, past) => {
   const { world } = past.at(-1)!;
-  if (protocol.viewModel.faultBound?.(world)) return false;
+  if (shownBound(protocol, past.at(-1)!)) return false;
   const tamperers = past.flatMap(({ action, message }) => (action?.kind === 'tamper' ? message!.from : []));
   const liars = [
     ...new Set([...Object.keys(world.byzantine), ...targetsOf(past, 'turn', 'forge'), ...tamperers]),
@@ -121,7 +115,7 @@ const wrongClock: Cause = ({ protocol }, past) => {
 };
 
 const lostMessages: Cause = ({ protocol }, past) => {
-  const { assumes } = guideOf(protocol);
+  const { assumes } = teachingOf(protocol);
   const { length } = past.filter((one) => endOf(one) === 'lost');
   return (
     assumes !== undefined &&
@@ -150,7 +144,7 @@ const lateMessages: Cause = ({ protocol }, past) => {
 
 const commanded: Cause = ({ protocol }, past) =>
   past.at(-1)!.action?.kind === 'command' &&
-  guideOf(protocol).idle !== undefined &&
+  teachingOf(protocol).idle !== undefined &&
   'No algorithm is running: the process did as it was told.';
 
 const knownFlaw: Cause = ({ protocol }, _, { property }) =>

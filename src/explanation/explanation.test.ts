@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { bundledLesson } from '../../tools/testing/what-ifs.ts';
 import { act, advance, forkRun, latest, type Run } from '../drivers/run.ts';
+import { teachingOf } from '../engine/teaching.ts';
 import { workloadOf } from '../lab/workload.ts';
 import { openScenario } from '../player/scenario.ts';
 import { allProtocols } from '../protocols/index.ts';
 import { endOf } from '../timeline/messages.ts';
 import { explainPresent } from './explain-present.ts';
 import type { Explanation } from './explanation.ts';
-import { guideOf } from './guides/index.ts';
 import { answerTo, questionsAbout } from './questions.ts';
 import { isOvertaken, outcomeAt } from './situation.ts';
 
@@ -333,10 +333,10 @@ describe('“Why?”', () => {
   });
 });
 
-it.each(Object.values(protocols).filter((one) => guideOf(one).rules))(
+it.each(Object.values(protocols).filter((one) => teachingOf(one).rules))(
   'the guide to $id names rules and steps that exist',
   (protocol) => {
-    const { rules = {}, electionRule, commitRule, majorityIsNotEnough } = guideOf(protocol);
+    const { rules = {}, electionRule, commitRule, majorityIsNotEnough } = teachingOf(protocol);
     const known = Object.values(protocol.kinds).flatMap((kind) => Object.keys(kind.rules));
     expect(
       [...Object.keys(rules).flatMap((ids) => ids.split(' ')), electionRule, commitRule].filter(

@@ -1,9 +1,8 @@
 /** What Parley says about an outcome or in answer to “Why?”. Every screen renders this. */
 import type { Action } from '../engine/action.ts';
 import type { Protocol } from '../engine/protocol.ts';
+import { teachingOf, rationaleOf } from '../engine/teaching.ts';
 import type { Subject } from '../timeline/subject.ts';
-import { rationaleOf } from './guides/guide.ts';
-import { guideOf } from './guides/index.ts';
 
 /** A button. */
 export interface OfferedMove {
@@ -47,7 +46,7 @@ export function citedRule(protocol: Protocol, id: string | undefined): CitedRule
       id,
       says: rule.says.replace(/^(.{30,}?\.) [A-Z].*/, '$1') || id!,
       cite: rule.cite,
-      step: rationaleOf(guideOf(protocol), id!)?.[0],
+      step: rationaleOf(teachingOf(protocol), id!)?.[0],
     }
   );
 }

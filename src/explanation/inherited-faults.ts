@@ -2,8 +2,9 @@
 import type { Link } from '../engine/action.ts';
 import { linksInWords } from '../engine/links-in-words.ts';
 import { isPaused } from '../engine/node-faults.ts';
+import { withVerb } from '../engine/words.ts';
 import { isCut, type World } from '../engine/world.ts';
-import { sentences, withVerb } from './phrases.ts';
+import { sentences } from './phrases.ts';
 
 export function inheritedFaults(world: World): readonly string[] {
   const { ids } = world.setup.cluster;

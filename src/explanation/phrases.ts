@@ -2,17 +2,9 @@
 import type { Value } from '../engine/declarations.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import type { FaultBound } from '../engine/view-model.ts';
-import { listInWords } from '../engine/words.ts';
-import { type NodeId, nodeOf } from '../engine/world.ts';
+import { nodeOf } from '../engine/world.ts';
 import type { Forecast } from './analysis/forecast.ts';
-import type { Absentee } from './analysis/reach.ts';
 import { labelsFor } from '../engine/weakenings.ts';
-
-/** `S1 is`, `S1 and S2 are`. */
-export const withVerb = (ids: readonly NodeId[], one: string, many: string): string =>
-  `${listInWords(ids)} ${ids.length === 1 ? one : many}`;
-
-export const pluralOf = (noun: string): string => (noun.endsWith('s') ? `${noun}es` : `${noun}s`);
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
@@ -24,27 +16,6 @@ export const valueInWords = (value: Value): string =>
 /** Leaves out the sentences that do not apply. */
 export const sentences = (...all: readonly (string | false | undefined)[]): readonly string[] =>
   all.filter((one): one is string => !!one);
-
-/** `S3 and S4 are down, and S5 is cut off from S1`. */
-export function absenceInWords(absent: readonly Absentee[], from?: NodeId): string {
-  const states = {
-    'cut off': from ? `cut off from ${from}` : 'cut off',
-    inactive: 'inactive after a restart',
-    recovering: 'still recovering',
-    down: 'down',
-    paused: 'paused',
-    silent: 'silent',
-  };
-  const clauses = [...new Set(absent.map(({ obstacle }) => obstacle))].map(
-    (obstacle) =>
-      `${withVerb(
-        absent.flatMap((one) => (one.obstacle === obstacle ? one.node : [])),
-        'is',
-        'are',
-      )} ${states[obstacle]}`,
-  );
-  return sentences(clauses.slice(0, -1).join(', '), clauses.at(-1)).join(', and ');
-}
 
 /** Introduces what only a test request would bring about. */
 export const supposing = ({ probe, run }: Forecast): string | undefined =>

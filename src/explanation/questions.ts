@@ -3,7 +3,9 @@
  * `event.41`, `entry.4.S2`, or `role`, `vote`, `decision`, `refusal` or `step` followed by a node, as in `role.S2`.
  */
 import type { Run } from '../drivers/run.ts';
-import { isSameValue, leadersOf, newestOf, type NodeFacts } from '../engine/facts.ts';
+import type { Value } from '../engine/declarations.ts';
+import { isSameValue, leadersOf, newestOf, type NodeFacts, entryAt } from '../engine/facts.ts';
+import { teachingOf } from '../engine/teaching.ts';
 import { displayName } from '../engine/view-model.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../engine/world.ts';
 import { explainedStepAt } from '../timeline/evidence.ts';
@@ -12,12 +14,12 @@ import { messagesUpTo, runStart } from '../timeline/messages.ts';
 import { eventAt } from '../timeline/timeline.ts';
 import { narrate } from '../views/narration/narration.ts';
 import { lastChange } from './analysis/last-change.ts';
+import { decisionText, entryText, hiddenIn } from './display-text.ts';
 import { outdatedNote, pictureOf } from './evidence-picture.ts';
-import { cellAt, explainEntry } from './explain-entry.ts';
+import { explainEntry } from './explain-entry.ts';
 import { explainKeyEvent, explainStep } from './explain-step.ts';
 import { explainViolation } from './explain-violation.ts';
 import type { Explanation } from './explanation.ts';
-import { guideOf } from './guides/index.ts';
 import { sentences, valueInWords } from './phrases.ts';
 
 export interface WhyQuestion {
@@ -49,7 +51,10 @@ function explainState(
   return {
     kind: 'answer',
     headline,
-    reasons: sentences(reason, isInitial && since.action?.kind !== 'given' && guideOf(protocol).firstRoles),
+    reasons: sentences(
+      reason,
+      isInitial && since.action?.kind !== 'given' && teachingOf(protocol).firstRoles,
+    ),
     subject: pictureOf(index, { nodes: [{ node: id }] }),
   };
 }
@@ -67,7 +72,7 @@ function refusalQuestion(run: Run, index: number, id: NodeId): WhyQuestion | und
   const { cause, sent } = reply;
   const epochIn = (world: World): number | undefined => protocol.facts.node(nodeOf(world, id), world).epoch;
   if (epochIn(sent.world) !== epochIn(branch.moments[index]!.world)) return undefined;
-  const asks = `Why did ${id} refuse ${cause.message.from}’s ${displayName(protocol.viewModel, cause.message.body.type)}?`;
+  const asks = `Why did ${id} refuse ${cause.message.from}’s ${displayName(protocol, cause.message.body.type)}?`;
   const { rule } =
     sent.fired.find(({ notes }) => notes.some(({ what }) => what === 'refused')) ?? sent.fired.at(-1)!;
   return {
@@ -137,7 +142,7 @@ export function questionsAbout(run: Run, index: number, id: NodeId): readonly Wh
     questions.push(
       about(
         'decision',
-        `Why did ${id} ${node.kind === 'client' ? 'get' : 'decide'} ${protocol.viewModel.nodeDisplay(node, world).decision?.text ?? valueInWords(now.decision)}?`,
+        `Why did ${id} ${node.kind === 'client' ? 'get' : 'decide'} ${decisionText(protocol, node, world)}?`,
         false,
       ),
     );
@@ -185,21 +190,24 @@ export function questionsAbout(run: Run, index: number, id: NodeId): readonly Wh
 function explainMoment(run: Run, index: number): Explanation | undefined {
   const { protocol, branch } = run;
   const violation = branch.moments[index]!.broken.slice(branch.moments[index - 1]?.broken.length).findLast(
-    ({ property }) => !protocol.viewModel.hidden?.includes(property),
+    ({ property }) => !hiddenIn(protocol).includes(property),
   );
   return violation
-    ? explainViolation(run, index, violation, protocol.viewModel.hidden)
+    ? explainViolation(run, index, violation, hiddenIn(protocol))
     : explainKeyEvent(run, index);
 }
 
 /** Where a protocol does not say what is committed, this is the step that wrote the entry. */
 function explainCell(run: Run, index: number, id: NodeId, position: number): Explanation | undefined {
-  const textAt = (node: Node): string | undefined => cellAt(run.protocol.viewModel.log(node), position)?.text;
-  const text = textAt(nodeOf(run.branch.moments[index]!.world, id));
-  if (text === undefined) return undefined;
+  const valueAt = (node: Node): Value => entryAt(run.protocol.facts.log(node), position)?.value;
+  const owner = nodeOf(run.branch.moments[index]!.world, id);
+  if (valueAt(owner) === undefined) return undefined;
+  const text = entryText(run.protocol, owner, position);
   return (
     explainEntry(run, index, id, position) ??
-    explainState(run, index, id, `Why does ${id} hold ${text}?`, (node) => textAt(node) === text)
+    explainState(run, index, id, `Why does ${id} hold ${text}?`, (node) =>
+      isSameValue(valueAt(node), valueAt(owner)),
+    )
   );
 }
 

@@ -2,13 +2,13 @@ import { describe, expect } from 'vitest';
 import { testRandomRuns } from '../../tools/testing/random-runs.ts';
 import { CORE_LESSONS, labWhatIfs, lessonWhatIfs, type SampledWhatIf } from '../../tools/testing/what-ifs.ts';
 import { act, advance, forkRun, latest, type Run, tick } from '../drivers/run.ts';
+import { entryAt } from '../engine/facts.ts';
 import { isActive } from '../engine/node-faults.ts';
 import { nodeOf } from '../engine/world.ts';
 import { decidesOnce } from '../lab/workload.ts';
 import { protocols } from '../protocols/index.ts';
 import type { Moment } from '../timeline/timeline.ts';
 import { forecastOf, probesOf } from './analysis/forecast.ts';
-import { cellAt } from './explain-entry.ts';
 import { explainOutcome } from './explain-outcome.ts';
 import type { Explanation } from './explanation.ts';
 import { answerTo, questionsAbout } from './questions.ts';
@@ -131,8 +131,8 @@ function check(query: SampledWhatIf) {
 
   const { index, world } = latest(run);
   const { id } = world.nodes[index % world.nodes.length]!;
-  const log = run.protocol.viewModel.log(nodeOf(world, id));
-  const entries = log && cellAt(log, log.last) ? [`entry.${log.last}.${id}`] : [];
+  const log = run.protocol.facts.log(nodeOf(world, id));
+  const entries = log && entryAt(log, log.last) ? [`entry.${log.last}.${id}`] : [];
   const events = outcome.forecast.events.filter((event) => event.index <= index).slice(-2);
   for (const question of [
     ...questionsAbout(run, index, id).map((one) => one.id),

@@ -2,19 +2,9 @@
 import type { Run } from '../drivers/run.ts';
 import { isPaused } from '../engine/node-faults.ts';
 import type { Protocol } from '../engine/protocol.ts';
+import { type IssuedCommands, nextWrite } from '../engine/workload.ts';
 import { type NodeId, nodeOf, type World } from '../engine/world.ts';
 import type { Branch, Moment } from '../timeline/timeline.ts';
-
-/** The commands on a branch, whoever issued them. */
-export interface IssuedCommands {
-  /** The receivers of each command. */
-  readonly receivers: ReadonlyMap<string, readonly NodeId[]>;
-  /** The last command's receiver and virtual time. */
-  readonly last: { readonly node: NodeId; readonly at: number } | undefined;
-  /** The highest number in any command. */
-  readonly highest: number;
-  readonly byWorkload: number;
-}
 
 interface Scan extends IssuedCommands {
   readonly receivers: Map<string, readonly NodeId[]>;
@@ -79,36 +69,9 @@ export const requestsIn = (
     .filter((action) => action.kind === 'command')
     .filter(({ node }) => !isPaused(nodeOf(world, node)));
 
-const ANIMALS = ['cat', 'dog', 'owl', 'fox', 'hen', 'bat', 'elk', 'ant', 'yak'];
-
-/** The first of a sequence of commands that is unused. Scripts write `propose cat at 9001` for `cat`. */
-function firstUnused({ receivers }: IssuedCommands, nth: (n: number) => string): string {
-  const used = new Set([...receivers.keys()].flatMap((command) => command.split(' ')));
-  let n = 0;
-  while (used.has(nth(n))) n++;
-  return nth(n);
-}
-
-const nextWrite = ({ highest }: IssuedCommands): string => `X=${highest + 1}`;
-
-/** The protocols whose commands form an endless sequence. */
-const SEQUENCES: Readonly<Record<string, (issued: IssuedCommands) => string>> = {
-  raft: nextWrite,
-  'multi-paxos': nextWrite,
-  vr: nextWrite,
-  pbft: nextWrite,
-  tangaroa: nextWrite,
-  register: nextWrite,
-  'two-phases': nextWrite,
-  paxos: (issued) => firstUnused(issued, (n) => ANIMALS[n] ?? `pet${n + 1}`),
-  groups: ({ highest }) => `m${highest + 1}`,
-  // Seats 10, 11, 13 and 14 are sold, and seat 12 is left for the user's experiments.
-  tickets: (issued) => firstUnused(issued, (n) => String(15 + n)),
-};
-
 /** The next of the protocol's endless sequence of commands, if it has one. */
 export function nextInSequence({ protocol, branch }: Run, world: World): string | undefined {
-  if (Object.hasOwn(SEQUENCES, protocol.id)) return SEQUENCES[protocol.id]!(issuedCommands(branch));
+  if (protocol.workload?.next) return protocol.workload.next(issuedCommands(branch));
   const isStore = requestsIn(protocol, world).some(({ command }) => isStoreCommand(command));
   return isStore ? nextWrite(issuedCommands(branch)) : undefined;
 }

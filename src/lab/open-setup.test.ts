@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { atOnce } from '../drivers/replay.ts';
 import { act, advance, latest } from '../drivers/run.ts';
 import type { Protocol } from '../engine/protocol.ts';
+import { commonQuorum } from '../engine/quorum.ts';
 import { writeProtocolOptions } from '../player/scenario.ts';
 import { allProtocols } from '../protocols/index.ts';
 import { pbft } from '../protocols/pbft/pbft.ts';
-import { quorumNeedOf } from '../protocols/quorum-needs.ts';
 import { raft } from '../protocols/raft/raft.ts';
 import { raftStates } from '../protocols/raft/states/model.ts';
 import { vr } from '../protocols/vr/vr.ts';
@@ -108,5 +108,5 @@ test.each([
   act(run, { kind: 'command', node: 'C2', command: 'X=2' });
   advance(run, 1000, 3000);
   expect(latest(run).broken).toEqual([]);
-  expect(quorumNeedOf(latest(run).world)?.needed).toBe(n - f);
+  expect(commonQuorum(run.protocol, latest(run).world)?.needed).toBe(n - f);
 });

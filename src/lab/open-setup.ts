@@ -3,7 +3,7 @@ import { act, latest } from '../drivers/run.ts';
 import type { Protocol, Scenario } from '../engine/protocol.ts';
 import type { Options } from '../engine/world.ts';
 import { type OpenScenario, openScenario, readProtocolOptions } from '../player/scenario.ts';
-import { stateModelOf } from '../protocols/state-models.ts';
+import { stateModelOf } from '../protocols/kit/states/model.ts';
 import { decodeGrid } from './grid.ts';
 import { networkActions } from './network-options.ts';
 import { openRecordedRun, RECORDED_RUN } from './recorded-run.ts';

@@ -7,7 +7,6 @@ import { openScenario } from '../player/scenario.ts';
 import { allProtocols } from '../protocols/index.ts';
 import { freshCommand } from './commands.ts';
 import { openRun } from './open-run.ts';
-import { awaitsUserMove } from './prompts.ts';
 import { MOST_COMMANDS, workloadOf } from './workload.ts';
 
 const protocols = await allProtocols();
@@ -29,7 +28,7 @@ const commandsOf = ({ branch }: Run, by?: string): readonly string[] =>
   );
 
 describe.each(Object.values(protocols))('$id', (protocol) => {
-  it.each(protocol.scenarios.filter((one) => !awaitsUserMove(protocol, one)))(
+  it.each(protocol.scenarios.filter((one) => !one.held && !one.awaitsUser))(
     '$id runs, and its link replays',
     (scenario) => {
       const { run, start } = running(protocol, scenario);

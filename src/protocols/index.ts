@@ -1,120 +1,50 @@
-/** The registry of protocols, each loaded on demand. A built-in protocol is a folder and an entry here. */
+/** The registry of protocols, each loaded on demand. A built-in protocol is a folder and a line here. */
+import { load as loadPart } from '../engine/on-demand.ts';
 import type { Protocol } from '../engine/protocol.ts';
+
+type Group = 'main' | 'further' | 'model';
 
 /** What is known of a protocol before it is loaded. */
 export interface ProtocolCard {
   readonly title: string;
+  /** Its part of the lab's menu. Users' protocols have none. */
+  readonly group?: Group;
   /** The id of the scenario that the lab opens by default. */
   readonly scenario: string;
+  /** Imports only what a lesson needs in order to start. */
   readonly load: () => Promise<Protocol>;
 }
 
+const card = (group: Group, title: string, scenario: string, load: ProtocolCard['load']): ProtocolCard => ({
+  group,
+  title,
+  scenario,
+  load,
+});
+
+// prettier-ignore
 const registry: Record<string, ProtocolCard> = {
-  raft: {
-    title: 'Raft',
-    scenario: 'five',
-    load: async () => (await import('./raft/raft.ts')).raft,
-  },
-  paxos: {
-    title: 'Paxos',
-    scenario: 'three',
-    load: async () => (await import('./paxos/paxos.ts')).paxos,
-  },
-  'multi-paxos': {
-    title: 'Multi-Paxos',
-    scenario: 'five',
-    load: async () => (await import('./multi-paxos/multi-paxos.ts')).multiPaxos,
-  },
-  vr: {
-    title: 'Viewstamped Replication',
-    scenario: 'three',
-    load: async () => (await import('./vr/vr.ts')).vr,
-  },
-  pbft: {
-    title: 'PBFT',
-    scenario: 'four',
-    load: async () => (await import('./pbft/pbft.ts')).pbft,
-  },
-  tangaroa: {
-    title: 'Tangaroa',
-    scenario: 'four',
-    load: async () => (await import('./tangaroa/tangaroa.ts')).tangaroa,
-  },
-  leaderless: {
-    title: 'Leaderless Byzantine Paxos',
-    scenario: 'four',
-    load: async () => (await import('./leaderless/leaderless.ts')).leaderless,
-  },
-  'byzantine-paxos': {
-    title: 'Byzantine Paxos',
-    scenario: 'four',
-    load: async () => (await import('./leaderless/byzantine-paxos.ts')).byzantinePaxos,
-  },
-  tickets: {
-    title: 'Ticket machines',
-    scenario: 'two',
-    load: async () => (await import('./tickets/tickets.ts')).tickets,
-  },
-  consensus: {
-    title: 'Consensus',
-    scenario: 'five',
-    load: async () => (await import('./consensus/consensus.ts')).consensus,
-  },
-  leader: {
-    title: 'Single-leader consensus',
-    scenario: 'three',
-    load: async () => (await import('./consensus/leader.ts')).leader,
-  },
-  'ben-or': {
-    title: 'Ben-Or’s algorithm',
-    scenario: 'post',
-    load: async () => (await import('./consensus/ben-or.ts')).benOr,
-  },
-  detector: {
-    title: 'Failure detector',
-    scenario: 'one',
-    load: async () => (await import('./detector/detector.ts')).detector,
-  },
-  groups: {
-    title: 'Process groups',
-    scenario: 'five',
-    load: async () => (await import('./groups/groups.ts')).groups,
-  },
-  register: {
-    title: 'Quorum register (ABD)',
-    scenario: 'three',
-    load: async () => (await import('./register/register.ts')).register,
-  },
-  'two-phases': {
-    title: 'Two-phase quorum write',
-    scenario: 'three',
-    load: async () => (await import('./register/two-phases.ts')).twoPhases,
-  },
-  broadcast: {
-    title: 'Reliable broadcast',
-    scenario: 'four',
-    load: async () => (await import('./broadcast/broadcast.ts')).broadcast,
-  },
-  'two-phase-commit': {
-    title: 'Two-phase commit',
-    scenario: 'three',
-    load: async () => (await import('./two-phase-commit/two-phase-commit.ts')).twoPhaseCommit,
-  },
-  shuttle: {
-    title: 'Space Shuttle computers',
-    scenario: 'history',
-    load: async () => (await import('./shuttle/shuttle.ts')).shuttle,
-  },
-  generals: {
-    title: 'Byzantine generals',
-    scenario: 'four',
-    load: async () => (await import('./generals/generals.ts')).generals,
-  },
-  signed: {
-    title: 'Signed generals',
-    scenario: 'three',
-    load: async () => (await import('./generals/signed.ts')).signed,
-  },
+  raft: card('main', 'Raft', 'five', async () => (await import('./raft/raft.ts')).raft),
+  paxos: card('main', 'Paxos', 'three', async () => (await import('./paxos/paxos.ts')).paxos),
+  'multi-paxos': card('main', 'Multi-Paxos', 'five', async () => (await import('./multi-paxos/multi-paxos.ts')).multiPaxos),
+  vr: card('main', 'Viewstamped Replication', 'three', async () => (await import('./vr/vr.ts')).vr),
+  pbft: card('main', 'PBFT', 'four', async () => (await import('./pbft/pbft.ts')).pbft),
+  tangaroa: card('further', 'Tangaroa', 'four', async () => (await import('./tangaroa/tangaroa.ts')).tangaroa),
+  leaderless: card('further', 'Leaderless Byzantine Paxos', 'four', async () => (await import('./leaderless/leaderless.ts')).leaderless),
+  'byzantine-paxos': card('further', 'Byzantine Paxos', 'four', async () => (await import('./leaderless/byzantine-paxos.ts')).byzantinePaxos),
+  tickets: card('model', 'Ticket machines', 'two', async () => (await import('./tickets/tickets.ts')).tickets),
+  consensus: card('model', 'Consensus', 'five', async () => (await import('./consensus/consensus.ts')).consensus),
+  leader: card('model', 'Single-leader consensus', 'three', async () => (await import('./consensus/leader.ts')).leader),
+  'ben-or': card('further', 'Ben-Or’s algorithm', 'post', async () => (await import('./consensus/ben-or.ts')).benOr),
+  detector: card('model', 'Failure detector', 'one', async () => (await import('./detector/detector.ts')).detector),
+  groups: card('further', 'Process groups', 'five', async () => (await import('./groups/groups.ts')).groups),
+  register: card('further', 'Quorum register (ABD)', 'three', async () => (await import('./register/register.ts')).register),
+  'two-phases': card('model', 'Two-phase quorum write', 'three', async () => (await import('./register/two-phases.ts')).twoPhases),
+  broadcast: card('model', 'Reliable broadcast', 'four', async () => (await import('./broadcast/broadcast.ts')).broadcast),
+  'two-phase-commit': card('main', 'Two-phase commit', 'three', async () => (await import('./two-phase-commit/two-phase-commit.ts')).twoPhaseCommit),
+  shuttle: card('model', 'Space Shuttle computers', 'history', async () => (await import('./shuttle/shuttle.ts')).shuttle),
+  generals: card('main', 'Byzantine generals', 'four', async () => (await import('./generals/generals.ts')).generals),
+  signed: card('further', 'Signed generals', 'three', async () => (await import('./generals/signed.ts')).signed),
 };
 
 export const protocols: Readonly<Record<string, ProtocolCard>> = registry;
@@ -124,15 +54,20 @@ export function registerProtocol(id: string, card: ProtocolCard): void {
   registry[id] = card;
 }
 
-/** The protocol with this id; undefined if there is none. Rejects if it cannot be fetched. */
+/** The protocol without the parts that load on demand; undefined if there is none. Rejects if it cannot be fetched. */
+export const bareProtocol = async (id: string): Promise<Protocol | undefined> =>
+  Object.hasOwn(protocols, id) ? protocols[id]?.load() : undefined;
+
+/** The same, with all that explanations and the lab need. */
 export async function protocolCalled(id: string): Promise<Protocol | undefined> {
-  return Object.hasOwn(protocols, id) ? protocols[id]?.load() : undefined;
+  const protocol = await bareProtocol(id);
+  await Promise.all([loadPart(protocol?.teaching), loadPart(protocol?.stateModel)]);
+  return protocol;
 }
 
-/** All protocols, loaded, by id: for tools and tests. */
+/** All protocols, loaded, by id. */
 export async function allProtocols(): Promise<Readonly<Record<string, Protocol>>> {
-  const loaded = await Promise.all(
-    Object.entries(protocols).map(async ([id, { load }]) => [id, await load()] as const),
+  return Object.fromEntries(
+    await Promise.all(Object.keys(protocols).map(async (id) => [id, (await protocolCalled(id))!] as const)),
   );
-  return Object.fromEntries(loaded);
 }

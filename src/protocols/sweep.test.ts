@@ -13,8 +13,8 @@ import {
   sweptModels,
   wrongStepOrViolation,
 } from '../../tools/testing/sweep.ts';
+import { withLemmas } from '../drivers/monitor.ts';
 import { protocolCalled } from './index.ts';
-import { withLemmas } from './lemmas.ts';
 
 /** Paxos promises no progress to competing proposers. Many of them that never back off keep preempting each other. */
 const mayDuel = ({ nodes: { server = 0 }, options: { backoff = 'random', leader } }: SweptModel) =>

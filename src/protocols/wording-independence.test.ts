@@ -1,11 +1,13 @@
 /** Scrambling all of a protocol's display text changes neither a search's result nor the grouping of its events. */
 // @module-tag search
 import { describe, expect, it } from 'vitest';
+import { reworded } from '../../tools/testing/scramble.ts';
 import { listEvents } from '../app/explanation/event-list.ts';
 import { DEFAULT_BOUNDS } from '../checker/exhaustive/bounds.ts';
 import { searchClustersOf, writeModel } from '../checker/models.ts';
 import { searching } from '../checker/search.ts';
 import { PROGRESS, type Search } from '../checker/search-types.ts';
+import { withLemmas } from '../drivers/monitor.ts';
 import { act, advance, latest } from '../drivers/run.ts';
 import { leadersOf } from '../engine/facts.ts';
 import type { Protocol } from '../engine/protocol.ts';
@@ -14,42 +16,8 @@ import { workloadOf } from '../lab/workload.ts';
 import { openScenario } from '../player/scenario.ts';
 import { keyEventsOf } from '../timeline/key-events.ts';
 import { allProtocols } from './index.ts';
-import { withLemmas } from './lemmas.ts';
 
 const protocols = await allProtocols();
-
-/** Garbles every string in a value and in whatever its functions return. That includes marks and shapes. */
-function scrambled<T>(value: T): T {
-  if (typeof value === 'string') return `¿${Array.from(value).reverse().join('').replaceAll(' ', '_')}` as T;
-  if (typeof value === 'function')
-    return ((...args: unknown[]) => scrambled((value as (...all: unknown[]) => unknown)(...args))) as T;
-  if (Array.isArray(value)) return value.map(scrambled) as T;
-  return typeof value === 'object' && value !== null ? mapValues(value, scrambled) : value;
-}
-
-const mapValues = <T extends object>(table: T, change: (value: T[keyof T]) => T[keyof T]): T =>
-  Object.fromEntries(Object.entries(table).map(([key, value]) => [key, change(value as T[keyof T])])) as T;
-
-const withScrambled = <T extends object>(one: T, ...keys: (keyof T)[]): T => ({
-  ...one,
-  ...Object.fromEntries(keys.filter((key) => key in one).map((key) => [key, scrambled(one[key])])),
-});
-
-const reworded = (protocol: Protocol): Protocol => ({
-  ...withScrambled(protocol, 'title', 'epoch', 'names', 'viewModel'),
-  kinds: mapValues(protocol.kinds, (kind) => ({
-    ...kind,
-    rules: mapValues(kind.rules, (rule) => withScrambled(rule, 'says', 'cite', 'narrate')),
-  })),
-  properties: mapValues(protocol.properties, (property) => withScrambled(property, 'name', 'says')),
-  switches: mapValues(protocol.switches, (one) => withScrambled(one, 'says', 'stalls')),
-  ...(protocol.lemmas && {
-    lemmas: {
-      ...protocol.lemmas,
-      all: mapValues(protocol.lemmas.all, (one) => withScrambled(one, 'name', 'says', 'cite', 'violation')),
-    },
-  }),
-});
 
 /** The clock advances at each reading, so the search is the same on any machine. */
 function resultOf(protocol: Protocol, given: Partial<Search>) {

@@ -1,10 +1,9 @@
 /** Every lemma can be the first to break, says what went wrong, and is silent when the mistake is not made. */
 import { describe, expect, test } from 'vitest';
-import { monitored } from '../../src/drivers/monitor.ts';
+import { monitored, withLemmas } from '../../src/drivers/monitor.ts';
 import { latest, type Run } from '../../src/drivers/run.ts';
 import type { WrongStep } from '../../src/engine/lemma.ts';
 import { protocolCalled } from '../../src/protocols/index.ts';
-import { withLemmas } from '../../src/protocols/lemmas.ts';
 import { cases as multiPaxos } from './lemma-cases/multi-paxos.ts';
 import { cases as paxos } from './lemma-cases/paxos.ts';
 import { cases as pbft } from './lemma-cases/pbft.ts';

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { build, type Plugin } from 'esbuild';
 import type { Protocol } from '../../src/engine/protocol.ts';
+import { protocolCalled } from '../../src/protocols/index.ts';
 import type { Mutation } from './mutation.ts';
 
 type Edit = Pick<Mutation, 'id' | 'protocol' | 'replacements'>;
@@ -34,12 +35,14 @@ function mutatedSources({ id, protocol, replacements }: Edit): ReadonlyMap<strin
 
 export async function mutantOf(mutation: Edit): Promise<Protocol> {
   const folder = join(PROTOCOLS, mutation.protocol);
+  const entry = join(folder, `${mutation.protocol}.ts`);
   const sources = mutatedSources(mutation);
   const shared = new Map<string, unknown>();
   const plugin: Plugin = {
     name: 'mutation',
     setup(bundler) {
-      bundler.onResolve({ filter: /^\./ }, ({ path, importer }) => {
+      bundler.onResolve({ filter: /^\./ }, ({ path, importer, kind }) => {
+        if (kind === 'dynamic-import' && importer === entry) return { path, external: true };
         const target = resolve(dirname(importer), path);
         if (target.startsWith(folder + sep)) return { path: target };
         shared.set(target, undefined);
@@ -52,7 +55,7 @@ export async function mutantOf(mutation: Edit): Promise<Protocol> {
     },
   };
   const { outputFiles } = await build({
-    entryPoints: [join(folder, `${mutation.protocol}.ts`)],
+    entryPoints: [entry],
     bundle: true,
     write: false,
     format: 'cjs',
@@ -66,5 +69,8 @@ export async function mutantOf(mutation: Edit): Promise<Protocol> {
     filename: `${mutation.id}.js`,
   }) as (into: typeof module, require: (path: string) => unknown) => void;
   evaluate(module, (path) => shared.get(path));
-  return Object.values(module.exports).find(({ id }) => id === mutation.protocol)!;
+  // The parts that load on demand stay as they are shipped, so that no mutation reaches the lemmas that judge it.
+  const { importLemmas, searchGuides, stateModel, teaching } = (await protocolCalled(mutation.protocol))!;
+  const mutant = Object.values(module.exports).find(({ id }) => id === mutation.protocol)!;
+  return Object.assign(mutant, { importLemmas, searchGuides, stateModel, teaching });
 }

@@ -3,11 +3,10 @@
 import { expect, it } from 'vitest';
 import { writeModel } from '../../src/checker/models.ts';
 import { RandomSearch } from '../../src/checker/random/random-search.ts';
-import { monitored } from '../../src/drivers/monitor.ts';
+import { monitored, withLemmas } from '../../src/drivers/monitor.ts';
 import { latest } from '../../src/drivers/run.ts';
 import { shrink } from '../../src/drivers/shrink.ts';
 import { openRun } from '../../src/lab/open-run.ts';
-import { withLemmas } from '../../src/protocols/lemmas.ts';
 import { mutantOf } from './mutant.ts';
 import { mutations } from './tuning/index.ts';
 

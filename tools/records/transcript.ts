@@ -1,7 +1,7 @@
 /** Writes a what-if as text: what was done, its explanation, and the answers to Why? */
 import { advance, latest } from '../../src/drivers/run.ts';
 import type { Action } from '../../src/engine/action.ts';
-import { cellAt } from '../../src/explanation/explain-entry.ts';
+import { entryAt } from '../../src/engine/facts.ts';
 import { explainOutcome } from '../../src/explanation/explain-outcome.ts';
 import type { Explanation } from '../../src/explanation/explanation.ts';
 import { answerTo, questionsAbout } from '../../src/explanation/questions.ts';
@@ -80,7 +80,7 @@ export function transcriptOf(whatIf: SampledWhatIf): string {
   advance(run, Infinity, outcome.at - from, workload);
   const { index, world } = latest(run);
   const node = world.nodes[(index - start) % world.nodes.length]!;
-  const log = run.protocol.viewModel.log(node);
+  const log = run.protocol.facts.log(node);
   const answer = (question: string, title = question): readonly string[] => [
     `Why? ${title}`,
     ...explanationLines(answerTo(run, index, question), moment),
@@ -99,7 +99,7 @@ export function transcriptOf(whatIf: SampledWhatIf): string {
       ),
     ),
     ...questionsAbout(run, index, node.id).flatMap(({ id }) => answer(id)),
-    ...(log && cellAt(log, log.last) ? answer(`entry.${log.last}.${node.id}`) : []),
+    ...(log && entryAt(log, log.last) ? answer(`entry.${log.last}.${node.id}`) : []),
     ...outcome.forecast.events
       .filter((event) => event.index <= index)
       .slice(-2)

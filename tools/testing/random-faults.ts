@@ -71,8 +71,13 @@ export function withFaults(
 }
 
 /** An even seed uses the default scenario. */
-export function labWhatIf(protocol: Protocol, seed: number, dropsMessages = false): SampledWhatIf {
-  const below = diceOf(seed, protocol.id);
+export function labWhatIf(
+  protocol: Protocol,
+  seed: number,
+  dropsMessages = false,
+  salt = protocol.id,
+): SampledWhatIf {
+  const below = diceOf(seed, salt);
   const scenario = protocol.scenarios[seed % 2 === 0 ? 0 : below(protocol.scenarios.length)]!;
   const { run } = openScenario(protocol, scenario);
   const workload = below(4) > 0 ? workloadOf(protocol) : undefined;

@@ -1,9 +1,9 @@
 /** Runs a search off the main thread. */
 import { type Search, searching, type SearchOutcome, type SearchProgress } from '../../checker/search.ts';
+import { withLemmas } from '../../drivers/monitor.ts';
+import { load } from '../../engine/on-demand.ts';
 import { messageOf } from '../../engine/words.ts';
-import { guidesOf } from '../../protocols/guides.ts';
 import { protocolCalled } from '../../protocols/index.ts';
-import { withLemmas } from '../../protocols/lemmas.ts';
 import { openRun } from '../../lab/open-run.ts';
 import { withGoals } from './goal.ts';
 import { loadProject } from '../project/project.ts';
@@ -24,7 +24,7 @@ async function search(request: Search): Promise<void> {
   const known = await protocolCalled(request.protocol);
   if (!known) throw new Error(`there is no protocol "${request.protocol}"`);
   const protocol = withGoals(await withLemmas(known), request.seek);
-  const guides = request.elsewhere ? await guidesOf(request.protocol) : [];
+  const guides = (request.elsewhere && (await load(protocol.searchGuides))) || [];
   const run = searching(
     protocol,
     request,

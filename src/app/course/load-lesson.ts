@@ -7,7 +7,7 @@ import type { LessonEntry } from '../../lesson/course/catalog.ts';
 import { isArchived, plainId } from '../../lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../lesson/lesson.ts';
 import { namesMoment, type Route } from '../../links/route.ts';
-import { type LoadedLesson, loadWithFigure, withRuns } from './loaded-lesson.ts';
+import { type LoadedLesson, loadForLesson, withRuns } from './loaded-lesson.ts';
 
 /** An address of any page that shows a lesson. */
 export type AnyLessonRoute = Extract<Route, { lesson: string }>;
@@ -19,11 +19,11 @@ export function entryOf(id: string): LessonEntry | undefined {
 }
 
 const course: LessonSource = {
-  protocol: loadWithFigure,
+  protocol: loadForLesson,
   async lesson(id) {
     const entry = entryOf(id);
     if (!entry) return undefined;
-    const [{ lesson }, protocol] = await Promise.all([entry.load(), loadWithFigure(entry.protocol)]);
+    const [{ lesson }, protocol] = await Promise.all([entry.load(), loadForLesson(entry.protocol)]);
     if (!isArchived(id) || !protocol) return lesson;
     return (await (await import('./older-link.ts')).archivedLesson(id, course)) ?? lesson;
   },

@@ -2,7 +2,7 @@
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { SecondRun } from '../../player/lesson-player.ts';
-import { protocolCalled } from '../../protocols/index.ts';
+import { bareProtocol, protocolCalled } from '../../protocols/index.ts';
 import { withFigure } from '../workbench/NetworkFigure.tsx';
 
 /** A lesson and the protocols it plays. */
@@ -16,15 +16,19 @@ export interface LoadedLesson {
 export const loadWithFigure = async (id: string): Promise<Protocol | undefined> =>
   withFigure(await protocolCalled(id));
 
+/** The same, but only what a lesson needs in order to start. */
+export const loadForLesson = async (id: string): Promise<Protocol | undefined> =>
+  withFigure(await bareProtocol(id));
+
 async function secondRun(id: string): Promise<SecondRun | undefined> {
-  const [protocol, { createPair }] = await Promise.all([loadWithFigure(id), import('../../player/pair.ts')]);
+  const [protocol, { createPair }] = await Promise.all([loadForLesson(id), import('../../player/pair.ts')]);
   return protocol && { protocol, createPair };
 }
 
 /** Loads the protocols of the main run and the second run. */
 export async function withRuns(lesson: Lesson): Promise<LoadedLesson | undefined> {
   const [protocol, beside] = await Promise.all([
-    loadWithFigure(lesson.protocol),
+    loadForLesson(lesson.protocol),
     lesson.beside && secondRun(lesson.beside.protocol),
   ]);
   return protocol && { lesson, protocol, beside };

@@ -1,8 +1,8 @@
 /** Follows the explanation of what a player shows, and passes it on to the figure and to screen readers. */
 import { useDeferredValue, useLayoutEffect, useMemo } from 'react';
+import { reachesIn } from '../../checker/quorums/reach.ts';
 import { latest, type Run, upcoming } from '../../drivers/run.ts';
 import { isActive } from '../../engine/node-faults.ts';
-import { reachesIn } from '../../explanation/analysis/reach.ts';
 import { explainPresent } from '../../explanation/explain-present.ts';
 import type { Explanation } from '../../explanation/explanation.ts';
 import { inheritedFaults } from '../../explanation/inherited-faults.ts';
@@ -22,6 +22,7 @@ import { type Marks, NO_MARKS } from '../../views/marks.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
 import { shownExplanationOf } from '../workbench/shown-explanation.ts';
 import { userActionInWords } from './event-list.ts';
+import { useTeaching } from './useTeaching.ts';
 
 /**
  * What is explained besides the user's questions. `lab`: the user's actions, and a script's stall or violation once it has
@@ -125,6 +126,7 @@ export function useExplanation(
   scope: ExplanationScope,
   { isLasting = false, goal }: { readonly isLasting?: boolean; readonly goal?: string } = {},
 ): CurrentExplanation | undefined {
+  useTeaching(player.protocol);
   const { runs, current, index: now, playing, workload, why } = usePlayer(player, TEXT_THROTTLE_MS);
   const { protocol } = player;
   const shownRun = runs[current]!;

@@ -11,6 +11,7 @@ import { reachedAt, schedule, type Stretch } from '../../timeline/schedule.ts';
 import { indexAt, lastShared } from '../../timeline/timeline.ts';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { type CurrentExplanation, unlessThrown, useExplanation } from './useExplanation.ts';
+import { useTeaching } from './useTeaching.ts';
 
 /** The part of a player's run that is left until its outcome shows. */
 function restOf(player: Player): Stretch {
@@ -53,6 +54,8 @@ const shownActions = new WeakSet<object>();
 export function usePlayToOutcome(lessonPlayer: LessonPlayer): void {
   const { player } = lessonPlayer;
   const beside = shownBeside(lessonPlayer);
+  useTeaching(player.protocol);
+  useTeaching((beside ?? player).protocol);
   const playing = useStore(player.store, (state) => state.playing && isWhatIf(state));
   const action = useStore(player.store, ({ runs, current, index }) =>
     lastAction(runs[current]!.branch, 0, index),

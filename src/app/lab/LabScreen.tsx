@@ -7,7 +7,7 @@ import { promptsOf } from '../../lab/prompts.ts';
 import { leaderIn } from '../../lab/workload.ts';
 import { writeRoute } from '../../links/route.ts';
 import { writeProtocolOptions } from '../../player/scenario.ts';
-import { stateModelOf } from '../../protocols/state-models.ts';
+import { stateModelOf } from '../../protocols/kit/states/model.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { prefersReducedMotion } from '../../ui/reduced-motion.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { workloadOf } from '../../lab/workload.ts';
 import { type Route, writeRoute } from '../../links/route.ts';
 import { writeProtocolOptions } from '../../player/scenario.ts';
-import { stateModelOf } from '../../protocols/state-models.ts';
+import { stateModelOf } from '../../protocols/kit/states/model.ts';
 import { MenuItem, MenuSeparator } from '../../ui/Menu.tsx';
 import { exerciseOfProtocol } from '../shell/exercises.ts';
 import type { LabPlayer } from './lab-player.ts';

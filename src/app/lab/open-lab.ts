@@ -3,12 +3,11 @@ import type { Replay } from '../../drivers/replay.ts';
 import type { Protocol, Scenario } from '../../engine/protocol.ts';
 import type { Options } from '../../engine/world.ts';
 import type { Player } from '../../player/player.ts';
-import { stateModelOf } from '../../protocols/state-models.ts';
+import { stateModelOf } from '../../protocols/kit/states/model.ts';
 import type { CheckerMode } from '../checker/CheckerColumn.tsx';
 import { goalOf } from '../checker/goal.ts';
 import type { Route } from '../../links/route.ts';
 import { openingPlayer } from '../../lab/open-run.ts';
-import { awaitsUserMove } from '../../lab/prompts.ts';
 import { RECORDED_RUN } from '../../lab/recorded-run.ts';
 import { decidesOnce, workloadOf } from '../../lab/workload.ts';
 import type { StateOrigin } from '../../lab/reach-state.ts';
@@ -98,7 +97,8 @@ export function* openingLab(protocol: Protocol, route: LabRoute): Replay<Lab> {
     route.at === undefined &&
     !route.mode &&
     !hasOwnState(opened) &&
-    !awaitsUserMove(protocol, opened.scenario);
+    !opened.scenario.held &&
+    !opened.scenario.awaitsUser;
   if (route.workload === 'on' || (isFresh && route.workload !== 'off'))
     opened.player.store.setState({ workload: workloadOf(protocol) });
   return {

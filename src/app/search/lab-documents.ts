@@ -1,6 +1,6 @@
 /** The lab of each protocol and the lab's tools, as documents for search. */
 import type { Protocol } from '../../engine/protocol.ts';
-import { stateModelOf } from '../../protocols/state-models.ts';
+import { stateModelOf } from '../../protocols/kit/states/model.ts';
 import type { SearchDocument } from './documents.ts';
 
 interface LabTool {

@@ -9,15 +9,14 @@ export interface Count {
 }
 
 /** Messages sent, decisions, replies and violations up to a moment. */
-export function tallyOf({ facts, viewModel, epoch }: Protocol, moment: Moment): readonly Count[] {
+export function tallyOf({ facts, commitment, viewModel, epoch }: Protocol, moment: Moment): readonly Count[] {
   const { world, history, broken } = moment;
   const sent = world.nodes.reduce((sum, node) => sum + node.sent.reduce((a, b) => a + b, 0), 0);
-  const ledger = viewModel.decided ? undefined : viewModel.ledger?.(world, history);
+  const ledger = commitment ? undefined : viewModel.ledger?.(world, history);
   const epochs = world.nodes.flatMap((node) => facts.node(node, world).epoch ?? []);
   const counts: Count[] = [{ name: 'messages sent', value: String(sent) }];
   if (epochs.length > 0) counts.push({ name: `highest ${epoch}`, value: String(Math.max(...epochs)) });
-  if (viewModel.decided)
-    counts.push({ name: 'decided', value: String(viewModel.decided(world, history).through) });
+  if (commitment) counts.push({ name: 'decided', value: String(commitment.log(world, history).through) });
   if (ledger) {
     const chosen = ledger.rows.find((row) => row.chosen);
     counts.push({

@@ -1,5 +1,6 @@
 /** Loads and renders the main view that a protocol asks for. */
 import type { ReactElement } from 'react';
+import { load } from '../../engine/on-demand.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { CampView, CampViewProps } from '../../views/camp/View.tsx';
 import { completeViewModel } from '../../views/complete-view-model.ts';
@@ -26,8 +27,9 @@ export async function withFigure<P extends Protocol | undefined>(protocol: P): P
   else if (protocol?.viewModel.scenery === 'valency')
     here.valency ??= (await import('../../views/valency/View.tsx')).ValencyView;
   else if (protocol) here.network ??= (await import('../../views/network/View.tsx')).NetworkView;
-  // Prefetch the rest of the view model for the panels.
-  if (protocol) completeViewModel(protocol.viewModel).catch(() => undefined);
+  // Prefetch the rest of the view model for the panels, and the reasons for explanations.
+  if (protocol)
+    Promise.all([completeViewModel(protocol.viewModel), load(protocol.teaching)]).catch(() => undefined);
   return protocol;
 }
 

@@ -8,7 +8,7 @@ import type { LastingFault } from './recovery.ts';
 import { repetitionIn } from './repetition.ts';
 import { roundOf } from './round-events.ts';
 import { summaryOf } from './round-summary.ts';
-import { causeOf } from './stall-cause.ts';
+import { causeOf, missingQuorum } from './stall-cause.ts';
 import type { Stall } from './stall.ts';
 
 /** Enough events after a round for a client to have tried every server. */
@@ -51,7 +51,8 @@ export function explainStall(
         kind: 'deadlock',
         what: `${who} will wait forever.`,
         faults,
-        why: 'Nothing more is sent: no message is in flight and no timer runs.',
+        why:
+          missingQuorum(protocol, last) ?? 'Nothing more is sent: no message is in flight and no timer runs.',
         round: [],
         bound,
       },

@@ -8,10 +8,10 @@ import type { Moment } from '../../timeline/timeline.ts';
 import { faultRatesOf, randomWalkFrom } from '../../drivers/random-walk.ts';
 import { after } from '../../drivers/run.ts';
 import { repeatSteps, type TakenStep, stepOf } from '../../drivers/shrink.ts';
+import { hasConnectedQuorum } from '../quorums/connected-quorum.ts';
 import type { Origin } from '../random/random-search.ts';
 import type { Rng } from '../rng.ts';
 import { PROGRESS, type Search } from '../search-types.ts';
-import { hasConnectedQuorum } from './connected-quorum.ts';
 import { explainStall } from './explain-stall.ts';
 import { PhasedPrefixes, type FaultyPrefix } from './phased-prefix.ts';
 import {

@@ -3,8 +3,8 @@ import { type Action, type Link, linksBetween } from '../../engine/action.ts';
 import { clockRateOf, isPaused } from '../../engine/node-faults.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { indexOf, type NodeId, type World } from '../../engine/world.ts';
+import { hasConnectedQuorum } from '../quorums/connected-quorum.ts';
 import type { Rng } from '../rng.ts';
-import { hasConnectedQuorum } from './connected-quorum.ts';
 import { serversOf, timeScale } from './time-scale.ts';
 
 /** Most protocols promise no progress under these. */

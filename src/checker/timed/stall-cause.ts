@@ -2,7 +2,9 @@
 import type { Protocol } from '../../engine/protocol.ts';
 import { listInWords } from '../../engine/words.ts';
 import { isCut, type NodeId, nodeOf } from '../../engine/world.ts';
-import { isQuorumIn } from './connected-quorum.ts';
+import { quorumTest } from '../quorums/connected-quorum.ts';
+import { shortfallInWords } from '../quorums/reach-in-words.ts';
+import { absentees, lacksQuorum, reachesIn } from '../quorums/reach.ts';
 import {
   eventsOf,
   nodesWithVerb,
@@ -18,6 +20,15 @@ type Cause = (protocol: Protocol, round: StalledRound) => string | undefined;
 /** The running, correct servers. */
 const workingIn = ({ world }: StalledRound): readonly NodeId[] =>
   serversOf(world).filter((id) => nodeOf(world, id).up && !(id in world.byzantine));
+
+/** Why no node can collect a quorum, if that is so. */
+export function missingQuorum(
+  protocol: Protocol,
+  { world }: Pick<StalledRound, 'world'>,
+): string | undefined {
+  const [closest] = lacksQuorum(protocol, world) ? reachesIn(protocol, world)! : [];
+  return closest && shortfallInWords(closest);
+}
 
 const deposedLeader: Cause = ({ epoch }, round) => {
   const [leader] = eventsOf(round, 'elected');
@@ -69,10 +80,12 @@ const strandedLeader: Cause = (protocol, round) => {
   const { world } = round;
   const leader = leaderOf(protocol, world)?.id;
   if (leader === undefined || eventsOf(round, 'elected').length > 0) return undefined;
-  const reached = serversOf(world).filter(
-    (id) => id === leader || (nodeOf(world, id).up && !isCut(world, id, leader) && !isCut(world, leader, id)),
-  );
-  if (isQuorumIn(protocol, world, reached)) return undefined;
+  const servers = serversOf(world);
+  const absent = absentees(protocol, world, leader, servers).map(({ node }) => node);
+  const suffices =
+    reachesIn(protocol, world)?.find(({ node }) => node === leader)?.suffices ??
+    quorumTest(protocol, world)(servers.filter((id) => !absent.includes(id)));
+  if (suffices) return undefined;
   const stranded = `${leader} remains the leader although it cannot exchange messages with a quorum, so it can complete nothing.`;
   const loyal = workingIn(round).filter((id) => id !== leader && !isCut(world, leader, id));
   if (loyal.length === 0) return `${stranded} No other node replaces it.`;
@@ -147,7 +160,14 @@ function fruitlessRetries(round: StalledRound): string {
  * another server in each.
  */
 export function causeOf(protocol: Protocol, round: StalledRound, stretch: StalledRound): string {
-  for (const cause of [deposedLeader, strandedLeader, failedElection, risingEpoch, forgottenAttempt]) {
+  for (const cause of [
+    missingQuorum,
+    deposedLeader,
+    strandedLeader,
+    failedElection,
+    risingEpoch,
+    forgottenAttempt,
+  ]) {
     const says = cause(protocol, round);
     if (says !== undefined) return says;
   }

@@ -1,5 +1,6 @@
 /** `parley explore`: runs the model checker and prints the counterexample. See docs/model-checker.md. */
 import { FINER_FAULTS, PROGRESS } from '../../checker/search-types.ts';
+import { withLemmas } from '../../drivers/monitor.ts';
 import { openRun } from '../../lab/open-run.ts';
 import { BUDGETS, DEFAULT_BOUNDS } from '../../checker/exhaustive/bounds.ts';
 import { type Search, searching, type SearchOutcome, type Start } from '../../checker/search.ts';
@@ -9,7 +10,6 @@ import { didYouMean } from '../../engine/spelling.ts';
 import { messageOf } from '../../engine/words.ts';
 import { indexOf } from '../../engine/world.ts';
 import { allProtocols, protocolCalled, protocols } from '../../protocols/index.ts';
-import { withLemmas } from '../../protocols/lemmas.ts';
 import { inDigits, printLemmas, printOutcome, progressLine, withAliases } from '../checker-output.ts';
 import { type Arguments, type Command, EXIT, InputError, onlyPositional, UsageError } from '../command.ts';
 import type { LoadedExercise } from '../exercise/load-exercise.ts';

@@ -42,6 +42,7 @@ function render(protocol: Protocol, event: RunEvent): void {
     protocol.viewModel.nodeDisplay(node, world);
     protocol.viewModel.fields(node, world);
     protocol.commands?.(world, node.id);
+    protocol.quorum?.(world, node);
   }
 }
 

@@ -1,4 +1,5 @@
 /** Continues a run out of sight until it has settled, to learn what an action leads to. */
+import { obstacleAt, reachesIn, lacksQuorum, isStranded } from '../../checker/quorums/reach.ts';
 import { longestTimer } from '../../checker/timed/stall.ts';
 import { timeScale } from '../../checker/timed/time-scale.ts';
 import { act, forkRun, latest, type Run, tick, type Workload } from '../../drivers/run.ts';
@@ -13,7 +14,6 @@ import { decidesOnce, leaderIn } from '../../lab/workload.ts';
 import { keyEventOf } from '../../timeline/key-events.ts';
 import { eventAt, type Moment } from '../../timeline/timeline.ts';
 import { hasDecided } from './decided.ts';
-import { isStranded, lacksQuorum, obstacleAt, reachesIn } from './reach.ts';
 
 /** In units of the longest timeout: the calm after which a run has settled, the wait without a quorum, and any other wait. A detector that looks back over a whole period needs two to notice a crash. */
 const [CALM, HOPELESS, PATIENCE] = [2.25, 2.5, 16];

@@ -1,4 +1,5 @@
 /** Judges what a moment leads to: nothing new, a recovery, a stall or a violation. It has no words. */
+import { reachesIn, lacksQuorum } from '../../checker/quorums/reach.ts';
 import { act, forkRun, latest, type Run, type Workload } from '../../drivers/run.ts';
 import type { Action } from '../../engine/action.ts';
 import type { Value } from '../../engine/declarations.ts';
@@ -19,7 +20,6 @@ import {
   RESTLESS,
   TURNING_POINTS,
 } from './forecast.ts';
-import { lacksQuorum, reachesIn } from './reach.ts';
 import { type Repair, repairOf } from './repair.ts';
 import { type Blockage, blockageAt, lastingBlockage } from './stall.ts';
 

@@ -1,11 +1,11 @@
 /** Finds the fewest actions that end a stall, by trying them in a simulation. */
+import { reachesIn, isStranded } from '../../checker/quorums/reach.ts';
 import { act, forkRun, latest, type Run } from '../../drivers/run.ts';
 import type { Action } from '../../engine/action.ts';
 import { clockRateOf, isPaused } from '../../engine/node-faults.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { decidesOnce } from '../../lab/workload.ts';
 import { type Forecast, forecastOf, probed, probesOf, waitingIn } from './forecast.ts';
-import { isStranded, reachesIn } from './reach.ts';
 import { type Blockage, lastingBlockage } from './stall.ts';
 
 /** How many combinations are simulated, and how many are considered at all. */

@@ -1,13 +1,21 @@
 /** Finds who is waiting in a run that makes no progress, for what, and why it cannot arrive. */
-import { hasConnectedQuorum } from '../../checker/timed/connected-quorum.ts';
+import { hasConnectedQuorum } from '../../checker/quorums/connected-quorum.ts';
+import {
+  type Absentee,
+  absentees,
+  type QuorumReach,
+  reachesIn,
+  lacksQuorum,
+  isStranded,
+  reachOf,
+} from '../../checker/quorums/reach.ts';
 import { latest, type Run } from '../../drivers/run.ts';
 import { isActive } from '../../engine/node-faults.ts';
+import { collectorsOf, commonQuorum } from '../../engine/quorum.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { type QuorumNeed, quorumNeedOf } from '../../protocols/quorum-needs.ts';
 import { waitsAt } from '../../timeline/waits.ts';
 import { hasDecided } from './decided.ts';
 import type { Forecast } from './forecast.ts';
-import { type Absentee, absentees, isStranded, lacksQuorum, type QuorumReach, reachesIn } from './reach.ts';
 
 /** `awaits` is the type of the missing messages, and `request` that of the messages that they would answer. */
 interface Waiter {
@@ -20,7 +28,11 @@ interface Waiter {
 export type Blockage =
   | { readonly kind: 'timers held' | 'total loss' }
   /** No node that could collect a quorum is working. */
-  | { readonly kind: 'no collector'; readonly need: QuorumNeed; readonly absent: readonly Absentee[] }
+  | {
+      readonly kind: 'no collector';
+      readonly need: QuorumReach['need'];
+      readonly absent: readonly Absentee[];
+    }
   /** `isGeneral`: no other node reaches one either. */
   | (Waiter & QuorumReach & { readonly kind: 'no quorum'; readonly isGeneral: boolean })
   /** Too many of those whom it needs are absent. `isStranded`: a quorum works, but out of its reach. */
@@ -51,11 +63,17 @@ export function blockageAt(
   };
   const reaches = reachesIn(protocol, world);
   if (reaches?.length === 0) {
-    const need = quorumNeedOf(world)!;
+    const collectors = collectorsOf(protocol, world);
+    const { node, need } = reachOf(protocol, world, collectors[0]!);
     return {
       kind: 'no collector',
       need,
-      absent: absentees(protocol, world, need.collectors[0]!, need.collectors),
+      absent: absentees(
+        protocol,
+        world,
+        node,
+        collectors.map((one) => one.node),
+      ),
     };
   }
   const isGeneral = lacksQuorum(protocol, world);
@@ -128,7 +146,7 @@ export function lastingBlockage(forecast: Forecast): Blockage | undefined {
         ...world,
         nodes: world.nodes.map((node) => ({ ...node, up: isActive(node) })),
       })) &&
-    !reachesIn(protocol, world) &&
+    !commonQuorum(protocol, world) &&
     !forecast.events.some(({ kind }) => kind === 'elected');
   return isHopeless || isFrozen(forecast, isConnected) ? blockage : undefined;
 }

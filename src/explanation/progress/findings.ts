@@ -1,35 +1,29 @@
 /** What every explanation of progress draws on: the telling event, the faults in effect, and why they are tolerated. */
+import { absenceInWords } from '../../checker/quorums/reach-in-words.ts';
+import {
+  type Absentee,
+  absentees,
+  obstacleAt,
+  type QuorumReach,
+  reachesIn,
+  isStranded,
+} from '../../checker/quorums/reach.ts';
 import { latest } from '../../drivers/run.ts';
 import { leadersOf } from '../../engine/facts.ts';
 import type { KeyEventKind } from '../../engine/key-event.ts';
 import { isActive } from '../../engine/node-faults.ts';
 import type { Protocol } from '../../engine/protocol.ts';
-import { listInWords } from '../../engine/words.ts';
+import { teachingOf } from '../../engine/teaching.ts';
+import { listInWords, pluralOf, withVerb } from '../../engine/words.ts';
 import { type NodeId, nodeOf, nodesOf, type World } from '../../engine/world.ts';
 import { decidesOnce, leaderIn } from '../../lab/workload.ts';
 import { endOf, runStart } from '../../timeline/messages.ts';
 import type { Moment } from '../../timeline/timeline.ts';
 import type { Forecast, IndexedEvent } from '../analysis/forecast.ts';
 import type { RunOutcome } from '../analysis/outcome.ts';
-import {
-  type Absentee,
-  absentees,
-  isStranded,
-  obstacleAt,
-  type QuorumReach,
-  reachesIn,
-} from '../analysis/reach.ts';
+import { decisionText, shownBound } from '../display-text.ts';
 import type { Explanation } from '../explanation.ts';
-import { guideOf } from '../guides/index.ts';
-import {
-  absenceInWords,
-  asClause,
-  boundInWords,
-  pluralOf,
-  sentences,
-  valueInWords,
-  withVerb,
-} from '../phrases.ts';
+import { asClause, boundInWords, sentences } from '../phrases.ts';
 
 /** The event that best stands for an outcome is of the first of these kinds that occurs. */
 const TELLING: readonly KeyEventKind[] = [
@@ -67,18 +61,18 @@ export function tellingEvent(forecast: Forecast, upTo: number): IndexedEvent | u
 export function decisionsInWords(
   protocol: Protocol,
   world: World,
-  [one, many] = guideOf(protocol).decides ?? ['decides', 'decide'],
+  [one, many] = teachingOf(protocol).decides ?? ['decides', 'decide'],
 ): string | undefined {
-  const { facts, viewModel } = protocol;
+  const { facts } = protocol;
   const deciders = new Map<string, NodeId[]>();
   for (const node of world.nodes) {
     const { decision } = facts.node(node, world);
     if (decision === undefined || node.id in world.byzantine) continue;
-    const text = viewModel.nodeDisplay(node, world).decision?.text ?? valueInWords(decision);
+    const text = decisionText(protocol, node, world);
     deciders.set(text, [...(deciders.get(text) ?? []), node.id]);
   }
   const clauses = [...deciders].map(
-    ([text, ids]) => `${withVerb(ids, one, many)} ${guideOf(protocol).decides ? `“${text}”` : text}`,
+    ([text, ids]) => `${withVerb(ids, one, many)} ${teachingOf(protocol).decides ? `“${text}”` : text}`,
   );
   return clauses.length > 0 ? clauses.join(', and ') : undefined;
 }
@@ -167,7 +161,7 @@ export function faultsInWords(findings: Findings): readonly string[] {
   return sentences(
     reach &&
       (reach.absent.length > 0 || (!decidesOnce(protocol) && !isRegrouped)) &&
-      quorumInWords(reach, guideOf(protocol).quorumFor),
+      quorumInWords(reach, teachingOf(protocol).quorumFor),
     reach &&
       reach.present.length - liars.length < reach.need.needed &&
       `That counts the faulty ${listInWords(liars)}, so progress now depends on a liar’s cooperation.`,
@@ -179,9 +173,9 @@ export function faultsInWords(findings: Findings): readonly string[] {
 }
 
 export function toleranceInWords({ protocol, source, world, reach }: Findings): readonly string[] {
-  const { history, broken } = latest(source.run);
+  const { broken } = latest(source.run);
   if (broken.length > 0) return [];
-  const bound = protocol.viewModel.faultBound?.(world, history);
+  const bound = shownBound(protocol, latest(source.run));
   if (world.off.length > 0) return [];
   if (
     protocol.inRounds &&
@@ -208,7 +202,7 @@ export function toleranceInWords({ protocol, source, world, reach }: Findings): 
           ? 'Every node whose messages go missing counts as faulty.'
           : undefined,
       )
-    : sentences(isAtStake && guideOf(protocol).tolerance, bound && boundInWords(bound));
+    : sentences(isAtStake && teachingOf(protocol).tolerance, bound && boundInWords(bound));
 }
 
 export function repairInWords({ cause }: Findings): string | undefined {

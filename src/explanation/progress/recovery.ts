@@ -1,16 +1,17 @@
 /** Explains how a service recovers, usually by replacing its leader. */
+import { absenceInWords } from '../../checker/quorums/reach-in-words.ts';
+import { absentees, obstacleAt, reachesIn } from '../../checker/quorums/reach.ts';
 import { leadersOf } from '../../engine/facts.ts';
 import type { Protocol } from '../../engine/protocol.ts';
-import { listInWords } from '../../engine/words.ts';
+import { teachingOf } from '../../engine/teaching.ts';
+import { listInWords, pluralOf } from '../../engine/words.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { leaderIn } from '../../lab/workload.ts';
 import { runStart } from '../../timeline/messages.ts';
 import type { Forecast, IndexedEvent } from '../analysis/forecast.ts';
 import { turningPoints } from '../analysis/outcome.ts';
-import { absentees, obstacleAt, reachesIn } from '../analysis/reach.ts';
 import { offerOf } from '../explain-repair.ts';
-import { guideOf } from '../guides/index.ts';
-import { absenceInWords, pluralOf, sentences } from '../phrases.ts';
+import { sentences } from '../phrases.ts';
 import {
   absentClientsInWords,
   faultsInWords,
@@ -48,7 +49,7 @@ function vacancyInWords(
     if (absent.length > 0)
       return {
         isTakeover: true,
-        says: `${absenceInWords(absent)}, so ${guideOf(protocol).timeout ?? `the others stop hearing from their ${role} and time out`}.`,
+        says: `${absenceInWords(absent)}, so ${teachingOf(protocol).timeout ?? `the others stop hearing from their ${role} and time out`}.`,
       };
     if (id in world.byzantine)
       return {
@@ -60,12 +61,11 @@ function vacancyInWords(
   if (short) return { isTakeover: true, says: short };
   return {
     isTakeover: false,
-    says:
-      protocol.epoch === 'view'
-        ? 'The old view made no progress in time, so the replicas move to a new one.'
-        : led
-          ? 'No leader was heard from in time, so an election is held.'
-          : 'The cluster had no leader yet, so it holds an election, as it would without a fault.',
+    says: protocol.rotatesLeader
+      ? `The old ${protocol.epoch} made no progress in time, so the replicas move to a new one.`
+      : led
+        ? 'No leader was heard from in time, so an election is held.'
+        : 'The cluster had no leader yet, so it holds an election, as it would without a fault.',
   };
 }
 
@@ -74,13 +74,13 @@ function skippedInWords(
   { protocol, world, reach }: Findings,
   { epoch = 0, subject }: IndexedEvent,
 ): string | false {
-  const voters = protocol.epoch === 'view' ? (reach?.need.voters ?? []) : [];
+  const voters = protocol.rotatesLeader ? (reach?.need.voters ?? []) : [];
   const skipped = voters.at(voters.indexOf(subject!) - 1);
   const absent = absentees(protocol, world, subject!, skipped === undefined ? [] : [skipped]);
   return (
     epoch > 1 &&
     absent.length > 0 &&
-    `The replicas take turns, and view ${epoch - 1} is ${skipped}’s. But ${absenceInWords(absent)}, so the others time out and move on to view ${epoch}.`
+    `The replicas take turns, and ${protocol.epoch} ${epoch - 1} is ${skipped}’s. But ${absenceInWords(absent)}, so the others time out and move on to ${protocol.epoch} ${epoch}.`
   );
 }
 
@@ -121,7 +121,7 @@ export function recovery(findings: Findings): ProgressWords {
     offer: sleeper && offerOf([{ kind: 'resume', node: sleeper.id }]),
     headline: vacancy.isTakeover
       ? `The cluster recovers: ${event.subject} takes over`
-      : protocol.epoch === 'view'
+      : protocol.rotatesLeader
         ? why!.headline
         : `${event.subject} is elected`,
     reasons: sentences(

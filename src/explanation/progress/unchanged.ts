@@ -1,18 +1,19 @@
 /** Explains why a service carries on as it was. */
+import { absenceInWords } from '../../checker/quorums/reach-in-words.ts';
+import { obstacleAt } from '../../checker/quorums/reach.ts';
 import { latest } from '../../drivers/run.ts';
 import { isActive } from '../../engine/node-faults.ts';
-import { listInWords } from '../../engine/words.ts';
+import { teachingOf } from '../../engine/teaching.ts';
+import { listInWords, withVerb } from '../../engine/words.ts';
 import { nodeOf, nodesOf } from '../../engine/world.ts';
 import { leaderIn } from '../../lab/workload.ts';
 import { eventAt } from '../../timeline/timeline.ts';
 import { narrate } from '../../views/narration/narration.ts';
 import type { Forecast } from '../analysis/forecast.ts';
 import { RECENT } from '../analysis/outcome.ts';
-import { obstacleAt } from '../analysis/reach.ts';
 import { offerOf } from '../explain-repair.ts';
 import { citedRule } from '../explanation.ts';
-import { guideOf } from '../guides/index.ts';
-import { absenceInWords, sentences, withVerb } from '../phrases.ts';
+import { sentences } from '../phrases.ts';
 import {
   absentIn,
   faultsInWords,
@@ -104,7 +105,7 @@ export function carryingOn(findings: Findings): ProgressWords {
           ? `${repair}, and ${state}`
           : isSuccessor
             ? `${reach.node} has taken over, and keeps leading`
-            : (guideOf(protocol).unchanged ?? `${verdict}: ${state}`),
+            : (teachingOf(protocol).unchanged ?? `${verdict}: ${state}`),
     reasons: sentences(
       step,
       ...faultsInWords(findings),
@@ -114,9 +115,9 @@ export function carryingOn(findings: Findings): ProgressWords {
         : !reach &&
             (outcome.trial
               ? servedInWords(outcome.trial)
-              : (guideOf(protocol).allServed ?? 'No running node is left waiting.')),
+              : (teachingOf(protocol).allServed ?? 'No running node is left waiting.')),
       ...toleranceInWords(findings),
     ),
-    rule: citedRule(protocol, guideOf(protocol).commitRule) ?? why?.rule,
+    rule: citedRule(protocol, teachingOf(protocol).commitRule) ?? why?.rule,
   };
 }

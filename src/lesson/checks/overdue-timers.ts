@@ -12,12 +12,7 @@ import { inOrder, type Problem, problemAt } from '../problem.ts';
 const REMEDY = 'use "wait" or "run until" to let timers fire, or "hold timers" if the pause is intended';
 
 /** The first timer that a step after moment `from`, up to `to`, skips by more than the latency of one message. */
-function skippedTimer(
-  { viewModel }: Protocol,
-  { moments }: Branch,
-  from: number,
-  to: number,
-): string | undefined {
+function skippedTimer(protocol: Protocol, { moments }: Branch, from: number, to: number): string | undefined {
   for (let index = from + 1; index <= to; index++) {
     const before = moments[index - 1]!.world;
     const { now } = moments[index]!.world;
@@ -27,7 +22,7 @@ function skippedTimer(
     for (const { id, timers } of before.nodes)
       for (const [name, { dueAt }] of Object.entries(timers))
         if (isOverdue(dueAt, now) && !isOverdue(dueAt, before.now))
-          return `the clock moves ${Math.round(now - dueAt)} ms past the ${displayName(viewModel, name)} timer of ${id} without firing it, as if ${id} were paused`;
+          return `the clock moves ${Math.round(now - dueAt)} ms past the ${displayName(protocol, name)} timer of ${id} without firing it, as if ${id} were paused`;
   }
   return undefined;
 }

@@ -32,7 +32,7 @@ export const verbHelp: Readonly<Record<string, string>> = {
   '{node} says {text} in its {word} to {node}':
     'A Byzantine node alters its own message, as far as signatures allow.',
   'forge {text} by {node} to {nodes}': 'That Byzantine node constructs a message and sends it.',
-  'timeout {node}': 'Fires the timer that is drawn around the node.',
+  'timeout {node}': 'Fires the node’s main timer.',
   'fire {word} of {node}': 'Fires the named timer.',
   'hold timers': 'Timers fire only when an action fires them.',
   'release timers': 'Timers resume from where they were held.',

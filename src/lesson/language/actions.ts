@@ -155,7 +155,7 @@ export const genericVerbs: readonly Verb[] = [
 
   verb<OnNode>('timeout {node}', (driver, { node }, { protocol }) => {
     const found = nodeOf(driver.world, node);
-    const timer = protocol.viewModel.nodeDisplay(found, driver.world).timer ?? Object.keys(found.timers)[0];
+    const timer = protocol.mainTimer?.(driver.world, found) ?? Object.keys(found.timers)[0];
     if (timer === undefined) throw new Error(`no timer of ${node} is running`);
     driver.perform({ kind: 'fire', node, timer });
   }),

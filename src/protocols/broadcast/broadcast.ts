@@ -108,6 +108,8 @@ export const broadcast = defineProtocol({
   },
 
   // 4. Starting points for the lab.
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  workload: { allows: (_, __, { last }) => last === undefined },
   scenarios: [
     {
       id: 'four',

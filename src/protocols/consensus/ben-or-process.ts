@@ -1,5 +1,6 @@
 /** The state, messages and rules of a process in Ben-Or’s algorithm. */
 import { type Effect, forget, note, sendSigned, set } from '../../engine/effect.ts';
+import type { SizeContext } from '../../engine/quorum.ts';
 import type { Context } from '../../engine/rule.ts';
 import { bareRulesFor } from '../kit/rule-text.ts';
 import type { ProcessState, Value } from './state.ts';
@@ -33,8 +34,7 @@ const { onBoot, whenEnough } = bareRulesFor<BenOrState, BenOrBody>();
 export const maxCrashes = (size: number): number => Math.ceil(size / 2) - 1;
 
 /** Waits for n − f messages, including its own. Waiting for more could block forever. */
-const needed = (c: Context<BenOrState, BenOrBody>): number =>
-  c.isEnabled('OSW-WAIT') ? c.size - maxCrashes(c.size) : 1;
+export const needed = (c: SizeContext): number => (c.isEnabled('OSW-WAIT') ? c.size - maxCrashes(c.size) : 1);
 
 const say = (c: Self, type: BenOrBody['type'], round: number, value: Value): Plan => [
   set<BenOrState>({ round, waitsFor: type }),

@@ -3,13 +3,14 @@
  * terminate, like every deterministic asynchronous algorithm (Fischer, Lynch and Paterson 1985).
  */
 import type { Declarations } from '../../engine/declarations.ts';
+import { sizeContext } from '../../engine/quorum.ts';
 import type { Node, World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
 import { claim, crashAfterReaching, unless } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { allNodes } from '../kit/node-groups.ts';
 import { valueClaim } from '../kit/value-claim.ts';
-import { maxCrashes, cite, type BenOrBody, type BenOrState, OPEN } from './ben-or-process.ts';
+import { maxCrashes, cite, type BenOrBody, type BenOrState, OPEN, needed } from './ben-or-process.ts';
 import { benOrProcess } from './ben-or-kind.ts';
 import { benOrHistory, oneProposal } from './one-proposal.ts';
 import { viewModel } from './view-model.ts';
@@ -143,6 +144,13 @@ export const benOr = defineProtocol({
   verbs: [crashAfterReaching],
   ruleGroups: { BO: 'Ben-Or' },
   sizes: [{ process: [3, 3] }],
+  teaching: async () => (await import('./teaching.ts')).benOr,
+  workload: null,
+  quorum: (world) => ({
+    voters: world.setup.cluster.ids,
+    needed: needed(sizeContext(world, 'process')),
+    isBroadcast: true,
+  }),
   scenarios: [
     {
       id: 'post',

@@ -29,6 +29,8 @@ export const consensus = defineProtocol({
   claims,
   verbs,
   ruleGroups: { CP: 'Manual commands', FL: 'FloodSet' },
+  teaching: async () => (await import('./teaching.ts')).consensus,
+  workload: { allows: (command) => command === 'send' },
   scenarios,
   inRounds: true,
   faults,

@@ -293,6 +293,8 @@ export const leader = defineProtocol({
   claims: claims.filter(({ pattern }) => !/knows|round/.test(pattern)),
   verbs: [crashAfterReaching],
   ruleGroups: { LC: 'Single-leader consensus' },
+  teaching: async () => (await import('./teaching.ts')).leader,
+  workload: null,
   scenarios: [
     {
       id: 'three',

@@ -227,6 +227,8 @@ export const detector = defineProtocol({
   ruleGroups: { FD: 'Heartbeats and timeouts' },
   waiting: mistaken,
   sizes: [{ watched: [1, 1], watcher: [1, 6] }],
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  workload: null,
   scenarios: [
     {
       id: 'one',

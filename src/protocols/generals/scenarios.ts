@@ -115,6 +115,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     id: 'play-four',
+    awaitsUser: true,
     title: 'Play the traitor: four generals',
     says: 'You control L3. Can you make a loyal lieutenant disobey the commander?',
     nodes: four,
@@ -123,6 +124,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     id: 'play-three',
+    awaitsUser: true,
     title: 'Play the traitor: three generals',
     says: 'You control L2. Find the one message that makes L1 disobey the commander.',
     nodes: three,

@@ -41,6 +41,8 @@ export const signed = defineProtocol({
   verbs: signedVerbs,
   pseudocode,
   ruleGroups: { SM: 'Signed messages' },
+  teaching: async () => (await import('./teaching.ts')).signed,
+  workload: null,
   scenarios: signedScenarios,
   adversary: signedAdversary,
   inRounds: true,

@@ -10,12 +10,14 @@ export const memberFacts: Declarations<MemberState> = {
   leads: ({ view, next }) => view.n > 0 && view.members.length > 0 && view.by !== '' && next !== null,
   isElecting: ({ view, closed }) => closed || view.n === 0,
   epoch: ({ view }) => view.n,
-  log: ({ log }) => ({
+  log: ({ log }, isUp) => ({
     first: 1,
     last: log.length,
     entry(index) {
       const line = log[index - 1];
       if (!line) return undefined;
+      // A crash resets the history to its initial value, which would read as view 1.
+      if (!isUp) return { value: null, epoch: 0 };
       return {
         value: line.isView ? line.view.n : line.text,
         epoch: line.view.n,

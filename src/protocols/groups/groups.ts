@@ -269,6 +269,14 @@ export const groups = defineProtocol({
   ruleGroups: { G: 'Process groups' },
   sizes: [{ member: [2, 7] }],
   searchClusters: [{ member: 3 }, { member: 5 }, { member: 4 }],
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  workload: { next: ({ highest }) => `m${highest + 1}` },
+  // A majority of the newest view. Without that rule, each part of the group goes on alone.
+  quorum({ nodes, off }, { id }) {
+    const { members } = nodes.map(({ state }) => state.view).reduce((a, b) => (b.n > a.n ? b : a));
+    if (off.includes('RSW-PRIMARY') || !members.includes(id)) return undefined;
+    return { voters: members, needed: Math.floor(members.length / 2) + 1 };
+  },
   scenarios: [
     {
       id: 'five',

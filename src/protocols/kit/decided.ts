@@ -1,8 +1,9 @@
 /** The Committed row of a replicated service: what is decided, and which clients have been acknowledged. */
+import type { Value } from '../../engine/declarations.ts';
+import type { CommittedLog, Commitment } from '../../engine/facts.ts';
 import type { Decided } from '../../engine/view-model.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import type { ClientState } from './client.ts';
-import type { CommittedLog } from './key-events.ts';
 import type { Task } from './machine.ts';
 import type { ServiceHistory } from './service.ts';
 
@@ -10,6 +11,23 @@ import type { ServiceHistory } from './service.ts';
 export type CommittedTasks = CommittedLog<
   Task & { readonly epoch?: number; readonly members?: unknown; readonly lost: boolean }
 >;
+
+/** The committed tasks as facts. `valueOf` must agree with the nodes' logs. */
+export const entriesOf =
+  (
+    tasksOf: (world: World, history: unknown) => CommittedTasks,
+    valueOf = ({ command }: Task): Value => command,
+  ): Commitment['log'] =>
+  (world, history) => {
+    const { through, at } = tasksOf(world, history);
+    return {
+      through,
+      at(position) {
+        const task = at(position);
+        return task && { value: valueOf(task), epoch: task.epoch, lost: task.lost };
+      },
+    };
+  };
 
 /** Whether a client has received the reply to request `seq`. */
 function wasTold(world: World, client: NodeId, seq: number): boolean {

@@ -1,13 +1,16 @@
 /** The argument of `defineProtocol`. State and message types are inferred from the node kinds. */
 import type { Action } from '../../engine/action.ts';
-import type { KeyEventFinder } from '../../engine/facts.ts';
+import type { KeyEventFinder, Commitment } from '../../engine/facts.ts';
 import type { Breach, NodeStep } from '../../engine/lemma.ts';
+import type { OnDemand } from '../../engine/on-demand.ts';
+import type { QuorumRule } from '../../engine/quorum.ts';
 import type { NodeDisplay, ViewModel } from '../../engine/view-model.ts';
 import type { History, Property } from '../../engine/property.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Kind } from '../../engine/rule.ts';
 import type { Body, Message, Node, NodeId, World } from '../../engine/world.ts';
 import type { Finding } from './judging.ts';
+import type { StateModel } from './states/model.ts';
 
 type RequiredKey = 'id' | 'title' | 'cite' | 'properties' | 'scenarios';
 
@@ -26,6 +29,7 @@ export type ProtocolSpec = Pick<Protocol, RequiredKey> &
       | 'kinds'
       | 'facts'
       | 'names'
+      | 'stateModel'
       | 'viewModel'
       | 'onSwitchConsulted'
       | 'onRandomChoice'
@@ -34,6 +38,7 @@ export type ProtocolSpec = Pick<Protocol, RequiredKey> &
   > & {
     readonly kinds: Readonly<Record<string, unknown>>;
     readonly viewModel?: OwnViewModel;
+    readonly stateModel?: OnDemand<StateModel>;
     /** Recognizes a key event. Default: a change of leader, a decision, or a log that grows. */
     readonly keyEvent?: KeyEventFinder;
     /** Whether a message turns down a request. Default: none does. */
@@ -93,7 +98,9 @@ export interface OwnLemma<Step = NodeStep> {
   readonly violation: (step: Step) => string | Breach | undefined;
 }
 
-interface TypedMembers<W, H> {
+interface TypedMembers<W extends World, H> {
+  readonly quorum?: QuorumRule<W>;
+  readonly commitment?: Commitment<W, NoInfer<H>>;
   readonly history?: History<H>;
   /** Omitting `appliesWhen` lets TypeScript infer the parameters of an invariant's. */
   readonly properties: Readonly<

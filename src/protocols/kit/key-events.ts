@@ -2,7 +2,7 @@
 import type { Value } from '../../engine/declarations.ts';
 import type { Note } from '../../engine/effect.ts';
 import type { RunEvent } from '../../engine/event.ts';
-import { isSameValue, type KeyEventFinder } from '../../engine/facts.ts';
+import { isSameValue, type KeyEventFinder, type CommittedLog } from '../../engine/facts.ts';
 import type { KeyEvent } from '../../engine/key-event.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { changedNode } from './judging.ts';
@@ -64,13 +64,6 @@ const logGrowth: KeyEventFinder = (event, { facts }) => {
 
 /** For a protocol that names no key events of its own. */
 export const defaultKeyEvent = firstOf(leadership, decision, logGrowth);
-
-/** The committed log as a global observer sees it, even if no node knows it yet. */
-export interface CommittedLog<E extends { readonly command: Value; readonly epoch?: number }> {
-  /** Every entry up to this position is committed. */
-  readonly through: number;
-  at(this: void, position: number): E | undefined;
-}
 
 /** The committed log grew. */
 export const commitment =

@@ -4,7 +4,7 @@
  */
 import { declares } from '../../engine/declarations.ts';
 import type { RunEvent } from '../../engine/event.ts';
-import type { KeyEventFinder, StateFacts } from '../../engine/facts.ts';
+import { type KeyEventFinder, type StateFacts, type Commitment, entryAt } from '../../engine/facts.ts';
 import type { KeyEvent } from '../../engine/key-event.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { ViewModel } from '../../engine/view-model.ts';
@@ -102,6 +102,25 @@ function stateFactsOf({ viewModel: own = {} }: ProtocolSpec, { facts, kinds }: P
   };
 }
 
+/** A committed entry has the value of a log entry that is drawn like it. */
+const commitmentFrom = (viewModel: ViewModel, facts: StateFacts): Commitment => ({
+  log(world, history) {
+    const decided = viewModel.decided!(world, history);
+    return {
+      through: decided.through,
+      at(position) {
+        const cell = decided.at(position);
+        if (!cell) return undefined;
+        const holder = world.nodes.find((node) => {
+          const drawn = entryAt(facts.log(node), position) && viewModel.log(node)?.cell(position);
+          return drawn?.text === cell.text || (drawn?.kind === 'noop' && cell.kind === 'noop');
+        });
+        return { ...cell, value: holder ? facts.log(holder)!.entry(position)!.value : cell.text };
+      },
+    };
+  },
+});
+
 /** Fills the gaps in the facts of `protocol`, which was built from `spec`. */
 export function withFactsFromViewModel(spec: ProtocolSpec, protocol: Protocol): Protocol {
   const { viewModel, kinds } = protocol;
@@ -126,6 +145,9 @@ export function withFactsFromViewModel(spec: ProtocolSpec, protocol: Protocol): 
   };
   const { keyEvent = find, isRefusal } = spec;
   return {
+    rotatesLeader: protocol.epoch === 'view',
+    mainTimer: (world, node) => viewModel.nodeDisplay(node, world).timer,
+    ...(viewModel.decided && { commitment: commitmentFrom(viewModel, facts) }),
     ...protocol,
     facts: {
       ...facts,

@@ -27,6 +27,7 @@ export const byzantinePaxos = defineProtocol({
     ...spec.viewModel,
     fields: (node, world) => spec.viewModel.fields(node, world).filter(({ name }) => name !== 'proposals'),
   },
+  teaching: async () => (await import('./teaching.ts')).byzantinePaxos,
   scenarios: [
     {
       id: 'four',

@@ -3,9 +3,11 @@
  * The README describes how the gaps in the two-page note are filled.
  */
 import type { Declarations } from '../../engine/declarations.ts';
+import { sizeContext } from '../../engine/quorum.ts';
 import type { MessageDisplay, AgreementInstance, Quorum } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type Message, type Node, nodesOf, type World } from '../../engine/world.ts';
+import { byzantineQuorum } from '../kit/byzantine-quorum.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
 import { describedMessages } from '../kit/described-messages.ts';
 import { changedNode, propertyOf } from '../kit/judging.ts';
@@ -13,6 +15,7 @@ import { toleratedFaults, someCorrectServer } from '../kit/lies.ts';
 import { messagesSent, messagesWere } from '../kit/phrases.ts';
 import { defineProtocol, type ProtocolSpec } from '../kit/protocol.ts';
 import { adversary } from './adversary.ts';
+import { quorum } from './ballot.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './kinds.ts';
 import { type LeaderlessBody, names, unwrapRelay, type ServerState, type Vote } from './state.ts';
@@ -207,6 +210,9 @@ export const spec = {
         ];
       }),
   },
+  teaching: async () => (await import('./teaching.ts')).leaderless,
+  workload: null,
+  quorum: (world: World) => byzantineQuorum(sizeContext(world), quorum(sizeContext(world))),
   scenarios,
   adversary,
   sometimes: {

@@ -1,28 +1,34 @@
 /** What the states, messages and events of Multi-Paxos mean. */
-import type { Declarations } from '../../engine/declarations.ts';
+import type { Declarations, RunSettings } from '../../engine/declarations.ts';
+import { type QuorumNeed, sizeContext } from '../../engine/quorum.ts';
 import type { Message, World } from '../../engine/world.ts';
 import { refusesClient } from '../kit/client-facts.ts';
 import type { CommittedTasks } from '../kit/decided.ts';
 import { commitment, firstOf, fromNotes, leadership } from '../kit/key-events.ts';
 import { chosenIn, type PaxosHistory, serversOf } from './history.ts';
-import { isSameValue, majority, type ServerState } from './state.ts';
+import { quorum as quorumSize } from './shared-steps.ts';
+import { isSameValue, type ServerState, knows } from './state.ts';
+
+export function quorumIn(settings: RunSettings): QuorumNeed {
+  const c = sizeContext(settings);
+  return { voters: c.idsOf('server'), needed: quorumSize(c) };
+}
 
 export const serverFacts: Declarations<ServerState> = {
   role: ({ role }) => role,
   epoch: ({ role, np, ballot }) => (role === 'follower' ? np : ballot),
-  log: ({ log }) => ({
+  log: (state) => ({
     first: 1,
-    last: log.length,
+    last: state.log.length,
     entry(slot) {
-      const cell = log.at(slot);
-      return cell && { value: cell.entry.command, epoch: cell.ballot };
+      const cell = state.log.at(slot);
+      return cell && { value: cell.entry.command, epoch: cell.ballot, isKnown: knows(state, slot) };
     },
   }),
   committed: ({ chosen }) => chosen,
-  quorums({ role, promises, leading, tallies, ballot }, _, { setup }) {
+  quorums({ role, promises, leading, tallies, ballot }, _, settings) {
     if (role === 'follower') return [];
-    const voters = setup.cluster.byKind.get('server')!;
-    const quorum = { needed: majority(voters.length), voters };
+    const quorum = quorumIn(settings);
     if (role === 'candidate' || leading!.asking > 0)
       return [{ ...quorum, awaits: 'Promise', had: promises.map(({ from }) => from) }];
     return tallies

@@ -1,6 +1,8 @@
 /** Multi-Paxos, after “Paxos Made Simple” (2001), §3, and “Paxos for System Builders” (2008). */
+import { nextWrite } from '../../engine/workload.ts';
 import { clientOf } from '../kit/client-kinds.ts';
 import { waiting } from '../kit/client.ts';
+import { entriesOf } from '../kit/decided.ts';
 import { clientRetry, electionTimes, heartbeat } from '../kit/options.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { leaderRequests } from '../kit/leader-phrases.ts';
@@ -13,7 +15,7 @@ import { switches } from './switches.ts';
 import { claims, verbs } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
 import { pseudocode } from './pseudocode.ts';
-import { isRefusal, keyEvent, serverFacts } from './facts.ts';
+import { isRefusal, keyEvent, serverFacts, chosenLog, quorumIn } from './facts.ts';
 
 export const multiPaxos = defineProtocol({
   id: 'multi-paxos',
@@ -93,6 +95,11 @@ export const multiPaxos = defineProtocol({
     SM: 'State machine',
     CL: 'Clients',
   },
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  importLemmas: () => import('./lemmas/all.ts'),
+  workload: { next: nextWrite, awaitsLeader: true },
+  commitment: { log: entriesOf(chosenLog), bySlot: true },
+  quorum: (world, { kind }) => (kind === 'server' ? quorumIn(world) : undefined),
   scenarios,
   sizes: [{ server: [1, 9], client: [0, 9] }],
   // Without clients, any number of commands can be outstanding, so slots can be chosen out of order.

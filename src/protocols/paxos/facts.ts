@@ -1,10 +1,12 @@
 /** What the states, messages and events of Paxos mean. */
 import type { Declarations } from '../../engine/declarations.ts';
 import type { KeyEventFinder } from '../../engine/facts.ts';
+import { type QuorumRule, sizeContext } from '../../engine/quorum.ts';
 import { type Message, type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { firstOf, fromNotes } from '../kit/key-events.ts';
 import { quorumsIn } from './history.ts';
-import { acceptorsOf, idsIn, votesNeeded } from './roles.ts';
+import { promisesNeeded } from './proposer.ts';
+import { acceptorsOf, idsIn, votesNeeded, proposersOf } from './roles.ts';
 import type { AcceptorState, LearnerState, ProposerState, ServerState } from './state.ts';
 
 const ROLES = {
@@ -26,11 +28,26 @@ export const proposerFacts: Declarations<ProposerState> = {
   quorums({ phase, promises, accepts, ballot, value }, _, settings) {
     const [sizes, voters] = [quorumsIn(settings), acceptorsOf(idsIn(settings))];
     if (phase === 'preparing')
-      return [{ awaits: 'Promise', needed: sizes.phase1, had: promises.map(({ from }) => from), voters }];
+      return [
+        {
+          awaits: 'Promise',
+          needed: promisesNeeded(sizeContext(settings)),
+          had: promises.map(({ from }) => from),
+          voters,
+        },
+      ];
     if (phase !== 'accepting') return [];
     const had = accepts.filter(({ v }) => value === null || v === value).map(({ from }) => from);
     return [{ awaits: 'Accepted', needed: votesNeeded(sizes, settings.setup.options, ballot), had, voters }];
   },
+};
+
+/** A proposer needs the larger of the two phases' quorums. */
+export const quorum: QuorumRule = (world, { id }) => {
+  if (!proposersOf(idsIn(world)).includes(id)) return undefined;
+  const [phase1, { phase2 }] = [promisesNeeded(sizeContext(world)), quorumsIn(world)];
+  const says = `A quorum is ${phase1} in phase 1 and ${phase2} in phase 2.`;
+  return { voters: acceptorsOf(idsIn(world)), needed: Math.max(phase1, phase2), noun: 'acceptor', says };
 };
 
 export const learnerFacts: Declarations<LearnerState> = {

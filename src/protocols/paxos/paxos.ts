@@ -1,4 +1,5 @@
 /** Single-decree Paxos, as in “Paxos Made Simple” (Lamport 2001). */
+import { firstRunning } from '../kit/main-timer.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { acceptor, learner, proposer } from './kinds.ts';
 import { history } from './history.ts';
@@ -6,14 +7,22 @@ import { withViolations } from './violations.ts';
 import { options } from './options.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
-import { acceptorsOf, idsIn, proposersOf, quorumsOf } from './roles.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
 import { switches } from './switches.ts';
 import { claims, requests, verbs, waiting } from './vocabulary.ts';
 import { sometimes } from './sometimes.ts';
 import { pseudocode } from './pseudocode.ts';
-import { acceptorFacts, isRefusal, keyEvent, learnerFacts, proposerFacts, serverFacts } from './facts.ts';
+import {
+  acceptorFacts,
+  isRefusal,
+  keyEvent,
+  learnerFacts,
+  proposerFacts,
+  serverFacts,
+  quorum,
+} from './facts.ts';
+import { workload } from './workload.ts';
 
 export const paxos = defineProtocol({
   id: 'paxos',
@@ -39,14 +48,8 @@ export const paxos = defineProtocol({
   viewModel,
   requests,
   waiting,
-  isQuorum(world, nodes) {
-    const acceptors = acceptorsOf(idsIn(world));
-    const { phase1, phase2 } = quorumsOf(world.setup.options, acceptors.length);
-    return (
-      proposersOf(idsIn(world)).some((id) => nodes.includes(id)) &&
-      acceptors.filter((id) => nodes.includes(id)).length >= Math.max(phase1, phase2)
-    );
-  },
+  quorum,
+  mainTimer: firstRunning('backoff', 'patience', 'suspect'),
   claims,
   verbs,
   pseudocode,
@@ -57,6 +60,10 @@ export const paxos = defineProtocol({
     LD: 'Leader election',
     FX: 'Fast ballots',
   },
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  importLemmas: () => import('./lemmas/all.ts'),
+  stateModel: async () => (await import('./states/model.ts')).paxosStates,
+  workload,
   scenarios,
   sizes: [{ proposer: [1, 9], acceptor: [1, 9], learner: [0, 9] }, { server: [1, 9] }],
   searchClusters: [

@@ -1,5 +1,6 @@
 /** Steps and conditions that the rules of a proposer share. */
 import { type Effect, note, send, set, start } from '../../engine/effect.ts';
+import type { SizeContext } from '../../engine/quorum.ts';
 import type { Context } from '../../engine/rule.ts';
 import type { NodeId } from '../../engine/world.ts';
 import { bareRulesFor } from '../kit/rule-text.ts';
@@ -17,9 +18,9 @@ export const PROGRESS = 'Paxos Made Simple §2.4';
 /** The most doublings of the backoff, and of the interval for resending Decided. */
 export const DOUBLINGS = 5;
 
-export const allAcceptors = (c: Self): readonly NodeId[] => acceptorsOf((kind) => c.idsOf(kind));
+export const allAcceptors = (c: SizeContext): readonly NodeId[] => acceptorsOf((kind) => c.idsOf(kind));
 export const allProposers = (c: Self): readonly NodeId[] => proposersOf((kind) => c.idsOf(kind));
-export const quorums = (c: Self): Quorums => quorumsOf(c.options, allAcceptors(c).length);
+export const quorums = (c: SizeContext): Quorums => quorumsOf(c.options, allAcceptors(c).length);
 export const isAsking = ({ self }: Self): boolean => self.phase === 'preparing' || self.phase === 'accepting';
 export const isFast = ({ self, options }: Self): boolean =>
   self.ballot !== 0 && self.ballot === fastBallot(options);

@@ -1,5 +1,6 @@
 /** The proposer: it starts ballots and applies the value rule. */
 import { note, send, set, start, stop } from '../../engine/effect.ts';
+import type { SizeContext } from '../../engine/quorum.ts';
 import type { NodeId } from '../../engine/world.ts';
 import {
   accept,
@@ -64,7 +65,7 @@ const numberFor = (c: Self): number =>
     : Math.max(highest(c), c.options.first as number) + 1);
 
 /** How many promises open phase 2. */
-function promisesNeeded(c: Self): number {
+export function promisesNeeded(c: SizeContext): number {
   if (!c.isEnabled('PSW-PHASE1')) return 0;
   return c.isEnabled('PSW-MAJ') ? quorums(c).phase1 : 1;
 }

@@ -2,16 +2,25 @@
 import type { Declarations } from '../../engine/declarations.ts';
 import type { RunEvent } from '../../engine/event.ts';
 import type { KeyEvent, KeyEventKind } from '../../engine/key-event.ts';
+import { type QuorumRule, sizeContext } from '../../engine/quorum.ts';
 import { type Node, nodesOf } from '../../engine/world.ts';
+import { byzantineQuorum } from '../kit/byzantine-quorum.ts';
 import { changedNode } from '../kit/judging.ts';
 import { firstOf, leadership } from '../kit/key-events.ts';
 import type { Task } from '../kit/machine.ts';
-import { assumedFaults, primaryOf } from './quorums.ts';
+import {
+  assumedFaults,
+  primaryOf,
+  commitQuorum,
+  prepareQuorum,
+  viewChangeQuorum,
+  weakQuorum,
+} from './quorums.ts';
 import { lastAssigned } from './shared-steps.ts';
 import type { Order, ReplicaState } from './state.ts';
 
 /** The paper's null request has the value null. */
-const valueOf = ({ command, noop }: Task): string | null => (noop ? null : command);
+export const valueOf = ({ command, noop }: Task): string | null => (noop ? null : command);
 
 /** The orders in the log. A prepared one from an earlier view outlasts the view's other messages. */
 export const ordersIn = ({ orders, prepared }: ReplicaState): readonly Order[] => [
@@ -33,12 +42,26 @@ export const replicaFacts: Declarations<ReplicaState> = {
       last: Math.max(lastAssigned(state), state.executed, ...orders.map(({ n }) => n)),
       entry(index) {
         const order = orders.findLast(({ n }) => n === index);
-        const request = (state.committed.find(({ n }) => n === index) ?? order)?.request;
-        return request && { value: valueOf(request), epoch: order?.view ?? 0 };
+        const settled = state.committed.find(({ n }) => n === index);
+        const request = (settled ?? order)?.request;
+        return (
+          request && { value: valueOf(request), epoch: order?.view ?? 0, isKnown: settled !== undefined }
+        );
       },
     };
   },
   committed: ({ executed }) => executed,
+};
+
+export const quorum: QuorumRule = (world, { kind, state }) => {
+  if (kind !== 'server') return undefined;
+  const c = sizeContext(world);
+  // The primary sends no PREPARE. Without the two rounds of votes, only the client's f + 1 replies remain.
+  const toExecute = c.isEnabled('BSW-PHASES')
+    ? Math.max(prepareQuorum(c) + 1, c.isEnabled('BSW-COMMIT') ? commitQuorum(c) : 0)
+    : weakQuorum(c);
+  const needed = (state as ReplicaState).active ? toExecute : Math.max(toExecute, viewChangeQuorum(c));
+  return byzantineQuorum(c, needed, assumedFaults(c, c.size));
 };
 
 interface Phase {

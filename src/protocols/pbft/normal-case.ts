@@ -4,7 +4,7 @@ import { sameContent } from '../../engine/fingerprint.ts';
 import { Certificate } from '../../engine/statements.ts';
 import { execution, type Task } from '../kit/machine.ts';
 import { executedNote } from '../kit/service.ts';
-import { highWaterMark, prepareQuorum, quorum, weakQuorum } from './quorums.ts';
+import { highWaterMark, prepareQuorum, commitQuorum } from './quorums.ts';
 import {
   all,
   answer,
@@ -130,7 +130,7 @@ export const normalCaseRules = {
   // messages include one of them, so every later view keeps the request at this sequence number (NV.1).
   'CM.3': whenEnough('Commit', {
     cite: `${CL} §4.2`,
-    needed: (c) => (c.isEnabled('BSW-COMMITTED') ? quorum(c) : weakQuorum(c)),
+    needed: commitQuorum,
     when: (c) =>
       c.message.n > c.self.executed &&
       c.self.committed.every(({ n }) => n !== c.message.n) &&

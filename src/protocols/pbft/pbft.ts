@@ -1,6 +1,8 @@
 /** PBFT: Castro and Liskov, “Practical Byzantine Fault Tolerance” (OSDI 1999), with signatures. */
+import { nextWrite } from '../../engine/workload.ts';
 import { waiting } from '../kit/client.ts';
-import { committedClaim } from '../kit/committed.ts';
+import { committedClaim, committedLog } from '../kit/committed.ts';
+import { entriesOf } from '../kit/decided.ts';
 import { clientRetry } from '../kit/options.ts';
 import { messagesSent, messagesWere } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
@@ -20,7 +22,7 @@ import { switches } from './switches.ts';
 import { pseudocode } from './pseudocode.ts';
 import { refusesClient } from '../kit/client-facts.ts';
 import { fieldClaims } from '../kit/field-claims.ts';
-import { keyEvent, replicaFacts } from './facts.ts';
+import { keyEvent, replicaFacts, valueOf, quorum } from './facts.ts';
 import { fields, fieldValues } from './fields.ts';
 
 const cite = 'Castro & Liskov 1999';
@@ -85,6 +87,13 @@ export const pbft = defineProtocol({
   isRefusal: refusesClient,
   viewModel,
   onWire,
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  importLemmas: () => import('./lemmas/all.ts'),
+  workload: { next: nextWrite },
+  commitment: { log: entriesOf(committedLog, valueOf), bySlot: true },
+  quorum,
+  rotatesLeader: true,
+  mainTimer: (_, { kind }) => (kind === 'server' ? 'patience' : undefined),
   scenarios,
   waiting: (world) => waiting(world).filter((id) => !(id in world.byzantine)),
   adversary,

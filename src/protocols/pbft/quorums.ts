@@ -20,6 +20,8 @@ export const weakQuorum = (c: Configuration): number => assumedFaults(c, c.size)
 
 export const prepareQuorum = (c: Configuration): number =>
   c.isEnabled('BSW-PREPARED') ? quorum(c) - 1 : assumedFaults(c, c.size);
+export const commitQuorum = (c: Configuration): number =>
+  c.isEnabled('BSW-COMMITTED') ? quorum(c) : weakQuorum(c);
 export const checkpointQuorum = (c: Configuration): number => (c.isEnabled('BSW-STABLE') ? quorum(c) : 1);
 export const viewChangeQuorum = (c: Configuration): number =>
   c.isEnabled('BSW-VIEW') ? quorum(c) : weakQuorum(c);

@@ -1,14 +1,15 @@
 /** What Raft's states, messages and events mean. */
-import type { Declarations, CollectedQuorum } from '../../engine/declarations.ts';
+import type { Declarations, CollectedQuorum, RunSettings } from '../../engine/declarations.ts';
 import { indexedLog } from '../../engine/declared-facts.ts';
 import type { KeyEventFinder } from '../../engine/facts.ts';
-import type { Message, NodeId, World } from '../../engine/world.ts';
+import type { QuorumNeed, QuorumRule } from '../../engine/quorum.ts';
+import { type Message, type NodeId, type World, type Node, nodesOf } from '../../engine/world.ts';
 import { refusesClient } from '../kit/client-facts.ts';
 import type { CommittedTasks } from '../kit/decided.ts';
 import { commitment, firstOf, fromNotes, leadership } from '../kit/key-events.ts';
-import { quorumSize, setsOf } from './configuration.ts';
+import { quorumSize, setsOf, mayCampaign } from './configuration.ts';
 import { changedServer, committedEntries, type RaftHistory } from './history.ts';
-import type { RaftBody, ServerState } from './state.ts';
+import type { RaftBody, ServerState, Members } from './state.ts';
 
 const isPreCandidate = ({ role, preVotesFrom }: ServerState): boolean =>
   role === 'follower' && preVotesFrom.length > 0;
@@ -33,6 +34,23 @@ function collecting(
   return position <= log.length ? { awaits: 'AppendEntriesReply', position, counts } : undefined;
 }
 
+/** A joint configuration needs a majority of each of its two sets. */
+const needsIn = (members: Members, { off }: RunSettings): readonly QuorumNeed[] =>
+  setsOf(members).map((voters) => ({ voters, needed: quorumSize(voters.length, off.includes('SW-QUORUM')) }));
+
+/** A server that has missed a committed configuration cannot win with its own, and a removed one may never hear of it. */
+export const quorum: QuorumRule = (world, node) => {
+  if (node.kind !== 'server') return undefined;
+  const { role, members: own, commitIndex } = node.state as ServerState;
+  if (role === 'leader') return needsIn(own, world);
+  let members = own;
+  for (const { state } of nodesOf(world, 'server') as readonly Node<ServerState>[])
+    if (state.members.at > members.at && state.members.at <= state.commitIndex) members = state.members;
+  return mayCampaign(members, members === own ? commitIndex : Infinity, node.id)
+    ? needsIn(members, world)
+    : undefined;
+};
+
 export const serverFacts: Declarations<ServerState> = {
   role: (state) => (isPreCandidate(state) ? 'pre-candidate' : state.role),
   isElecting: (state) => state.role === 'candidate' || isPreCandidate(state),
@@ -45,16 +63,14 @@ export const serverFacts: Declarations<ServerState> = {
       isConfiguration: members !== undefined,
     })),
   committed: ({ commitIndex }) => commitIndex,
-  // A joint configuration needs a majority of each of its two sets.
-  quorums(state, id, { off }) {
+  quorums(state, id, settings) {
     const collected = collecting(state, id);
     if (!collected) return [];
     const { counts, ...what } = collected;
-    return setsOf(state.members).map((voters) => ({
+    return needsIn(state.members, settings).map((need) => ({
       ...what,
-      needed: quorumSize(voters.length, off.includes('SW-QUORUM')),
-      had: voters.filter(counts),
-      voters,
+      ...need,
+      had: need.voters.filter(counts),
     }));
   },
 };

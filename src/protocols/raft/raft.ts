@@ -1,10 +1,11 @@
 /** Raft, as in “In Search of an Understandable Consensus Algorithm” (extended version, 2014). */
+import { nextWrite } from '../../engine/workload.ts';
 import { waiting } from '../kit/client.ts';
+import { entriesOf } from '../kit/decided.ts';
 import { voters } from '../kit/members.ts';
 import { clientRetry, electionTimes, heartbeat, leaseOf } from '../kit/options.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { client } from './client.ts';
-import { isQuorum } from './configuration.ts';
 import { hasDisruptiveServer } from './disruption.ts';
 import { history } from './history.ts';
 import { isAdminCommand } from './admin-commands.ts';
@@ -17,7 +18,7 @@ import { claims, commands, adminCommands, requests, verbs } from './vocabulary.t
 import { sometimes } from './sometimes.ts';
 import { readsByLog } from './shared-steps.ts';
 import { pseudocode } from './pseudocode.ts';
-import { isRefusal, keyEvent, serverFacts } from './facts.ts';
+import { isRefusal, keyEvent, serverFacts, committedLog, quorum } from './facts.ts';
 
 export const raft = defineProtocol({
   id: 'raft',
@@ -126,14 +127,7 @@ export const raft = defineProtocol({
   requests,
   waiting,
   mayStall: hasDisruptiveServer,
-  // During a change of membership, the next leader may use any server's configuration.
-  isQuorum: (world, nodes) =>
-    world.nodes.every(
-      (node) =>
-        node.kind !== 'server' ||
-        node.state.members.voters.length === 0 ||
-        isQuorum(node.state.members, (id) => nodes.includes(id)),
-    ),
+  quorum,
   adminCommands,
   commands,
   isOrder: isAdminCommand,
@@ -152,6 +146,12 @@ export const raft = defineProtocol({
     CF: 'Membership',
     LT: 'Leadership transfer',
   },
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  searchGuides: async () => (await import('./search-guides.ts')).guides,
+  importLemmas: () => import('./lemmas/built-in.ts'),
+  stateModel: async () => (await import('./states/model.ts')).raftStates,
+  workload: { next: nextWrite, awaitsLeader: true },
+  commitment: { log: entriesOf(committedLog), countsOwnEpoch: true },
   scenarios,
   sizes: [{ server: [1, 9], client: [0, 9] }],
   searchClusters: [

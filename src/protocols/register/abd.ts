@@ -1,5 +1,6 @@
 /** The rules of the ABD register: replicas keep the newest version, and clients query a quorum and then store. */
 import { type Effect, note, send, set, start, stop } from '../../engine/effect.ts';
+import type { SizeContext } from '../../engine/quorum.ts';
 import type { Context } from '../../engine/rule.ts';
 import { bareRulesFor } from '../kit/rule-text.ts';
 import { canStart, dequeue } from './client-queue.ts';
@@ -26,7 +27,7 @@ const isNewer = (c: { isEnabled(rule: string): boolean }, a: Versioned, b: Versi
 
 const versionOf = ({ t, by, value }: Versioned): Versioned => ({ t, by, value });
 
-const needed = (c: Client, phase: 'reads' | 'writes'): number =>
+export const needed = (c: SizeContext, phase: 'reads' | 'writes'): number =>
   phase === 'reads' && !c.isEnabled('RSW-MEET') ? 1 : quorumSize(c.options, c.idsOf('server').length, phase);
 
 export const replicaRules = {

@@ -70,7 +70,7 @@ export function rows({ setup: { cluster } }: World): readonly (readonly NodeId[]
 const isBusy = ({ state }: Node<QueueingClient>): boolean => state.now !== null || state.queue.length > 0;
 
 /** The commands that menus and random runs offer, and the clients that still wait for a result. */
-export const workload = {
+export const clientRequests = {
   commands: (): readonly string[] => ['X=7', 'X=8', 'X?'],
   requests(world: World): readonly Action[] {
     const time = Math.floor(world.now);

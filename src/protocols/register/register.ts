@@ -3,7 +3,9 @@
  * Memory Robustly in Message-Passing Systems” (JACM 1995), with multiple writers after Lynch and Shvartsman
  * (1997).
  */
+import { sizeContext } from '../../engine/quorum.ts';
 import type { Kind } from '../../engine/rule.ts';
+import { nextWrite } from '../../engine/workload.ts';
 import { type Node, nodeOf } from '../../engine/world.ts';
 import { changedNode, propertyOf } from '../kit/judging.ts';
 import { messagesSent } from '../kit/phrases.ts';
@@ -11,8 +13,8 @@ import { defineProtocol } from '../kit/protocol.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
 import { withText } from '../kit/rule-text.ts';
 import { fieldClaims, type FieldValues } from '../kit/field-claims.ts';
-import { cite, clientRules, replicaRules } from './abd.ts';
-import { clientDisplay, queueRules, rows, workload } from './client-queue.ts';
+import { cite, clientRules, replicaRules, needed } from './abd.ts';
+import { clientDisplay, queueRules, rows, clientRequests } from './client-queue.ts';
 import { endsOperation, history, linearizability, sometimes } from './history.ts';
 import { toneOf, registerMessageDisplay, registerNames } from './message-display.ts';
 import { clientClaims, keyEventText, operations } from './operations.ts';
@@ -140,6 +142,15 @@ export const register = defineProtocol({
     operations,
     keyEventText,
   },
+  teaching: async () => (await import('./teaching.ts')).register,
+  workload: { next: nextWrite },
+  quorum(world, { kind }) {
+    if (kind !== 'client') return undefined;
+    const c = sizeContext(world);
+    const [reads, writes] = [needed(c, 'reads'), needed(c, 'writes')];
+    const says = `A read quorum is ${reads}, and a write quorum ${writes}.`;
+    return { voters: c.idsOf('server'), needed: Math.max(reads, writes), noun: 'replica', says };
+  },
   scenarios,
   fieldNames,
   claims: [...clientClaims, messagesSent, ...fieldClaims(fields, fieldValues, fieldNames)],
@@ -150,5 +161,5 @@ export const register = defineProtocol({
     { server: 3, client: 2 },
     { server: 5, client: 3 },
   ],
-  ...workload,
+  ...clientRequests,
 });

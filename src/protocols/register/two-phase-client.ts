@@ -1,5 +1,6 @@
 /** A client in the two-phase quorum write: it coordinates its own reads and writes. */
 import { type Effect, note, send, set, start, stop } from '../../engine/effect.ts';
+import type { SizeContext } from '../../engine/quorum.ts';
 import type { Context } from '../../engine/rule.ts';
 import { bareRulesFor } from '../kit/rule-text.ts';
 import { canStart, dequeue } from './client-queue.ts';
@@ -18,7 +19,7 @@ const forClients = bareRulesFor<TwoPhaseClient, TwoPhaseBody>();
 const update = set<TwoPhaseClient>;
 
 /** A write quorum is at least a majority, and a read quorum just large enough to intersect it. */
-const quorumSize = (c: Client, kind: 'read' | 'write'): number => {
+export const quorumSize = (c: SizeContext, kind: 'read' | 'write'): number => {
   const all = c.idsOf('server').length;
   const writes = Math.max(Math.floor(all / 2) + 1, Math.min(all, Number(c.options.writes)));
   return kind === 'write' ? writes : all + 1 - writes;

@@ -3,15 +3,18 @@
  * abort. It follows Birman's lectures, with Skeen's timestamp rule (Birman and Joseph 1987). Reads usually
  * take one round trip, but members are locked between the phases, so a crashed writer blocks everyone.
  */
+import { sizeContext } from '../../engine/quorum.ts';
+import { nextWrite } from '../../engine/workload.ts';
 import type { Node } from '../../engine/world.ts';
 import { messagesSent, messagesWere } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
 import { fieldClaims, type FieldValues } from '../kit/field-claims.ts';
 import { toneOf, twoPhaseMessageDisplay, twoPhaseNames } from './message-display.ts';
-import { clientDisplay, rows, workload } from './client-queue.ts';
+import { clientDisplay, rows, clientRequests } from './client-queue.ts';
 import { history, linearizability, sometimes } from './history.ts';
 import { clientClaims, keyEventText, operations } from './operations.ts';
+import { quorumSize } from './two-phase-client.ts';
 import { client, server } from './two-phase-kinds.ts';
 import { cite, type TwoPhaseMember, writerOf } from './two-phase-state.ts';
 import { keyEvent, replicaFacts } from './facts.ts';
@@ -109,6 +112,15 @@ export const twoPhases = defineProtocol({
     keyEventText,
   },
   fieldNames,
+  teaching: async () => (await import('./teaching.ts')).twoPhases,
+  workload: { next: nextWrite },
+  quorum(world, { kind }) {
+    if (kind !== 'client') return undefined;
+    const c = sizeContext(world);
+    const [reads, writes] = [quorumSize(c, 'read'), quorumSize(c, 'write')];
+    const says = `A read quorum is ${reads}, and a write quorum ${writes}.`;
+    return { voters: c.idsOf('server'), needed: Math.max(reads, writes), noun: 'replica', says };
+  },
   scenarios: [
     {
       id: 'three',
@@ -136,5 +148,5 @@ export const twoPhases = defineProtocol({
   ],
   ruleGroups: { M: 'Replicas', W: 'Clients' },
   sizes: [{ server: [1, 9], client: [1, 4] }],
-  ...workload,
+  ...clientRequests,
 });

@@ -1,4 +1,5 @@
 /** STS-124: four healthy computers diverged because a cracked diode made them read one signal differently. */
+import { firstRunning } from '../kit/main-timer.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { mdm, computer } from './kinds.ts';
 import { history } from './history.ts';
@@ -29,6 +30,9 @@ export const shuttle = defineProtocol({
   claims,
   verbs,
   ruleGroups: { BX: 'MDM', IN: 'Agreeing on inputs', RM: 'Redundancy management' },
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  workload: null,
+  mainTimer: firstRunning('exchange', 'compare'),
   scenarios,
   inRounds: true,
   faults,

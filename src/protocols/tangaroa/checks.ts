@@ -1,4 +1,5 @@
 /** The checks that a Tangaroa server makes before it follows a leader or votes for a candidate. */
+import type { SizeContext } from '../../engine/quorum.ts';
 import type { Context } from '../../engine/rule.ts';
 import type { Certificate } from '../../engine/statements.ts';
 import { toleratedFaults } from '../kit/lies.ts';
@@ -10,6 +11,9 @@ interface Cluster {
 
 /** n − f: any two quorums share a correct server. */
 export const quorum = ({ size }: Pick<Cluster, 'size'>): number => size - toleratedFaults(size);
+
+export const commitQuorum = (c: SizeContext): number =>
+  c.isEnabled('TSW-QUORUM') ? quorum(c) : toleratedFaults(c.size) + 1;
 
 export const hasQuorum = (c: Cluster, { by }: Certificate<Vote>): boolean => new Set(by).size >= quorum(c);
 

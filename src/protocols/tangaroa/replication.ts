@@ -1,8 +1,7 @@
 /** Log replication and commitment, with signed acknowledgments. */
 import { note, send, start, stop } from '../../engine/effect.ts';
-import { toleratedFaults } from '../kit/lies.ts';
 import { executeThrough } from '../kit/service.ts';
-import { leaderDefect, quorum } from './checks.ts';
+import { leaderDefect, commitQuorum } from './checks.ts';
 import {
   answer,
   CZ,
@@ -87,7 +86,7 @@ export const replicationRules = {
   // index.
   'CM.1': whenEnough('Stored', {
     cite: CZ,
-    needed: (c) => (c.isEnabled('TSW-QUORUM') ? quorum(c) : toleratedFaults(c.size) + 1),
+    needed: commitQuorum,
     same: ({ n }) => n,
     when: (c) => {
       const { n } = c.message;

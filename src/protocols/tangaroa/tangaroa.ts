@@ -2,11 +2,15 @@
  * Tangaroa: Copeland and Zhong’s “Byzantine Fault Tolerant Raft”, a class project (Stanford, 2014). It is
  * unsafe: Cachin and Vukolić (2017) explain why, and a scene shows a violation with every rule on.
  */
+import { sizeContext } from '../../engine/quorum.ts';
+import { nextWrite } from '../../engine/workload.ts';
 import type { Node } from '../../engine/world.ts';
+import { byzantineQuorum } from '../kit/byzantine-quorum.ts';
+import { entriesOf } from '../kit/decided.ts';
 import { toleratedFaults, someCorrectServer } from '../kit/lies.ts';
 import { quorumClientOf } from '../kit/client-kinds.ts';
 import { waiting } from '../kit/client.ts';
-import { committedClaim } from '../kit/committed.ts';
+import { committedClaim, committedLog } from '../kit/committed.ts';
 import { changedNode, propertyOf } from '../kit/judging.ts';
 import { clientRetry } from '../kit/options.ts';
 import { messagesSent, messagesWere } from '../kit/phrases.ts';
@@ -15,6 +19,7 @@ import { askVerb, clientClaims, machineClaim, requestsOf } from '../kit/replicas
 import { type ServiceHistory, serviceHistory, serviceProperties } from '../kit/service.ts';
 import { fieldClaims } from '../kit/field-claims.ts';
 import { adversary } from './adversary.ts';
+import { commitQuorum, quorum } from './checks.ts';
 import { withCommitment } from './commitment.ts';
 import { viewModel } from './view-model.ts';
 import { scenarios } from './scenarios.ts';
@@ -94,6 +99,14 @@ export const tangaroa = defineProtocol({
   keyEvent,
   isRefusal,
   viewModel,
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  workload: { next: nextWrite, awaitsLeader: true },
+  commitment: { log: entriesOf(committedLog) },
+  quorum(world, { kind, state }) {
+    if (kind !== 'server') return undefined;
+    const c = sizeContext(world);
+    return byzantineQuorum(c, state.role === 'leader' ? commitQuorum(c) : quorum(c));
+  },
   scenarios,
   waiting,
   adversary,

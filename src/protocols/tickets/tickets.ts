@@ -4,6 +4,7 @@
  */
 import { set } from '../../engine/effect.ts';
 import type { Kind } from '../../engine/rule.ts';
+import { firstUnused, hasHadNone } from '../../engine/workload.ts';
 import { type Node, type NodeId, nodesOf, type World } from '../../engine/world.ts';
 import { quorumClientOf } from '../kit/client-kinds.ts';
 import { type ClientState, waiting } from '../kit/client.ts';
@@ -165,6 +166,13 @@ export const tickets = defineProtocol({
     { server: 2, client: 2 },
     { server: 3, client: 3 },
   ],
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  workload: {
+    // Seats 10, 11, 13 and 14 are sold, and seat 12 is left for the user's experiments.
+    next: (issued) => firstUnused(issued, (n) => String(15 + n)),
+    // The theater has room for only a few more seats.
+    allows: (_, { id }, issued) => hasHadNone(id, issued),
+  },
   scenarios: [
     {
       id: 'two',

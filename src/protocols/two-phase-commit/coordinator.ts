@@ -1,5 +1,6 @@
 /** The coordinator: it collects votes, decides once, and resends the decision until it is acknowledged. */
 import { type Effect, note, send, set, start, stop } from '../../engine/effect.ts';
+import type { SizeContext } from '../../engine/quorum.ts';
 import type { Context } from '../../engine/rule.ts';
 import type { NodeId, Options } from '../../engine/world.ts';
 import { bareRulesFor } from '../kit/rule-text.ts';
@@ -52,11 +53,15 @@ const ask = (c: Self): Plan => [
   ...(hasTimers(c.options) ? [start('votes')] : []),
 ];
 
-/** Whether it has enough yes votes to commit: all, unless a rule is off. */
+/** The yes votes that a commit needs: all, unless a rule is off. */
+export function votesNeeded(c: SizeContext): number {
+  if (!c.isEnabled('TSW-ALL')) return 1;
+  const { length } = c.idsOf('participant');
+  return c.isEnabled('TSW-MAJORITY') ? length : Math.floor(length / 2) + 1;
+}
+
 function hasEnoughVotes(c: Self): boolean {
-  const { length: had } = c.self.yes;
-  if (!c.isEnabled('TSW-ALL')) return had > 0;
-  return had >= (c.isEnabled('TSW-MAJORITY') ? all(c).length : Math.floor(all(c).length / 2) + 1);
+  return c.self.yes.length >= votesNeeded(c);
 }
 
 /** The participants whose acknowledgment is outstanding. */

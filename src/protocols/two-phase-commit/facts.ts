@@ -1,19 +1,22 @@
 /** What the states, messages and events of two-phase commit mean. */
 import type { Declarations } from '../../engine/declarations.ts';
 import type { KeyEventFinder } from '../../engine/facts.ts';
+import { sizeContext } from '../../engine/quorum.ts';
 import type { Message, World } from '../../engine/world.ts';
 import { type Change, changedNode } from '../kit/judging.ts';
+import { votesNeeded } from './coordinator.ts';
 import { justDecided } from './history.ts';
 import { isBlocked, type Member, type Participant } from './nodes.ts';
 import { type CoordinatorState, decisionOf, type ParticipantState } from './state.ts';
 
 export const coordinatorFacts: Declarations<CoordinatorState> = {
   decision: decisionOf,
-  quorums(state, _, { setup }) {
+  quorums(state, _, { setup, off }) {
     if (!state.began || state.isFinished) return [];
     const voters = setup.cluster.byKind.get('participant')!;
     const all = { needed: voters.length, voters };
-    if (decisionOf(state) === null) return [{ ...all, awaits: 'Yes', had: state.yes }];
+    if (decisionOf(state) === null)
+      return [{ voters, needed: votesNeeded(sizeContext({ setup, off })), awaits: 'Yes', had: state.yes }];
     return setup.options.acks === true ? [{ ...all, awaits: 'Ack', had: state.acked }] : [];
   },
 };

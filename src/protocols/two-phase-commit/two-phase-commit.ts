@@ -3,6 +3,7 @@ import { defineProtocol } from '../kit/protocol.ts';
 import { coordinator, participant } from './kinds.ts';
 import { history } from './history.ts';
 import { options } from './options.ts';
+import type { CoordinatorState } from './state.ts';
 import { viewModel } from './view-model.ts';
 import { properties } from './properties.ts';
 import { scenarios } from './scenarios.ts';
@@ -38,6 +39,11 @@ export const twoPhaseCommit = defineProtocol({
   verbs,
   pseudocode,
   ruleGroups: { TC: 'Coordinator', TP: 'Participants' },
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  workload: {
+    allows: (command, { state, timers }) =>
+      command === 'begin' && !(state as CoordinatorState).began && !('start' in timers),
+  },
   scenarios,
   sizes: [{ coordinator: [1, 1], participant: [2, 7] }],
   searchClusters: [

@@ -1,7 +1,10 @@
 /** Viewstamped Replication: Oki and Liskov 1988, as revisited by Liskov and Cowling in 2012. */
+import { nextWrite } from '../../engine/workload.ts';
 import { type Node, type NodeId, nodeOf } from '../../engine/world.ts';
 import { quorumClientOf } from '../kit/client-kinds.ts';
 import { waiting } from '../kit/client.ts';
+import { entriesOf } from '../kit/decided.ts';
+import { firstRunning } from '../kit/main-timer.ts';
 import { voters } from '../kit/members.ts';
 import { clientRetry, leaseOf } from '../kit/options.ts';
 import { claim, messagesSent, messagesWere, unless } from '../kit/phrases.ts';
@@ -21,7 +24,7 @@ import { refusesClient } from '../kit/client-facts.ts';
 import { ofKind } from '../kit/node-groups.ts';
 import { valueClaim } from '../kit/value-claim.ts';
 import { fieldClaims } from '../kit/field-claims.ts';
-import { keyEvent, replicaFacts } from './facts.ts';
+import { keyEvent, replicaFacts, committedLog } from './facts.ts';
 import { fields, fieldValues } from './fields.ts';
 
 const isPrimary = claim<{ node: NodeId; number: number }>(
@@ -102,16 +105,22 @@ export const vr = defineProtocol({
   keyEvent,
   isRefusal: refusesClient,
   viewModel,
+  teaching: async () => (await import('./teaching.ts')).teaching,
+  searchGuides: async () => (await import('./search-guides.ts')).guides,
+  importLemmas: () => import('./lemmas/all.ts'),
+  stateModel: async () => (await import('./states/model.ts')).vrStates,
+  workload: { next: nextWrite },
+  commitment: { log: entriesOf(committedLog) },
   scenarios,
   waiting,
-  // A reconfiguration needs a quorum of both the old and the new group.
-  isQuorum: (world, nodes) =>
-    world.nodes.every(
-      (node) =>
-        node.kind !== 'server' ||
-        node.state.members.length === 0 ||
-        node.state.members.filter((id) => nodes.includes(id)).length >= quorumOf(node.state.members.length),
-    ),
+  rotatesLeader: true,
+  quorum({ off }, { id, kind, state }) {
+    if (kind !== 'server' || !state.members.includes(id)) return undefined;
+    const { status, view, members: group } = state;
+    const actsAlone = off.includes('VSW-WAIT') && status === 'normal' && primaryOf(view, group) === id;
+    return { voters: group, needed: actsAlone ? 1 : quorumOf(group.length), noun: 'replica' };
+  },
+  mainTimer: firstRunning('lease', 'patience'),
   // Recovery needs a quorum with intact state. A replaced replica that crashes before the new group starts
   // cannot recover.
   mayCrash(world) {

@@ -215,8 +215,8 @@ export const mutations: readonly Mutation[] = [
     replacements: [
       {
         file: 'normal-case.ts',
-        from: "needed: (c) => (c.isEnabled('BSW-COMMITTED') ? quorum(c) : weakQuorum(c)),",
-        to: "needed: (c) => (c.isEnabled('BSW-COMMITTED') ? quorum(c) : weakQuorum(c)), same: ({ n }) => n,",
+        from: 'needed: commitQuorum,',
+        to: 'needed: commitQuorum, same: ({ n }) => n,',
       },
       {
         file: 'normal-case.ts',

@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
 import type { Run } from '../../../drivers/run.ts';
 import { NO_REPAIRS } from '../../../protocols/kit/states/ask.ts';
-import { stateModelOf } from '../../../protocols/state-models.ts';
+import { stateModelOf } from '../../../protocols/kit/states/model.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { TEXT_THROTTLE_MS, usePlayer } from '../../workbench/hooks.ts';
 import type { Lab } from '../open-lab.ts';

@@ -1,10 +1,16 @@
 /** The node counts and the seed in the setup form. */
 import type { ReactElement } from 'react';
+import type { Protocol } from '../../../engine/protocol.ts';
+import { commonQuorum } from '../../../engine/quorum.ts';
 import type { World } from '../../../engine/world.ts';
-import { quorumNeedOf } from '../../../protocols/quorum-needs.ts';
 import { Select } from '../../../ui/Select.tsx';
 import { type DraftProps, seedProblem, shapeOf } from './draft.ts';
 import { Field } from './Field.tsx';
+
+function quorumInWords(protocol: Protocol, world: World): string | undefined {
+  const need = commonQuorum(protocol, world);
+  return need && (need.says ?? `A quorum is ${need.needed} of ${need.voters.length}.`);
+}
 
 const headingFor = (kind: string): string =>
   `${kind.charAt(0).toUpperCase()}${kind.slice(1)}${/[sx]$/.test(kind) ? 'es' : 's'}`;
@@ -44,7 +50,7 @@ export function ClusterFields({
         </Field>
       </div>
       <p className="setup-help">
-        The same seed and the same actions always give the same run. {world && quorumNeedOf(world)?.says}
+        The same seed and the same actions always give the same run. {world && quorumInWords(protocol, world)}
       </p>
     </fieldset>
   );

@@ -3,7 +3,7 @@ import { type FormEvent, type ReactElement, useEffect, useMemo, useRef, useState
 import { latest } from '../../../drivers/run.ts';
 import { messageOf } from '../../../engine/words.ts';
 import type { Options, World } from '../../../engine/world.ts';
-import { stateModelOf } from '../../../protocols/state-models.ts';
+import { stateModelOf } from '../../../protocols/kit/states/model.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import type { Lab } from '../open-lab.ts';

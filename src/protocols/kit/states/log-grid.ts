@@ -20,7 +20,8 @@ export interface LogRow {
 
 /** A protocol's words for an epoch and for a position in the log. */
 export interface LogWords {
-  readonly epoch: 'term' | 'view';
+  readonly epoch: string;
+  readonly leader: string;
   readonly index: 'index' | 'op-number';
 }
 

@@ -28,7 +28,7 @@ function mismatch(
   rows: readonly LogRow[],
   a: number,
   b: number,
-  { epoch, index }: LogWords,
+  { epoch, index, leader }: LogWords,
 ): Impossible | undefined {
   const [one, other] = [rows[a]!.log, rows[b]!.log];
   const shared = one.findLastIndex((entry, i) => entry.epoch === other[i]?.epoch);
@@ -42,7 +42,6 @@ function mismatch(
       [a, b],
       `${serversInWords([a, b])} both have an entry from ${epoch} ${one[shared]!.epoch} at ${index} ${shared + 1}, so their logs must be identical up to there. They differ at ${index} ${differs + 1}.`,
     );
-  const leader = epoch === 'term' ? 'leader' : 'primary';
   for (const number of new Set(one.map((entry) => entry.epoch))) {
     const [here, there] = [one, other].map((log) => log.findIndex((entry) => entry.epoch === number) + 1);
     if (there !== 0 && here !== there)

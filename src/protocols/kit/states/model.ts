@@ -1,4 +1,5 @@
 /** What a protocol provides so that users can enter a state in the lab and ask about it. */
+import { loaded } from '../../../engine/on-demand.ts';
 import type { Protocol, Scenario } from '../../../engine/protocol.ts';
 import type { Options, World } from '../../../engine/world.ts';
 import type { Script, Witness, WitnessRecorder } from './witness.ts';
@@ -74,6 +75,8 @@ export interface StateModel {
   readonly kind: string;
   readonly columns: readonly Column[];
   readonly help: string;
+  /** How pasted text is read: as logs of terms, logs of views, or acceptors' ballots. The columns must match. */
+  readonly notation?: 'terms' | 'views' | 'ballots';
   /** Text in the paste format. */
   readonly example: string;
   /** The clusters in which to try a plan, in order. */
@@ -95,6 +98,9 @@ export interface StateModel {
   /** The questions with their answers, or the reason why there are none. */
   questions(situation: Situation): readonly StateQuestion[] | string;
 }
+
+export const stateModelOf = ({ stateModel }: Protocol): StateModel | undefined =>
+  loaded(stateModel) as StateModel | undefined;
 
 export const impossible = (invariant: string, rows: readonly number[], says: string): Impossible => ({
   kind: 'impossible',

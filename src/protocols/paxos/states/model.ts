@@ -23,6 +23,7 @@ function valueProblem(text: string, [, ballot]: readonly string[]): string | und
 }
 
 export const paxosStates: StateModel = {
+  notation: 'ballots',
   kind: 'acceptor',
   columns: [
     { label: 'Promised ballot', blank: 'implied', problem: ballotProblem },

@@ -1,8 +1,8 @@
 /** The steps on which Leader Completeness and State Machine Safety rest. */
 import type { Breach, CitedStep } from '../../../engine/lemma.ts';
 import type { NodeId } from '../../../engine/world.ts';
-import { allMembers, isQuorum } from '../configuration.ts';
-import { ofShortSets } from './short-sets.ts';
+import { allMembers } from '../configuration.ts';
+import { ofShortSets, hasMajorities } from './majority.ts';
 import { agreeThrough, commonPrefix, isElected, leads, type RaftObservation, termIn } from './observation.ts';
 import { type RaftLemmas, termRecord, type TermRecord } from './past.ts';
 import { electionIn, only, PROOF } from './wording.ts';
@@ -31,7 +31,7 @@ function whyUncommitted(step: RaftObservation, record: TermRecord): Breach | und
   const members = allMembers(before.members);
   const holds = (id: NodeId, through: number): boolean => (copyAt(step, record, id)?.index ?? 0) >= through;
   const isOnQuorum = (through: number): boolean =>
-    [before, after].some((state) => isQuorum(state.members, (id) => holds(id, through)));
+    [before, after].some((state) => hasMajorities(state.members, (id) => holds(id, through)));
   let own = index;
   while (own <= log.length && termIn(log, own) !== term) own++;
   // No leader can lack an entry that every server has (Raft §5.4.2).

@@ -1,8 +1,8 @@
 /** The steps on which Election Safety and the election restriction rest. */
 import type { CitedStep } from '../../../engine/lemma.ts';
 import type { NodeId } from '../../../engine/world.ts';
-import { allMembers, isQuorum } from '../configuration.ts';
-import { ofShortSets } from './short-sets.ts';
+import { allMembers } from '../configuration.ts';
+import { ofShortSets, hasMajorities } from './majority.ts';
 import { isBehind, isElected, newVote, type RaftObservation, termIn } from './observation.ts';
 import { type RaftLemmas, type RaftPast, termRecord } from './past.ts';
 import { electionIn, endInWords, only, PROOF, votesFor } from './wording.ts';
@@ -127,7 +127,7 @@ export const electionLemmas: RaftLemmas = {
       if (!isElected(step) || (!seesReplies && after.votedFor === undefined)) return undefined;
       const term = after.currentTerm;
       const voters = allMembers(before.members).filter((voter) => hasVoteOf(step, is, voter));
-      if (isQuorum(before.members, (id) => voters.includes(id))) return undefined;
+      if (hasMajorities(before.members, (id) => voters.includes(id))) return undefined;
       return {
         says: `${node} leads term ${term} without a majority${ofShortSets(before.members, node, (id) => voters.includes(id))}: in that term, it has a vote from ${only(voters)}.`,
         evidence: [

@@ -2,8 +2,8 @@
 import type { CitedStep } from '../../../engine/lemma.ts';
 import { type NodeId, nodeOf } from '../../../engine/world.ts';
 import { answerTo } from '../../kit/machine.ts';
-import { allMembers, isQuorum } from '../configuration.ts';
-import { ofShortSets } from './short-sets.ts';
+import { allMembers } from '../configuration.ts';
+import { ofShortSets, hasMajorities } from './majority.ts';
 import { type ServerState, termAt } from '../state.ts';
 import type { RaftStep } from './observe.ts';
 import type { BegunRead, ServiceLemmas, ServicePast } from './service-past.ts';
@@ -119,7 +119,7 @@ export const readLemmas: ServiceLemmas = {
             ({ from, sentAt, body }) => from === id && sentAt >= time && body.term === after.currentTerm,
           ),
         );
-      if (isQuorum(after.members, hasAnswered)) return undefined;
+      if (hasMajorities(after.members, hasAnswered)) return undefined;
       const sets = ofShortSets(after.members, node, hasAnswered);
       return {
         says: `${node} serves the read of ${client}, but a newer leader may exist: since the read began, term ${after.currentTerm} was confirmed by ${only(allMembers(after.members).filter(hasAnswered))}${sets && `, which is no majority${sets}`}.`,

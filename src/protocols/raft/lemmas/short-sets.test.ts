@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ofShortSets } from './short-sets.ts';
+import { ofShortSets } from './majority.ts';
 
 const voters = ['S1', 'S2', 'S3'];
 

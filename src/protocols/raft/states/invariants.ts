@@ -7,7 +7,7 @@ import { beforeEpoch, isPrefix, logInWords, logTreeOf, type Prefix } from '../..
 import { type Impossible, impossible, majorityOf, rowsWhere } from '../../kit/states/model.ts';
 import type { ServerRow } from './servers.ts';
 
-export const WORDS: LogWords = { epoch: 'term', index: 'index' };
+export const WORDS: LogWords = { epoch: 'term', leader: 'leader', index: 'index' };
 
 /** Counts the servers that cannot have voted for the leader of `term`, whose log was `base`. */
 function unelectable(

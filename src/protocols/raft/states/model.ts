@@ -9,6 +9,7 @@ import { questions } from './questions.ts';
 import { NOBODY, readServers, SERVER_COLUMNS, differencesFrom } from './servers.ts';
 
 export const raftStates: StateModel = {
+  notation: 'terms',
   kind: 'server',
   columns: [...logColumns(WORDS, 1, 'currentTerm'), ...SERVER_COLUMNS],
   help: 'Write each entry as its term, such as 1 1 2, or with a command, such as 2:X=1.',

@@ -11,7 +11,7 @@ import {
 } from '../../kit/states/log-tree.ts';
 import { type Impossible, impossible, majorityOf, rowsWhere } from '../../kit/states/model.ts';
 
-export const WORDS: LogWords = { epoch: 'view', index: 'op-number' };
+export const WORDS: LogWords = { epoch: 'view', leader: 'primary', index: 'op-number' };
 
 /** Checks a view that must have started, because an entry or a replica names it. */
 function violationInView(

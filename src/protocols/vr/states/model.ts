@@ -17,6 +17,7 @@ function readReplicas(grid: Grid): readonly LogRow[] {
 }
 
 export const vrStates: StateModel = {
+  notation: 'views',
   kind: 'server',
   columns: [...logColumns(WORDS, 0, 'Last normal view'), statusColumn()],
   help: 'Write each entry as the view that assigned it, such as 0 0 1, or with a request, such as 1:X=1. S1 is the primary of view 0.',

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Protocol } from '../../../../engine/protocol.ts';
+import { stateModelOf } from '../../../../protocols/kit/states/model.ts';
 import { paxos } from '../../../../protocols/paxos/paxos.ts';
 import { paxosStates } from '../../../../protocols/paxos/states/model.ts';
 import { raft } from '../../../../protocols/raft/raft.ts';
-import { stateModelOf } from '../../../../protocols/state-models.ts';
 import { vrStates } from '../../../../protocols/vr/states/model.ts';
 import { vr } from '../../../../protocols/vr/vr.ts';
 import { cleanTypedCell, encodeGrid, gridProblem } from '../../../../lab/grid.ts';

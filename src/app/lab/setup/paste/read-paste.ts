@@ -4,8 +4,8 @@
  */
 import type { Protocol } from '../../../../engine/protocol.ts';
 import { listInWords } from '../../../../engine/words.ts';
-import { stateModelOf } from '../../../../protocols/state-models.ts';
 import { encodeGrid, gridProblem, rowName, sizeProblem } from '../../../../lab/grid.ts';
+import { stateModelOf } from '../../../../protocols/kit/states/model.ts';
 import { readPaxos } from './acceptors.ts';
 import { noteUnusedFields, type PasteReading } from './cells.ts';
 import type { PasteContext } from './fields.ts';
@@ -29,9 +29,9 @@ interface Reader {
 }
 
 const READERS: Readonly<Record<string, Reader>> = {
-  raft: { notation: RAFT, read: readRaft },
-  vr: { notation: VR, read: readVr },
-  paxos: { notation: PAXOS, read: readPaxos },
+  terms: { notation: RAFT, read: readRaft },
+  views: { notation: VR, read: readVr },
+  ballots: { notation: PAXOS, read: readPaxos },
 };
 
 /** Says which pasted names differ from the lab's, because the answers use only the latter. */
@@ -51,7 +51,12 @@ export function readPaste(text: string, protocol: Protocol): Paste {
       problem: `Paste only the state: at most ${MAX_PASTE.toLocaleString('en')} characters.`,
     };
   const model = stateModelOf(protocol)!;
-  const { notation, read } = READERS[protocol.id]!;
+  if (!model.notation)
+    return {
+      readings: [],
+      problem: `Pasted states of ${protocol.title} cannot be read. Type the state into the table.`,
+    };
+  const { notation, read } = READERS[model.notation]!;
   const notes = new Set<string>();
   const context: PasteContext = { notation, note: (note) => notes.add(note) };
   try {

@@ -1,7 +1,7 @@
-/** The reasons behind the rules of PBFT. */
-import type { TeachingGuide } from './guide.ts';
+/** What explanations and the lab say about this protocol. */
+import type { Teaching } from '../../engine/teaching.ts';
 
-export const pbft: TeachingGuide = {
+export const teaching: Teaching = {
   firstRoles: 'There is no election: the replicas take turns as primary, and view 0 belongs to the first.',
   electionRule: 'NV.1',
   commitRule: 'CM.3',
@@ -55,6 +55,14 @@ export const pbft: TeachingGuide = {
     'CL.2e': [
       'pbft-faster/less',
       'A tentative result can be rolled back unless a whole quorum has computed it.',
+    ],
+  },
+  lab: {
+    scenarios: ['four', 'seven'],
+    prompts: [
+      'Crash the primary. Who notices, and how does the next view begin?',
+      'Make the primary Byzantine. Can it get two correct replicas to execute different requests?',
+      'Crash one backup after another. When do requests stop being executed?',
     ],
   },
 };

@@ -1,11 +1,10 @@
-/** The reasons behind the rules of Raft. */
-import type { TeachingGuide } from './guide.ts';
+/** What explanations and the lab say about this protocol. */
+import type { Teaching } from '../../engine/teaching.ts';
 
-export const raft: TeachingGuide = {
+export const teaching: Teaching = {
   firstRoles: 'Only an election makes a leader, so every server starts as a follower.',
   electionRule: 'SRV.C2w',
   commitRule: 'SRV.L4',
-  commitsOwnEpoch: true,
   majorityIsNotEnough: [
     'raft-figure-8/why',
     'It reached that majority only after its own term had ended, so a server with a later last term could still be elected and overwrite it. It is committed once a majority stores an entry of the current term.',
@@ -91,6 +90,18 @@ export const raft: TeachingGuide = {
     'CL.2': [
       'raft-replication/along',
       'The leader acknowledges a write only after committing it, so the write survives any later election.',
+    ],
+  },
+  lab: {
+    scenarios: ['five', 'three'],
+    prompts: [
+      'Crash the leader. Who takes over, and is any committed entry lost?',
+      'Partition the leader into a minority. Can it still commit? Then heal the network and watch its log.',
+      'Crash a follower, wait for a few commands and restart it. How does it catch up?',
+      'Crash one server after another. When does the cluster stop committing?',
+      'Pause the leader, and resume it after the next election. What does it believe at first?',
+      'Select a follower, choose More, and make its clock 10 times too fast. Can the leader stay?',
+      'Select a follower, choose More, and let its disk reply before fsync. Wait, and crash it. What is lost?',
     ],
   },
 };

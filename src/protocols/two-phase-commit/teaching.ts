@@ -1,7 +1,7 @@
-/** The reasons behind the rules of two-phase commit. */
-import type { TeachingGuide } from './guide.ts';
+/** What explanations and the lab say about this protocol. */
+import type { Teaching } from '../../engine/teaching.ts';
 
-export const twoPhaseCommit: TeachingGuide = {
+export const teaching: Teaching = {
   commitRule: 'TP.5',
   blocks:
     'A participant that has voted yes may not decide alone, because the coordinator may already have decided either way.',
@@ -34,6 +34,14 @@ export const twoPhaseCommit: TeachingGuide = {
     'TP.5 TP.6n TP.7': [
       'two-phase-commit-blocks/impatient',
       'The coordinator may already have decided either way, so any guess could contradict another node.',
+    ],
+  },
+  lab: {
+    scenarios: ['three'],
+    prompts: [
+      'Crash C while the votes are on their way. Can the participants decide without it?',
+      'Have P2 vote no. What do the others decide?',
+      'Crash a participant before it votes. How long does C wait?',
     ],
   },
 };

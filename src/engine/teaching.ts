@@ -1,5 +1,7 @@
-/** What a teaching assistant knows about a protocol beyond its rules. Every part is optional, and users' protocols have none. */
-export interface TeachingGuide {
+/** What a teaching assistant knows about a protocol beyond its rules. Every part is optional. */
+import { loaded, type OnDemand } from './on-demand.ts';
+
+export interface Teaching {
   /** Why the protocol must wait without a quorum, and why it need not wait for more. */
   readonly mustWait?: string;
   readonly tolerance?: string;
@@ -29,14 +31,19 @@ export interface TeachingGuide {
   readonly commitRule?: string;
   /** Why an entry that a majority stores may still not be committed, and the step that teaches it. */
   readonly majorityIsNotEnough?: Rationale;
-  /** A leader counts the copies only of entries of its own epoch. */
-  readonly commitsOwnEpoch?: true;
+  /** Faulty nodes are called traitors, and one whose messages go missing counts as one. */
+  readonly hasTraitors?: true;
   /** By rule id. Several ids, separated by spaces, share one. */
   readonly rules?: Readonly<Record<string, Rationale>>;
+  /** What the lab suggests trying in these scenarios, with their own cluster and options. */
+  readonly lab?: { readonly scenarios: readonly string[]; readonly prompts: readonly string[] };
 }
 
 /** `step` is `lesson/step`. */
 export type Rationale = readonly [step: string, reason: string];
 
-export const rationaleOf = ({ rules = {} }: TeachingGuide, rule: string): Rationale | undefined =>
+export const teachingOf = ({ teaching }: { readonly teaching?: OnDemand<Teaching> }): Teaching =>
+  loaded(teaching) ?? {};
+
+export const rationaleOf = ({ rules = {} }: Teaching, rule: string): Rationale | undefined =>
   Object.entries(rules).find(([ids]) => ids.split(' ').includes(rule))?.[1];

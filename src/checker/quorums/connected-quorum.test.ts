@@ -10,7 +10,7 @@ import { latest } from '../../drivers/run.ts';
 import { writeModel } from '../models.ts';
 import { Rng } from '../rng.ts';
 import { hasConnectedQuorum } from './connected-quorum.ts';
-import { drawTolerablePartition } from './recovery.ts';
+import { drawTolerablePartition } from '../timed/recovery.ts';
 
 const { raft, vr, paxos, pbft } = (await allProtocols()) as Record<
   'raft' | 'vr' | 'paxos' | 'pbft',

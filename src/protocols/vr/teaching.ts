@@ -1,7 +1,7 @@
-/** The reasons behind the rules of Viewstamped Replication. */
-import type { TeachingGuide } from './guide.ts';
+/** What explanations and the lab say about this protocol. */
+import type { Teaching } from '../../engine/teaching.ts';
 
-export const vr: TeachingGuide = {
+export const teaching: Teaching = {
   firstRoles: 'There is no election: the replicas take turns as primary, and view 0 belongs to the first.',
   electionRule: 'V.3',
   commitRule: 'N.5',
@@ -49,6 +49,14 @@ export const vr: TeachingGuide = {
     'CL.2': [
       'vr-primary/enough',
       'The primary acknowledges a write only after committing it, so the write survives any view change.',
+    ],
+  },
+  lab: {
+    scenarios: ['three', 'five'],
+    prompts: [
+      'Crash the primary. There is no election, so who takes over?',
+      'Crash a backup and restart it. It has no disk. Where does its log come from?',
+      'Isolate the primary, wait for the next view and reconnect it. What happens to its log?',
     ],
   },
 };

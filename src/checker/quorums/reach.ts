@@ -1,8 +1,8 @@
-/** Which nodes a node can hear from, and what keeps the others away. */
+/** Which nodes a node can hear from, and whether they are a quorum. Explanations and the model checker both ask this. */
 import { isPaused } from '../../engine/node-faults.ts';
 import type { Protocol } from '../../engine/protocol.ts';
+import { type Collector, collectorsOf, type QuorumNeed } from '../../engine/quorum.ts';
 import { isCut, type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { type QuorumNeed, quorumNeedOf } from '../../protocols/quorum-needs.ts';
 
 /** `inactive`: it has restarted, in a protocol that does not let a crashed node rejoin. */
 export type Obstacle = 'down' | 'paused' | 'recovering' | 'inactive' | 'silent' | 'cut off';
@@ -40,12 +40,28 @@ export function absentees(
 /** How close one node comes to a quorum. */
 export interface QuorumReach {
   readonly node: NodeId;
-  readonly need: QuorumNeed;
+  /** Of several sets of voters, the one in which it has the least to spare. */
+  readonly need: QuorumNeed & { readonly noun: string };
+  readonly isJoint: boolean;
   readonly present: readonly NodeId[];
   readonly absent: readonly Absentee[];
   readonly suffices: boolean;
   readonly leads: boolean;
   readonly isElecting: boolean;
+  readonly epoch: number;
+}
+
+export function reachOf(protocol: Protocol, world: World, { node, needs }: Collector): QuorumReach {
+  const { spare, ...closest } = needs
+    .map((need) => {
+      const absent = absentees(protocol, world, node, need.voters, need.isBroadcast);
+      const present = need.voters.filter((voter) => absent.every((one) => one.node !== voter));
+      const noun = need.noun ?? nodeOf(world, need.voters[0]!).kind;
+      return { need: { ...need, noun }, present, absent, spare: present.length - need.needed };
+    })
+    .reduce((a, b) => (b.spare < a.spare ? b : a));
+  const { leads, isElecting, epoch = 0 } = protocol.facts.node(nodeOf(world, node), world);
+  return { node, ...closest, isJoint: needs.length > 1, suffices: spare >= 0, leads, isElecting, epoch };
 }
 
 /**
@@ -53,24 +69,11 @@ export interface QuorumReach {
  * best connected. Undefined if the protocol's quorum is unknown.
  */
 export function reachesIn(protocol: Protocol, world: World): readonly QuorumReach[] | undefined {
-  const need = quorumNeedOf(world);
-  return need?.collectors
-    .filter((node) => !obstacleAt(protocol, world, node))
-    .map((node) => {
-      const absent = absentees(protocol, world, node, need.voters, need.isBroadcast);
-      const present = need.voters.filter((voter) => absent.every((one) => one.node !== voter));
-      const { leads, isElecting, epoch = 0 } = protocol.facts.node(nodeOf(world, node), world);
-      return {
-        node,
-        need,
-        present,
-        absent,
-        suffices: present.length >= need.needed,
-        leads,
-        isElecting,
-        epoch,
-      };
-    })
+  const collectors = collectorsOf(protocol, world);
+  if (collectors.length === 0) return undefined;
+  return collectors
+    .filter(({ node }) => !obstacleAt(protocol, world, node))
+    .map((collector) => reachOf(protocol, world, collector))
     .sort(
       (a, b) =>
         Number(b.leads) - Number(a.leads) ||

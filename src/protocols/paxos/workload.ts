@@ -1,0 +1,11 @@
+/** In the lab, each proposer asks for an animal of its own. */
+import { firstUnused, hasHadNone, type WorkloadSpec } from '../../engine/workload.ts';
+
+const ANIMALS = ['cat', 'dog', 'owl', 'fox', 'hen', 'bat', 'elk', 'ant', 'yak'];
+
+export const workload: WorkloadSpec = {
+  next: (issued) => firstUnused(issued, (n) => ANIMALS[n] ?? `pet${n + 1}`),
+  // A server is also a learner, so after the first value it would start no ballot.
+  allows: (_, { id, kind }, issued) =>
+    kind === 'proposer' ? hasHadNone(id, issued) : issued.last === undefined,
+};
