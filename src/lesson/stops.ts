@@ -18,6 +18,8 @@ export interface StopOutline {
   readonly asks?: number;
   /** Indexes of the questions whose answers appear after the animation. */
   readonly answers: readonly number[];
+  /** Replaces the step's panels, where several steps have been joined into one. */
+  readonly show?: Step['show'];
 }
 
 /** A stop with the moments that it animates, from `from` to `to`. */

@@ -179,7 +179,7 @@ export function stopView(
       ...(about ? [wordsOf(about), ...about.options.flatMap(({ claim }) => claim?.text ?? [])] : []),
       ...said.map(wordsOf),
     ].join(' '),
-    ...pictureOf({ step, stop, figure, question: question?.prediction, topics }),
+    ...pictureOf({ beside, step, stop, figure, question: question?.prediction, topics }),
   };
 }
 

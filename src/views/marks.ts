@@ -19,8 +19,6 @@ export interface Marks {
   readonly favorsRightRun?: boolean;
   /** The stop's question, verdict or sentence. Among the step's properties, those that it names are shown first. */
   readonly stopText?: string;
-  /** The ids of the panels that are a better main picture than the network. */
-  readonly mainPanels?: readonly string[];
   /** The moments at which the step begins and ends. */
   readonly step?: MomentSpan | undefined;
   /** The same for the stop. */

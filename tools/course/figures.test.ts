@@ -11,9 +11,7 @@ import { quorumsAt } from '../../src/views/quorums-at.ts';
 import { receivedScene } from '../../src/views/received/scene.ts';
 import { protocols } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
-import { currentStopView } from '../../src/player/stop-view.ts';
-import { stopMarks } from '../../src/app/stop/stop-marks.ts';
-import type { Marks } from '../../src/views/marks.ts';
+import { liveStopView } from '../../src/app/stop/live-stop-view.ts';
 
 /** The figure at each stop of `lesson/step`, or of a whole lesson. */
 function figures(path: string, side: 'player' | 'beside' = 'player') {
@@ -25,9 +23,11 @@ function figures(path: string, side: 'player' | 'beside' = 'player') {
     const { world } = moment;
     const quorums = quorumsAt(viewModel, player.run().branch, moment.index);
     const network = networkScene(world, viewModel, networkLayout(860, 400, world.setup.cluster), quorums);
+    const { marks, mainPanels } = liveStopView(lessonPlayer);
     return {
       ...network,
-      ...stopMarks(currentStopView(lessonPlayer), lessonPlayer, lessonPlayer.store.getState().stopIndex),
+      ...marks,
+      mainPanels,
       protocol,
       viewModel,
       moment,
@@ -96,7 +96,7 @@ describe('Raft', () => {
   });
 
   it('recognizes questions about the logs', () => {
-    const isAboutLogs = ({ mainPanels }: Marks) => mainPanels!.includes(logs.id);
+    const isAboutLogs = ({ mainPanels }: ReturnType<typeof last>) => mainPanels.some((id) => id === logs.id);
     expect(figures('raft-why-every-rule/before').map(isAboutLogs)).toEqual([false, true, true]);
     expect(figures('five-servers/crash').some(isAboutLogs)).toBe(false);
     expect(isAboutLogs(last('raft-why-every-rule/eight'))).toBe(true);

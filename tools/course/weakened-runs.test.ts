@@ -1,6 +1,6 @@
 /** No stop or task of the course passes a weakened protocol off as the real one. */
 import { expect, it } from 'vitest';
-import { noteOn } from '../../src/app/reference/article/ArticlePicture.tsx';
+import { noteOn } from '../../src/app/workbench/figure-view.ts';
 import { picturesOf, taskPictures } from '../../src/app/reference/article/figure-pictures.ts';
 import { isWeakened } from '../../src/engine/node-faults.ts';
 import type { World } from '../../src/engine/world.ts';
@@ -39,22 +39,22 @@ it.each(lessons)('$id names each weakened run in its own words, and no other', (
       const { world } = player.moment();
       check(place, weakeningNote(player.protocol, world, NO_MARKS), [world]);
     }
-    for (const picture of picturesOf(played, index, '').pictures) {
-      const { argument } = picture.marks;
+    for (const { view } of picturesOf(played, index, '').pictures) {
+      const { argument } = view.marks!;
       const runs = argument?.kind === 'runs' ? argument.runsAt(argument.slider?.values[0]) : [];
       const moments =
-        picture.step.focus === 'argument' && argument
+        view.focus === 'argument' && argument
           ? runs.flatMap((run) => run.branch.moments.slice(run.from))
-          : [picture.run.branch.moments[picture.index]!];
+          : [view.run.branch.moments[view.index]!];
       check(
         `the picture of ${place}`,
-        noteOn(picture),
+        noteOn(view),
         moments.map(({ world }) => world),
       );
     }
   });
-  for (const picture of taskPictures(played)?.pictures ?? [])
-    check('the task', noteOn(picture), [picture.run.branch.moments[picture.index]!.world]);
+  for (const { view } of taskPictures(played)?.pictures ?? [])
+    check('the task', noteOn(view), [view.run.branch.moments[view.index]!.world]);
   lessonPlayer.player.close();
 });
 

@@ -3,7 +3,6 @@ import { Still } from '../../src/app/prerender/StaticFigure.tsx';
 import {
   type FigurePictures,
   picturesOf,
-  type PlayedScript,
   taskPictures,
 } from '../../src/app/reference/article/figure-pictures.ts';
 import { messageOf } from '../../src/engine/words.ts';
@@ -11,13 +10,13 @@ import { stopId } from '../course/stop-id.ts';
 import type { DrawnFigure } from './figure-record.ts';
 import { shortHash } from './hash.ts';
 import { completeMarkup } from './markup.ts';
+import type { PlayedScript } from '../../src/app/stop/still-views.ts';
 
 function kindOf({ pictures }: FigurePictures, markup: string): string {
-  const { step, marks, run } = pictures[0]!;
-  const { focus = 'network' } = step;
+  const { focus = 'network', marks, run } = pictures[0]!.view;
   const main =
     focus === 'argument'
-      ? marks.argument?.kind
+      ? marks?.argument?.kind
       : focus === 'network'
         ? run.protocol.viewModel.scenery
         : focus;

@@ -16,7 +16,7 @@ const WORKBENCH = new RegExp(
     '/src/views/Dagger\\.tsx',
     '/src/views/((?!membership|abbreviate|placement|complete-view-model|panels)[a-z-]+\\.ts|narration/(?!key-events|title))',
     '/src/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy|Select)\\.',
-    '/src/app/workbench/(Figure|Workbench|PlaybackControls|FigurePair|partition|Announcer|lazy-parts|lazy-figure-parts)\\.',
+    '/src/app/workbench/(Figure|Workbench|PlaybackControls|RunFigure|figure-view|partition|Announcer|lazy-parts|lazy-figure-parts)\\.',
     '/src/app/(shell/(Header|keyboard)|controls/(usePage|PageDialogs|shortcuts)|course/(progress|open-lesson))\\.',
     '/src/lesson/(lesson|stops|playback/setup|playback/playback|problem)\\.ts',
     '/src/player/lesson-player\\.ts',

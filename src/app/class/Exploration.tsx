@@ -34,14 +34,10 @@ export function Exploration({
   return (
     <>
       <Workbench
-        kind="lab"
+        view={{ player }}
         hasAnswers
-        player={player}
-        caption=""
-        selection={page.selection}
-        onSelect={page.onSelect}
+        handlers={page.handlers}
         onToggle={() => player.toggle()}
-        onPartition={page.handlers.onPartition}
         header={
           <Header
             actions={

@@ -7,7 +7,6 @@ import {
   type ScreenText,
 } from '../../voting/messages.ts';
 import { voteKey } from '../../voting/phone.ts';
-import { writeTrace } from '../../voting/trace.ts';
 import { contentHash } from '../../engine/fingerprint.ts';
 import { plain, takesMany } from '../../lesson/lesson.ts';
 import { type LessonPlayer } from '../../player/lesson-player.ts';
@@ -15,10 +14,10 @@ import type { PresentationState } from '../presentation/presentation.ts';
 import type { FaultVote, HostedRoom } from './room.ts';
 import { sequenceOf } from '../presentation/sequence.ts';
 import { screenProse, screenText } from './screen-text.ts';
-import { figureMarks } from '../stop/stop-marks.ts';
 import { currentStopView } from '../../player/stop-view.ts';
 import { clamp } from '../../ui/clamp.ts';
-import { shownBeside } from '../../player/shown-beside.ts';
+import { liveStopView } from '../stop/live-stop-view.ts';
+import { sentFigures } from './sent-figure.ts';
 
 export const stopName = (lessonPlayer: LessonPlayer): string =>
   `${lessonPlayer.lesson.id}/${lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!.id}/${lessonPlayer.currentStop().stopNumber}`;
@@ -89,30 +88,17 @@ export function currentPoll(
 }
 
 export function screenOf(lessonPlayer: LessonPlayer, poll: Poll | undefined): ClassScreen {
-  const { lesson, player } = lessonPlayer;
-  const beside = shownBeside(lessonPlayer);
-  const view = currentStopView(lessonPlayer);
-  const { title, viewpoint } = view.step;
-  const sequence = sequenceOf(lessonPlayer);
-  const marks = figureMarks(view, lessonPlayer);
-  const slide = sequence?.slide();
+  const view = liveStopView(lessonPlayer, { isProjected: true });
+  const slide = sequenceOf(lessonPlayer)?.slide();
   const picture = slide?.picture;
   return {
-    title: title.slice(0, 300),
+    title: view.step.title.slice(0, 300),
     text: screenProse(slide?.prose ?? view.text.flatMap(({ prose }) => prose)),
     picture: picture && {
       aspect: clamp(picture.aspect, 0.1, 10),
       text: picture.text.slice(0, MAX_PICTURE_TEXT),
     },
-    figures: (slide ? [] : beside ? [player, beside] : [player]).map((side, i) => ({
-      title: beside && (lesson.beside?.titles?.[i] ?? side.protocol.title).slice(0, 300),
-      trace: writeTrace(side.run(), side.moment().index),
-      show: sequence?.panels() ?? view.show,
-      focus: view.focus,
-      since: (i === 0 ? marks : marks.beside)?.step?.from,
-      hidesHints: marks.hidesHints,
-      eyes: viewpoint,
-    })),
+    figures: slide ? [] : sentFigures(view),
     poll,
   };
 }

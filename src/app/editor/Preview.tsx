@@ -1,12 +1,11 @@
 /** The editor's preview: the figure above the lesson column. */
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { createLessonPlayer, type LessonPlayer } from '../../player/lesson-player.ts';
-import { shownBeside } from '../../player/shown-beside.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import type { Selection } from '../../views/selection.ts';
 import { usePlayedFaults } from '../stop/usePlayedFaults.ts';
-import { NETWORK_ALONE } from '../workbench/Figure.tsx';
-import { MarksContext } from '../../views/marks.ts';
+import { Figure } from '../workbench/Figure.tsx';
+import { isPair, NETWORK_ALONE } from '../workbench/figure-view.ts';
 import { AlgorithmDialog } from '../controls/AlgorithmDialog.tsx';
 import { LessonColumn } from '../stop/LessonColumn.tsx';
 import type { LoadedLesson } from '../course/loaded-lesson.ts';
@@ -14,7 +13,6 @@ import { stopAtLine } from './stop-at-line.ts';
 import '../workbench/workbench.css';
 import { RuleCard } from '../workbench/lazy-parts.ts';
 import { figureCaption } from '../course/open-lesson.ts';
-import { FigurePair } from '../workbench/FigurePair.tsx';
 import { useStopView } from '../stop/useStopView.ts';
 import { Overview } from '../stop/lazy-overview.ts';
 
@@ -34,8 +32,6 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
   const [besideSelection, setBesideSelection] = useState<Selection>();
   const view = useStopView(lessonPlayer);
   const { player } = lessonPlayer;
-  const beside = shownBeside(lessonPlayer);
-  const { step } = view;
   usePlayedFaults(lessonPlayer);
   useEffect(() => () => player.close(), [player]);
   useEffect(() => {
@@ -50,22 +46,18 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
   return (
     <section className="write-preview" aria-label="Lesson preview">
       <div
-        className={beside ? 'figures-both write-figure' : 'write-figure'}
+        className={isPair(view) ? 'figures-both write-figure' : 'write-figure'}
         data-asking={view.hidden.hints || undefined}
       >
-        <MarksContext value={view.marks}>
-          <FigurePair
-            focus={view.focus}
-            {...{ player, beside, selection, show }}
-            onSelect={setSelection}
-            right={{ selection: besideSelection, onSelect: setBesideSelection }}
-            titles={lesson.beside?.titles}
-            viewpoint={step.viewpoint}
-            caption={figureCaption(lessonPlayer.currentStop().step + 1, view.caption)}
-            compact
-            isDivided
-          />
-        </MarksContext>
+        <Figure
+          view={{ ...view, show }}
+          selection={selection}
+          onSelect={setSelection}
+          right={{ selection: besideSelection, onSelect: setBesideSelection }}
+          caption={figureCaption(lessonPlayer.currentStop().step + 1, view.caption)}
+          compact
+          isDivided
+        />
       </div>
       <div className="write-column">
         <LessonColumn

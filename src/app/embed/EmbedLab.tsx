@@ -9,7 +9,7 @@ import type { Selection } from '../../views/selection.ts';
 import { useSize } from '../../views/size.ts';
 import { LabExplanation } from '../explanation/LabExplanation.tsx';
 import { Announcer } from '../workbench/Announcer.tsx';
-import { Figure, NETWORK_ALONE } from '../workbench/Figure.tsx';
+import { Figure } from '../workbench/Figure.tsx';
 import { usePlayer, useTitle } from '../workbench/hooks.ts';
 import { useShortcuts } from '../shell/keyboard.ts';
 import { openingPlayer } from '../../lab/open-run.ts';
@@ -24,6 +24,7 @@ import '../workbench/workbench.css';
 import './embed.css';
 import { SelectionMenu } from '../workbench/lazy-parts.ts';
 import { keepAddress } from '../shell/address.ts';
+import { NETWORK_ALONE } from '../workbench/figure-view.ts';
 
 type LabRoute = Extract<Route, { page: 'lab' }>;
 
@@ -111,11 +112,9 @@ function OpenLab({
             </p>
           )}
           <Figure
-            player={player}
+            view={{ player, ...(layout.low && { show: NETWORK_ALONE }) }}
             selection={selection}
             onSelect={onSelect}
-            caption=""
-            show={layout.low ? NETWORK_ALONE : undefined}
           />
         </div>
         <div className="embed-words embed-explanation explanation-compact" {...{ tabIndex: 0 }}>

@@ -19,7 +19,8 @@ import { type Shortcut, useShortcuts } from '../shell/keyboard.ts';
 import type { LoadedLesson } from '../course/loaded-lesson.ts';
 import { unknownStepWarning, addressOf, type LessonRoute, openLesson } from '../course/open-lesson.ts';
 import { isDeck } from './host-connection.ts';
-import { EmbedFigures } from './EmbedFigures.tsx';
+import { Figure } from '../workbench/Figure.tsx';
+import { isPair } from '../workbench/figure-view.ts';
 import { usePicture } from './picture.ts';
 import { GradeNotice } from './GradeNotice.tsx';
 import { FrameNav } from './FrameNav.tsx';
@@ -33,7 +34,6 @@ import { SelectionMenu } from '../workbench/lazy-parts.ts';
 import { keepAddress } from '../shell/address.ts';
 import { useStopView } from '../stop/useStopView.ts';
 import { isWhatIf } from '../../player/what-if.ts';
-import { shownBeside } from '../../player/shown-beside.ts';
 import { StopAnnouncer } from '../stop/StopAnnouncer.tsx';
 
 const EmbedPresentation = lazyPart(async () => (await import('./EmbedPresentation.tsx')).EmbedPresentation);
@@ -60,8 +60,9 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
   const [size, words] = [useSize(root), useSize(inside)];
   const { stops } = lessonPlayer.playback;
   const here = stops[stopIndex]!;
-  const { step, hidden } = useStopView(lessonPlayer);
-  const layout = layOut(size ?? { width: 640, height: 480 }, true, shownBeside(lessonPlayer) ? 2 : 1);
+  const view = useStopView(lessonPlayer);
+  const { step, hidden, beside } = view;
+  const layout = layOut(size ?? { width: 640, height: 480 }, true, beside ? 2 : 1);
   const picture = usePicture(lessonPlayer, look === 'page' && layout.low);
   const isNarrow = size !== undefined && size.width < NARROW;
   const isOver = stopIndex === stops.length - 1 && !moving;
@@ -105,12 +106,12 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
         </div>
       ) : (
         <main id="main" className="embed-main" data-asking={hidden.hints || undefined}>
-          <EmbedFigures
-            lessonPlayer={lessonPlayer}
-            shown={picture.shown}
-            selection={selection}
-            onSelect={onSelect}
-          />
+          <div
+            className={`embed-figure scaled${isPair(view) ? ' figures-both' : ''}`}
+            data-shown={picture.shown}
+          >
+            <Figure view={{ ...view, show: picture.show }} selection={selection} onSelect={onSelect} quiet />
+          </div>
           <StepText key={here.step} lessonPlayer={lessonPlayer} warning={warning} inside={inside} />
         </main>
       )}
@@ -179,7 +180,7 @@ function StepText({
 }): ReactElement {
   const { lesson, playback, player } = lessonPlayer;
   const { stopIndex, moving } = useStore(lessonPlayer.store);
-  const { marks, question, hidden, isExplained, isWhatIf: isOff } = useStopView(lessonPlayer);
+  const { beside, marks, question, hidden, isExplained, isWhatIf: isOff } = useStopView(lessonPlayer);
   const scroller = useRef<HTMLDivElement>(null);
   const [box, text] = [useSize(scroller), useSize(inside)];
   const isLaidOut = box !== undefined && text !== undefined;
@@ -215,10 +216,8 @@ function StepText({
         )}
         {!hidden.violations && !isExplained && (
           <MarksContext value={marks}>
-            <ViolationBanner player={player} side={shownBeside(lessonPlayer) && 'left'} />
-            {shownBeside(lessonPlayer) && (
-              <ViolationBanner player={shownBeside(lessonPlayer)!} side="right" />
-            )}
+            <ViolationBanner player={player} side={beside && 'left'} />
+            {beside && <ViolationBanner player={beside} side="right" />}
           </MarksContext>
         )}
       </article>

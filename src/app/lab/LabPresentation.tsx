@@ -8,11 +8,13 @@ import { useExplanation } from '../explanation/useExplanation.ts';
 import { present, watchFullscreen } from '../shell/presenting.ts';
 import { useShortcuts } from '../shell/keyboard.ts';
 import { useFeaturedSpan } from '../workbench/featured-span.ts';
-import { Figure, type FigureProps, NETWORK_ALONE } from '../workbench/Figure.tsx';
+import { Figure } from '../workbench/Figure.tsx';
 import { TEXT_THROTTLE_MS, usePlayer, useNarration } from '../workbench/hooks.ts';
 import { PictureSwitch } from '../workbench/lazy-figure-parts.ts';
 import { magnificationOf } from '../workbench/magnification.ts';
 import { usePictureChoice } from '../workbench/picture-choice.ts';
+import { NETWORK_ALONE } from '../workbench/figure-view.ts';
+import type { RunFigureProps } from '../workbench/RunFigure.tsx';
 import './lab-presentation.css';
 
 interface LabPresentationProps {
@@ -20,7 +22,7 @@ interface LabPresentationProps {
   readonly start: number;
   /** The sentence until something happens. */
   readonly title: string;
-  readonly figure: Pick<FigureProps, 'player' | 'selection' | 'onSelect'>;
+  readonly figure: Pick<RunFigureProps, 'view' | 'selection' | 'onSelect'>;
   /** The menu of what is selected. */
   readonly menu: ReactNode;
   /** The playback bar. */
@@ -60,7 +62,8 @@ export function LabPresentation({ figure, menu, children, ...sentence }: LabPres
   const root = useRef<HTMLElement>(null);
   const size = useSize(root);
   const magnified = magnificationOf(size);
-  const { player, selection, onSelect } = figure;
+  const { view, selection } = figure;
+  const { player } = view;
   const choice = usePictureChoice(useFeaturedSpan(player)?.span.picture);
   useEffect(watchFullscreen, []);
   useEffect(() => root.current?.focus(), []);
@@ -90,13 +93,7 @@ export function LabPresentation({ figure, menu, children, ...sentence }: LabPres
         <PictureSwitch player={player} {...choice} />
       </div>
       <div className="lab-magnified scaled">
-        <Figure
-          {...{ player, selection, onSelect }}
-          caption=""
-          focus={choice.main}
-          show={NETWORK_ALONE}
-          isPresented
-        />
+        <Figure {...figure} view={{ player, focus: choice.main, show: NETWORK_ALONE }} isPresented />
       </div>
       {children}
       <OverlayScale value={magnified}>{menu}</OverlayScale>

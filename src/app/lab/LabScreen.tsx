@@ -174,7 +174,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
     }),
   );
 
-  const figure = { player: figurePlayer, selection, onSelect, caption: '', switchScope: '' };
+  const figure = { view: { player: figurePlayer }, selection, onSelect };
   const playback = (
     <PlaybackControls
       player={player}
@@ -241,6 +241,7 @@ export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
           >
             <Figure
               {...figure}
+              switchScope=""
               narratesWhenPaused
               hint={
                 isManual ? (

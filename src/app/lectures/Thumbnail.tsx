@@ -1,7 +1,7 @@
 /** A small picture of an item. It is drawn only while it is in view, because a lecture can have hundreds. */
 import { memo, type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
 import { StopStill } from '../stop/StopStill.tsx';
-import { NETWORK_ALONE } from '../workbench/Figure.tsx';
+import { NETWORK_ALONE } from '../workbench/figure-view.ts';
 import { thumbnailBox, thumbnailContent } from '../workbench/thumbnail-style.ts';
 import { isSlideAt, type LoadedItem } from './content/load-items.ts';
 import { Slide } from './Slide.tsx';
@@ -87,12 +87,15 @@ function StopPicture({
   width,
 }: Pick<LoadedItem, 'target'> & { readonly index: number; readonly width: number }): ReactElement {
   const playback = useMemo(() => {
-    const { branch, stops } = target.playback();
-    return { branch, stops: stops.map((stop) => ({ ...stop, step: 0 })) };
+    const whole = target.playback();
+    return { ...whole, stops: whole.stops.map((stop) => ({ ...stop, step: 0 })) };
   }, [target]);
   return (
     <StopStill
-      lesson={{ steps: [target.demo ? { ...target.step, show: NETWORK_ALONE } : target.step] }}
+      lesson={{
+        ...target.lesson,
+        steps: [target.demo ? { ...target.step, show: NETWORK_ALONE } : target.step],
+      }}
       protocol={target.protocol}
       playback={playback}
       index={index}

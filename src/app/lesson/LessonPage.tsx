@@ -5,7 +5,6 @@ import type { Protocol } from '../../engine/protocol.ts';
 import { isArchived } from '../../lesson/ids/id.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { SecondRun } from '../../player/lesson-player.ts';
-import { shownBeside } from '../../player/shown-beside.ts';
 import { Button } from '../../ui/Button.tsx';
 import { MenuItem } from '../../ui/Menu.tsx';
 import { writeRoute } from '../../links/route.ts';
@@ -57,7 +56,8 @@ export function LessonPage({
   const page = usePage(player, route.also);
   const { selection, onSelect, dialog, setDialog } = page;
   const here = lessonPlayer.playback.stops[stopIndex]!;
-  const { step, show, focus, hidden, marks, caption, pickable, isWhatIf: isOff } = useStopView(lessonPlayer);
+  const view = useStopView(lessonPlayer);
+  const { step, hidden, isWhatIf: isOff } = view;
   const isLast = stopIndex === lessonPlayer.playback.stops.length - 1;
   useTitle(`${step.title} · ${lesson.title}`);
 
@@ -106,32 +106,18 @@ export function LessonPage({
     <>
       {!presenting && (
         <Workbench
-          kind="lesson"
-          player={player}
-          beside={shownBeside(lessonPlayer)}
-          titles={lesson.beside?.titles}
-          caption={figureCaption(here.step + 1, caption)}
-          selection={selection}
-          onSelect={onSelect}
-          pickable={pickable}
+          view={view}
+          caption={figureCaption(here.step + 1, view.caption)}
+          handlers={page.handlers}
           onToggle={() => lessonPlayer.toggle()}
-          onPartition={page.handlers.onPartition}
-          show={show}
-          focus={focus}
-          switchScope={step.id}
-          viewpoint={step.viewpoint}
-          asking={hidden.hints}
-          hidesViolations={hidden.violations}
           narrated
           hasAnswers
-          marks={marks}
           header={
             <Header
               crumbs={[player.protocol.title, lesson.title]}
               middle={
                 // Side by side each figure has its own.
-                !shownBeside(lessonPlayer) &&
-                !hidden.violations && <PropertyStatus player={player} compact={3} />
+                !view.beside && !hidden.violations && <PropertyStatus player={player} compact={3} />
               }
               actions={
                 <>

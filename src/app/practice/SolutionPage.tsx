@@ -28,14 +28,14 @@ export function SolutionPage({
   const { player, playback } = lessonPlayer;
   const { stopIndex, moving } = useStore(lessonPlayer.store);
   // The problem was posed as a table, so a phone prefers the panel that the text is about.
-  const { show, marks, isWhatIf } = useStopView(lessonPlayer, { hasOnePicture: true });
+  const view = useStopView(lessonPlayer, { hasOnePicture: true });
   const page = usePage(player);
   usePlayedFaults(lessonPlayer);
   useTitle(`Solution · ${problem.title}`);
   useEffect(() => () => player.close(), [player]);
   const onNext = (): void => {
     page.onSelect(undefined);
-    if (stopIndex === playback.stops.length - 1 && !moving && !isWhatIf) onClose();
+    if (stopIndex === playback.stops.length - 1 && !moving && !view.isWhatIf) onClose();
     else lessonPlayer.next();
   };
   const onOverview = (): void => page.setDialog('overview');
@@ -47,17 +47,11 @@ export function SolutionPage({
   return (
     <>
       <Workbench
-        kind="lesson"
-        player={player}
-        caption=""
-        selection={page.selection}
-        onSelect={page.onSelect}
+        view={view}
+        handlers={page.handlers}
         onToggle={() => lessonPlayer.toggle()}
-        onPartition={page.handlers.onPartition}
-        show={show}
         narrated
         hasAnswers
-        marks={marks}
         header={
           <Header
             crumbs={['Solution', problem.title]}

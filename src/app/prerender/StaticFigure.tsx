@@ -6,24 +6,25 @@ import { lessonPath, rootOf } from '../../links/static-page.ts';
 import { Button } from '../../ui/Button.tsx';
 import { AssumedSize } from '../../views/size.ts';
 import type { ArticleFigureProps } from '../reference/article/ArticleFigure.tsx';
-import { ArticlePicture, noteOn } from '../reference/article/ArticlePicture.tsx';
+import { ArticlePicture } from '../reference/article/ArticlePicture.tsx';
 import {
   figureClass,
   figureName,
   type FigurePictures,
   picturesOf,
-  type PlayedScript,
   TASK_CAPTION,
   taskPictures,
 } from '../reference/article/figure-pictures.ts';
 import { stepHref } from '../reference/step-link.ts';
 import { narrationAt } from '../workbench/hooks.ts';
+import type { PlayedScript } from '../stop/still-views.ts';
+import { argumentOf, noteOn, type StillView } from '../workbench/figure-view.ts';
 
 /** A view is laid out for a width in px, so each is drawn twice. static-page.css picks one, and scales it to its column. */
 const LAYOUTS = { wide: 600, narrow: 356 };
 /** As in article.css. */
-const heightOf = ({ step, marks }: FigurePictures['pictures'][number]): number =>
-  step.focus === 'argument' && ['quorums', 'table'].includes(marks.argument?.kind ?? '') ? 260 : 380;
+const heightOf = (view: StillView): number =>
+  ['quorums', 'table'].includes(argumentOf(view)?.kind ?? '') ? 260 : 380;
 
 export const playHref = ({ lesson, stops }: PlayedScript, index: number): string =>
   rootOf(lessonPath(lesson.id)) +
@@ -44,8 +45,8 @@ export function Still({ shown, description, children }: StillProps): ReactElemen
       data-asking={shown.isAsking || undefined}
     >
       {shown.pictures.map((picture, side) => {
-        const { title, name, step, marks, run, index } = picture;
-        const argument = step.focus === 'argument' ? marks.argument : undefined;
+        const { title, name, view } = picture;
+        const argument = argumentOf(view);
         const said =
           argument?.kind === 'table'
             ? argument.rows
@@ -53,13 +54,13 @@ export function Still({ shown, description, children }: StillProps): ReactElemen
                 .join('. ')
             : argument
               ? description
-              : (narrationAt(run, index)?.happened ?? 'The initial state.');
+              : (narrationAt(view.run, view.index)?.happened ?? 'The initial state.');
         return (
           <div
             key={side}
             className="static-picture"
             role="img"
-            aria-label={[title ?? name, noteOn(picture), said].filter(Boolean).join('. ')}
+            aria-label={[title ?? name, noteOn(view), said].filter(Boolean).join('. ')}
           >
             {Object.entries(LAYOUTS).map(([layout, width]) => (
               <div
@@ -68,7 +69,7 @@ export function Still({ shown, description, children }: StillProps): ReactElemen
                 style={{ '--drawn': `${width + 2}px` } as CSSProperties}
                 inert
               >
-                <AssumedSize value={{ width, height: heightOf(picture) }}>
+                <AssumedSize value={{ width, height: heightOf(view) }}>
                   {/* Elements that would fade in are drawn as they end up. */}
                   <AnimatePresence initial={false}>
                     <ArticlePicture {...picture} />

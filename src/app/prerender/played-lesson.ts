@@ -8,7 +8,7 @@ import { preloadLazyParts } from '../../ui/lazy.tsx';
 import { completeViewModel } from '../../views/complete-view-model.ts';
 import { loadRowsLayout } from '../../views/network/View.tsx';
 import { withRuns } from '../course/loaded-lesson.ts';
-import type { PlayedScript } from '../reference/article/figure-pictures.ts';
+import type { PlayedScript } from '../stop/still-views.ts';
 import { Formula } from '../stop/RichText.tsx';
 import { withWeakeningLabels } from '../../engine/weakenings.ts';
 

@@ -1,15 +1,13 @@
 /** A stop's pictures, magnified for the projector. */
 import type { ReactElement } from 'react';
-import type { Panel } from '../../lesson/lesson.ts';
-import type { Picture } from '../../lesson/picture.ts';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import { shownViolations } from '../../engine/view-model.ts';
 import type { Player } from '../../player/player.ts';
 import { shownBeside } from '../../player/shown-beside.ts';
 import type { Selection } from '../../views/selection.ts';
-import type { LiveStopView } from '../stop/useStopView.ts';
-import { NETWORK_ALONE } from '../workbench/Figure.tsx';
-import { FigurePair } from '../workbench/FigurePair.tsx';
+import type { LiveStopView } from '../stop/live-stop-view.ts';
+import { Figure } from '../workbench/Figure.tsx';
+import { isPair, NETWORK_ALONE, titlesOf } from '../workbench/figure-view.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 import { ProjectedDiagrams } from './ProjectedDiagrams.tsx';
 
@@ -20,37 +18,36 @@ export const hasWidePair = (lessonPlayer: LessonPlayer): boolean =>
 interface ProjectedFigureProps {
   readonly lessonPlayer: LessonPlayer;
   readonly view: LiveStopView;
-  readonly show: readonly Panel[];
-  readonly main: Picture;
   readonly selection: Selection | undefined;
   readonly onSelect: (selection: Selection | undefined) => void;
 }
 
 export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
-  const { lessonPlayer, view, main, selection, onSelect } = props;
-  const { lesson, player } = lessonPlayer;
-  const beside = shownBeside(lessonPlayer);
+  const { lessonPlayer, view, selection, onSelect } = props;
+  const { player, beside, focus = 'network' } = view;
   const { moment } = usePlayer(player);
   const other = usePlayer(beside ?? player).moment;
   const isWide = hasWidePair(lessonPlayer);
   // There is room for one panel or for the timeline, whichever the step names first.
   const hasDiagram =
-    !isWide && main === 'network' && props.show.find((panel) => panel !== 'network') === 'space-time';
+    !isWide && focus === 'network' && view.show.find((panel) => panel !== 'network') === 'space-time';
   // At half width a list of properties would displace the figure, and the banner names the violated one.
   const show =
     isWide || hasDiagram
       ? NETWORK_ALONE
-      : props.show.map((panel) => (beside && panel === 'properties' ? 'network' : panel));
+      : view.show.map((panel) => (beside && panel === 'properties' ? 'network' : panel));
   const violationsOf = (side: Player, { broken }: typeof moment): typeof broken =>
     shownViolations(side.protocol.viewModel, broken);
-  const titleOf = (side: Player, i: number): string => {
+  const withViolation = (side: Player, title: string): string => {
     const broken =
       isWide &&
       Object.keys(side.protocol.properties).find((id) =>
         violationsOf(side, side.moment()).some(({ property }) => property === id),
       );
-    return `${lesson.beside?.titles?.[i] ?? side.protocol.title}${broken ? `: ${broken} violated` : ''}`;
+    return broken ? `${title}: ${broken} violated` : title;
   };
+  const [left, right] = titlesOf(view, { player: beside ?? player });
+  const titles = beside && ([withViolation(player, left), withViolation(beside, right)] as const);
   return (
     <div
       className="presentation-figure"
@@ -59,21 +56,12 @@ export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
       data-right-violated={violationsOf(beside ?? player, other).length > 0 || undefined}
       data-asking={view.hidden.hints || undefined}
     >
-      <div
-        className={`presentation-magnified scaled${beside && main !== 'argument' ? ' presentation-two' : ''}`}
-      >
-        <FigurePair
-          {...{ player, beside, selection, onSelect, show }}
-          focus={main}
-          pickable={view.pickable}
-          titles={beside && [titleOf(player, 0), titleOf(beside, 1)]}
+      <div className={`presentation-magnified scaled${isPair(view) ? ' presentation-two' : ''}`}>
+        <Figure
+          view={{ ...view, show, titles }}
+          {...{ selection, onSelect }}
           // Actions on the left run are mirrored, so one menu serves both.
-          right={{
-            selection: undefined,
-            onSelect: (next) => onSelect(next?.kind === 'node' ? next : undefined),
-          }}
-          caption=""
-          viewpoint={view.step.viewpoint}
+          right={{ onSelect: (next) => onSelect(next?.kind === 'node' ? next : undefined) }}
           isPresented
         />
         {hasDiagram && <ProjectedDiagrams lessonPlayer={lessonPlayer} />}

@@ -2,11 +2,10 @@
  * A stop on the projector: the title and the sentence on top, the picture across the whole width, and the question
  * below. Where the picture or the text needs the whole height, they stand side by side instead.
  */
-import { type ReactElement, type ReactNode, use } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import { stopView } from '../../player/stop-view.ts';
-import { shownBeside } from '../../player/shown-beside.ts';
 import { MarksContext, NO_MARKS } from '../../views/marks.ts';
 import type { Selection } from '../../views/selection.ts';
 import { WhatIf } from '../explanation/lazy-what-if.ts';
@@ -21,7 +20,6 @@ import { hasWidePair, ProjectedFigure } from './ProjectedFigure.tsx';
 import { ProjectedNarration } from './ProjectedNarration.tsx';
 import { isSpoken, layoutOf } from './projected-layout.ts';
 import { projectedPicture } from './projected-picture.ts';
-import { SequenceContext } from './sequence.ts';
 import { propertyToExplain, ViolatedProperty } from './ViolatedProperty.tsx';
 
 interface ProjectedStopProps {
@@ -34,16 +32,14 @@ interface ProjectedStopProps {
 export function ProjectedStop(props: ProjectedStopProps): ReactElement {
   const { lessonPlayer, presentation } = props;
   const { lesson, player } = lessonPlayer;
-  const beside = shownBeside(lessonPlayer);
   const { stopIndex } = useStore(lessonPlayer.store);
   const view = useStopView(lessonPlayer, { isProjected: true });
-  const { step, question, hidden, marks, isMoving, isExplained } = view;
+  const { beside, step, show, question, hidden, marks, isMoving, isExplained } = view;
   // While an answer plays without a sentence of its own, the one that led to the question stays.
   const text =
     view.text.length === 0 && question?.state === 'pending' && stopIndex > 0
       ? stopView(lesson, lessonPlayer.playback.stops, { index: stopIndex - 1 }).text
       : view.text;
-  const show = use(SequenceContext)?.panels ?? view.show;
   const { picture, showsText } = useStore(presentation);
   const main = projectedPicture(view, picture);
   const headline = showsText ? undefined : view.headline;
@@ -96,7 +92,7 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
           )}
         </div>
       </FittedText>
-      <ProjectedFigure {...props} view={view} show={show} main={main} />
+      <ProjectedFigure {...props} view={{ ...view, focus: main }} />
       <div
         className="presentation-foot"
         data-spoken={isSpoken(step, showsText) || undefined}

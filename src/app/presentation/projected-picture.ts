@@ -1,9 +1,10 @@
 /** The presenter's choice of the main picture, which both windows share. */
 import type { Picture } from '../../lesson/picture.ts';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
-import { currentStopView, type StopView } from '../../player/stop-view.ts';
+import type { StopView } from '../../player/stop-view.ts';
 import { picturesOffered } from '../workbench/panel-choice.ts';
 import type { PresentationState, PresentationStore } from './presentation.ts';
+import { liveStopView } from '../stop/live-stop-view.ts';
 
 /** A choice lasts for the step, or until the lesson asks for another picture. */
 const scopeOf = ({ step, focus }: StopView): string => `${focus} ${step.id}`.slice(0, 200);
@@ -12,7 +13,7 @@ export const projectedPicture = (view: StopView, chosen: PresentationState['pict
   chosen?.scope === scopeOf(view) ? chosen.id : (view.focus ?? 'network');
 
 export function showNextPicture(lessonPlayer: LessonPlayer, presentation: PresentationStore): void {
-  const view = currentStopView(lessonPlayer);
+  const view = liveStopView(lessonPlayer);
   const { player } = lessonPlayer;
   const ids = picturesOffered(player.protocol.viewModel, player.moment().world, view.focus).map(
     ({ id }) => id,

@@ -2,7 +2,7 @@
 import { createContext, type ReactNode } from 'react';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import { writeRoute } from '../../links/route.ts';
-import { type Panel, plainProse, type Prose } from '../../lesson/lesson.ts';
+import { plainProse, type Prose } from '../../lesson/lesson.ts';
 
 /** A page of a deck, or a slide's first image. */
 export interface SlidePicture {
@@ -38,7 +38,6 @@ export interface PlayerSequence {
   readonly isSlide: () => boolean;
   /** The slide, if one is shown. */
   readonly slide: () => SlideContent | undefined;
-  readonly panels: () => readonly Panel[];
   /** The step of the plan that the clock compares with. It stays the same during a detour. */
   readonly plannedStep: () => number;
 }
@@ -63,7 +62,6 @@ export function spokenSlide(lessonPlayer: SequencedPlayer): string | undefined {
 export interface SequenceParts {
   /** Changes with the lesson player. */
   readonly key: string;
-  readonly panels: readonly Panel[];
   readonly progress: ReactNode;
   /** Fills the screen instead of the figure and its text. */
   readonly slide: ReactNode;

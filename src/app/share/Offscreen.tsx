@@ -2,76 +2,30 @@
 import { MotionGlobalConfig } from 'framer-motion';
 import type { ReactElement } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { NodeId } from '../../engine/world.ts';
-import type { Panel } from '../../lesson/lesson.ts';
-import type { Picture } from '../../lesson/picture.ts';
-import { type Marks, MarksContext, NO_MARKS } from '../../views/marks.ts';
 import type { Player } from '../../player/player.ts';
 import { usePlayer, useNarration } from '../workbench/hooks.ts';
-import { FigurePair } from '../workbench/FigurePair.tsx';
+import { Figure } from '../workbench/Figure.tsx';
+import { type FigureView, isPair } from '../workbench/figure-view.ts';
 import '../workbench/workbench.css';
 import './offscreen.css';
-
-/** What to render. */
-export interface OffscreenScene {
-  readonly player: Player;
-  /** A second figure to the right. */
-  readonly beside?: Player | undefined;
-  /** The titles of the two figures. */
-  readonly titles?: readonly [left: string, right: string] | undefined;
-  /** A caption above the figure, followed by the narration; undefined for the figure alone. */
-  readonly caption?: string | undefined;
-  readonly show?: readonly Panel[] | undefined;
-  readonly focus?: Picture | undefined;
-  /** What a lesson's stop highlights or hides. */
-  readonly marks?: Marks | undefined;
-  readonly viewpoint?: NodeId | undefined;
-}
 
 export interface Offscreen {
   /** What is drawn. */
   readonly element: HTMLElement;
-  /** Renders a scene and resolves once it is stable. */
-  readonly show: (scene: OffscreenScene) => Promise<void>;
+  /** Renders a view, and resolves with its figure once that is stable. A video has a `caption`, followed by the narration. */
+  readonly show: (view: FigureView, caption?: string) => Promise<Element>;
   /** Waits for pending renders. `whole` also waits for layout, which takes a frame or two. */
   readonly settle: (whole: boolean) => Promise<void>;
   readonly close: () => void;
 }
 
-const nothing = (): void => undefined;
-
-function Scene({
-  player,
-  beside,
-  titles,
-  caption,
-  show,
-  focus,
-  marks = NO_MARKS,
-  viewpoint,
-}: OffscreenScene): ReactElement {
-  const figures = (
-    <FigurePair
-      {...{ player, beside, titles, show, focus, viewpoint }}
-      selection={undefined}
-      onSelect={nothing}
-      caption=""
-      quiet
-      showProperties
-      isDivided
-    />
-  );
+function Figures({ view }: { readonly view: FigureView }): ReactElement {
+  const figure = <Figure view={view} quiet showProperties isDivided />;
+  if (!isPair(view)) return figure;
   return (
-    <MarksContext value={marks}>
-      {caption !== undefined && <Head player={player} caption={caption} />}
-      {beside && focus !== 'argument' ? (
-        <div className="figures">
-          <div className="figures-both">{figures}</div>
-        </div>
-      ) : (
-        figures
-      )}
-    </MarksContext>
+    <div className="figures">
+      <div className="figures-both">{figure}</div>
+    </div>
   );
 }
 
@@ -140,11 +94,19 @@ export function openOffscreen(width: number, height: number): Offscreen {
   return {
     element,
     settle,
-    async show(scene) {
-      element.toggleAttribute('data-video', scene.caption !== undefined);
-      element.toggleAttribute('data-asking', scene.marks?.hidesHints === true);
-      root.render(<Scene {...scene} />);
+    async show(view, caption) {
+      element.toggleAttribute('data-video', caption !== undefined);
+      element.toggleAttribute('data-asking', view.marks?.hidesHints === true);
+      root.render(
+        <>
+          {caption !== undefined && <Head player={view.player} caption={caption} />}
+          <Figures view={view} />
+        </>,
+      );
       await settle(true);
+      const figure = element.querySelector('.figures, .figure');
+      if (!figure) throw new Error('there is no figure');
+      return figure;
     },
     close() {
       observer.disconnect();

@@ -3,8 +3,6 @@ import { type ReactElement, useEffect, useRef, useState } from 'react';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
 import type { Player } from '../../player/player.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
-import { currentStopView } from '../../player/stop-view.ts';
-import { figureMarks } from '../stop/stop-marks.ts';
 import { addressOf } from '../course/open-lesson.ts';
 import { isOwn } from '../../lesson/ids/id.ts';
 import { writeBranches } from './link/branches.ts';
@@ -13,6 +11,7 @@ import { LinkSection } from './link/LinkSection.tsx';
 import { PrintSection } from './handout/PrintSection.tsx';
 import { ImageSection } from './image/ImageSection.tsx';
 import { nameOf } from '../shell/download.ts';
+import { liveStopView } from '../stop/live-stop-view.ts';
 import './share.css';
 
 export interface ShareDialogProps {
@@ -63,8 +62,7 @@ export function ShareDialog({ player, beside, titles, lesson, onClose }: ShareDi
   const [others] = useState(() => (beside ? '' : writeBranches(player, lesson !== undefined)));
   const [isCodeLarge, setCodeLarge] = useState(false);
   const name = nameOf(hash);
-  const view = lesson && currentStopView(lesson);
-  const step = view?.step;
+  const view = lesson ? liveStopView(lesson) : { player, beside, titles };
   return (
     <Dialog title="Share this moment" onClose={onClose} wide>
       <div ref={sheet} className={isCodeLarge ? 'share share-code-large' : 'share'}>
@@ -73,17 +71,8 @@ export function ShareDialog({ player, beside, titles, lesson, onClose }: ShareDi
         )}
         {!isCodeLarge && (
           <>
-            <ImageSection
-              name={name}
-              scene={{
-                player,
-                show: step?.show,
-                focus: view?.focus,
-                marks: view && figureMarks(view, lesson),
-                viewpoint: step?.viewpoint,
-              }}
-            />
-            <VideoSection player={player} beside={beside} titles={titles} lesson={lesson} name={name} />
+            <ImageSection name={name} view={view} />
+            <VideoSection player={player} beside={beside} titles={view.titles} lesson={lesson} name={name} />
             {lesson && <PrintSection lesson={lesson.lesson.id} />}
           </>
         )}

@@ -81,10 +81,9 @@ export function RunColumn(props: Props): ReactElement {
         </Button>
       </div>
       <Figure
-        player={player}
+        view={{ player }}
         selection={selection}
         onSelect={onSelect}
-        caption=""
         title={protocol.title}
         name={sideName(protocol.title, side)}
         compact

@@ -3,21 +3,15 @@ import { memo, type ReactElement } from 'react';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
 import type { Playback } from '../../lesson/playback/playback.ts';
-import { hideMarks } from '../../player/hide-marks.ts';
-import { stopView } from '../../player/stop-view.ts';
-import { MarksContext } from '../../views/marks.ts';
 import { Still, type StillProps } from '../workbench/Still.tsx';
-import { pictureMarks } from './stop-marks.ts';
-import { withWeakeningLabels } from '../../engine/weakenings.ts';
+import { stillViews } from './still-views.ts';
 
-interface StopStillProps extends Pick<StillProps, 'drawn'> {
-  readonly lesson: Pick<Lesson, 'steps' | 'beside' | 'weakened'>;
+interface StopStillProps extends Pick<StillProps, 'width' | 'drawn'> {
+  readonly lesson: Lesson;
   readonly protocol: Protocol;
   readonly playback: Pick<Playback, 'branch' | 'stops' | 'beside'>;
   /** The index of the stop. */
   readonly index: number;
-  /** In CSS px. */
-  readonly width: number;
 }
 
 export const StopStill = memo(function StopStill({
@@ -25,18 +19,10 @@ export const StopStill = memo(function StopStill({
   protocol,
   playback,
   index,
-  width,
-  drawn,
+  ...size
 }: StopStillProps): ReactElement {
   const { branch, stops, beside } = playback;
-  const stop = stops[index]!;
-  const view = stopView(lesson, stops, { index }, { isProjected: true });
-  const { step, focus = 'network' } = view;
-  const run = { protocol: hideMarks(withWeakeningLabels(protocol, lesson.weakened), step.hidden), branch };
-  const marks = pictureMarks(view, stop, stops, [run, ...(beside ? [beside] : [])]);
-  return (
-    <MarksContext value={marks}>
-      <Still key={step.id} run={run} index={stop.to} step={{ ...step, focus }} width={width} drawn={drawn} />
-    </MarksContext>
-  );
+  const runs = [{ protocol, branch }, ...(beside ? [beside] : [])];
+  const view = stillViews({ lesson, stops, runs }, index, { isProjected: true })[0]!;
+  return <Still key={view.step.id} view={view} {...size} />;
 });

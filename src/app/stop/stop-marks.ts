@@ -68,7 +68,7 @@ export function figureMarks(
 
 /** `index` is that of the stop. */
 export function stopMarks(view: StopView, lessonPlayer: LessonPlayer, index: number): Marks {
-  const { step, words, mainPanels, isWhatIf } = view;
+  const { step, words, isWhatIf } = view;
   const hidesOtherProperties = !step.show.includes('properties');
   if (isWhatIf) return { ...NO_MARKS, hidesOtherProperties };
   const actions = step.blocks.flatMap((block) => (block.kind === 'do' ? block.lines : []));
@@ -83,6 +83,5 @@ export function stopMarks(view: StopView, lessonPlayer: LessonPlayer, index: num
     stepText: step.blocks.map(wordsOf).join(' '),
     isNewRun: sincePrevious.some(({ action }) => action?.kind === 'again'),
     stopText: words,
-    mainPanels,
   };
 }

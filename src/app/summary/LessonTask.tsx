@@ -136,11 +136,9 @@ function Game({
   return (
     <section className="task" aria-labelledby={heading} data-done={done !== undefined || undefined}>
       <Figure
-        player={controller}
+        view={{ player: controller, show }}
         selection={selection}
         onSelect={select}
-        caption=""
-        show={show}
         quiet
         locksLinks={!LINK_MOVES.some((move) => allows(task, protocol, move))}
       />

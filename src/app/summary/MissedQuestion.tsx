@@ -1,28 +1,23 @@
 /** Reviews a missed question: the student's answer beside the correct one, each with its figure if a run shows it. */
 import { type ReactElement, useMemo, useRef } from 'react';
-import { latest, type Run } from '../../drivers/run.ts';
+import { latest } from '../../drivers/run.ts';
 import { optionRun } from '../../lesson/playback/option-run.ts';
 import { type Inline, type Option, plain, quotedIn, type Step } from '../../lesson/lesson.ts';
 import type { LessonPlayer } from '../../player/lesson-player.ts';
-import { marksOf, MarksContext } from '../../views/marks.ts';
+import { marksOf } from '../../views/marks.ts';
 import { useSize } from '../../views/size.ts';
 import type { Question } from '../../lesson/questions.ts';
 import { InlineText } from '../stop/ProseView.tsx';
 import { Still } from '../workbench/Still.tsx';
 import { Explanation } from '../stop/Question.tsx';
 import { listInWords } from '../../engine/words.ts';
+import { NETWORK_ALONE, type StillView } from '../workbench/figure-view.ts';
 
 /** The height at which figures are laid out, in CSS px. */
 const DRAWN_HEIGHT = 266;
 
 /** The padding in CSS px. Must match summary.css. */
 const PADDING = 8;
-
-/** A moment of a run. */
-interface Picture {
-  readonly run: Run;
-  readonly index: number;
-}
 
 /** Joins the texts of options. */
 const saying = (options: readonly Option[]): string =>
@@ -49,7 +44,7 @@ export function MissedQuestion({
   const [correct] = right;
   const [world, branched] = useMemo(
     () =>
-      [wrong, correct].map((option): Picture | undefined => {
+      [wrong, correct].map((option): StillView | undefined => {
         const run = option && optionRun(player.protocol, playback, asked, option);
         return run && { run, index: latest(run).index };
       }),
@@ -101,27 +96,25 @@ function Side({
   readonly says: string;
   readonly options: readonly Option[];
   readonly step: Step;
-  readonly picture: Picture | undefined;
+  readonly picture: StillView | undefined;
   readonly because?: readonly Inline[] | undefined;
 }): ReactElement {
   const text = options.flatMap((option) => option.text);
   const side = useRef<HTMLElement>(null);
   const width = useSize(side)?.width;
   const ids = picture?.run.branch.moments[0]!.world.setup.cluster.ids ?? [];
+  const marks = marksOf(plain(text), quotedIn([{ kind: 'paragraph', text }]), ids);
   return (
     <figure className={`missed-side missed-${kind}`} ref={side}>
       <figcaption>
         {says}: <b>{saying(options)}</b>
       </figcaption>
       {picture && width !== undefined && (
-        <MarksContext value={marksOf(plain(text), quotedIn([{ kind: 'paragraph', text }]), ids)}>
-          <Still
-            {...picture}
-            step={{ ...step, show: ['network'], focus: 'network' }}
-            width={width - 2 * PADDING}
-            drawn={{ height: DRAWN_HEIGHT }}
-          />
-        </MarksContext>
+        <Still
+          view={{ ...picture, marks, show: NETWORK_ALONE, viewpoint: step.viewpoint }}
+          width={width - 2 * PADDING}
+          drawn={{ height: DRAWN_HEIGHT }}
+        />
       )}
       {because && (
         <p className="missed-because">

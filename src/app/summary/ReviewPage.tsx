@@ -5,7 +5,6 @@ import { lessons } from 'virtual:lessons';
 import { questionsOf } from '../../lesson/questions.ts';
 import { variantOf } from '../../lesson/playback/variant.ts';
 import { createLessonPlayer, type LessonPlayer } from '../../player/lesson-player.ts';
-import { shownBeside } from '../../player/shown-beside.ts';
 import { Button } from '../../ui/Button.tsx';
 import { LoadFailureNotice, Loading } from '../../ui/lazy.tsx';
 import type { Selection } from '../../views/selection.ts';
@@ -123,27 +122,15 @@ function Question({
     { keys: ['PageDown', '→', 'Enter', 'Space', 'N'], does: 'Next', run: next },
     ...[1, 2, 3, 4, 5].map((n) => ({ keys: [String(n)], run: () => lessonPlayer.pick(n - 1) })),
   ]);
-  const { show, focus, question, marks, pickable } = useStopView(lessonPlayer);
+  const view = useStopView(lessonPlayer);
   const prose = useRef<HTMLElement>(null);
   useRevealStop(lessonPlayer, prose);
   return (
     <Workbench
-      kind="lesson"
-      player={player}
-      beside={shownBeside(lessonPlayer)}
-      titles={lesson.beside?.titles}
-      caption=""
-      selection={selection}
-      onSelect={onSelect}
-      pickable={pickable}
+      view={view}
+      handlers={{ selection, onSelect, onPartition: () => undefined }}
       onToggle={() => lessonPlayer.toggle()}
-      onPartition={() => undefined}
-      show={show}
-      focus={focus}
-      viewpoint={step.viewpoint}
-      asking={question?.state === 'open'}
       narrated
-      marks={marks}
       header={<Header crumbs={['Review', from]} />}
       side={
         <div className="lesson-column">

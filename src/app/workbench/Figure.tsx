@@ -1,272 +1,49 @@
-/** A player's figure: the main picture with its narration, and the supporting picture below it. */
-import { type CSSProperties, type ReactElement, type ReactNode, useMemo, useState } from 'react';
-import type { Action } from '../../engine/action.ts';
-import type { Quorum } from '../../engine/view-model.ts';
-import type { NodeId } from '../../engine/world.ts';
-import { MarksContext, useMarks } from '../../views/marks.ts';
-import type { Pickable } from '../../views/network-input.ts';
-import type { Panel } from '../../lesson/lesson.ts';
-import type { Picture } from '../../lesson/picture.ts';
-import type { Player } from '../../player/player.ts';
-import { receivedOf } from '../../views/received/table-cache.ts';
-import type { Selection } from '../../views/selection.ts';
-import { useFeaturedSpan } from './featured-span.ts';
-import { usePlayer, useQuorums } from './hooks.ts';
-import {
-  ComparedRuns,
-  MainPanel,
-  PanelMenu,
-  PictureSwitch,
-  PropertyStatus,
-  QuorumOverlap,
-  SequenceFigure,
-  TableFigure,
-  ViewpointMenu,
-} from './lazy-figure-parts.ts';
-import { usePictureChoice } from './picture-choice.ts';
-import { NetworkFigure } from './NetworkFigure.tsx';
-import { Sentence } from './Sentence.tsx';
-import './figure.css';
-import { partitionAction } from './partition.ts';
-import { lazyPart } from '../../ui/lazy.tsx';
-import { useShownExplanation } from './shown-explanation.ts';
-import { isReticent, weakeningNote } from '../../views/weakening-note.ts';
+/** Draws a view on any screen: its run and, if it has a second one, that to the right. The caller supplies their grid. */
+import { type ReactElement, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { NO_MARKS } from '../../views/marks.ts';
+import { besideMarks, type FigureView, isPair, noteOn, titlesOf } from './figure-view.ts';
+import { RunFigure, type RunFigureProps } from './RunFigure.tsx';
 
-const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
-  waiting: <div className="figure-panels" />,
-});
-
-const QuorumSystem = lazyPart(
-  async () => (await import('../../views/quorum-system/View.tsx')).QuorumSystemView,
-);
-
-/** What to show where there is little room. */
-export const NETWORK_ALONE: readonly Panel[] = ['network'];
-
-export interface FigureProps {
-  readonly player: Player;
-  /** The run that is shown beside this one. Their logs show the same indexes. */
-  readonly other?: Player | undefined;
-  /** That run's note on a weakened protocol. This figure leaves as much room, so that both are laid out alike. */
-  readonly besideNote?: string | undefined;
-  readonly selection: Selection | undefined;
-  readonly onSelect: (selection: Selection | undefined) => void;
-  /** Pressing a node answers a question instead of selecting it. */
-  readonly pickable?: Pickable | undefined;
-  /** The figure's caption; empty for none. */
-  readonly caption: string;
-  /** The panels to show, in order. Empty: the usual one. Absent: all there are. */
-  readonly show?: readonly Panel[] | undefined;
-  /** The main picture. By default, the network. */
-  readonly focus?: Picture | undefined;
-  /** Replaces `focus` until the reader chooses. */
-  readonly suggested?: Picture | undefined;
-  /** Lets the reader choose the pictures. The choice lasts until this value or `focus` changes. */
-  readonly switchScope?: string | undefined;
-  /** A line below the main picture, which says what can be done with it. */
-  readonly hint?: ReactNode;
-  /** A heading, where several figures stand side by side. */
-  readonly title?: string | undefined;
-  /** The accessible name, if another figure has the same heading. */
-  readonly name?: string | undefined;
-  /** Shows the property status beside the heading. */
-  readonly showProperties?: boolean | undefined;
-  /** Half a page wide. */
-  readonly compact?: boolean | undefined;
-  /** Hides the narration. */
-  readonly quiet?: boolean | undefined;
-  /** The page does not show the narration during playback, so it is updated only when that pauses. */
-  readonly narratesWhenPaused?: boolean | undefined;
-  /** Uses the presentation layout, with fewer labels. */
-  readonly isPresented?: boolean | undefined;
-  /** The initial viewpoint. What that node cannot know is hidden. */
-  readonly viewpoint?: NodeId | undefined;
-  /** Disables cutting and healing links. */
-  readonly locksLinks?: boolean | undefined;
+interface FigureProps extends RunFigureProps {
+  /** The selection in the second run. By default nothing can be selected there. */
+  readonly right?: Pick<RunFigureProps, 'selection' | 'onSelect'>;
+  /** Draws a rule between two runs. */
+  readonly isDivided?: boolean;
 }
 
-export const ARGUMENT_HINT = 'To crash a node or to ask why, choose Network above.';
+const useNote = (view: FigureView): string | undefined =>
+  useStore(view.player.store, () => view.beside && noteOn(view));
 
-/** The nodes that can be chosen as a viewpoint. */
-const viewersOf = (player: Player): readonly NodeId[] =>
-  player.protocol.viewModel.scenery === 'camp'
-    ? (receivedOf(player.protocol.viewModel, player.moment().world)?.rows.map(({ node }) => node) ?? [])
-    : [];
-
-/** The evidence of an explanation takes the place of what the lesson points at. */
-export function Figure(props: FigureProps): ReactElement {
-  const own = useMarks();
-  const evidence = useShownExplanation(props.player, 'evidence');
-  const marks = useMemo(() => (evidence ? { ...own, ...evidence } : own), [own, evidence]);
-  // One node's view would hide the traitor that an explanation names.
-  const isExplained = useShownExplanation(props.player, 'announcement') !== undefined;
-  return (
-    <MarksContext value={marks}>
-      <MarkedFigure {...props} viewpoint={isExplained ? undefined : props.viewpoint} />
-    </MarksContext>
-  );
-}
-
-function MarkedFigure(props: FigureProps): ReactElement {
-  const {
-    player,
-    selection,
-    onSelect,
-    pickable,
-    caption,
-    show,
-    title,
-    name = title,
-    showProperties,
-    compact,
-    quiet,
-    isPresented,
-    viewpoint,
-    locksLinks,
-  } = props;
-  const { moment, event } = usePlayer(player);
-  const marks = useMarks();
-  const { argument, subject, hidesQuorums } = marks;
-  const formed = useQuorums(player);
-  const named = useMemo(
-    () =>
-      subject?.quorums.map(({ members, label = 'quorum' }): Quorum => ({
-        members,
-        says: label,
-        decides: true,
-        tone: 'accent',
-      })),
-    [subject],
-  );
-  const quorums =
-    named && (named.length > 0 || isReticent(marks) || hidesQuorums) && subject?.at === moment.index
-      ? named
-      : formed;
-  const choice = usePictureChoice(
-    useFeaturedSpan(player)?.span.picture ?? props.focus,
-    props.switchScope,
-    props.suggested,
-  );
-  const [chosenPanels, setChosenPanels] = useState<readonly Panel[]>([]);
-  const act = (action: Action): void => {
-    player.act(action);
-  };
-  // Pause while a message is selected, so that it does not arrive.
-  const select = (next: Selection | undefined): void => {
-    if (next?.kind === 'message') player.pause();
-    onSelect(next);
-  };
-  // The user's viewpoint lasts until a step requests a different one.
-  const [chosen, setChosen] = useState({ requested: viewpoint, viewpoint });
-  if (chosen.requested !== viewpoint) setChosen({ requested: viewpoint, viewpoint });
-  const { setup } = moment.world;
-  // Expensive, and depends only on the setup.
-  const viewers = useMemo(() => setup && viewersOf(player), [player, setup]);
-  const through =
-    chosen.viewpoint !== undefined && viewers.includes(chosen.viewpoint) ? chosen.viewpoint : undefined;
-  const setViewpoint = (next: NodeId | undefined): void =>
-    setChosen({ requested: viewpoint, viewpoint: next });
-  const quorumSystem = show?.find((panel) => panel.includes(':'));
-  const shownArgument = choice.main === 'argument' ? argument : undefined;
-  const main = !shownArgument && (quorumSystem || choice.main === 'argument') ? 'network' : choice.main;
-  const hint = shownArgument && props.hint ? ARGUMENT_HINT : props.hint;
-  const note = weakeningNote(player.protocol, moment.world, marks, shownArgument !== undefined);
-  const canSwitch = props.switchScope !== undefined && !quorumSystem;
-  const names = ['figure'];
-  if (main === 'network' && player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
-  if (quorumSystem) names.push('figure-static');
-  if (compact) names.push('figure-compact');
-  if (isPresented) names.push('figure-presentation');
-
-  const picture = { player, selection, pickable, viewpoint: through, isPresented };
-  const panel = { ...picture, main, other: props.other, of: name };
-  const network = quorumSystem ? (
-    <QuorumSystem system={quorumSystem} />
-  ) : (
-    <NetworkFigure
-      moment={moment}
-      event={event}
-      facts={player.protocol.facts}
-      viewModel={player.protocol.viewModel}
-      playhead={player.head}
-      selection={selection}
-      quorums={quorums}
-      onSelect={select}
-      onAct={act}
-      onSeek={(index) => player.seekIndex(index)}
-      onPartition={locksLinks ? undefined : (groups) => act(partitionAction(moment.world, groups))}
-      pickable={pickable}
-      compact={isPresented === true || (compact === true && player.protocol.viewModel.scenery === 'camp')}
-      viewpoint={through}
-      isPresented={isPresented}
+export function Figure({ right, isDivided, ...props }: FigureProps): ReactElement {
+  const { view } = props;
+  const { player, beside, marks = NO_MARKS } = view;
+  const secondMarks = useMemo(() => besideMarks(marks), [marks]);
+  const secondView = beside ? { ...view, player: beside, beside: player, marks: secondMarks } : view;
+  const notes = [useNote(view), useNote(secondView)];
+  if (!isPair(view)) return <RunFigure {...props} />;
+  const titles = titlesOf(view, secondView);
+  const half = { ...props, caption: '', compact: true };
+  const second = (
+    <RunFigure
+      {...half}
+      view={secondView}
+      title={titles[1]}
+      besideNote={notes[0]}
+      selection={right?.selection}
+      onSelect={right?.onSelect}
     />
   );
-  const viewpointMenu = viewers.length > 0 && (
-    <ViewpointMenu viewers={viewers} value={through} onChoose={setViewpoint} />
-  );
-
   return (
-    <section
-      className={names.join(' ')}
-      aria-label={name ?? 'The figure'}
-      data-main={main}
-      style={{ '--title': JSON.stringify(title) } as CSSProperties}
-    >
-      {(canSwitch || caption !== '') && (
-        <div className="figure-bar">
-          {canSwitch && <PictureSwitch player={player} {...choice} />}
-          <p className="figure-caption aside">{caption}</p>
-          {canSwitch && !shownArgument && viewpointMenu}
-          {canSwitch && !show && (
-            <PanelMenu player={player} main={main} show={chosenPanels} onChoose={setChosenPanels} />
-          )}
+    <>
+      <RunFigure {...half} title={titles[0]} besideNote={notes[1]} />
+      {isDivided ? (
+        <div className="figures-beside" data-side="right">
+          {second}
         </div>
+      ) : (
+        second
       )}
-      {title !== undefined && (
-        <header className="figure-head">
-          <h2 className="figure-title">{title}</h2>
-          {showProperties && <PropertyStatus player={player} compact={1} />}
-        </header>
-      )}
-      <div
-        className="figure-main"
-        data-hinted={Boolean(hint) || undefined}
-        data-quiet={quiet || isPresented || undefined}
-        data-noted={Boolean(note || props.besideNote) || undefined}
-      >
-        <div
-          className="figure-note"
-          aria-live="polite"
-          data-beside={props.besideNote === '' ? undefined : props.besideNote}
-        >
-          {note && <p className="figure-weakened">{note}</p>}
-        </div>
-        {shownArgument?.kind === 'runs' ? (
-          <ComparedRuns comparison={shownArgument} />
-        ) : shownArgument?.kind === 'table' ? (
-          <TableFigure table={shownArgument} firstEpoch={player.protocol.viewModel.firstEpoch} />
-        ) : shownArgument ? (
-          <QuorumOverlap argument={shownArgument} />
-        ) : main === 'network' ? (
-          network
-        ) : main === 'sequence' ? (
-          <SequenceFigure {...picture} onSelect={select} />
-        ) : (
-          <MainPanel {...panel} onSelect={select} fallback={network} />
-        )}
-        {!canSwitch && main === 'network' && viewpointMenu}
-        <Sentence
-          player={player}
-          viewpoint={through}
-          isHidden={quiet || isPresented}
-          waitsForPause={props.narratesWhenPaused}
-        />
-        {Boolean(hint) && <div className="figure-hint aside">{hint}</div>}
-      </div>
-      {/* On a projector, the sequence diagram and the tables need all the room. */}
-      {(main === 'network' || !isPresented) && (
-        <Panels {...panel} onSelect={onSelect} show={show ?? (canSwitch ? chosenPanels : undefined)} />
-      )}
-    </section>
+    </>
   );
 }

@@ -3,13 +3,8 @@
  */
 import { type ReactElement, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { isWeakened } from '../../engine/node-faults.ts';
-import type { NodeId } from '../../engine/world.ts';
-import type { Pickable } from '../../views/network-input.ts';
-import type { Panel } from '../../lesson/lesson.ts';
 import type { Picture } from '../../lesson/picture.ts';
-import type { Player } from '../../player/player.ts';
-import { type Marks, MarksContext, NO_MARKS } from '../../views/marks.ts';
+import { MarksContext, NO_MARKS } from '../../views/marks.ts';
 import type { Selection } from '../../views/selection.ts';
 import { Announcer } from './Announcer.tsx';
 import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx';
@@ -24,8 +19,10 @@ import { PictureSwitch } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
 import { LessonHint } from './LessonHint.tsx';
 import { timelineStore } from './timeline-store.ts';
-import { ARGUMENT_HINT } from './Figure.tsx';
-import { FigurePair } from './FigurePair.tsx';
+import { ARGUMENT_HINT } from './RunFigure.tsx';
+import { Figure } from './Figure.tsx';
+import { type FigureView, titlesOf } from './figure-view.ts';
+import type { StopView } from '../../player/stop-view.ts';
 
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
 
@@ -33,83 +30,37 @@ const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx'))
 const PHONE = '(max-width: 820px)';
 
 export interface WorkbenchProps {
-  readonly player: Player;
-  /** A second player, shown beside the first. */
-  readonly beside?: Player | undefined;
-  /** The titles of the two figures. By default, their protocols and differing options. */
-  readonly titles?: readonly [left: string, right: string] | undefined;
+  /** A stop's view or, for a run without a lesson, only the player. */
+  readonly view: FigureView & Partial<Pick<StopView, 'step' | 'hidden'>>;
   readonly header: ReactNode;
   readonly side: ReactNode;
-  /** The figure's caption; empty for none. */
-  readonly caption: string;
-  readonly selection: Selection | undefined;
-  readonly onSelect: (selection: Selection | undefined) => void;
-  /** Pressing a node answers a question instead of selecting it. */
-  readonly pickable?: Pickable | undefined;
-  /** The initial viewpoint. */
-  readonly viewpoint?: NodeId | undefined;
-  /** The panels to show, in order. Empty: the usual ones. Absent: all there are. */
-  readonly show?: readonly Panel[] | undefined;
-  /** The main picture, until the reader chooses another. By default, the network. */
-  readonly focus?: Picture | undefined;
-  /** When this changes, the reader's choice of picture ends. */
-  readonly switchScope?: string | undefined;
-  /** `lab` is a run without a lesson. */
-  readonly kind: 'lab' | 'lesson';
-  /** A question is open, so hide anything that reveals its answer. */
-  readonly asking?: boolean | undefined;
-  readonly hidesViolations?: boolean;
+  readonly caption?: string;
   /** The caller provides the narration, and the timeline appears only on request. */
-  readonly narrated?: boolean | undefined;
+  readonly narrated?: boolean;
   /** The side column answers “Why?”. */
-  readonly hasAnswers?: boolean | undefined;
-  /** The highlights for the current sentence. */
-  readonly marks?: Marks | undefined;
-  /** Opens the partition dialog. */
-  readonly onPartition: () => void;
+  readonly hasAnswers?: boolean;
+  readonly handlers: {
+    readonly selection: Selection | undefined;
+    readonly onSelect: (selection: Selection | undefined) => void;
+    /** Opens the partition dialog. */
+    readonly onPartition: () => void;
+  };
   /** Play or pause. */
   readonly onToggle: () => void;
 }
 
-/** The second figure's title: its protocol, plus the differences if both use the same one. */
-function titleBeside(player: Player, beside: Player): string {
-  const { title, options } = beside.protocol;
-  if (player.protocol !== beside.protocol) return title;
-  const { world } = beside.moment();
-  const own = player.moment().world.setup.options;
-  const differing = Object.entries(world.setup.options)
-    .filter(([name, value]) => own[name] !== value)
-    .map(([name, value]) => `${options[name]?.label.toLowerCase() ?? name}: ${value}`);
-  const weakened = isWeakened(world) ? ['weakened'] : [];
-  return [title, ...weakened, ...differing].join(', ');
-}
-
 export function Workbench(props: WorkbenchProps): ReactElement {
-  const {
-    player,
-    beside,
-    titles,
-    header,
-    side,
-    caption,
-    selection,
-    onSelect,
-    pickable,
-    show,
-    viewpoint,
-    kind,
-    asking,
-    narrated,
-    marks,
-    onPartition,
-    onToggle,
-    switchScope = '',
-  } = props;
+  const { view, header, side, caption = '', narrated, onToggle } = props;
+  const { selection, onSelect, onPartition } = props.handlers;
+  const { player, beside, step, show, hidden, pickable, marks = NO_MARKS } = view;
+  const kind = step ? 'lesson' : 'lab';
+  const asking = hidden?.hints === true;
+  const switchScope = step?.id ?? '';
   // A phone has one picture in sight, so it selects the table that a stop is about. At half width, only logs fit there.
-  const table = show?.find((panel) => marks?.mainPanels?.includes(panel));
+  const table = show?.find((panel) => view.mainPanels?.includes(panel as Picture));
   const suggested =
     useMediaQuery(PHONE) && (!beside || table === 'logs') ? (table as Picture | undefined) : undefined;
-  const pairChoice = usePictureChoice(props.focus, switchScope, suggested);
+  const pairChoice = usePictureChoice(view.focus, switchScope, suggested);
   const isArgument = pairChoice.main === 'argument';
   const isRequested = useStore(timelineStore);
   // The controls also explain an action that was refused.
@@ -128,13 +79,13 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     />
   );
   const [besideSelection, setBesideSelection] = useState<Selection>();
-  const rightTitle = beside && (titles?.[1] ?? titleBeside(player, beside));
   const figures = (
-    <FigurePair
-      {...{ player, beside, selection, onSelect, pickable, show, viewpoint, caption, hint, switchScope }}
-      focus={beside ? pairChoice.main : props.focus}
-      suggested={beside ? undefined : suggested}
-      titles={[titles?.[0], rightTitle]}
+    <Figure
+      {...{ selection, onSelect }}
+      // Two runs share one bar and one hint, which the workbench draws.
+      {...(beside
+        ? { view: { ...view, focus: pairChoice.main } }
+        : { view, caption, hint, switchScope, suggested })}
       right={{ selection: besideSelection, onSelect: setBesideSelection }}
       quiet={narrated}
       showProperties
@@ -148,9 +99,9 @@ export function Workbench(props: WorkbenchProps): ReactElement {
       data-asking={asking || undefined}
       data-told={narrated || undefined}
     >
-      <MarksContext value={marks ?? NO_MARKS}>{header}</MarksContext>
+      <MarksContext value={marks}>{header}</MarksContext>
       <main className="workbench-main" id="main">
-        <MarksContext value={marks ?? NO_MARKS}>
+        <MarksContext value={marks}>
           {beside ? (
             <div className="figures">
               <div className="figure-bar">
@@ -163,7 +114,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
           ) : (
             figures
           )}
-          {kind === 'lesson' && !props.hidesViolations && (
+          {hidden && !hidden.violations && (
             <div className="workbench-violations">
               <ViolationBanner player={player} side={beside && 'left'} />
               {beside && <ViolationBanner player={beside} side="right" />}
@@ -176,7 +127,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
         {hasTimeline && (
           <section className="workbench-timeline" aria-label="The timeline">
             {beside ? (
-              <MarksContext value={marks ?? NO_MARKS}>
+              <MarksContext value={marks}>
                 <PairedDiagram left={player} right={beside} />
               </MarksContext>
             ) : (
@@ -204,7 +155,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
         />
       )}
       <Announcer player={player} />
-      {beside && <Announcer player={beside} title={rightTitle} />}
+      {beside && <Announcer player={beside} title={titlesOf(view, { player: beside })[1]} />}
     </div>
   );
 }

@@ -5,14 +5,13 @@ import { sampleLesson } from '../../../tools/testing/sample-lesson.ts';
 import { latest } from '../../drivers/run.ts';
 import { parseLesson } from '../../lesson/parser/parse.ts';
 import { createLessonPlayer, type LessonPlayer } from '../../player/lesson-player.ts';
-import { currentStopView } from '../../player/stop-view.ts';
 import { protocolCalled } from '../../protocols/index.ts';
-import { MarksContext, NO_MARKS } from '../../views/marks.ts';
+import { NO_MARKS } from '../../views/marks.ts';
 import { weakeningNote } from '../../views/weakening-note.ts';
 import { readTrace, writeTrace } from '../../voting/trace.ts';
 import { loadWithFigure } from '../course/loaded-lesson.ts';
-import { figureMarks } from '../stop/stop-marks.ts';
 import { Figure } from './Figure.tsx';
+import { liveStopView } from '../stop/live-stop-view.ts';
 
 withCleanPage();
 
@@ -69,19 +68,7 @@ it.each([
   ['an option without effect', pbft('S1, S2, S3, S4'), '', []],
 ])('draws the right note for %s', async (_, head, body, notes) => {
   const lessonPlayer = await open(head, body);
-  const view = currentStopView(lessonPlayer);
-  await show(
-    <MarksContext value={figureMarks(view, lessonPlayer)}>
-      <Figure
-        player={lessonPlayer.player}
-        focus={view.focus}
-        selection={undefined}
-        onSelect={() => undefined}
-        caption=""
-        isPresented
-      />
-    </MarksContext>,
-  );
+  await show(<Figure view={liveStopView(lessonPlayer)} isPresented />);
   expect(texts('[aria-live] .figure-weakened')).toEqual(notes);
 });
 

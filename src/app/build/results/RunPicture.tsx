@@ -4,7 +4,8 @@ import type { Run } from '../../../drivers/run.ts';
 import type { Player } from '../../../player/player.ts';
 import { clamp } from '../../../ui/clamp.ts';
 import { Segmented } from '../../../ui/Segmented.tsx';
-import { Figure, NETWORK_ALONE } from '../../workbench/Figure.tsx';
+import { Figure } from '../../workbench/Figure.tsx';
+import { NETWORK_ALONE } from '../../workbench/figure-view.ts';
 
 /** In px: what a picture needs besides its rows, the heights of a row, and what the steps need. */
 const MARGIN = 52;
@@ -51,13 +52,12 @@ export function RunPicture({
       )}
       <div className="build-figure" style={style}>
         <Figure
-          player={player}
-          selection={undefined}
-          onSelect={() => undefined}
-          caption=""
+          view={{
+            player,
+            focus: showsBoth ? 'sequence' : picture,
+            show: showsBoth ? ['logs'] : NETWORK_ALONE,
+          }}
           name="The failing run"
-          focus={showsBoth ? 'sequence' : picture}
-          show={showsBoth ? ['logs'] : NETWORK_ALONE}
           quiet
           locksLinks
         />

@@ -3,12 +3,11 @@
  * votes and the clock therefore cover the whole lecture, while only one run is open.
  */
 import { isFromLesson } from '../../../lecture/lecture.ts';
-import type { Lesson, Panel } from '../../../lesson/lesson.ts';
+import type { Lesson } from '../../../lesson/lesson.ts';
 import type { LessonStop } from '../../../lesson/stops.ts';
 import { type LessonPlayer, playRecording } from '../../../player/lesson-player.ts';
 import type { LoadedItem } from './load-items.ts';
 import { shiftedStop } from './load-target.ts';
-import { currentStopView } from '../../../player/stop-view.ts';
 
 /** Moves the target's stops behind the lecturer's blocks. An introduction or a problem statement gets a stop of its own. */
 function stopsOf(
@@ -57,11 +56,6 @@ export function itemPlayer(
     beside,
   );
 }
-
-/** Blocks are counted from the end, because the lecturer's come first. */
-export const panelsAt = ({ step, target }: LoadedItem, lessonPlayer: LessonPlayer): readonly Panel[] =>
-  target.panels?.at(lessonPlayer.currentStop().blocks[0] - step.blocks.length) ??
-  currentStopView(lessonPlayer).show;
 
 export function closeLessonPlayer({ player, beside, store }: LessonPlayer): void {
   store.setState({ running: false });

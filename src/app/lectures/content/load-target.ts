@@ -25,8 +25,6 @@ export interface LoadedTarget extends LoadedLesson {
   readonly demo?: Demo;
   readonly problem?: GeneratedProblem;
   readonly page?: ShownPage;
-  /** The panels for each block, if they change within the step. */
-  readonly panels?: readonly Step['show'][];
   readonly warnings?: readonly string[];
 }
 
@@ -136,13 +134,15 @@ function problemTarget({ problem, protocol }: LoadedProblem): LoadedTarget {
       title: problem.title,
       blocks: blocksBefore(Infinity).map((block, line) => ({ ...block, line })),
     },
-    panels: steps.flatMap(({ blocks, show }) => blocks.map(() => show)),
     seconds: DEFAULT_SECONDS.practice,
     playback() {
       const whole = playbackOf(loaded);
       return {
         ...whole,
-        stops: whole.stops.map((stop) => shiftedStop(stop, blocksBefore(stop.step).length)),
+        stops: whole.stops.map((stop) => ({
+          ...shiftedStop(stop, blocksBefore(stop.step).length),
+          show: steps[stop.step]!.show,
+        })),
       };
     },
   };

@@ -14,6 +14,7 @@ import { titleOf } from '../content/load-items.ts';
 import { StepFinder } from '../StepFinder.tsx';
 import { Thumbnail } from '../Thumbnail.tsx';
 import type { LecturePlayer } from './lecture-player.ts';
+import { liveStopView } from '../../stop/live-stop-view.ts';
 
 const ExportDialog = lazyPart(async () => (await import('../share/ExportDialog.tsx')).ExportDialog);
 const ImageSection = lazyPart(async () => (await import('../../share/image/ImageSection.tsx')).ImageSection);
@@ -31,7 +32,6 @@ export function LectureDialogs({
 }: OverviewProps & { readonly page: PageState; readonly isFinding: boolean }): ReactElement {
   const { player, onClose } = props;
   const { lessonPlayer, current, warning } = useStore(player.store);
-  const { show, viewpoint, id } = current.step;
   const visit = (lesson: string, step: string): void => {
     onClose();
     void player.open([...player.path().slice(0, 2), lesson, step]);
@@ -41,10 +41,7 @@ export function LectureDialogs({
       {page.dialog === 'share' ? (
         <ExportDialog of={player} onClose={onClose}>
           {!player.isSlide() && (
-            <ImageSection
-              name={id.replace('/', '-')}
-              scene={{ player: lessonPlayer.player, show, viewpoint }}
-            />
+            <ImageSection name={current.step.id.replace('/', '-')} view={liveStopView(lessonPlayer)} />
           )}
         </ExportDialog>
       ) : (

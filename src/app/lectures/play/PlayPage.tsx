@@ -11,7 +11,7 @@ import { lessonShortcuts } from '../../controls/shortcuts.ts';
 import { useTitle } from '../../workbench/hooks.ts';
 import { type PageState, usePage } from '../../controls/usePage.ts';
 import { lectureAddress } from '../address.ts';
-import { closeLessonPlayer, panelsAt } from '../content/item-player.ts';
+import { closeLessonPlayer } from '../content/item-player.ts';
 import { isSlideAt, titleOf } from '../content/load-items.ts';
 import { Opening } from '../Opening.tsx';
 import { PageNotes } from '../decks/PageNotes.tsx';
@@ -95,7 +95,6 @@ function Playing({
   const { page: shown } = current.target;
   const parts = {
     key: current.item.id,
-    panels: panelsAt(current, lessonPlayer),
     progress: <LectureProgress player={player} />,
     slide: isSlideAt(current, stopIndex) && <Slide of={current} />,
     hasFigure: !isSlideAt(current, stopIndex + 1),

@@ -15,7 +15,7 @@ import type { PageState } from '../../controls/usePage.ts';
 import { LessonMenuItems } from '../../controls/LessonMenuItems.tsx';
 import { Workbench } from '../../workbench/Workbench.tsx';
 import { lectureAddress } from '../address.ts';
-import { inSourceLesson, panelsAt } from '../content/item-player.ts';
+import { inSourceLesson } from '../content/item-player.ts';
 import { isSlideAt, type LoadedItem, titleOf } from '../content/load-items.ts';
 import { PagePicture } from '../decks/PagePicture.tsx';
 import { SlideProse } from '../Slide.tsx';
@@ -26,7 +26,6 @@ import { LectureSummary } from './LectureSummary.tsx';
 import { ItemNavigation } from './ItemNavigation.tsx';
 import { usePlayedFaults } from '../../stop/usePlayedFaults.ts';
 import { useStopView } from '../../stop/useStopView.ts';
-import { shownBeside } from '../../../player/shown-beside.ts';
 import { StopAnnouncer } from '../../stop/StopAnnouncer.tsx';
 import { spokenSlide } from '../../presentation/sequence.ts';
 
@@ -45,7 +44,7 @@ export function ReadingView(props: ReadingViewProps): ReactElement {
   const { player, page } = props;
   const { lessonPlayer, current } = useStore(player.store);
   const isSlide = isSlideAt(current, useStore(lessonPlayer.store).stopIndex);
-  const { hidden } = useStopView(lessonPlayer);
+  const { hidden, beside } = useStopView(lessonPlayer);
   useItemScroll(current, isSlide);
   useEffect(() => keepAnswers(inSourceLesson(lessonPlayer, current)), [lessonPlayer, current]);
   const header = (
@@ -58,7 +57,7 @@ export function ReadingView(props: ReadingViewProps): ReactElement {
       ]}
       middle={
         !isSlide &&
-        !shownBeside(lessonPlayer) &&
+        !beside &&
         !hidden.violations && <PropertyStatus player={lessonPlayer.player} compact={3} />
       }
       actions={
@@ -170,28 +169,16 @@ export function FigureItem({ player, page, header, progress, onNext }: ItemProps
   const { step, item } = current;
   const source = useMemo(() => inSourceLesson(lessonPlayer, current), [lessonPlayer, current]);
   usePlayedFaults(lessonPlayer);
-  const { focus, marks, caption, pickable, hidden } = useStopView(lessonPlayer);
+  const view = useStopView(lessonPlayer);
   return (
     <Workbench
-      kind="lesson"
+      view={view}
       header={header}
-      player={lessonPlayer.player}
-      beside={shownBeside(lessonPlayer)}
-      titles={lessonPlayer.lesson.beside?.titles}
-      show={panelsAt(current, lessonPlayer)}
-      focus={focus}
-      viewpoint={step.viewpoint}
-      caption={detour ? (step.fig ?? '') : figureCaption(index + 1, caption)}
-      marks={marks}
-      pickable={pickable}
-      asking={hidden.hints}
-      hidesViolations={hidden.violations}
+      caption={detour ? (step.fig ?? '') : figureCaption(index + 1, view.caption)}
       narrated={item.kind !== 'lab'}
       hasAnswers
-      selection={page.selection}
-      onSelect={page.onSelect}
+      handlers={page.handlers}
       onToggle={() => lessonPlayer.toggle()}
-      onPartition={page.handlers.onPartition}
       side={
         <LessonColumn
           lessonPlayer={source}

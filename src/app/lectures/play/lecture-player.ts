@@ -6,7 +6,7 @@ import type { LessonPlayer } from '../../../player/lesson-player.ts';
 import { restoreLessonState, type SavedLessonState, saveLessonState } from '../../../player/lesson-state.ts';
 import { LECTURE_PREFIX, type SequencedPlayer, type PlayerSequence } from '../../presentation/sequence.ts';
 import { wholeItemId } from '../content/demo-parts.ts';
-import { closeLessonPlayer, itemPlayer, panelsAt } from '../content/item-player.ts';
+import { closeLessonPlayer, itemPlayer } from '../content/item-player.ts';
 import { stepWithItemId } from '../content/lesson-library.ts';
 import { isSlideAt, type LoadedItem } from '../content/load-items.ts';
 import { loadDetour, type LoadedLecture } from '../content/load-lecture.ts';
@@ -154,7 +154,6 @@ export function createLecturePlayer(
     lessonPlayer: () => store.getState().lessonPlayer,
     isSlide: () => isSlideAt(store.getState().current, self.lessonPlayer().currentStop().stopNumber),
     slide: () => (self.isSlide() ? slideContentOf(store.getState().current) : undefined),
-    panels: () => panelsAt(store.getState().current, self.lessonPlayer()),
     plannedStep: () => store.getState().detour?.index ?? store.getState().index,
     go: (index) => items[index] && show(index, undefined),
     path() {

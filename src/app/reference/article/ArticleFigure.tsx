@@ -5,14 +5,8 @@ import { schedule } from '../../../timeline/schedule.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { stepHref } from '../step-link.ts';
 import { ArticlePicture } from './ArticlePicture.tsx';
-import {
-  figureClass,
-  figureName,
-  picturesOf,
-  type PlayedScript,
-  TASK_CAPTION,
-  taskPictures,
-} from './figure-pictures.ts';
+import { figureClass, figureName, picturesOf, TASK_CAPTION, taskPictures } from './figure-pictures.ts';
+import type { PlayedScript } from '../../stop/still-views.ts';
 
 export interface ArticleFigureProps {
   readonly played: PlayedScript;

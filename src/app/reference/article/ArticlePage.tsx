@@ -12,7 +12,7 @@ import { jumpTo, ReferenceLayout } from '../ReferenceLayout.tsx';
 import { ArticleFigure, TaskFigure } from './ArticleFigure.tsx';
 import { ArticleIntro } from './ArticleIntro.tsx';
 import { ArticleSections } from './ArticleSections.tsx';
-import type { PlayedScript } from './figure-pictures.ts';
+import type { PlayedScript } from '../../stop/still-views.ts';
 import { FramedFigure } from './FramedFigure.tsx';
 import './article.css';
 

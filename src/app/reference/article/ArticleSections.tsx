@@ -3,7 +3,7 @@ import { type ComponentType, Fragment, type ReactElement } from 'react';
 import { type PrintedPart, printedSteps } from '../../../lesson/printed.ts';
 import { ArticleBlock } from './ArticleBlock.tsx';
 import type { ArticleFigureProps } from './ArticleFigure.tsx';
-import type { PlayedScript } from './figure-pictures.ts';
+import type { PlayedScript } from '../../stop/still-views.ts';
 
 interface ArticleSectionsProps {
   readonly played: PlayedScript;

@@ -8,9 +8,12 @@ it('draws a question at its own moment, without hints', () => {
   const at = (index: number) => picturesOf({ lesson, stops, runs: [player.run()] }, index, 'Figure 1');
   expect(at(STOPS.asksOne)).toMatchObject({
     isAsking: true,
-    pictures: [{ index: stops[STOPS.asksOne]!.to, title: undefined, marks: { hidesHints: true } }],
+    pictures: [{ title: undefined, view: { index: stops[STOPS.asksOne]!.to, marks: { hidesHints: true } } }],
   });
-  expect(at(STOPS.elected)).toMatchObject({ isAsking: false, pictures: [{ marks: { hidesHints: false } }] });
+  expect(at(STOPS.elected)).toMatchObject({
+    isAsking: false,
+    pictures: [{ view: { marks: { hidesHints: false } } }],
+  });
 });
 
 it('shows each run of a pair at its own moment, under its title', () => {
@@ -24,7 +27,7 @@ it('shows each run of a pair at its own moment, under its title', () => {
   );
   const { from, to } = stops[STOPS.elected]!;
   expect(pictures).toMatchObject([
-    { title: 'Left: Raft', index: to, marks: { stop: { from, to } } },
-    { title: 'Right: Raft', index: 1, marks: { stop: beside } },
+    { title: 'Left: Raft', view: { index: to, marks: { stop: { from, to } } } },
+    { title: 'Right: Raft', view: { index: 1, marks: { stop: beside } } },
   ]);
 });

@@ -1,23 +1,11 @@
 /** What a figure of an article shows. */
-import type { Run } from '../../../drivers/run.ts';
 import { stretchesOf } from '../../../lesson/figure/figure.ts';
-import type { Lesson } from '../../../lesson/lesson.ts';
 import { openTask, runFor, taskPanels } from '../../../lesson/playback/task.ts';
-import { type LessonStop, picturedStop } from '../../../lesson/stops.ts';
-import { hideMarks } from '../../../player/hide-marks.ts';
-import { stopView } from '../../../player/stop-view.ts';
+import { picturedStop } from '../../../lesson/stops.ts';
 import type { Stretch } from '../../../timeline/schedule.ts';
-import { NO_MARKS } from '../../../views/marks.ts';
-import { pictureMarks } from '../../stop/stop-marks.ts';
-import { type ArticlePictureProps, noteOn } from './ArticlePicture.tsx';
-import { withWeakeningLabels } from '../../../engine/weakenings.ts';
-
-export interface PlayedScript {
-  readonly lesson: Lesson;
-  readonly stops: readonly LessonStop[];
-  /** Two, if it compares runs. */
-  readonly runs: readonly Run[];
-}
+import type { ArticlePictureProps } from './ArticlePicture.tsx';
+import { labeledRuns, type PlayedScript, stillViews } from '../../stop/still-views.ts';
+import { argumentOf, noteOn, titlesOf } from '../../workbench/figure-view.ts';
 
 export interface FigurePictures {
   /** One for each run. */
@@ -30,36 +18,23 @@ export interface FigurePictures {
   readonly isAsking: boolean;
 }
 
-const labeledRuns = ({ lesson, runs }: PlayedScript): readonly Run[] =>
-  runs.map((run) => ({ ...run, protocol: withWeakeningLabels(run.protocol, lesson.weakened) }));
-
 /** `index` is that of the stop. */
 export function picturesOf(played: PlayedScript, index: number, name: string): FigurePictures {
-  const { lesson, stops } = played;
-  const all = labeledRuns(played);
-  const stop = stops[index]!;
-  const view = stopView(lesson, stops, { index });
-  const { step, focus = 'network' } = view;
-  const runs = step.hidesBeside ? all.slice(0, 1) : all;
-  const marks = pictureMarks(view, stop, stops, runs);
-  const argument = focus === 'argument' ? marks.argument : undefined;
-  const drawn = argument ? runs.slice(0, 1) : runs;
-  const stretches = stretchesOf(picturedStop(step, stops, stop).stop, drawn);
-  const pictures = drawn.map((run, side) => ({
-    name,
-    run: { ...run, protocol: hideMarks(run.protocol, step.hidden) },
-    step: { ...step, focus },
-    marks: { ...marks, ...(side > 0 && marks.beside) },
-    index: side === 0 ? stop.to : stop.beside!.to,
-    title:
-      drawn.length > 1
-        ? `${side === 0 ? 'Left' : 'Right'}: ${lesson.beside?.titles?.[side] ?? run.protocol.title}`
-        : undefined,
-  }));
+  const { stops } = played;
+  const views = stillViews(played, index);
+  const [view, second] = [views[0]!, views[1]];
+  const argument = argumentOf(view);
+  const titles = second && titlesOf(view, second);
+  const stretches = stretchesOf(
+    picturedStop(view.step, stops, stops[index]!).stop,
+    played.runs.slice(0, views.length),
+  );
   return {
-    pictures: pictures.map((picture, side) => ({
-      ...picture,
-      besideNote: pictures[1 - side] && noteOn(pictures[1 - side]!),
+    pictures: views.map((one, side) => ({
+      name,
+      view: one,
+      title: titles && `${side === 0 ? 'Left' : 'Right'}: ${titles[side]}`,
+      besideNote: second && noteOn(views[1 - side]!),
     })),
     stretches: !argument && stretches.some(({ from, to }) => to > from) ? stretches : [],
     hasControls:
@@ -81,18 +56,9 @@ export function taskPictures(played: PlayedScript): FigurePictures | undefined {
   const open =
     task && openTask(task, runFor(task, protocol, { branch, ...(beside && { beside }) }), () => undefined);
   if (!open) return undefined;
-  const step = { show: taskPanels(task, lesson) };
+  const view = { run: open.run, index: open.base, show: taskPanels(task, lesson) };
   return {
-    pictures: [
-      {
-        name: 'The start of the task',
-        run: open.run,
-        index: open.base,
-        step,
-        marks: NO_MARKS,
-        title: undefined,
-      },
-    ],
+    pictures: [{ name: 'The start of the task', view }],
     stretches: [],
     hasControls: false,
     isAsking: false,

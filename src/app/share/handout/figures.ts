@@ -7,16 +7,15 @@ import { narrate } from '../../../views/narration/narration.ts';
 import type { LoadedLesson } from '../../course/loaded-lesson.ts';
 import { openLesson } from '../../course/open-lesson.ts';
 import { readRoute } from '../../../links/route.ts';
-import { type Offscreen, type OffscreenScene, openOffscreen } from '../Offscreen.tsx';
+import { type Offscreen, openOffscreen } from '../Offscreen.tsx';
 import { pictureOf } from '../image/image.ts';
 import type { RecordEntry } from './lecture-record.ts';
 import { isOwn } from '../../../lesson/ids/id.ts';
 import { loadLesson } from '../../course/load-lesson.ts';
-import { NETWORK_ALONE } from '../../workbench/Figure.tsx';
 import { figureMarks } from '../../stop/stop-marks.ts';
 import { currentStopView } from '../../../player/stop-view.ts';
 import { shownBeside } from '../../../player/shown-beside.ts';
-import { weakeningNote } from '../../../views/weakening-note.ts';
+import { forPrint } from '../../workbench/figure-view.ts';
 
 /** A rendered figure. */
 export interface Drawing {
@@ -57,32 +56,20 @@ export interface FigureRenderer {
 const sizeFor = ({ beside }: Lesson): readonly [number, number] => (beside ? BOTH : ALONE);
 
 async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> {
-  const { lesson, player } = from;
-  const view = currentStopView(from);
-  const { step, show, focus } = view;
-  const [width, height] = focus === 'argument' ? ARGUMENT : step.hidesBeside ? ALONE : sizeFor(lesson);
+  const stop = currentStopView(from);
+  const { player } = from;
+  const view = { ...stop, player, beside: shownBeside(from), marks: figureMarks(stop, from) };
+  const { step, focus, beside } = view;
+  const [width, height] = focus === 'argument' ? ARGUMENT : beside ? BOTH : ALONE;
   const isAlone = focus !== undefined && focus !== 'network';
   const scale = focus === 'sequence' || focus === 'argument' ? SEQUENCE : isAlone ? SINGLE_PICTURE : 1;
   Object.assign(offscreen.element.style, { width: `${width * scale}px`, height: `${height * scale}px` });
-  const scene: OffscreenScene = {
-    player,
-    beside: shownBeside(from),
-    titles: lesson.beside?.titles,
-    show: isAlone ? NETWORK_ALONE : show,
-    focus,
-    marks: figureMarks(view, from),
-    viewpoint: step.viewpoint,
-  };
-  await offscreen.show(scene);
-  const figure = offscreen.element.querySelector('.figures') ?? offscreen.element.querySelector('.figure');
-  if (!figure) throw new Error('there is no figure');
+  const figure = await offscreen.show(forPrint(view));
   const { branch } = player.run();
   const event = eventAt(branch, player.store.getState().index);
   const narration =
     whatIfInWords(from) ?? (event && focus !== 'argument' ? narrate(player.protocol, event).happened : '');
-  const notes = [player, ...(scene.beside && focus !== 'argument' ? [scene.beside] : [])].map((one) =>
-    weakeningNote(one.protocol, one.moment().world, scene.marks!, focus === 'argument'),
-  );
+  const notes = [...figure.querySelectorAll('.figure-weakened')].map(({ textContent }) => textContent);
   const picture = pictureOf(figure, {
     title: [...new Set(notes), narration || step.title].filter(Boolean).join('. '),
     hasBackground: false,

@@ -2,9 +2,10 @@
 import { type ReactElement, useState } from 'react';
 import { messageOf } from '../../../engine/words.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { type OffscreenScene, openOffscreen } from '../Offscreen.tsx';
+import { openOffscreen } from '../Offscreen.tsx';
 import { fileOf, pictureOf, pngOf } from './image.ts';
 import { exportFailedMessage, savedMessage, save } from '../../shell/download.ts';
+import type { FigureView } from '../../workbench/figure-view.ts';
 
 /** Controls to omit from the image. The viewpoint menu stays if a node is chosen. */
 const CONTROLS =
@@ -20,11 +21,11 @@ interface ImageSectionProps {
   /** The base file name. */
   readonly name: string;
   /** What the page shows. */
-  readonly scene: OffscreenScene;
+  readonly view: FigureView;
 }
 
 /** Captures the visible figure, or an offscreen copy if its parts are separated. */
-async function taken(scene: OffscreenScene): Promise<SVGSVGElement | undefined> {
+async function taken(view: FigureView): Promise<SVGSVGElement | undefined> {
   const draw = (figure: Element): SVGSVGElement =>
     pictureOf(figure, {
       title: figure.querySelector('.figure-sentence')?.textContent ?? 'The figure',
@@ -37,17 +38,16 @@ async function taken(scene: OffscreenScene): Promise<SVGSVGElement | undefined> 
   if (figure.getBoundingClientRect().width > 0) return draw(figure);
   const offscreen = openOffscreen(...TOGETHER);
   try {
-    await offscreen.show(scene);
-    return draw(offscreen.element.querySelector('.figure')!);
+    return draw(await offscreen.show(view));
   } finally {
     offscreen.close();
   }
 }
 
-export function ImageSection({ name, scene }: ImageSectionProps): ReactElement {
+export function ImageSection({ name, view }: ImageSectionProps): ReactElement {
   const [said, setSaid] = useState('');
   const file = async (kind: 'png' | 'svg'): Promise<Blob | undefined> => {
-    const picture = await taken(scene);
+    const picture = await taken(view);
     if (!picture) return undefined;
     return kind === 'png'
       ? pngOf(picture, SCALE)

@@ -87,7 +87,7 @@ export function VideoSection({ player, beside, titles, lesson, name }: VideoSect
     // A video of a step has no sentence, so the whole step is its subject.
     const marks = isByStep
       ? { ...NO_MARKS, step: spans.step, beside: { step: spans.beside?.step } }
-      : undefined;
+      : NO_MARKS;
     const caption = figureCaption(number, step.fig ?? step.title);
     return {
       caption: `${lesson.lesson.title} · ${caption}`,
@@ -112,7 +112,7 @@ export function VideoSection({ player, beside, titles, lesson, name }: VideoSect
       frames,
       run: player.run(),
       beside: beside?.run(),
-      titles: titles ?? lesson?.lesson.beside?.titles,
+      titles,
       sceneOf,
       onFrame: (done) => setProgress({ done, all: frames.length }),
       signal: controller.signal,

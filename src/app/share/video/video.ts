@@ -4,8 +4,9 @@ import type { Run } from '../../../drivers/run.ts';
 import type { PlannedFrame } from './frame-plan.ts';
 import type { VideoWriter } from './writer.ts';
 import type { GifWriter } from './gif.ts';
-import { type OffscreenScene, openOffscreen } from '../Offscreen.tsx';
+import { openOffscreen } from '../Offscreen.tsx';
 import { fileOf, painted, pictureOf } from '../image/image.ts';
+import type { FigureView } from '../../workbench/figure-view.ts';
 
 export type VideoFormat = 'webm' | 'gif';
 
@@ -25,7 +26,7 @@ export interface VideoOptions {
   readonly beside: Run | undefined;
   readonly titles: readonly [left: string, right: string] | undefined;
   /** The display settings for a step. */
-  readonly sceneOf: (step: number) => Pick<OffscreenScene, 'caption' | 'show' | 'viewpoint' | 'beside'>;
+  readonly sceneOf: (step: number) => Omit<FigureView, 'player'> & { readonly caption: string };
   /** Reports the number of finished frames. */
   readonly onFrame: (done: number) => void;
   readonly signal: AbortSignal;
@@ -54,7 +55,8 @@ export async function renderVideo(options: VideoOptions): Promise<Blob> {
       if (right) seekToFrame(right, frame.t, frame.beside);
       if (frame.step !== step) {
         ({ step } = frame);
-        await offscreen.show({ player: left, beside: right, titles, ...sceneOf(step) });
+        const { caption, ...view } = sceneOf(step);
+        await offscreen.show({ player: left, beside: right, titles, ...view }, caption);
       } else await offscreen.settle(isNewMoment);
       await painted(await fileOf(pictureOf(offscreen.element)), canvas);
       await writer.add(frame.ms);
