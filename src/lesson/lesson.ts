@@ -1,7 +1,7 @@
 /** The parsed form of a lesson, as plain JSON. */
 import type { WeakeningLabel } from '../engine/protocol.ts';
 import type { Inline, Prose } from './rich-text.ts';
-import type { Picture } from './picture.ts';
+import type { panels, Picture } from './picture.ts';
 
 export * from './rich-text.ts';
 
@@ -125,25 +125,6 @@ export function stepCalled({ steps }: { readonly steps: readonly Pick<Step, 'id'
   return named < 0 && steps[Number(name) - 1] ? Number(name) - 1 : named;
 }
 
-/** The panels a step may ask for. */
-export const panels = [
-  'network',
-  'certificates',
-  'operations',
-  'logs',
-  'algorithm',
-  'space-time',
-  'inspector',
-  'properties',
-  'machine',
-  'ledger',
-  'quorum-progress',
-  'received',
-  'signal',
-  'electable',
-  'members',
-  'messages',
-] as const;
 /** A quorum system to draw instead of the network: `weights:3+1+1` or `grid:3x3`. */
 type QuorumDiagram = `${'weights' | 'grid'}:${string}`;
 export type Panel = (typeof panels)[number] | QuorumDiagram;

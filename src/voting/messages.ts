@@ -1,7 +1,7 @@
 /** The requests to the class server and its replies. Every request is acknowledged. */
 import * as v from 'valibot';
-import { type Panel, panels } from '../lesson/lesson.ts';
-import { currentPanelName, pictures } from '../lesson/picture.ts';
+import type { Panel } from '../lesson/lesson.ts';
+import { currentPanelName, panels, pictures } from '../lesson/picture.ts';
 import { QUORUM_DIAGRAM } from '../lesson/quorum-diagram.ts';
 import { between, short, upTo } from '../player/validation.ts';
 

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import { panels as asked } from '../../lesson/lesson.ts';
 import { panels } from '../../views/panels.ts';
-import { pictures } from '../../lesson/picture.ts';
+import { panels as asked, pictures } from '../../lesson/picture.ts';
 
 test('lessons can ask for every panel by its name', () => {
   expect(panels.filter(({ id }) => !(asked as readonly string[]).includes(id))).toEqual([]);

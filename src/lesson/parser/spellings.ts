@@ -1,6 +1,6 @@
 /** The names that lessons use for panels and moves. Older spellings are still accepted. */
-import { type MoveKind, moveKinds, type Panel, panels } from '../lesson.ts';
-import { currentPanelName, type Picture, pictures } from '../picture.ts';
+import { type MoveKind, moveKinds, type Panel } from '../lesson.ts';
+import { currentPanelName, panels, type Picture, pictures } from '../picture.ts';
 
 /** A set of ids with their spellings. */
 interface Spellings<Id> {
