@@ -54,20 +54,24 @@ test('a failure shows each step with its handler, changes and output, and is tri
     withStatement(figure8, 'advanceCommitIndex', "console.log('counting', node.state.matchIndex);"),
   );
   await expect(await runTests(page)).toContainText('commits entry 1 of term 1 by counting its copies');
-  await expect(page.locator('.build-cause')).toContainText(
+  await expect(page.locator('.build-key-steps')).toContainText(
     /committed A1 at index 1\. Later S\d became leader of term \d without it/,
   );
   await expect(page.getByRole('group', { name: 'Sequence diagram' })).toBeVisible();
   await page.locator('.build-picture').getByText('Logs', { exact: true }).click();
   await expect(page.locator('.build-figure [data-entry]').first()).toBeVisible();
 
-  const step = page.locator('.build-steps > [data-current]');
+  const step = page.locator('.build-steps [data-current]');
   await expect(step).toContainText(/commitIndex\s*0 → 1/);
   await expect(step).toContainText(/console\.log\s*counting \{"S/);
   await expect(page.locator('.cm-running')).toContainText('function onAppendEntriesReply');
   await expect(step).not.toContainText('votedFor');
   await step.getByRole('button', { name: /Show all of/ }).click();
   await expect(step).toContainText('votedFor');
+  await step.getByRole('button', { name: 'First wrong step' }).press('ArrowUp');
+  await expect(step).not.toContainText('First wrong step');
+  await page.keyboard.press('ArrowRight');
+  await expect(step.getByRole('button', { name: 'First wrong step' })).toBeInViewport();
   await page.getByRole('button', { name: 'Play' }).click();
   await expect(page.getByRole('button', { name: 'Next step' })).toBeDisabled({ timeout: 120_000 });
 

@@ -49,7 +49,7 @@ test('three pasted logs and the run that produces them take five interactions', 
   await button(page, 'Play run: how this state arises').click();
   await expect(entriesOf(page, 'S3')).toHaveCount(0);
   await expectLogs(page, HOMEWORK);
-  await expect(page.locator('.ask-steps')).toContainText('S3 wins term 5 with votes from S1 and S3.');
+  await expect(page.locator('.step-list')).toContainText('S3 wins term 5 with votes from S1 and S3.');
   expect(mistakes).toEqual([]);
 });
 
@@ -81,7 +81,7 @@ test('the run behind an answer survives in long links, short links and embeds', 
     'Entry 2 (term 3): committed',
   ]);
   await button(page, 'Play run: Entry 3 (term 5), can be lost').click();
-  await page.locator('.ask-steps button').last().click();
+  await page.locator('.step-list button').last().click();
   const overwritten = HOMEWORK.map(() => [3, 3, 4, 6]);
   await expectLogs(page, overwritten);
   const { nodes } = await settled(page);
@@ -181,7 +181,7 @@ test('the answers follow a crash, and a switch restarts the servers', async ({ o
   await page.getByRole('switch', { name: 'If all restart' }).press('Space');
   await expect(panel).toContainText('S4: yes. S1, S2, S3, S4, S6 and S7 can vote for it.');
   await button(page, 'Play run: S1, yes').click();
-  await page.locator('.ask-steps button').last().click();
-  await expect(page.locator('.ask-steps')).toContainText(/S1 restarts.*S1 wins term 8/);
+  await page.locator('.step-list button').last().click();
+  await expect(page.locator('.step-list')).toContainText(/S1 restarts.*S1 wins term 8/);
   await expect(node(page, 'S1')).toHaveAccessibleName(/leader/i);
 });

@@ -42,7 +42,7 @@ test('finds and plays a counterexample for a disabled rule', async ({ open: page
   await expect(panel(page).getByRole('heading', { level: 1 })).toHaveText('Agreement violated');
   expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   await expect(page.locator('.figure-main')).toContainText('first wrong step');
-  const steps = panel(page).locator('.checker-step');
+  const steps = panel(page).locator('.step-line');
   await expect(steps.last()).toContainText(/Accept/);
   await expect(panel(page)).toContainText(/Here the missing rule would have applied\. “[^”]+”/);
 
@@ -53,7 +53,7 @@ test('finds and plays a counterexample for a disabled rule', async ({ open: page
   await expectViolated(page, 'Agreement');
 
   // The rule card highlights where the disabled rule would have applied.
-  await panel(page).locator('.checker-step-highlighted').getByRole('button').first().click();
+  await panel(page).locator('.step-list > [data-highlighted]').getByRole('button').first().click();
   await chooseTool(page, 'Rules');
   await expect(page.locator('.rule-highlighted.rule-weak[data-rule="PR.2"]').first()).toBeVisible();
   await page.keyboard.press('x');
@@ -81,12 +81,12 @@ test('shows a wrong step that has done no harm, with its evidence, in the figure
   await press(page, 'Start search');
   await press(page, 'Stop and show the wrong step');
   await expect(panel(page).getByRole('heading', { level: 1 })).toHaveText('A wrong step, but no harm found');
-  const cause = panel(page).getByRole('region', { name: 'The first wrong step' });
+  const cause = panel(page).getByRole('region', { name: 'The cause' });
   await expect(cause.getByRole('listitem')).toHaveText([/votes for/, /although it has already voted/]);
   await expect(cause).toContainText('Appendix B, Lemma 2');
   await expect(page.locator('.figure-main')).toContainText('first wrong step');
   await cause.getByRole('button').first().click();
-  await expect(cause.getByRole('listitem').first()).toHaveAttribute('aria-current', 'step');
+  await expect(cause.getByRole('button').first()).toHaveAttribute('aria-current', 'step');
   await expect(cause).toBeInViewport({ ratio: 1 });
   expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   await press(page, 'Change search settings');
@@ -111,7 +111,7 @@ test('opens a result in its own lab at the cause, and stays open for another pro
   await expect(page.locator('.figure-main')).toContainText('first wrong step');
   await expect(page.locator('.figure-main')).toContainText(/C\d/);
   await expect(panel(page).getByRole('heading', { level: 1 })).toBeFocused();
-  const wrong = panel(page).locator('.checker-cause [data-wrong]');
+  const wrong = panel(page).locator('.checker-cause [data-mark=wrong]');
   await expect(wrong).toBeInViewport();
 
   await page.goBack();
@@ -177,7 +177,7 @@ test('a counterexample from a scripted scenario replays', async ({ open: page })
   await page.getByLabel('Start from').selectOption('The initial state');
   await panel(page).getByText('5 min').click();
   await press(page, 'Start search');
-  await panel(page).locator('.checker-step-go').last().click();
+  await panel(page).locator('.step-line').last().click();
   await expect(labStatus(page)).toHaveText(/^\d+ violation/);
   await panel(page).getByText('What was explored').click();
   await expect(panel(page).getByRole('region', { name: 'Random search' })).toContainText('servers');

@@ -21,7 +21,7 @@ async function openChecker(page: Page, place: string): Promise<void> {
 async function play(page: Page): Promise<void> {
   await playButton(page).click();
   await page.getByLabel('Speed').selectOption('8');
-  await expect(panel(page).locator('.checker-step').last()).toHaveAttribute('aria-current', 'step', {
+  await expect(panel(page).locator('.step-line').last()).toHaveAttribute('aria-current', 'step', {
     timeout: 120_000,
   });
 }
@@ -99,7 +99,7 @@ test('a stall under cut links plays in the network, and shows what its missing r
   await expect(page.locator('.figure-sentence')).toContainText('remains leader without checking');
   for (const step of await round(page).all()) {
     await step.getByRole('button').click();
-    await expect(step).toHaveAttribute('aria-current', 'step');
+    await expect(step.getByRole('button')).toHaveAttribute('aria-current', 'step');
   }
 });
 
@@ -129,7 +129,7 @@ test('on a phone, the checker opens on the screen, and so does its form', async 
   await expect(verdict(page)).toBeInViewport();
   await playButton(page).click();
   await panel(page).getByRole('button', { name: 'Stop' }).click();
-  await panel(page).locator('.checker-step').last().getByRole('button').click();
+  await panel(page).locator('.step-line').last().click();
   await expect(page.locator('.figure-main')).toBeInViewport({ ratio: 0.8 });
   await panel(page).getByRole('button', { name: 'Change search settings' }).click();
   await expect(page.getByLabel('Property to check')).toBeInViewport();

@@ -121,7 +121,7 @@ test('a counterexample plays on the diagram, up to its violation', async ({ open
   const before = await titles(page).first().boundingBox();
   const violations = diagram(page).locator('[data-mark="violation"]');
   await expect(violations).toHaveCount(0);
-  await page.locator('.checker-step-go').last().click();
+  await page.locator('.step-line').last().click();
   await expect(violations.last()).toBeVisible();
   expect(await titles(page).first().boundingBox()).toEqual(before);
 });

@@ -151,7 +151,7 @@ export const screenshots: readonly Screenshot[] = [
       await open(page, 'lab/raft/three?mode=find');
       await page.getByLabel('Switch a rule off…').selectOption('SW-UPTODATE');
       await button(page, 'Start search').click();
-      await page.locator('.checker-cause [data-wrong] button').click({ timeout: 300_000 });
+      await page.locator('.checker-cause [data-mark=wrong] button').click({ timeout: 300_000 });
       await page.locator('.figure-main').getByText('first wrong step').waitFor();
       return screenshot(page);
     },
@@ -224,7 +224,7 @@ export const screenshots: readonly Screenshot[] = [
         ),
       );
       await button(page, /^Run tests/).click();
-      await button(page, /^Step \d+: .* breaks the rule/).click({ timeout: 300_000 });
+      await button(page, /First wrong step: .* breaks the rule/).click({ timeout: 300_000 });
       return screenshot(page);
     },
   },

@@ -1,6 +1,12 @@
 /** Shows a counterexample: the violated property, its steps, and ways to replay or share it. */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
-import { BOUND_CAVEAT, reasonsFor, STALL_TITLES } from '../../checker/timed/listed-steps.ts';
+import {
+  BOUND_CAVEAT,
+  reasonsFor,
+  roundStepAt,
+  roundTitle,
+  STALL_TITLES,
+} from '../../checker/timed/listed-steps.ts';
 import type { Counterexample } from '../../checker/search.ts';
 import { isSuspect, NO_HARM, ONLY_AUXILIARY } from '../../checker/wrong-step.ts';
 import type { Protocol } from '../../engine/protocol.ts';
@@ -11,21 +17,21 @@ import type { Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
 import { featureSpan } from '../workbench/featured-span.ts';
 import { usePlayer } from '../workbench/hooks.ts';
+import { causeSteps } from '../workbench/steps/listed-step.ts';
+import { StepList } from '../workbench/steps/StepList.tsx';
 import { type Route, writeRoute } from '../../links/route.ts';
 import { optionValuesOf } from '../../checker/options-in-words.ts';
 import { OptionsUsed } from './OptionsUsed.tsx';
-import { RoundSummary } from './RoundSummary.tsx';
 import { scrollToIfStacked } from './stacked-layout.ts';
 import { CounterexampleSteps } from './CounterexampleSteps.tsx';
 import { revealingStepOf } from './missing-rule.ts';
 import { RuleEffectLinks, RuleExplanation } from './RuleEffects.tsx';
-import { WrongStepView } from './WrongStepView.tsx';
 import { asLesson } from './as-lesson.ts';
 import { takeQueuedPlayback, type QueuedShow, queuePlayback } from './search-store.ts';
 import { asLineOf, lineOf, openFound, subjectOfWrongStep, withRuleOn } from './counterexample-run.ts';
 import { propertyNames } from './SearchForm.tsx';
 import { isSameStart, type LabStart } from './lab-start.ts';
-import { watch } from './play-counterexample.ts';
+import { useWatch } from './useWatch.ts';
 import { plural } from '../../engine/words.ts';
 
 const METHOD_LABELS = {
@@ -81,10 +87,10 @@ export function CounterexampleView({
   // With punctual timers, most events are routine, so only the part that matters is played.
   const first = timed?.shown[0] ?? base;
   const opening = wrongStep?.at ?? (stall ? first : end);
-  const pinned = useRef<number | undefined>(index);
+  /** A moment that the text above the list is about, so that the panel does not scroll to its step. */
+  const [pinned, setPinned] = useState<number | undefined>(index);
   const isHere = useMemo(() => isSameStart(protocol, labStart, found.start), [protocol, labStart, found]);
-  const stop = useRef<() => void>(undefined);
-  const [watching, setWatching] = useState(false);
+  const playback = useWatch(player);
   const [copied, setCopied] = useState<boolean>();
   const [hasLesson, setHasLesson] = useState(true);
   // A script or a second run cannot follow events that the clock caused.
@@ -101,16 +107,14 @@ export function CounterexampleView({
       : says;
   }, [run, end, found, says]);
   const line = lineOf(player, run);
-  const isShown = line !== undefined && line === current;
+  const shownAt = line === current ? index : undefined;
 
-  useEffect(() => () => stop.current?.(), []);
   useEffect(() => () => featureSpan(player, undefined), [player, found]);
 
   /** Shows a moment of the counterexample, adding it as a branch if necessary. */
   const draw = (at: number, isPinned: boolean): void => {
-    pinned.current = isPinned ? at : undefined;
-    stop.current?.();
-    setWatching(false);
+    setPinned(isPinned ? at : undefined);
+    playback.stop();
     const there = lineOf(player, run);
     if (there === undefined) player.adopt(asLineOf(player, run), at);
     else player.goTo(there, at);
@@ -127,9 +131,7 @@ export function CounterexampleView({
   };
   const watchHere = (): void => {
     show(first);
-    if (first === end) return;
-    setWatching(true);
-    stop.current = watch(player, first, end, () => setWatching(false));
+    if (first !== end) playback.play(first, end);
   };
   /** Opens the counterexample's own lab first, if this is another. */
   const present = (what: QueuedShow): void => {
@@ -174,15 +176,22 @@ export function CounterexampleView({
     window.location.hash = writeRoute({ page: 'write', own: id });
   };
 
-  const position = { at: isShown ? index : undefined, onShow: isHere ? show : undefined };
-  const steps = <CounterexampleSteps {...{ found, opened, protocol, pinned }} {...position} />;
+  const onShow = isHere ? show : undefined;
+  const steps = (
+    <CounterexampleSteps
+      {...{ found, opened }}
+      current={shownAt}
+      follows={index !== pinned}
+      onChoose={onShow}
+    />
+  );
   const origin = (
     <>
       <OptionsUsed protocol={protocol} values={optionValuesOf(world.setup.options)} off={world.off} />
       <p className="checker-how">
         <b>{plural(found.length, 'step')}</b>
         {` with ${found.cluster}, ${METHOD_LABELS[found.by]}`}
-        {timed && '. Timers are punctual, and routine events are not listed'}
+        {timed && '. Timers are punctual, and routine events are not numbered'}
         {found.shortest && ', the shortest within these bounds'}
         {found.choicesFixed && ' and with these random choices'}
         {'. '}
@@ -200,7 +209,21 @@ export function CounterexampleView({
     <div className="checker-found stack">
       {wrongStep && (
         <>
-          <WrongStepView wrong={wrongStep} listed={opened.listed} at={position.at} onShow={present} />
+          <section className="checker-cause" aria-label="The cause">
+            <h2 className="label">The cause</h2>
+            <StepList
+              label="Summary"
+              steps={causeSteps(wrongStep).map((step) => ({
+                ...step,
+                number: opened.listed.indexOf(step.at) + 1,
+              }))}
+              current={shownAt}
+              onChoose={present}
+            />
+            <p className="checker-note">
+              It breaks the lemma “{wrongStep.name}”: {wrongStep.requires} ({wrongStep.cite})
+            </p>
+          </section>
           <h2 className="label">The outcome</h2>
         </>
       )}
@@ -214,14 +237,13 @@ export function CounterexampleView({
         </p>
       )}
       <div className="flow">
-        {watching ? (
+        {playback.isPlaying ? (
           <Button
             variant="primary"
             icon="pause"
             onClick={() => {
-              stop.current?.();
+              playback.stop();
               player.pause();
-              setWatching(false);
             }}
           >
             Stop
@@ -262,17 +284,21 @@ export function CounterexampleView({
           {origin}
         </>
       )}
-      {isComparable && !wrongStep && (
-        <RuleEffectLinks effects={effects} base={base} onShow={isHere ? show : undefined} />
-      )}
+      {isComparable && !wrongStep && <RuleEffectLinks effects={effects} base={base} onShow={onShow} />}
       {stall && (
         <>
-          <RoundSummary stall={stall} {...position} />
-          <RuleExplanation
-            reasons={reasonsFor(protocol, found, world.off)}
-            step={telling}
-            onShow={position.onShow}
-          />
+          {stall.round.length > 0 && (
+            <section aria-label={roundTitle(stall)}>
+              <h2 className="label">{roundTitle(stall)}</h2>
+              <StepList
+                label="Summary"
+                steps={stall.round.map((step) => ({ at: step.shown, says: step.says }))}
+                current={roundStepAt(stall, shownAt ?? -1)?.shown}
+                onChoose={isHere ? present : undefined}
+              />
+            </section>
+          )}
+          <RuleExplanation reasons={reasonsFor(protocol, found, world.off)} step={telling} onShow={onShow} />
           <p className="prose-text">
             {stall.faults} {stall.kind === 'bound' && BOUND_CAVEAT}
           </p>

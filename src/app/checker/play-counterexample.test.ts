@@ -30,7 +30,7 @@ describe.each([false, true])('with reduced motion: %s', (matches) => {
       if (isSeeking) player.seekIndex(3);
       else stop();
       time.pass(60_000);
-      expect([player.moment().index, done.mock.calls.length]).toEqual([isSeeking ? 3 : 2, 0]);
+      expect([player.moment().index, done.mock.calls.length]).toEqual([isSeeking ? 3 : 2, 1]);
     }
   });
 });

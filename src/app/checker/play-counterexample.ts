@@ -2,6 +2,7 @@
 import type { Player } from '../../player/player.ts';
 import { uniformSchedule } from '../../player/uniform-schedule.ts';
 import { eventAt } from '../../timeline/timeline.ts';
+import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
 import { narrate } from '../../views/narration/narration.ts';
 
 /** The longest animation of one step, in seconds. */
@@ -9,9 +10,6 @@ const MAX_ANIMATION_SECONDS = 1.4;
 
 /** The pause after a step at speed 1, in ms: its limits, and the time per character of narration. */
 const PAUSE_MS = { least: 650, most: 3_200, perCharacter: 22 };
-
-/** Whether the user prefers reduced motion. */
-const isStill = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 function pauseAfter(player: Player, index: number): number {
   const event = eventAt(player.run().branch, index);
@@ -22,7 +20,7 @@ function pauseAfter(player: Player, index: number): number {
 
 /**
  * Plays from one moment to another and returns a stop function. Seeking, playing or changing branch cancels
- * it. `done` is called only if it reaches the end.
+ * it. `done` is called however it ends.
  */
 export function watch(player: Player, from: number, to: number, done?: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -34,19 +32,16 @@ export function watch(player: Player, from: number, to: number, done?: () => voi
   const stop = (): void => {
     clearTimeout(timer);
     unsubscribe();
+    done?.();
   };
   const arrive = (): void => {
     at += 1;
-    if (at === to) {
-      stop();
-      done?.();
-      return;
-    }
-    timer = setTimeout(next, pauseAfter(player, at));
+    if (at === to) stop();
+    else timer = setTimeout(next, pauseAfter(player, at));
   };
   const next = (): void => {
     isOurs = true;
-    if (isStill()) {
+    if (prefersReducedMotion()) {
       player.seekIndex(at + 1);
       isOurs = false;
       arrive();

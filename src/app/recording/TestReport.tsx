@@ -12,6 +12,8 @@ import {
 } from '../../recording/verdict.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Select } from '../../ui/Select.tsx';
+import { causeSteps, type ListedStep } from '../workbench/steps/listed-step.ts';
+import { StepList } from '../workbench/steps/StepList.tsx';
 import type { RecordingPlace } from './messages.ts';
 import { goTo, openingOf, type OpenRecording } from './store.ts';
 
@@ -25,22 +27,17 @@ function Steps({
   readonly finding: RecordingFinding;
   readonly place: RecordingPlace;
 }): ReactElement {
-  const { evidence, weight } = finding;
-  return (
-    <ol className="recording-steps">
-      {[...evidence, finding].map(({ at, says, source }) => (
-        <li key={at} data-wrong={(at === finding.at && weight === 'violation') || undefined}>
-          <button
-            type="button"
-            aria-current={at === place.at ? 'step' : undefined}
-            onClick={() => goTo({ at, finding, isEvidence: true })}
-          >
-            {says} {source !== undefined && <code>{source}</code>}
-          </button>
-        </li>
-      ))}
-    </ol>
-  );
+  const steps = causeSteps(finding).map(({ at, says, source, mark }): ListedStep => ({
+    at,
+    says: (
+      <>
+        {says} {source !== undefined && <code>{source}</code>}
+      </>
+    ),
+    mark: finding.weight === 'violation' ? mark : undefined,
+  }));
+  const show = (at: number): void => goTo({ at, finding, isEvidence: true });
+  return <StepList label="Steps" steps={steps} current={place.at} onChoose={show} />;
 }
 
 function Rule({ requires, cite, hint, lesson, source }: RecordingFinding): ReactElement {

@@ -7,11 +7,13 @@ import { createPlayer, type Player } from '../../../player/player.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { MarksContext, NO_MARKS } from '../../../views/marks.ts';
 import { useSize } from '../../../views/size.ts';
-import { watch } from '../../checker/play-counterexample.ts';
-import { CauseAndHarm } from './CauseAndHarm.tsx';
+import { useWatch } from '../../checker/useWatch.ts';
+import { useShortcuts } from '../../shell/keyboard.ts';
+import { markAt } from '../../workbench/steps/listed-step.ts';
+import { useFolding } from '../../workbench/steps/useFolding.tsx';
+import { HandlerSteps } from './HandlerSteps.tsx';
 import { KeySteps } from './KeySteps.tsx';
 import { RunPicture } from './RunPicture.tsx';
-import { StepList } from './StepList.tsx';
 import { stepsOf } from './steps.ts';
 
 /** In a longer run, the list leaves out the early steps that changed nothing. */
@@ -32,6 +34,8 @@ function withoutStrays({ protocol, branch }: Run, { isCut, focus }: Failure): Ru
   return { protocol, branch: { ...branch, moments } };
 }
 
+const hasFocus = (): boolean => Boolean(document.activeElement?.closest('.build-run'));
+
 interface Props {
   readonly run: Run;
   readonly failure: Failure;
@@ -51,42 +55,25 @@ export function FailingRun({ run, failure, onHandler }: Props): ReactElement {
   const steps = useMemo(() => stepsOf(run), [run]);
   const body = useRef<HTMLDivElement>(null);
   const size = useSize(body);
-  const [showsAll, setShowsAll] = useState(last <= SHORT);
-  const listed = steps.filter(
-    (step) =>
-      showsAll ||
-      !step.isRoutine ||
-      step.index === focus ||
-      (step.index > focus && !failure.wrong) ||
-      step.index === index,
+  const { wrong } = failure;
+  const [listed, foldingSwitch] = useFolding(
+    steps,
+    index,
+    ({ at, isRoutine }) => last > SHORT && isRoutine && (wrong ? !markAt(wrong, at) : at < focus),
   );
-  const [isPlaying, setPlaying] = useState(false);
-  const stopWatching = useRef(() => {});
+  const { isPlaying, ...playback } = useWatch(player);
   const hasMoved = useRef(false);
-  useEffect(
-    () => () => {
-      stopWatching.current();
-      player.close();
-    },
-    [player],
-  );
+  useEffect(() => () => player.close(), [player]);
   useEffect(() => onHandler(steps[index - 1]?.handler, !hasMoved.current), [steps, index, onHandler]);
 
   const goTo = (next: number): void => {
     hasMoved.current = true;
-    stopWatching.current();
-    setPlaying(false);
+    playback.stop();
     player.seekIndex(next);
   };
   const play = (): void => {
     hasMoved.current = true;
-    setPlaying(true);
-    stopWatching.current = watch(
-      player,
-      index === last ? (last <= SHORT ? 0 : Math.max(0, focus - SHORT / 4)) : index,
-      last,
-      () => setPlaying(false),
-    );
+    playback.play(index === last ? (last <= SHORT ? 0 : Math.max(0, focus - SHORT / 4)) : index, last);
   };
   const marks = useMemo(
     () => ({
@@ -96,39 +83,35 @@ export function FailingRun({ run, failure, onHandler }: Props): ReactElement {
     }),
     [index, last],
   );
-  const [before, after] = [
-    listed.findLast((step) => step.index < index),
-    listed.find((step) => step.index > index),
-  ];
+  const [before, after] = [listed.findLast(({ at }) => at < index), listed.find(({ at }) => at > index)];
+  const back = (): void => before && goTo(before.at);
+  const forward = (): void => after && goTo(after.at);
+  useShortcuts([
+    { keys: ['←'], when: hasFocus, repeats: true, run: back },
+    { keys: ['→'], when: hasFocus, repeats: true, run: forward },
+  ]);
   return (
     <div className="build-run">
-      {failure.wrong && <CauseAndHarm failure={failure} wrong={failure.wrong} onChoose={goTo} />}
-      {!failure.wrong && failure.property !== undefined && failure.line === undefined && (
-        <KeySteps run={run} property={failure.property} onChoose={goTo} />
-      )}
+      <KeySteps run={run} failure={failure} current={index} onChoose={goTo} />
       <div className="build-run-body" ref={body}>
         <MarksContext value={marks}>{size && <RunPicture player={player} room={size.height} />}</MarksContext>
-        {size && <StepList steps={listed} current={index} onChoose={goTo} />}
+        {size && <HandlerSteps steps={listed} wrong={wrong} current={index} onChoose={goTo} />}
       </div>
       <div className="build-bar">
         <Button icon={isPlaying ? 'pause' : 'play'} onClick={() => (isPlaying ? goTo(index) : play())}>
           {isPlaying ? 'Pause' : 'Play'}
         </Button>
-        <Button aria-disabled={!before} onClick={() => before && goTo(before.index)}>
+        <Button aria-disabled={!before} onClick={back}>
           Back
         </Button>
-        <Button aria-disabled={!after} onClick={() => after && goTo(after.index)}>
+        <Button aria-disabled={!after} onClick={forward}>
           Next step
         </Button>
         <span className="aside" role="status">
           {`Step ${index} of ${last}${failure.isCut ? ', and the run goes on' : ''}`}
           {!isPlaying && <span className="visually-hidden">{`. ${steps[index - 1]?.says ?? ''}`}</span>}
         </span>
-        {listed.length < steps.length && (
-          <button type="button" className="build-link" onClick={() => setShowsAll(true)}>
-            List every step
-          </button>
-        )}
+        {foldingSwitch}
       </div>
     </div>
   );

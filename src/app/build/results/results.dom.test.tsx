@@ -1,9 +1,11 @@
 // @vitest-environment dom
 import { expect, it, vi } from 'vitest';
 import { all, click, hrefOf, show, text, texts, withCleanPage } from '../../../../tools/testing/dom.ts';
+import type { Run } from '../../../drivers/run.ts';
 import { exercises } from '../../../exercise/index.ts';
-import { CauseAndHarm } from './CauseAndHarm.tsx';
-import { StepList } from './StepList.tsx';
+import type { Failure } from '../../../exercise/testing/failure.ts';
+import { HandlerSteps } from './HandlerSteps.tsx';
+import { KeySteps } from './KeySteps.tsx';
 import { TestsPanel } from './TestsPanel.tsx';
 import type { TestRun } from './useTests.ts';
 
@@ -60,16 +62,21 @@ it('links to a wrong step and its evidence, and says if no harm was found', asyn
     evidence: [{ at: 2, says: 'S1 votes.' }],
   };
   const onChoose = vi.fn();
-  await show(<CauseAndHarm failure={{ says: '', steps: [] }} wrong={wrong} onChoose={onChoose} />);
+  const showFailure = (failure: Partial<Failure>) =>
+    show(<KeySteps run={{} as Run} failure={failure as Failure} current={3} onChoose={onChoose} />);
+  await showFailure({ wrong });
   expect(text()).toMatch(/Figure 2.*A short search found none/);
-  await click('Step 3: onVote breaks the rule “Votes last”.', 'Step 2: S1 votes.');
-  expect(onChoose.mock.calls).toEqual([[3], [2]]);
+  await click('3 First wrong step: onVote breaks the rule “Votes last”. Figure 2', '2 Evidence: S1 votes.');
+  await showFailure({ wrong, property: 'safety', says: 'Two lead.', steps: Array.from({ length: 7 }) });
+  expect(text()).not.toContain('found none');
+  await click('7 Harm: Two lead.');
+  expect(onChoose.mock.calls).toEqual([[3], [2], [7]]);
 });
 
 it('shows what the current step received, changed and sent', async () => {
   const term = { name: 'term', before: '1', after: '2' };
-  const steps = [4, 5].map((index) => ({
-    index,
+  const steps = [4, 5].map((at) => ({
+    at,
     says: 'S1 runs onMessage.',
     node: 'S1',
     handler: 'onMessage',
@@ -83,8 +90,8 @@ it('shows what the current step received, changed and sent', async () => {
     isRoutine: false,
   }));
   const onChoose = vi.fn();
-  await show(<StepList steps={steps} current={5} onChoose={onChoose} />);
-  expect([text('[aria-current] .tabular'), text('[aria-current] code')]).toEqual(['5', 'onMessage']);
+  await show(<HandlerSteps wrong={undefined} steps={steps} current={5} onChoose={onChoose} />);
+  expect([text('[aria-current] .step-number'), text('[aria-current] code')]).toEqual(['5', 'onMessage']);
   expect(texts('dd')).toEqual(['Vote', '1 → 2', 'Reply']);
   await click('Show all of S1’s state', all('li > button')[0]!);
   expect(texts('dd')).toEqual(['Vote', '1 → 2', 'follower', 'Reply']);

@@ -23,7 +23,7 @@ export interface Variable {
 
 export interface HandlerStep {
   /** The index of its moment. */
-  readonly index: number;
+  readonly at: number;
   readonly says: string;
   /** Who sent the message, and what was answered: `from S2, answers yes`. */
   readonly exchange?: string | undefined;
@@ -136,7 +136,7 @@ function stepOf({ protocol, branch }: Run, event: RunEvent, index: number): Hand
     action.kind === 'fire' && action.timer === ELECTION && changes.length === 1 && sentIn(event).length === 0;
   const cause = isHandled && (message ?? action.kind === 'fire') ? [] : [actionInWords(protocol, event)];
   return {
-    index,
+    at: index,
     says: [...cause, ...(isHandled ? sentencesOf(protocol, event) : []), ...loss].join(' '),
     exchange: isHandled ? exchangeIn(event) : undefined,
     node,

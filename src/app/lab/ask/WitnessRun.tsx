@@ -5,7 +5,9 @@ import type { Player } from '../../../player/player.ts';
 import type { Witness } from '../../../protocols/kit/states/witness.ts';
 import { schedule } from '../../../timeline/schedule.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { prefersReducedMotion } from '../../../ui/reduced-motion.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from '../../workbench/hooks.ts';
+import { StepList } from '../../workbench/steps/StepList.tsx';
 import { appendWitness } from '../../../lab/reach-state.ts';
 
 interface WitnessRunProps {
@@ -19,31 +21,36 @@ interface WitnessRunProps {
   readonly onPlay?: (line: number, end: number) => void;
 }
 
+/** On a phone, the figure is above this panel. */
+const revealFigure = (): void => document.querySelector('.figure-main')?.scrollIntoView({ block: 'nearest' });
+
 export function WitnessRun({ player, witness, about, from, onPlay }: WitnessRunProps): ReactElement {
   const { current, index } = usePlayer(player, TEXT_THROTTLE_MS);
   /** The branch that holds the run, once it has been played. */
   const [line, setLine] = useState<number>();
   const base = from?.index ?? 0;
+  const end = base + witness.actions.length;
   const play = (): void => {
     const id = line ?? (from ? player.store.getState().runs.length : 0);
-    onPlay?.(id, base + witness.actions.length);
+    onPlay?.(id, end);
     if (from && line === undefined) {
       const run = forkRun(from.run, base, id);
       appendWitness(run, witness);
       player.adopt(run, base);
     }
     setLine(id);
-    // On a phone, the figure is above this panel.
-    document.querySelector('.figure-main')?.scrollIntoView({ block: 'nearest' });
+    revealFigure();
     // Without motion, the user goes through the list of steps instead.
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches)
-      return player.goTo(id, base + (witness.steps[0]?.after ?? 0));
+    if (prefersReducedMotion()) return player.goTo(id, base + (witness.steps[0]?.after ?? 0));
     player.goTo(id, base);
-    player.playOut(
-      schedule({ ...player.run(), from: base, to: base + witness.actions.length }, 0, undefined, Infinity),
-    );
+    player.playOut(schedule({ ...player.run(), from: base, to: end }, 0, undefined, Infinity));
   };
-  const here = witness.steps.find(({ after }) => base + after >= index) ?? witness.steps.at(-1);
+  const steps = witness.steps.map(({ says, after }) => ({ at: base + after, says }));
+  const here = steps.find(({ at }) => at >= index) ?? steps.at(-1);
+  const show = (at: number): void => {
+    player.seekIndex(at);
+    revealFigure();
+  };
   return (
     <>
       <Button
@@ -56,19 +63,7 @@ export function WitnessRun({ player, witness, about, from, onPlay }: WitnessRunP
         Play run
       </Button>
       {line === current && (
-        <ol className="ask-steps">
-          {witness.steps.map((step) => (
-            <li key={`${step.after} ${step.says}`}>
-              <button
-                type="button"
-                aria-current={step === here ? 'step' : undefined}
-                onClick={() => player.seekIndex(base + step.after)}
-              >
-                {step.says}
-              </button>
-            </li>
-          ))}
-        </ol>
+        <StepList label="Steps" steps={steps} current={here?.at} onChoose={show} follows={index < end} />
       )}
     </>
   );

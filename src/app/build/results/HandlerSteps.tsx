@@ -1,39 +1,28 @@
 /** The steps of a failing run. The current one shows what its handler did. */
-import { type ReactElement, useEffect, useRef, useState } from 'react';
+import { type ReactElement, useState } from 'react';
+import type { WrongStep } from '../../../engine/lemma.ts';
+import { type ListedStep, markAt } from '../../workbench/steps/listed-step.ts';
+import { StepList, type StepListProps } from '../../workbench/steps/StepList.tsx';
 import type { HandlerStep, Variable } from './steps.ts';
 
-interface Props {
+interface Props extends Pick<StepListProps, 'current' | 'onChoose'> {
   readonly steps: readonly HandlerStep[];
-  /** The index of the current moment. */
-  readonly current: number;
-  readonly onChoose: (index: number) => void;
+  readonly wrong: WrongStep | undefined;
 }
 
-export function StepList({ steps, current, onChoose }: Props): ReactElement {
-  const list = useRef<HTMLOListElement>(null);
+export function HandlerSteps({ steps, wrong, current, onChoose }: Props): ReactElement {
   const [isWhole, setWhole] = useState(false);
-  useEffect(() => {
-    const item = list.current?.querySelector<HTMLElement>('[data-current]');
-    // The step before it stays in view. `scrollIntoView` would also move the page.
-    if (item)
-      list.current!.scrollTop = ((item.previousElementSibling as HTMLElement | null) ?? item).offsetTop;
-  }, [current]);
+  const listed = steps.map((step): ListedStep => ({
+    at: step.at,
+    number: step.at,
+    says: <Sentence {...step} />,
+    mark: markAt(wrong, step.at),
+    details: step.at === current && step.node && <Details step={step} isWhole={isWhole} onWhole={setWhole} />,
+  }));
   return (
-    <ol className="build-steps" aria-label="Steps" ref={list}>
-      {steps.map((step) => (
-        <li key={step.index} data-current={step.index === current || undefined}>
-          <button
-            type="button"
-            aria-current={step.index === current ? 'step' : undefined}
-            onClick={() => onChoose(step.index)}
-          >
-            <span className="tabular">{step.index}</span>
-            <Sentence {...step} />
-          </button>
-          {step.index === current && <Details step={step} isWhole={isWhole} onWhole={setWhole} />}
-        </li>
-      ))}
-    </ol>
+    <div className="build-steps">
+      <StepList label="Steps" steps={listed} current={current} onChoose={onChoose} follows />
+    </div>
   );
 }
 
@@ -75,8 +64,7 @@ function Details({
   step: { node, calls, changes, state, output },
   isWhole,
   onWhole,
-}: DetailsProps): ReactElement | null {
-  if (node === undefined) return null;
+}: DetailsProps): ReactElement {
   const received = calls.filter(([what]) => what.startsWith('from '));
   const lines = (some: HandlerStep['calls']): readonly ReactElement[] =>
     some.map(([what, detail], i) => (
