@@ -1,9 +1,8 @@
 /** Checks the shape and cross-references of a definition. Protocol files are run without a type check. */
 import * as v from 'valibot';
 import { listOf } from '../engine/pseudocode.ts';
-import { didYouMean } from '../engine/spelling.ts';
+import { didYouMean, isId } from '../engine/spelling.ts';
 import type { Teaching } from '../engine/teaching.ts';
-import { isId } from '../lesson/ids/id.ts';
 import type { ProtocolSpec } from '../protocols/kit/definition.ts';
 
 export interface DefinitionIssue {

@@ -38,3 +38,6 @@ export function didYouMean(word: string, known: Iterable<string>): string | unde
   const near = nearestWord(word, known);
   return near === undefined ? undefined : `did you mean "${near}"?`;
 }
+
+/** An id consists of lowercase letters and digits, separated by single hyphens. */
+export const isId = (text: string): boolean => /^[a-z\d]+(-[a-z\d]+)*$/.test(text);

@@ -240,7 +240,7 @@ describe('a stall', () => {
     ],
     ['elect S1; crash S3; crash S2', /S1 waits for the others, but S2 and S3 are down/],
   ])('in a protocol that declares neither quorums nor waiting has its reason after “%s”', (script, words) => {
-    const { waiting: _, ...raft } = protocols.raft!;
+    const { waiting: _, quorum: __, ...raft } = protocols.raft!;
     const own = { ...raft, id: 'own', facts: { ...raft.facts, quorums: () => [] } };
     const { run } = openScenario(own, {
       ...raft.scenarios[0]!,

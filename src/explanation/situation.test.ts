@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
 import { act, latest, startRun } from '../drivers/run.ts';
 import { setupOf } from '../drivers/setup.ts';
-import { benOr } from '../protocols/consensus/ben-or.ts';
+import { protocolCalled } from '../protocols/index.ts';
 import { outcomeAt } from './situation.ts';
+
+const benOr = (await protocolCalled('ben-or'))!;
 
 it('does not reuse an outcome that was worded for other hidden properties', () => {
   const run = startRun(benOr, setupOf(benOr, { nodes: { process: 3 } }));

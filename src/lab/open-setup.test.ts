@@ -4,16 +4,17 @@ import { act, advance, latest } from '../drivers/run.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { commonQuorum } from '../engine/quorum.ts';
 import { writeProtocolOptions } from '../player/scenario.ts';
-import { allProtocols } from '../protocols/index.ts';
+import { allProtocols, protocolCalled } from '../protocols/index.ts';
 import { pbft } from '../protocols/pbft/pbft.ts';
-import { raft } from '../protocols/raft/raft.ts';
 import { raftStates } from '../protocols/raft/states/model.ts';
-import { vr } from '../protocols/vr/vr.ts';
 import { questionsAt } from '../app/lab/ask/questions.ts';
 import { openingLab } from '../app/lab/open-lab.ts';
 import { type OpenRun, openRun } from './open-run.ts';
 import { draftOf, networkOptionsOf, networkProblem, startOptionsOf } from '../app/lab/setup/draft.ts';
 import { cutsOf } from './network-options.ts';
+
+const raft = (await protocolCalled('raft'))!;
+const vr = (await protocolCalled('vr'))!;
 
 const open = (protocol: Protocol, options: string): OpenRun =>
   openRun(protocol, { protocol: protocol.id, scenario: '', options, userActions: '' });

@@ -6,17 +6,19 @@ import { after, latest } from '../drivers/run.ts';
 import { setupOf } from '../drivers/setup.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { nodesOf, type Options, type World } from '../engine/world.ts';
+import { protocolCalled } from '../protocols/index.ts';
 import { askAbout } from '../protocols/kit/states/ask.ts';
 import { crashedNodes } from '../protocols/kit/states/faults.ts';
 import { type StateQuestion, stateModelOf } from '../protocols/kit/states/model.ts';
 import { witnessOf } from '../protocols/kit/states/witness.ts';
-import { paxos } from '../protocols/paxos/paxos.ts';
-import { raft } from '../protocols/raft/raft.ts';
 import type { ServerState } from '../protocols/raft/state.ts';
-import { vr } from '../protocols/vr/vr.ts';
 import type { Moment } from '../timeline/timeline.ts';
 import { decodeGrid, encodeGrid, gridProblem } from './grid.ts';
 import { type ReachedState, reachState, verdictOf } from './reach-state.ts';
+
+const paxos = (await protocolCalled('paxos'))!;
+const raft = (await protocolCalled('raft'))!;
+const vr = (await protocolCalled('vr'))!;
 
 const protocols: Readonly<Record<string, Protocol>> = { raft, vr, paxos };
 

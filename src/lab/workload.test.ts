@@ -72,7 +72,7 @@ it('skips the commands of the user and the script', () => {
 
 it("uses the requests of a user's protocol", () => {
   const commands = (id: string): readonly string[] =>
-    commandsOf(running({ ...protocols[id]!, id: 'own' }).run, 'workload');
+    commandsOf(running({ ...protocols[id]!, workload: {} }).run, 'workload');
   expect(commands('vr').slice(0, 2)).toEqual(['X=2', 'X=3']);
   expect(commands('broadcast')).toEqual(['meet', 'meet', 'meet']);
 });

@@ -1,5 +1,5 @@
 /** The heading that starts an item: `## Title {#id step=lesson/step time=2m}`. */
-import { isId } from '../lesson/ids/id.ts';
+import { isId } from '../engine/spelling.ts';
 import { readAttributes } from '../lesson/parser/attributes.ts';
 import { parsePlannedTime } from '../lesson/parser/planned-time.ts';
 import { plainSpaces } from '../lesson/parser/typography.ts';

@@ -1,8 +1,9 @@
 /** Reads a lecture file. An error in one item is reported, and the others are still read. */
 import { isSeq } from 'yaml';
+import { isId } from '../engine/spelling.ts';
 import { extractImages } from '../lesson/files/image-data.ts';
 import { digest } from '../lesson/ids/digest.ts';
-import { idFrom, isId } from '../lesson/ids/id.ts';
+import { idFrom } from '../lesson/ids/id.ts';
 import { limits, megabytes } from '../lesson/limits.ts';
 import { splitFrontMatter } from '../lesson/parser/frontmatter-text.ts';
 import { normalizeText } from '../lesson/parser/typography.ts';

@@ -6,6 +6,7 @@
 import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Plugin, runnerImport, type ViteDevServer } from 'vite';
+import { summaryFiles } from '../course/summary-files.ts';
 import { filesAt } from '../inputs/hash.ts';
 import { inputFinder } from '../inputs/imports.ts';
 import type * as LessonModules from './lesson-modules.ts';
@@ -24,7 +25,7 @@ const resolved = (list: string): string => `\0${list}`;
 
 /** Sources that affect how lessons run or are indexed. A change reloads the page. */
 const SIMULATOR =
-  /\/src\/(engine|timeline|drivers|checker|protocols|lesson|app\/(search|reference))\/.*\.ts$/;
+  /\/src\/(engine|timeline|drivers|checker|protocols|lesson|app\/(search|reference))\/.*\.(ts|yaml)$/;
 
 const GENERATOR = fileURLToPath(new URL('lesson-modules.ts', import.meta.url));
 
@@ -37,10 +38,11 @@ const loadGenerator = (): Promise<typeof LessonModules> =>
     logLevel: 'error',
   }).then(({ module }) => module));
 
-/** Apart from its own code, the generator reads only the folder of the lessons. */
+/** Apart from its own code, the generator reads only the folder of the lessons and the protocols' summaries. */
 const cacheFor = (root: string): ModuleCache =>
   openModuleCache('node_modules/.cache/parley/course', [
     root,
+    ...summaryFiles(),
     ...inputFinder()(relative('.', GENERATOR).replaceAll('\\', '/')).files,
   ]);
 

@@ -27,6 +27,7 @@ import { problemKinds } from '../../src/practice/catalog.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { readExams } from '../course/exam-files.ts';
 import { readGlossary } from '../course/glossary-file.ts';
+import { summaryFiles } from '../course/summary-files.ts';
 import { SYNONYMS } from '../course/synonyms.ts';
 import { readDemos } from '../demos/demo-files.ts';
 
@@ -83,8 +84,12 @@ function searchIndex(
 }
 
 /** The lessons' runs reach the variables of optional features. */
-function summaries(text: string, lessons: readonly Lesson[]): Record<string, ProtocolSummary> {
-  const notes = parse(text, { merge: true }) as Record<string, ProtocolNotes>;
+function summaries(lessons: readonly Lesson[]): Record<string, ProtocolSummary> {
+  const notes = Object.fromEntries(
+    summaryFiles().flatMap((file) =>
+      Object.entries(parse(readFileSync(file, 'utf8'), { merge: true }) as Record<string, ProtocolNotes>),
+    ),
+  );
   const worlds = lessons.flatMap((lesson): readonly World[] => {
     const { stops, branch, beside } = playLesson(
       lesson,
@@ -110,8 +115,7 @@ function summaries(text: string, lessons: readonly Lesson[]): Record<string, Pro
 export function referenceCode(root: string, name: ReferenceModule, course: Course): string {
   const read = (file: string): string => readFileSync(join(root, file), 'utf8');
   const lessons = course.map(([lesson]) => lesson);
-  if (name === 'virtual:summaries')
-    return `export const summaries = ${JSON.stringify(summaries(read('protocols.yaml'), lessons))};`;
+  if (name === 'virtual:summaries') return `export const summaries = ${JSON.stringify(summaries(lessons))};`;
   if (name === 'virtual:exams') return `export const exams = ${JSON.stringify(readExams(root, lessons))};`;
   if (name === 'virtual:demos') return `export const demos = ${JSON.stringify(readDemos(root, lessons))};`;
   const glossary = readGlossary(read('glossary.yaml'), lessons);

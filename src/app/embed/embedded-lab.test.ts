@@ -3,8 +3,10 @@ import { fakeTime } from '../../../tools/testing/fake-time.ts';
 import { advance, startRun } from '../../drivers/run.ts';
 import { setupOf } from '../../drivers/setup.ts';
 import { createPlayer } from '../../player/player.ts';
-import { raft } from '../../protocols/raft/raft.ts';
+import { protocolCalled } from '../../protocols/index.ts';
 import { embeddedLab } from './embedded-lab.ts';
+
+const raft = (await protocolCalled('raft'))!;
 
 const HASH = '#/lab/raft/three';
 

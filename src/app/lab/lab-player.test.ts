@@ -6,10 +6,11 @@ import { setupOf } from '../../drivers/setup.ts';
 import { issuedCommands } from '../../lab/commands.ts';
 import { leaderIn } from '../../lab/workload.ts';
 import { createPlayer } from '../../player/player.ts';
-import { allProtocols } from '../../protocols/index.ts';
-import { raft } from '../../protocols/raft/raft.ts';
+import { allProtocols, protocolCalled } from '../../protocols/index.ts';
 import { type LabPlayer, pacedPlayer, showingConsequences, MAX_UNATTENDED_EVENTS } from './lab-player.ts';
 import { openingLab } from './open-lab.ts';
+
+const raft = (await protocolCalled('raft'))!;
 
 let time: FakeTime;
 

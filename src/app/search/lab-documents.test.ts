@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { readRoute } from '../../links/route.ts';
-import { raft } from '../../protocols/raft/raft.ts';
+import { protocolCalled } from '../../protocols/index.ts';
 import { labDocuments } from './lab-documents.ts';
+
+const raft = (await protocolCalled('raft'))!;
 
 it('lists general tools once, and state tools only for protocols that have a state model', () => {
   const labs = labDocuments([raft, { ...raft, id: 'other' }]).flatMap(({ item }) => {

@@ -3,12 +3,14 @@ import { linksInWords } from '../../engine/links-in-words.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { listInWords, plural } from '../../engine/words.ts';
 import type { World } from '../../engine/world.ts';
+import { shortfallInWords } from '../quorums/reach-in-words.ts';
+import { lacksQuorum, reachesIn } from '../quorums/reach.ts';
 import type { StallReport } from '../search-types.ts';
 import type { LastingFault } from './recovery.ts';
 import { repetitionIn } from './repetition.ts';
 import { roundOf } from './round-events.ts';
 import { summaryOf } from './round-summary.ts';
-import { causeOf, missingQuorum } from './stall-cause.ts';
+import { causeOf } from './stall-cause.ts';
 import type { Stall } from './stall.ts';
 
 /** Enough events after a round for a client to have tried every server. */
@@ -44,6 +46,8 @@ export function explainStall(
   const bound = Math.round(last.world.now - first.world.now);
   const faults = describeLasting(lasting, last.world);
   const who = listInWords(waiting);
+  const [closest] = lacksQuorum(protocol, last.world) ? reachesIn(protocol, last.world)! : [];
+  const shortfall = closest ? `${shortfallInWords(closest)} ` : '';
   if (isIdle)
     return {
       says: `${who} will wait forever. ${faults}`,
@@ -51,8 +55,7 @@ export function explainStall(
         kind: 'deadlock',
         what: `${who} will wait forever.`,
         faults,
-        why:
-          missingQuorum(protocol, last) ?? 'Nothing more is sent: no message is in flight and no timer runs.',
+        why: `${shortfall}Nothing more is sent: no message is in flight and no timer runs.`,
         round: [],
         bound,
       },
@@ -72,7 +75,9 @@ export function explainStall(
       kind: isExact ? 'livelock' : 'bound',
       what,
       faults,
-      why: causeOf(protocol, round, roundOf(protocol, moments.slice(from, to + LATER_EVENTS), waiting)),
+      why:
+        shortfall +
+        causeOf(protocol, round, roundOf(protocol, moments.slice(from, to + LATER_EVENTS), waiting)),
       round: summaryOf(protocol, round),
       bound,
     },

@@ -3,8 +3,7 @@ import type { Protocol } from '../../engine/protocol.ts';
 import { listInWords } from '../../engine/words.ts';
 import { isCut, type NodeId, nodeOf } from '../../engine/world.ts';
 import { quorumTest } from '../quorums/connected-quorum.ts';
-import { shortfallInWords } from '../quorums/reach-in-words.ts';
-import { absentees, lacksQuorum, reachesIn } from '../quorums/reach.ts';
+import { absentees, reachesIn } from '../quorums/reach.ts';
 import {
   eventsOf,
   nodesWithVerb,
@@ -20,15 +19,6 @@ type Cause = (protocol: Protocol, round: StalledRound) => string | undefined;
 /** The running, correct servers. */
 const workingIn = ({ world }: StalledRound): readonly NodeId[] =>
   serversOf(world).filter((id) => nodeOf(world, id).up && !(id in world.byzantine));
-
-/** Why no node can collect a quorum, if that is so. */
-export function missingQuorum(
-  protocol: Protocol,
-  { world }: Pick<StalledRound, 'world'>,
-): string | undefined {
-  const [closest] = lacksQuorum(protocol, world) ? reachesIn(protocol, world)! : [];
-  return closest && shortfallInWords(closest);
-}
 
 const deposedLeader: Cause = ({ epoch }, round) => {
   const [leader] = eventsOf(round, 'elected');
@@ -160,14 +150,7 @@ function fruitlessRetries(round: StalledRound): string {
  * another server in each.
  */
 export function causeOf(protocol: Protocol, round: StalledRound, stretch: StalledRound): string {
-  for (const cause of [
-    missingQuorum,
-    deposedLeader,
-    strandedLeader,
-    failedElection,
-    risingEpoch,
-    forgottenAttempt,
-  ]) {
+  for (const cause of [deposedLeader, strandedLeader, failedElection, risingEpoch, forgottenAttempt]) {
     const says = cause(protocol, round);
     if (says !== undefined) return says;
   }

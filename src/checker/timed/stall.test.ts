@@ -34,6 +34,7 @@ it('runs up to the bound, and explains who waited and which fault remained', () 
   const { stall: report, shown } = explainStall(raft, stall, { kind: 'crashed node', node: 'S1' });
   expect(report).toMatchObject({ kind: 'bound', faults: 'The only fault that remains is the crash of S1.' });
   expect(report.what).toMatch(/^C1 got no result within [\d.]+ s/);
+  expect(report.why).toContain('S1 and S2 are down. S3 needs 2 of the 3 servers, but it is alone.');
   expect(report.why).toContain('S3 times out and tries again');
   expect(shown[0]).toBeLessThan(shown[1]);
   expect(explainStall(raft, { ...stall, isIdle: true }, undefined)).toMatchObject({

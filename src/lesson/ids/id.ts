@@ -1,8 +1,5 @@
 /** Lesson and step ids, as used in URLs. */
 
-/** An id consists of lowercase letters and digits, separated by single hyphens. */
-export const isId = (text: string): boolean => /^[a-z\d]+(-[a-z\d]+)*$/.test(text);
-
 /** The maximum length of an id derived from a title. */
 const MAX_LENGTH = 48;
 

@@ -1,7 +1,7 @@
 /** Optional ids that an author writes as `{#some-id}` after a passage or an option, or as `#some-id` on a fence. */
 import type { Nodes } from 'mdast';
+import { isId } from '../../engine/spelling.ts';
 import type { Attribute } from './attributes.ts';
-import { isId } from '../ids/id.ts';
 import type { Report } from '../problem.ts';
 import { focusField } from './focus.ts';
 import type { Passage } from '../rich-text.ts';

@@ -1,9 +1,8 @@
 /** Parses the front matter of a lesson. */
 import type { Protocol } from '../../engine/protocol.ts';
-import { didYouMean } from '../../engine/spelling.ts';
+import { didYouMean, isId } from '../../engine/spelling.ts';
 import { readCluster, readOneOf, readOptions, textsOf } from './cluster.ts';
 import type { WrittenName } from './hidden-marks.ts';
-import { isId } from '../ids/id.ts';
 import type { Beside, Lesson, Level } from '../lesson.ts';
 import type { Report } from '../problem.ts';
 import { readYaml, type YamlReader, type YamlValue } from './yaml-reader.ts';

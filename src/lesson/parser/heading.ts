@@ -1,8 +1,8 @@
 /** The heading of a step: `## Title {#id time=2m show=network,logs focus=logs fig="…"}`; all but the title may be left out. */
 import type { Heading } from 'mdast';
-import { didYouMean } from '../../engine/spelling.ts';
+import { didYouMean, isId } from '../../engine/spelling.ts';
 import { readAttributes } from './attributes.ts';
-import { idFrom, isId } from '../ids/id.ts';
+import { idFrom } from '../ids/id.ts';
 import type { Block, Panel, Step } from '../lesson.ts';
 import { parsePlannedTime } from './planned-time.ts';
 import type { Report } from '../problem.ts';

@@ -6,16 +6,18 @@ import type { Action, Link } from '../../../engine/action.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { listInWords } from '../../../engine/words.ts';
 import { nodeOf } from '../../../engine/world.ts';
+import { protocolCalled } from '../../../protocols/index.ts';
 import { askAbout, NO_REPAIRS, type Repairs } from '../../../protocols/kit/states/ask.ts';
 import { crashedNodes, hasCuts } from '../../../protocols/kit/states/faults.ts';
 import { type StateQuestion, stateModelOf } from '../../../protocols/kit/states/model.ts';
-import { paxos } from '../../../protocols/paxos/paxos.ts';
-import { raft } from '../../../protocols/raft/raft.ts';
-import { vr } from '../../../protocols/vr/vr.ts';
 import type { Moment } from '../../../timeline/timeline.ts';
 import { completeViewModel } from '../../../views/complete-view-model.ts';
 import { electableScene } from '../../../views/electable/scene.ts';
 import { openSetup } from '../../../lab/open-setup.ts';
+
+const paxos = (await protocolCalled('paxos'))!;
+const raft = (await protocolCalled('raft'))!;
+const vr = (await protocolCalled('vr'))!;
 
 const RESTART: Repairs = { restart: true, heal: false };
 const HEAL: Repairs = { restart: false, heal: true };

@@ -6,7 +6,7 @@ import type { Protocol } from '../../../engine/protocol.ts';
 import type { Rule } from '../../../engine/rule.ts';
 import type { World } from '../../../engine/world.ts';
 
-/** What the engine cannot derive, from `lessons/protocols.yaml`. */
+/** What the engine cannot derive, from the `summary.yaml` in the protocol's folder. */
 export interface ProtocolNotes {
   readonly purpose: string;
   readonly faults: string;

@@ -2,11 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import type { Protocol } from '../../../../engine/protocol.ts';
 import { roll } from '../../../../engine/random.ts';
-import { paxos } from '../../../../protocols/paxos/paxos.ts';
-import { raft } from '../../../../protocols/raft/raft.ts';
-import { vr } from '../../../../protocols/vr/vr.ts';
 import { encodeGrid } from '../../../../lab/grid.ts';
+import { protocolCalled } from '../../../../protocols/index.ts';
 import { readPaste } from './read-paste.ts';
+
+const paxos = (await protocolCalled('paxos'))!;
+const raft = (await protocolCalled('raft'))!;
+const vr = (await protocolCalled('vr'))!;
 
 /** The text, and its likeliest reading in the form of a link. */
 type Sample = readonly [text: string, state: string];

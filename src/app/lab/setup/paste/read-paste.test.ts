@@ -1,14 +1,16 @@
 import { expect, test } from 'vitest';
 import type { Protocol } from '../../../../engine/protocol.ts';
+import { protocolCalled } from '../../../../protocols/index.ts';
 import { stateModelOf } from '../../../../protocols/kit/states/model.ts';
-import { paxos } from '../../../../protocols/paxos/paxos.ts';
 import { paxosStates } from '../../../../protocols/paxos/states/model.ts';
-import { raft } from '../../../../protocols/raft/raft.ts';
 import { vrStates } from '../../../../protocols/vr/states/model.ts';
-import { vr } from '../../../../protocols/vr/vr.ts';
 import { cleanTypedCell, encodeGrid, gridProblem } from '../../../../lab/grid.ts';
 import { reachState } from '../../../../lab/reach-state.ts';
 import { MAX_PASTE, readPaste } from './read-paste.ts';
+
+const paxos = (await protocolCalled('paxos'))!;
+const raft = (await protocolCalled('raft'))!;
+const vr = (await protocolCalled('vr'))!;
 
 /** The likeliest reading in the form of a link, or else what the form reports. */
 function read(text: string, protocol: Protocol = raft): string {
