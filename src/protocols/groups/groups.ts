@@ -2,15 +2,16 @@
  * Process groups with virtual synchrony: members agree on the views and on the multicasts delivered in each.
  */
 import type { Action } from '../../engine/action.ts';
-import type { MessageDisplay, NodeDisplay, LogCell, Quorum } from '../../engine/view-model.ts';
+import type { NodeDisplay, LogCell, Quorum } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
-import type { Message, World } from '../../engine/world.ts';
+import type { World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
 import { claim, crashAfterReaching, each, messagesSent, verb } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { logEntries, nodeFact } from '../kit/fact-claims.ts';
 import { ofKind } from '../kit/node-groups.ts';
 import { valueClaim } from '../kit/value-claim.ts';
+import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { BIRMAN as cite } from './context.ts';
 import { member } from './member.ts';
 import {
@@ -51,49 +52,31 @@ function nodeDisplay({ id, up, state }: Member, world: World): Partial<NodeDispl
   };
 }
 
-const MESSAGE_DISPLAYS: {
-  readonly [T in GroupBody['type']]: (
-    body: Extract<GroupBody, { readonly type: T }>,
-  ) => Omit<MessageDisplay, 'says'> & { readonly says: string };
-} = {
-  Alive: ({ view }) => ({
-    label: '♥',
-    glyph: '♥',
-    shape: 'heartbeat',
-    tone: 'epoch',
-    epoch: view.n,
-    says: 'heartbeat',
-  }),
+const MESSAGES: MessageTable<GroupBody> = {
+  Alive: ({ view }) => ({ label: '♥', glyph: '♥', shape: 'heartbeat', epoch: view.n, says: 'heartbeat.' }),
   Data: ({ said }) => ({
     label: said.text,
     glyph: said.text.charAt(0),
-    shape: 'request',
-    tone: 'epoch',
     epoch: Number.parseInt(said.view),
-    says: `multicast ${said.text}, sent in view ${Number.parseInt(said.view)}`,
+    says: `multicast ${said.text}, sent in view ${Number.parseInt(said.view)}.`,
   }),
   Please: ({ text }) => ({
     label: `Order ${text}`,
     glyph: 'O',
-    shape: 'request',
     tone: 'gold',
-    says: `request to order ${text}`,
+    says: `request to order ${text}.`,
   }),
-  Join: () => ({ label: 'Join', glyph: 'J', shape: 'request', tone: 'gold', says: 'Join' }),
+  Join: { glyph: 'J', tone: 'gold' },
   Flush: ({ next }) => ({
     label: `Flush ${next.n}`,
     glyph: 'F',
-    shape: 'request',
-    tone: 'epoch',
     epoch: next.n,
-    says: `Flush, proposing view ${next.n} with ${listInWords(next.members)}`,
+    says: `Flush, proposing view ${next.n} with ${listInWords(next.members)}.`,
   }),
   FlushOK: ({ said }) => ({
-    label: 'FlushOK',
     glyph: '✓',
     shape: 'success',
-    tone: 'ok',
-    says: `FlushOK, delivered ${listInWords(said.map(({ text }) => text)) || 'nothing'}`,
+    says: `FlushOK, delivered ${listInWords(said.map(({ text }) => text)) || 'nothing'}.`,
   }),
   NewView: ({ view, said }) => ({
     label: `NewView ${view.n}`,
@@ -101,15 +84,11 @@ const MESSAGE_DISPLAYS: {
     shape: 'success',
     tone: 'epoch',
     epoch: view.n,
-    says: `NewView ${view.n} with ${listInWords(view.members)}${said.length > 0 ? `; deliver ${listInWords(said.map(({ text }) => text))} first` : ''}`,
+    says: `NewView ${view.n} with ${listInWords(view.members)}${said.length > 0 ? `; deliver ${listInWords(said.map(({ text }) => text))} first` : ''}.`,
   }),
 };
 
-function messageDisplay({ from, to, body }: Message<GroupBody>): MessageDisplay {
-  const look = MESSAGE_DISPLAYS[body.type] as (said: GroupBody) => MessageDisplay;
-  const made = look(body);
-  return { ...made, says: `${from} to ${to}: ${made.says}.` };
-}
+const messageDisplay = messageDisplayFrom<GroupBody>(MESSAGES);
 
 const cellOf = ({ view, text, isView }: LogEntry, index: number): LogCell => ({
   index,
@@ -164,7 +143,7 @@ export const groups = defineProtocol({
   viewModel: {
     names: { Alive: 'Heartbeat', Please: 'Order', patience: 'suspicion', beat: 'heartbeat' },
     nodeDisplay: (node, world) => nodeDisplay(node as Member, world),
-    messageDisplay: (message) => messageDisplay(message as Message<GroupBody>),
+    messageDisplay,
     log(node) {
       const { log } = (node as Member).state;
       return {

@@ -1,7 +1,7 @@
 /** The view model of clients and their messages. */
-import type { MessageDisplay, NodeDisplay } from '../../engine/view-model.ts';
-import type { Message } from '../../engine/world.ts';
+import type { NodeDisplay } from '../../engine/view-model.ts';
 import { type ClientBody, type ClientState, REFUSED } from './client.ts';
+import type { MessageTable } from './message-display.ts';
 
 /** Names the result if it says more than the command. */
 const outcomeOf = ({ command, response }: ClientState['answers'][number]): string =>
@@ -26,54 +26,35 @@ export function clientDisplay(state: ClientState): NodeDisplay {
   };
 }
 
-export function clientMessageDisplay({
-  from,
-  to,
-  body,
-}: Pick<Message<ClientBody>, 'from' | 'to' | 'body'>): MessageDisplay {
-  const who = `${from} to ${to}`;
-  switch (body.type) {
-    case 'ClientRequest':
+export const clientMessages: MessageTable<ClientBody> = {
+  ClientRequest: ({ command, seq }) => ({
+    label: command,
+    glyph: '!',
+    tone: 'gold',
+    contents: `${command}, request ${seq}`,
+    says: `request ${seq}, ${command}.`,
+  }),
+  ClientReply({ status, response, leaderHint }) {
+    if (response.startsWith(REFUSED)) return { label: 'refused', glyph: '✕', says: `${response}.` };
+    if (status === 'ok')
       return {
-        label: body.command,
-        glyph: '!',
-        shape: 'request',
-        tone: 'gold',
-        contents: `${body.command}, request ${body.seq}`,
-        says: `${who}: request ${body.seq}, ${body.command}.`,
+        label: `✓ ${response}`,
+        glyph: '✓',
+        shape: 'success',
+        contents: response,
+        says: `reply with result ${response}.`,
       };
-    case 'ClientReply':
-      if (body.response.startsWith(REFUSED))
-        return {
-          label: 'refused',
-          glyph: '✕',
-          shape: 'refusal',
-          tone: 'bad',
-          says: `${who}: ${body.response}.`,
-        };
-      return body.status === 'ok'
-        ? {
-            label: `✓ ${body.response}`,
-            glyph: '✓',
-            shape: 'success',
-            tone: 'ok',
-            contents: body.response,
-            says: `${who}: reply with result ${body.response}.`,
-          }
-        : body.status === 'session expired'
-          ? {
-              label: 'expired',
-              glyph: '✕',
-              shape: 'refusal',
-              tone: 'bad',
-              says: `${who}: session expired. The request was not executed now, but may have been earlier.`,
-            }
-          : {
-              label: body.leaderHint ? `try ${body.leaderHint}` : 'not leader',
-              glyph: '↪',
-              shape: 'refusal',
-              tone: 'gold',
-              says: `${who}: not the leader; ${body.leaderHint ? `try ${body.leaderHint}` : 'no leader is known'}.`,
-            };
-  }
-}
+    if (status === 'session expired')
+      return {
+        label: 'expired',
+        glyph: '✕',
+        says: 'session expired. The request was not executed now, but may have been earlier.',
+      };
+    return {
+      label: leaderHint ? `try ${leaderHint}` : 'not leader',
+      glyph: '↪',
+      tone: 'gold',
+      says: `not the leader; ${leaderHint ? `try ${leaderHint}` : 'no leader is known'}.`,
+    };
+  },
+};

@@ -1,7 +1,6 @@
-/** View model helpers for replicas: logs, inspector fields and messages. */
-import type { MessageDisplay, Field, LogDisplay, Tone } from '../../engine/view-model.ts';
+/** View model helpers for replicas: logs and inspector fields. */
+import type { Field, LogDisplay } from '../../engine/view-model.ts';
 import type { Log } from '../../engine/log.ts';
-import type { NodeId } from '../../engine/world.ts';
 import { field } from './field.ts';
 import type { Task } from './machine.ts';
 
@@ -35,22 +34,3 @@ export const fieldsFrom = <K extends string>(
   isDurable: (name: K) => boolean = () => true,
 ): readonly Field[] =>
   (Object.keys(says) as K[]).map((name) => field(name, values[name], isDurable(name), says[name]));
-
-/** Returns a capsule constructor for one sender and receiver. */
-export const messageDisplaysFrom =
-  ({ from, to }: { readonly from: NodeId; readonly to: NodeId }) =>
-  (
-    label: string,
-    glyph: string,
-    shape: MessageDisplay['shape'],
-    tone: Tone,
-    says: string,
-    epoch?: number,
-  ): MessageDisplay => ({
-    label,
-    glyph,
-    shape,
-    tone,
-    says: `${from} to ${to}: ${says}`,
-    ...(epoch !== undefined && { epoch }),
-  });

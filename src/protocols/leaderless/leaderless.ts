@@ -4,12 +4,11 @@
  */
 import type { Declarations } from '../../engine/declarations.ts';
 import { sizeContext } from '../../engine/quorum.ts';
-import type { MessageDisplay, AgreementInstance, Quorum } from '../../engine/view-model.ts';
+import type { AgreementInstance, Quorum } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
-import { type Message, type Node, nodesOf, type World } from '../../engine/world.ts';
+import { type Node, nodesOf, type World } from '../../engine/world.ts';
 import { byzantineQuorum } from '../kit/byzantine-quorum.ts';
 import { fieldsFrom } from '../kit/replica-view-model.ts';
-import { describedMessages } from '../kit/described-messages.ts';
 import { changedNode, propertyOf } from '../kit/judging.ts';
 import { toleratedFaults, someCorrectServer } from '../kit/lies.ts';
 import { messagesSent, messagesWere } from '../kit/phrases.ts';
@@ -22,6 +21,7 @@ import { type LeaderlessBody, names, unwrapRelay, type ServerState, type Vote } 
 import { switches } from './switches.ts';
 import { decision } from '../kit/key-events.ts';
 import { fieldClaims } from '../kit/field-claims.ts';
+import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { fields, fieldValues, vectorInWords } from './fields.ts';
 
 const cite = 'Lamport 2011';
@@ -36,69 +36,53 @@ function shortStatus(state: ServerState, world: World): string | undefined {
 }
 
 /** Labels include the value, so that equivocation is visible. */
-function messageDisplay(message: Message<LeaderlessBody>, { off }: World): MessageDisplay {
-  const { body } = message;
-  const draw = describedMessages(message, { names });
-  switch (body.type) {
-    case 'Report': {
-      const { voted, backed, ballot } = body;
-      const echoed = backed.map((one) => `${one.value}@${one.ballot}`).join(' ');
-      const vote = voted ? `${voted.value}@${voted.ballot}` : 'none';
-      const echoes = echoed && `, ${off.includes('LSW-BACK') ? '1c' : '2av'} ${echoed}`;
-      return draw(
-        `1b ${vote}`,
-        '1b',
-        'request',
-        'plain',
-        `ballot ${ballot}, ${voted ? `voted ${vote}` : 'no vote'}${echoes}`,
-        ballot,
-      );
-    }
-    case 'Proposal': {
-      const senders =
-        body.shown
-          .map(({ by }) => by)
-          .sort()
-          .join(' ') || 'no server';
-      const says = `${body.value} in ballot ${body.ballot}, with the 1b of ${senders}`;
-      return draw(`1c ${body.value}`, body.value, 'request', 'gold', says, body.ballot);
-    }
-    case 'Passed': {
-      const { proposal, chain } = unwrapRelay(body.what);
-      const says = `proposal ${proposal.value}, signed by ${listInWords(chain)}`;
-      return draw(
-        `Relay ${chain[0]}: ${proposal.value}`,
-        `↪${proposal.value}`,
-        'request',
-        'plain',
-        says,
-        body.ballot,
-      );
-    }
-    case 'Back':
-      return draw(
-        `2av ${body.value}`,
-        'av',
-        'request',
-        'accent',
-        `${body.value} in ballot ${body.ballot}`,
-        body.ballot,
-      );
-    case 'Vote':
-      return draw(
-        `2b ${body.value}`,
-        '2b',
-        'success',
-        'ok',
-        `${body.value} in ballot ${body.ballot}`,
-        body.ballot,
-      );
-    case 'Decided': {
-      const { says, by } = body.votes;
-      return draw(`✓ ${says.value}`, '✓', 'success', 'ok', `${listInWords(by)} have voted for ${says.value}`);
-    }
-  }
-}
+const MESSAGES: MessageTable<LeaderlessBody> = {
+  Report({ voted, backed, ballot }, _, { off }) {
+    const echoed = backed.map((one) => `${one.value}@${one.ballot}`).join(' ');
+    const vote = voted ? `${voted.value}@${voted.ballot}` : 'none';
+    const echoes = echoed && `, ${off.includes('LSW-BACK') ? '1c' : '2av'} ${echoed}`;
+    const contents = `ballot ${ballot}, ${voted ? `voted ${vote}` : 'no vote'}${echoes}`;
+    return { subject: vote, glyph: '1b', tone: 'plain', contents };
+  },
+  Proposal({ value, ballot, shown }) {
+    const senders = shown.map(({ by }) => by).sort();
+    const contents = `${value} in ballot ${ballot}, with the 1b of ${senders.join(' ') || 'no server'}`;
+    return { subject: value, glyph: value, tone: 'gold', contents };
+  },
+  Passed({ what }) {
+    const { proposal, chain } = unwrapRelay(what);
+    const contents = `proposal ${proposal.value}, signed by ${listInWords(chain)}`;
+    return {
+      subject: `${chain[0]}: ${proposal.value}`,
+      glyph: `↪${proposal.value}`,
+      tone: 'plain',
+      contents,
+    };
+  },
+  Back: ({ value, ballot }) => ({
+    subject: value,
+    glyph: 'av',
+    tone: 'accent',
+    contents: `${value} in ballot ${ballot}`,
+  }),
+  Vote: ({ value, ballot }) => ({
+    subject: value,
+    glyph: '2b',
+    shape: 'success',
+    contents: `${value} in ballot ${ballot}`,
+  }),
+  Decided: ({ votes: { says, by } }) => ({
+    label: `✓ ${says.value}`,
+    glyph: '✓',
+    shape: 'success',
+    contents: `${listInWords(by)} have voted for ${says.value}`,
+  }),
+};
+
+const messageDisplay = messageDisplayFrom<LeaderlessBody>(MESSAGES, {
+  names,
+  epochOf: (body) => ('ballot' in body ? body.ballot : undefined),
+});
 
 /** The ballot that a message belongs to, and the value that it supports. */
 function instanceOf(body: LeaderlessBody): AgreementInstance | undefined {
@@ -168,8 +152,7 @@ export const spec = {
       { title: '2b', types: ['Vote'] },
     ],
     instanceOf: ({ body }) => instanceOf(body as LeaderlessBody),
-    messageDisplay: (message: Message, world: World) =>
-      messageDisplay(message as Message<LeaderlessBody>, world),
+    messageDisplay,
     nodeDisplay({ id, up, state }, world) {
       const own = state as ServerState;
       const { input, decided, picked, voted, proposals } = own;

@@ -1,6 +1,5 @@
 /** The view model of Multi-Paxos. */
 import type {
-  MessageDisplay,
   NodeDisplay,
   Field,
   LogDisplay,
@@ -16,7 +15,7 @@ import { type Change, changedServer, type Server, serversOf, slotsNoted } from '
 import { gapsOf, mergePromises } from './phase1.ts';
 import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
-import { clientMessageDisplay, clientDisplay } from '../kit/client-view-model.ts';
+import { clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
 import {
   type ReceivedPromise,
@@ -24,13 +23,13 @@ import {
   leaderOf,
   type LeaderState,
   majority,
-  type PaxosBody,
   type ServerState,
 } from './state.ts';
 import { tallyOf } from './tallies.ts';
 import { slotsInWords } from './words.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { chosenLog } from './facts.ts';
+import { messageDisplay } from './message-display.ts';
 
 const isServer = (node: Node): node is Server => node.kind === 'server';
 
@@ -63,92 +62,6 @@ function leaderDisplay(
   };
   if (asking > 0) return { ...display, tally, badge: `prepares slot ${asking}` };
   return queue.length === 0 ? display : { ...display, badge: `${plural(queue.length, 'command')} waiting` };
-}
-
-const range = (from: number, to: number): string => (from === to ? `${from}` : `${from}–${to}`);
-
-function messageDisplay(message: Message<PaxosBody>): MessageDisplay {
-  const { body } = message;
-  const who = `${message.from} to ${message.to}`;
-  switch (body.type) {
-    case 'Prepare':
-      return {
-        label: `prepare ${body.ballot} · slots ${body.from}+`,
-        glyph: '1a',
-        shape: 'request',
-        tone: 'epoch',
-        epoch: body.ballot,
-        says: `${who}: promise ballot ${body.ballot}, and report what you have accepted from slot ${body.from} onward.`,
-      };
-    case 'Promise': {
-      const slots = body.reports.map(({ slot }) => slot);
-      return {
-        label: `promise ${body.ballot}${slots.length > 0 ? ` · ${plural(slots.length, 'slot')}` : ''}`,
-        glyph: '1b',
-        shape: 'success',
-        tone: 'ok',
-        epoch: body.ballot,
-        says: `${who}: I will accept no ballot below ${body.ballot}; ${slots.length > 0 ? `I report values in ${slotsInWords(slots)}` : 'I have nothing to report'}.`,
-      };
-    }
-    case 'Accept':
-      return {
-        label: `accept slot ${body.slot}: ${body.entry.command}`,
-        glyph: '2a',
-        shape: 'request',
-        tone: 'epoch',
-        epoch: body.ballot,
-        says: `${who}: accept ${body.entry.command} for slot ${body.slot} in ballot ${body.ballot}; my first unchosen slot is ${body.firstUnchosen}.`,
-      };
-    case 'Accepted':
-      return {
-        label: `accepted slot ${body.slot}`,
-        glyph: '2b',
-        shape: 'success',
-        tone: 'ok',
-        epoch: body.ballot,
-        says: `${who}: I have accepted ${body.entry.command} for slot ${body.slot} in ballot ${body.ballot}.`,
-      };
-    case 'Nack':
-      return {
-        label: `nack · promised ${body.np}`,
-        glyph: '✕',
-        shape: 'refusal',
-        tone: 'bad',
-        epoch: body.np,
-        says: `${who}: I reject ballot ${body.ballot}, because I have promised ${body.np}.`,
-      };
-    case 'Heartbeat':
-      return {
-        label: body.firstUnchosen === 1 ? '♥' : `♥ to ${body.firstUnchosen - 1}`,
-        glyph: '♥',
-        shape: 'heartbeat',
-        tone: 'epoch',
-        epoch: body.ballot,
-        says: `${who}: heartbeat for ballot ${body.ballot}; my first unchosen slot is ${body.firstUnchosen}.`,
-      };
-    case 'Learn':
-      return {
-        label: `learn ${range(body.from, body.to)}`,
-        glyph: '?',
-        shape: 'request',
-        tone: 'plain',
-        says: `${who}: what was chosen in ${range(body.from, body.to)}?`,
-      };
-    case 'Decided': {
-      const slots = body.values.map(({ slot }) => slot);
-      return {
-        label: `decided ${range(slots[0]!, slots.at(-1)!)}`,
-        glyph: '★',
-        shape: 'success',
-        tone: 'plain',
-        says: `${who}: here are the chosen values for ${slotsInWords(slots)}.`,
-      };
-    }
-    case 'ClientRequest':
-    case 'ClientReply':
-      return clientMessageDisplay({ from: message.from, to: message.to, body });
-  }
 }
 
 function logDisplay({ state }: Server): LogDisplay {
@@ -361,7 +274,7 @@ function progressOf({ id, state }: Server, world: World): QuorumProgress {
 export const viewModel = {
   nodeDisplay: (node, world) =>
     isServer(node) ? serverDisplay(node, world) : clientDisplay(node.state as ClientState),
-  messageDisplay: (message) => messageDisplay(message as Message<PaxosBody>),
+  messageDisplay,
   log: (node) => (isServer(node) ? logDisplay(node) : undefined),
   decided: (world, history) => decidedBy(world, 'chosen', chosenLog(world, history)),
   comparison,

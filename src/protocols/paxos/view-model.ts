@@ -1,6 +1,5 @@
 /** The view model of Paxos. */
 import type {
-  MessageDisplay,
   CardLine,
   EpochDisplay,
   NodeDisplay,
@@ -9,18 +8,19 @@ import type {
   Quorum,
 } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
-import type { Message, Node, NodeId, Options, World } from '../../engine/world.ts';
+import type { Node, NodeId, Options, World } from '../../engine/world.ts';
 import { acceptorsOf, fastBallot, hueOf, idsIn, learnersOf, proposersOf, votesNeeded } from './roles.ts';
 import { ballotAt, type PaxosHistory, quorumsIn, votersFor } from './history.ts';
 import { ledger } from './ledger.ts';
 import { parseCommand } from './proposer.ts';
 import { quorumProgress } from './tallies.ts';
-import type { AcceptorState, LearnerState, PaxosBody, ProposerState, ServerState } from './state.ts';
+import type { AcceptorState, LearnerState, ProposerState, ServerState } from './state.ts';
 import { choiceOf } from './value-rule.ts';
 import { violationIn } from './violations.ts';
 import { atBallot } from './words.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { acceptorsIn, holdersOf } from './facts.ts';
+import { messageDisplay } from './message-display.ts';
 
 /** A ballot's number and hue. */
 const epochOf = (options: Options, number: number): EpochDisplay => ({
@@ -176,108 +176,6 @@ function nodeDisplay(node: Node, world: World): Partial<NodeDisplay> {
   }
 }
 
-function messageDisplay(
-  { from, to, body }: Message<PaxosBody>,
-  { setup }: Pick<World, 'setup'>,
-): MessageDisplay {
-  const who = `${from} to ${to}`;
-  const epoch = 'n' in body ? { epoch: hueOf(setup.options, body.n) } : {};
-  switch (body.type) {
-    case 'Prepare':
-      return {
-        label: `prepare ${body.n}`,
-        glyph: '1a',
-        shape: 'request',
-        tone: 'epoch',
-        ...epoch,
-        says: `${who}: Prepare. Promise to accept no ballot below ${body.n}.`,
-      };
-    case 'Promise':
-      return {
-        label: `promise ${body.n} · ${body.na === 0 ? 'nothing' : atBallot(short(body.va!), body.na)}`,
-        glyph: '1b',
-        shape: 'success',
-        tone: body.na === 0 ? 'epoch' : 'ok',
-        ...epoch,
-        says: `${who}: Promise. I will accept no ballot below ${body.n}; ${body.na === 0 ? 'I have accepted nothing yet' : `I have accepted ${body.va} in ballot ${body.na}`}.`,
-      };
-    case 'Accept':
-      return {
-        label: `accept ${body.n} ${short(body.v)}`,
-        glyph: '2a',
-        shape: 'request',
-        tone: 'epoch',
-        ...epoch,
-        says: `${who}: please accept ${body.v} in ballot ${body.n}${body.voted ? '; I have' : ''}.`,
-      };
-    case 'Accepted':
-      return {
-        label: `accepted ${body.n} ${short(body.v)}`,
-        glyph: '2b',
-        shape: 'success',
-        tone: 'ok',
-        ...epoch,
-        says: `${who}: I have accepted ${body.v} in ballot ${body.n}.`,
-      };
-    case 'Nack':
-      return {
-        label: `nack · promised ${body.np}`,
-        glyph: '✕',
-        shape: 'refusal',
-        tone: 'bad',
-        ...epoch,
-        says: `${who}: Nack. I reject ballot ${body.n}, because I have promised ${body.np}.`,
-      };
-    case 'Decided':
-      return {
-        label: `decided ${short(body.v)}`,
-        glyph: '★',
-        shape: 'success',
-        tone: 'gold',
-        ...epoch,
-        says: `${who}: ${body.v} is chosen, by a quorum in ballot ${body.n}.`,
-      };
-    case 'Known':
-      return {
-        label: 'ack',
-        glyph: '✓',
-        shape: 'success',
-        tone: 'plain',
-        says: `${who}: I have learned the chosen value.`,
-      };
-    case 'Wish':
-      return {
-        label: `forward ${short(body.v)}`,
-        glyph: '↪',
-        shape: 'request',
-        tone: 'accent',
-        says: `${who}: you are the leader; please propose ${body.v}.`,
-      };
-    case 'Any':
-      return {
-        label: `any ${body.n}`,
-        glyph: '*',
-        shape: 'request',
-        tone: 'epoch',
-        ...epoch,
-        says: `${who}: in fast ballot ${body.n}, accept whatever value reaches you first.`,
-      };
-    case 'Direct':
-      return {
-        label: `propose ${short(body.v)}`,
-        glyph: '!',
-        shape: 'request',
-        tone: 'accent',
-        says: `${who}: accept ${body.v}, unless another value arrived first.`,
-      };
-    case 'Alive':
-      return { label: '♥', glyph: '♥', shape: 'heartbeat', tone: 'plain', says: `${who}: heartbeat.` };
-  }
-}
-
-/** Truncates a value to fit a message label. */
-const short = (v: string): string => (v.length > 8 ? `${v.slice(0, 7)}…` : v);
-
 const field = (name: string, value: string | number | null, durable: boolean, says: string): Field => ({
   name,
   value: value === null || value === 0 || value === '' ? '—' : String(value),
@@ -424,7 +322,7 @@ export const viewModel = {
   commandInWords,
   commandLabel: (value) => `Propose ${value}`,
   nodeDisplay,
-  messageDisplay: (message, world) => messageDisplay(message as Message<PaxosBody>, world),
+  messageDisplay,
   log: () => undefined,
   pointers: () => [],
   fields,

@@ -1,7 +1,8 @@
 /** The labels and descriptions of PBFT's messages, under the names that the paper gives them. */
-import type { MessageDisplay, Tone } from '../../engine/view-model.ts';
-import type { Message } from '../../engine/world.ts';
+import type { Tone } from '../../engine/view-model.ts';
 import type { Task } from '../kit/machine.ts';
+import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
+import { refusesClient } from '../kit/client-facts.ts';
 import { orderInWords } from './words.ts';
 import type { Order, PbftBody, ViewChange } from './state.ts';
 
@@ -22,7 +23,17 @@ export const names: Readonly<Record<PbftBody['type'], string>> = {
   Status: 'STATUS',
 };
 
-const PHASES = { PrePrepare: ['PP', 'epoch'], Prepare: ['P', 'accent'], Commit: ['C', 'ok'] } as const;
+const phase = (glyph: string, tone: Tone) => (order: Order) => ({
+  subject: nameOf(order.request),
+  glyph,
+  tone,
+  contents: `view ${order.view}, ${orderInWords(order)}`,
+});
+
+const fromClient =
+  (glyph: string) =>
+  ({ command, seq }: Task) =>
+    ({ subject: command, glyph, tone: 'gold', contents: `${command}, timestamp ${seq}` }) as const;
 
 const setOf = (items: readonly string[]): string => (items.length > 0 ? `{${items.join('; ')}}` : '∅');
 const assignment = ({ n, request }: Order): string =>
@@ -35,73 +46,54 @@ function evidenceIn({ stable, prepared }: ViewChange): string {
   return `checkpoint ${stable?.says.n ?? 0}, P = ${setOf(certificates)}`;
 }
 
-export function messageDisplay({ from, to, body }: Message<PbftBody>): MessageDisplay {
-  const name = names[body.type];
-  const draw = (glyph: string, tone: Tone, subject: string | number, contents: string): MessageDisplay => ({
-    label: `${name} ${subject}`,
-    glyph,
-    shape: 'request',
-    tone,
-    contents,
-    says: `${from} to ${to}: ${name}, ${contents}.`,
-    ...('view' in body && { epoch: body.view }),
-  });
-  switch (body.type) {
-    case 'PrePrepare':
-    case 'Prepare':
-    case 'Commit': {
-      const [glyph, tone] = PHASES[body.type];
-      return draw(glyph, tone, nameOf(body.request), `view ${body.view}, ${orderInWords(body)}`);
-    }
-    case 'Checkpoint': {
-      const state = Object.entries(body.state.machine).map((pair) => pair.join('='));
-      return draw('CK', 'plain', body.n, `sequence number ${body.n}, state ${setOf(state)}`);
-    }
-    case 'ViewChange':
-      return draw(
-        'VC',
-        'epoch',
-        body.view,
-        `view ${body.view}, ${body.reminder ? 'resent as a reminder' : evidenceIn(body)}`,
-      );
-    case 'NewView': {
-      const senders = body.changes
-        .map(({ by }) => by)
-        .sort()
-        .join(' ');
-      const proof = senders ? `{VIEW-CHANGEs of ${senders}}` : '∅';
-      return draw(
-        'NV',
-        'epoch',
-        body.view,
-        `view ${body.view}, V = ${proof}, O = ${setOf(body.orders.map(assignment))}`,
-      );
-    }
-    case 'Status':
-      return draw(
-        'ST',
-        'plain',
-        body.executed,
-        `${body.active ? 'in' : 'waiting for'} view ${body.view}, checkpoint ${body.stable}, executed through ${body.executed}`,
-      );
-    case 'Relay': {
-      const { command, client, seq } = body.request;
-      return draw('↪', 'gold', command, `${command} from ${client}, timestamp ${seq}`);
-    }
-    case 'ClientRequest':
-    case 'Read':
-      return draw(
-        body.type === 'Read' ? '?' : '!',
-        'gold',
-        body.command,
-        `${body.command}, timestamp ${body.seq}`,
-      );
-    case 'ClientReply':
-      return draw('R', 'plain', body.response, `${body.response}, timestamp ${body.seq}`);
-    case 'EarlyReply':
-      return {
-        ...draw('T', 'plain', body.response, `${body.response}, view ${body.view}, timestamp ${body.seq}`),
-        label: `TENTATIVE ${body.response}`,
-      };
-  }
-}
+const MESSAGES: MessageTable<PbftBody> = {
+  ClientRequest: fromClient('!'),
+  Read: fromClient('?'),
+  Relay: ({ request: { command, client, seq } }) => ({
+    subject: command,
+    glyph: '↪',
+    tone: 'gold',
+    contents: `${command} from ${client}, timestamp ${seq}`,
+  }),
+  PrePrepare: phase('PP', 'epoch'),
+  Prepare: phase('P', 'accent'),
+  Commit: phase('C', 'ok'),
+  ClientReply: ({ response, seq }) => ({
+    subject: response,
+    glyph: 'R',
+    contents: `${response}, timestamp ${seq}`,
+  }),
+  EarlyReply: ({ response, view, seq }) => ({
+    label: `TENTATIVE ${response}`,
+    glyph: 'T',
+    tone: 'plain',
+    contents: `${response}, view ${view}, timestamp ${seq}`,
+  }),
+  Checkpoint({ n, state }) {
+    const values = Object.entries(state.machine).map((pair) => pair.join('='));
+    return { subject: n, glyph: 'CK', contents: `sequence number ${n}, state ${setOf(values)}` };
+  },
+  ViewChange: (body) => ({
+    subject: body.view,
+    glyph: 'VC',
+    contents: `view ${body.view}, ${body.reminder ? 'resent as a reminder' : evidenceIn(body)}`,
+  }),
+  NewView({ view, changes, orders }) {
+    const senders = changes.map(({ by }) => by).sort();
+    const proof = senders.length > 0 ? `{VIEW-CHANGEs of ${senders.join(' ')}}` : '∅';
+    const contents = `view ${view}, V = ${proof}, O = ${setOf(orders.map(assignment))}`;
+    return { subject: view, glyph: 'NV', contents };
+  },
+  Status: ({ active, view, stable, executed }) => ({
+    subject: executed,
+    glyph: 'ST',
+    tone: 'plain',
+    contents: `${active ? 'in' : 'waiting for'} view ${view}, checkpoint ${stable}, executed through ${executed}`,
+  }),
+};
+
+export const messageDisplay = messageDisplayFrom<PbftBody>(MESSAGES, {
+  names,
+  isRefusal: refusesClient,
+  epochOf: (body) => ('view' in body ? body.view : undefined),
+});

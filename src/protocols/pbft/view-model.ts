@@ -180,7 +180,7 @@ export const viewModel = {
   instanceOf: (said) => instanceOf(said as Message<PbftBody>),
   nodeDisplay: (node, world) =>
     isReplica(node) ? replicaDisplay(node, world) : displayWithResult(node.state as ClientState),
-  messageDisplay: (message) => messageDisplay(message as Message<PbftBody>),
+  messageDisplay,
   log: (node) => (isReplica(node) ? logOf(node) : undefined),
   decided: committedRow,
   pointers: () => [],

@@ -1,6 +1,5 @@
 /** The view model of Raft. */
 import type {
-  MessageDisplay,
   ClientSession,
   NodeDisplay,
   RunEvent,
@@ -8,28 +7,23 @@ import type {
   Pointer,
   Quorum,
 } from '../../engine/view-model.ts';
-import { type Message, type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import type { Node, NodeId, World } from '../../engine/world.ts';
 import { changedServer, committedEntries, type RaftHistory, type Server, serversOf } from './history.ts';
 import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
-import { clientMessageDisplay, clientDisplay } from '../kit/client-view-model.ts';
-import { lastTerm, type RaftBody, type ServerState, termAt } from './state.ts';
+import { clientDisplay } from '../kit/client-view-model.ts';
+import { lastTerm, type ServerState, termAt } from './state.ts';
 import { isMember, isQuorum, majority, setsOf } from './configuration.ts';
 import { canBeOverwritten } from './electable.ts';
-import { entriesInWords } from './words.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { committedLog } from './facts.ts';
+import { messageDisplay } from './message-display.ts';
 
 const isServer = (node: Node): node is Server => node.kind === 'server';
 
 /** The size of the intersection. */
 const countOf = (some: readonly NodeId[], those: readonly NodeId[]): number =>
   those.filter((id) => some.includes(id)).length;
-
-/** Whether a server's AppendEntries came from before `term`. If it had led that term, it would have voted for itself. */
-const isStale = ({ id, state }: Server, term: number): boolean =>
-  state.currentTerm < term ||
-  (state.currentTerm === term && state.role !== 'leader' && state.votedFor !== id);
 
 function serverDisplay({ id, state, up, timers }: Server, world: World): Partial<NodeDisplay> {
   const { role, currentTerm, votedFor, votesGranted, preVotesFrom, members, whileLeader } = state;
@@ -88,179 +82,12 @@ function serverDisplay({ id, state, up, timers }: Server, world: World): Partial
   return { ...ring, ...(votedFor && { badge: `voted ${votedFor}` }) };
 }
 
-const span = (first: number, count: number): string =>
-  count === 1 ? `${first}` : `${first}–${first + count - 1}`;
-
 const PHASES: Readonly<Record<string, string>> = {
   ClientRequest: 'request',
   ClientReply: 'result',
   RequestVoteReply: 'votes',
   PreVoteReply: 'pre-votes',
 };
-
-const DENIALS = {
-  term: '✕ stale term',
-  vote: '✕ already voted',
-  log: '✕ log is behind',
-  leader: '✕ has a leader',
-};
-
-function messageDisplay({ from, to, body }: Message<RaftBody>, world: World): MessageDisplay {
-  const who = `${from} to ${to}`;
-  switch (body.type) {
-    case 'RequestVote':
-      return {
-        label: 'RequestVote',
-        glyph: 'RV',
-        shape: 'request',
-        tone: 'epoch',
-        epoch: body.term,
-        says: `${who}: RequestVote, term ${body.term}, lastLogIndex ${body.lastLogIndex}, lastLogTerm ${body.lastLogTerm}.`,
-      };
-    case 'RequestVoteReply':
-      return body.voteGranted
-        ? {
-            label: '✓ granted',
-            glyph: 'V✓',
-            shape: 'success',
-            tone: 'ok',
-            epoch: body.term,
-            says: `${who}: vote granted, term ${body.term}.`,
-          }
-        : {
-            label: '✕ denied',
-            glyph: 'V✕',
-            reasons: DENIALS,
-            shape: 'refusal',
-            tone: 'bad',
-            epoch: body.term,
-            says: `${who}: vote denied, term ${body.term}.`,
-          };
-    case 'AppendEntries': {
-      const { term, prevLogIndex: prev, prevLogTerm, entries, leaderCommit } = body;
-      const key = `term ${term}, prevLogIndex ${prev}, prevLogTerm ${prevLogTerm}, leaderCommit ${leaderCommit}`;
-      if (entries.length === 0) {
-        return {
-          label: prev === 0 ? '♥' : `♥ ${prev}·t${prevLogTerm}?`,
-          glyph: '♥',
-          shape: 'heartbeat',
-          tone: 'epoch',
-          epoch: term,
-          contents: key,
-          says: `${who}: heartbeat, ${key}.`,
-        };
-      }
-      // A Byzantine leader's entries for one index can differ.
-      const command =
-        from in world.byzantine ? `: ${entries.length > 1 ? '…' : ''}${entries.at(-1)!.command}` : '';
-      const isForged =
-        command !== '' &&
-        entries.at(-1)!.command !==
-          serversOf(world)
-            .find(({ id }) => id === from)
-            ?.state.log.at(prev + entries.length)?.command;
-      return {
-        label: `AppendEntries ${span(prev + 1, entries.length)}${command}`,
-        glyph: 'AE',
-        shape: 'request',
-        tone: isForged ? 'gold' : command ? 'accent' : 'epoch',
-        epoch: term,
-        contents: `${entriesInWords(entries, prev + 1)}, ${key}`,
-        says: `${who}: AppendEntries ${span(prev + 1, entries.length)}, ${key}.`,
-      };
-    }
-    case 'AppendEntriesReply':
-      if (body.success) {
-        return {
-          label: `✓ match ${body.match}`,
-          glyph: 'A✓',
-          shape: 'success',
-          tone: 'ok',
-          epoch: body.term,
-          says: `${who}: success, the log matches through ${body.match}.`,
-        };
-      }
-      return {
-        label: isStale(nodeOf(world, to) as Server, body.term)
-          ? `✕ newer term ${body.term}`
-          : `✕ reject index ${body.prevLogIndex}`,
-        glyph: 'A✕',
-        reasons: { log: `✕ no match at ${body.prevLogIndex}`, term: `✕ newer term ${body.term}` },
-        shape: 'refusal',
-        tone: 'bad',
-        epoch: body.term,
-        says: `${who}: rejected, term ${body.term}, prevLogIndex ${body.prevLogIndex}.`,
-      };
-    case 'PreVote':
-      return {
-        label: 'PreVote',
-        glyph: 'PV',
-        shape: 'request',
-        tone: 'plain',
-        says: `${who}: PreVote, term ${body.term}, lastLogIndex ${body.lastLogIndex}, lastLogTerm ${body.lastLogTerm}.`,
-      };
-    case 'PreVoteReply':
-      return {
-        label: body.granted ? '✓ pre-vote' : '✕ pre-vote',
-        glyph: body.granted ? 'P✓' : 'P✕',
-        reasons: DENIALS,
-        shape: body.granted ? 'success' : 'refusal',
-        tone: body.granted ? 'ok' : 'bad',
-        says: body.granted
-          ? `${who}: pre-vote granted, term ${body.term}.`
-          : `${who}: pre-vote denied, term ${body.term}.`,
-      };
-    case 'InstallSnapshot':
-      return {
-        label: `InstallSnapshot${body.offset === 0 ? '' : ` +${body.offset}`}`,
-        glyph: 'IS',
-        shape: 'request',
-        tone: 'epoch',
-        epoch: body.term,
-        says: `${who}: InstallSnapshot through ${body.lastIncludedIndex}${body.data.length === 0 ? '' : `: ${body.data.map(([name, value]) => `${name}=${value}`).join(', ')}`}${body.done ? '' : '; more follows'}.`,
-      };
-    case 'InstallSnapshotReply':
-      return {
-        label: body.done ? `✓ installed ${body.lastIncludedIndex}` : `✓ ${body.offset} so far`,
-        glyph: 'S✓',
-        shape: 'success',
-        tone: 'ok',
-        epoch: body.term,
-        says: body.done
-          ? `${who}: snapshot installed through ${body.lastIncludedIndex}.`
-          : `${who}: snapshot received up to offset ${body.offset}.`,
-      };
-    case 'TimeoutNow':
-      return {
-        label: 'TimeoutNow',
-        glyph: 'TN',
-        shape: 'request',
-        tone: 'epoch',
-        epoch: body.term,
-        says: `${who}: TimeoutNow, start an election.`,
-      };
-    case 'ReadIndex':
-      return {
-        label: 'ReadIndex',
-        glyph: 'RI',
-        shape: 'request',
-        tone: 'plain',
-        contents: `for ${body.client}`,
-        says: `${who}: ReadIndex for ${body.client}.`,
-      };
-    case 'ReadIndexReply':
-      return {
-        label: `index ${body.index}`,
-        glyph: 'R✓',
-        shape: 'success',
-        tone: 'ok',
-        says: `${who}: the read index is ${body.index}.`,
-      };
-    case 'ClientRequest':
-    case 'ClientReply':
-      return clientMessageDisplay({ from, to, body });
-  }
-}
 
 const sessionsIn = (sessions: ServerState['sessions']): readonly ClientSession[] =>
   Object.entries(sessions).map(([client, { seq, response }]) => ({ client, seq, answer: response }));
@@ -398,7 +225,7 @@ export const viewModel = {
   names: { lull: 'stickiness' },
   nodeDisplay: (node, world) =>
     isServer(node) ? serverDisplay(node, world) : clientDisplay(node.state as ClientState),
-  messageDisplay: (message, world) => messageDisplay(message as Message<RaftBody>, world),
+  messageDisplay,
   phaseOf: ({ body }) => PHASES[body.type] ?? (body.type.endsWith('Reply') ? 'replies' : undefined),
   log: (node) => (isServer(node) ? logDisplay(node) : undefined),
   decided: (world, history) => decidedBy(world, 'committed', committedLog(world, history)),

@@ -1,19 +1,20 @@
 /** The view model of Tangaroa: like Raft's, with lazy votes and log hashes. */
-import type { MessageDisplay, NodeDisplay, ViewModel, Quorum } from '../../engine/view-model.ts';
+import type { NodeDisplay, ViewModel, Quorum } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
-import { type Message, type Node, nodeOf, type World } from '../../engine/world.ts';
+import { type Node, nodeOf, type World } from '../../engine/world.ts';
 import type { ClientState } from '../kit/client.ts';
-import { clientMessageDisplay, clientDisplay } from '../kit/client-view-model.ts';
+import { clientDisplay, clientMessages } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
 import { committedRow } from '../kit/committed.ts';
-import { describedMessages } from '../kit/described-messages.ts';
 import { fieldsFrom, logDisplay } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
 import { quorum } from './checks.ts';
 import { entryLabel } from './words.ts';
 import { type Entry, names, type ServerState, type TangaroaBody } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
+import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { fields, fieldValues, shortHash } from './fields.ts';
+import { isRefusal } from './facts.ts';
 
 type Server = Node<ServerState>;
 const isServer = (node: Node): node is Server => node.kind === 'server';
@@ -60,58 +61,48 @@ function glyphOf(entries: readonly Entry[]): string {
   );
 }
 
-function messageDisplay(message: Message<TangaroaBody>): MessageDisplay {
-  const { from, to, body } = message;
-  const made = describedMessages(message, viewModel);
-  switch (body.type) {
-    case 'Relay':
-      return made(
-        `Request ${body.request.command}`,
-        '↪',
-        'request',
-        'gold',
-        `${body.request.command} from ${body.request.client}`,
-      );
-    case 'RequestVote':
-      return made(
-        `RequestVote t${body.term}`,
-        'RV',
-        'request',
-        'epoch',
-        `term ${body.term}, lastLogIndex ${body.lastIndex}, lastLogTerm ${body.lastTerm}`,
-        body.term,
-      );
-    case 'Vote':
-      return made('✓ Vote', 'V✓', 'success', 'ok', `for ${body.candidate} in term ${body.term}`, body.term);
-    case 'AppendEntries': {
-      const entries = body.entries.map(entryLabel).join(' ');
-      const votes = body.election ? `the votes of ${body.election.by.toSorted().join(' ')}` : 'no votes';
-      const says = `term ${body.term}, with ${votes}, ${entries ? `${entries} after index ${body.after}` : 'heartbeat'}`;
-      return entries
-        ? made(`Append ${entries}`, glyphOf(body.entries), 'request', 'epoch', says, body.term)
-        : made('♥', '♥', 'heartbeat', 'epoch', says, body.term);
-    }
-    case 'Mismatch':
-      return made(
-        'log mismatch',
-        'A✕',
-        'refusal',
-        'bad',
-        'the hash of the preceding entries differs',
-        body.term,
-      );
-    case 'Stored':
-      return made(
-        `Ack #${shortHash(body.print)}`,
-        '#',
-        'success',
-        'plain',
-        `index ${body.n}, hash ${shortHash(body.print)}`,
-      );
-    default:
-      return clientMessageDisplay({ from, to, body });
-  }
-}
+const MESSAGES: MessageTable<TangaroaBody> = {
+  Relay: ({ request: { command, client } }) => ({
+    label: `Request ${command}`,
+    glyph: '↪',
+    tone: 'gold',
+    contents: `${command} from ${client}`,
+  }),
+  RequestVote: ({ term, lastIndex, lastTerm }) => ({
+    subject: `t${term}`,
+    glyph: 'RV',
+    contents: `term ${term}, lastLogIndex ${lastIndex}, lastLogTerm ${lastTerm}`,
+  }),
+  Vote: ({ candidate, term }) => ({
+    label: '✓ Vote',
+    glyph: 'V✓',
+    shape: 'success',
+    contents: `for ${candidate} in term ${term}`,
+  }),
+  AppendEntries({ term, election, entries, after }) {
+    const list = entries.map(entryLabel).join(' ');
+    const votes = election ? `the votes of ${election.by.toSorted().join(' ')}` : 'no votes';
+    const contents = `term ${term}, with ${votes}, ${list ? `${list} after index ${after}` : 'heartbeat'}`;
+    return list
+      ? { label: `Append ${list}`, glyph: glyphOf(entries), contents }
+      : { label: '♥', glyph: '♥', shape: 'heartbeat', contents };
+  },
+  Mismatch: { label: 'log mismatch', glyph: 'A✕', contents: 'the hash of the preceding entries differs' },
+  Stored: ({ n, print }) => ({
+    label: `Ack #${shortHash(print)}`,
+    glyph: '#',
+    shape: 'success',
+    tone: 'plain',
+    contents: `index ${n}, hash ${shortHash(print)}`,
+  }),
+  ...clientMessages,
+};
+
+const messageDisplay = messageDisplayFrom<TangaroaBody>(MESSAGES, {
+  names,
+  isRefusal,
+  epochOf: (body) => ('term' in body ? body.term : undefined),
+});
 
 const quorumsOf: ViewModel['quorums'] = ({ fired, after }, history) =>
   fired.flatMap(({ node, rule, proof }): readonly Quorum[] => {
@@ -137,7 +128,7 @@ export const viewModel = {
   names,
   nodeDisplay: (node, world) =>
     isServer(node) ? serverDisplay(node, world) : clientDisplay(node.state as ClientState),
-  messageDisplay: (message) => messageDisplay(message as Message<TangaroaBody>),
+  messageDisplay,
   log: (node) =>
     isServer(node)
       ? { ...logDisplay(node.state.log, node.state.executed, termOf), commitName: 'commitIndex' }

@@ -1,13 +1,14 @@
 /** The view model of the ticket machines and their customers. */
-import type { MessageDisplay, NodeDisplay, LogCell } from '../../engine/view-model.ts';
-import type { Message, Node } from '../../engine/world.ts';
+import type { NodeDisplay, LogCell } from '../../engine/view-model.ts';
+import type { Node } from '../../engine/world.ts';
 import type { ClientState } from '../kit/client.ts';
 import { clientFields } from '../kit/client-fields.ts';
 import { field } from '../kit/field.ts';
 import type { Task } from '../kit/machine.ts';
-import { ownedBy, seatsOf, type TicketBody, type TicketState } from './state.ts';
+import { seatsOf, type TicketBody, type TicketState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
-import { isRefused } from './facts.ts';
+import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
+import { isRefused, isRefusal } from './facts.ts';
 
 type TicketMachine = Node<TicketState>;
 type Person = Node<ClientState>;
@@ -38,64 +39,45 @@ function machineDisplay({ up, state }: TicketMachine): Partial<NodeDisplay> {
 const orderOf = (tasks: readonly Task[]): string =>
   tasks.map(({ command, client }) => `${client}: ${command}`).join(', ');
 
-function messageDisplay({ from, to, body }: Message<TicketBody>): MessageDisplay {
-  const who = `${from} to ${to}`;
-  const made = (
-    label: string,
-    glyph: string,
-    shape: MessageDisplay['shape'],
-    tone: MessageDisplay['tone'],
-    says: string,
-  ): MessageDisplay => ({ label, glyph, shape, tone, says: `${who}: ${says}` });
-  switch (body.type) {
-    case 'ClientRequest':
-      return made(speechOf(body.command), '?', 'request', 'accent', speechOf(body.command));
-    case 'ClientReply': {
-      const [seat = ''] = body.response.split(' ');
-      if (body.response === ownedBy(seat, to))
-        return made(`seat ${seat}`, '✓', 'success', 'gold', `seat ${seat} is yours.`);
-      return made(
-        /^\d/.test(body.response) ? 'sold, sorry' : body.response,
-        '–',
-        'refusal',
-        'plain',
-        `${body.response}.`,
-      );
-    }
-    case 'Ask':
-      return body.task
-        ? made(
-            `${orderOf([body.task])}?`,
-            '↪',
-            'request',
-            'accent',
-            `forwarded request (${orderOf([body.task])}).`,
-          )
-        : made(
-            `after ${body.has}?`,
-            '…',
-            'request',
-            'accent',
-            `request for the commands after position ${body.has}.`,
-          );
-    case 'Next': {
-      const list = orderOf(body.tasks);
-      return made(
-        `${body.after + 1}. ${list}`,
-        '!',
-        'request',
-        'ok',
-        `the log from position ${body.after + 1} (${list}).`,
-      );
-    }
-  }
-}
+const MESSAGES: MessageTable<TicketBody> = {
+  ClientRequest: ({ command }) => ({
+    label: speechOf(command),
+    glyph: '?',
+    tone: 'accent',
+    says: speechOf(command),
+  }),
+  ClientReply({ response }, message) {
+    const seat = `seat ${response.split(' ')[0]}`;
+    return isRefusal(message)
+      ? {
+          label: /^\d/.test(response) ? 'sold, sorry' : response,
+          glyph: '–',
+          tone: 'plain',
+          says: `${response}.`,
+        }
+      : { label: seat, glyph: '✓', shape: 'success', tone: 'gold', says: `${seat} is yours.` };
+  },
+  Ask: ({ task, has }) => ({
+    tone: 'accent',
+    ...(task
+      ? { label: `${orderOf([task])}?`, glyph: '↪', says: `forwarded request (${orderOf([task])}).` }
+      : { label: `after ${has}?`, glyph: '…', says: `request for the commands after position ${has}.` }),
+  }),
+  Next: ({ after, tasks }) => ({
+    label: `${after + 1}. ${orderOf(tasks)}`,
+    glyph: '!',
+    tone: 'ok',
+    says: `the log from position ${after + 1} (${orderOf(tasks)}).`,
+  }),
+};
+
+const messageDisplay = messageDisplayFrom<TicketBody>(MESSAGES, { isRefusal });
 
 export const viewModel = {
   scenery: 'ticket-office',
   names: { Ask: 'Forward', Next: 'Order' },
   nodeDisplay: (node) => (isPerson(node) ? personDisplay(node) : machineDisplay(node as TicketMachine)),
-  messageDisplay: (message) => messageDisplay(message as Message<TicketBody>),
+  messageDisplay,
   // The executed commands. There are no elections, and so no epochs.
   log: (node) => {
     if (isPerson(node)) return undefined;

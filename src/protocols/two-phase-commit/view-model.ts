@@ -1,6 +1,5 @@
 /** The view model: the coordinator above the participants, with cards that show their durable state. */
 import type {
-  MessageDisplay,
   CardLine,
   Tone,
   NodeDisplay,
@@ -10,8 +9,9 @@ import type {
   Quorum,
 } from '../../engine/view-model.ts';
 import { listInWords, plural } from '../../engine/words.ts';
-import type { Message, World } from '../../engine/world.ts';
+import type { World } from '../../engine/world.ts';
 import { field } from '../kit/field.ts';
+import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { type Coordinator, coordinatorOf, type Member, type Participant, participantsOf } from './nodes.ts';
 import {
   type CommitBody,
@@ -22,7 +22,7 @@ import {
   type Outcome,
   type ParticipantState,
 } from './state.ts';
-import { isKnownBlocked } from './facts.ts';
+import { isKnownBlocked, isRefusal } from './facts.ts';
 
 /** Hues for undecided, in doubt, committed and aborted. */
 const OPEN = 0;
@@ -98,43 +98,24 @@ function participantDisplay(node: Participant, world: World): NodeDisplay {
 const nodeDisplay = (node: Member, world: World): NodeDisplay =>
   node.kind === 'coordinator' ? coordinatorDisplay(node, world) : participantDisplay(node, world);
 
-/** The appearance and description of each message type. */
-const MESSAGE_DISPLAYS: Readonly<
-  Record<CommitBody['type'], Omit<MessageDisplay, 'says'> & { readonly line: string }>
-> = {
-  Prepare: {
-    label: 'prepare',
-    glyph: 'P',
-    shape: 'request',
-    tone: 'accent',
-    line: 'prepare to commit, and vote yes or no',
-  },
+const MESSAGES: MessageTable<CommitBody> = {
+  Prepare: { label: 'prepare', glyph: 'P', tone: 'accent', says: 'prepare to commit, and vote yes or no.' },
   Yes: {
     label: '✓ yes',
     glyph: '✓',
     shape: 'success',
     tone: 'gold',
-    line: 'I vote yes, and have logged my vote',
+    says: 'I vote yes, and have logged my vote.',
   },
-  No: { label: '✕ no', glyph: '✕', shape: 'refusal', tone: 'bad', line: 'I vote no, and have aborted' },
-  Commit: { label: 'commit', glyph: 'C', shape: 'request', tone: 'ok', line: 'the decision is commit' },
-  Abort: { label: 'abort', glyph: 'A', shape: 'request', tone: 'bad', line: 'the decision is abort' },
-  Ack: { label: 'ack', glyph: '·', shape: 'heartbeat', tone: 'plain', line: 'I acknowledge the decision' },
-  Ask: {
-    label: 'decision?',
-    glyph: 'D?',
-    shape: 'request',
-    tone: 'gold',
-    line: 'I am in doubt. What is the decision',
-  },
-  Unsure: {
-    label: 'in doubt',
-    glyph: '–',
-    shape: 'heartbeat',
-    tone: 'plain',
-    line: 'I am also in doubt',
-  },
+  No: { label: '✕ no', glyph: '✕', says: 'I vote no, and have aborted.' },
+  Commit: { label: 'commit', glyph: 'C', tone: 'ok', says: 'the decision is commit.' },
+  Abort: { label: 'abort', glyph: 'A', tone: 'bad', says: 'the decision is abort.' },
+  Ack: { label: 'ack', glyph: '·', shape: 'heartbeat', says: 'I acknowledge the decision.' },
+  Ask: { label: 'decision?', glyph: 'D?', tone: 'gold', says: 'I am in doubt. What is the decision?' },
+  Unsure: { label: 'in doubt', glyph: '–', shape: 'heartbeat', says: 'I am also in doubt.' },
 };
+
+const messageDisplay = messageDisplayFrom<CommitBody>(MESSAGES, { isRefusal });
 
 const PHASES: Readonly<Partial<Record<CommitBody['type'], string>>> = {
   Yes: 'Vote',
@@ -144,11 +125,6 @@ const PHASES: Readonly<Partial<Record<CommitBody['type'], string>>> = {
   Ack: 'Ack',
   Unsure: 'InDoubt',
 };
-
-function messageDisplay({ from, to, body }: Message<CommitBody>): MessageDisplay {
-  const { line, ...look } = MESSAGE_DISPLAYS[body.type];
-  return { ...look, says: `${from} to ${to}: ${line}${body.type === 'Ask' ? '?' : '.'}` };
-}
 
 function coordinatorFields({
   began,
@@ -214,7 +190,7 @@ function quorums({ before, after }: RunEvent): readonly Quorum[] {
 export const viewModel: ViewModel = {
   names: { patience: 'response', Ask: 'DecisionRequest', Unsure: 'InDoubt' },
   nodeDisplay: (node, world) => nodeDisplay(node as Member, world),
-  messageDisplay: (message) => messageDisplay(message as Message<CommitBody>),
+  messageDisplay,
   phaseOf: ({ body }) => PHASES[body.type as CommitBody['type']],
   log: () => undefined,
   pointers: () => [],

@@ -1,6 +1,6 @@
 /** The view model of Viewstamped Replication. */
 import type { NodeDisplay, Field, LogCell, ViewModel, Quorum } from '../../engine/view-model.ts';
-import { type Message, type Node, nodeOf, type World } from '../../engine/world.ts';
+import { type Node, nodeOf, type World } from '../../engine/world.ts';
 import { comparison } from './comparison.ts';
 import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
@@ -11,7 +11,7 @@ import { membersInShort } from '../kit/members.ts';
 import { messageDisplay } from './message-display.ts';
 import { groupAskedFor } from './epochs.ts';
 import { primaryOf, quorumOf } from './shared-steps.ts';
-import type { Entry, ReplicaState, VrBody } from './state.ts';
+import type { Entry, ReplicaState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { committedLog } from './facts.ts';
 import { fields, fieldValues } from './fields.ts';
@@ -96,7 +96,7 @@ function inShort<C extends Pick<LogCell, 'text' | 'kind'>>(cell: C | undefined):
 export const viewModel = {
   nodeDisplay: (node, world) =>
     isReplica(node) ? replicaDisplay(node, world) : clientDisplay(node.state as ClientState),
-  messageDisplay: (message) => messageDisplay(message as Message<VrBody>),
+  messageDisplay,
   log(node) {
     if (!isReplica(node)) return undefined;
     const picture = logDisplay(node.state.log, node.state.executed, viewOf);

@@ -1,0 +1,107 @@
+/** How Raft's messages are labeled. */
+import { nodeOf } from '../../engine/world.ts';
+import { type Server, serversOf } from './history.ts';
+import { clientMessages } from '../kit/client-view-model.ts';
+import type { RaftBody } from './state.ts';
+import { entriesInWords } from './words.ts';
+import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
+import { isRefusal } from './facts.ts';
+
+/** Whether a server's AppendEntries came from before `term`. If it had led that term, it would have voted for itself. */
+const isStale = ({ id, state }: Server, term: number): boolean =>
+  state.currentTerm < term ||
+  (state.currentTerm === term && state.role !== 'leader' && state.votedFor !== id);
+
+const span = (first: number, count: number): string =>
+  count === 1 ? `${first}` : `${first}–${first + count - 1}`;
+
+const DENIALS = {
+  term: '✕ stale term',
+  vote: '✕ already voted',
+  log: '✕ log is behind',
+  leader: '✕ has a leader',
+};
+
+/** Pre-votes and reads change no term, so they do not take its color. */
+const UNCOLORED = ['PreVote', 'PreVoteReply', 'ReadIndex', 'ReadIndexReply'];
+
+const MESSAGES: MessageTable<RaftBody> = {
+  RequestVote: ({ term, lastLogIndex, lastLogTerm }) => ({
+    glyph: 'RV',
+    says: `RequestVote, term ${term}, lastLogIndex ${lastLogIndex}, lastLogTerm ${lastLogTerm}.`,
+  }),
+  RequestVoteReply: ({ voteGranted, term }) =>
+    voteGranted
+      ? { label: '✓ granted', glyph: 'V✓', shape: 'success', says: `vote granted, term ${term}.` }
+      : { label: '✕ denied', glyph: 'V✕', reasons: DENIALS, says: `vote denied, term ${term}.` },
+  AppendEntries({ term, prevLogIndex: prev, prevLogTerm, entries, leaderCommit }, { from }, world) {
+    const key = `term ${term}, prevLogIndex ${prev}, prevLogTerm ${prevLogTerm}, leaderCommit ${leaderCommit}`;
+    if (entries.length === 0) {
+      const label = prev === 0 ? '♥' : `♥ ${prev}·t${prevLogTerm}?`;
+      return { label, glyph: '♥', shape: 'heartbeat', contents: key, says: `heartbeat, ${key}.` };
+    }
+    const subject = span(prev + 1, entries.length);
+    const contents = `${entriesInWords(entries, prev + 1)}, ${key}`;
+    const row = { subject, glyph: 'AE', contents, says: `AppendEntries ${subject}, ${key}.` };
+    if (!(from in world.byzantine)) return row;
+    // A Byzantine leader's entries for one index can differ.
+    const { command } = entries.at(-1)!;
+    const sender = serversOf(world).find(({ id }) => id === from);
+    const isForged = command !== sender?.state.log.at(prev + entries.length)?.command;
+    return {
+      ...row,
+      subject: `${subject}: ${entries.length > 1 ? '…' : ''}${command}`,
+      tone: isForged ? 'gold' : 'accent',
+    };
+  },
+  AppendEntriesReply(body, { to }, world) {
+    if (body.success)
+      return {
+        label: `✓ match ${body.match}`,
+        glyph: 'A✓',
+        shape: 'success',
+        says: `success, the log matches through ${body.match}.`,
+      };
+    const { term, prevLogIndex } = body;
+    const reasons = { log: `✕ no match at ${prevLogIndex}`, term: `✕ newer term ${term}` };
+    const label = isStale(nodeOf(world, to) as Server, term)
+      ? reasons.term
+      : `✕ reject index ${prevLogIndex}`;
+    return { label, glyph: 'A✕', reasons, says: `rejected, term ${term}, prevLogIndex ${prevLogIndex}.` };
+  },
+  PreVote: ({ term, lastLogIndex, lastLogTerm }) => ({
+    glyph: 'PV',
+    says: `PreVote, term ${term}, lastLogIndex ${lastLogIndex}, lastLogTerm ${lastLogTerm}.`,
+  }),
+  PreVoteReply: ({ granted, term }) =>
+    granted
+      ? { label: '✓ pre-vote', glyph: 'P✓', shape: 'success', says: `pre-vote granted, term ${term}.` }
+      : { label: '✕ pre-vote', glyph: 'P✕', reasons: DENIALS, says: `pre-vote denied, term ${term}.` },
+  InstallSnapshot: ({ offset, lastIncludedIndex, data, done }) => ({
+    label: `InstallSnapshot${offset === 0 ? '' : ` +${offset}`}`,
+    glyph: 'IS',
+    says: `InstallSnapshot through ${lastIncludedIndex}${data.length === 0 ? '' : `: ${data.map(([name, value]) => `${name}=${value}`).join(', ')}`}${done ? '' : '; more follows'}.`,
+  }),
+  InstallSnapshotReply: ({ done, lastIncludedIndex, offset }) => ({
+    label: done ? `✓ installed ${lastIncludedIndex}` : `✓ ${offset} so far`,
+    glyph: 'S✓',
+    shape: 'success',
+    says: done
+      ? `snapshot installed through ${lastIncludedIndex}.`
+      : `snapshot received up to offset ${offset}.`,
+  }),
+  TimeoutNow: { glyph: 'TN', says: 'TimeoutNow, start an election.' },
+  ReadIndex: ({ client }) => ({ glyph: 'RI', contents: `for ${client}`, says: `ReadIndex for ${client}.` }),
+  ReadIndexReply: ({ index }) => ({
+    label: `index ${index}`,
+    glyph: 'R✓',
+    shape: 'success',
+    says: `the read index is ${index}.`,
+  }),
+  ...clientMessages,
+};
+
+export const messageDisplay = messageDisplayFrom<RaftBody>(MESSAGES, {
+  isRefusal,
+  epochOf: (body) => ('term' in body && !UNCOLORED.includes(body.type) ? body.term : undefined),
+});
