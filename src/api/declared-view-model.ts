@@ -3,7 +3,7 @@ import { declares, type Value } from '../engine/declarations.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import type { LogDisplay, NodeDisplay, ViewModel } from '../engine/view-model.ts';
 import type { Node, World } from '../engine/world.ts';
-import { declaredDisplay } from '../protocols/kit/declared-display.ts';
+import { declaredDisplay, declaredLog } from '../protocols/kit/declared-display.ts';
 import type { ProtocolSpec } from '../protocols/kit/definition.ts';
 import { formatObject } from './format.ts';
 
@@ -33,18 +33,7 @@ export function withDeclarations(
 
   function log(node: Node): LogDisplay | undefined {
     const declared = facts.log(node);
-    if (!declared) return undefined;
-    const { first, last, committed } = declared;
-    return {
-      first,
-      last,
-      commit: committed,
-      applied: committed,
-      cell(index) {
-        const entry = declared.entry(index);
-        return entry && { index, epoch: entry.epoch, text: textOf(entry.value) };
-      },
-    };
+    return declared && declaredLog(declared, (_, { value }) => ({ text: textOf(value) }));
   }
 
   // Rounds usually count from 0. In a log, however, 0 stands for an entry that has no epoch.

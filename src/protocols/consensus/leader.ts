@@ -6,6 +6,7 @@ import { type Effect, note, send, set, start, stop } from '../../engine/effect.t
 import type { NodeDisplay, QuorumProgress } from '../../engine/view-model.ts';
 import { type Context, type Kind, rulesFor } from '../../engine/rule.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import { field } from '../kit/field.ts';
 import { crashAfterReaching } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
@@ -19,6 +20,7 @@ import { decisionOf, type ProcessState, processWith, type Value, type ValueMessa
 import { inputOf, valueDisplay } from './values.ts';
 import { claims } from './vocabulary.ts';
 import { decision } from '../kit/key-events.ts';
+import { declaredTally } from '../kit/declared-display.ts';
 import { processFacts } from './facts.ts';
 
 interface VoterState extends ProcessState {
@@ -165,23 +167,17 @@ const process: Kind<VoterState, VoterBody> = {
 
 const votersOf = ({ nodes }: World): readonly Voter[] => nodes as readonly Voter[];
 
-function nodeDisplay(node: Voter, world: World): NodeDisplay {
-  const { id, up, state } = node;
-  const leads = up && state.leader === id;
-  const { role: _, epoch, ...plain } = viewModel.nodeDisplay(node, world);
-  const number = world.setup.cluster.ids.indexOf(state.leader) + 1;
+const facts = declaredFacts({ process });
+
+function nodeDisplay(node: Voter, world: World): Partial<NodeDisplay> {
+  const { up, state } = node;
+  const { leads, epoch: number = 0 } = facts.node(node, world);
+  const { role: _, mark: __, epoch, ...plain } = viewModel.nodeDisplay(node, world);
   return {
     ...plain,
+    ...declaredTally(facts.quorums(node, world)),
     epoch: { word: 'epoch', number, hue: epoch!.hue ?? 0 },
-    role: !up ? 'crashed' : leads ? 'leader' : 'process',
-    mark: leads ? 'crown' : 'none',
-    ...(leads &&
-      state.decisions.length === 0 && {
-        tally: {
-          had: votesOf(id, state, world.setup.cluster.ids).map(([from]) => from),
-          needed: neededOf(world.nodes.length, world.setup.options.need),
-        },
-      }),
+    ...(!up && { role: 'crashed' }),
     ...(up && !leads && state.decisions.length === 0 && { badge: `follows ${state.leader}` }),
     ...(node.timers.patience && !world.held && { timer: 'patience' }),
   };

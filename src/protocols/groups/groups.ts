@@ -2,9 +2,10 @@
  * Process groups with virtual synchrony: members agree on the views and on the multicasts delivered in each.
  */
 import type { Action } from '../../engine/action.ts';
-import type { NodeDisplay, LogCell, Quorum } from '../../engine/view-model.ts';
+import type { NodeDisplay, Quorum, LogDisplay } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { World } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import { field } from '../kit/field.ts';
 import { claim, crashAfterReaching, each, messagesSent, verb } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
@@ -12,6 +13,7 @@ import { logEntries, nodeFact } from '../kit/fact-claims.ts';
 import { ofKind } from '../kit/node-groups.ts';
 import { valueClaim } from '../kit/value-claim.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
+import { declaredLog } from '../kit/declared-display.ts';
 import { BIRMAN as cite } from './context.ts';
 import { member } from './member.ts';
 import {
@@ -23,8 +25,10 @@ import {
   sometimes,
   waiting,
 } from './properties.ts';
-import { type GroupBody, idOf, type LogEntry, type MemberState } from './state.ts';
+import { type GroupBody, idOf, type MemberState } from './state.ts';
 import { keyEvent, memberFacts } from './facts.ts';
+
+const facts = declaredFacts({ member: memberFacts });
 
 const members = ofKind<Member>('member');
 
@@ -37,15 +41,8 @@ function nodeDisplay({ id, up, state }: Member, world: World): Partial<NodeDispl
     ({ state: other }) => other.installed.n > view.n && !other.installed.members.includes(id),
   );
   return {
-    role: !up
-      ? 'crashed'
-      : view.n === 0
-        ? 'outside'
-        : closed
-          ? 'blocked'
-          : isExcluded
-            ? 'excluded'
-            : 'member',
+    ...(isExcluded && view.n > 0 && !closed && { role: 'excluded' }),
+    ...(!up && { role: 'crashed' }),
     epoch: { word: 'view', number: view.n, ...(!up && { shown: installed.n }) },
     ...(up && suspects.length > 0 && { badge: `suspects ${suspects.join(' ')}` }),
     ...(world.held ? {} : { timer: 'patience' }),
@@ -90,12 +87,14 @@ const MESSAGES: MessageTable<GroupBody> = {
 
 const messageDisplay = messageDisplayFrom<GroupBody>(MESSAGES);
 
-const cellOf = ({ view, text, isView }: LogEntry, index: number): LogCell => ({
-  index,
-  epoch: view.n,
-  text: isView && view.n > 0 ? `view ${view.n}` : text,
-  ...(isView && ({ kind: 'members' } as const)),
-});
+function logDisplay(node: Member): LogDisplay {
+  const row = declaredLog(facts.log(node)!, (index) => {
+    const { view, text, isView } = node.state.log[index - 1]!;
+    return { text: isView && view.n > 0 ? `view ${view.n}` : text };
+  });
+  // A crash resets the history to its initial value, which would read as view 1.
+  return node.up ? row : { ...row, cell: (index) => ({ index, epoch: 0, text: 'lost' }) };
+}
 
 /** The commands that make a member suspect one more member of its view. */
 const suspicions = ({ id, up, state: { view, suspects } }: Member): readonly string[] =>
@@ -144,18 +143,7 @@ export const groups = defineProtocol({
     names: { Alive: 'Heartbeat', Please: 'Order', patience: 'suspicion', beat: 'heartbeat' },
     nodeDisplay: (node, world) => nodeDisplay(node as Member, world),
     messageDisplay,
-    log(node) {
-      const { log } = (node as Member).state;
-      return {
-        first: 1,
-        last: log.length,
-        commit: 0,
-        applied: 0,
-        // A crash resets the history to its initial value, which would read as view 1.
-        cell: (index) =>
-          !node.up ? { index, epoch: 0, text: 'lost' } : log[index - 1] && cellOf(log[index - 1]!, index),
-      };
-    },
+    log: (node) => logDisplay(node as Member),
     quorums: (event): readonly Quorum[] =>
       (newLogEntries(event)?.lines ?? []).flatMap(({ view, isView }) =>
         isView && view.n > 0 ? [{ members: view.members, says: `view ${view.n}`, decides: true }] : [],

@@ -1,31 +1,17 @@
-/** View model helpers for replicas: logs and inspector fields. */
-import type { Field, LogDisplay } from '../../engine/view-model.ts';
+/** View model helpers for replicas: logs, sessions and inspector fields. */
+import type { Field, ClientSession, LogCell } from '../../engine/view-model.ts';
 import type { Log } from '../../engine/log.ts';
 import { field } from './field.ts';
-import type { Task } from './machine.ts';
+import type { Machine, Task } from './machine.ts';
 
-/** Presents a log without gaps. `epochOf` gives an entry's term or view. */
-export const logDisplay = <E extends Task>(
-  log: Log<E>,
-  executed: number,
-  epochOf: (entry: E) => number,
-): LogDisplay => ({
-  first: 1,
-  last: log.length,
-  commit: executed,
-  applied: executed,
-  cell(index) {
-    const entry = log.at(index);
-    return (
-      entry && {
-        index,
-        epoch: epochOf(entry),
-        text: entry.command,
-        ...(entry.noop && ({ kind: 'noop' } as const)),
-      }
-    );
-  },
-});
+/** The details for `declaredLog` that mark a log's no-ops. */
+export const noopsIn =
+  <E extends Task>(log: Log<E>) =>
+  (index: number): Partial<LogCell> =>
+    log.at(index)!.noop ? { kind: 'noop' } : {};
+
+export const sessionsIn = (sessions: Machine['sessions']): readonly ClientSession[] =>
+  Object.entries(sessions).map(([client, { seq, response }]) => ({ client, seq, answer: response }));
 
 /** Inspector fields, in the order of the keys of `says`. */
 export const fieldsFrom = <K extends string>(

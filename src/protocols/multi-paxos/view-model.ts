@@ -10,6 +10,7 @@ import type {
 } from '../../engine/view-model.ts';
 import { listInWords, plural } from '../../engine/words.ts';
 import type { Message, Node, NodeId, World } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import { comparison } from './comparison.ts';
 import { type Change, changedServer, type Server, serversOf, slotsNoted } from './history.ts';
 import { gapsOf, mergePromises } from './phase1.ts';
@@ -28,31 +29,33 @@ import {
 import { tallyOf } from './tallies.ts';
 import { slotsInWords } from './words.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
-import { chosenLog } from './facts.ts';
+import { countInWords, declaredLog, declaredTally } from '../kit/declared-display.ts';
+import { field } from '../kit/field.ts';
+import { chosenLog, serverFacts } from './facts.ts';
 import { messageDisplay } from './message-display.ts';
+
+const facts = declaredFacts({ server: serverFacts });
 
 const isServer = (node: Node): node is Server => node.kind === 'server';
 
 const sizeOf = (world: World): number => world.setup.cluster.byKind.get('server')!.length;
 
-function serverDisplay({ state, up }: Server, world: World): Partial<NodeDisplay> {
+function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {
+  const { state, up } = server;
   const { role, np } = state;
   const promise = np > 0 ? { badge: `promised ${np}` } : {};
   if (!up) return { role: 'crashed', ...promise };
   const ring = world.held ? {} : { timer: 'election' };
   if (role === 'follower') return { ...ring, ...promise };
-  const tally = { had: state.promises.map(({ from }) => from), needed: majority(sizeOf(world)) };
+  const collected = facts.quorums(server, world);
+  const tally = declaredTally(collected);
   if (role === 'leader') return leaderDisplay(state, tally, world.setup.options.gaps === 'wait');
-  return {
-    ...ring,
-    tally,
-    badge: `${tally.had.length} of ${world.setup.cluster.byKind.get('server')!.length} promises`,
-  };
+  return { ...ring, ...tally, badge: `${countInWords(collected)} promises` };
 }
 
 function leaderDisplay(
   { leading }: ServerState,
-  tally: NonNullable<NodeDisplay['tally']>,
+  tally: Pick<NodeDisplay, 'tally'>,
   mayWait: boolean,
 ): Partial<NodeDisplay> {
   const { asking, queue, next, horizon, forced } = leading!;
@@ -60,37 +63,19 @@ function leaderDisplay(
   const display = {
     ...(waits && { thought: `I need a command to fill the gap in slot ${next}.` }),
   };
-  if (asking > 0) return { ...display, tally, badge: `prepares slot ${asking}` };
+  if (asking > 0) return { ...display, ...tally, badge: `prepares slot ${asking}` };
   return queue.length === 0 ? display : { ...display, badge: `${plural(queue.length, 'command')} waiting` };
 }
 
-function logDisplay({ state }: Server): LogDisplay {
-  const { log, chosen, executed } = state;
-  return {
-    first: 1,
-    last: log.length,
-    commit: chosen,
-    applied: executed,
-    bySlot: true,
-    cell(index) {
-      const cell = log.at(index);
-      if (!cell) return undefined;
-      const { ballot, entry } = cell;
-      const plain = { index, epoch: ballot, text: entry.command, known: knows(state, index) };
-      if (entry.noop) return { ...plain, kind: 'noop' };
-      return ballot > entry.since ? { ...plain, kind: 'forced' } : plain;
-    },
-  };
+function logDisplay(server: Server): LogDisplay {
+  const { state } = server;
+  const row = declaredLog(facts.log(server)!, (slot) => {
+    const { ballot, entry } = state.log.at(slot)!;
+    const kind = entry.noop ? 'noop' : ballot > entry.since && 'forced';
+    return { known: knows(state, slot), ...(kind && { kind }) };
+  });
+  return { ...row, applied: state.executed, bySlot: true };
 }
-
-const numbers = (list: readonly number[]): string => list.join(' ') || '—';
-
-const field = (name: string, value: string | number | null, durable: boolean, says: string): Field => ({
-  name,
-  value: value === null ? '—' : String(value),
-  durable,
-  says,
-});
 
 function serverFields({ state }: Server, world: World): readonly Field[] {
   const { log, np, leading } = state;
@@ -106,7 +91,7 @@ function serverFields({ state }: Server, world: World): readonly Field[] {
     field('chosen', state.chosen, true, 'Every slot up to this one is known to be chosen.'),
     field(
       'beyond',
-      numbers(state.chosenAfterGap),
+      state.chosenAfterGap.join(' '),
       true,
       'Slots known to be chosen although an earlier one is not.',
     ),
@@ -140,14 +125,14 @@ function leaderFields(state: ServerState, leading: LeaderState): readonly Field[
     field('next', leading.next, false, 'The next slot in which it will propose.'),
     field(
       'forced',
-      numbers(Object.keys(leading.forced).map(Number)),
+      Object.keys(leading.forced).join(' '),
       false,
       'Slots whose value is determined by the promises.',
     ),
-    field('accepts', open.join('  ') || '—', false, 'The acceptances counted for each open slot.'),
+    field('accepts', open.join('  '), false, 'The acceptances counted for each open slot.'),
     field(
       'queue',
-      leading.queue.map(({ command }) => command).join(' ') || '—',
+      leading.queue.map(({ command }) => command).join(' '),
       false,
       'Commands waiting for a slot.',
     ),
@@ -278,7 +263,6 @@ export const viewModel = {
   log: (node) => (isServer(node) ? logDisplay(node) : undefined),
   decided: (world, history) => decidedBy(world, 'chosen', chosenLog(world, history)),
   comparison,
-  pointers: () => [],
   fields: (node, world) =>
     isServer(node) ? serverFields(node, world) : clientFields(node.state as ClientState),
   machine: (node) => (isServer(node) ? Object.entries(node.state.machine) : []),

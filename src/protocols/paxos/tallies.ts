@@ -7,7 +7,8 @@ import type { LearnerState, ProposerState, Vote } from './state.ts';
 import { type Choice, choiceOf } from './value-rule.ts';
 import { atBallot } from './words.ts';
 
-function choice({ promises, own }: ProposerState, world: World): Choice {
+/** What it would have to propose with the promises it has. */
+export function choice({ promises, own }: ProposerState, world: World): Choice {
   const { options } = world.setup;
   return choiceOf(promises, own, {
     options,

@@ -9,18 +9,21 @@ import type {
 } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import type { Node, NodeId, Options, World } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import { acceptorsOf, fastBallot, hueOf, idsIn, learnersOf, proposersOf, votesNeeded } from './roles.ts';
 import { ballotAt, type PaxosHistory, quorumsIn, votersFor } from './history.ts';
 import { ledger } from './ledger.ts';
 import { parseCommand } from './proposer.ts';
-import { quorumProgress } from './tallies.ts';
+import { quorumProgress, choice } from './tallies.ts';
 import type { AcceptorState, LearnerState, ProposerState, ServerState } from './state.ts';
-import { choiceOf } from './value-rule.ts';
 import { violationIn } from './violations.ts';
 import { atBallot } from './words.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
-import { acceptorsIn, holdersOf } from './facts.ts';
+import { countInWords, declaredTally } from '../kit/declared-display.ts';
+import { acceptorsIn, holdersOf, proposerFacts, serverFacts } from './facts.ts';
 import { messageDisplay } from './message-display.ts';
+
+const facts = declaredFacts({ proposer: proposerFacts, server: serverFacts });
 
 /** A ballot's number and hue. */
 const epochOf = (options: Options, number: number): EpochDisplay => ({
@@ -66,7 +69,7 @@ export function thoughtOf(state: ProposerState, id: NodeId, world: World): strin
     case 'preparing':
       if (isOpen) return 'First come, first served, once a quorum has promised.';
       if (reported && own !== null && reported.va !== own)
-        return `I wanted ${own}, but ${choiceFor(state, world) ?? reported.va} may already be chosen…`;
+        return `I wanted ${own}, but ${choice(state, world).value ?? reported.va} may already be chosen…`;
       return own === null
         ? 'Has anyone accepted a value?'
         : `I want ${own}. Has anyone accepted a value yet?`;
@@ -85,34 +88,14 @@ export function thoughtOf(state: ProposerState, id: NodeId, world: World): strin
   }
 }
 
-/** What it would have to propose with the promises it has. */
-function choiceFor({ promises, own }: ProposerState, world: World): string | null {
-  const { options } = world.setup;
-  return choiceOf(promises, own, {
-    options,
-    quorums: quorumsIn(world),
-    isEnabled: (rule) => !world.off.includes(rule),
-  }).value;
-}
-
 /** Promises or acceptances received, the number needed, and the value proposed or learned. */
-function tallyOf(state: ProposerState, world: World): Pick<NodeDisplay, 'tally' | 'badge' | 'result'> {
-  const { phase1 } = quorumsIn(world);
-  const { phase, promises, accepts, ballot, value, own } = state;
-  const size = acceptorsIn(world).length;
-  if (phase === 'preparing') {
-    const had = promises.map(({ from }) => from);
-    return { tally: { had, needed: phase1 }, badge: `${had.length} of ${size} promises` };
-  }
-  if (phase === 'accepting') {
-    const needed = votesNeeded(quorumsIn(world), world.setup.options, ballot);
-    const had = accepts.filter(({ v }) => value === null || v === value).map(({ from }) => from);
-    return {
-      tally: { had, needed },
-      badge: `${value ?? 'any'}: ${had.length} of ${size}`,
-      result: value ?? 'any',
-    };
-  }
+function tallyOf(node: Node<ProposerState>, world: World): Pick<NodeDisplay, 'tally' | 'badge' | 'result'> {
+  const { phase, value, own } = node.state;
+  const collected = facts.quorums(node, world);
+  const [tally, count] = [declaredTally(collected), countInWords(collected)];
+  if (phase === 'preparing') return { ...tally, badge: `${count} promises` };
+  if (phase === 'accepting')
+    return { ...tally, badge: `${value ?? 'any'}: ${count}`, result: value ?? 'any' };
   if (phase === 'done') return value === null ? {} : { badge: value, result: `✓${value}` };
   return own === null ? {} : { badge: `wants ${own}` };
 }
@@ -132,7 +115,7 @@ function proposerDisplay(node: Node<ProposerState>, world: World): Partial<NodeD
   return {
     epoch,
     ...timerDisplay(node, world),
-    ...tallyOf(state, world),
+    ...tallyOf(node, world),
     ...(thought !== undefined && { thought }),
   };
 }
@@ -323,10 +306,7 @@ export const viewModel = {
   commandLabel: (value) => `Propose ${value}`,
   nodeDisplay,
   messageDisplay,
-  log: () => undefined,
-  pointers: () => [],
   fields,
-  machine: () => [],
   quorums,
   rows,
   ledger,

@@ -8,20 +8,23 @@ import type {
   Quorum,
 } from '../../engine/view-model.ts';
 import type { Message, Node, World } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import type { ClientState } from '../kit/client.ts';
 import { committedRow } from '../kit/committed.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
-import { fieldsFrom } from '../kit/replica-view-model.ts';
+import { fieldsFrom, sessionsIn } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
 import { conflictingQuorums } from './conflict.ts';
-import { ordersIn } from './facts.ts';
+import { replicaFacts } from './facts.ts';
 import { messageDisplay, nameOf, names } from './messages.ts';
 import { primaryOf } from './quorums.ts';
-import { lastAssigned } from './shared-steps.ts';
 import type { PbftBody, ReplicaState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
+import { declaredLog } from '../kit/declared-display.ts';
 import { fields, fieldValues, logFields, tentativeOf } from './fields.ts';
+
+const facts = declaredFacts({ server: replicaFacts });
 
 type Replica = Node<ReplicaState>;
 const isReplica = (node: Node): node is Replica => node.kind === 'server';
@@ -55,17 +58,17 @@ function displayWithResult(state: ClientState): NodeDisplay {
   };
 }
 
-function logOf({ state }: Replica): LogDisplay {
-  const { stable, proof, prepared, committed, executed } = state;
-  const [early] = tentativeOf(state);
-  const places = ordersIn(state);
-  const last = Math.max(lastAssigned(state), executed, ...places.map(({ n }) => n));
+function logOf(replica: Replica): LogDisplay {
+  const { stable, proof, prepared, committed, executed } = replica.state;
+  const [early] = tentativeOf(replica.state);
   return {
-    first: stable + 1,
-    last,
-    commit: executed,
+    ...declaredLog(facts.log(replica)!, (index, { value }) => {
+      const known = committed.some(({ n }) => n === index);
+      if (value === null) return { known, text: 'null', kind: 'noop' };
+      if (known || index <= executed) return { known };
+      return { known, kind: prepared.some(({ says }) => says.n === index) ? 'prepared' : 'pre-prepared' };
+    }),
     commitName: 'last executed',
-    applied: executed,
     ...(early && { tentative: early.n }),
     bySlot: true,
     ...(proof && {
@@ -74,32 +77,10 @@ function logOf({ state }: Replica): LogDisplay {
         index: stable,
         epoch: 0,
         values: Object.entries(proof.says.state.machine),
-        sessions: Object.entries(proof.says.state.sessions).map(([client, { seq, response }]) => ({
-          client,
-          seq,
-          answer: response,
-        })),
+        sessions: sessionsIn(proof.says.state.sessions),
         members: [],
       },
     }),
-    cell(index) {
-      const order = places.findLast(({ n }) => n === index);
-      const settled = committed.find(({ n }) => n === index);
-      const request = (settled ?? order)?.request;
-      return request === undefined
-        ? undefined
-        : {
-            index,
-            epoch: order?.view ?? 0,
-            text: nameOf(request),
-            known: settled !== undefined,
-            ...(!settled &&
-              index > executed && {
-                kind: prepared.some(({ says }) => says === order) ? 'prepared' : 'pre-prepared',
-              }),
-            ...(request.noop && { kind: 'noop' }),
-          };
-    },
   };
 }
 
@@ -183,7 +164,6 @@ export const viewModel = {
   messageDisplay,
   log: (node) => (isReplica(node) ? logOf(node) : undefined),
   decided: committedRow,
-  pointers: () => [],
   fields: (node, { setup }) =>
     isReplica(node)
       ? fieldsFrom({ ...fields, ...logFields }, fieldValues(node)).filter(

@@ -1,32 +1,27 @@
 /** The view model of Raft. */
-import type {
-  ClientSession,
-  NodeDisplay,
-  RunEvent,
-  LogDisplay,
-  Pointer,
-  Quorum,
-} from '../../engine/view-model.ts';
+import type { NodeDisplay, RunEvent, LogDisplay, Pointer, Quorum } from '../../engine/view-model.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import { changedServer, committedEntries, type RaftHistory, type Server, serversOf } from './history.ts';
 import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
 import { lastTerm, type ServerState, termAt } from './state.ts';
-import { isMember, isQuorum, majority, setsOf } from './configuration.ts';
+import { isMember, isQuorum, setsOf } from './configuration.ts';
 import { canBeOverwritten } from './electable.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
-import { committedLog } from './facts.ts';
+import { countInWords, declaredLog, declaredTally } from '../kit/declared-display.ts';
+import { sessionsIn, noopsIn } from '../kit/replica-view-model.ts';
+import { committedLog, serverFacts } from './facts.ts';
 import { messageDisplay } from './message-display.ts';
+
+const facts = declaredFacts({ server: serverFacts });
 
 const isServer = (node: Node): node is Server => node.kind === 'server';
 
-/** The size of the intersection. */
-const countOf = (some: readonly NodeId[], those: readonly NodeId[]): number =>
-  those.filter((id) => some.includes(id)).length;
-
-function serverDisplay({ id, state, up, timers }: Server, world: World): Partial<NodeDisplay> {
-  const { role, currentTerm, votedFor, votesGranted, preVotesFrom, members, whileLeader } = state;
+function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {
+  const { id, state, up, timers } = server;
+  const { role, currentTerm, votedFor, members, whileLeader } = state;
   if (!up) return { role: 'crashed', ...(votedFor && { badge: `voted ${votedFor}` }) };
   const ring = world.held ? {} : { timer: 'election' };
   const isOutside = members.voters.length > 0 && !isMember(members, id);
@@ -37,21 +32,10 @@ function serverDisplay({ id, state, up, timers }: Server, world: World): Partial
         ? { badge: `transfer to ${whileLeader.transfer.to}` }
         : isOutside && { badge: 'not a member' }),
     };
-  if (role === 'candidate' || preVotesFrom.length > 0) {
-    const asks = role !== 'candidate';
-    const had = asks ? preVotesFrom : votesGranted;
-    // Joint consensus needs both majorities, so the tally shows the one that is further away.
-    const lacking = (voters: readonly NodeId[]): number => majority(voters.length) - countOf(had, voters);
-    const voters =
-      members.next && lacking(members.next) > lacking(members.voters) ? members.next : members.voters;
-    const badge = members.next
-      ? `${countOf(had, members.voters)} of ${members.voters.length} and ${countOf(had, members.next)} of ${members.next.length} ${asks ? 'pre-votes' : 'votes'}`
-      : `${countOf(had, members.voters)} of ${members.voters.length} ${asks ? 'pre-votes' : 'votes'}`;
-    return {
-      ...ring,
-      tally: { had: had.filter((id) => voters.includes(id)), needed: majority(voters.length) },
-      badge,
-    };
+  const votes = facts.quorums(server, world);
+  if (votes.length > 0) {
+    const badge = `${countInWords(votes)} ${role === 'candidate' ? 'votes' : 'pre-votes'}`;
+    return { ...ring, ...declaredTally(votes), badge };
   }
   if (isOutside || members.voters.length === 0) {
     const isLearner = serversOf(world).some(
@@ -89,15 +73,10 @@ const PHASES: Readonly<Record<string, string>> = {
   PreVoteReply: 'pre-votes',
 };
 
-const sessionsIn = (sessions: ServerState['sessions']): readonly ClientSession[] =>
-  Object.entries(sessions).map(([client, { seq, response }]) => ({ client, seq, answer: response }));
-
-function logDisplay({ state }: Server): LogDisplay {
-  const { log, commitIndex, lastApplied, snapshot } = state;
+function logDisplay(server: Server): LogDisplay {
+  const { log, lastApplied, snapshot } = server.state;
   return {
-    first: log.base + 1,
-    last: log.length,
-    commit: commitIndex,
+    ...declaredLog(facts.log(server)!, noopsIn(log)),
     commitName: 'commitIndex',
     applied: lastApplied,
     ...(log.base > 0 && {
@@ -109,17 +88,6 @@ function logDisplay({ state }: Server): LogDisplay {
         members: snapshot ? setsOf(snapshot.members) : [],
       },
     }),
-    cell(index) {
-      const entry = log.at(index);
-      if (!entry) throw new Error(`no entry ${index} in a log of ${log.length}`);
-      return {
-        index,
-        epoch: entry.term,
-        text: entry.command,
-        ...(entry.noop && { kind: 'noop' }),
-        ...(entry.members && { kind: 'members' }),
-      };
-    },
   };
 }
 

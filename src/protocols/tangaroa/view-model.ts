@@ -2,23 +2,26 @@
 import type { NodeDisplay, ViewModel, Quorum } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type Node, nodeOf, type World } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import type { ClientState } from '../kit/client.ts';
 import { clientDisplay, clientMessages } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
 import { committedRow } from '../kit/committed.ts';
-import { fieldsFrom, logDisplay } from '../kit/replica-view-model.ts';
+import { fieldsFrom, noopsIn } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
 import { quorum } from './checks.ts';
 import { entryLabel } from './words.ts';
 import { type Entry, names, type ServerState, type TangaroaBody } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
+import { declaredLog } from '../kit/declared-display.ts';
 import { fields, fieldValues, shortHash } from './fields.ts';
-import { isRefusal } from './facts.ts';
+import { isRefusal, serverFacts } from './facts.ts';
+
+const facts = declaredFacts({ server: serverFacts });
 
 type Server = Node<ServerState>;
 const isServer = (node: Node): node is Server => node.kind === 'server';
-const termOf = ({ term }: Entry): number => term;
 /** Whether it has executed an entry at an index where another server had already executed a different one. */
 const hasDiverged = ({ state }: Server, { disputed, tasks }: ServiceHistory): boolean =>
   disputed.some((n) => n <= state.executed && state.log.at(n)?.command !== tasks.at(n)?.command);
@@ -131,10 +134,9 @@ export const viewModel = {
   messageDisplay,
   log: (node) =>
     isServer(node)
-      ? { ...logDisplay(node.state.log, node.state.executed, termOf), commitName: 'commitIndex' }
+      ? { ...declaredLog(facts.log(node)!, noopsIn(node.state.log)), commitName: 'commitIndex' }
       : undefined,
   decided: committedRow,
-  pointers: () => [],
   fields: (node) =>
     isServer(node) ? fieldsFrom(fields, fieldValues(node)) : clientFields(node.state as ClientState),
   machine: (node) => (isServer(node) ? Object.entries(node.state.machine) : []),

@@ -1,6 +1,7 @@
 /** The view model of the ticket machines and their customers. */
-import type { NodeDisplay, LogCell } from '../../engine/view-model.ts';
+import type { NodeDisplay } from '../../engine/view-model.ts';
 import type { Node } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import type { ClientState } from '../kit/client.ts';
 import { clientFields } from '../kit/client-fields.ts';
 import { field } from '../kit/field.ts';
@@ -8,7 +9,10 @@ import type { Task } from '../kit/machine.ts';
 import { seatsOf, type TicketBody, type TicketState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
-import { isRefused, isRefusal } from './facts.ts';
+import { declaredLog } from '../kit/declared-display.ts';
+import { isRefused, isRefusal, machineFacts } from './facts.ts';
+
+const facts = declaredFacts({ server: machineFacts });
 
 type TicketMachine = Node<TicketState>;
 type Person = Node<ClientState>;
@@ -79,16 +83,10 @@ export const viewModel = {
   nodeDisplay: (node) => (isPerson(node) ? personDisplay(node) : machineDisplay(node as TicketMachine)),
   messageDisplay,
   // The executed commands. There are no elections, and so no epochs.
-  log: (node) => {
-    if (isPerson(node)) return undefined;
-    const { tasks } = (node as TicketMachine).state;
-    const { length } = tasks;
-    const cell = (index: number): LogCell | undefined => {
-      const task = tasks[index - 1];
-      return task && { index, epoch: 0, text: `${task.client} ${task.command.replace('price', '')}` };
-    };
-    return { first: 1, last: length, commit: 0, applied: 0, cell };
-  },
+  log: (node) =>
+    isPerson(node)
+      ? undefined
+      : declaredLog(facts.log(node)!, (_, { value }) => ({ text: (value as string).replace('price', '') })),
   machine: (node) => (isPerson(node) ? [] : Object.entries((node as TicketMachine).state.machine)),
   fields: (node) => {
     if (isPerson(node)) return clientFields(node.state);

@@ -10,8 +10,10 @@ import type {
 } from '../../engine/view-model.ts';
 import { listInWords, plural } from '../../engine/words.ts';
 import type { World } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import { field } from '../kit/field.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
+import { declaredTally } from '../kit/declared-display.ts';
 import { type Coordinator, coordinatorOf, type Member, type Participant, participantsOf } from './nodes.ts';
 import {
   type CommitBody,
@@ -22,7 +24,9 @@ import {
   type Outcome,
   type ParticipantState,
 } from './state.ts';
-import { isKnownBlocked, isRefusal } from './facts.ts';
+import { isKnownBlocked, isRefusal, coordinatorFacts } from './facts.ts';
+
+const facts = declaredFacts({ coordinator: coordinatorFacts });
 
 /** Hues for undecided, in doubt, committed and aborted. */
 const OPEN = 0;
@@ -53,15 +57,12 @@ function progressInWords({ state, up }: Coordinator, world: World): string {
 function coordinatorDisplay(node: Coordinator, world: World): NodeDisplay {
   const { state, up } = node;
   const decision = decisionOf(state);
-  const isCounting = up && state.began && !state.isFinished && (decision === null || hasAcks(world));
   return {
     role: up ? 'coordinator' : 'crashed',
     mark: 'none',
     ...withHue(decision === null ? OPEN : HUES[decision]),
     card: [{ text: progressInWords(node, world) }, { text: decision ?? 'undecided', strong: true }],
-    ...(isCounting && {
-      tally: { had: decision === null ? state.yes : state.acked, needed: participantsOf(world).length },
-    }),
+    ...declaredTally(facts.quorums(node, world)),
     ...timerDisplay(node, world),
   };
 }

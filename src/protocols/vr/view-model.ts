@@ -1,20 +1,24 @@
 /** The view model of Viewstamped Replication. */
 import type { NodeDisplay, Field, LogCell, ViewModel, Quorum } from '../../engine/view-model.ts';
 import { type Node, nodeOf, type World } from '../../engine/world.ts';
+import { declaredFacts } from '../../engine/declared-facts.ts';
 import { comparison } from './comparison.ts';
 import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
-import { fieldsFrom, logDisplay } from '../kit/replica-view-model.ts';
+import { fieldsFrom, sessionsIn, noopsIn } from '../kit/replica-view-model.ts';
 import { membersInShort } from '../kit/members.ts';
 import { messageDisplay } from './message-display.ts';
 import { groupAskedFor } from './epochs.ts';
 import { primaryOf, quorumOf } from './shared-steps.ts';
-import type { Entry, ReplicaState } from './state.ts';
+import type { ReplicaState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
-import { committedLog } from './facts.ts';
+import { declaredLog } from '../kit/declared-display.ts';
+import { committedLog, replicaFacts } from './facts.ts';
 import { fields, fieldValues } from './fields.ts';
+
+const facts = declaredFacts({ server: replicaFacts });
 
 type Replica = Node<ReplicaState>;
 const isReplica = (node: Node): node is Replica => node.kind === 'server';
@@ -54,8 +58,6 @@ function replicaDisplay({ id, up, state, heard, timers }: Replica, world: World)
       (isPrimary || id in primary.state.leaseStarts) && { tag: isPrimary ? 'lease' : 'granted' }),
   };
 }
-
-const viewOf = ({ view }: Entry): number => view;
 
 const OF_GROUPS = ['epoch', 'members'];
 
@@ -99,7 +101,7 @@ export const viewModel = {
   messageDisplay,
   log(node) {
     if (!isReplica(node)) return undefined;
-    const picture = logDisplay(node.state.log, node.state.executed, viewOf);
+    const picture = declaredLog(facts.log(node)!, noopsIn(node.state.log));
     return { ...picture, commitName: 'commit-number', cell: (n) => inShort(picture.cell(n)) };
   },
   decided(world, history) {
@@ -109,18 +111,10 @@ export const viewModel = {
   firstEpoch: 0,
   names: { ClientRequest: 'Request', ClientReply: 'Reply', patience: 'view-change', idle: 'heartbeat' },
   comparison,
-  pointers: () => [],
   fields: (node, world) =>
     isReplica(node) ? fieldsOf(node, world) : clientFields(node.state as ClientState),
   machine: (node) => (isReplica(node) ? Object.entries(node.state.machine) : []),
-  sessions: (node) =>
-    isReplica(node)
-      ? Object.entries(node.state.sessions).map(([client, { seq, response }]) => ({
-          client,
-          seq,
-          answer: response,
-        }))
-      : [],
+  sessions: (node) => (isReplica(node) ? sessionsIn(node.state.sessions) : []),
   quorums: quorumsOf,
   positionName: 'op-number',
 } satisfies OwnViewModel;
