@@ -1,9 +1,10 @@
 /** The facts of each protocol agree with its picture, which some of them write separately. */
-import { expect } from 'vitest';
+import { expect, it } from 'vitest';
 import { testRandomRuns } from '../../tools/testing/random-runs.ts';
 import { mixedOptions } from '../checker/models.ts';
 import { randomWalk } from '../drivers/random-walk.ts';
 import { setupOf } from '../drivers/setup.ts';
+import { act, latest, startRun } from '../drivers/run.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { waitsOf } from '../engine/waits.ts';
 import type { World } from '../engine/world.ts';
@@ -53,3 +54,16 @@ for (const protocol of Object.values(await allProtocols()))
     }
     expect([...found]).toEqual([]);
   });
+
+it.each([
+  ['raft', 'SW-QUORUM'],
+  ['multi-paxos', 'PSW-MAJ'],
+])('%s draws the smaller quorum that it needs without %s', async (id, rule) => {
+  const protocol = (await allProtocols())[id]!;
+  const run = startRun(protocol, setupOf(protocol, { nodes: { server: 4 } }));
+  act(run, { kind: 'fire', node: 'S1', timer: 'election' });
+  const { world } = latest(run);
+  const tallyWithout = (...off: string[]) =>
+    protocol.viewModel.nodeDisplay(world.nodes[0]!, { ...world, off }).tally;
+  expect([tallyWithout()?.needed, tallyWithout(rule)?.needed]).toEqual([3, 2]);
+});

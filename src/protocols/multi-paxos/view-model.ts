@@ -31,14 +31,12 @@ import { slotsInWords } from './words.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { countInWords, declaredLog, declaredTally } from '../kit/declared-display.ts';
 import { field } from '../kit/field.ts';
-import { chosenLog, serverFacts } from './facts.ts';
+import { chosenLog, serverFacts, quorumIn } from './facts.ts';
 import { messageDisplay } from './message-display.ts';
 
 const facts = declaredFacts({ server: serverFacts });
 
 const isServer = (node: Node): node is Server => node.kind === 'server';
-
-const sizeOf = (world: World): number => world.setup.cluster.byKind.get('server')!.length;
 
 function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {
   const { state, up } = server;
@@ -69,10 +67,10 @@ function leaderDisplay(
 
 function logDisplay(server: Server): LogDisplay {
   const { state } = server;
-  const row = declaredLog(facts.log(server)!, (slot) => {
+  const row = declaredLog(facts.log(server)!, (slot, { isKnown = false }) => {
     const { ballot, entry } = state.log.at(slot)!;
     const kind = entry.noop ? 'noop' : ballot > entry.since && 'forced';
-    return { known: knows(state, slot), ...(kind && { kind }) };
+    return { known: isKnown, ...(kind && { kind }) };
   });
   return { ...row, applied: state.executed, bySlot: true };
 }
@@ -235,7 +233,7 @@ function isInPhase1({ role, leading, chosen }: ServerState): boolean {
 }
 
 function progressOf({ id, state }: Server, world: World): QuorumProgress {
-  const needed = majority(sizeOf(world));
+  const needed = quorumIn(world).needed;
   const { forced } = state.leading ?? mergePromises(state, state.promises, FULL_VALUE_RULE);
   const from = (state.leading?.asking ?? 0) || (state.leading?.from ?? state.chosen + 1);
   return {
