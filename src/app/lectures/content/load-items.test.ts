@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import { emptyLecture, type LectureItem, newItem } from '../../../lecture/lecture.ts';
 import { createItemLoader, isSlideAt, loadItem, titleOf, totalSeconds } from './load-items.ts';
 import { shiftedStop } from './load-target.ts';
+import { stopView } from '../../../player/stop-view.ts';
+import { closeLessonPlayer, itemPlayer } from './item-player.ts';
 
 const lecture = emptyLecture('week');
 const slide = (more: Partial<LectureItem>) => ({ ...newItem('slide'), id: 'a', ...more });
@@ -78,4 +80,13 @@ it('shifts every block number of a stop', () => {
     asks: 0,
   } as const;
   expect(shiftedStop(stop, 10)).toEqual({ ...stop, blocks: [11, 12], after: 12, answers: [11], asks: 10 });
+});
+
+it('keeps the panel of each step of a solution, although they are joined into one', async () => {
+  const loaded = await loadItem({ ...newItem('practice'), target: 'pbft-new-view/7' }, lecture);
+  const lessonPlayer = itemPlayer([loaded], 0, lecture);
+  const { lesson, playback } = lessonPlayer;
+  const panels = playback.stops.map((_, index) => stopView(lesson, playback.stops, { index }).show.at(-1));
+  closeLessonPlayer(lessonPlayer);
+  expect([...new Set(panels)]).toEqual(['messages', 'certificates']);
 });
