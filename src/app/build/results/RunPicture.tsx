@@ -6,6 +6,7 @@ import { clamp } from '../../../ui/clamp.ts';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { Figure } from '../../workbench/Figure.tsx';
 import { NETWORK_ALONE } from '../../workbench/figure-view.ts';
+import { useMarks } from '../../../views/marks.ts';
 
 /** In px: what a picture needs besides its rows, the heights of a row, and what the steps need. */
 const MARGIN = 52;
@@ -54,6 +55,7 @@ export function RunPicture({
         <Figure
           view={{
             player,
+            marks: useMarks(),
             focus: showsBoth ? 'sequence' : picture,
             show: showsBoth ? ['logs'] : NETWORK_ALONE,
           }}
