@@ -5,7 +5,7 @@ import { latest, type Run } from '../../drivers/run.ts';
 import { createPlayer, type Player } from '../../player/player.ts';
 import { Button } from '../../ui/Button.tsx';
 import { ErrorBoundary, Loading } from '../../ui/lazy.tsx';
-import { loadWithFigure } from '../course/loaded-lesson.ts';
+import { loadForLesson } from '../course/loaded-lesson.ts';
 import { Announcer } from '../workbench/Announcer.tsx';
 import { Figure } from '../workbench/Figure.tsx';
 import { receivedView, type SentFigure } from './sent-figure.ts';
@@ -22,7 +22,7 @@ export function PhoneFigure({
   const [shown, setShown] = useState<{ readonly trace: string; readonly player?: Player }>();
   useEffect(() => {
     let isCurrent = true;
-    readTrace(trace, loadWithFigure).then(
+    readTrace(trace, loadForLesson).then(
       (run) => isCurrent && setShown({ trace, player: createPlayer(run, latest(run).index) }),
       () => isCurrent && setShown({ trace }),
     );

@@ -1,4 +1,5 @@
 /** Renders a handout's figures: those of a lesson's article, of a lecture's items, or of the lecture record. */
+import { load } from '../../../engine/on-demand.ts';
 import { lastAction, outcomeAt } from '../../../explanation/situation.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
 import { createLessonPlayer, type LessonPlayer } from '../../../player/lesson-player.ts';
@@ -67,6 +68,7 @@ async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> 
   const figure = await offscreen.show(forPrint(view));
   const { branch } = player.run();
   const event = eventAt(branch, player.store.getState().index);
+  await load(player.protocol.teaching);
   const narration =
     whatIfInWords(from) ?? (event && focus !== 'argument' ? narrate(player.protocol, event).happened : '');
   const notes = [...figure.querySelectorAll('.figure-weakened')].map(({ textContent }) => textContent);
