@@ -91,7 +91,7 @@ describe('npm run checker', () => {
     });
   });
 
-  it('uses a guide that fits --nodes, and names one that does not', async () => {
+  it('uses a guide that fits --nodes, and names one that does not', { tags: 'slow' }, async () => {
     const without = (nodes: string) =>
       check('raft', '--off', 'SW-COMMIT-TERM', '--nodes', nodes, '--search', 'dice', '--seconds', '0.1');
     const left = /^skipped a guide .* \(server: 3\): S1 and S2 take turns/m;

@@ -108,13 +108,17 @@ describe('symmetry reduction', () => {
       ['P1', 'P2', 'P3'],
       { depth: 5 },
     ],
-  ] as const)('matches trying every permutation: %s', (_, protocol, nodes, options, names, some) => {
-    const first = firstOf(protocol, nodes, options);
-    const bounds = { ...DEFAULT_BOUNDS, ...some };
-    const { states } = searched(protocol, first, bounds, { reduced: false, isSymmetric: true });
-    expect(states).toBe(countNaively(protocol, first, bounds, names));
-    expect(states).toBeLessThan(searched(protocol, first, bounds, { reduced: false }).states / 2);
-  });
+  ] as const)(
+    'matches trying every permutation: %s',
+    { tags: 'slow' },
+    (_, protocol, nodes, options, names, some) => {
+      const first = firstOf(protocol, nodes, options);
+      const bounds = { ...DEFAULT_BOUNDS, ...some };
+      const { states } = searched(protocol, first, bounds, { reduced: false, isSymmetric: true });
+      expect(states).toBe(countNaively(protocol, first, bounds, names));
+      expect(states).toBeLessThan(searched(protocol, first, bounds, { reduced: false }).states / 2);
+    },
+  );
 
   it('reduces two-phase commit from 1,059 to 108 states', () => {
     const first = firstOf(

@@ -89,8 +89,15 @@ function testEngine(engine: typeof wasmEngine) {
     [`${START} export const timers = ['tick'];`, /timers must be an object/],
     [`${START} export const timers = { constructor: 5 };`, /cannot be called "constructor"/],
     [' '.repeat(LIMITS.source + 1), /the limit is 100,000/],
-  ])('refuses file %#', async (source, says) => {
+  ])('refuses file %#', { tags: 'slow' }, async (source, says) => {
     expect(await refusal(source)).toMatch(says);
+  });
+
+  it('refuses a syntax error, and survives an endless loop', async () => {
+    expect(await refusal(fileWith('let x = ;'))).toMatch(/^4: Syntax error/);
+    const program = await load(fileWith('for (;;) {}'));
+    expect(JSON.stringify(call(program, 'onTry'))).toContain('onTry did not finish');
+    expectWorking(program);
   });
 
   it('runs TypeScript, and keeps its line numbers', async () => {
@@ -149,7 +156,7 @@ export function onTry<T>(node: HandlerNode<State>): void {
     ['setTimeout(() => {}, 1);', /node\.setTimer/, 4],
     ['clearTimeout(1);', /node\.clearTimer/, 4],
     ['fetch;', /only through its first parameter/, 4],
-  ])('explains %s, and still works', async (body, says, line) => {
+  ])('explains %s, and still works', { tags: 'slow' }, async (body, says, line) => {
     const program = await load(fileWith(body));
     const { mistake } = call(program, 'onTry');
     expect(mistake?.says).toMatch(says);
