@@ -1,258 +1,74 @@
-/*
- * Enforces the layer table in ARCHITECTURE.md. Tests may import anything, but only tests may
- * import them.
- */
+/* Enforces the layers of tools/layers.cjs. Tests may import anything, but only tests may import them. */
 
 const { readdirSync } = process.getBuiltinModule('node:fs');
+const layers = module.require('./tools/layers.cjs');
 
 const test = '\\.test\\.tsx?$';
 const layer = (name) => `^src/${name}/`;
-const registry = '^src/protocols/index\\.ts$';
 /** A package, or its types. */
-const npm = (name) => `^node_modules/(@types/)?${name}(/|$)`;
-
-/** Node's own modules, which the cruiser lists without their prefix. */
-const nodeModules =
-  '^(child_process|crypto|events|fs|fs/promises|http|module|net|os|path|readline|url|util|vm|worker_threads|zlib)$';
-const onNode = layer('(cli|class-server)');
+const npm = (name) => `^node_modules/(@types/)?${name.replace('*', '[^/]*')}(/|$)`;
 
 /** A rule file is a module of a protocol that has a text module of the same name. */
 const ruleFiles = readdirSync(`${__dirname}/src/protocols`, { recursive: true })
   .map((path) => /^([^/]+)\/text\/([^/]+)\.ts$/.exec(String(path).replaceAll('\\', '/')))
   .flatMap((found) => (found ? [`^src/protocols/${found[1]}/${found[2]}\\.ts$`] : []));
 
-const layers = [
-  { name: 'engine', from: layer('engine'), to: [layer('engine')] },
-  { name: 'encoding', from: layer('encoding'), to: [layer('encoding'), npm('fflate')] },
-  { name: 'timeline', from: layer('timeline'), to: [layer('timeline'), layer('engine')] },
-  { name: 'drivers', from: layer('drivers'), to: [layer('drivers'), layer('engine'), layer('timeline')] },
-  { name: 'checker', from: layer('checker'), to: [layer('(checker|drivers|timeline|engine)')] },
-  {
-    name: 'protocols/X',
-    from: '^src/protocols/([^/]+)/',
-    to: ['^src/protocols/$1/', '^src/protocols/kit/', layer('engine')],
-  },
-  { name: 'protocols registry', from: '^src/protocols/[^/]+$', to: [layer('protocols'), layer('engine')] },
-  {
-    name: 'lesson',
-    from: layer('lesson'),
-    to: [
-      layer('lesson'),
-      layer('engine'),
-      layer('timeline'),
-      layer('drivers'),
-      '^src/encoding/base64\\.ts$',
-      registry,
-      npm('(mdast-util|micromark-extension)-[^/]+'),
-      npm('image-meta'),
-      npm('temml'),
-      '^mdast$', // types only: the package is @types/mdast
-      npm('yaml'),
-    ],
-  },
-  {
-    name: 'api',
-    from: layer('api'),
-    to: [layer('api'), layer('engine'), layer('protocols/kit'), layer('lesson/ids'), npm('valibot')],
-  },
-  {
-    name: 'exercise',
-    from: layer('exercise'),
-    to: [
-      layer('(exercise|api|engine|timeline|drivers|checker)'),
-      layer('protocols/(kit|raft/lemmas)'),
-      npm('(@jitl/quickjs-[^/]+|quickjs-emscripten-core|sucrase)'),
-    ],
-  },
-  {
-    name: 'recording',
-    from: layer('recording'),
-    to: [layer('(recording|engine|timeline|drivers|protocols)'), npm('fflate')],
-  },
-  {
-    name: 'practice',
-    from: layer('practice'),
-    to: [layer('practice'), layer('engine'), layer('drivers'), layer('protocols'), layer('lesson')],
-  },
-  {
-    name: 'lecture',
-    from: layer('lecture'),
-    to: [
-      layer('lecture'),
-      layer('encoding'),
-      layer('engine'),
-      layer('lesson'),
-      layer('compat'),
-      layer('practice'),
-      '^mdast$',
-      npm('(fflate|valibot|yaml)'),
-    ],
-  },
-  {
-    name: 'voting',
-    from: layer('voting'),
-    to: [
-      layer('(voting|encoding|engine|timeline|drivers|lesson|player)'),
-      '^src/links/class-addresses\\.ts$',
-      npm('(socket\\.io-client|valibot|zustand)'),
-    ],
-  },
-  { name: 'compat', from: layer('compat'), to: [layer('(compat|engine|lesson)'), '^package\\.json$'] },
-  {
-    name: 'views/V',
-    from: '^src/views/([^/]+)/',
-    to: [
-      '^src/views/$1/',
-      // These are parts of several figures, and not views of their own.
-      '^src/views/(arrows|partition)/',
-      '^src/views/[^/]+$',
-      layer('engine'),
-      layer('timeline'),
-      layer('ui'),
-      npm('d3-[^/]+'),
-      npm('framer-motion'),
-      npm('react'),
-      npm('react-dom'),
-    ],
-  },
-  {
-    name: 'views, shared',
-    from: '^src/views/[^/]+$',
-    to: [
-      layer('views'),
-      layer('engine'),
-      layer('timeline'),
-      layer('ui'),
-      npm('d3-[^/]+'),
-      npm('framer-motion'),
-      npm('react'),
-      npm('react-dom'),
-    ],
-  },
-  {
-    name: 'player',
-    from: layer('player'),
-    to: [
-      layer('player'),
-      layer('engine'),
-      layer('timeline'),
-      layer('drivers'),
-      layer('lesson'),
-      registry,
-      npm('zustand'),
-      npm('valibot'),
-      npm('react'),
-    ],
-  },
-  {
-    name: 'lab',
-    from: layer('lab'),
-    to: [layer('(lab|encoding|engine|timeline|drivers|protocols|lesson|compat|player)'), npm('valibot')],
-  },
-  {
-    name: 'explanation',
-    from: layer('explanation'),
-    to: [
-      layer('(explanation|engine|timeline|drivers|checker|protocols|lab)'),
-      layer('views/narration'),
-      '^src/views/marks\\.ts$',
-    ],
-  },
-  {
-    name: 'links',
-    from: layer('links'),
-    to: [layer('(links|encoding|engine|drivers|lesson|compat|lab)'), npm('fflate')],
-  },
-  {
-    name: 'class-server',
-    from: layer('class-server'),
-    to: [
-      layer('(class-server|engine|lesson|voting)'),
-      npm('(socket\\.io|@socket\\.io/redis-streams-adapter|ioredis|rate-limiter-flexible|valibot)'),
-      nodeModules,
-    ],
-  },
-  {
-    name: 'cli',
-    from: layer('cli'),
-    to: [
-      layer(
-        '(cli|engine|timeline|drivers|checker|protocols|api|exercise|recording|lesson|compat|lecture|player|voting|lab|links|class-server)',
-      ),
-      layer('views/(narration|pseudocode)'),
-      npm('(@resvg/resvg-wasm|esbuild|fflate|image-meta|pdfjs-dist|valibot)'),
-      nodeModules,
-    ],
-  },
-  { name: 'offline', from: layer('offline'), to: [layer('offline'), npm('workbox-precaching')] },
-  {
-    name: 'ui',
-    from: layer('ui'),
-    to: [layer('ui'), npm('framer-motion'), npm('react'), npm('react-dom')],
-  },
-];
+/** Of the modules that match `among`, those that match `from` may import only the `allowed` ones. */
+const only = (name, from, among, allowed) => ({
+  name,
+  severity: 'error',
+  from: { path: from, pathNot: test },
+  to: { path: among, pathNot: allowed },
+});
 
-/**
- * The folders of src/app, lowest first. Each may import only those before it, so they cannot form a cycle.
- */
-const appFolders = Object.values({
-  shell: ['shell', 'project', 'own-lessons'],
-  workbench: ['workbench', 'explanation'],
-  stop: ['course', 'glossary', 'stop'],
-  tools: ['share', 'controls', 'presentation', 'checker'],
-  pages: [
-    'lesson',
-    'lab',
-    'side-by-side',
-    'embed',
-    'class',
-    'cost',
-    'papers',
-    'exam',
-    'quorums',
-    'reference',
-    'search',
-    'practice',
-    'editor',
-    'build',
-    'recording',
-    'lectures',
-    'demos',
-    'assign',
-    'class-setup',
-    'teach',
-    'home',
-    'summary',
-  ],
-  root: ['root', 'prerender'],
-}).flat();
-const inApp = (folders) => layer(`app/(${folders.join('|')})`);
+const listed = Object.entries(layers).flatMap(
+  ([name, { parts }]) => parts?.map((part) => `${name}/${part}`) ?? name,
+);
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 module.exports = {
   forbidden: [
-    ...layers.map(({ name, from, to }) => ({
-      name: `layer: ${name}`,
-      severity: 'error',
-      comment: `${name} may import only what its row of the table in ARCHITECTURE.md names.`,
-      from: { path: from, pathNot: test },
-      to: { pathNot: to },
-    })),
-    ...appFolders.map((folder, i) => ({
-      name: `layer: app/${folder}`,
-      severity: 'error',
-      comment: `app/${folder} may import only the folders that precede it in the table in ARCHITECTURE.md.`,
-      from: { path: inApp([folder]), pathNot: test },
-      to: { path: layer('app'), pathNot: inApp(appFolders.slice(0, i + 1)) },
-    })),
+    ...Object.entries(layers).flatMap(([name, { uses, parts = [], packages = [] }]) => {
+      const own = parts.map((part) => layer(`${name}/${part}`));
+      return [
+        only(`layer: ${name}`, layer(name), '^(src|tools|node_modules)/', [
+          ...[name, ...uses].map(layer),
+          ...packages.map(npm),
+        ]),
+        ...own.map((part, i) => only(`order of parts: ${name}`, part, layer(name), own.slice(0, i + 1))),
+      ];
+    }),
     {
-      name: 'app-folder-without-layer',
+      name: 'add-the-folder-to-tools/layers.cjs',
       severity: 'error',
-      comment:
-        'Add this folder to appFolders in .dependency-cruiser.cjs, and to the table in ARCHITECTURE.md.',
-      from: { path: '^src/app/[^/]+/', pathNot: [test, inApp(appFolders)] },
+      from: { path: '^src/', pathNot: [test, '^src/app/[^/]+$', ...listed.map(layer)] },
       to: {},
     },
+    only(
+      'protocols-share-only-the-kit',
+      layer('protocols/([^/]+)'),
+      layer('protocols'),
+      layer('protocols/($1|kit)'),
+    ),
+    only(
+      'no-particular-protocol',
+      layer('(playback|node|course/(lesson|lecture|compat))'),
+      layer('protocols/[^/]+'),
+      layer('protocols/kit'),
+    ),
+    only(
+      'views-are-independent',
+      layer('views/((?:figures|panels)/[^/]+)'),
+      layer('views/(figures|panels)/[^/]+'),
+      layer('views/$1'),
+    ),
+    only('controls-are-generic', layer('views/ui'), '^src/', layer('views/ui')),
+    only(
+      'lessons-open-without-the-checker',
+      layer('(course/lesson|playback/player)'),
+      layer('simulator'),
+      layer('simulator/(timeline|drivers)'),
+    ),
     {
       name: 'no-wording-in-rules',
       severity: 'error',
@@ -267,8 +83,8 @@ module.exports = {
       comment: 'Logic reads facts, so that rewording cannot change behavior.',
       from: {
         path: [
-          layer('(checker|drivers|lab|explanation/analysis)'),
-          '^src/timeline/(key-events|evidence|waits)\\.ts$',
+          layer('(simulator/(checker|drivers)|playback/(lab|explanation/analysis))'),
+          '^src/simulator/timeline/(key-events|evidence|waits)\\.ts$',
           '^src/protocols/.*(facts|key-events)\\.ts$',
         ],
         pathNot: test,
@@ -306,7 +122,7 @@ module.exports = {
           test,
           '\\.d\\.ts$',
           '^src/app/main\\.tsx$',
-          '^src/offline/worker\\.ts$',
+          '^src/app/shell/service-worker/worker\\.ts$',
           'live-client\\.ts$',
         ],
       },
@@ -327,15 +143,8 @@ module.exports = {
       name: 'no-node-in-the-page',
       severity: 'error',
       comment: 'The page runs in a browser.',
-      from: { path: '^src/', pathNot: [test, onNode] },
+      from: { path: '^src/', pathNot: [test, layer('node')] },
       to: { dependencyTypes: ['core'] },
-    },
-    {
-      name: 'no-server-in-the-page',
-      severity: 'error',
-      comment: 'The command line and the class server run in Node.js, and tools are not shipped.',
-      from: { path: layer('app'), pathNot: test },
-      to: { path: [onNode, '^tools/'] },
     },
     {
       name: 'no-unresolvable',

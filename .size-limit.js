@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
  * The scripts needed to open a lesson, according to Vite's manifest: the entry, the lesson page,
  * the protocol, its figure, and their static imports.
  */
-const lessonPage = /^src\/app\/lesson\/LessonPage\.tsx$/;
+const lessonPage = /^src\/app\/learn\/lesson\/LessonPage\.tsx$/;
 const protocol = /^src\/protocols\/([^/]+)\/[^/]+\.ts$/;
 
 /** @typedef {{ file: string, isEntry?: boolean, isDynamicEntry?: boolean, imports?: string[] }} Chunk */
@@ -26,7 +26,7 @@ function figureOf(played) {
   const figure = [played, ...others.filter((file) => file.endsWith('.ts') && !manifest[file])]
     .map((file) => /\bscenery: '([\w-]+)'/.exec(readFileSync(file, 'utf8'))?.[1])
     .find(Boolean);
-  return `src/views/${figure ?? 'network'}/View.tsx`;
+  return `src/views/figures/${figure ?? 'network'}/View.tsx`;
 }
 
 /** @param {string} played the protocol's manifest key @param {string} figure its figure's key */

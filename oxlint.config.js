@@ -109,7 +109,7 @@ export default defineConfig({
   overrides: [
     {
       // These layers must be deterministic.
-      files: ['src/{engine,timeline,drivers,checker,protocols}/**/*.ts'],
+      files: ['src/{engine,simulator,protocols}/**/*.ts'],
       excludeFiles: ['**/*.test.ts'],
       rules: {
         'no-restricted-globals': without(
@@ -120,13 +120,17 @@ export default defineConfig({
       },
     },
     {
-      files: ['src/{checker,drivers,lab}/**/*.ts', 'src/timeline/{key-events,evidence,waits}.ts'],
+      files: [
+        'src/simulator/{checker,drivers}/**/*.ts',
+        'src/playback/lab/**/*.ts',
+        'src/simulator/timeline/{key-events,evidence,waits}.ts',
+      ],
       excludeFiles: ['**/*.test.ts'],
       rules: { 'no-restricted-properties': ['error', noRandom, noClock, noViewModel] },
     },
     {
       // Searches have real time limits. Their counterexamples still replay deterministically.
-      files: ['src/checker/**/*.ts'],
+      files: ['src/simulator/checker/**/*.ts'],
       rules: {
         'no-restricted-globals': without(
           impure.filter((name) => name !== 'performance'),
@@ -135,7 +139,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['src/lesson/**/*.ts'],
+      files: ['src/course/lesson/**/*.ts'],
       excludeFiles: ['**/*.test.ts'],
       rules: {
         'no-restricted-globals': without(
@@ -147,12 +151,7 @@ export default defineConfig({
     },
     {
       // Command-line tools print, and config files need default exports.
-      files: [
-        '**/{vite,playwright,oxlint}.config.*',
-        '.size-limit.js',
-        '{tools,bench}/**',
-        'src/{cli,class-server}/**',
-      ],
+      files: ['**/{vite,playwright,oxlint}.config.*', '.size-limit.js', '{tools,bench}/**', 'src/node/**'],
       rules: { 'no-console': 'off', 'import/no-default-export': 'off' },
     },
     {

@@ -1,6 +1,6 @@
 /** The engine's speed while three clients read and write one key, which is when judging their replies costs most. */
-import { act, advance, latest, startRun } from '../src/drivers/run.ts';
-import { setupOf } from '../src/drivers/setup.ts';
+import { act, advance, latest, startRun } from '../src/simulator/drivers/run.ts';
+import { setupOf } from '../src/simulator/drivers/setup.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { pbft } from '../src/protocols/pbft/pbft.ts';
 import { raft } from '../src/protocols/raft/raft.ts';

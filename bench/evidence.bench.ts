@@ -1,12 +1,12 @@
 /** Time to explain an outcome and to answer “Why?”, in lessons and labs and at the end of a run of 100,000 events. */
-import { act, advance, forkRun, latest } from '../src/drivers/run.ts';
+import { act, advance, forkRun, latest } from '../src/simulator/drivers/run.ts';
 import { type Action, partitionLinks } from '../src/engine/action.ts';
-import { explainOutcome } from '../src/explanation/explain-outcome.ts';
-import { answerTo, questionsAbout } from '../src/explanation/questions.ts';
-import { outcomeAt } from '../src/explanation/situation.ts';
-import { requestsIn } from '../src/lab/commands.ts';
-import { leaderIn, workloadOf } from '../src/lab/workload.ts';
-import { openScenario } from '../src/player/scenario.ts';
+import { explainOutcome } from '../src/playback/explanation/outcomes/outcome.ts';
+import { answerTo, questionsAbout } from '../src/playback/explanation/answers/questions.ts';
+import { outcomeAt } from '../src/playback/explanation/situation.ts';
+import { requestsIn } from '../src/playback/lab/commands.ts';
+import { leaderIn, workloadOf } from '../src/playback/lab/workload.ts';
+import { openScenario } from '../src/playback/player/scenario.ts';
 import { allProtocols } from '../src/protocols/index.ts';
 import { CORE_LESSONS, labWhatIfs, lessonWhatIfs } from '../tools/testing/what-ifs.ts';
 import { type Figure, median, report } from './measure.ts';

@@ -4,9 +4,9 @@
  * PARLEY_PART is `wrong`, `matrix`, `references` or `designs` (default: all), and PARLEY_ONLY is a regular expression that selects
  * programs by name. The designs get PARLEY_SEEDS seeds (default 100) at PARLEY_EFFORT (default 0.02; the page uses 1).
  */
-import { containedProgram } from '../src/exercise/sandbox/contained-program.ts';
-import { wasmEngine } from '../src/exercise/sandbox/wasm-engine.ts';
-import { type TestReport, testStage } from '../src/exercise/testing/run-tests.ts';
+import { containedProgram } from '../src/course/exercise/sandbox/contained-program.ts';
+import { wasmEngine } from '../src/course/exercise/sandbox/wasm-engine.ts';
+import { type TestReport, testStage } from '../src/course/exercise/testing/run-tests.ts';
 import { MASKED_IN } from '../tools/exercises/masked-mistakes.ts';
 import {
   designs,

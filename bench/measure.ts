@@ -1,8 +1,8 @@
 /** Shared benchmark helpers: the workload, measurements and reporting. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { act, latest, type Run, startRun } from '../src/drivers/run.ts';
-import { setupOf } from '../src/drivers/setup.ts';
+import { act, latest, type Run, startRun } from '../src/simulator/drivers/run.ts';
+import { setupOf } from '../src/simulator/drivers/setup.ts';
 import type { Action } from '../src/engine/action.ts';
 import { due } from '../src/engine/enabled.ts';
 import { initialWorld, perform } from '../src/engine/perform.ts';

@@ -5,13 +5,13 @@
  * PARLEY_SET names a set in tools/mutations (default `tuning`), PARLEY_ONLY is a regular expression that selects by id,
  * PARLEY_SEED chooses the seed, and PARLEY_SECONDS the limit for each mutation (default 30).
  */
-import type { Arguments } from '../src/cli/command.ts';
-import { searchOf } from '../src/cli/search-request.ts';
-import { searching } from '../src/checker/search.ts';
-import { withLemmas } from '../src/drivers/monitor.ts';
+import type { Arguments } from '../src/node/cli/command.ts';
+import { searchOf } from '../src/node/cli/search-request.ts';
+import { searching } from '../src/simulator/checker/search.ts';
+import { withLemmas } from '../src/simulator/drivers/monitor.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { messageOf } from '../src/engine/words.ts';
-import { openRun } from '../src/lab/open-run.ts';
+import { openRun } from '../src/playback/lab/open-run.ts';
 import { mutantOf } from '../tools/mutations/mutant.ts';
 import type { Mutation } from '../tools/mutations/mutation.ts';
 import { mutationsIn, SETS } from '../tools/mutations/sets.ts';

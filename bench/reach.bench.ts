@@ -3,11 +3,11 @@
  * each protocol that is unsafe as published. Times are CPU seconds of all threads. Prints a Markdown table.
  * PARLEY_SEED chooses the seed, and PARLEY_ONLY is a regular expression that selects rows by `protocol switch`.
  */
-import { withLemmas } from '../src/drivers/monitor.ts';
-import { openRun } from '../src/lab/open-run.ts';
-import { DEFAULT_BOUNDS } from '../src/checker/exhaustive/bounds.ts';
-import { writeModel } from '../src/checker/models.ts';
-import { type Search, searching } from '../src/checker/search.ts';
+import { withLemmas } from '../src/simulator/drivers/monitor.ts';
+import { openRun } from '../src/playback/lab/open-run.ts';
+import { DEFAULT_BOUNDS } from '../src/simulator/checker/exhaustive/bounds.ts';
+import { writeModel } from '../src/simulator/checker/models.ts';
+import { type Search, searching } from '../src/simulator/checker/search.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import { allProtocols } from '../src/protocols/index.ts';
 import { cpuMilliseconds, type Figure, median, report } from './measure.ts';

@@ -1,5 +1,5 @@
 /** Time to seek in a long timeline and compute the view models. */
-import { eventAt, indexAt, tip } from '../src/timeline/timeline.ts';
+import { eventAt, indexAt, tip } from '../src/simulator/timeline/timeline.ts';
 import { raft } from '../src/protocols/raft/raft.ts';
 import { narrate } from '../src/views/narration/narration.ts';
 import { cpuSeconds, median, playMoments, quantile, report } from './measure.ts';

@@ -1,8 +1,8 @@
 /** The state spaces that the checker benchmark searches, in both Node and the browser. */
-import { BreadthFirst } from '../src/checker/exhaustive/breadth-first.ts';
-import { type Bounds, DEFAULT_BOUNDS } from '../src/checker/exhaustive/bounds.ts';
-import { latest, startRun } from '../src/drivers/run.ts';
-import { setupOf } from '../src/drivers/setup.ts';
+import { BreadthFirst } from '../src/simulator/checker/exhaustive/breadth-first.ts';
+import { type Bounds, DEFAULT_BOUNDS } from '../src/simulator/checker/exhaustive/bounds.ts';
+import { latest, startRun } from '../src/simulator/drivers/run.ts';
+import { setupOf } from '../src/simulator/drivers/setup.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
 import type { Options } from '../src/engine/world.ts';
 import { paxos } from '../src/protocols/paxos/paxos.ts';

@@ -3,13 +3,13 @@
  * cluster and options, and keeps those in which undirected phases reach no harm. Then it adds one tactic at a time.
  * The budget is in steps, so the result does not depend on the machine. PARLEY_SEED chooses the seed.
  */
-import { writeModel } from '../src/checker/models.ts';
-import { RandomSearch } from '../src/checker/random/random-search.ts';
-import { DIRECTED, type TacticWeights, UNDIRECTED } from '../src/checker/random/tactic-weights.ts';
-import { monitored, withLemmas } from '../src/drivers/monitor.ts';
-import { latest } from '../src/drivers/run.ts';
+import { writeModel } from '../src/simulator/checker/models.ts';
+import { RandomSearch } from '../src/simulator/checker/random/random-search.ts';
+import { DIRECTED, type TacticWeights, UNDIRECTED } from '../src/simulator/checker/random/tactic-weights.ts';
+import { monitored, withLemmas } from '../src/simulator/drivers/monitor.ts';
+import { latest } from '../src/simulator/drivers/run.ts';
 import type { Protocol } from '../src/engine/protocol.ts';
-import { openRun } from '../src/lab/open-run.ts';
+import { openRun } from '../src/playback/lab/open-run.ts';
 import { mutantOf } from '../tools/mutations/mutant.ts';
 import type { Witness } from '../tools/mutations/mutation.ts';
 import { mutationsIn } from '../tools/mutations/sets.ts';

@@ -1,6 +1,6 @@
 /** The time to compute the valency figure at each step of 30 runs, a third of them with a crash. */
-import { act, advance, startRun } from '../src/drivers/run.ts';
-import { setupOf } from '../src/drivers/setup.ts';
+import { act, advance, startRun } from '../src/simulator/drivers/run.ts';
+import { setupOf } from '../src/simulator/drivers/setup.ts';
 import { benOr } from '../src/protocols/consensus/ben-or.ts';
 import { valency } from '../src/protocols/consensus/valency.ts';
 import { cpuSeconds, median, quantile, report } from './measure.ts';

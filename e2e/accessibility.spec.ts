@@ -1,5 +1,5 @@
 /**
- * Accessibility checks for every kind of page. Color contrast is covered by src/ui/tokens.test.ts, the figure
+ * Accessibility checks for every kind of page. Color contrast is covered by src/views/ui/tokens.test.ts, the figure
  * by the assistive and keyboard specs, and projector legibility by the presentation and layout specs.
  */
 import { expect, type Locator, type Page } from '@playwright/test';

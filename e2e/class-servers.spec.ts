@@ -4,7 +4,7 @@ import { get, type IncomingMessage } from 'node:http';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
 import { expect as baseExpect } from '@playwright/test';
-import type { Phone } from '../src/voting/phone.ts';
+import type { Phone } from '../src/playback/voting/phone.ts';
 import { openTestRoom, samplePoll as poll, simulatedPhone } from '../tools/testing/class-clients.ts';
 import { type ServerProcess, startClass, unusedPort } from '../tools/testing/processes.ts';
 import { startRedis } from '../tools/testing/redis.ts';

@@ -1,7 +1,7 @@
 /** Handouts and QR codes. */
 import { expect } from '@playwright/test';
-import { plain, textsIn } from '../src/lesson/lesson.ts';
-import { figuresIn, printedSteps } from '../src/lesson/printed.ts';
+import { plain, textsIn } from '../src/course/lesson/lesson.ts';
+import { figuresIn, printedSteps } from '../src/course/lesson/printed.ts';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
 import { arrive, navigate, openLesson, test } from './helpers.ts';
 

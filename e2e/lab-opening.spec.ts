@@ -1,7 +1,7 @@
 /** The lab as a newcomer meets it: running, with few controls and a short menu beside each node. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { decidesOnce } from '../src/lab/workload.ts';
-import { pack } from '../src/links/short-link.ts';
+import { decidesOnce } from '../src/playback/lab/workload.ts';
+import { pack } from '../src/playback/links/short-link.ts';
 import { protocols } from '../src/protocols/index.ts';
 import { listenIn } from './checks.ts';
 import {

@@ -1,6 +1,6 @@
 /** Setting up the lab, asking about a state, and explanations of stalls. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { pack } from '../src/links/short-link.ts';
+import { pack } from '../src/playback/links/short-link.ts';
 import {
   arrive,
   entriesOf,

@@ -1,7 +1,7 @@
 /** Navigating lessons from start to end and back, by keyboard and mouse. */
 import { expect, type Page } from '@playwright/test';
-import { stopOutlinesOf } from '../src/lesson/stops.ts';
-import { isPoll, type Lesson, type Prediction, takesMany } from '../src/lesson/lesson.ts';
+import { stopOutlinesOf } from '../src/course/lesson/stops.ts';
+import { isPoll, type Lesson, type Prediction, takesMany } from '../src/course/lesson/lesson.ts';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
 import { mistakesOf, openLesson, placeOf, pressUntil, settled, test, pauseClock } from './helpers.ts';
 
@@ -174,7 +174,7 @@ async function walkLesson(page: Page, lesson: Lesson, answersRightly: boolean): 
 }
 
 /**
- * One lesson per kind of figure, and one side by side. src/player/lesson-player.test.ts and layout.spec.ts
+ * One lesson per kind of figure, and one side by side. src/playback/player/lesson-player.test.ts and layout.spec.ts
  * cover all lessons.
  */
 const walkedHere = [

@@ -1,6 +1,6 @@
 /** Someone who starts at the home page, and only follows links, reaches every kind of page. */
 import { expect, type Page } from '@playwright/test';
-import { readRoute, type Route } from '../src/links/route.ts';
+import { readRoute, type Route } from '../src/playback/links/route.ts';
 import { navigate, stayInWindow, test } from './helpers.ts';
 
 /** Why no link leads to a page, or `true` if one must. A new kind of route has to be added here. */

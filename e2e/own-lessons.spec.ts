@@ -1,6 +1,6 @@
 /** Sharing and saving user-written lessons. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { packLesson } from '../src/links/short-link.ts';
+import { packLesson } from '../src/playback/links/short-link.ts';
 import { arrive, mistakesOf, node, test } from './helpers.ts';
 
 const text = (page: Page): Locator => page.getByRole('textbox', { name: 'Lesson source' });

@@ -1,6 +1,6 @@
 /** Paxos and Multi-Paxos in the lab. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { packLesson } from '../src/links/short-link.ts';
+import { packLesson } from '../src/playback/links/short-link.ts';
 import {
   arrive,
   fullMenuOf,

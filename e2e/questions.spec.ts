@@ -1,7 +1,7 @@
 /** Feedback on answers, and the self-study notes of a step. */
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { gradedQuestionsOf } from '../src/lesson/questions.ts';
+import { gradedQuestionsOf } from '../src/course/lesson/questions.ts';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
 import { faultsOf } from './checks.ts';
 import { arrive, navigate, node, openLesson, test } from './helpers.ts';

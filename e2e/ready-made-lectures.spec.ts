@@ -1,7 +1,7 @@
 /** Each ready-made lecture plays to its end with a clicker, and fits a projector. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { parseLecture } from '../src/lecture/parse.ts';
+import { parseLecture } from '../src/course/lecture/parse.ts';
 import { mistakesOf, test } from './helpers.ts';
 import { walk } from './walk-stops.ts';
 

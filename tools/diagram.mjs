@@ -4,35 +4,17 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
+import layers from './layers.cjs';
 
 const file = 'ARCHITECTURE.md';
 const start = '<!-- layers:start -->';
 const end = '<!-- layers:end -->';
 
-/**
- * The folders of `src` in each layer, from the top.
- * @type {Record<string, string[]>}
- */
-const layers = {
-  Pages: ['app', 'offline'],
-  Commands: ['cli', 'class-server'],
-  Explanations: ['explanation'],
-  Playback: ['player', 'lab', 'links', 'voting'],
-  Views: ['views', 'ui'],
-  Content: ['lesson', 'lecture', 'practice', 'exercise', 'recording', 'api', 'compat'],
-  Runs: ['timeline', 'drivers', 'checker'],
-  Protocols: ['protocols'],
-  Core: ['engine', 'encoding'],
-};
-const names = Object.keys(layers);
+/** From the top. */
+const names = Object.keys(layers).reverse();
 
 /** @param {string} path */
-function layerOf(path) {
-  const folder = /^src\/([^/]+)\//.exec(path)?.[1];
-  const layer = folder && names.find((name) => layers[name]?.includes(folder));
-  if (folder && !layer) throw new Error(`Add src/${folder} to a layer in tools/diagram.mjs, and to ${file}.`);
-  return layer;
-}
+const layerOf = (path) => /^src\/([^/]+)\//.exec(path)?.[1];
 
 /**
  * The imports between layers; tests do not count.
@@ -66,8 +48,6 @@ function survey() {
   const edges = [];
   for (const from of names) for (const to of names) if (found.has(`${from} ${to}`)) edges.push([from, to]);
   const forbidden = summary.violations.map(({ from, to, rule }) => `${rule.name}: ${from} → ${to}`);
-  for (const [from, to] of edges)
-    if (names.indexOf(from) > names.indexOf(to)) forbidden.push(`a layer above: ${from} → ${to}`);
   return { edges, forbidden };
 }
 
@@ -89,8 +69,7 @@ const isImplied = ([from, to]) =>
 function draw() {
   return [
     '```mermaid',
-    'flowchart TB',
-    ...names.map((name) => `  ${name}["<b>${name}</b><br>${layers[name]?.join(', ')}"]`),
+    'flowchart RL',
     ...edges.filter((edge) => !isImplied(edge)).map(([from, to]) => `  ${from} --> ${to}`),
     '```',
   ].join('\n');

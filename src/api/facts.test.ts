@@ -1,16 +1,16 @@
 /** The facts of users' protocols: declared, derived from the run, or read from an older view model. */
 import { describe, expect, it } from 'vitest';
-import { listEvents } from '../app/explanation/event-list.ts';
-import { act, advance, latest, startRun } from '../drivers/run.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { listEvents } from '../app/parts/explanation/event-list.ts';
+import { act, advance, latest, startRun } from '../simulator/drivers/run.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import { KEY_EVENT_CATEGORIES } from '../engine/key-event.ts';
-import { explainedEventAt } from '../timeline/evidence.ts';
-import { keyEventsOf } from '../timeline/key-events.ts';
-import { waitsAt } from '../timeline/waits.ts';
-import { outcomeAt } from '../explanation/situation.ts';
-import { promptsOf } from '../lab/prompts.ts';
-import { workloadOf } from '../lab/workload.ts';
-import { openScenario } from '../player/scenario.ts';
+import { explainedEventAt } from '../simulator/timeline/evidence.ts';
+import { keyEventsOf } from '../simulator/timeline/key-events.ts';
+import { waitsAt } from '../simulator/timeline/waits.ts';
+import { outcomeAt } from '../playback/explanation/situation.ts';
+import { promptsOf } from '../playback/lab/prompts.ts';
+import { workloadOf } from '../playback/lab/workload.ts';
+import { openScenario } from '../playback/player/scenario.ts';
 import { defineProtocol, type Node, type Protocol, rulesFor, send, set } from './index.ts';
 import { keyEventText } from '../views/narration/key-event-text.ts';
 

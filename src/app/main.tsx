@@ -1,15 +1,15 @@
 /** The app's entry point. */
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import '../ui/fonts.css';
-import '../ui/tokens.css';
-import '../ui/ui.css';
+import '../views/ui/fonts.css';
+import '../views/ui/tokens.css';
+import '../views/ui/ui.css';
 import './app.css';
-import { preloadLazyParts } from '../ui/lazy.tsx';
+import { preloadLazyParts } from '../views/ui/lazy.tsx';
 import { App } from './root/App.tsx';
 import { onSearchKey } from './shell/search-store.ts';
 import { startTheme } from './shell/theme.ts';
-import { isJoinPage } from '../links/class-addresses.ts';
+import { isJoinPage } from '../playback/links/class-addresses.ts';
 import { keepFocus } from './shell/focus.ts';
 
 /** Set in an exported assignment. Its links into the course open the same file with a route. */
@@ -39,11 +39,11 @@ else addEventListener('keydown', onSearchKey);
 async function begin(): Promise<void> {
   // If the user's own lessons cannot be fetched, the built-in course still opens.
   if (document.getElementById('parley-project'))
-    await import('./project/add-to-course.ts')
+    await import('./parts/project/add-to-course.ts')
       .then(({ addProjectToCourse }) => addProjectToCourse())
       .catch(reportError);
   if (isFramed) {
-    (await import('./embed/frame.ts')).begin(early);
+    (await import('./teach/embed/frame.ts')).begin(early);
     removeEventListener('message', hear);
   }
   createRoot(document.getElementById('root')!).render(
@@ -61,7 +61,7 @@ async function begin(): Promise<void> {
   );
 }
 if (import.meta.env.MODE === 'single' && assignmentFormat())
-  void import('./assign/student/start.tsx').then(({ startAssignment }) =>
+  void import('./teach/assign/student/start.tsx').then(({ startAssignment }) =>
     startAssignment(assignmentFormat() === 'scorm'),
   );
 else void begin();

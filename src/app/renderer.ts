@@ -1,23 +1,23 @@
 /** Renders the lessons and the reference as HTML. It is bundled for Node.js, and no browser loads it. */
-import '../ui/fonts.css';
-import '../ui/tokens.css';
-import '../ui/ui.css';
+import '../views/ui/fonts.css';
+import '../views/ui/tokens.css';
+import '../views/ui/ui.css';
 import './app.css';
-import './reference/reference.css';
-import './reference/article/article.css';
+import './learn/reference/reference.css';
+import './learn/reference/article/article.css';
 import { course } from 'virtual:course';
 import { lessons } from 'virtual:lessons';
 import * as api from '../api/index.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { messageOf } from '../engine/words.ts';
-import { lessonsOf } from '../lesson/course/order.ts';
-import type { Renderer, StaticPage } from '../links/static-page.ts';
+import { lessonsOf } from '../course/lesson/course/order.ts';
+import type { Renderer, StaticPage } from '../playback/links/static-page.ts';
 import { protocols, registerProtocol } from '../protocols/index.ts';
-import { lessonPage } from './prerender/lesson-page.tsx';
-import { homePage, lessonListPage } from './prerender/list-pages.tsx';
-import { playedLesson } from './prerender/played-lesson.ts';
-import { glossaryPage, protocolListPage, protocolPage } from './prerender/reference-pages.tsx';
-import './prerender/static-page.css';
+import { lessonPage } from './root/prerender/lesson-page.tsx';
+import { homePage, lessonListPage } from './root/prerender/list-pages.tsx';
+import { playedLesson } from './root/prerender/played-lesson.ts';
+import { glossaryPage, protocolListPage, protocolPage } from './root/prerender/reference-pages.tsx';
+import './root/prerender/static-page.css';
 
 /** The lessons whose runs illustrate the pages that have none of their own. */
 const ILLUSTRATIONS = { home: 'paxos-four-phases', list: 'raft-log-repair', glossary: 'generals-camp' };

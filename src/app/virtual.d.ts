@@ -8,22 +8,22 @@ declare module 'virtual:notices' {
 declare module 'virtual:glossary' {
   /** In alphabetical order. */
   // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot import
-  export const glossary: readonly import('./glossary/glossary.ts').GlossaryEntry[];
+  export const glossary: readonly import('./parts/glossary/glossary.ts').GlossaryEntry[];
 }
 declare module 'virtual:summaries' {
   // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot import
-  type Summary = import('./reference/protocols/summary.ts').ProtocolSummary;
+  type Summary = import('./learn/reference/protocols/summary.ts').ProtocolSummary;
   /** The built-in protocols by id. */
   export const summaries: Readonly<Record<string, Summary>>;
 }
 declare module 'virtual:exams' {
   // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot import
-  export const exams: import('./exam/exam.ts').Exams;
+  export const exams: import('./learn/exam/exam.ts').Exams;
 }
 declare module 'virtual:demos' {
   /** In the order of the course. */
   // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot import
-  export const demos: readonly import('../lesson/course/demo.ts').Demo[];
+  export const demos: readonly import('../course/lesson/course/demo.ts').Demo[];
 }
 declare module 'virtual:search-index' {
   export const savedIndex: string;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { setupOf } from '../drivers/setup.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import { raft } from '../protocols/raft/raft.ts';
 import type { Action } from './action.ts';
 import type { Adversary } from './adversary.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { juryModel } from '../../tools/testing/models/jury.ts';
 import { twoPhaseModel } from '../../tools/testing/models/two-phase-commit.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import type { Action } from './action.ts';
 import { fingerprint } from './fingerprint.ts';
 import { initialWorld, perform } from './perform.ts';

@@ -2,18 +2,18 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { playLines, runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../checker/models.ts';
-import { faultRatesOf, randomWalk } from '../drivers/random-walk.ts';
-import { replay } from '../drivers/replay.ts';
-import { act, latest, type Run, startRun } from '../drivers/run.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { mixedOptions } from '../simulator/checker/models.ts';
+import { faultRatesOf, randomWalk } from '../simulator/drivers/random-walk.ts';
+import { replay } from '../simulator/drivers/replay.ts';
+import { act, latest, type Run, startRun } from '../simulator/drivers/run.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import { forgeries, mutations } from '../engine/enabled.ts';
 import { fingerprint, fingerprintOf } from '../engine/fingerprint.ts';
 import { perform } from '../engine/perform.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import type { World } from '../engine/world.ts';
-import { eventAt } from '../timeline/timeline.ts';
-import { readUserActions, userActionsOf, writeUserActions } from '../timeline/user-actions.ts';
+import { eventAt } from '../simulator/timeline/timeline.ts';
+import { readUserActions, userActionsOf, writeUserActions } from '../simulator/timeline/user-actions.ts';
 import { narrate } from '../views/narration/narration.ts';
 import { allProtocols } from './index.ts';
 

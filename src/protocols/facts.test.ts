@@ -1,10 +1,10 @@
 /** The facts of each protocol agree with its picture, which some of them write separately. */
 import { expect, it } from 'vitest';
 import { testRandomRuns } from '../../tools/testing/random-runs.ts';
-import { mixedOptions } from '../checker/models.ts';
-import { randomWalk } from '../drivers/random-walk.ts';
-import { setupOf } from '../drivers/setup.ts';
-import { act, latest, startRun } from '../drivers/run.ts';
+import { mixedOptions } from '../simulator/checker/models.ts';
+import { randomWalk } from '../simulator/drivers/random-walk.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
+import { act, latest, startRun } from '../simulator/drivers/run.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { waitsOf } from '../engine/waits.ts';
 import type { World } from '../engine/world.ts';

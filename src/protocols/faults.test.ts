@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { act, advance, latest, type Run, startRun } from '../drivers/run.ts';
-import { setupOf } from '../drivers/setup.ts';
-import { languageOf } from '../lesson/language/script.ts';
-import { lessonLines } from '../lesson/language/run-to-script.ts';
+import { act, advance, latest, type Run, startRun } from '../simulator/drivers/run.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
+import { languageOf } from '../course/lesson/language/script.ts';
+import { lessonLines } from '../course/lesson/language/run-to-script.ts';
 import { allProtocols } from './index.ts';
 import { raft } from './raft/raft.ts';
 import type { ServerState } from './raft/state.ts';
-import { readUserActions, userActionsOf, writeUserActions } from '../timeline/user-actions.ts';
+import { readUserActions, userActionsOf, writeUserActions } from '../simulator/timeline/user-actions.ts';
 import { due, enabled, MAX_WAITING } from '../engine/enabled.ts';
 import { fingerprint } from '../engine/fingerprint.ts';
 import { localTime } from '../engine/node-faults.ts';

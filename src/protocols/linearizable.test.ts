@@ -10,10 +10,10 @@ import {
 } from '../../tools/testing/client-history.ts';
 import { RUNS, testRandomRuns } from '../../tools/testing/random-runs.ts';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../checker/models.ts';
-import { randomWalk } from '../drivers/random-walk.ts';
-import { act, latest, type Run, tick } from '../drivers/run.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { mixedOptions } from '../simulator/checker/models.ts';
+import { randomWalk } from '../simulator/drivers/random-walk.ts';
+import { act, latest, type Run, tick } from '../simulator/drivers/run.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import { set } from '../engine/effect.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { roll } from '../engine/random.ts';

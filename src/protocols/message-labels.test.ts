@@ -3,11 +3,11 @@
 // @module-tag search
 import { expect, it } from 'vitest';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../checker/models.ts';
-import { faultRatesOf, randomWalk } from '../drivers/random-walk.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { mixedOptions } from '../simulator/checker/models.ts';
+import { faultRatesOf, randomWalk } from '../simulator/drivers/random-walk.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import type { Protocol } from '../engine/protocol.ts';
-import type { Moment } from '../timeline/timeline.ts';
+import type { Moment } from '../simulator/timeline/timeline.ts';
 import { allProtocols } from './index.ts';
 
 const protocols = await allProtocols();

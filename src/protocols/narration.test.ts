@@ -3,15 +3,15 @@
 // @module-tag search
 import { expect, it } from 'vitest';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { mixedOptions } from '../checker/models.ts';
-import { faultRatesOf, randomWalk } from '../drivers/random-walk.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { mixedOptions } from '../simulator/checker/models.ts';
+import { faultRatesOf, randomWalk } from '../simulator/drivers/random-walk.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import type { Protocol } from '../engine/protocol.ts';
-import { eventAt, type Moment } from '../timeline/timeline.ts';
+import { eventAt, type Moment } from '../simulator/timeline/timeline.ts';
 import { sentencesOf } from '../views/narration/narration.ts';
 import { allProtocols } from './index.ts';
-import { explainedEventAt } from '../timeline/evidence.ts';
-import { keyEventsOf } from '../timeline/key-events.ts';
+import { explainedEventAt } from '../simulator/timeline/evidence.ts';
+import { keyEventsOf } from '../simulator/timeline/key-events.ts';
 import { keyEventText } from '../views/narration/key-event-text.ts';
 
 const protocols = await allProtocols();

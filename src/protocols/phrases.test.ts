@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { latest, startRun } from '../drivers/run.ts';
-import { setupOf } from '../drivers/setup.ts';
-import { claimContextOf, languageOf } from '../lesson/language/script.ts';
+import { latest, startRun } from '../simulator/drivers/run.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
+import { claimContextOf, languageOf } from '../course/lesson/language/script.ts';
 import { allProtocols } from './index.ts';
 
 const protocols = await allProtocols();

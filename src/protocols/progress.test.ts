@@ -3,7 +3,7 @@
 import { expect } from 'vitest';
 import { RUNS, testRandomRuns } from '../../tools/testing/random-runs.ts';
 import { DEADLINE, recoveredRun } from '../../tools/testing/recovery.ts';
-import { latest, tick } from '../drivers/run.ts';
+import { latest, tick } from '../simulator/drivers/run.ts';
 import { allProtocols } from './index.ts';
 
 // Synchronous protocols end after their last round, and cannot recover.

@@ -3,19 +3,19 @@
 import { describe, expect, it } from 'vitest';
 import { RUNS, testRandomRuns } from '../../tools/testing/random-runs.ts';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { shrink } from '../drivers/shrink.ts';
-import { faultRatesOf, randomWalk } from '../drivers/random-walk.ts';
-import { mixedOptions } from '../checker/models.ts';
-import { replay } from '../drivers/replay.ts';
-import { act, advance, latest, startRun } from '../drivers/run.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { shrink } from '../simulator/drivers/shrink.ts';
+import { faultRatesOf, randomWalk } from '../simulator/drivers/random-walk.ts';
+import { mixedOptions } from '../simulator/checker/models.ts';
+import { replay } from '../simulator/drivers/replay.ts';
+import { act, advance, latest, startRun } from '../simulator/drivers/run.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import { fingerprint } from '../engine/fingerprint.ts';
 import { initialWorld, perform } from '../engine/perform.ts';
 import type { Violation } from '../engine/property.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { roll } from '../engine/random.ts';
-import type { Moment } from '../timeline/timeline.ts';
-import { userActionsOf, readUserActions, writeUserActions } from '../timeline/user-actions.ts';
+import type { Moment } from '../simulator/timeline/timeline.ts';
+import { userActionsOf, readUserActions, writeUserActions } from '../simulator/timeline/user-actions.ts';
 import { allProtocols } from './index.ts';
 
 /** The rules fired in scenes with all switches on. Scenes cover the rules that random runs rarely reach. */

@@ -1,15 +1,15 @@
 /** Compares each declared quorum with what the protocol's rules do. */
 import { describe, expect, it } from 'vitest';
-import { shortfallInWords } from '../checker/quorums/reach-in-words.ts';
-import { lacksQuorum, reachesIn } from '../checker/quorums/reach.ts';
-import { act, latest, type Run, tick } from '../drivers/run.ts';
+import { shortfallInWords } from '../simulator/checker/quorums/reach-in-words.ts';
+import { lacksQuorum, reachesIn } from '../simulator/checker/quorums/reach.ts';
+import { act, latest, type Run, tick } from '../simulator/drivers/run.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { collectorsOf, commonQuorum } from '../engine/quorum.ts';
-import { hasDecided } from '../explanation/analysis/decided.ts';
-import { leaderIn, workloadOf, decidesOnce } from '../lab/workload.ts';
-import { openScenario } from '../player/scenario.ts';
-import { keyEventOf } from '../timeline/key-events.ts';
-import { eventAt } from '../timeline/timeline.ts';
+import { hasDecided } from '../playback/explanation/analysis/decided.ts';
+import { leaderIn, workloadOf, decidesOnce } from '../playback/lab/workload.ts';
+import { openScenario } from '../playback/player/scenario.ts';
+import { keyEventOf } from '../simulator/timeline/key-events.ts';
+import { eventAt } from '../simulator/timeline/timeline.ts';
 import { allProtocols } from './index.ts';
 
 const protocols = await allProtocols();

@@ -6,7 +6,7 @@
 import { expect } from 'vitest';
 import { RUNS, testRandomRuns } from '../../tools/testing/random-runs.ts';
 import { DEADLINE, recoveredRun } from '../../tools/testing/recovery.ts';
-import { act, advance, latest, type Run, tick } from '../drivers/run.ts';
+import { act, advance, latest, type Run, tick } from '../simulator/drivers/run.ts';
 import { linksBetween } from '../engine/action.ts';
 import { type Node, type NodeId, nodeOf, nodesOf, type World } from '../engine/world.ts';
 import { allProtocols } from './index.ts';

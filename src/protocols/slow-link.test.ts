@@ -1,7 +1,7 @@
 /** With one server behind a slow link and steady requests, the number of messages in flight levels off. */
 import { expect, it } from 'vitest';
-import { act, advance, latest, startRun } from '../drivers/run.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { act, advance, latest, startRun } from '../simulator/drivers/run.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import { linksBetween } from '../engine/action.ts';
 import type { Options } from '../engine/world.ts';
 import { allProtocols } from './index.ts';

@@ -2,10 +2,10 @@
 import { expect } from 'vitest';
 import { callsIn, isLinearizable } from '../../tools/testing/client-history.ts';
 import { testRandomRuns } from '../../tools/testing/random-runs.ts';
-import { mixedOptions } from '../checker/models.ts';
-import { Rng } from '../checker/rng.ts';
-import { act, advance, latest, type Run, startRun } from '../drivers/run.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { mixedOptions } from '../simulator/checker/models.ts';
+import { Rng } from '../simulator/checker/rng.ts';
+import { act, advance, latest, type Run, startRun } from '../simulator/drivers/run.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import { type Action, linksBetween } from '../engine/action.ts';
 import { faults } from '../engine/enabled.ts';
 import { isActive } from '../engine/node-faults.ts';

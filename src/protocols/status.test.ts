@@ -1,9 +1,9 @@
 /** A protocol's table, fault count and key events must not contradict its properties. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { act, advance, latest } from '../drivers/run.ts';
+import { act, advance, latest } from '../simulator/drivers/run.ts';
 import type { Protocol } from '../engine/protocol.ts';
-import { openScenario } from '../player/scenario.ts';
+import { openScenario } from '../playback/player/scenario.ts';
 import { allProtocols } from './index.ts';
 
 const protocols = await allProtocols();

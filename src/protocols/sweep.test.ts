@@ -13,7 +13,7 @@ import {
   sweptModels,
   wrongStepOrViolation,
 } from '../../tools/testing/sweep.ts';
-import { withLemmas } from '../drivers/monitor.ts';
+import { withLemmas } from '../simulator/drivers/monitor.ts';
 import { protocolCalled } from './index.ts';
 
 /** Paxos promises no progress to competing proposers. Many of them that never back off keep preempting each other. */

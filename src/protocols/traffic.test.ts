@@ -3,7 +3,7 @@
 // @module-tag search
 import { describe, expect, it } from 'vitest';
 import { runOf, scenesOf } from '../../tools/testing/scenes.ts';
-import { act, advance, latest, type Run, startRun } from '../drivers/run.ts';
+import { act, advance, latest, type Run, startRun } from '../simulator/drivers/run.ts';
 import { type Action, linksBetween } from '../engine/action.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { type NodeId, nodeOf, type Setup, type World } from '../engine/world.ts';

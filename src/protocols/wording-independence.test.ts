@@ -2,19 +2,19 @@
 // @module-tag search
 import { describe, expect, it } from 'vitest';
 import { reworded } from '../../tools/testing/scramble.ts';
-import { listEvents } from '../app/explanation/event-list.ts';
-import { DEFAULT_BOUNDS } from '../checker/exhaustive/bounds.ts';
-import { searchClustersOf, writeModel } from '../checker/models.ts';
-import { searching } from '../checker/search.ts';
-import { PROGRESS, type Search } from '../checker/search-types.ts';
-import { withLemmas } from '../drivers/monitor.ts';
-import { act, advance, latest } from '../drivers/run.ts';
+import { listEvents } from '../app/parts/explanation/event-list.ts';
+import { DEFAULT_BOUNDS } from '../simulator/checker/exhaustive/bounds.ts';
+import { searchClustersOf, writeModel } from '../simulator/checker/models.ts';
+import { searching } from '../simulator/checker/search.ts';
+import { PROGRESS, type Search } from '../simulator/checker/search-types.ts';
+import { withLemmas } from '../simulator/drivers/monitor.ts';
+import { act, advance, latest } from '../simulator/drivers/run.ts';
 import { leadersOf } from '../engine/facts.ts';
 import type { Protocol } from '../engine/protocol.ts';
-import { openRun } from '../lab/open-run.ts';
-import { workloadOf } from '../lab/workload.ts';
-import { openScenario } from '../player/scenario.ts';
-import { keyEventsOf } from '../timeline/key-events.ts';
+import { openRun } from '../playback/lab/open-run.ts';
+import { workloadOf } from '../playback/lab/workload.ts';
+import { openScenario } from '../playback/player/scenario.ts';
+import { keyEventsOf } from '../simulator/timeline/key-events.ts';
 import { allProtocols } from './index.ts';
 
 const protocols = await allProtocols();

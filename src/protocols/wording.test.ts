@@ -1,8 +1,8 @@
 /** Labels that depend on the situation, and claims that protocols must word alike. */
 import { expect, it } from 'vitest';
 import { playLines } from '../../tools/testing/scenes.ts';
-import { latest, startRun } from '../drivers/run.ts';
-import { setupOf } from '../drivers/setup.ts';
+import { latest, startRun } from '../simulator/drivers/run.ts';
+import { setupOf } from '../simulator/drivers/setup.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { nodeOf, type World } from '../engine/world.ts';
 import { consensus } from './consensus/consensus.ts';

@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, w
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { deserialize, serialize } from 'node:v8';
-import type { Lesson } from '../../src/lesson/lesson.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
 
 const root = join(fileURLToPath(import.meta.url), '../../..');
 const cache = join(root, 'node_modules/.cache/parley-lessons');
@@ -23,7 +23,14 @@ const codeHash = hashOf(
   [
     'package-lock.json',
     'lessons/syllabus.txt',
-    ...['engine', 'encoding', 'timeline', 'drivers', 'protocols', 'lesson'].flatMap(sourcesIn),
+    ...[
+      'engine',
+      'protocols',
+      'simulator/timeline',
+      'simulator/drivers',
+      'course/encoding',
+      'course/lesson',
+    ].flatMap(sourcesIn),
   ]
     .sort()
     .flatMap((file) => [file, readFileSync(join(root, file), 'utf8')]),

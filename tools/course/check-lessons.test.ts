@@ -5,8 +5,8 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { readLesson } from '../../src/lesson/read.ts';
-import { openLesson } from '../../src/cli/lesson-file.ts';
+import { readLesson } from '../../src/course/lesson/read.ts';
+import { openLesson } from '../../src/node/cli/lesson-file.ts';
 
 let folder = '';
 beforeEach(() => {

@@ -1,10 +1,10 @@
 /** Every lesson can be continued in the lab. */
 import { expect, it } from 'vitest';
-import { latest } from '../../src/drivers/run.ts';
-import { openRun } from '../../src/lab/open-run.ts';
-import { writeRecordedRun } from '../../src/lab/recorded-run.ts';
-import { readRoute, writeRoute } from '../../src/links/route.ts';
-import type { Player } from '../../src/player/player.ts';
+import { latest } from '../../src/simulator/drivers/run.ts';
+import { openRun } from '../../src/playback/lab/open-run.ts';
+import { writeRecordedRun } from '../../src/playback/lab/recorded-run.ts';
+import { readRoute, writeRoute } from '../../src/playback/links/route.ts';
+import type { Player } from '../../src/playback/player/player.ts';
 import { course, play } from '../release/test-support.ts';
 
 function opened({ protocol }: Player, recorded: string) {

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { type Inline, type Lesson, plain, textsIn } from '../../src/lesson/lesson.ts';
-import { choosesFigures, figuresIn, printedSteps } from '../../src/lesson/printed.ts';
+import { type Inline, type Lesson, plain, textsIn } from '../../src/course/lesson/lesson.ts';
+import { choosesFigures, figuresIn, printedSteps } from '../../src/course/lesson/printed.ts';
 import { lessonsOnFile } from './lessons-on-file.ts';
-import { guessScores } from '../../src/cli/question-stats.ts';
+import { guessScores } from '../../src/node/cli/question-stats.ts';
 
 const lessons = lessonsOnFile().map(({ read }) => read());
 const byId = new Map(lessons.map((lesson) => [lesson.id, lesson]));

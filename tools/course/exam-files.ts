@@ -3,11 +3,11 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import type { ExamQuestion, Exams } from '../../src/app/exam/exam.ts';
-import { stepHref } from '../../src/app/reference/step-link.ts';
-import { currentStop } from '../../src/compat/redirects.ts';
-import { readSlideText } from '../../src/lecture/slide-text.ts';
-import type { Lesson, Prose } from '../../src/lesson/lesson.ts';
+import type { ExamQuestion, Exams } from '../../src/app/learn/exam/exam.ts';
+import { stepHref } from '../../src/app/learn/reference/step-link.ts';
+import { currentStop } from '../../src/course/compat/redirects.ts';
+import { readSlideText } from '../../src/course/lecture/slide-text.ts';
+import type { Lesson, Prose } from '../../src/course/lesson/lesson.ts';
 
 const runSchema = v.strictObject({
   protocol: v.string(),

@@ -1,11 +1,11 @@
 /** Plays the runs that check a model answer, in the action and claim language of the lessons. */
-import { latest, startRun } from '../../src/drivers/run.ts';
+import { latest, startRun } from '../../src/simulator/drivers/run.ts';
 import type { PhraseProblem } from '../../src/engine/phrase.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { messageOf } from '../../src/engine/words.ts';
-import { readActions, readClaim } from '../../src/lesson/language/claim-expression.ts';
-import { readAction, readOnSides, type Sides } from '../../src/lesson/language/sides.ts';
-import { setupOfLesson } from '../../src/lesson/playback/setup.ts';
+import { readActions, readClaim } from '../../src/course/lesson/language/claim-expression.ts';
+import { readAction, readOnSides, type Sides } from '../../src/course/lesson/language/sides.ts';
+import { setupOfLesson } from '../../src/course/lesson/playback/setup.ts';
 import type { AnswerRun, WrittenQuestion } from './exam-files.ts';
 
 const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();

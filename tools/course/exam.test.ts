@@ -1,6 +1,6 @@
 import { course as plan } from 'virtual:course';
 import { expect, it } from 'vitest';
-import { lessonsOnPath } from '../../src/lesson/course/order.ts';
+import { lessonsOnPath } from '../../src/course/lesson/course/order.ts';
 import { course } from '../release/test-support.ts';
 import { readExam, readExams } from './exam-files.ts';
 

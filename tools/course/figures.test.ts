@@ -1,17 +1,17 @@
 /** What the figure shows at a stop agrees with what the lesson says there. */
 import { describe, expect, it } from 'vitest';
 import { nodeOf } from '../../src/engine/world.ts';
-import { certificatesScene } from '../../src/views/certificates/scene.ts';
-import { logs } from '../../src/views/logs/panel.ts';
-import { logsScene } from '../../src/views/logs/scene.ts';
-import { networkLayout } from '../../src/views/network/layout.ts';
-import { networkScene } from '../../src/views/network/scene.ts';
-import { propertyItemsOf, visibleProperties } from '../../src/views/properties/scene.ts';
-import { quorumsAt } from '../../src/views/quorums-at.ts';
-import { receivedScene } from '../../src/views/received/scene.ts';
+import { certificatesScene } from '../../src/views/panels/certificates/scene.ts';
+import { logs } from '../../src/views/panels/logs/panel.ts';
+import { logsScene } from '../../src/views/panels/logs/scene.ts';
+import { networkLayout } from '../../src/views/figures/network/layout.ts';
+import { networkScene } from '../../src/views/figures/network/scene.ts';
+import { propertyItemsOf, visibleProperties } from '../../src/views/panels/properties/scene.ts';
+import { quorumsAt } from '../../src/views/shared/subject/quorums-at.ts';
+import { receivedScene } from '../../src/views/panels/received/scene.ts';
 import { protocols } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
-import { liveStopView } from '../../src/app/stop/live-stop-view.ts';
+import { liveStopView } from '../../src/app/parts/stop/live-stop-view.ts';
 
 /** The figure at each stop of `lesson/step`, or of a whole lesson. */
 function figures(path: string, side: 'player' | 'beside' = 'player') {

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { DEFAULT_SECONDS, isFromLesson, type LectureItem } from '../../src/lecture/lecture.ts';
-import { parseLecture } from '../../src/lecture/parse.ts';
-import { type Inline, plain, type Step, textsIn } from '../../src/lesson/lesson.ts';
-import { isKindId, problemKinds } from '../../src/practice/catalog.ts';
-import { generateProblem } from '../../src/practice/generate.ts';
+import { DEFAULT_SECONDS, isFromLesson, type LectureItem } from '../../src/course/lecture/lecture.ts';
+import { parseLecture } from '../../src/course/lecture/parse.ts';
+import { type Inline, plain, type Step, textsIn } from '../../src/course/lesson/lesson.ts';
+import { isKindId, problemKinds } from '../../src/course/practice/catalog.ts';
+import { generateProblem } from '../../src/course/practice/generate.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { demosOnFile } from '../demos/demos-on-file.ts';
 import { lessonsOnFile } from './lessons-on-file.ts';

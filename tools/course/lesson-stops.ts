@@ -1,7 +1,7 @@
 /** Visits the stops of a bundled lesson, for the tests of its figures. */
-import type { Step } from '../../src/lesson/lesson.ts';
-import type { LessonStop } from '../../src/lesson/stops.ts';
-import type { LessonPlayer } from '../../src/player/lesson-player.ts';
+import type { Step } from '../../src/course/lesson/lesson.ts';
+import type { LessonStop } from '../../src/course/lesson/stops.ts';
+import type { LessonPlayer } from '../../src/playback/player/lesson-player.ts';
 import { course, play } from '../release/test-support.ts';
 
 /** Calls `read` at each stop of `lesson/step`, or of a whole lesson. Throws if there is none, so that no test passes on nothing. */

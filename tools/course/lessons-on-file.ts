@@ -1,8 +1,8 @@
 /** Lists the bundled lessons on disk. */
 import { readdirSync } from 'node:fs';
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import { parseLesson } from '../../src/lesson/parser/parse.ts';
-import { lessonText } from '../../src/cli/lesson-file.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
+import { lessonText } from '../../src/node/cli/lesson-file.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { checkedLesson } from './check-cache.ts';
 

@@ -1,12 +1,12 @@
 /** As the main picture, the logs show the message that the lesson is talking about, and fit their frame. */
 import { describe, expect, it } from 'vitest';
-import { stopMarks } from '../../src/app/stop/stop-marks.ts';
-import { currentStopView } from '../../src/player/stop-view.ts';
-import { completeViewModel } from '../../src/views/complete-view-model.ts';
-import { columnsOf } from '../../src/views/logs/columns.ts';
-import { exchangeShape } from '../../src/views/logs/exchange-shape.ts';
-import { exchangeAt } from '../../src/views/logs/exchange.ts';
-import { rowHeights } from '../../src/views/logs/row-heights.ts';
+import { stopMarks } from '../../src/app/parts/stop/stop-marks.ts';
+import { currentStopView } from '../../src/playback/player/stop-view.ts';
+import { completeViewModel } from '../../src/views/shared/drawing/complete-view-model.ts';
+import { columnsOf } from '../../src/views/panels/logs/columns.ts';
+import { exchangeShape } from '../../src/views/panels/logs/exchange-shape.ts';
+import { exchangeAt } from '../../src/views/panels/logs/exchange.ts';
+import { rowHeights } from '../../src/views/panels/logs/row-heights.ts';
 import { protocols } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
 

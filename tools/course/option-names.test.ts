@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { optionName } from '../../src/engine/option-names.ts';
-import { readProtocolOptions } from '../../src/player/scenario.ts';
+import { readProtocolOptions } from '../../src/playback/player/scenario.ts';
 import { parsed, play, protocols } from '../release/test-support.ts';
 
 it.each(['timeout', 'patience'])('accepts the option name %s in lessons and links', (name) => {

@@ -1,7 +1,7 @@
 /** The figures of the Paxos, foundations and generals lessons show what their text says. */
 import { expect, it } from 'vitest';
-import { ledgerScene } from '../../src/views/ledger/scene.ts';
-import { quorumsAt } from '../../src/views/quorums-at.ts';
+import { ledgerScene } from '../../src/views/panels/ledger/scene.ts';
+import { quorumsAt } from '../../src/views/shared/subject/quorums-at.ts';
 import { readStops } from './lesson-stops.ts';
 import { lessonsOnFile } from './lessons-on-file.ts';
 

@@ -1,11 +1,11 @@
 /** The figures of the Raft lessons show the evidence for what the text says, and the text explains what they show. */
 import { describe, expect, it } from 'vitest';
 import { nodeOf } from '../../src/engine/world.ts';
-import { logs } from '../../src/views/logs/panel.ts';
-import { quorumsAt } from '../../src/views/quorums-at.ts';
+import { logs } from '../../src/views/panels/logs/panel.ts';
+import { quorumsAt } from '../../src/views/shared/subject/quorums-at.ts';
 import { course, play } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
-import { currentStopView, wordsOf } from '../../src/player/stop-view.ts';
+import { currentStopView, wordsOf } from '../../src/playback/player/stop-view.ts';
 
 const lessons = [...course.keys()].filter((id) => id.startsWith('raft-'));
 

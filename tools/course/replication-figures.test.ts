@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeDisplay } from '../../src/engine/view-model.ts';
 import { nodeOf } from '../../src/engine/world.ts';
-import type { LessonPlayer } from '../../src/player/lesson-player.ts';
-import { panels } from '../../src/views/panels.ts';
-import { spaceTimeFrame } from '../../src/views/space-time/frame.ts';
-import { type SpaceTimeScene, spaceTimeScene } from '../../src/views/space-time/scene.ts';
-import { type SequenceScene, sequenceScene } from '../../src/views/space-time/sequence/scene.ts';
+import type { LessonPlayer } from '../../src/playback/player/lesson-player.ts';
+import { panels } from '../../src/views/panels/panels.ts';
+import { spaceTimeFrame } from '../../src/views/figures/space-time/frame.ts';
+import { type SpaceTimeScene, spaceTimeScene } from '../../src/views/figures/space-time/scene.ts';
+import { type SequenceScene, sequenceScene } from '../../src/views/figures/space-time/sequence/scene.ts';
 import { course, play } from '../release/test-support.ts';
-import { currentStopView } from '../../src/player/stop-view.ts';
+import { currentStopView } from '../../src/playback/player/stop-view.ts';
 
 /** A player at stop `beat` of `lesson/step`. */
 function at(path: string, stopNumber: number): LessonPlayer {

@@ -1,6 +1,6 @@
 /** Reads the id of a lesson or demonstration from a command line. */
 import { nearestWord } from '../../src/engine/spelling.ts';
-import { DEMO_PREFIX } from '../../src/lesson/ids/id.ts';
+import { DEMO_PREFIX } from '../../src/course/lesson/ids/id.ts';
 
 /** A demonstration needs its prefix only if a lesson has the same id. Throws with suggestions if nothing matches. */
 export function resolveId(given: string, known: readonly string[]): string {

@@ -1,6 +1,6 @@
 /** Names a stop in records and storyboards. */
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import type { StopOutline } from '../../src/lesson/stops.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import type { StopOutline } from '../../src/course/lesson/stops.ts';
 
 /** `step/stop`, with the ids that links use, so it stays the same when other stops are added. */
 export const stopId = ({ steps }: Lesson, { step, stopNumber }: StopOutline): string =>

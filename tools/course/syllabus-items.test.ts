@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { syllabus, syllabusIds } from './syllabus-items.ts';
-import { inTopicOrder, readTopics } from '../../src/lesson/course/topics.ts';
+import { inTopicOrder, readTopics } from '../../src/course/lesson/course/topics.ts';
 
 const problems: string[] = [];
 const topics = readTopics(readFileSync('lessons/topics.yaml', 'utf8'), (_line, _column, message) =>

@@ -1,10 +1,10 @@
 /** `npm run syllabus`: which items of the syllabus have a lesson, topic by topic, and which have none. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseLesson } from '../../src/lesson/parser/parse.ts';
-import { lessonText } from '../../src/cli/lesson-file.ts';
+import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
+import { lessonText } from '../../src/node/cli/lesson-file.ts';
 import { syllabus } from './syllabus-items.ts';
-import { readTopics } from '../../src/lesson/course/topics.ts';
+import { readTopics } from '../../src/course/lesson/course/topics.ts';
 
 const complain = (file: string) => (line: number, column: number, message: string) => {
   console.error(`${file}:${line}:${column}  ${message}`);

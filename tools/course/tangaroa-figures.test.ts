@@ -1,7 +1,7 @@
 /** Tangaroa's figures show a violation of agreement as one. */
 import { expect, it } from 'vitest';
 import { readStops } from './lesson-stops.ts';
-import { eventAt } from '../../src/timeline/timeline.ts';
+import { eventAt } from '../../src/simulator/timeline/timeline.ts';
 
 const tonesAfter = (step: string) =>
   readStops(step, ({ player }) => {

@@ -1,10 +1,10 @@
 /** No lesson shows a property as violated before its text has named that property. */
 import { expect, it } from 'vitest';
-import { type Block, plain, plainProse, type Step } from '../../src/lesson/lesson.ts';
-import { mentionOf, propertyItemsOf, visibleProperties } from '../../src/views/properties/scene.ts';
+import { type Block, plain, plainProse, type Step } from '../../src/course/lesson/lesson.ts';
+import { mentionOf, propertyItemsOf, visibleProperties } from '../../src/views/panels/properties/scene.ts';
 import { course } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
-import { currentStopView, wordsOf } from '../../src/player/stop-view.ts';
+import { currentStopView, wordsOf } from '../../src/playback/player/stop-view.ts';
 
 /** Lessons that ask which property is violated, so that the correct option names it. */
 const NAMED_BY_OPTION = ['raft-why-every-rule'];

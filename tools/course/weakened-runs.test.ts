@@ -1,13 +1,13 @@
 /** No stop or task of the course passes a weakened protocol off as the real one. */
 import { expect, it } from 'vitest';
-import { noteOn } from '../../src/app/workbench/figure-view.ts';
-import { picturesOf, taskPictures } from '../../src/app/reference/article/figure-pictures.ts';
+import { noteOn } from '../../src/app/parts/workbench/figure-view.ts';
+import { picturesOf, taskPictures } from '../../src/app/learn/reference/article/figure-pictures.ts';
 import { isWeakened } from '../../src/engine/node-faults.ts';
 import type { World } from '../../src/engine/world.ts';
-import { outcomeAt } from '../../src/explanation/situation.ts';
-import { shownBeside } from '../../src/player/shown-beside.ts';
-import { NO_MARKS } from '../../src/views/marks.ts';
-import { weakeningNote } from '../../src/views/weakening-note.ts';
+import { outcomeAt } from '../../src/playback/explanation/situation.ts';
+import { shownBeside } from '../../src/playback/player/shown-beside.ts';
+import { NO_MARKS } from '../../src/views/shared/subject/marks.ts';
+import { weakeningNote } from '../../src/views/shared/labels/weakening-note.ts';
 import { readDemos } from '../demos/demo-files.ts';
 import { course, play } from '../release/test-support.ts';
 

@@ -1,7 +1,7 @@
 /** A lesson's actions and claims do not depend on how its protocol is drawn. */
 import { expect, it } from 'vitest';
-import { checkClaims } from '../../src/lesson/checks/check-claims.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
+import { checkClaims } from '../../src/course/lesson/checks/check-claims.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { course, protocols } from '../release/test-support.ts';
 import { reworded } from '../testing/scramble.ts';
 

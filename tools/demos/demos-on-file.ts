@@ -1,6 +1,6 @@
 /** The bundled demonstrations, and what the command line knows of them. */
-import { demoOutline, type LessonOutline, outlineOf } from '../../src/compat/step-outline.ts';
-import type { Demo } from '../../src/lesson/course/demo.ts';
+import { demoOutline, type LessonOutline, outlineOf } from '../../src/course/compat/step-outline.ts';
+import type { Demo } from '../../src/course/lesson/course/demo.ts';
 import { lessonsOnFile } from '../course/lessons-on-file.ts';
 import { readDemos } from './demo-files.ts';
 

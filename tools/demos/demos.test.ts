@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { plain } from '../../src/lesson/lesson.ts';
-import { playLesson } from '../../src/lesson/playback/playback.ts';
-import { questionsOf } from '../../src/lesson/questions.ts';
-import { checkLesson } from '../../src/lesson/read.ts';
+import { plain } from '../../src/course/lesson/lesson.ts';
+import { playLesson } from '../../src/course/lesson/playback/playback.ts';
+import { questionsOf } from '../../src/course/lesson/questions.ts';
+import { checkLesson } from '../../src/course/lesson/read.ts';
 import { course, protocols } from '../release/test-support.ts';
 import { parseDemos } from './demo-files.ts';
 import { demosOnFile } from './demos-on-file.ts';

@@ -1,8 +1,8 @@
 /** Cuts a lesson down to some of its stops. The actions of the others still run, so every stop shows its original moment. */
-import type { Block, FigureBlock, Inline, Lesson, Prose, Step } from '../../src/lesson/lesson.ts';
-import { freeId } from '../../src/lecture/lecture.ts';
-import { setupBlockCount, type StopOutline, stopOutlinesOf } from '../../src/lesson/stops.ts';
-import { stopView } from '../../src/player/stop-view.ts';
+import type { Block, FigureBlock, Inline, Lesson, Prose, Step } from '../../src/course/lesson/lesson.ts';
+import { freeId } from '../../src/course/lecture/lecture.ts';
+import { setupBlockCount, type StopOutline, stopOutlinesOf } from '../../src/course/lesson/stops.ts';
+import { stopView } from '../../src/playback/player/stop-view.ts';
 
 /** What replaces a stop's own, where that leans on parts of the lesson that are left out. */
 export interface StopChanges {

@@ -1,7 +1,7 @@
 /** The step that ends a demonstration. One stop asks “What if …?”, and the next plays the answer. */
 import * as v from 'valibot';
-import type { Step } from '../../src/lesson/lesson.ts';
-import { parseLesson } from '../../src/lesson/parser/parse.ts';
+import type { Step } from '../../src/course/lesson/lesson.ts';
+import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
 
 const lines = v.array(v.string());
 

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { makePdf } from '../../e2e/decks/make-pdf.ts';
-import { raft } from '../../src/exercise/raft/raft.ts';
+import { raft } from '../../src/course/exercise/raft/raft.ts';
 import { escapingCode, mockServer, raftThatRuns, ENDLESS_STATEMENTS } from '../browser/escaping-code.mjs';
 import { startClass, unusedPort } from '../testing/processes.ts';
 import type { Defer, Size } from './driver.ts';
@@ -248,7 +248,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
 
   'a gzipped recording opens at its first wrong step': async ({ open, folder }) => {
     const file = join(folder, 'run.jsonl.gz');
-    writeFileSync(file, gzipSync(readFileSync('src/app/recording/sample.jsonl')));
+    writeFileSync(file, gzipSync(readFileSync('src/app/create/recording/sample.jsonl')));
     const page = await open();
     await page.goTo('#/recording');
     await page.see('.recording-drop');

@@ -1,20 +1,20 @@
 /** What a student sees first: the starter, the step to the next stage, a failure, and the next attempt. */
 import { describe, expect, it } from 'vitest';
-import { latest } from '../../src/drivers/run.ts';
-import type { BuildExercise } from '../../src/exercise/exercise.ts';
-import { exerciseCalled } from '../../src/exercise/index.ts';
-import { paxos } from '../../src/exercise/paxos/paxos.ts';
-import { ballotName } from '../../src/exercise/paxos/state.ts';
-import { raft } from '../../src/exercise/raft/raft.ts';
-import { sourceAt, withStubs } from '../../src/exercise/staged-source.ts';
-import { type TestCluster, Unreachable } from '../../src/exercise/testing/cluster.ts';
-import { type Failure, runOf } from '../../src/exercise/testing/failure.ts';
+import { latest } from '../../src/simulator/drivers/run.ts';
+import type { BuildExercise } from '../../src/course/exercise/exercise.ts';
+import { exerciseCalled } from '../../src/course/exercise/index.ts';
+import { paxos } from '../../src/course/exercise/paxos/paxos.ts';
+import { ballotName } from '../../src/course/exercise/paxos/state.ts';
+import { raft } from '../../src/course/exercise/raft/raft.ts';
+import { sourceAt, withStubs } from '../../src/course/exercise/staged-source.ts';
+import { type TestCluster, Unreachable } from '../../src/course/exercise/testing/cluster.ts';
+import { type Failure, runOf } from '../../src/course/exercise/testing/failure.ts';
 import {
   EARLIER,
   type TestReport,
   type TestOptions,
   testStage,
-} from '../../src/exercise/testing/run-tests.ts';
+} from '../../src/course/exercise/testing/run-tests.ts';
 import { nativeProgram, wrongPrograms } from './sample-programs.ts';
 import { withOwnLengths, withPassiveServer, withTicks } from './variations.ts';
 

@@ -2,10 +2,10 @@
 /** The exercises' tests catch every wrong program with any seed, and pass every correct one. */
 // @module-tag search
 import { describe, expect, it } from 'vitest';
-import { containedProgram } from '../../src/exercise/sandbox/contained-program.ts';
-import { wasmEngine } from '../../src/exercise/sandbox/wasm-engine.ts';
-import { runOf } from '../../src/exercise/testing/failure.ts';
-import { type TestReport, testStage } from '../../src/exercise/testing/run-tests.ts';
+import { containedProgram } from '../../src/course/exercise/sandbox/contained-program.ts';
+import { wasmEngine } from '../../src/course/exercise/sandbox/wasm-engine.ts';
+import { runOf } from '../../src/course/exercise/testing/failure.ts';
+import { type TestReport, testStage } from '../../src/course/exercise/testing/run-tests.ts';
 import { MASKED_IN } from './masked-mistakes.ts';
 import { checkThatFailed, designsThatPass, seedlessReport } from './seedless.ts';
 import {

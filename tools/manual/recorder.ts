@@ -1,7 +1,7 @@
 /** Records a page frame by frame, so that an animation is smooth however slow the machine is. */
 import type { Page } from '@playwright/test';
 import { buildSync } from 'esbuild';
-import type { createGif } from '../../src/app/share/video/gif.ts';
+import type { createGif } from '../../src/app/parts/share/video/gif.ts';
 
 const FRAME_MS = 100;
 
@@ -19,7 +19,7 @@ export interface Recorder {
 /** Uses the app's own encoder, in a blank page that can decode the screenshots. */
 async function encode(page: Page, frames: readonly Frame[]): Promise<Buffer> {
   const { outputFiles } = buildSync({
-    entryPoints: ['src/app/share/video/gif.ts'],
+    entryPoints: ['src/app/parts/share/video/gif.ts'],
     bundle: true,
     globalName: 'encoder',
     write: false,

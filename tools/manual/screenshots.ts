@@ -1,6 +1,6 @@
 /** What each picture in docs/pictures shows, and how a user gets there. */
 import type { Locator, Page, ViewportSize } from '@playwright/test';
-import { raft } from '../../src/exercise/raft/raft.ts';
+import { raft } from '../../src/course/exercise/raft/raft.ts';
 import { startRecorder } from './recorder.ts';
 import { smallPng } from './small-png.ts';
 

@@ -1,7 +1,7 @@
 /** Every lemma can be the first to break, says what went wrong, and is silent when the mistake is not made. */
 import { describe, expect, test } from 'vitest';
-import { monitored, withLemmas } from '../../src/drivers/monitor.ts';
-import { latest, type Run } from '../../src/drivers/run.ts';
+import { monitored, withLemmas } from '../../src/simulator/drivers/monitor.ts';
+import { latest, type Run } from '../../src/simulator/drivers/run.ts';
 import type { WrongStep } from '../../src/engine/lemma.ts';
 import { protocolCalled } from '../../src/protocols/index.ts';
 import { cases as multiPaxos } from './lemma-cases/multi-paxos.ts';

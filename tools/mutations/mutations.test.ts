@@ -1,9 +1,9 @@
 // @module-tag slow
 // @module-tag search
 import { describe, expect, test } from 'vitest';
-import { mixedOptions, searchClustersOf } from '../../src/checker/models.ts';
-import { latest, type Run } from '../../src/drivers/run.ts';
-import { supportsCluster } from '../../src/drivers/setup.ts';
+import { mixedOptions, searchClustersOf } from '../../src/simulator/checker/models.ts';
+import { latest, type Run } from '../../src/simulator/drivers/run.ts';
+import { supportsCluster } from '../../src/simulator/drivers/setup.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { protocolCalled } from '../../src/protocols/index.ts';
 import { mutantOf } from './mutant.ts';

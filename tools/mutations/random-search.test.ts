@@ -1,12 +1,12 @@
 // @module-tag slow
 // @module-tag search
 import { expect, it } from 'vitest';
-import { writeModel } from '../../src/checker/models.ts';
-import { RandomSearch } from '../../src/checker/random/random-search.ts';
-import { monitored, withLemmas } from '../../src/drivers/monitor.ts';
-import { latest } from '../../src/drivers/run.ts';
-import { shrink } from '../../src/drivers/shrink.ts';
-import { openRun } from '../../src/lab/open-run.ts';
+import { writeModel } from '../../src/simulator/checker/models.ts';
+import { RandomSearch } from '../../src/simulator/checker/random/random-search.ts';
+import { monitored, withLemmas } from '../../src/simulator/drivers/monitor.ts';
+import { latest } from '../../src/simulator/drivers/run.ts';
+import { shrink } from '../../src/simulator/drivers/shrink.ts';
+import { openRun } from '../../src/playback/lab/open-run.ts';
 import { mutantOf } from './mutant.ts';
 import { mutations } from './tuning/index.ts';
 

@@ -1,6 +1,6 @@
 /** Plays the witness of a mutation, on the mutant or on the original. */
-import { act, latest, type Run, startRun, tick } from '../../src/drivers/run.ts';
-import { setupOf } from '../../src/drivers/setup.ts';
+import { act, latest, type Run, startRun, tick } from '../../src/simulator/drivers/run.ts';
+import { setupOf } from '../../src/simulator/drivers/setup.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { messageOf } from '../../src/engine/words.ts';
 import { playLines } from '../testing/scenes.ts';

@@ -1,6 +1,6 @@
 /** Each witness exposes one plausible mistake, so replaying it shows that the shipped protocol does not make it. */
 import { describe, expect, test } from 'vitest';
-import { latest } from '../../src/drivers/run.ts';
+import { latest } from '../../src/simulator/drivers/run.ts';
 import { protocolCalled } from '../../src/protocols/index.ts';
 import type { Mutation } from './mutation.ts';
 import { allMutations } from './sets.ts';

@@ -4,11 +4,11 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, wr
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { act, latest } from '../../src/drivers/run.ts';
-import { parseLesson } from '../../src/lesson/parser/parse.ts';
-import { checkLesson } from '../../src/lesson/read.ts';
-import { openScenario } from '../../src/player/scenario.ts';
-import { readProtocols } from '../../src/cli/project/load-protocols.ts';
+import { act, latest } from '../../src/simulator/drivers/run.ts';
+import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
+import { checkLesson } from '../../src/course/lesson/read.ts';
+import { openScenario } from '../../src/playback/player/scenario.ts';
+import { readProtocols } from '../../src/node/cli/project/load-protocols.ts';
 import { program } from '../programs.mjs';
 import { playScene, readScene } from '../testing/scenes.ts';
 import { writeDeclarations } from './declarations.ts';

@@ -1,11 +1,11 @@
 /** What a user's protocol gets from its declarations: a drawing, and a printed trace. */
 import { describe, expect, it } from 'vitest';
 import { glyphsOf } from '../../src/api/message-styles.ts';
-import { latest, type Run } from '../../src/drivers/run.ts';
+import { latest, type Run } from '../../src/simulator/drivers/run.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
-import { openScenario } from '../../src/player/scenario.ts';
-import { eventAt } from '../../src/timeline/timeline.ts';
-import { hueOfTone } from '../../src/views/epoch.ts';
+import { openScenario } from '../../src/playback/player/scenario.ts';
+import { eventAt } from '../../src/simulator/timeline/timeline.ts';
+import { hueOfTone } from '../../src/views/shared/drawing/epoch.ts';
 import { printedStep } from '../../src/views/narration/printed-step.ts';
 import { declaredTendermint, protocolIn } from './tendermint.ts';
 import { tutorial } from './tutorial.ts';

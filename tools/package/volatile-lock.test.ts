@@ -2,9 +2,9 @@
 // @module-tag slow: it runs whole searches.
 import { expect, it } from 'vitest';
 import { outcomeOf } from '../testing/models/harness.ts';
-import { latest } from '../../src/drivers/run.ts';
-import type { Start } from '../../src/checker/search.ts';
-import { openRun } from '../../src/lab/open-run.ts';
+import { latest } from '../../src/simulator/drivers/run.ts';
+import type { Start } from '../../src/simulator/checker/search.ts';
+import { openRun } from '../../src/playback/lab/open-run.ts';
 import { declaredTendermint, protocolIn } from './tendermint.ts';
 
 it.each([1, 2, 3])('finds that Tendermint’s lock must survive a crash, with seed %i', async (seed) => {

@@ -1,7 +1,7 @@
 /** What a storyboard says about each stop. */
-import { type Lesson, plain, plainProse } from '../../src/lesson/lesson.ts';
-import { stopOutlinesOf } from '../../src/lesson/stops.ts';
-import { stopView } from '../../src/player/stop-view.ts';
+import { type Lesson, plain, plainProse } from '../../src/course/lesson/lesson.ts';
+import { stopOutlinesOf } from '../../src/course/lesson/stops.ts';
+import { stopView } from '../../src/playback/player/stop-view.ts';
 import { stopId } from '../course/stop-id.ts';
 import type { SheetCell } from './sheet.ts';
 

@@ -1,7 +1,7 @@
 /** `npm run pictures`: storyboards, and screenshots compared with a revision. See docs/reviewing-changes.md. */
 import { parseArgs } from 'node:util';
 import { messageOf } from '../../src/engine/words.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { lessonsOnFile } from '../course/lessons-on-file.ts';
 import { resolveId } from '../course/resolve-id.ts';
 import { withBrowser } from './browser.ts';

@@ -2,9 +2,9 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
-import { stepHref } from '../../src/app/reference/step-link.ts';
-import { DEMO_PREFIX } from '../../src/lesson/ids/id.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
+import { stepHref } from '../../src/app/learn/reference/step-link.ts';
+import { DEMO_PREFIX } from '../../src/course/lesson/ids/id.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { newAppPage, settle } from './app-page.ts';
 import { captionsOf } from './captions.ts';
 import { PICTURES_FOLDER, pngUrl, type SheetCell, writeSheet, writeSheetPages } from './sheet.ts';

@@ -7,8 +7,8 @@ import { join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { writeFiles } from '../../src/cli/site/write.ts';
-import type { RecordingLine } from '../../src/recording/format.ts';
+import { writeFiles } from '../../src/node/cli/site/write.ts';
+import type { RecordingLine } from '../../src/course/recording/format.ts';
 import { STAND_IN } from './stand-in.ts';
 
 // Go's build cache is keyed by path, so all tests use the same one.
@@ -20,7 +20,7 @@ beforeAll(() => {
     throw new Error('These tests need Go and a C compiler: sudo apt-get install golang-go gcc libc6-dev');
   // A bundle starts much faster than the sources. Beside it are only the Go files that the package ships.
   buildSync({
-    entryPoints: ['src/cli/parley.ts'],
+    entryPoints: ['src/node/cli/parley.ts'],
     outdir: join(root, 'lib'),
     bundle: true,
     splitting: true,
@@ -30,7 +30,7 @@ beforeAll(() => {
   });
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
   const { files } = JSON.parse(readFileSync('package.json', 'utf8')) as { files: string[] };
-  for (const path of ['package.json', ...files.filter((name) => name.startsWith('src/cli/'))])
+  for (const path of ['package.json', ...files.filter((name) => name.startsWith('src/node/cli/'))])
     cpSync(path, join(root, path), { recursive: true });
 });
 beforeEach(() => {

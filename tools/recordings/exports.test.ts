@@ -1,12 +1,12 @@
 // @module-tag search
 import { describe, expect, it } from 'vitest';
-import { dialectOf } from '../../src/recording/mapping/dialect.ts';
-import { translate } from '../../src/recording/mapping/translate.ts';
-import { RunExcerpts } from '../../src/recording/picture/excerpt.ts';
-import { recordedPicture } from '../../src/recording/picture/picture.ts';
-import { recordedRaft } from '../../src/recording/picture/protocol.ts';
-import { tip } from '../../src/timeline/timeline.ts';
-import { sequenceScene } from '../../src/views/space-time/sequence/scene.ts';
+import { dialectOf } from '../../src/course/recording/mapping/dialect.ts';
+import { translate } from '../../src/course/recording/mapping/translate.ts';
+import { RunExcerpts } from '../../src/course/recording/picture/excerpt.ts';
+import { recordedPicture } from '../../src/course/recording/picture/picture.ts';
+import { recordedRaft } from '../../src/course/recording/picture/protocol.ts';
+import { tip } from '../../src/simulator/timeline/timeline.ts';
+import { sequenceScene } from '../../src/views/figures/space-time/sequence/scene.ts';
 import { testRandomRuns } from '../testing/random-runs.ts';
 import { DIALECTS, inStates, renamed } from './dialects.ts';
 import { exported } from './export.ts';

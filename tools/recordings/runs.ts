@@ -1,11 +1,11 @@
 /** Random runs of the built-in Raft with a fixed membership, as a course's tests make them. */
-import { randomWalkFrom } from '../../src/drivers/random-walk.ts';
-import { latest, startRun } from '../../src/drivers/run.ts';
-import { setupOf } from '../../src/drivers/setup.ts';
+import { randomWalkFrom } from '../../src/simulator/drivers/random-walk.ts';
+import { latest, startRun } from '../../src/simulator/drivers/run.ts';
+import { setupOf } from '../../src/simulator/drivers/setup.ts';
 import type { Action } from '../../src/engine/action.ts';
 import type { Options, World } from '../../src/engine/world.ts';
 import { raft } from '../../src/protocols/raft/raft.ts';
-import type { Moment } from '../../src/timeline/timeline.ts';
+import type { Moment } from '../../src/simulator/timeline/timeline.ts';
 
 export interface RecordedWalk {
   readonly seed: number;

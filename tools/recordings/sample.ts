@@ -1,10 +1,10 @@
 /** Writes the recording page's sample: four tests of the built-in Raft, which all pass in spite of two bugs. */
 import { writeFileSync } from 'node:fs';
-import { advance, act, latest, type Run, startRun } from '../../src/drivers/run.ts';
-import { setupOf } from '../../src/drivers/setup.ts';
+import { advance, act, latest, type Run, startRun } from '../../src/simulator/drivers/run.ts';
+import { setupOf } from '../../src/simulator/drivers/setup.ts';
 import { linksBetween } from '../../src/engine/action.ts';
 import { raft } from '../../src/protocols/raft/raft.ts';
-import type { RecordingLine } from '../../src/recording/format.ts';
+import type { RecordingLine } from '../../src/course/recording/format.ts';
 import { exported } from './export.ts';
 import { recordingText } from './text.ts';
 
@@ -51,4 +51,4 @@ const lines = [
   }),
 ];
 
-writeFileSync('src/app/recording/sample.jsonl', recordingText(lines.flat()));
+writeFileSync('src/app/create/recording/sample.jsonl', recordingText(lines.flat()));

@@ -1,9 +1,9 @@
 /** Turns lines with whole states into the text of a recording, and reads such a text. */
-import { type OwnFields, RECORDING_HEADER, type RecordingLine } from '../../src/recording/format.ts';
-import { dialectOf } from '../../src/recording/mapping/dialect.ts';
-import type { FieldChoices } from '../../src/recording/mapping/names.ts';
-import { type OwnRecording, RecordingReader } from '../../src/recording/reading/reader.ts';
-import { type RecordingVerdict, verdictOn } from '../../src/recording/verdict.ts';
+import { type OwnFields, RECORDING_HEADER, type RecordingLine } from '../../src/course/recording/format.ts';
+import { dialectOf } from '../../src/course/recording/mapping/dialect.ts';
+import type { FieldChoices } from '../../src/course/recording/mapping/names.ts';
+import { type OwnRecording, RecordingReader } from '../../src/course/recording/reading/reader.ts';
+import { type RecordingVerdict, verdictOn } from '../../src/course/recording/verdict.ts';
 
 const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 

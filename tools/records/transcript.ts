@@ -1,12 +1,12 @@
 /** Writes a what-if as text: what was done, its explanation, and the answers to Why? */
-import { advance, latest } from '../../src/drivers/run.ts';
+import { advance, latest } from '../../src/simulator/drivers/run.ts';
 import type { Action } from '../../src/engine/action.ts';
 import { entryAt } from '../../src/engine/facts.ts';
-import { explainOutcome } from '../../src/explanation/explain-outcome.ts';
-import type { Explanation } from '../../src/explanation/explanation.ts';
-import { answerTo, questionsAbout } from '../../src/explanation/questions.ts';
-import { endOf } from '../../src/timeline/messages.ts';
-import type { Labeled, Subject } from '../../src/timeline/subject.ts';
+import { explainOutcome } from '../../src/playback/explanation/outcomes/outcome.ts';
+import type { Explanation } from '../../src/playback/explanation/explanation.ts';
+import { answerTo, questionsAbout } from '../../src/playback/explanation/answers/questions.ts';
+import { endOf } from '../../src/simulator/timeline/messages.ts';
+import type { Labeled, Subject } from '../../src/simulator/timeline/subject.ts';
 import type { SampledWhatIf } from '../testing/random-faults.ts';
 
 /** Names a moment by its index. */

@@ -1,9 +1,9 @@
 /** Reduces a release's lessons to the ids and action scripts that the site keeps. */
-import { type ReleasedLesson, type ReleasedStep, trafficHash } from '../../src/compat/release.ts';
-import { outlineOf, type StepOutline } from '../../src/compat/step-outline.ts';
-import { actionsOf } from '../../src/lesson/ids/action-script.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import type { LessonPlayer } from '../../src/player/lesson-player.ts';
+import { type ReleasedLesson, type ReleasedStep, trafficHash } from '../../src/course/compat/release.ts';
+import { outlineOf, type StepOutline } from '../../src/course/compat/step-outline.ts';
+import { actionsOf } from '../../src/course/lesson/ids/action-script.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import type { LessonPlayer } from '../../src/playback/player/lesson-player.ts';
 
 /** The archive entry of a lesson, as the release itself plays it. */
 export function archived({ lesson, playback }: LessonPlayer): ReleasedLesson {

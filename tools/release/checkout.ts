@@ -2,36 +2,36 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { embeddedLesson } from '../../src/app/embed/embedded-lesson.ts';
-import type { openingPlayer, openRun } from '../../src/lab/open-run.ts';
-import type { writeRecordedRun } from '../../src/lab/recorded-run.ts';
-import type { addressOf } from '../../src/app/course/open-lesson.ts';
-import type { writeBranches } from '../../src/app/share/link/branches.ts';
-import type { pack, packLesson } from '../../src/links/short-link.ts';
-import type { readRoute, writeRoute } from '../../src/links/route.ts';
-import type { advance } from '../../src/drivers/run.ts';
+import type { embeddedLesson } from '../../src/app/teach/embed/embedded-lesson.ts';
+import type { openingPlayer, openRun } from '../../src/playback/lab/open-run.ts';
+import type { writeRecordedRun } from '../../src/playback/lab/recorded-run.ts';
+import type { addressOf } from '../../src/app/parts/course/open-lesson.ts';
+import type { writeBranches } from '../../src/app/parts/share/link/branches.ts';
+import type { pack, packLesson } from '../../src/playback/links/short-link.ts';
+import type { readRoute, writeRoute } from '../../src/playback/links/route.ts';
+import type { advance } from '../../src/simulator/drivers/run.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
-import type { parseLecture } from '../../src/lecture/parse.ts';
-import type { writeLecture } from '../../src/lecture/write.ts';
-import type { continuationOf } from '../../src/lesson/playback/continuation.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import type { parseLesson } from '../../src/lesson/parser/parse.ts';
-import type { createLessonPlayer, LessonPlayer, StepRange } from '../../src/player/lesson-player.ts';
-import type { createPair } from '../../src/player/pair.ts';
-import type { createPlayer } from '../../src/player/player.ts';
-import type { kindIds, problemKinds } from '../../src/practice/catalog.ts';
-import type { generateProblem } from '../../src/practice/generate.ts';
-import type { answerText } from '../../src/practice/grade.ts';
+import type { parseLecture } from '../../src/course/lecture/parse.ts';
+import type { writeLecture } from '../../src/course/lecture/write.ts';
+import type { continuationOf } from '../../src/course/lesson/playback/continuation.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import type { parseLesson } from '../../src/course/lesson/parser/parse.ts';
+import type { createLessonPlayer, LessonPlayer, StepRange } from '../../src/playback/player/lesson-player.ts';
+import type { createPair } from '../../src/playback/player/pair.ts';
+import type { createPlayer } from '../../src/playback/player/player.ts';
+import type { kindIds, problemKinds } from '../../src/course/practice/catalog.ts';
+import type { generateProblem } from '../../src/course/practice/generate.ts';
+import type { answerText } from '../../src/course/practice/grade.ts';
 import type { allProtocols } from '../../src/protocols/index.ts';
-import type { userActionsOf, writeUserActions } from '../../src/timeline/user-actions.ts';
-import type { CLASS_LIMITS } from '../../src/voting/limits.ts';
-import type { EMPTY_SCREEN } from '../../src/voting/messages.ts';
-import type { openMemoryStore } from '../../src/class-server/memory-store.ts';
-import type { Rooms } from '../../src/class-server/rooms.ts';
-import type { answerTo, questionsAbout } from '../../src/explanation/questions.ts';
-import type { emptyLecture, newItem } from '../../src/lecture/lecture.ts';
-import type { Demo } from '../../src/lesson/course/demo.ts';
-import type { readFigure } from '../../src/lesson/figure/figure.ts';
+import type { userActionsOf, writeUserActions } from '../../src/simulator/timeline/user-actions.ts';
+import type { CLASS_LIMITS } from '../../src/playback/voting/limits.ts';
+import type { EMPTY_SCREEN } from '../../src/playback/voting/messages.ts';
+import type { openMemoryStore } from '../../src/node/class-server/memory-store.ts';
+import type { Rooms } from '../../src/node/class-server/rooms.ts';
+import type { answerTo, questionsAbout } from '../../src/playback/explanation/answers/questions.ts';
+import type { emptyLecture, newItem } from '../../src/course/lecture/lecture.ts';
+import type { Demo } from '../../src/course/lesson/course/demo.ts';
+import type { readFigure } from '../../src/course/lesson/figure/figure.ts';
 import type { readDemos } from '../demos/demo-files.ts';
 import type { DIALECTS } from '../recordings/dialects.ts';
 import type { exported } from '../recordings/export.ts';
@@ -99,34 +99,34 @@ export interface Checkout extends ReleasedCode, TeachingCode, RecordingCode {
 }
 
 const MODULES = [
-  'app/embed/embedded-lesson',
-  'lab/open-run',
-  'lab/recorded-run',
-  'app/course/open-lesson',
-  'app/share/link/branches',
-  'links/short-link',
-  'links/route',
-  'compat/revision',
-  'drivers/run',
-  'lesson/playback/continuation',
-  'lesson/parser/parse',
-  'player/lesson-player',
-  'player/pair',
-  'player/player',
+  'app/teach/embed/embedded-lesson',
+  'playback/lab/open-run',
+  'playback/lab/recorded-run',
+  'app/parts/course/open-lesson',
+  'app/parts/share/link/branches',
+  'playback/links/short-link',
+  'playback/links/route',
+  'course/compat/revision',
+  'simulator/drivers/run',
+  'course/lesson/playback/continuation',
+  'course/lesson/parser/parse',
+  'playback/player/lesson-player',
+  'playback/player/pair',
+  'playback/player/player',
   'protocols/index',
-  'timeline/user-actions',
-  'lecture/parse',
-  'lecture/write',
-  'practice/catalog',
-  'practice/generate',
-  'practice/grade',
-  'voting/limits',
-  'voting/messages',
-  'class-server/memory-store',
-  'class-server/rooms',
-  'explanation/questions',
-  'lecture/lecture',
-  'lesson/figure/figure',
+  'simulator/timeline/user-actions',
+  'course/lecture/parse',
+  'course/lecture/write',
+  'course/practice/catalog',
+  'course/practice/generate',
+  'course/practice/grade',
+  'playback/voting/limits',
+  'playback/voting/messages',
+  'node/class-server/memory-store',
+  'node/class-server/rooms',
+  'playback/explanation/answers/questions',
+  'course/lecture/lecture',
+  'course/lesson/figure/figure',
   '../tools/demos/demo-files',
   '../tools/recordings/dialects',
   '../tools/recordings/export',

@@ -1,11 +1,11 @@
 /** What the `figure` blocks of a lesson point at. Changing this invalidates the fixtures. */
-import { trafficHash } from '../../src/compat/release.ts';
+import { trafficHash } from '../../src/course/compat/release.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
-import { type readFigure, stretchesOf } from '../../src/lesson/figure/figure.ts';
-import { digest } from '../../src/lesson/ids/digest.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import type { Playback } from '../../src/lesson/playback/playback.ts';
-import type { Argument, Subject } from '../../src/timeline/subject.ts';
+import { type readFigure, stretchesOf } from '../../src/course/lesson/figure/figure.ts';
+import { digest } from '../../src/course/lesson/ids/digest.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import type { Playback } from '../../src/course/lesson/playback/playback.ts';
+import type { Argument, Subject } from '../../src/simulator/timeline/subject.ts';
 
 /** A hash for each `step/stop` that has a figure. */
 export type FigureHashes = Readonly<Record<string, string>>;

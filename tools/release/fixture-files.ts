@@ -1,7 +1,7 @@
 /** Reads the fixtures that the snapshot wrote to `compat/`. */
 import { existsSync, readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
-import { archives, type ReleaseName } from '../../src/compat/archives.ts';
+import { archives, type ReleaseName } from '../../src/course/compat/archives.ts';
 
 export const releases = Object.keys(archives) as readonly ReleaseName[];
 

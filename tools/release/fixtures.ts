@@ -1,8 +1,8 @@
 /** Links and LMS records as a release writes them, each with what it showed or scored in that release. */
 import type { Action } from '../../src/engine/action.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import type { LessonPlayer, StepRange } from '../../src/player/lesson-player.ts';
-import type { Player } from '../../src/player/player.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import type { LessonPlayer, StepRange } from '../../src/playback/player/lesson-player.ts';
+import type { Player } from '../../src/playback/player/player.ts';
 import type { Checkout } from './checkout.ts';
 import { observe } from './observe.ts';
 

@@ -1,6 +1,6 @@
 /** What the compatibility fixtures record of a simulated moment. Changing this invalidates every fixture. */
-import { digest } from '../../src/lesson/ids/digest.ts';
-import type { Player } from '../../src/player/player.ts';
+import { digest } from '../../src/course/lesson/ids/digest.ts';
+import type { Player } from '../../src/playback/player/player.ts';
 
 /** A hash of what the players show: time, links, messages in flight, and each node's status, epoch and log. */
 export function observe(...players: readonly (Player | undefined)[]): string {

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
-import { demoOutline } from '../../src/compat/step-outline.ts';
+import { demoOutline } from '../../src/course/compat/step-outline.ts';
 import { archived, outlinedSteps } from './archive.ts';
 import { browserStorage } from './browser-storage.ts';
 import { openCheckout } from './checkout.ts';
@@ -55,12 +55,12 @@ const continued = [
 ].map((id) => continuationOf(id, first, protocols.raft!));
 
 writeList(
-  `src/compat/releases/${name}.json`,
+  `src/course/compat/releases/${name}.json`,
   lessons.map((lesson) => archived(play(lesson))),
 );
-writeList(`src/compat/releases/${name}.steps.json`, outlinedSteps(lessons));
+writeList(`src/course/compat/releases/${name}.steps.json`, outlinedSteps(lessons));
 writeList(
-  `src/compat/releases/${name}.demos.json`,
+  `src/course/compat/releases/${name}.demos.json`,
   checkout.demos.flatMap((demo) => demoOutline(demo).steps),
 );
 writeList(
@@ -83,7 +83,7 @@ writeList(
 writeList(join(fixtures, 'why-links.json'), whyLinks(checkout));
 writeCompressed(join(fixtures, 'recordings.json.br'), recordings(checkout, folder));
 
-const markdown = readFileSync(join(folder, 'src/app/editor/gallery/election.md'), 'utf8');
+const markdown = readFileSync(join(folder, 'src/app/create/editor/gallery/election.md'), 'utf8');
 const own = parseLesson(markdown);
 if (!own.ok) throw new Error('the sample lesson cannot be parsed');
 const storage = {

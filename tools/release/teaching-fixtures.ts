@@ -2,11 +2,11 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Lecture } from '../../src/lecture/lecture.ts';
-import { digest } from '../../src/lesson/ids/digest.ts';
-import type { KindId } from '../../src/practice/catalog.ts';
-import type { PracticeProblem } from '../../src/practice/problem.ts';
-import type { PollResult, RequestOf } from '../../src/voting/messages.ts';
+import type { Lecture } from '../../src/course/lecture/lecture.ts';
+import { digest } from '../../src/course/lesson/ids/digest.ts';
+import type { KindId } from '../../src/course/practice/catalog.ts';
+import type { PracticeProblem } from '../../src/course/practice/problem.ts';
+import type { PollResult, RequestOf } from '../../src/playback/voting/messages.ts';
 import { samplePoll } from '../testing/class-clients.ts';
 import type { Checkout } from './checkout.ts';
 import { labLinksAt, type LinkFixture } from './fixtures.ts';

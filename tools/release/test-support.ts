@@ -1,20 +1,20 @@
 /** Shared by the compatibility tests: the fixtures, today's course, and opening a link without a browser. */
-import { translateRoute } from '../../src/app/course/older-link.ts';
-import { openLesson } from '../../src/app/course/open-lesson.ts';
-import { adoptBranches } from '../../src/app/share/link/branches.ts';
-import { unpack } from '../../src/links/short-link.ts';
-import { readRoute, type Route } from '../../src/links/route.ts';
-import type { LessonSource } from '../../src/compat/lesson-source.ts';
-import { plainId } from '../../src/lesson/ids/id.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import { parseLesson } from '../../src/lesson/parser/parse.ts';
+import { translateRoute } from '../../src/app/parts/course/older-link.ts';
+import { openLesson } from '../../src/app/parts/course/open-lesson.ts';
+import { adoptBranches } from '../../src/app/parts/share/link/branches.ts';
+import { unpack } from '../../src/playback/links/short-link.ts';
+import { readRoute, type Route } from '../../src/playback/links/route.ts';
+import type { LessonSource } from '../../src/course/compat/lesson-source.ts';
+import { plainId } from '../../src/course/lesson/ids/id.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
 import {
   createLessonPlayer,
   type LessonPlayer,
   type SecondRun,
   type StepRange,
-} from '../../src/player/lesson-player.ts';
-import { createPair } from '../../src/player/pair.ts';
+} from '../../src/playback/player/lesson-player.ts';
+import { createPair } from '../../src/playback/player/pair.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { lessonsOnFile } from '../course/lessons-on-file.ts';
 

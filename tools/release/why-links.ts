@@ -1,6 +1,6 @@
 /** Links that carry a “Why?” question, as a release writes and answers them. */
-import { atOnce } from '../../src/drivers/replay.ts';
-import type { Player } from '../../src/player/player.ts';
+import { atOnce } from '../../src/simulator/drivers/replay.ts';
+import type { Player } from '../../src/playback/player/player.ts';
 import type { Checkout } from './checkout.ts';
 import { labLinksAt } from './fixtures.ts';
 import { observe } from './observe.ts';

@@ -55,7 +55,7 @@ export function selectSlowTests(args: readonly string[], unchanged: readonly str
       : all.filter((file) => /\.(test|spec)\./.test(file) && `${file}/`.startsWith(`${path}/`));
     if (found.length === 0)
       throw new Error(
-        `${path} is neither a lesson nor a test. Name a file or folder such as lessons/raft, src/compat or e2e/lab.spec.ts.`,
+        `${path} is neither a lesson nor a test. Name a file or folder such as lessons/raft, src/course/compat or e2e/lab.spec.ts.`,
       );
     if (isLesson) lessons.push(path.slice('lessons/'.length));
     for (const file of found) files.add(file);

@@ -59,7 +59,7 @@ it('limits the slow tier to some lessons or files, and sets up only what they ne
     specs: ['e2e/layout.spec.ts', 'e2e/lab.spec.ts'],
     unitFiles: [],
   });
-  expect(stagesOf('src/compat/')).toEqual(['unit tests']);
+  expect(stagesOf('src/course/compat/')).toEqual(['unit tests']);
   expect(stagesOf('e2e/class-servers.spec.ts')).toContain('redis');
   expect(() => selectSlowTests(['lessons/rfat'])).toThrow('neither a lesson nor a test');
 });

@@ -1,14 +1,14 @@
 /** A lecturer and phones without a browser, built on the shipped client code. */
-import { connect, request } from '../../src/voting/connection.ts';
+import { connect, request } from '../../src/playback/voting/connection.ts';
 import {
   type ClassScreen,
   EMPTY_SCREEN,
   type Poll,
   type PollTally,
   type RequestOf,
-} from '../../src/voting/messages.ts';
-import { joinRoom, type Phone } from '../../src/voting/phone.ts';
-import { newSession } from '../../src/player/channels.ts';
+} from '../../src/playback/voting/messages.ts';
+import { joinRoom, type Phone } from '../../src/playback/voting/phone.ts';
+import { newSession } from '../../src/playback/player/channels.ts';
 
 export const samplePoll: Poll = {
   id: 'q1',

@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { openMemoryStore } from '../../src/class-server/memory-store.ts';
-import { serveRooms, type SocketOptions } from '../../src/class-server/sockets.ts';
-import { listen } from '../../src/cli/site/server.ts';
-import { CLASS_LIMITS } from '../../src/voting/limits.ts';
+import { openMemoryStore } from '../../src/node/class-server/memory-store.ts';
+import { serveRooms, type SocketOptions } from '../../src/node/class-server/sockets.ts';
+import { listen } from '../../src/node/cli/site/server.ts';
+import { CLASS_LIMITS } from '../../src/playback/voting/limits.ts';
 
 /** Returns its address. It stops when the test ends. */
 export async function startClassServer(options: Partial<SocketOptions> = {}): Promise<string> {

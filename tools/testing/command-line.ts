@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { main } from '../../src/cli/main.ts';
+import { main } from '../../src/node/cli/main.ts';
 
 export interface CommandOutput {
   readonly code: number;

@@ -1,5 +1,5 @@
 /** A lesson of one step about three Raft servers, of which S1 leads, and a client. */
-import type { Lesson } from '../../src/lesson/lesson.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { sampleLesson } from './sample-lesson.ts';
 
 /** Its first stop has these actions and, if there are `lines`, a figure of them. */

@@ -1,11 +1,11 @@
 /** Builds lab links for tests by running the engine. */
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { scenesOf, scriptOf } from './scenes.ts';
-import { act, latest, tick } from '../../src/drivers/run.ts';
-import type { Moment } from '../../src/timeline/timeline.ts';
-import { writeUserActions } from '../../src/timeline/user-actions.ts';
-import { languageOf } from '../../src/lesson/language/script.ts';
-import { openScenario } from '../../src/player/scenario.ts';
+import { act, latest, tick } from '../../src/simulator/drivers/run.ts';
+import type { Moment } from '../../src/simulator/timeline/timeline.ts';
+import { writeUserActions } from '../../src/simulator/timeline/user-actions.ts';
+import { languageOf } from '../../src/course/lesson/language/script.ts';
+import { openScenario } from '../../src/playback/player/scenario.ts';
 import { raft } from '../../src/protocols/raft/raft.ts';
 
 function open(id: string, protocol: Protocol = raft) {

@@ -1,11 +1,11 @@
 /** Moments of the bundled lessons, for comparing a drawing with the state that it shows. */
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { playLesson } from '../../src/lesson/playback/playback.ts';
+import { playLesson } from '../../src/course/lesson/playback/playback.ts';
 import { protocolCalled } from '../../src/protocols/index.ts';
-import { eventAt, type Moment } from '../../src/timeline/timeline.ts';
-import { completeViewModel } from '../../src/views/complete-view-model.ts';
-import type { PanelProps } from '../../src/views/Panel.tsx';
+import { eventAt, type Moment } from '../../src/simulator/timeline/timeline.ts';
+import { completeViewModel } from '../../src/views/shared/drawing/complete-view-model.ts';
+import type { PanelProps } from '../../src/views/panels/Panel.tsx';
 import { sampleLesson } from './sample-lesson.ts';
 
 /** How many evenly spread stops are taken from one lesson, at most. */

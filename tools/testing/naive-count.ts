@@ -2,12 +2,12 @@
  * A naive state counter for validating the model checker. It stores every state and history as JSON, with no
  * hashing, interning or caching.
  */
-import { after } from '../../src/drivers/run.ts';
-import type { Bounds } from '../../src/checker/exhaustive/bounds.ts';
+import { after } from '../../src/simulator/drivers/run.ts';
+import type { Bounds } from '../../src/simulator/checker/exhaustive/bounds.ts';
 import type { Action } from '../../src/engine/action.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import type { World } from '../../src/engine/world.ts';
-import type { Moment } from '../../src/timeline/timeline.ts';
+import type { Moment } from '../../src/simulator/timeline/timeline.ts';
 
 /** Virtual ms between requests, for workloads that depend on the clock. */
 const REQUEST_INTERVAL = 7;

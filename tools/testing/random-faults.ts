@@ -1,12 +1,12 @@
 /** Makes a what-if of a run, by applying seeded random faults to it. */
-import { act, advance, latest, type Run } from '../../src/drivers/run.ts';
+import { act, advance, latest, type Run } from '../../src/simulator/drivers/run.ts';
 import { type Action, partitionLinks } from '../../src/engine/action.ts';
 import { isActive } from '../../src/engine/node-faults.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { roll } from '../../src/engine/random.ts';
-import type { OutcomeQuery } from '../../src/explanation/analysis/outcome.ts';
-import { workloadOf } from '../../src/lab/workload.ts';
-import { openScenario } from '../../src/player/scenario.ts';
+import type { OutcomeQuery } from '../../src/playback/explanation/analysis/outcome.ts';
+import { workloadOf } from '../../src/playback/lab/workload.ts';
+import { openScenario } from '../../src/playback/player/scenario.ts';
 
 export interface SampledWhatIf extends OutcomeQuery {
   /** Where it starts, and what was done. */

@@ -1,8 +1,8 @@
 /** Random runs whose faults have ended, for the liveness tests. */
-import { mixedOptions } from '../../src/checker/models.ts';
-import { randomWalk } from '../../src/drivers/random-walk.ts';
-import { act, latest, type Run } from '../../src/drivers/run.ts';
-import { setupOf } from '../../src/drivers/setup.ts';
+import { mixedOptions } from '../../src/simulator/checker/models.ts';
+import { randomWalk } from '../../src/simulator/drivers/random-walk.ts';
+import { act, latest, type Run } from '../../src/simulator/drivers/run.ts';
+import { setupOf } from '../../src/simulator/drivers/setup.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import type { Setup } from '../../src/engine/world.ts';
 

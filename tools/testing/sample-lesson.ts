@@ -1,7 +1,11 @@
 /** A short lesson for tests that need a player, but no particular content. */
-import { type Lesson, plain } from '../../src/lesson/lesson.ts';
-import { parseLesson } from '../../src/lesson/parser/parse.ts';
-import { createLessonPlayer, type LessonPlayer, type StepRange } from '../../src/player/lesson-player.ts';
+import { type Lesson, plain } from '../../src/course/lesson/lesson.ts';
+import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
+import {
+  createLessonPlayer,
+  type LessonPlayer,
+  type StepRange,
+} from '../../src/playback/player/lesson-player.ts';
 import { raft } from '../../src/protocols/raft/raft.ts';
 
 export const SAMPLE_LESSON = `---

@@ -4,25 +4,31 @@
  */
 // @reads src/protocols
 import { readdirSync, readFileSync } from 'node:fs';
-import { act, latest, type Run, startRun } from '../../src/drivers/run.ts';
+import { act, latest, type Run, startRun } from '../../src/simulator/drivers/run.ts';
 import type { PhraseProblem } from '../../src/engine/phrase.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { didYouMean } from '../../src/engine/spelling.ts';
 import { messageOf } from '../../src/engine/words.ts';
 import type { Setup } from '../../src/engine/world.ts';
-import { readCluster, readOneOf } from '../../src/lesson/parser/cluster.ts';
-import { inOrder, type Problem, problemAt, problemLine, type Report } from '../../src/lesson/problem.ts';
-import { readGiven } from '../../src/lesson/language/sides.ts';
+import { readCluster, readOneOf } from '../../src/course/lesson/parser/cluster.ts';
+import {
+  inOrder,
+  type Problem,
+  problemAt,
+  problemLine,
+  type Report,
+} from '../../src/course/lesson/problem.ts';
+import { readGiven } from '../../src/course/lesson/language/sides.ts';
 import {
   type ParsedClaim,
   type Language,
   languageOf,
   type PlayableLine,
   claimContextOf,
-} from '../../src/lesson/language/script.ts';
-import { setupOfLesson } from '../../src/lesson/playback/setup.ts';
-import { readYaml, type YamlValue } from '../../src/lesson/parser/yaml-reader.ts';
-import { eventAt } from '../../src/timeline/timeline.ts';
+} from '../../src/course/lesson/language/script.ts';
+import { setupOfLesson } from '../../src/course/lesson/playback/setup.ts';
+import { readYaml, type YamlValue } from '../../src/course/lesson/parser/yaml-reader.ts';
+import { eventAt } from '../../src/simulator/timeline/timeline.ts';
 import { transcriptLine } from '../../src/views/narration/narration.ts';
 
 /** A parsed scene. */

@@ -8,8 +8,8 @@ import { fingerprint } from '../../src/engine/fingerprint.ts';
 import type { Violation } from '../../src/engine/property.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import type { Message, Setup, World } from '../../src/engine/world.ts';
-import type { Moment } from '../../src/timeline/timeline.ts';
-import { after, latest, startRun } from '../../src/drivers/run.ts';
+import type { Moment } from '../../src/simulator/timeline/timeline.ts';
+import { after, latest, startRun } from '../../src/simulator/drivers/run.ts';
 
 /** An infinite state space must be bounded through `actions`. */
 export interface Search {

@@ -1,16 +1,16 @@
 /** The checks that the slow tier makes for every cluster size and pair of options. Each returns what went wrong. */
-import { choicesOf, writeModel } from '../../src/checker/models.ts';
-import { type Origin, RandomSearch } from '../../src/checker/random/random-search.ts';
-import { replicasOf } from '../../src/checker/random/phase-groups.ts';
-import { Rng } from '../../src/checker/rng.ts';
-import { ProgressSearch } from '../../src/checker/timed/progress-search.ts';
-import { monitored } from '../../src/drivers/monitor.ts';
-import { act, advance, latest, type Run, startRun } from '../../src/drivers/run.ts';
-import { setupOf } from '../../src/drivers/setup.ts';
+import { choicesOf, writeModel } from '../../src/simulator/checker/models.ts';
+import { type Origin, RandomSearch } from '../../src/simulator/checker/random/random-search.ts';
+import { replicasOf } from '../../src/simulator/checker/random/phase-groups.ts';
+import { Rng } from '../../src/simulator/checker/rng.ts';
+import { ProgressSearch } from '../../src/simulator/checker/timed/progress-search.ts';
+import { monitored } from '../../src/simulator/drivers/monitor.ts';
+import { act, advance, latest, type Run, startRun } from '../../src/simulator/drivers/run.ts';
+import { setupOf } from '../../src/simulator/drivers/setup.ts';
 import { linksBetween } from '../../src/engine/action.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { nodeOf, type Options, type World } from '../../src/engine/world.ts';
-import type { Moment } from '../../src/timeline/timeline.ts';
+import type { Moment } from '../../src/simulator/timeline/timeline.ts';
 import { pairwise } from './pairwise.ts';
 import { timedRun } from './timed-runs.ts';
 

@@ -1,6 +1,6 @@
 /** Random runs in which every timer fires exactly when it is due, for protocols that rely on clocks. */
-import { Rng } from '../../src/checker/rng.ts';
-import { act, latest, type Run, startRun, tick } from '../../src/drivers/run.ts';
+import { Rng } from '../../src/simulator/checker/rng.ts';
+import { act, latest, type Run, startRun, tick } from '../../src/simulator/drivers/run.ts';
 import { type Action, linksBetween } from '../../src/engine/action.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { type NodeId, nodeOf, nodesOf, type Setup, type World } from '../../src/engine/world.ts';

@@ -1,10 +1,10 @@
 /** Seeded random faults at the stops of the core course and in every lab. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { forkRun } from '../../src/drivers/run.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import { createLessonPlayer } from '../../src/player/lesson-player.ts';
-import { createPair } from '../../src/player/pair.ts';
+import { forkRun } from '../../src/simulator/drivers/run.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import { createLessonPlayer } from '../../src/playback/player/lesson-player.ts';
+import { createPair } from '../../src/playback/player/pair.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { lessonsOnFile } from '../course/lessons-on-file.ts';
 import { diceOf, labWhatIf, type SampledWhatIf, withFaults } from './random-faults.ts';

@@ -7,20 +7,19 @@ import type { Plugin } from 'vite';
 /** What a lesson needs, whatever its protocol: the engine, timeline, players and workbench. */
 const WORKBENCH = new RegExp(
   [
-    '/src/(engine|timeline)/',
-    '/src/drivers/(run|replay|setup|script)\\.ts',
-    '/src/player/(player|clock|cursor|transport|navigation|branching)\\.ts',
+    '/src/(engine|simulator/timeline)/',
+    '/src/simulator/drivers/(run|replay|setup|script)\\.ts',
+    '/src/playback/player/(player|clock|cursor|transport|navigation|branching)\\.ts',
     // Small helpers that nearly all protocols use.
     '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options)\\.ts',
     // Helpers that only panels use are left to load with the panels.
-    '/src/views/Dagger\\.tsx',
-    '/src/views/((?!membership|abbreviate|placement|complete-view-model|panels)[a-z-]+\\.ts|narration/(?!key-events|title))',
-    '/src/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy|Select)\\.',
-    '/src/app/workbench/(Figure|Workbench|PlaybackControls|RunFigure|figure-view|partition|Announcer|lazy-parts|lazy-figure-parts)\\.',
-    '/src/app/(shell/(Header|keyboard)|controls/(usePage|PageDialogs|shortcuts)|course/(progress|open-lesson))\\.',
-    '/src/lesson/(lesson|stops|playback/setup|playback/playback|problem)\\.ts',
-    '/src/player/lesson-player\\.ts',
-    '/src/app/stop/(LessonColumn|ProseView)\\.',
+    '/src/views/(shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model)[\\w-]+\\.ts|narration/(?!key-events|title))',
+    '/src/views/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy|Select)\\.',
+    '/src/app/parts/workbench/(Figure|Workbench|PlaybackControls|RunFigure|figure-view|partition|Announcer|lazy-parts|lazy-figure-parts)\\.',
+    '/src/app/(shell/(Header|keyboard)|parts/controls/(usePage|PageDialogs|shortcuts)|parts/course/(progress|open-lesson))\\.',
+    '/src/course/lesson/(lesson|stops|playback/setup|playback/playback|problem)\\.ts',
+    '/src/playback/player/lesson-player\\.ts',
+    '/src/app/parts/stop/(LessonColumn|ProseView)\\.',
     // Every page loads these as well, and one large file compresses better than two.
     '/src/protocols/index\\.ts',
     '/src/app/(root/App|shell/address)\\.',

@@ -1,21 +1,21 @@
 /** Generates the modules that lessons.ts serves: each lesson as JSON, and the two indexes of the course. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { releasedLessons } from '../../src/compat/archives.ts';
-import { isCorrected } from '../../src/compat/corrections.ts';
-import { courseRuleProblems } from '../../src/lesson/checks/course-rules.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import { type Parsed, parseLesson } from '../../src/lesson/parser/parse.ts';
-import { type Problem, problemAt, problemLine, type Report } from '../../src/lesson/problem.ts';
-import { checkClaims } from '../../src/lesson/checks/check-claims.ts';
-import { checkTask } from '../../src/lesson/checks/check-task.ts';
+import { releasedLessons } from '../../src/course/compat/archives.ts';
+import { isCorrected } from '../../src/course/compat/corrections.ts';
+import { courseRuleProblems } from '../../src/course/lesson/checks/course-rules.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import { type Parsed, parseLesson } from '../../src/course/lesson/parser/parse.ts';
+import { type Problem, problemAt, problemLine, type Report } from '../../src/course/lesson/problem.ts';
+import { checkClaims } from '../../src/course/lesson/checks/check-claims.ts';
+import { checkTask } from '../../src/course/lesson/checks/check-task.ts';
 import { syllabusIds } from '../course/syllabus-items.ts';
-import type { LessonCard, CourseTopic } from '../../src/lesson/course/catalog.ts';
-import { orderProblemsOf } from '../../src/lesson/course/order.ts';
-import { inTopicOrder, readTopics, readPaths, type Topic } from '../../src/lesson/course/topics.ts';
+import type { LessonCard, CourseTopic } from '../../src/course/lesson/course/catalog.ts';
+import { orderProblemsOf } from '../../src/course/lesson/course/order.ts';
+import { inTopicOrder, readTopics, readPaths, type Topic } from '../../src/course/lesson/course/topics.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { checkedLesson, keepChecked } from '../course/check-cache.ts';
-import { lessonText } from '../../src/cli/lesson-file.ts';
+import { lessonText } from '../../src/node/cli/lesson-file.ts';
 import { referenceCode, type ReferenceModule } from './reference-modules.ts';
 
 const protocols = await allProtocols();

@@ -25,7 +25,7 @@ const resolved = (list: string): string => `\0${list}`;
 
 /** Sources that affect how lessons run or are indexed. A change reloads the page. */
 const SIMULATOR =
-  /\/src\/(engine|timeline|drivers|checker|protocols|lesson|app\/(search|reference))\/.*\.(ts|yaml)$/;
+  /\/src\/(engine|simulator|protocols|course\/lesson|app\/learn\/(search|reference))\/.*\.(ts|yaml)$/;
 
 const GENERATOR = fileURLToPath(new URL('lesson-modules.ts', import.meta.url));
 

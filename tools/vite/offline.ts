@@ -2,12 +2,12 @@
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { build, type Plugin } from 'vite';
-import { revisionOf, SERVICE_WORKER, withPrecached } from '../../src/cli/site/precache.ts';
+import { revisionOf, SERVICE_WORKER, withPrecached } from '../../src/node/cli/site/precache.ts';
 
-const SOURCE = 'src/offline/worker.ts';
+const SOURCE = 'src/app/shell/service-worker/worker.ts';
 
 /** A site without a class server never loads the code for voting by phone. `withVoting` adds it to the list. */
-const CLASS_CODE = /\/src\/(app\/class|voting)\/|\/socket\.io-/;
+const CLASS_CODE = /\/src\/(app\/teach\/class|playback\/voting)\/|\/socket\.io-/;
 
 export function offline(): Plugin {
   let publicDir = '';

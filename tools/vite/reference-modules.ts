@@ -2,28 +2,28 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import type { Exams } from '../../src/app/exam/exam.ts';
-import type { GlossaryEntry } from '../../src/app/glossary/glossary.ts';
+import type { Exams } from '../../src/app/learn/exam/exam.ts';
+import type { GlossaryEntry } from '../../src/app/parts/glossary/glossary.ts';
 import {
   type ProtocolNotes,
   type ProtocolSummary,
   summarize,
   withFullViewModel,
-} from '../../src/app/reference/protocols/summary.ts';
+} from '../../src/app/learn/reference/protocols/summary.ts';
 import {
   examDocuments,
   lessonDocuments,
   protocolDocuments,
   type SearchDocument,
   termDocument,
-} from '../../src/app/search/documents.ts';
-import { labDocuments } from '../../src/app/search/lab-documents.ts';
-import { STUDY_PAGES, TOOL_PAGES } from '../../src/app/search/pages.ts';
-import { addDocuments, createIndex, saveIndex } from '../../src/app/search/search-index.ts';
+} from '../../src/app/learn/search/documents.ts';
+import { labDocuments } from '../../src/app/learn/search/lab-documents.ts';
+import { STUDY_PAGES, TOOL_PAGES } from '../../src/app/learn/search/pages.ts';
+import { addDocuments, createIndex, saveIndex } from '../../src/app/learn/search/search-index.ts';
 import type { World } from '../../src/engine/world.ts';
-import type { Lesson } from '../../src/lesson/lesson.ts';
-import { playLesson } from '../../src/lesson/playback/playback.ts';
-import { problemKinds } from '../../src/practice/catalog.ts';
+import type { Lesson } from '../../src/course/lesson/lesson.ts';
+import { playLesson } from '../../src/course/lesson/playback/playback.ts';
+import { problemKinds } from '../../src/course/practice/catalog.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { readExams } from '../course/exam-files.ts';
 import { readGlossary } from '../course/glossary-file.ts';

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Plugin, UserConfig } from 'vite';
-import { PDF_READER } from '../../src/links/embedded-source.ts';
+import { PDF_READER } from '../../src/playback/links/embedded-source.ts';
 import { policyOfSingleFile } from './csp.ts';
 import { addToPrecache } from './offline.ts';
 import { pdfReaderScript, withoutPdfReader } from './pdf-js.ts';

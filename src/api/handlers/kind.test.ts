@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { TimerLength } from '../../engine/effect.ts';
 import { defineProtocol, type HandlerNode, kindFromHandlers } from '../index.ts';
 

@@ -1,40 +1,40 @@
 /** The root component: loads the page for the route, or shows an error. */
 import { createElement, type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
-import { DEMO_PREFIX, isOwn } from '../../lesson/ids/id.ts';
-import type { Lesson } from '../../lesson/lesson.ts';
+import { DEMO_PREFIX, isOwn } from '../../course/lesson/ids/id.ts';
+import type { Lesson } from '../../course/lesson/lesson.ts';
 import { protocols } from '../../protocols/index.ts';
-import { type Fetched, fetched, ErrorBoundary, lazyPart, LoadError, Loading } from '../../ui/lazy.tsx';
+import { type Fetched, fetched, ErrorBoundary, lazyPart, LoadError, Loading } from '../../views/ui/lazy.tsx';
 import { isFramed, LoadFailure, useLoaded } from './page-loading.tsx';
 import { Blackout } from '../shell/Blackout.tsx';
-import { useVisit } from '../workbench/hooks.ts';
-import { type LoadedLesson, loadForLesson } from '../course/loaded-lesson.ts';
-import { placeIn } from '../course/progress.ts';
+import { useVisit } from '../parts/workbench/hooks.ts';
+import { type LoadedLesson, loadForLesson } from '../parts/course/loaded-lesson.ts';
+import { placeIn } from '../parts/course/progress.ts';
 import { isPresenting } from '../shell/presenting.ts';
-import { readRoute, type Route, type RouteOf } from '../../links/route.ts';
-import { type AnyLessonRoute, entryOf, loadLesson } from '../course/load-lesson.ts';
+import { readRoute, type Route, type RouteOf } from '../../playback/links/route.ts';
+import { type AnyLessonRoute, entryOf, loadLesson } from '../parts/course/load-lesson.ts';
 import { searchStore } from '../shell/search-store.ts';
 import { BackupContext } from '../shell/backup-context.ts';
 import { saveFailed } from '../shell/local-storage.ts';
-import { PhoneVotingContext } from '../presentation/phone-voting.ts';
+import { PhoneVotingContext } from '../parts/presentation/phone-voting.ts';
 import { phoneVoting } from './lazy-voting.ts';
 
 type LessonPageOf<Of> = Fetched<LoadedLesson & { readonly route: Of }>;
 
 const LESSON_PAGES: { readonly [Page in AnyLessonRoute['page']]: LessonPageOf<RouteOf<Page>> } = {
-  lesson: fetched(async () => (await import('../lesson/LessonPage.tsx')).LessonPage),
-  end: fetched(async () => (await import('../summary/SummaryPage.tsx')).SummaryPage),
-  article: fetched(async () => (await import('../reference/article/ArticlePage.tsx')).ArticlePage),
-  handout: fetched(async () => (await import('../share/handout/HandoutPage.tsx')).HandoutPage),
-  speaker: fetched(async () => (await import('../presentation/PresenterPage.tsx')).PresenterPage),
+  lesson: fetched(async () => (await import('../learn/lesson/LessonPage.tsx')).LessonPage),
+  end: fetched(async () => (await import('../learn/summary/SummaryPage.tsx')).SummaryPage),
+  article: fetched(async () => (await import('../learn/reference/article/ArticlePage.tsx')).ArticlePage),
+  handout: fetched(async () => (await import('../parts/share/handout/HandoutPage.tsx')).HandoutPage),
+  speaker: fetched(async () => (await import('../parts/presentation/PresenterPage.tsx')).PresenterPage),
 };
 
-const HomePage = fetched(async () => (await import('../home/HomePage.tsx')).HomePage);
-const EmbedLesson = fetched(async () => (await import('../embed/EmbedLesson.tsx')).EmbedLesson);
-const OwnLesson = fetched(async () => (await import('../editor/OwnLesson.tsx')).OwnLessonPage);
-const DemosPage = fetched(async () => (await import('../demos/DemosPage.tsx')).DemosPage);
+const HomePage = fetched(async () => (await import('./home/HomePage.tsx')).HomePage);
+const EmbedLesson = fetched(async () => (await import('../teach/embed/EmbedLesson.tsx')).EmbedLesson);
+const OwnLesson = fetched(async () => (await import('../create/editor/OwnLesson.tsx')).OwnLessonPage);
+const DemosPage = fetched(async () => (await import('../teach/demos/DemosPage.tsx')).DemosPage);
 const OtherPages = fetched(async () => (await import('./OtherPages.tsx')).OtherPages);
-const SearchDialog = lazyPart(async () => (await import('../search/SearchDialog.tsx')).SearchDialog);
+const SearchDialog = lazyPart(async () => (await import('../learn/search/SearchDialog.tsx')).SearchDialog);
 const UpdateOffer = lazyPart(async () => (await import('../shell/UpdateOffer.tsx')).UpdateOffer, {
   isWanted: () => false,
 });
@@ -43,7 +43,7 @@ const SaveFailure = lazyPart(async () => (await import('./SaveFailure.tsx')).Sav
 });
 
 const downloadBackup = async (): Promise<string> =>
-  (await import('../home/progress-file.ts')).downloadProgress();
+  (await import('./home/progress-file.ts')).downloadProgress();
 
 const closeSearch = (): void => searchStore.setState(false);
 

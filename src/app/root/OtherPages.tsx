@@ -2,31 +2,33 @@
 import { type ComponentType, type ReactElement, useEffect } from 'react';
 import type { Protocol } from '../../engine/protocol.ts';
 import { protocols } from '../../protocols/index.ts';
-import { fetched, lazyPart, Loading } from '../../ui/lazy.tsx';
-import type { AnyLessonRoute } from '../course/load-lesson.ts';
-import { loadWithFigure } from '../course/loaded-lesson.ts';
-import { LectureLinkContext } from '../lab/lecture-link.ts';
-import type { Protocols } from '../side-by-side/SideBySidePage.tsx';
+import { fetched, lazyPart, Loading } from '../../views/ui/lazy.tsx';
+import type { AnyLessonRoute } from '../parts/course/load-lesson.ts';
+import { loadWithFigure } from '../parts/course/loaded-lesson.ts';
+import { LectureLinkContext } from '../experiment/lab/lecture-link.ts';
+import type { Protocols } from '../experiment/side-by-side/SideBySidePage.tsx';
 import { isFramed, LoadFailure, useLoaded } from './page-loading.tsx';
-import type { Route, RouteOf } from '../../links/route.ts';
+import type { Route, RouteOf } from '../../playback/links/route.ts';
 import { exerciseOfProtocol } from '../shell/exercises.ts';
 import { hasClassServer } from '../shell/class-server.ts';
 import { leaveCacheToJoin } from './uncached-join.ts';
 
 const SideBySidePage = fetched(
-  async () => (await import('../side-by-side/SideBySidePage.tsx')).SideBySidePage,
+  async () => (await import('../experiment/side-by-side/SideBySidePage.tsx')).SideBySidePage,
 );
 const OwnProtocol =
   import.meta.env.MODE === 'single'
     ? NoExercises
-    : fetched(async () => (await import('../build/OwnProtocol.tsx')).OwnProtocol);
-const LabPage = fetched(async () => (await import('../lab/LabPage.tsx')).LabPage);
-const EmbedLab = fetched(async () => (await import('../embed/EmbedLab.tsx')).EmbedLab);
+    : fetched(async () => (await import('../create/build/OwnProtocol.tsx')).OwnProtocol);
+const LabPage = fetched(async () => (await import('../experiment/lab/LabPage.tsx')).LabPage);
+const EmbedLab = fetched(async () => (await import('../teach/embed/EmbedLab.tsx')).EmbedLab);
 
 const lectureLink = {
-  Dialog: lazyPart(async () => (await import('../lectures/from-lab/AddMomentDialog.tsx')).AddMomentDialog),
+  Dialog: lazyPart(
+    async () => (await import('../teach/lectures/from-lab/AddMomentDialog.tsx')).AddMomentDialog,
+  ),
   Request: lazyPart(
-    async () => (await import('../lectures/from-lab/MomentRequestNotice.tsx')).MomentRequestNotice,
+    async () => (await import('../teach/lectures/from-lab/MomentRequestNotice.tsx')).MomentRequestNotice,
   ),
 };
 
@@ -38,33 +40,35 @@ type PageProps<Of> = Of & { readonly route: Of };
 const PAGE_COMPONENTS: { readonly [Page in OtherRoute['page']]: ComponentType<PageProps<RouteOf<Page>>> } = {
   lab: AnyLab,
   beside: BesideLoader,
-  short: fetched(async () => (await import('../share/link/ShortPage.tsx')).ShortPage),
-  write: fetched(async () => (await import('../editor/WritePage.tsx')).WritePage),
-  quorums: fetched(async () => (await import('../quorums/QuorumsPage.tsx')).QuorumsPage),
-  search: fetched(async () => (await import('../search/SearchPage.tsx')).SearchPage),
-  glossary: fetched(async () => (await import('../reference/GlossaryPage.tsx')).GlossaryPage),
-  reference: fetched(async () => (await import('../reference/protocols/ProtocolsPage.tsx')).ProtocolsPage),
-  exam: fetched(async () => (await import('../exam/ExamPage.tsx')).ExamPage),
-  assign: fetched(async () => (await import('../assign/AssignPage.tsx')).AssignPage),
+  short: fetched(async () => (await import('../parts/share/link/ShortPage.tsx')).ShortPage),
+  write: fetched(async () => (await import('../create/editor/WritePage.tsx')).WritePage),
+  quorums: fetched(async () => (await import('../experiment/quorums/QuorumsPage.tsx')).QuorumsPage),
+  search: fetched(async () => (await import('../learn/search/SearchPage.tsx')).SearchPage),
+  glossary: fetched(async () => (await import('../learn/reference/GlossaryPage.tsx')).GlossaryPage),
+  reference: fetched(
+    async () => (await import('../learn/reference/protocols/ProtocolsPage.tsx')).ProtocolsPage,
+  ),
+  exam: fetched(async () => (await import('../learn/exam/ExamPage.tsx')).ExamPage),
+  assign: fetched(async () => (await import('../teach/assign/AssignPage.tsx')).AssignPage),
   build:
     import.meta.env.MODE === 'single'
       ? NoExercises
-      : fetched(async () => (await import('../build/BuildPage.tsx')).BuildPage),
+      : fetched(async () => (await import('../create/build/BuildPage.tsx')).BuildPage),
   recording:
     import.meta.env.MODE === 'single'
       ? NoExercises
-      : fetched(async () => (await import('../recording/RecordingPage.tsx')).RecordingPage),
+      : fetched(async () => (await import('../create/recording/RecordingPage.tsx')).RecordingPage),
   join:
     import.meta.env.MODE !== 'single' && hasClassServer()
-      ? fetched(async () => (await import('../class/JoinPage.tsx')).JoinPage)
+      ? fetched(async () => (await import('../teach/class/JoinPage.tsx')).JoinPage)
       : NoClassServer,
-  lectures: fetched(async () => (await import('../lectures/LecturesPage.tsx')).LecturesPage),
-  practice: fetched(async () => (await import('../practice/PracticePage.tsx')).PracticePage),
-  again: fetched(async () => (await import('../summary/ReviewPage.tsx')).ReviewPage),
-  notices: fetched(async () => (await import('../home/NoticesPage.tsx')).NoticesPage),
-  cost: fetched(async () => (await import('../cost/CostPage.tsx')).CostPage),
-  papers: fetched(async () => (await import('../papers/PapersPage.tsx')).PapersPage),
-  teach: fetched(async () => (await import('../teach/TeachPage.tsx')).TeachPage),
+  lectures: fetched(async () => (await import('../teach/lectures/LecturesPage.tsx')).LecturesPage),
+  practice: fetched(async () => (await import('../learn/practice/PracticePage.tsx')).PracticePage),
+  again: fetched(async () => (await import('../learn/summary/ReviewPage.tsx')).ReviewPage),
+  notices: fetched(async () => (await import('./home/NoticesPage.tsx')).NoticesPage),
+  cost: fetched(async () => (await import('../experiment/cost/CostPage.tsx')).CostPage),
+  papers: fetched(async () => (await import('../learn/papers/PapersPage.tsx')).PapersPage),
+  teach: fetched(async () => (await import('../teach/overview/TeachPage.tsx')).TeachPage),
 };
 
 export function OtherPages({ route }: { readonly route: OtherRoute }): ReactElement {

@@ -1,9 +1,9 @@
 /** Says that the browser refused to save, and offers the export instead. */
 import { type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
-import { Button } from '../../ui/Button.tsx';
-import { Toast } from '../../ui/Notice.tsx';
-import { downloadProgress } from '../home/progress-file.ts';
+import { Button } from '../../views/ui/Button.tsx';
+import { Toast } from '../../views/ui/Notice.tsx';
+import { downloadProgress } from './home/progress-file.ts';
 import { presentingStore } from '../shell/presenting.ts';
 
 export function SaveFailure(): ReactElement | null {

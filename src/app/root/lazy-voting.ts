@@ -2,26 +2,26 @@
  * The lecturer's side of voting by phone, whose code loads only if the site has a class server. This file must stay
  * outside `app/class`, because the offline cache leaves out every chunk that has a module from there.
  */
-import { lazyPart } from '../../ui/lazy.tsx';
-import type { PhoneVoting } from '../presentation/phone-voting.ts';
+import { lazyPart } from '../../views/ui/lazy.tsx';
+import type { PhoneVoting } from '../parts/presentation/phone-voting.ts';
 import { hasClassServer } from '../shell/class-server.ts';
 
 /** Presenting continues silently if the code cannot be loaded. */
 const optional = { isWanted: () => false };
 
-const offer = () => import('../class-setup/VotingOffer.tsx');
+const offer = () => import('../teach/class-setup/VotingOffer.tsx');
 
 export const phoneVoting: PhoneVoting =
   import.meta.env.MODE !== 'single' && hasClassServer()
     ? {
         hasServer: true,
-        Layer: lazyPart(async () => (await import('../class/ClassLayer.tsx')).ClassLayer, optional),
+        Layer: lazyPart(async () => (await import('../teach/class/ClassLayer.tsx')).ClassLayer, optional),
         PresenterPanel: lazyPart(
-          async () => (await import('../class/PresenterVoting.tsx')).PresenterVoting,
+          async () => (await import('../teach/class/PresenterVoting.tsx')).PresenterVoting,
           optional,
         ),
         restartPolls: (): void =>
-          void import('../class/room.ts').then(
+          void import('../teach/class/room.ts').then(
             (room) => room.restartPolls(),
             () => undefined,
           ),

@@ -1,6 +1,6 @@
 /** Loads a page together with its content. */
 import { type ReactElement, useEffect, useState } from 'react';
-import { LoadFailureNotice } from '../../ui/lazy.tsx';
+import { LoadFailureNotice } from '../../views/ui/lazy.tsx';
 
 /** Whether the app is embedded in an iframe. */
 export const isFramed = (): boolean => 'embed' in document.documentElement.dataset;

@@ -1,5 +1,5 @@
 /** Takes a phone from the cached site to the current one before it joins a class. */
-import { isJoinPage, JOIN_PAGE, joinsFromCache } from '../../links/class-addresses.ts';
+import { isJoinPage, JOIN_PAGE, joinsFromCache } from '../../playback/links/class-addresses.ts';
 
 /** Stays on this page if the site has no page for joining, or cannot be reached. */
 export async function leaveCacheToJoin(): Promise<void> {

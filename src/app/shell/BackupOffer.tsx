@@ -2,8 +2,8 @@
 import { type ReactElement, use, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { messageOf } from '../../engine/words.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Notice } from '../../ui/Notice.tsx';
+import { Button } from '../../views/ui/Button.tsx';
+import { Notice } from '../../views/ui/Notice.tsx';
 import { isBackupDue, postponeBackup } from './backup-reminders.ts';
 import { BackupContext } from './backup-context.ts';
 import { mayBeEvicted, requestPersistence } from './persistence.ts';

@@ -1,7 +1,7 @@
 /** The black or white screen during a presentation. */
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
-import { raise, TopLayer } from '../../ui/TopLayer.tsx';
+import { raise, TopLayer } from '../../views/ui/TopLayer.tsx';
 import { presentingStore, endBlackout } from './presenting.ts';
 import './blackout.css';
 

@@ -1,8 +1,8 @@
 /** The top bar: breadcrumbs, property status and page actions. */
 import type { ReactElement, ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { IconButton } from '../../ui/Button.tsx';
-import { Menu, MenuItem, MenuSeparator } from '../../ui/Menu.tsx';
+import { IconButton } from '../../views/ui/Button.tsx';
+import { Menu, MenuItem, MenuSeparator } from '../../views/ui/Menu.tsx';
 import { Navigation, NavigationItems, type SiteSection } from './Navigation.tsx';
 import { searchStore } from './search-store.ts';
 import { themeStore, toggleTheme } from './theme.ts';

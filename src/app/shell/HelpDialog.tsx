@@ -1,8 +1,8 @@
 /** The help dialog, with a switch to disable single-character shortcuts. */
 import { type ReactElement, useState } from 'react';
-import { Dialog } from '../../ui/Dialog.tsx';
-import { Kbd } from '../../ui/Kbd.tsx';
-import { LegendView, type LegendViewProps } from '../../views/legend/View.tsx';
+import { Dialog } from '../../views/ui/Dialog.tsx';
+import { Kbd } from '../../views/ui/Kbd.tsx';
+import { LegendView, type LegendViewProps } from '../../views/panels/legend/View.tsx';
 import { areCharacterKeysOn, setCharacterKeysOn, shortcutsNow } from './keyboard.ts';
 
 /** A dialog that lists the shortcuts of a page. */

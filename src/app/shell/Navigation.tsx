@@ -1,6 +1,6 @@
 /** The parts of the site. */
 import type { ReactElement } from 'react';
-import { MenuItem } from '../../ui/Menu.tsx';
+import { MenuItem } from '../../views/ui/Menu.tsx';
 import { EXERCISE_TITLES } from './exercises.ts';
 
 const ALL_SECTIONS = [

@@ -1,7 +1,7 @@
 /** Offers a newer version, for pages that a cached build cannot show. */
 import { type ReactElement, useEffect } from 'react';
 import { useStore } from 'zustand';
-import { Button } from '../../ui/Button.tsx';
+import { Button } from '../../views/ui/Button.tsx';
 import { applyUpdate, checkForUpdate, offlineStore } from './offline.ts';
 
 /** Checks for an update when it appears, and stays empty unless there is one. */

@@ -1,5 +1,5 @@
 /** The site's class server. Only the page's own HTML names it, so no link can choose another. */
-import { CLASS_META, OWN_SERVER } from '../../links/class-addresses.ts';
+import { CLASS_META, OWN_SERVER } from '../../playback/links/class-addresses.ts';
 
 const named = (): string | undefined =>
   document.head.querySelector<HTMLMetaElement>(`meta[name=${CLASS_META}]`)?.content;

@@ -1,6 +1,6 @@
 /** Keyboard shortcuts. One list drives both the listener and the help dialog. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
-import { useStableCallback } from '../../views/memo.ts';
+import { useStableCallback } from '../../views/shared/drawing/memo.ts';
 import { isBlackedOut, endBlackout } from './presenting.ts';
 import { recall, remember } from './local-storage.ts';
 

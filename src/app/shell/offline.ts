@@ -1,6 +1,6 @@
 /** Registers the service worker and tracks offline availability and updates. */
 import { createStore } from 'zustand/vanilla';
-import { preloadLazyParts } from '../../ui/lazy.tsx';
+import { preloadLazyParts } from '../../views/ui/lazy.tsx';
 
 /** `no`: the page was opened from disk, or the browser blocks caching. */
 export type OfflineState = 'unknown' | 'no' | 'ready';

@@ -1,7 +1,7 @@
 /** Keeps a window's last synchronized state in sessionStorage, so that it survives a reload. */
 import * as v from 'valibot';
-import { readAs, short, upTo } from '../../player/validation.ts';
-import type { SyncedState } from '../../player/synced-state.ts';
+import { readAs, short, upTo } from '../../playback/player/validation.ts';
+import type { SyncedState } from '../../playback/player/synced-state.ts';
 
 const schema = v.object({ rev: upTo(Number.MAX_SAFE_INTEGER), by: short(64), state: v.unknown() });
 

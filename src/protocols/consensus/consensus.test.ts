@@ -1,14 +1,14 @@
 /** Tests of manual mode and FloodSet that the scenes do not cover. */
 import { describe, expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
-import { randomWalk } from '../../drivers/random-walk.ts';
-import { act, advance, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { randomWalk } from '../../simulator/drivers/random-walk.ts';
+import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import { initialWorld } from '../../engine/perform.ts';
 import type { Options } from '../../engine/world.ts';
-import { languageOf } from '../../lesson/language/script.ts';
-import { openScenario } from '../../player/scenario.ts';
-import { eventAt } from '../../timeline/timeline.ts';
+import { languageOf } from '../../course/lesson/language/script.ts';
+import { openScenario } from '../../playback/player/scenario.ts';
+import { eventAt } from '../../simulator/timeline/timeline.ts';
 import { sentencesOf } from '../../views/narration/narration.ts';
 import { readRequest } from './manual.ts';
 import { consensus } from './consensus.ts';

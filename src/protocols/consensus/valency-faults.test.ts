@@ -2,8 +2,8 @@
 // @module-tag search
 import { expect } from 'vitest';
 import { RUNS, testRandomRuns } from '../../../tools/testing/random-runs.ts';
-import { Rng } from '../../checker/rng.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { Rng } from '../../simulator/checker/rng.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Action } from '../../engine/action.ts';
 import { enabled, faults } from '../../engine/enabled.ts';
 import { isActive, isPaused } from '../../engine/node-faults.ts';

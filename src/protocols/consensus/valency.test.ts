@@ -1,8 +1,8 @@
 /** Checks the valency figures by enumerating every delivery order. */
 import { expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
-import { act, latest, type Run, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { act, latest, type Run, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { World } from '../../engine/world.ts';
 import { benOr } from './ben-or.ts';
 import type { BenOrState } from './ben-or-process.ts';

@@ -1,10 +1,10 @@
 /** Tests of traitor strategies, forged messages and the search for attacks. */
 import { describe, expect, it } from 'vitest';
-import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { act, advance, latest, type Run, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { NodeId } from '../../engine/world.ts';
-import { userActionsOf, readUserActions, writeUserActions } from '../../timeline/user-actions.ts';
+import { userActionsOf, readUserActions, writeUserActions } from '../../simulator/timeline/user-actions.ts';
 import { generals } from './generals.ts';
 import { signed } from './signed.ts';
 

@@ -1,9 +1,9 @@
 /** Checks OM(m) against closed formulas, every behavior of one traitor, and the paper's recursion. */
 import { describe, expect, it } from 'vitest';
 import { testRandomRuns } from '../../../tools/testing/random-runs.ts';
-import { randomWalk } from '../../drivers/random-walk.ts';
-import { act, advance, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { randomWalk } from '../../simulator/drivers/random-walk.ts';
+import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import { due } from '../../engine/enabled.ts';
 import { initialWorld, perform } from '../../engine/perform.ts';
 import { roll } from '../../engine/random.ts';

@@ -1,9 +1,9 @@
 /** Tests the outcomes of the OM scenarios, and seven generals under various strategies. */
 import { describe, expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
-import { advance, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
-import { openScenario } from '../../player/scenario.ts';
+import { advance, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
+import { openScenario } from '../../playback/player/scenario.ts';
 import { generals } from './generals.ts';
 import { scenarios } from './scenarios.ts';
 

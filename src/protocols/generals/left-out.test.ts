@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkClaims } from '../../lesson/checks/check-claims.ts';
-import { readLesson } from '../../lesson/read.ts';
+import { checkClaims } from '../../course/lesson/checks/check-claims.ts';
+import { readLesson } from '../../course/lesson/read.ts';
 import { generals } from './generals.ts';
 import { signed } from './signed.ts';
 

@@ -1,12 +1,12 @@
 /** Edge cases of the generals: disabled rules, late messages and resets. */
 import { describe, expect, it } from 'vitest';
-import { randomWalk } from '../../drivers/random-walk.ts';
-import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { randomWalk } from '../../simulator/drivers/random-walk.ts';
+import { act, advance, latest, type Run, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { perform } from '../../engine/perform.ts';
 import { indexOf, type Message, messageId, nodeOf, type Options } from '../../engine/world.ts';
-import { languageOf, claimContextOf } from '../../lesson/language/script.ts';
+import { languageOf, claimContextOf } from '../../course/lesson/language/script.ts';
 import { generals } from './generals.ts';
 import type { GeneralsHistory } from './history.ts';
 import { signed } from './signed.ts';

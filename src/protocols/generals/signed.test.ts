@@ -1,11 +1,11 @@
 /** Checks SM(m) against the message-count formula and the abstract model. */
 import { describe, expect, it } from 'vitest';
-import { randomWalk } from '../../drivers/random-walk.ts';
-import { act, advance, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { randomWalk } from '../../simulator/drivers/random-walk.ts';
+import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import { roll } from '../../engine/random.ts';
 import { nodeOf } from '../../engine/world.ts';
-import { openScenario } from '../../player/scenario.ts';
+import { openScenario } from '../../playback/player/scenario.ts';
 import type { GeneralsHistory } from './history.ts';
 import type { Traitor } from './model.ts';
 import { signed } from './signed.ts';

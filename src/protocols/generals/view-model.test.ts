@@ -1,7 +1,7 @@
 /** Tests of the generals' view models. */
 import { describe, expect, it } from 'vitest';
-import { act, advance, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { ReceivedCell, ReceivedRow } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { fingerprintOf } from '../../engine/fingerprint.ts';

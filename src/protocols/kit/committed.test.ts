@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { playLines, runOf, scenesOf } from '../../../tools/testing/scenes.ts';
-import { latest, type Run, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { latest, type Run, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { DecidedCell } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
-import { logsScene } from '../../views/logs/scene.ts';
+import { logsScene } from '../../views/panels/logs/scene.ts';
 import { pbft } from '../pbft/pbft.ts';
 import { tangaroa } from '../tangaroa/tangaroa.ts';
 import { type CommitHistory, committedRow } from './committed.ts';

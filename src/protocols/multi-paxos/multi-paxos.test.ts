@@ -1,12 +1,12 @@
 /** Tests of Multi-Paxos: message complexity, latency, liveness, claims and views. */
 import { describe, expect, it } from 'vitest';
-import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
-import { setupOf, type SetupOptions } from '../../drivers/setup.ts';
+import { act, advance, latest, type Run, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf, type SetupOptions } from '../../simulator/drivers/setup.ts';
 import { fingerprintOf } from '../../engine/fingerprint.ts';
 import { nodeOf, type Options } from '../../engine/world.ts';
-import { languageOf, claimContextOf } from '../../lesson/language/script.ts';
-import { eventAt } from '../../timeline/timeline.ts';
-import { openScenario } from '../../player/scenario.ts';
+import { languageOf, claimContextOf } from '../../course/lesson/language/script.ts';
+import { eventAt } from '../../simulator/timeline/timeline.ts';
+import { openScenario } from '../../playback/player/scenario.ts';
 import { viewModel } from './view-model.ts';
 import { scenarios } from './scenarios.ts';
 import { multiPaxos } from './multi-paxos.ts';

@@ -1,10 +1,10 @@
 /** Tests of Paxos scenarios, message complexity and panels. */
 import { describe, expect, it } from 'vitest';
-import { act, advance, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Options } from '../../engine/world.ts';
-import { languageOf } from '../../lesson/language/script.ts';
-import { openScenario } from '../../player/scenario.ts';
+import { languageOf } from '../../course/lesson/language/script.ts';
+import { openScenario } from '../../playback/player/scenario.ts';
 import type { PaxosHistory } from './history.ts';
 import { ledger } from './ledger.ts';
 import { quorumProgress } from './tallies.ts';

@@ -5,13 +5,13 @@
 // @module-tag slow: it runs whole searches.
 // @module-tag search
 import { describe, expect, it } from 'vitest';
-import { act, latest, startRun } from '../../drivers/run.ts';
+import { act, latest, startRun } from '../../simulator/drivers/run.ts';
 import { type Search, search } from '../../../tools/testing/slow-checker.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Action } from '../../engine/action.ts';
 import { fingerprintOf, fold, addUnordered as add } from '../../engine/fingerprint.ts';
 import { type Message, nodeOf, type World } from '../../engine/world.ts';
-import type { Moment } from '../../timeline/timeline.ts';
+import type { Moment } from '../../simulator/timeline/timeline.ts';
 import { ballotsOf, type BallotList, type PaxosHistory } from './history.ts';
 import { paxos } from './paxos.ts';
 import type { AcceptorState, PaxosBody, ProposerState } from './state.ts';

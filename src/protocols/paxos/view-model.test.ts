@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
-import { act, advance, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import { nodeOf } from '../../engine/world.ts';
-import { eventAt } from '../../timeline/timeline.ts';
+import { eventAt } from '../../simulator/timeline/timeline.ts';
 import { paxos } from './paxos.ts';
 import { viewModel } from './view-model.ts';
 

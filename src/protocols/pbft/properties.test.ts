@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
-import { latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Adversary } from '../../engine/adversary.ts';
 import { pbft } from './pbft.ts';
 import type { PrePrepare } from './state.ts';

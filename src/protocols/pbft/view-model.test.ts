@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
-import { latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import { nodeOf } from '../../engine/world.ts';
-import { eventAt } from '../../timeline/timeline.ts';
+import { eventAt } from '../../simulator/timeline/timeline.ts';
 import { pbft } from './pbft.ts';
 
 it('distinguishes pre-prepared, prepared and executed log entries', () => {

@@ -2,8 +2,8 @@
 import { expect } from 'vitest';
 import { callsIn, isLinearizable } from '../../../tools/testing/client-history.ts';
 import { RUNS, testRandomRuns } from '../../../tools/testing/random-runs.ts';
-import { act, advance, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import { roll } from '../../engine/random.ts';
 import { raft } from './raft.ts';
 

@@ -5,8 +5,8 @@ import { expect, it } from 'vitest';
 import { RUNS } from '../../../tools/testing/random-runs.ts';
 import { DEADLINE } from '../../../tools/testing/recovery.ts';
 import { timedRun } from '../../../tools/testing/timed-runs.ts';
-import { act, latest, tick } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { act, latest, tick } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Options } from '../../engine/world.ts';
 import { raft } from './raft.ts';
 

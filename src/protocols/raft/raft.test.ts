@@ -1,8 +1,8 @@
 /** Tests of Raft's snapshot check, given states and scenarios. */
 import { describe, expect, it } from 'vitest';
-import { act, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
-import { languageOf, claimContextOf } from '../../lesson/language/script.ts';
+import { act, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
+import { languageOf, claimContextOf } from '../../course/lesson/language/script.ts';
 import { playLines } from '../../../tools/testing/scenes.ts';
 import { scenarios } from './scenarios.ts';
 import { raft } from './raft.ts';
@@ -39,7 +39,7 @@ describe('Raft', () => {
   });
 
   it('opens every scenario', async () => {
-    const { openScenario } = await import('../../player/scenario.ts');
+    const { openScenario } = await import('../../playback/player/scenario.ts');
     for (const scenario of scenarios) {
       const { run } = openScenario(raft, scenario);
       expect(latest(run).broken, scenario.id).toEqual([]);
@@ -59,7 +59,7 @@ describe('Raft', () => {
     ['far-behind', ['snapshot of S1 is 5', 'log of S3 is nothing']],
     ['stale-read', ['machine of S3 has x=2', 'machine of S1 has x=1', 'C2 waits for an answer']],
   ])('starts scenario %s in the described state', async (id, claims) => {
-    const { openScenario } = await import('../../player/scenario.ts');
+    const { openScenario } = await import('../../playback/player/scenario.ts');
     const { run } = openScenario(
       raft,
       scenarios.find((scenario) => scenario.id === id)!,

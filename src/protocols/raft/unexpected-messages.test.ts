@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import { playLines, runOf, scenesOf } from '../../../tools/testing/scenes.ts';
 import { timedRun } from '../../../tools/testing/timed-runs.ts';
-import { after } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { after } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import { sameContent } from '../../engine/fingerprint.ts';
 import { type Message, nodeOf } from '../../engine/world.ts';
-import type { Moment } from '../../timeline/timeline.ts';
+import type { Moment } from '../../simulator/timeline/timeline.ts';
 import { isMember } from './configuration.ts';
 import { type Server, serversOf } from './history.ts';
 import { raft } from './raft.ts';

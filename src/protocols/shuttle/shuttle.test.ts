@@ -1,10 +1,10 @@
 /** Tests of signal reading, voting and views. The incident itself is in `scenes`. */
 import { describe, expect, it } from 'vitest';
-import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
-import { languageOf } from '../../lesson/language/script.ts';
-import { openScenario } from '../../player/scenario.ts';
-import { eventAt } from '../../timeline/timeline.ts';
+import { act, advance, latest, type Run, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
+import { languageOf } from '../../course/lesson/language/script.ts';
+import { openScenario } from '../../playback/player/scenario.ts';
+import { eventAt } from '../../simulator/timeline/timeline.ts';
 import { viewModel } from './view-model.ts';
 import { scenarios } from './scenarios.ts';
 import { shuttle } from './shuttle.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
-import { latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Rule } from '../../engine/rule.ts';
 import { executeThrough } from '../kit/service.ts';

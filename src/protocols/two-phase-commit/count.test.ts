@@ -5,10 +5,10 @@
 import { describe, expect, it } from 'vitest';
 import { countStates } from '../../../tools/testing/naive-commit.ts';
 import { search } from '../../../tools/testing/slow-checker.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Action } from '../../engine/action.ts';
 import { enabled } from '../../engine/enabled.ts';
-import type { Moment } from '../../timeline/timeline.ts';
+import type { Moment } from '../../simulator/timeline/timeline.ts';
 import { twoPhaseCommit } from './two-phase-commit.ts';
 import { commands } from './vocabulary.ts';
 

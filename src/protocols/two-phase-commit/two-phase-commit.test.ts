@@ -1,12 +1,12 @@
 /** Tests of two-phase commit: message counts, termination, blocking, views and commands. */
 import { describe, expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
-import { randomWalk } from '../../drivers/random-walk.ts';
-import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
-import { languageOf, claimContextOf } from '../../lesson/language/script.ts';
-import { openScenario } from '../../player/scenario.ts';
-import { eventAt } from '../../timeline/timeline.ts';
+import { randomWalk } from '../../simulator/drivers/random-walk.ts';
+import { act, advance, latest, type Run, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
+import { languageOf, claimContextOf } from '../../course/lesson/language/script.ts';
+import { openScenario } from '../../playback/player/scenario.ts';
+import { eventAt } from '../../simulator/timeline/timeline.ts';
 import { sentencesOf } from '../../views/narration/narration.ts';
 import { coordinatorOf, membersOf, participantsOf } from './nodes.ts';
 import { viewModel } from './view-model.ts';

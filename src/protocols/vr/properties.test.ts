@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { callsIn, isLinearizable } from '../../../tools/testing/client-history.ts';
 import { playLines, runOf, scenesOf } from '../../../tools/testing/scenes.ts';
-import { latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Body } from '../../engine/world.ts';
 import type { ClientReply } from '../kit/client.ts';
 import { vr } from './vr.ts';

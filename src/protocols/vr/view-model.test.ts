@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { playLines, runOf, scenesOf } from '../../../tools/testing/scenes.ts';
-import { act, advance, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
-import { eventAt, type Moment } from '../../timeline/timeline.ts';
+import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
+import { eventAt, type Moment } from '../../simulator/timeline/timeline.ts';
 import { vr } from './vr.ts';
 
 /** A run in which S1 and S3 have prepared the command. */

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { act, latest, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { act, latest, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import { type Action, linksBetween } from '../../engine/action.ts';
 import { raft } from '../../protocols/raft/raft.ts';
-import { eventAt } from '../../timeline/timeline.ts';
+import { eventAt } from '../../simulator/timeline/timeline.ts';
 import { actionInWords } from './action.ts';
 import type { RunEvent } from '../../engine/view-model.ts';
 

@@ -3,8 +3,8 @@ import type { RunEvent } from '../../engine/event.ts';
 import type { KeyEvent, KeyEventKind } from '../../engine/key-event.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { nodeOf } from '../../engine/world.ts';
-import type { RunKeyEvent } from '../../timeline/key-events.ts';
-import { type Branch, eventAt } from '../../timeline/timeline.ts';
+import type { RunKeyEvent } from '../../simulator/timeline/key-events.ts';
+import { type Branch, eventAt } from '../../simulator/timeline/timeline.ts';
 import { actionTitle } from './title.ts';
 
 /** A few words that can stand alone, and the rest of the sentence with its leading space or punctuation. */

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { partitionLinks } from '../../engine/action.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { ViewModel } from '../../engine/view-model.ts';
-import { act, advance, latest, type Run, startRun } from '../../drivers/run.ts';
-import { setupOf } from '../../drivers/setup.ts';
+import { act, advance, latest, type Run, startRun } from '../../simulator/drivers/run.ts';
+import { setupOf } from '../../simulator/drivers/setup.ts';
 import { pbftModel } from '../../../tools/testing/models/pbft.ts';
 import { paxos } from '../../protocols/paxos/paxos.ts';
 import { pbft } from '../../protocols/pbft/pbft.ts';
 import { raft } from '../../protocols/raft/raft.ts';
-import { eventAt } from '../../timeline/timeline.ts';
+import { eventAt } from '../../simulator/timeline/timeline.ts';
 import { summary, narrate, transcriptLine } from './narration.ts';
 import { titleOf } from './title.ts';
 

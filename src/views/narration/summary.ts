@@ -2,7 +2,7 @@
 import type { LogDisplay } from '../../engine/view-model.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Node, World } from '../../engine/world.ts';
-import { clockInWords, statusLine } from '../status-line.ts';
+import { clockInWords, statusLine } from '../shared/labels/status-line.ts';
 
 /** A role with its epoch: `leader of term 2`, `follower in term 2`. */
 export const describeRole = (role: string, clock: string, crowned: boolean): string =>

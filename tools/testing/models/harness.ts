@@ -2,15 +2,23 @@
 import { fingerprintOf } from '../../../src/engine/fingerprint.ts';
 import type { Protocol } from '../../../src/engine/protocol.ts';
 import type { Options, World } from '../../../src/engine/world.ts';
-import type { Moment } from '../../../src/timeline/timeline.ts';
-import { latest, startRun } from '../../../src/drivers/run.ts';
-import { setupOf } from '../../../src/drivers/setup.ts';
-import { BreadthFirst } from '../../../src/checker/exhaustive/breadth-first.ts';
-import { type Bounds, DEFAULT_BOUNDS } from '../../../src/checker/exhaustive/bounds.ts';
-import type { ExhaustiveOptions, ExhaustiveSearch } from '../../../src/checker/exhaustive/exhaustive.ts';
-import { MessageSetSearch } from '../../../src/checker/exhaustive/message-set.ts';
-import { writeModel } from '../../../src/checker/models.ts';
-import { type OpenStart, type Search, searching, type SearchOutcome } from '../../../src/checker/search.ts';
+import type { Moment } from '../../../src/simulator/timeline/timeline.ts';
+import { latest, startRun } from '../../../src/simulator/drivers/run.ts';
+import { setupOf } from '../../../src/simulator/drivers/setup.ts';
+import { BreadthFirst } from '../../../src/simulator/checker/exhaustive/breadth-first.ts';
+import { type Bounds, DEFAULT_BOUNDS } from '../../../src/simulator/checker/exhaustive/bounds.ts';
+import type {
+  ExhaustiveOptions,
+  ExhaustiveSearch,
+} from '../../../src/simulator/checker/exhaustive/exhaustive.ts';
+import { MessageSetSearch } from '../../../src/simulator/checker/exhaustive/message-set.ts';
+import { writeModel } from '../../../src/simulator/checker/models.ts';
+import {
+  type OpenStart,
+  type Search,
+  searching,
+  type SearchOutcome,
+} from '../../../src/simulator/checker/search.ts';
 
 export type Mode = 'unreduced' | 'per-message' | 'message-set' | 'merged';
 

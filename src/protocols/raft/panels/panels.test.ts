@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { act, latest, type Run, startRun } from '../../../drivers/run.ts';
-import { setupOf } from '../../../drivers/setup.ts';
+import { act, latest, type Run, startRun } from '../../../simulator/drivers/run.ts';
+import { setupOf } from '../../../simulator/drivers/setup.ts';
 import { nodeOf, type Options, type World } from '../../../engine/world.ts';
-import { languageOf, claimContextOf } from '../../../lesson/language/script.ts';
+import { languageOf, claimContextOf } from '../../../course/lesson/language/script.ts';
 import { playLines } from '../../../../tools/testing/scenes.ts';
 import { raft } from '../raft.ts';
 import { viewModel } from '../view-model.ts';

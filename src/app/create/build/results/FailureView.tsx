@@ -1,0 +1,34 @@
+/** Repeats a failing run on the page, with the code that failed, so that it can be shown. */
+import { type ReactElement, useEffect, useState } from 'react';
+import type { Run } from '../../../../simulator/drivers/run.ts';
+import { messageOf } from '../../../../engine/words.ts';
+import type { BuildExercise } from '../../../../course/exercise/exercise.ts';
+import { type Failure, runOf } from '../../../../course/exercise/testing/failure.ts';
+import { Loading } from '../../../../views/ui/lazy.tsx';
+import { protocolOnPage } from '../page-protocol.ts';
+import { FailingRun } from './FailingRun.tsx';
+
+export interface FailureViewProps {
+  readonly exercise: BuildExercise;
+  readonly code: string;
+  readonly failure: Failure;
+  readonly onHandler: (handler: string | undefined, isFirst: boolean) => void;
+}
+
+export function FailureView({ exercise, code, failure, onHandler }: FailureViewProps): ReactElement {
+  const [run, setRun] = useState<Run | string>();
+  useEffect(() => {
+    let isCurrent = true;
+    void protocolOnPage(exercise, code, failure.stage)
+      .then((protocol) => runOf(protocol, failure))
+      .catch(messageOf)
+      .then((result) => isCurrent && setRun(result));
+    return () => {
+      isCurrent = false;
+    };
+  }, [exercise, code, failure]);
+  if (run === undefined) return <Loading />;
+  if (typeof run === 'string')
+    return <p className="build-note">{`The run could not be repeated here: ${run}`}</p>;
+  return <FailingRun run={run} failure={failure} onHandler={onHandler} />;
+}

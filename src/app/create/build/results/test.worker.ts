@@ -1,0 +1,46 @@
+/** Runs a stage's tests off the page's thread. The student's code runs in the interpreter here too. */
+import { CodeError } from '../../../../api/handlers/program.ts';
+import type { CodeMistake } from '../../../../api/handlers/types.ts';
+import { messageOf } from '../../../../engine/words.ts';
+import { exerciseCalled } from '../../../../course/exercise/index.ts';
+import { containedProgram } from '../../../../course/exercise/sandbox/contained-program.ts';
+import { wasmEngine } from '../../../../course/exercise/sandbox/wasm-engine.ts';
+import { type TestReport, testing, type TestOptions } from '../../../../course/exercise/testing/run-tests.ts';
+
+export interface TestRequest {
+  readonly exercise: string;
+  readonly stage: number;
+  readonly code: string;
+  readonly options: TestOptions;
+}
+
+export type TestResponse =
+  | { readonly report: TestReport; readonly isDone: boolean }
+  | { readonly mistake: CodeMistake };
+
+const REPORT_INTERVAL_MS = 100;
+
+const respond = (response: TestResponse): void => postMessage(response);
+
+async function test({ exercise, stage, code, options }: TestRequest): Promise<void> {
+  const [found, program] = await Promise.all([exerciseCalled(exercise), containedProgram(code, wasmEngine)]);
+  const course = testing(found!, program, stage, options);
+  for (let reported = -Infinity; ;) {
+    const { value: report, done: isDone = false } = course.next();
+    if (isDone) return respond({ report, isDone });
+    if (performance.now() - reported < REPORT_INTERVAL_MS) continue;
+    reported = performance.now();
+    respond({ report, isDone });
+  }
+}
+
+addEventListener('message', ({ data }: MessageEvent<TestRequest>) => {
+  test(data).catch((error: unknown) =>
+    respond({
+      mistake:
+        error instanceof CodeError
+          ? { says: error.message, line: error.line }
+          : { says: `The tests could not finish: ${messageOf(error)}` },
+    }),
+  );
+});

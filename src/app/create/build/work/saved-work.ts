@@ -1,0 +1,118 @@
+/** A student's code and progress in each exercise, and its earlier versions, in this browser. */
+import { isTable, readTable, type StoredTable, updateTable } from '../../../shell/stored-table.ts';
+
+export interface Work {
+  readonly code: string;
+  /** When the code last changed. */
+  readonly changed: number;
+  /** The id of the stage that was open last. */
+  readonly stage: string;
+  /** The ids of the stages whose tests have passed, and of those whose stubs have been added. */
+  readonly passed: readonly string[];
+  readonly begun: readonly string[];
+  /** The ids of the stages in which no test failed, but some were skipped. Absent if there are none. */
+  readonly partial?: readonly string[] | undefined;
+  /** The hints that have been opened, such as `elections/1`. Absent if there are none. */
+  readonly hints?: readonly string[] | undefined;
+}
+
+export interface Version {
+  readonly code: string;
+  readonly when: number;
+  /** Why it was kept: `Passed Elections`. */
+  readonly why: string;
+}
+
+/** The newest versions are kept, up to this many and this many characters for each exercise. */
+const HISTORY = { versions: 50, characters: 500_000 };
+
+const isStrings = (value: unknown): boolean =>
+  Array.isArray(value) && value.every((one) => typeof one === 'string');
+
+export const isWork = (value: unknown): value is Work =>
+  isTable(value) &&
+  typeof value.code === 'string' &&
+  Number.isFinite(value.changed) &&
+  typeof value.stage === 'string' &&
+  isStrings(value.passed) &&
+  isStrings(value.begun) &&
+  isStrings(value.partial ?? []) &&
+  isStrings(value.hints ?? []);
+
+export const isHistory = (value: unknown): value is readonly Version[] =>
+  Array.isArray(value) &&
+  value.every(
+    (one) =>
+      isTable(one) &&
+      typeof one.code === 'string' &&
+      Number.isFinite(one.when) &&
+      typeof one.why === 'string',
+  );
+
+export const storedWork = (): StoredTable<Work> => readTable('build', isWork);
+export const storedHistories = (): StoredTable<readonly Version[]> => readTable('build-history', isHistory);
+
+const entryOf = <T>({ entries }: StoredTable<T>, key: string): T | undefined =>
+  Object.hasOwn(entries, key) ? entries[key] : undefined;
+
+/** Whether no test of this stage failed in some run, so that the student may go on. */
+export const isCleared = (
+  { passed, partial = [] }: Pick<Work, 'passed' | 'partial'>,
+  stage: string,
+): boolean => passed.includes(stage) || partial.includes(stage);
+
+export const openHints = ({ hints = [] }: Work, stage: string): number =>
+  hints.filter((hint) => hint.startsWith(`${stage}/`)).length;
+
+export const workIn = (exercise: string): Work | undefined => entryOf(storedWork(), exercise);
+
+/** Newest first. */
+export const historyOf = (exercise: string): readonly Version[] => entryOf(storedHistories(), exercise) ?? [];
+
+/** Adds versions. Of those with the same code, only the newest stays. */
+export function keepVersions(exercise: string, added: readonly Version[]): void {
+  const all = [...added, ...historyOf(exercise)].sort((a, b) => b.when - a.when);
+  let room = HISTORY.characters;
+  const kept = all
+    .filter(({ code }, i) => all.findIndex((other) => other.code === code) === i)
+    .filter(({ code }, i) => (room -= code.length) >= 0 || i === 0)
+    .slice(0, HISTORY.versions);
+  updateTable(storedHistories(), { [exercise]: kept });
+}
+
+const union = (a: readonly string[] = [], b: readonly string[] = []): readonly string[] => [
+  ...new Set([...a, ...b]),
+];
+
+/**
+ * Saves work whose code was edited from `base`. If the stored code is something else by now, it goes into the history, and
+ * `why` says where it came from.
+ */
+export function saveWork(exercise: string, work: Work, base: string | undefined, why: string): Work {
+  const stored = workIn(exercise);
+  if (stored && stored.code !== base && stored.code !== work.code)
+    keepVersions(exercise, [{ code: stored.code, when: stored.changed, why }]);
+  const merged = {
+    ...work,
+    passed: union(stored?.passed, work.passed),
+    begun: union(stored?.begun, work.begun),
+    ...((stored?.partial ?? work.partial) && { partial: union(stored?.partial, work.partial) }),
+    ...((stored?.hints ?? work.hints) && { hints: union(stored?.hints, work.hints) }),
+  };
+  updateTable(storedWork(), { [exercise]: merged });
+  return merged;
+}
+
+/** Merges work from a progress file. The newer code becomes the current one, and the other goes into the history. */
+export function importWork(exercise: string, work: Work, history: readonly Version[]): void {
+  const stored = workIn(exercise);
+  const isOlder = stored !== undefined && stored.changed > work.changed;
+  const imported = isOlder ? [{ code: work.code, when: work.changed, why: 'From a progress file' }] : [];
+  keepVersions(exercise, [...imported, ...history]);
+  saveWork(
+    exercise,
+    isOlder ? { ...work, code: stored.code, changed: stored.changed, stage: stored.stage } : work,
+    undefined,
+    'Before a progress file was imported',
+  );
+}

@@ -1,0 +1,219 @@
+/** The lesson editor: source, findings and live preview. */
+import { type ReactElement, useCallback, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { titleIn } from '../../../course/lesson/files/title.ts';
+import { messageOf } from '../../../engine/words.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { Notice } from '../../../views/ui/Notice.tsx';
+import { Segmented } from '../../../views/ui/Segmented.tsx';
+import { BackupOffer } from '../../shell/BackupOffer.tsx';
+import { Header } from '../../shell/Header.tsx';
+import { SAVE_STATUS_TEXT } from '../../shell/autosave.ts';
+import { present } from '../../shell/presenting.ts';
+import { useTitle } from '../../parts/workbench/hooks.ts';
+import { writeRoute } from '../../../playback/links/route.ts';
+import { Findings } from './Findings.tsx';
+import { Preview } from './Preview.tsx';
+import { TextPane } from './TextPane.tsx';
+import { addIdsIn } from './add-ids.ts';
+import { createEditedLesson } from './edited-lesson.ts';
+import type { Editor } from './editor.ts';
+import { saveFile } from '../../parts/own-lessons/files.ts';
+import { imageEdit, isImageFile } from './image-files.ts';
+import { importFiles, importWarning } from './import-files.ts';
+import type { OwnLesson } from '../../parts/own-lessons/own-lessons.ts';
+import { exportHtml } from '../../parts/own-lessons/single-file.ts';
+import { DROP_HINT, useFileDrop } from './useFileDrop.ts';
+import { useLessonCheck } from './useLessonCheck.ts';
+
+export interface EditorPageProps {
+  readonly own: OwnLesson;
+  /** Called with imported text, which becomes a new lesson. */
+  readonly onImported: (markdown: string) => void;
+}
+
+/** A status message, shown until the next one. */
+interface StatusMessage {
+  readonly tone: 'ok' | 'bad' | 'plain';
+  readonly says: string;
+}
+
+export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
+  const [{ store, edit: setText, saveNow, watchPage }] = useState(() => createEditedLesson(own));
+  const { id, text, status } = useStore(store);
+  useEffect(() => watchPage(), [watchPage]);
+  const [line, setLine] = useState(1);
+  const [tab, setTab] = useState<'text' | 'preview'>('text');
+  const [news, setNews] = useState<StatusMessage | undefined>(() => {
+    const says = importWarning(own.markdown);
+    return says === '' ? undefined : { tone: 'plain', says };
+  });
+  const editor = useRef<Editor>(undefined);
+  const { outcome, isReading, good } = useLessonCheck(text);
+  const title = titleIn(text) ?? 'Untitled';
+  useTitle(`${title} · Write a lesson`);
+
+  useEffect(() => {
+    if (outcome && !isReading)
+      editor.current?.mark(outcome.problems, [...(outcome.notices ?? []), ...outcome.hints]);
+  }, [outcome, isReading]);
+
+  const addImages = useCallback((files: readonly File[]): void => {
+    void imageEdit(editor.current?.text() ?? '', files).then((edit) => {
+      editor.current?.addImages(edit);
+      setNews(edit.errors.length > 0 ? { tone: 'bad', says: edit.errors.join(' ') } : undefined);
+      // On a phone, messages appear in the preview tab.
+      if (edit.errors.length > 0) setTab('preview');
+    });
+  }, []);
+  const bring = useCallback(
+    (files: readonly File[]): void => {
+      if (files.every(isImageFile)) addImages(files);
+      else
+        void importFiles(
+          files,
+          (markdown) => void saveNow().then(() => onImported(markdown)),
+          (says) => setNews({ tone: 'bad', says }),
+        );
+    },
+    [addImages, saveNow, onImported],
+  );
+  const isOver = useFileDrop(bring);
+
+  const save = useCallback(async (): Promise<void> => {
+    const name = await saveFile(id, editor.current?.text() ?? '');
+    if (name !== undefined) setNews({ tone: 'ok', says: `Saved as ${name}.` });
+  }, [id]);
+  useEffect(() => {
+    const listener = (event: KeyboardEvent): void => {
+      if (event.key.toLowerCase() !== 's' || !(event.ctrlKey || event.metaKey) || event.altKey) return;
+      event.preventDefault();
+      void save();
+    };
+    window.addEventListener('keydown', listener);
+    return () => window.removeEventListener('keydown', listener);
+  }, [save]);
+
+  const exportPage = async (): Promise<void> => {
+    setNews({ tone: 'plain', says: 'Exporting…' });
+    try {
+      setNews({ tone: 'ok', says: await exportHtml(text) });
+    } catch (error) {
+      setNews({ tone: 'bad', says: messageOf(error) });
+    }
+  };
+  const isTrue = outcome?.problems.length === 0 && !isReading;
+  const show = async (): Promise<void> => {
+    await saveNow();
+    present(true, true);
+    window.location.hash = writeRoute({ page: 'lesson', lesson: id });
+  };
+  const goTo = (at: number, column: number): void => {
+    setTab('text');
+    // In the tabbed layout the editor must render before it can scroll.
+    requestAnimationFrame(() => editor.current?.goTo(at, column));
+  };
+
+  const addIds = async (): Promise<void> => {
+    const result = editor.current && (await addIdsIn(editor.current));
+    setNews(result);
+    if (result?.tone === 'bad') setTab('preview');
+  };
+  const insert = (above: number, said: string): void => editor.current?.insert(above, said);
+
+  const actions = (
+    <>
+      <Button variant="quiet" onClick={() => void save()}>
+        Save as .md
+      </Button>
+      <Button
+        variant="default"
+        onClick={() => void exportPage()}
+        disabled={!isTrue}
+        title={
+          isTrue ? 'Exports Parley and this lesson as one file that works offline' : 'Fix the errors first.'
+        }
+      >
+        Export HTML
+      </Button>
+      <Button
+        variant="primary"
+        onClick={() => void show()}
+        disabled={!isTrue}
+        title={isTrue ? undefined : 'Fix the errors first.'}
+      >
+        Present
+      </Button>
+    </>
+  );
+
+  return (
+    <div className="write" data-tab={tab}>
+      <Header
+        crumbs={[
+          <a key="write" href="#/write">
+            Write
+          </a>,
+          title,
+        ]}
+        middle={<span className={`write-saved write-saved-${status}`}>{SAVE_STATUS_TEXT[status]}</span>}
+        actions={actions}
+      />
+      <main className="write-main" id="main">
+        <div className="write-tabs">
+          <Segmented
+            label="View"
+            choices={[
+              { value: 'text', label: 'Text' },
+              { value: 'preview', label: 'Preview' },
+            ]}
+            value={tab}
+            onChoose={setTab}
+          />
+          {actions}
+        </div>
+        <TextPane
+          text={own.markdown}
+          undo={own.undo}
+          onText={(typed) => setText(typed, () => editor.current?.undo())}
+          onLine={setLine}
+          onImages={addImages}
+          onAddIds={() => void addIds()}
+          onReady={(ready) => {
+            editor.current = ready;
+          }}
+        />
+        <div className="write-result">
+          {news && (
+            <Notice tone={news.tone} onDismiss={() => setNews(undefined)}>
+              {news.says}
+            </Notice>
+          )}
+          {status !== 'refused' && <BackupOffer id={id} subject="this lesson" />}
+          {status === 'refused' && (
+            <Notice tone="gold">
+              This browser’s storage is full or blocked. Save the lesson as a file before you leave.
+            </Notice>
+          )}
+          {id !== own.id && (
+            <Notice tone="gold">
+              This lesson was also changed in another window. Your version is now a separate lesson.
+            </Notice>
+          )}
+          <Findings outcome={outcome} isReading={isReading} onGoTo={goTo} onInsert={insert} />
+          {good ? (
+            <>
+              {outcome && !outcome.lesson && (
+                <p className="write-stale">The preview shows the last version without errors.</p>
+              )}
+              <Preview key={good.version} loaded={good.loaded} line={line} />
+            </>
+          ) : (
+            <p className="write-nothing">The preview appears once the lesson has no errors.</p>
+          )}
+        </div>
+      </main>
+      {isOver && <p className="write-drop">{DROP_HINT}</p>}
+    </div>
+  );
+}

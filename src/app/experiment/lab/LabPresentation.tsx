@@ -1,0 +1,102 @@
+/** The lab on a projector: one large picture under the latest event. */
+import { type CSSProperties, type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import type { Player } from '../../../playback/player/player.ts';
+import { OverlayScale } from '../../../views/ui/TopLayer.tsx';
+import { useSize } from '../../../views/shared/drawing/size.ts';
+import { useEventList } from '../../parts/explanation/useEventList.ts';
+import { useExplanation } from '../../parts/explanation/useExplanation.ts';
+import { present, watchFullscreen } from '../../shell/presenting.ts';
+import { useShortcuts } from '../../shell/keyboard.ts';
+import { useFeaturedSpan } from '../../parts/workbench/featured-span.ts';
+import { Figure } from '../../parts/workbench/Figure.tsx';
+import { TEXT_THROTTLE_MS, usePlayer, useNarration } from '../../parts/workbench/hooks.ts';
+import { PictureSwitch } from '../../parts/workbench/lazy-figure-parts.ts';
+import { magnificationOf } from '../../parts/workbench/magnification.ts';
+import { usePictureChoice } from '../../parts/workbench/picture-choice.ts';
+import { NETWORK_ALONE } from '../../parts/workbench/figure-view.ts';
+import type { RunFigureProps } from '../../parts/workbench/RunFigure.tsx';
+import './lab-presentation.css';
+
+interface LabPresentationProps {
+  readonly player: Player;
+  readonly start: number;
+  /** The sentence until something happens. */
+  readonly title: string;
+  readonly figure: Pick<RunFigureProps, 'view' | 'selection' | 'onSelect'>;
+  /** The menu of what is selected. */
+  readonly menu: ReactNode;
+  /** The playback bar. */
+  readonly children: ReactNode;
+}
+
+/** During playback single events pass too quickly to be read, so it shows the outcome or the latest key event. */
+function Sentence({
+  player,
+  start,
+  title,
+}: Pick<LabPresentationProps, 'player' | 'start' | 'title'>): ReactElement {
+  const { listed, current } = useEventList(player, start);
+  const { playing, moment } = usePlayer(player, TEXT_THROTTLE_MS);
+  const narration = useNarration(player, TEXT_THROTTLE_MS);
+  const latest = listed[current];
+  const isStepping = !playing && moment.index > (latest?.index ?? start);
+  const explained = useExplanation(player, start, 'lab');
+  // The class may predict the outcome while the run plays.
+  const shown = explained?.isAhead ? undefined : explained;
+  const { kind, headline, reasons } = shown?.explanation ?? {};
+  // Once a recovery has been seen, the run goes on below its headline.
+  const isPast =
+    shown &&
+    (kind === 'recovers' || kind === 'unchanged') &&
+    (latest?.index ?? 0) > shown.explanation.subject.at;
+  const reason = isPast ? latest?.text : reasons?.[kind === 'violated' ? 1 : 0];
+  return (
+    <header className="lab-sentence">
+      <h1 className={kind === 'violated' ? 'bad' : undefined}>{headline ?? latest?.text ?? title}</h1>
+      <p>{isStepping && !shown?.isDrawn && kind !== 'stuck' ? narration?.happened : reason}</p>
+    </header>
+  );
+}
+
+export function LabPresentation({ figure, menu, children, ...sentence }: LabPresentationProps): ReactElement {
+  const root = useRef<HTMLElement>(null);
+  const size = useSize(root);
+  const magnified = magnificationOf(size);
+  const { view, selection } = figure;
+  const { player } = view;
+  const choice = usePictureChoice(useFeaturedSpan(player)?.span.picture);
+  useEffect(watchFullscreen, []);
+  useEffect(() => root.current?.focus(), []);
+  useShortcuts(
+    [
+      {
+        keys: ['Esc'],
+        does: 'Leave the presentation',
+        always: true,
+        // Esc closes a menu before it ends the presentation.
+        when: () => !selection && !document.querySelector('dialog[open]'),
+        run: () => present(false),
+      },
+    ],
+    true,
+  );
+  return (
+    <main
+      ref={root}
+      id="main"
+      className="lab-presentation"
+      style={{ '--magnified': magnified } as CSSProperties}
+      tabIndex={-1}
+    >
+      <Sentence {...sentence} />
+      <div className="figure-bar">
+        <PictureSwitch player={player} {...choice} />
+      </div>
+      <div className="lab-magnified scaled">
+        <Figure {...figure} view={{ player, focus: choice.main, show: NETWORK_ALONE }} isPresented />
+      </div>
+      {children}
+      <OverlayScale value={magnified}>{menu}</OverlayScale>
+    </main>
+  );
+}

@@ -1,0 +1,318 @@
+/** An open lab: its figure, side column, playback bar, dialogs and shortcuts. */
+import { type ReactElement, use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Scenario } from '../../../engine/protocol.ts';
+import { findInFlight, type Options } from '../../../engine/world.ts';
+import { promptsOf } from '../../../playback/lab/prompts.ts';
+import { leaderIn } from '../../../playback/lab/workload.ts';
+import { writeRoute } from '../../../playback/links/route.ts';
+import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
+import { stateModelOf } from '../../../protocols/kit/states/model.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { prefersReducedMotion } from '../../../views/ui/reduced-motion.ts';
+import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { manualPlayer } from '../../parts/checker/manual-player.ts';
+import { labShortcuts } from '../../parts/controls/lab-shortcuts.ts';
+import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
+import { usePage } from '../../parts/controls/usePage.ts';
+import { LabExplanation } from '../../parts/explanation/LabExplanation.tsx';
+import { WhatHappened } from '../../parts/explanation/WhatHappened.tsx';
+import { exerciseOfProtocol } from '../../shell/exercises.ts';
+import { useShortcuts } from '../../shell/keyboard.ts';
+import { present, presentingStore } from '../../shell/presenting.ts';
+import { Announcer } from '../../parts/workbench/Announcer.tsx';
+import { Figure } from '../../parts/workbench/Figure.tsx';
+import { useTitle } from '../../parts/workbench/hooks.ts';
+import { PlaybackControls } from '../../parts/workbench/PlaybackControls.tsx';
+import { SelectionMenu } from '../../parts/workbench/SelectionMenu.tsx';
+import { useShownExplanation } from '../../parts/workbench/shown-explanation.ts';
+import { FaultHint } from './FaultHint.tsx';
+import { FaultsInEffect } from './FaultsInEffect.tsx';
+import { KeyEventDiagram } from './KeyEventDiagram.tsx';
+import { LabAddress, momentRoute } from './LabAddress.ts';
+import { LabColumn } from './LabColumn.tsx';
+import { LabHeader } from './LabHeader.tsx';
+import { canContinue, pacedPlayer, showingConsequences } from './lab-player.ts';
+import { LabPresentation } from './LabPresentation.tsx';
+import { LabTools } from './LabTools.tsx';
+import { LectureLinkContext, momentRequest } from './lecture-link.ts';
+import { isCustom, type Lab, scenarioTitle } from './open-lab.ts';
+import { RunPrompt } from './RunPrompt.tsx';
+import { RunStrip } from './RunStrip.tsx';
+import { TryThis } from './TryThis.tsx';
+import { useInterruption } from './useInterruption.ts';
+import { useLabPanels } from './useLabPanels.ts';
+import '../../parts/workbench/workbench.css';
+import './lab.css';
+
+const CheckerPane = lazyPart(
+  async () => (await import('../../parts/checker/CheckerColumn.tsx')).CheckerColumn,
+);
+const SetupDialog = lazyPart(async () => (await import('./setup/SetupDialog.tsx')).SetupDialog);
+const AskPanel = lazyPart(async () => (await import('./ask/AskPanel.tsx')).AskPanel);
+
+/** A request for a new run, and the control that made it. */
+export interface LabChange {
+  readonly scenario: Scenario;
+  readonly seed: number | undefined;
+  readonly options: Options;
+  readonly by: 'scenario' | 'setup' | 'reset';
+}
+
+interface LabScreenProps {
+  readonly lab: Lab;
+  readonly open: (change: LabChange) => void;
+  readonly onUndo: (() => void) | undefined;
+}
+
+export function LabScreen({ lab, open, onUndo }: LabScreenProps): ReactElement {
+  const { protocol, scenario, seed, options, player: clocked, start, warning } = lab;
+  const labStart = useMemo(
+    () => ({
+      scenario: scenario.id,
+      seed,
+      options: writeProtocolOptions(protocol, scenario, options),
+      start,
+    }),
+    [protocol, scenario, seed, options, start],
+  );
+  const panels = useLabPanels(lab, labStart);
+  const { panel, checker, setChecker, onPanel, onChecker } = panels;
+  const goal = checker?.mode === 'adversary' ? checker.goal : '';
+  const isManual = goal !== '';
+  const mode = panel === 'checker' || isManual ? (checker?.mode ?? '') : '';
+  const paced = useMemo(() => pacedPlayer(clocked), [clocked]);
+  /** The branch version for which no further key event was found. */
+  const [quietAt, setQuietAt] = useState<number>();
+  const isAdvancing = useRef(false);
+  const onNext = useStableCallback(() => {
+    // An offer in the column and the fault that it causes may both ask.
+    if (isManual || isAdvancing.current) return;
+    isAdvancing.current = true;
+    queueMicrotask(() => {
+      isAdvancing.current = false;
+      setQuietAt(paced.playToNext(start) ? undefined : paced.store.getState().version);
+    });
+  });
+  const showConsequence = useStableCallback(() => {
+    // These panels are about the state on screen, which must hold still.
+    if (panel === 'ask' || panel === 'checker') return;
+    if (prefersReducedMotion()) onNext();
+    else paced.play();
+  });
+  const player = useMemo(
+    () => (isManual ? manualPlayer(clocked) : showingConsequences(paced, showConsequence)),
+    [isManual, clocked, paced, showConsequence],
+  );
+  // Only these flags are selected, so that a seek does not rerender the whole page.
+  const isResting = useStore(player.store, ({ playing, index }) => !playing && index !== start);
+  // The last event is often not among the evidence that the figure shows.
+  const isNarrated = useShownExplanation(player, 'evidence') === undefined && isResting;
+  const isQuiet = useStore(player.store, ({ version }) => version === quietAt);
+  const page = usePage(player);
+  const { selection } = page;
+  const { presenting } = useStore(presentingStore);
+  const [arranging, setArranging] = useState(lab.tool === 'setup');
+  const [hasDiagram, setDiagram] = useState(false);
+  const lectures = use(LectureLinkContext)!;
+  const [request] = useState(momentRequest);
+  /** The address of the moment that is being added to a lecture. */
+  const [adding, setAdding] = useState<string>();
+  useTitle(`${scenarioTitle(lab)} · ${protocol.title}`);
+  // It starts before the address is written, which says whether it runs.
+  useLayoutEffect(() => {
+    if (lab.opensRunning && !prefersReducedMotion() && canContinue(paced)) paced.play();
+    return () => paced.close();
+  }, [lab, paced]);
+
+  const wasPresenting = useRef(false);
+  useEffect(() => {
+    if (wasPresenting.current && !presenting) document.querySelector<HTMLElement>('.lab-present')?.focus();
+    wasPresenting.current = presenting;
+  }, [presenting]);
+
+  const { figurePlayer, onMenuClosed } = useInterruption(player);
+  const onSelect = (next: Selection | undefined): void => {
+    // In the adversary game, clicking a message delivers it.
+    const message =
+      isManual && next?.kind === 'message' ? findInFlight(player.moment().world, next.id) : undefined;
+    if (message) player.act({ kind: message.lost === '' ? 'deliver' : 'lose', message: message.id });
+    else page.onSelect(next);
+    if (!next) onMenuClosed();
+  };
+  const onSetup = (): void => {
+    player.pause();
+    setArranging(true);
+  };
+  const takeMoment = (): string => {
+    player.pause();
+    return writeRoute(momentRoute(player, labStart));
+  };
+  const onBack = (): void => {
+    // The adversary game stops the clock, so leaving its panel ends it.
+    if (isManual && panel === 'checker') setChecker({ mode: 'adversary', goal: '' });
+    onPanel('events');
+  };
+  const onReset = (): void => {
+    page.onSelect(undefined);
+    open({ scenario, seed, options, by: 'reset' });
+  };
+  const onCrashLeader = (): void => {
+    const leader = leaderIn(protocol, player.moment().world);
+    if (leader) player.act({ kind: 'crash', node: leader.id });
+    else player.store.setState({ notice: 'There is no leader. Select the node that you want to crash.' });
+  };
+  const onFill = (): void => present(!presenting, true);
+  useShortcuts(
+    labShortcuts({
+      ...page.handlers,
+      ...(exerciseOfProtocol(protocol.id) === undefined && { onChecker }),
+      onReset,
+      onNext,
+      onCrashLeader,
+      onFill,
+    }),
+  );
+
+  const figure = { view: { player: figurePlayer }, selection, onSelect };
+  const playback = (
+    <PlaybackControls
+      player={player}
+      kind="lab"
+      manual={isManual}
+      onToggle={() => player.toggle()}
+      onPartition={page.handlers.onPartition}
+      onNextKeyEvent={onNext}
+      aside={
+        <>
+          <Button aria-keyshortcuts="R" onClick={onReset}>
+            Reset
+          </Button>
+          {presenting && <Button onClick={() => present(false)}>Exit</Button>}
+        </>
+      }
+    />
+  );
+  const menu = (
+    <SelectionMenu
+      withState={panel !== 'now'}
+      canAsk={panel === 'events' || presenting}
+      player={player}
+      selection={selection}
+      onClose={() => onSelect(undefined)}
+    />
+  );
+  return (
+    <>
+      {presenting ? (
+        <LabPresentation
+          player={player}
+          start={start}
+          title={isCustom(lab) ? protocol.title : `${protocol.title}: ${scenario.title}`}
+          figure={figure}
+          menu={menu}
+        >
+          {playback}
+        </LabPresentation>
+      ) : (
+        <div className="lab" data-narrated={isNarrated || undefined}>
+          <LabHeader
+            lab={lab}
+            player={player}
+            page={page}
+            mode={mode}
+            tools={
+              <LabTools
+                {...{ lab, panels, hasDiagram, onSetup }}
+                player={paced}
+                onDiagram={setDiagram}
+                onAddToLecture={() => setAdding(takeMoment())}
+              />
+            }
+            onScenario={(next) => open({ scenario: next, seed: undefined, options: {}, by: 'scenario' })}
+            onSetup={onSetup}
+            onPresent={onFill}
+          />
+          <main
+            className="lab-main"
+            id="main"
+            data-tool={panel !== 'events' || undefined}
+            data-diagram={hasDiagram || undefined}
+          >
+            <Figure
+              {...figure}
+              switchScope=""
+              narratesWhenPaused
+              hint={
+                isManual ? (
+                  'Choose a message to deliver it, or a node to act on it.'
+                ) : (
+                  <FaultHint player={player} />
+                )
+              }
+            />
+            <LabColumn
+              {...{ player, selection, warning, panel, onUndo }}
+              onBack={onBack}
+              notice={request && <lectures.Request request={request} takeMoment={takeMoment} />}
+              explanation={
+                <>
+                  <LabExplanation player={player} start={start} onRepaired={showConsequence} />
+                  <RunPrompt {...{ player, start, isQuiet }} onGo={onNext} />
+                </>
+              }
+              events={
+                <>
+                  <WhatHappened
+                    player={player}
+                    start={start}
+                    placeholder="No key event since the lab opened."
+                    isNumbered={hasDiagram}
+                  />
+                  <FaultsInEffect player={player} />
+                  <TryThis prompts={promptsOf(protocol, scenario, isCustom(lab))} />
+                </>
+              }
+              questions={stateModelOf(protocol) && <AskPanel lab={lab} />}
+              checker={
+                checker && (
+                  <CheckerPane
+                    player={player}
+                    labStart={labStart}
+                    {...checker}
+                    onMode={(mode, wanted) => setChecker({ mode, goal: wanted })}
+                  />
+                )
+              }
+            />
+            <section className="lab-timeline" aria-label="The timeline">
+              {hasDiagram ? (
+                <KeyEventDiagram player={player} start={start} />
+              ) : (
+                <RunStrip player={player} start={start} />
+              )}
+            </section>
+          </main>
+          {playback}
+          {menu}
+        </div>
+      )}
+      <LabAddress {...{ player, labStart, mode, goal }} />
+      <Announcer player={player} />
+      <PageDialogs page={page} player={player} />
+      {adding !== undefined && <lectures.Dialog address={adding} onClose={() => setAdding(undefined)} />}
+      {arranging && (
+        <SetupDialog
+          lab={lab}
+          onStart={(nextSeed, nextOptions) => {
+            setArranging(false);
+            open({ scenario, seed: nextSeed, options: nextOptions, by: 'setup' });
+          }}
+          onClose={() => setArranging(false)}
+        />
+      )}
+    </>
+  );
+}

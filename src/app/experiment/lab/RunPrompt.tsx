@@ -1,0 +1,85 @@
+/** Invites the user's move in a lab that has not started, or in which nothing more happens. */
+import type { ReactElement } from 'react';
+import type { Action } from '../../../engine/action.ts';
+import type { World } from '../../../engine/world.ts';
+import { freshCommand, requestsIn } from '../../../playback/lab/commands.ts';
+import { decidesOnce, leaderIn } from '../../../playback/lab/workload.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { choiceInWords } from '../../parts/checker/choices.ts';
+import { usePlayer } from '../../parts/workbench/hooks.ts';
+import { useShownExplanation } from '../../parts/workbench/shown-explanation.ts';
+import { canContinue } from './lab-player.ts';
+
+interface RunPromptProps {
+  readonly player: Player;
+  /** No key event will occur without user action. */
+  readonly isQuiet: boolean;
+  /** The last moment of the scenario's script. */
+  readonly start: number;
+  /** Sets the run in motion. */
+  readonly onGo: () => void;
+}
+
+type Offer = readonly [label: string, action: Action];
+
+/** For an idle cluster: submit a request or crash the leader. */
+function experimentsOf(player: Player, world: World): readonly Offer[] {
+  const { protocol } = player;
+  const leader = leaderIn(protocol, world);
+  const requests = requestsIn(protocol, world).flatMap(({ node }): Action[] => {
+    const command = freshCommand(player.run(), world, node);
+    return command === undefined ? [] : [{ kind: 'command', node, command }];
+  });
+  return [...requests.slice(0, 1), ...(leader ? [{ kind: 'crash', node: leader.id } as const] : [])].map(
+    (action) => [choiceInWords(protocol, world, action), action],
+  );
+}
+
+export function RunPrompt({ player, start, isQuiet, onGo }: RunPromptProps): ReactElement | null {
+  const { protocol } = player;
+  const {
+    moment: { world, index },
+    playing,
+  } = usePlayer(player, Infinity);
+  const isExplained = useShownExplanation(player, 'announcement') !== undefined;
+  if (playing) return null;
+  const isOver = !canContinue(player);
+  if (decidesOnce(protocol) && index === start && !isOver && !world.held && !isExplained)
+    return (
+      <div className="run-prompt">
+        <p>
+          Ready to start. This protocol decides only once, so crash a node or cut a link now, or while it
+          runs.
+        </p>
+        <div className="flow">
+          <Button size="small" icon="play" onClick={() => player.play()}>
+            Start the run
+          </Button>
+        </div>
+      </div>
+    );
+  const isHeld = world.held && world.nodes.some(({ timers }) => Object.keys(timers).length > 0);
+  if ((!isQuiet && !isOver) || (isExplained && !isHeld)) return null;
+  const offers: readonly Offer[] = [
+    ...(isHeld ? [['Resume timers', { kind: 'hold', held: false }] as const] : []),
+    ...(isQuiet && !isExplained ? experimentsOf(player, world) : []),
+  ];
+  return (
+    <div className="run-prompt">
+      <p role="status">
+        {isQuiet ? 'No key event is coming up.' : 'Nothing more happens by itself.'}
+        {isHeld
+          ? ' Timers are paused, so no node times out.'
+          : isOver && index > start && ' Cause a fault, or reset the run.'}
+      </p>
+      <div className="flow">
+        {offers.map(([label, action]) => (
+          <Button key={label} size="small" onClick={() => player.act(action) && onGo()}>
+            {label}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+/** A slim timeline of the run: who led when, where the user acted, and a slider that seeks. */
+import type { ReactElement } from 'react';
+import type { Protocol } from '../../../engine/protocol.ts';
+import { leaderIn } from '../../../playback/lab/workload.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import type { Moment } from '../../../simulator/timeline/timeline.ts';
+import { hueOf, hueStyle } from '../../../views/shared/drawing/epoch.ts';
+import { useKeyEvents } from '../../parts/explanation/useKeyEvents.ts';
+import { usePlayer } from '../../parts/workbench/hooks.ts';
+import './run-strip.css';
+import { isAdvance } from '../../../simulator/timeline/key-events.ts';
+
+/** The events that the strip has room for at first. The room doubles whenever the run outgrows it. */
+const FIRST_SPAN = 50;
+
+/** Only the latest marks are drawn, because more could not be told apart. */
+const MOST_MARKS = 60;
+
+const epochs = new WeakMap<Moment, number | undefined>();
+
+/** The epoch of the leader at a moment, if there is one. */
+function ledEpoch(protocol: Protocol, moment: Moment): number | undefined {
+  if (!epochs.has(moment)) epochs.set(moment, leaderIn(protocol, moment.world)?.epoch);
+  return epochs.get(moment);
+}
+
+export function RunStrip({
+  player,
+  start,
+}: {
+  readonly player: Player;
+  readonly start: number;
+}): ReactElement {
+  const { protocol } = player;
+  const events = useKeyEvents(player, start);
+  // It moves with the picture, because a later update would cost a frame of its own.
+  const { runs, current, index, moment } = usePlayer(player);
+  const { moments } = runs[current]!.branch;
+  const end = moments.length - 1;
+  const span = FIRST_SPAN * 2 ** Math.max(0, Math.ceil(Math.log2(end / FIRST_SPAN)));
+  const percent = (events: number): string => `${(100 * events) / span}%`;
+  const notable = events.filter((event) => !isAdvance(event));
+  const bands = [Math.min(start, end), ...notable.map((turn) => turn.index)]
+    .map((from) => ({ from, epoch: ledEpoch(protocol, moments[from]!) }))
+    .filter(({ epoch }, i, all) => i === 0 || epoch !== all[i - 1]!.epoch)
+    .slice(-MOST_MARKS);
+  return (
+    <div className="run-strip">
+      <div
+        className="run-strip-track"
+        style={{ backgroundSize: `${percent(end)} 2px, 100% 2px` }}
+        aria-hidden="true"
+      >
+        {bands.map(
+          ({ from, epoch }, i) =>
+            epoch !== undefined && (
+              <span
+                key={from}
+                style={{
+                  ...hueStyle(hueOf(epoch, protocol.viewModel.firstEpoch)),
+                  left: percent(from),
+                  width: percent((bands[i + 1]?.from ?? end) - from),
+                }}
+              >
+                <b>
+                  {protocol.epoch} {epoch}
+                </b>
+              </span>
+            ),
+        )}
+        {notable
+          .filter(({ kind }) => kind === 'user action' || kind === 'violated')
+          .slice(-MOST_MARKS)
+          .map(({ index: at, kind }) => (
+            <i
+              key={at}
+              data-kind={kind === 'violated' ? 'broken' : moments[at]!.action?.kind}
+              style={{ left: percent(at) }}
+            />
+          ))}
+      </div>
+      <input
+        type="range"
+        aria-label="Time"
+        aria-valuetext={`${Math.round(moment.world.now)} ms, event ${index} of ${end}`}
+        min={0}
+        max={span}
+        value={index}
+        onChange={(event) => player.seekIndex(event.target.valueAsNumber)}
+        // A screen reader would read every value of a slider that moves by itself.
+        onFocus={() => player.pause()}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,146 @@
+import { beforeEach, expect, it, vi } from 'vitest';
+import { type FakeTime, fakeTime } from '../../../../tools/testing/fake-time.ts';
+import { atOnce } from '../../../simulator/drivers/replay.ts';
+import { startRun } from '../../../simulator/drivers/run.ts';
+import { setupOf } from '../../../simulator/drivers/setup.ts';
+import { issuedCommands } from '../../../playback/lab/commands.ts';
+import { leaderIn } from '../../../playback/lab/workload.ts';
+import { createPlayer } from '../../../playback/player/player.ts';
+import { allProtocols, protocolCalled } from '../../../protocols/index.ts';
+import { type LabPlayer, pacedPlayer, showingConsequences, MAX_UNATTENDED_EVENTS } from './lab-player.ts';
+import { openingLab } from './open-lab.ts';
+
+const raft = (await protocolCalled('raft'))!;
+
+let time: FakeTime;
+
+beforeEach(() => {
+  time = fakeTime();
+  vi.stubGlobal('matchMedia', () => ({ matches: false }));
+});
+
+const lab = (): LabPlayer =>
+  pacedPlayer(createPlayer(startRun(raft, setupOf(raft, { nodes: { server: 5, client: 1 }, seed: 42 }))));
+
+const lineEnd = (player: LabPlayer): number => player.run().branch.moments.length - 1;
+
+it('plays at lesson pace and records only what was shown', () => {
+  const player = lab();
+  player.play();
+  const seen: number[] = [];
+  for (let s = 0; s < 40; s++) {
+    time.pass(1000);
+    expect(lineEnd(player)).toBe(player.moment().index);
+    seen.push(player.moment().index);
+  }
+  // A heartbeat and its answers, eight messages, take about two seconds.
+  expect(seen.at(-1)).toBeGreaterThan(80);
+  expect(seen.at(-1)).toBeLessThan(240);
+  player.pause();
+  time.pass(3000);
+  expect(player.moment().index).toBe(seen.at(-1));
+});
+
+it('resumes on the same branch after a user action', () => {
+  const player = lab();
+  player.play();
+  time.pass(6000);
+  expect(player.act({ kind: 'crash', node: 'S4' })).toBe(true);
+  const { index } = player.moment();
+  expect(player.store.getState()).toMatchObject({ playing: true, current: 0 });
+  time.pass(6000);
+  expect(player.moment().index).toBeGreaterThan(index);
+  expect(player.store.getState().runs).toHaveLength(1);
+});
+
+it('stops at the next key event, or reports that there is none', () => {
+  const player = lab();
+  expect(player.playToNext(0)).toBe(true);
+  time.pass(10_000);
+  expect(player.store.getState().playing).toBe(false);
+  expect(
+    player.moment().world.nodes.filter(({ state }) => (state as { role?: string }).role === 'leader'),
+  ).toHaveLength(1);
+  expect(lineEnd(player)).toBe(player.moment().index);
+  expect(player.playToNext(0)).toBe(false);
+  player.act({ kind: 'crash', node: 'S4' });
+  expect(player.store.getState().playing).toBe(false);
+  expect(player.playToNext(0)).toBe(true);
+});
+
+const protocols = await allProtocols();
+
+/** A lab as its plain link opens it. */
+function opened(id: string, scenario = ''): LabPlayer {
+  const route = { page: 'lab', protocol: id, scenario, options: '', userActions: '' } as const;
+  return pacedPlayer(atOnce(openingLab(protocols[id]!, route)).player);
+}
+
+const leaderOf = (player: LabPlayer) => leaderIn(player.protocol, player.moment().world);
+
+/** Real ms until a condition holds. */
+function timeUntil(isSo: () => boolean): number {
+  let ms = 0;
+  for (; !isSo() && ms < 60_000; ms += 100) time.pass(100);
+  return ms;
+}
+
+it.each(['raft', 'multi-paxos', 'vr', 'pbft', 'tangaroa'])(
+  '%s shows a leader soon, and its successor',
+  (id) => {
+    for (const wait of [0, 3000, 10_000]) {
+      const player = opened(id);
+      player.play();
+      expect(timeUntil(() => leaderOf(player) !== undefined)).toBeLessThanOrEqual(2500);
+      time.pass(wait);
+      player.act({ kind: 'crash', node: leaderOf(player)!.id });
+      const takeover = timeUntil(() => leaderOf(player) !== undefined);
+      expect(takeover).toBeGreaterThan(2000);
+      expect(takeover).toBeLessThanOrEqual(8000);
+      player.close();
+    }
+  },
+);
+
+it('gives the same run whether it is played, stepped or interrupted', () => {
+  const [played, stepped] = [opened('raft'), opened('raft')];
+  played.play();
+  for (let i = 0; i < 40; i++) {
+    time.pass(777);
+    played.toggle();
+  }
+  played.pause();
+  while (lineEnd(stepped) < lineEnd(played)) stepped.stepEvent(1);
+  expect(issuedCommands(played.run().branch).byWorkload).toBeGreaterThan(1);
+  expect(stepped.run().branch.moments.map(({ action, world }) => [action, world.now])).toEqual(
+    played.run().branch.moments.map(({ action, world }) => [action, world.now]),
+  );
+});
+
+it('shows the consequence of a fault, but not of a message that is dropped while stepping', () => {
+  const show = vi.fn<() => void>();
+  const player = showingConsequences(opened('vr'), show);
+  player.act({ kind: 'drop', message: player.moment().world.inFlight[0]!.id });
+  expect(show).not.toHaveBeenCalled();
+  player.act({ kind: 'crash', node: 'S1' });
+  expect(show).toHaveBeenCalledOnce();
+});
+
+it.each([
+  ['vr', /workload has issued all/],
+  ['detector', /paused after 20,000 events/],
+])('%s pauses with a notice if it is left running', (id, notice) => {
+  const player = opened(id);
+  player.setSpeed(400);
+  player.play();
+  while (player.store.getState().playing && lineEnd(player) < 2 * MAX_UNATTENDED_EVENTS) time.pass(5000);
+  expect(player.store.getState()).toMatchObject({
+    playing: false,
+    notice: expect.stringMatching(notice) as string,
+  });
+  expect(lineEnd(player)).toBeLessThan(MAX_UNATTENDED_EVENTS + 200);
+  const end = lineEnd(player);
+  player.play();
+  time.pass(1000);
+  expect(lineEnd(player)).toBeGreaterThan(end);
+});

@@ -1,0 +1,280 @@
+// @vitest-environment dom
+import { afterEach, describe, expect, it } from 'vitest';
+import {
+  all,
+  attributes,
+  button,
+  click,
+  eventually,
+  field,
+  fill,
+  hrefOf,
+  press,
+  text,
+  texts,
+  withCleanPage,
+} from '../../../../tools/testing/dom.ts';
+import { openPage } from '../../../../tools/testing/pages.tsx';
+import { presentingStore } from '../../shell/presenting.ts';
+
+withCleanPage();
+afterEach(() => presentingStore.setState(presentingStore.getInitialState(), true));
+
+/** Three Raft servers, after the first election. */
+const RAFT = '#/lab/raft/three?seed=1&at=30&mode=paused';
+
+const node = (id: string): HTMLElement => all(`.figure [data-node=${id}]`)[0]!;
+const crashed = (): string[] => texts('.node-down .node-name');
+const leader = (): string => text('.node-crown .node-name');
+const cutLinks = (): string[] =>
+  all('.link[class*=link-cut]')
+    .map((link) => link.dataset.link!.match(/S\d/g)!.join(' '))
+    .sort();
+const event = (): number => Number(/event (\d+)/.exec(text('.playback-time'))![1]);
+
+describe('playback', () => {
+  it('steps, seeks and changes speed', async () => {
+    await openPage(RAFT);
+    expect([event(), text('.lab-status')]).toEqual([30, 'No safety violation']);
+    await click('Step', 'More playback controls');
+    expect([event(), all('.playback-rest[hidden]')]).toEqual([31, []]);
+    await click('Previous event', 'Previous event');
+    expect(event()).toBe(29);
+    await click('Go to start');
+    expect([event(), leader(), button('Previous event').disabled]).toEqual([0, '', true]);
+    await click('Go to end');
+    expect(button('Go to end').disabled).toBe(true);
+    await fill('Time', '7');
+    expect(event()).toBe(7);
+    await fill('Speed', '2');
+    await click('Play');
+    expect([field('Speed').value, text('.playback-play')]).toEqual(['2', 'Pause']);
+  });
+
+  it('goes to an event that the column lists', async () => {
+    await openPage(RAFT);
+    expect(text('.happened')).toContain(leader());
+    await click(all('.listed-event')[0]!);
+    expect(event()).toBeLessThan(30);
+    expect(all('.listed-event[aria-current]')).toEqual(all('.listed-event').slice(0, 1));
+  });
+});
+
+describe('faults', () => {
+  it('crashes, restarts and isolates a node from its menu, and resets the run', async () => {
+    await openPage(RAFT);
+    const id = leader();
+    await click(node(id));
+    expect(text('.node-menu h2')).toMatch(new RegExp(`^${id} leader`));
+    await click(`Crash ${id}`);
+    expect([crashed(), all('.node-menu')]).toEqual([[id], []]);
+    await click(node(id), `Restart ${id}`, node('S1'), 'Isolate');
+    expect([crashed(), texts('.heal-button')]).toEqual([[], ['Heal the network']]);
+    await click(node('S1'), 'Reconnect');
+    expect(all('.heal-button')).toEqual([]);
+    await click(node('S2'), 'Crash S2', 'Reset');
+    expect(crashed()).toEqual([]);
+  });
+
+  it('sends a command, and lists and fixes a wrong clock and an unsynced disk', async () => {
+    await openPage(RAFT);
+    const id = leader();
+    await click(node(id), 'More ›');
+    await fill('Command', 'X=7');
+    await click(`Send to ${id}`);
+    expect(text('.logs tbody')).toContain('X=7');
+    await click(node('S1'), 'More ›');
+    await fill('Clock', '2');
+    await click(node('S2'), 'More ›');
+    await fill('Disk', 'skip');
+    expect(texts('.faults-in-effect li')).toEqual([
+      expect.stringMatching(/S1.*clock|clock.*S1/),
+      expect.stringContaining('S2'),
+    ]);
+    await click(/^Fix:.*S1/);
+    expect(texts('.faults-in-effect li')).toEqual([expect.stringContaining('S2')]);
+  });
+
+  it('drops and duplicates a message', async () => {
+    await openPage('#/lab/raft/three?seed=1&at=1&mode=paused');
+    const inFlight = (): string | undefined =>
+      /(\d+) messages/.exec(attributes('.network', 'aria-label')[0]!)?.[1];
+    expect(inFlight()).toBe('2');
+    await click(all('[data-message]')[0]!, 'Duplicate');
+    expect(inFlight()).toBe('3');
+    await click(all('[data-message]')[0]!, 'Drop');
+    expect(inFlight()).toBe('2');
+  });
+
+  it('partitions the network, cuts one link, and refuses impossible latencies', async () => {
+    await openPage(RAFT);
+    await click('Partition');
+    await click(...['S1', 'S2', 'S3', 'C1'].map((id) => field(`${id} on side A`)));
+    expect([button('Cut 4').disabled, button('Heal all links').disabled]).toEqual([true, true]);
+    await fill(/^Min. latency/, '1999');
+    expect([button('Apply').disabled, text('#roads-help')]).toEqual([
+      true,
+      'The minimum latency must not exceed the maximum.',
+    ]);
+    await click(field('S2 on side B'), 'Cut 3 | 1');
+    await press('j');
+    expect(['S1', 'S2', 'S3'].map((id) => field(`${id} on side B`).checked)).toEqual([false, true, false]);
+    await click('Heal all links', 'Partition');
+    await fill('to', 'S3');
+    await click('Cut one way');
+    expect([cutLinks(), all('.checker-arrow').length]).toEqual([['S1 S3'], 1]);
+    await press('j');
+    await fill(/^Loss/, '25');
+    await click('Apply');
+    await press('j');
+    expect(field(/^Loss/).value).toBe('25');
+  });
+
+  it('makes a replica Byzantine, and refuses a message that it cannot construct', async () => {
+    await openPage('#/lab/pbft/four?seed=1&at=0&mode=paused');
+    const { node: id } = all('.node:not(.node-client) .node-body')[1]!.dataset;
+    await click(node(id!), 'Make it Byzantine…');
+    await fill('Make it Byzantine', attributes('.menu-strategy option', 'value')[1]!);
+    expect(texts('.node-mask .node-name')).toEqual([id]);
+    await fill('Message', 'nonsense');
+    await click('Send');
+    expect(text('.composer [role=alert]')).toContain('Not sent');
+    for (const box of all('.composer input[type=checkbox]'))
+      if ((box as HTMLInputElement).checked) await click(box);
+    expect(button('Send').disabled).toBe(true);
+  });
+
+  it('shows the camp as one general sees it', async () => {
+    await openPage('#/lab/generals/four?seed=1&at=12&mode=paused');
+    expect(all('.camp-traitor')).toHaveLength(1);
+    await fill('Viewpoint', 'L1');
+    expect(attributes('.camp', 'aria-label')[0]).toContain('as L1 sees it');
+    expect(all('.camp-traitor')).toEqual([]);
+  });
+});
+
+describe('the Setup dialog', () => {
+  it('starts a run with another cluster, seed and links, and can be undone', async () => {
+    await openPage(RAFT);
+    await click('Setup');
+    await fill('Seed', 'x');
+    await click('Start');
+    expect(document.activeElement).toBe(field('Seed'));
+    await fill('Seed', '42');
+    await click(field('Link from S1 to S2'));
+    await fill('Servers', '4');
+    await click('Start');
+    expect([all('.node:not(.node-client)').length, cutLinks()]).toEqual([4, ['S1 S2']]);
+    await eventually(() => expect(location.hash).toContain('seed=42'));
+    await click('Undo setup change');
+    expect([all('.node:not(.node-client)').length, event()]).toEqual([3, 30]);
+  });
+
+  it('fills the starting state from the run, and says where an entry is wrong', async () => {
+    await openPage(RAFT);
+    await click('Setup', 'Use current state');
+    expect(field(/^currentTerm of S2/).value).toBe('1');
+    await fill(/^currentTerm of S2/, 'many');
+    expect(attributes('.setup-grid [aria-invalid=true]', 'aria-label')).toEqual([
+      expect.stringMatching(/^currentTerm of S2/),
+    ]);
+    expect(text('.setup-grid .setup-problem')).toMatch(/^currentTerm of S2: /);
+    await click('Clear');
+    expect(field(/^currentTerm of S2/).value).toBe('');
+    await click('Example');
+    await eventually(() => expect(all('.origin-verdict')).toHaveLength(1));
+  });
+});
+
+describe('the tools', () => {
+  it.each([
+    ['Current event and state', '.inspector'],
+    ['Algorithm', '.code-procedure'],
+    ['Rules', '.rules-card'],
+    ['Legend', '.legend'],
+  ])('%s replaces the events until Back is pressed', async (tool, selector) => {
+    await openPage(RAFT);
+    await click('Tools', tool);
+    expect([all(`.lab-column ${selector}`).length > 0, all('.lab-narration')]).toEqual([true, []]);
+    await click(/Back to what happened/);
+    expect([all(`.lab-column ${selector}`), text('.lab-narration h1')]).toEqual([[], 'What happened']);
+  });
+
+  it('switches a rule off, and the model checker starts from that', async () => {
+    await openPage(RAFT);
+    await click('Tools', 'Rules');
+    await click(all('[role=switch]')[0]!);
+    expect(text('.rule-weakened')).toContain('Switched off.');
+    await press('x');
+    await click(/^Switch the rule on again/);
+    expect(text('.checker-note')).toContain('None. With all rules on');
+    const rule = all('option', field('Switch a rule off…'))[1]!;
+    const label = rule.textContent;
+    await fill('Switch a rule off…', rule.getAttribute('value')!);
+    expect(label).toContain(text('.checker-rule-name'));
+    expect(text('.checker-rule-breaks')).toContain('May violate');
+    await fill('Crashes', '3');
+    await fill('Crashes', '11');
+    await fill('Strategy', 'random');
+    expect([field('Crashes').value, field('Strategy').value]).toEqual(['3', 'random']);
+  });
+
+  it('lets the adversary choose every event, and counts and undoes the steps', async () => {
+    await openPage(RAFT);
+    await press('v');
+    await click('Start');
+    expect([text('.checker-title'), button('Undo').disabled]).toEqual([
+      expect.stringMatching(/^Violate: /),
+      true,
+    ]);
+    expect([text('.checker-score'), button('Play').disabled]).toEqual(['0 steps used', true]);
+    await click(
+      all('[aria-label="Moves for S2"] button').find((move) => /timer|times out/.test(move.textContent))!,
+    );
+    expect([text('.checker-score'), texts('.node-question .node-name')]).toEqual(['1 step used', ['S2']]);
+    await click(all('.choices-message button')[0]!);
+    expect(text('.checker-score')).toBe('2 steps used');
+    await click('Undo');
+    expect(text('.checker-score')).toBe('1 step used');
+    await click('Change goal');
+    expect(text('.checker-title')).toBe('Be the adversary');
+  });
+
+  it('answers questions about the state, and follows the run to another state', async () => {
+    await openPage(RAFT);
+    await click('Tools', 'Ask about this state');
+    expect([text('.ask-panel h1'), button('Return to this state').disabled]).toEqual([
+      'The state at event 30',
+      true,
+    ]);
+    expect(text('.ask-answer')).toContain('S1: ');
+    await click('Go to start');
+    expect(text('.ask-panel h1')).toBe('The starting state');
+  });
+
+  it('toggles the diagram and the workload, and presents the figure', async () => {
+    await openPage(RAFT);
+    await click('Tools', 'Show the space-time diagram');
+    expect([all('.space-time').length, all('.run-strip').length]).toEqual([1, 0]);
+    await click('Tools', 'Start the workload', 'Tools');
+    expect(hrefOf('Side by side')).toBe('#/beside/raft/three/raft/three?seed=1');
+    await click('Stop the workload', 'Present');
+    expect([all('.figure-presentation').length, all('.lab-column').length]).toEqual([1, 0]);
+    await click('Exit');
+    expect(document.activeElement).toBe(button('Present'));
+  });
+});
+
+it('applies a fault to both runs side by side, unless that is switched off', async () => {
+  await openPage('#/beside/raft/three/raft/three?seed=1');
+  const down = (): string[][] =>
+    ['left', 'right'].map((side) => texts(`[data-side=${side}] .node-down .node-name`));
+  await click(node('S1'), 'Crash S1');
+  expect(down()).toEqual([['S1'], ['S1']]);
+  await click(
+    field('Same faults on both'),
+    all('[data-side=right] .node-body[data-node=S2]')[0]!,
+    'Crash S2',
+  );
+  expect(down()).toEqual([['S1'], ['S1', 'S2']]);
+});

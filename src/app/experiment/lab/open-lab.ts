@@ -1,0 +1,113 @@
+/** Builds a lab from its route. */
+import type { Replay } from '../../../simulator/drivers/replay.ts';
+import type { Protocol, Scenario } from '../../../engine/protocol.ts';
+import type { Options } from '../../../engine/world.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { stateModelOf } from '../../../protocols/kit/states/model.ts';
+import type { CheckerMode } from '../../parts/checker/CheckerColumn.tsx';
+import { goalOf } from '../../parts/checker/goal.ts';
+import type { Route } from '../../../playback/links/route.ts';
+import { openingPlayer } from '../../../playback/lab/open-run.ts';
+import { RECORDED_RUN } from '../../../playback/lab/recorded-run.ts';
+import { decidesOnce, workloadOf } from '../../../playback/lab/workload.ts';
+import type { StateOrigin } from '../../../playback/lab/reach-state.ts';
+
+/** The route of the lab page. */
+export type LabRoute = Extract<Route, { page: 'lab' }>;
+
+/** The modes that open Setup and the questions about the state. */
+const TOOLS = ['setup', 'ask'] as const;
+
+/** A lab ready to play. */
+export interface Lab {
+  readonly protocol: Protocol;
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly options: Options;
+  readonly player: Player;
+  /** Index of the last moment of the scenario's own script. */
+  readonly start: number;
+  /** How the entered starting state arises, if there is one. */
+  readonly origin?: StateOrigin | undefined;
+  /** A warning about the URL, if any. */
+  readonly warning: string | undefined;
+  /** Undefined if the route does not open the checker. */
+  readonly checker: CheckerSettings | undefined;
+  /** The tool that the route opens instead, if any. */
+  readonly tool: (typeof TOOLS)[number] | undefined;
+  /** Whether it starts playing by itself, unless the user prefers reduced motion. */
+  readonly opensRunning: boolean;
+}
+
+/** Whether it starts from a state that was entered, or recorded in a lesson. */
+const hasOwnState = ({ origin, options }: Pick<Lab, 'origin' | 'options'>): boolean =>
+  origin !== undefined || RECORDED_RUN in options;
+
+/** Whether the cluster or its starting state differs from what the scenario's title and description say. */
+export function isCustom(lab: Lab): boolean {
+  const { scenario, player } = lab;
+  const { byKind } = player.moment().world.setup.cluster;
+  return (
+    hasOwnState(lab) ||
+    [...byKind.keys(), ...Object.keys(scenario.nodes)].some(
+      (kind) => (byKind.get(kind)?.length ?? 0) !== (scenario.nodes[kind] ?? 0),
+    )
+  );
+}
+
+export const scenarioTitle = (lab: Lab): string =>
+  RECORDED_RUN in lab.options ? 'From a lesson' : isCustom(lab) ? 'Custom setup' : lab.scenario.title;
+
+/** The checker panel's mode and goal. */
+export interface CheckerSettings {
+  readonly mode: CheckerMode;
+  /** The id of a goal; empty: none is chosen. */
+  readonly goal: string;
+}
+
+/** Reads the checker's mode and goal from the route, with warnings for invalid values. */
+function readCheckerSettings(
+  protocol: Protocol,
+  { mode = '', goal = '' }: LabRoute,
+): { readonly checker: CheckerSettings | undefined; readonly warnings: readonly string[] } {
+  if (mode === 'find') return { checker: { mode, goal: '' }, warnings: [] };
+  if (mode !== 'adversary')
+    return {
+      checker: undefined,
+      warnings: mode === '' ? [] : [`The lab has no mode “${mode.slice(0, 40)}”.`],
+    };
+  const isKnown = goal === '' || goalOf(protocol, goal) !== undefined;
+  return {
+    checker: { mode, goal: isKnown ? goal : '' },
+    warnings: isKnown ? [] : [`There is no goal “${goal.slice(0, 40)}”. Choose one from the list.`],
+  };
+}
+
+/** Replays the route's run incrementally. */
+export function* openingLab(protocol: Protocol, route: LabRoute): Replay<Lab> {
+  const { warnings: runWarnings, ...opened } = yield* openingPlayer(protocol, route);
+  const tool = TOOLS.find((name) => name === route.mode && (name !== 'ask' || stateModelOf(protocol)));
+  const { checker, warnings: modeWarnings } = readCheckerSettings(
+    protocol,
+    tool || route.mode === 'paused' ? { ...route, mode: '' } : route,
+  );
+  const warnings = [...runWarnings, ...modeWarnings];
+  const isFresh =
+    route.userActions === '' &&
+    route.at === undefined &&
+    !route.mode &&
+    !hasOwnState(opened) &&
+    !opened.scenario.held &&
+    !opened.scenario.awaitsUser;
+  if (route.workload === 'on' || (isFresh && route.workload !== 'off'))
+    opened.player.store.setState({ workload: workloadOf(protocol) });
+  return {
+    protocol,
+    ...opened,
+    checker,
+    tool,
+    // A protocol that decides once would be over before the user could cause a fault.
+    opensRunning: isFresh && !decidesOnce(protocol),
+    warning: warnings.length > 0 ? warnings.join(' ') : undefined,
+  };
+}

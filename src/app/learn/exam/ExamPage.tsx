@@ -1,0 +1,88 @@
+/** A topic's open exam questions with their model answers, or the list of topics. */
+import type { ReactElement } from 'react';
+import { course } from 'virtual:course';
+import { exams } from 'virtual:exams';
+import { Header } from '../../shell/Header.tsx';
+import { ProseView } from '../../parts/stop/ProseView.tsx';
+import { useTitle } from '../../parts/workbench/hooks.ts';
+import type { ExamQuestion } from './exam.ts';
+import './exam.css';
+
+const topics = course.topics.filter(({ id }) => Object.hasOwn(exams, id));
+
+const reveal = (item: HTMLElement | null): void => item?.scrollIntoView();
+
+function Question({
+  question,
+  answer,
+  steps,
+  isWanted,
+}: ExamQuestion & { readonly isWanted: boolean }): ReactElement {
+  return (
+    <li ref={isWanted ? reveal : undefined}>
+      <ProseView prose={question} />
+      <details open={isWanted}>
+        <summary>Model answer</summary>
+        <ProseView prose={answer} />
+        <p className="exam-steps flow">
+          Review:
+          {steps.map(({ title, href }) => (
+            <a key={href} href={href}>
+              {title}
+            </a>
+          ))}
+        </p>
+      </details>
+    </li>
+  );
+}
+
+/** `name` is the id of a topic, or empty. `question` is the number of the one to show. */
+export function ExamPage({
+  name,
+  question: wanted,
+}: {
+  readonly name: string;
+  readonly question?: number | undefined;
+}): ReactElement {
+  const topic = topics.find(({ id }) => id === name);
+  const title = topic ? `Exam questions: ${topic.title}` : 'Exam questions';
+  useTitle(title);
+  return (
+    <>
+      <Header section="Practice" crumbs={['Exam questions']} />
+      <main className="exam" id="main">
+        <h1>{title}</h1>
+        {!topic && name !== '' && (
+          <p role="alert">There is no topic called “{name.slice(0, 40)}”. Choose one below.</p>
+        )}
+        <p className="aside">
+          Write your own answer first, as you would in an exam. Then compare it with the model answer.
+        </p>
+        {topic && (
+          <ol className="exam-questions">
+            {exams[topic.id]!.map((question, i) => (
+              <Question key={i} {...question} isWanted={i + 1 === wanted} />
+            ))}
+          </ol>
+        )}
+        <nav aria-label="Topics">
+          {topic && <h2 className="label">Other topics</h2>}
+          <ul className="exam-topics">
+            {topics.map(
+              ({ id, title }) =>
+                id !== name && (
+                  <li key={id}>
+                    <a href={`#/exam/${id}`}>{title}</a>
+                  </li>
+                ),
+            )}
+          </ul>
+        </nav>
+        <p className="exam-more">
+          For exercises that are checked as you go, see the <a href="#/practice">practice problems</a>.
+        </p>
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,173 @@
+/** The lesson page: text and questions beside the figure. */
+import { type ReactElement, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Protocol } from '../../../engine/protocol.ts';
+import { isArchived } from '../../../course/lesson/ids/id.ts';
+import type { Lesson } from '../../../course/lesson/lesson.ts';
+import type { SecondRun } from '../../../playback/player/lesson-player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { MenuItem } from '../../../views/ui/Menu.tsx';
+import { writeRoute } from '../../../playback/links/route.ts';
+import { LessonMenuItems } from '../../parts/controls/LessonMenuItems.tsx';
+import { usePlayedFaults } from '../../parts/stop/usePlayedFaults.ts';
+import { Header } from '../../shell/Header.tsx';
+import { LessonColumn } from '../../parts/stop/LessonColumn.tsx';
+import { PropertyStatus } from '../../parts/workbench/lazy-figure-parts.ts';
+import { Workbench } from '../../parts/workbench/Workbench.tsx';
+import { presentingStore, isPresenting, present } from '../../shell/presenting.ts';
+import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
+import { useEarlyKey, useShortcuts } from '../../shell/keyboard.ts';
+import {
+  figureCaption,
+  addressOf,
+  endOf,
+  type LessonRoute,
+  openLesson,
+} from '../../parts/course/open-lesson.ts';
+import { noteProgress } from '../../parts/course/progress.ts';
+import { lessonShortcuts } from '../../parts/controls/shortcuts.ts';
+import { usePage } from '../../parts/controls/usePage.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
+import { keepAddress } from '../../shell/address.ts';
+import { useStopView } from '../../parts/stop/useStopView.ts';
+
+// Presentation mode loads after the lesson.
+const PresentationLayer = lazyPart(
+  async () => (await import('../../parts/presentation/PresentationLayer.tsx')).PresentationLayer,
+  {
+    isWanted: isPresenting,
+    onClose: () => present(false),
+  },
+);
+
+export function LessonPage({
+  lesson,
+  protocol,
+  beside,
+  route,
+}: {
+  readonly lesson: Lesson;
+  readonly protocol: Protocol;
+  readonly beside: SecondRun | undefined;
+  readonly route: LessonRoute;
+}): ReactElement {
+  // The address is read when the page opens; from then on the page writes it.
+  const [{ lessonPlayer, warning }] = useState(() => openLesson(lesson, protocol, beside, route));
+  const { player } = lessonPlayer;
+  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const [resumed] = useState(route.isResumed ? stopIndex : -1);
+  const { presenting } = useStore(presentingStore);
+  const state = usePlayer(player, Infinity);
+  const page = usePage(player, route.also);
+  const { selection, onSelect, dialog, setDialog } = page;
+  const here = lessonPlayer.playback.stops[stopIndex]!;
+  const view = useStopView(lessonPlayer);
+  const { step, hidden, isWhatIf: isOff } = view;
+  const isLast = stopIndex === lessonPlayer.playback.stops.length - 1;
+  useTitle(`${step.title} · ${lesson.title}`);
+
+  useEffect(() => () => player.close(), [player]);
+  usePlayedFaults(lessonPlayer);
+  // Answer storage is loaded lazily, because the first render does not need it.
+  useEffect(() => {
+    const kept = import('../../parts/course/answers.ts').then(({ keepAnswers }) => keepAnswers(lessonPlayer));
+    return () => void kept.then((stop) => stop());
+  }, [lessonPlayer]);
+  // Play the opening animation unless the URL names a step.
+  useEffect(() => {
+    if (route.step === undefined && lessonPlayer.currentStop().to > lessonPlayer.currentStop().from)
+      lessonPlayer.replayStop();
+  }, [route.step, lessonPlayer]);
+
+  useEffect(() => {
+    // A what-if may play for a long time, and its actions should survive a reload.
+    if (state.playing && !isOff) return undefined;
+    const address = addressOf(lessonPlayer);
+    if (!isOff && !isArchived(lesson.id)) noteProgress(lesson, here.step, address, isLast);
+    return keepAddress(address);
+  }, [
+    stopIndex,
+    here.step,
+    isLast,
+    isOff,
+    state.playing,
+    state.index,
+    state.version,
+    state.why,
+    lesson,
+    lessonPlayer,
+  ]);
+
+  const onNext = (): void => {
+    onSelect(undefined);
+    if (isLast && !moving && !isOff) window.location.hash = endOf(lesson);
+    else lessonPlayer.next();
+  };
+  const onOverview = (): void => setDialog('overview');
+  useShortcuts(lessonShortcuts({ ...page.handlers, lesson: lessonPlayer, onOverview, onNext }));
+  const onPresent = useEarlyKey();
+
+  return (
+    <>
+      {!presenting && (
+        <Workbench
+          view={view}
+          caption={figureCaption(here.step + 1, view.caption)}
+          handlers={page.handlers}
+          onToggle={() => lessonPlayer.toggle()}
+          narrated
+          hasAnswers
+          header={
+            <Header
+              crumbs={[player.protocol.title, lesson.title]}
+              middle={
+                // Side by side each figure has its own.
+                !view.beside && !hidden.violations && <PropertyStatus player={player} compact={3} />
+              }
+              actions={
+                <>
+                  <Button variant="quiet" icon="present" onClick={() => present(true, true)}>
+                    Present
+                  </Button>
+                  <Button variant="quiet" icon="link" onClick={page.handlers.onShare}>
+                    Share
+                  </Button>
+                </>
+              }
+              more={
+                <>
+                  <LessonMenuItems lessonPlayer={lessonPlayer} page={page} />
+                  <MenuItem href={writeRoute({ page: 'article', lesson: lesson.id, step: step.id })}>
+                    Read as article
+                  </MenuItem>
+                </>
+              }
+              onHelp={page.handlers.onHelp}
+            />
+          }
+          side={
+            <LessonColumn
+              lessonPlayer={lessonPlayer}
+              warning={warning}
+              onRestart={stopIndex === resumed ? () => lessonPlayer.go(0) : undefined}
+              onNext={onNext}
+              onOverview={onOverview}
+              onWholeAlgorithm={() => setDialog('algorithm')}
+            />
+          }
+        />
+      )}
+      <PresentationLayer
+        lessonPlayer={lessonPlayer}
+        selection={selection}
+        onSelect={onSelect}
+        onNext={onNext}
+        covered={dialog !== undefined}
+        onUncover={() => setDialog(undefined)}
+        onReady={onPresent}
+      />
+      <PageDialogs page={page} player={player} beside={lessonPlayer.beside} lesson={lessonPlayer} />
+    </>
+  );
+}

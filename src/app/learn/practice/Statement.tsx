@@ -1,0 +1,61 @@
+/** A problem's statement and data, on screen and on paper. */
+import type { ReactElement } from 'react';
+import { inlineOf } from '../../../course/practice/inline.ts';
+import type { PracticeProblem } from '../../../course/practice/problem.ts';
+import { hueOf, hueStyle } from '../../../views/shared/drawing/epoch.ts';
+import { HistoryChart } from '../../../views/panels/operations/Chart.tsx';
+import { InlineText } from '../../parts/stop/ProseView.tsx';
+import './practice.css';
+
+export const ProblemText = ({ text }: { readonly text: string }): ReactElement => (
+  <InlineText text={inlineOf(text)} />
+);
+
+export function Statement({
+  statement,
+  table,
+  history,
+}: Pick<PracticeProblem, 'statement' | 'table' | 'history'>): ReactElement {
+  const { caption, columns, rows, termsFrom = Infinity } = table;
+  return (
+    <div className="problem-statement">
+      <p>
+        <ProblemText text={statement} />
+      </p>
+      {history && (
+        <div className="problem-history" aria-hidden="true">
+          <HistoryChart
+            bars={history}
+            clients={[...new Set(history.map(({ client }) => client))].sort()}
+            until={Infinity}
+            nameOf={(client) => <b>{client}</b>}
+          />
+        </div>
+      )}
+      <table>
+        <caption>{caption}</caption>
+        <thead>
+          <tr>
+            {columns.map((name) => (
+              <th key={name} scope="col">
+                {name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(([name, ...cells]) => (
+            <tr key={name}>
+              <th scope="row">{name}</th>
+              {cells.map((cell, i) => (
+                <td key={i} style={i + 1 >= termsFrom && cell ? hueStyle(hueOf(Number(cell))) : undefined}>
+                  {cell}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+/** A whole lesson as one scrolling page, with its figures, notes and answers. */
+import { type ReactElement, useState } from 'react';
+import { playLesson } from '../../../../course/lesson/playback/playback.ts';
+import { figuresIn, printedSteps } from '../../../../course/lesson/printed.ts';
+import { Button } from '../../../../views/ui/Button.tsx';
+import { LinkedTerms } from '../../../parts/stop/LinkedTerms.tsx';
+import type { LoadedLesson } from '../../../parts/course/loaded-lesson.ts';
+import { endOf, unknownStepWarning } from '../../../parts/course/open-lesson.ts';
+import { InlineText } from '../../../parts/stop/ProseView.tsx';
+import { type RouteOf, writeRoute } from '../../../../playback/links/route.ts';
+import { jumpTo, ReferenceLayout } from '../ReferenceLayout.tsx';
+import { ArticleFigure, TaskFigure } from './ArticleFigure.tsx';
+import { ArticleIntro } from './ArticleIntro.tsx';
+import { ArticleSections } from './ArticleSections.tsx';
+import type { PlayedScript } from '../../../parts/stop/still-views.ts';
+import { FramedFigure } from './FramedFigure.tsx';
+import './article.css';
+
+const BUTTON = 'button button-default button-medium';
+
+export function ArticlePage({
+  lesson,
+  protocol,
+  beside,
+  route: { step: wanted, figure: number },
+}: LoadedLesson & { readonly route: RouteOf<'article'> }): ReactElement {
+  const [played] = useState((): PlayedScript => {
+    const { branch, stops, beside: second } = playLesson(lesson, protocol, beside?.protocol);
+    return { lesson, stops, runs: [{ protocol, branch }, ...(second ? [second] : [])] };
+  });
+  const [withAnswers, setWithAnswers] = useState(false);
+  const figure = figuresIn(printedSteps(lesson)).find((one) => one.number === number);
+  if (figure) return <FramedFigure played={played} figure={figure} />;
+  const { id, title, lang, steps, task } = lesson;
+  const isKnown = steps.some((step) => step.id === wanted);
+  return (
+    <ReferenceLayout
+      title={title}
+      kind="Article"
+      className="article"
+      lang={lang}
+      target={isKnown ? `step-${wanted}` : undefined}
+    >
+      {wanted !== undefined && !isKnown && <p role="alert">{unknownStepWarning(wanted.slice(0, 40))}</p>}
+      <p className="reference-tools flow" lang="en">
+        <a className="button button-primary button-medium" href={writeRoute({ page: 'lesson', lesson: id })}>
+          Play the lesson
+        </a>
+        <Button onClick={() => setWithAnswers(!withAnswers)}>
+          {withAnswers ? 'Hide answers' : 'Show all answers'}
+        </Button>
+        <a className={BUTTON} href={writeRoute({ page: 'handout', lesson: id, notes: false, seen: false })}>
+          Printable handout
+        </a>
+        <a className={BUTTON} href={`#/reference/${protocol.id}`}>
+          Protocol summary
+        </a>
+      </p>
+      <ArticleIntro
+        lesson={lesson}
+        linkTo={(step) => ({
+          href: writeRoute({ page: 'article', lesson: id, step: step.id }),
+          onClick(event) {
+            if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+            event.preventDefault();
+            history.replaceState(null, '', event.currentTarget.hash);
+            jumpTo(`step-${step.id}`);
+          },
+        })}
+      />
+      <LinkedTerms lesson={lesson}>
+        <ArticleSections played={played} Figure={ArticleFigure} withAnswers={withAnswers} />
+      </LinkedTerms>
+      <section>
+        {task && (
+          <>
+            <h2 lang="en">Task</h2>
+            <p className="reference-lead">
+              <InlineText text={task.text} /> <InlineText text={task.more} />
+            </p>
+            <TaskFigure played={played} />
+          </>
+        )}
+        <p className="reference-tools flow" lang="en">
+          <a className={BUTTON} href={endOf(lesson)}>
+            {task ? 'Try the task' : 'Lesson summary'}
+          </a>
+          <a className={BUTTON} href="#/">
+            All lessons
+          </a>
+        </p>
+      </section>
+    </ReferenceLayout>
+  );
+}

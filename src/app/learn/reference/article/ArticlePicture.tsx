@@ -1,0 +1,63 @@
+/** One moment of a run at full size. */
+import { type ReactElement, use, useEffect, useState } from 'react';
+import { createPlayer } from '../../../../playback/player/player.ts';
+import type { Schedule } from '../../../../simulator/timeline/schedule.ts';
+import { AssumedSize } from '../../../../views/shared/drawing/size.ts';
+import { Figure } from '../../../parts/workbench/Figure.tsx';
+import { useNarration } from '../../../parts/workbench/hooks.ts';
+import { SpaceTimeDiagram } from '../../../parts/workbench/SpaceTimeDiagram.tsx';
+import { argumentOf, forPrint, noteOn, type StillView } from '../../../parts/workbench/figure-view.ts';
+import type { RunFigureProps } from '../../../parts/workbench/RunFigure.tsx';
+
+export interface ArticlePictureProps extends Pick<RunFigureProps, 'title' | 'besideNote'> {
+  readonly view: StillView;
+  /** Its accessible name. */
+  readonly name: string;
+  /** Each new value plays the run from that moment up to the view's. */
+  readonly replay?: { readonly from: number; readonly schedule: Schedule } | undefined;
+}
+
+/** In px, inside the border that article.css draws. */
+const DIAGRAM_HEIGHT = 169;
+
+export function ArticlePicture({ view, name, title, besideNote, replay }: ArticlePictureProps): ReactElement {
+  const { run, index, show, focus = 'network' } = view;
+  const [player] = useState(() => createPlayer(run, index));
+  useEffect(() => {
+    if (!replay) return;
+    player.seekIndex(replay.from);
+    player.playOut(replay.schedule, (isOver) => isOver && player.seekIndex(index));
+  }, [player, index, replay]);
+  useEffect(() => () => player.close(), [player]);
+  // Acting on the nodes would change the run. Tables stay usable, because they scroll and have tabs.
+  const disableNodes = (picture: HTMLElement | null): void =>
+    void picture
+      ?.querySelector('.figure-main')
+      ?.toggleAttribute('inert', focus === 'network' || focus === 'sequence');
+  const assumed = use(AssumedSize);
+  const said = useNarration(player)?.happened ?? 'The initial state.';
+  return (
+    <div className="article-picture" data-argument={argumentOf(view)?.kind} ref={disableNodes}>
+      {focus !== 'argument' && (
+        <p className="visually-hidden">
+          {said} {noteOn(view)}
+        </p>
+      )}
+      <Figure
+        view={forPrint({ ...view, player })}
+        {...{ title, besideNote }}
+        name={title ? `${name}, ${title}` : name}
+        showProperties
+        quiet
+        locksLinks
+      />
+      {show?.includes('space-time') && focus === 'network' && (
+        <div className="article-diagram" inert>
+          <AssumedSize value={assumed && { ...assumed, height: DIAGRAM_HEIGHT }}>
+            <SpaceTimeDiagram player={player} />
+          </AssumedSize>
+        </div>
+      )}
+    </div>
+  );
+}

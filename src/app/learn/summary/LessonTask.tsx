@@ -1,0 +1,261 @@
+/** A lesson's final task: the student makes moves in the figure until the goal holds. */
+import { Fragment, type ReactElement, useCallback, useEffect, useId, useState } from 'react';
+import { due } from '../../../engine/enabled.ts';
+import { LINK_MOVES, MENU_MOVES } from './sample-moves.ts';
+import { findInFlight, type World } from '../../../engine/world.ts';
+import {
+  allows,
+  doneAt,
+  type Move,
+  movesOf,
+  nextMove,
+  type OpenTask,
+  openTask,
+  runFor,
+  taskPanels,
+  advancesRounds,
+} from '../../../course/lesson/playback/task.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { ChoiceList } from '../../parts/checker/ChoiceList.tsx';
+import { choiceInWords } from '../../parts/checker/choices.ts';
+import { Announcer } from '../../parts/workbench/Announcer.tsx';
+import { Figure } from '../../parts/workbench/Figure.tsx';
+import { usePlayer } from '../../parts/workbench/hooks.ts';
+import { SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
+import { InlineText } from '../../parts/stop/ProseView.tsx';
+import { taskCommands } from './task-commands.ts';
+import { taskPlayerFor, type TaskPlayer } from './task-player.ts';
+import { plural } from '../../../engine/words.ts';
+import { TaskExplanation } from './TaskExplanation.tsx';
+import { takeHeldFocus } from '../../shell/focus.ts';
+import './task.css';
+
+const instructionText = (canDeliver: boolean): string =>
+  canDeliver
+    ? 'Click a message to deliver it, or a node to see its moves.'
+    : 'Click a node or a message to see its moves.';
+
+const compareWithSolution = (n: number, known: number): string =>
+  n > known
+    ? `It can be done in ${known}.`
+    : n === known
+      ? 'That matches the reference solution.'
+      : `The reference solution takes ${known}.`;
+
+const hintText = (move: string, left: number): string =>
+  left === 0 ? `${move}. This solves the task.` : `${move}. Then ${plural(left, 'move')} to go.`;
+
+/** How many unmet goals are named at once. */
+const MAX_UNMET_SHOWN = 2;
+
+/** The task of a lesson; nothing if it has none. */
+export function LessonTask({ lessonPlayer }: { readonly lessonPlayer: LessonPlayer }): ReactElement | null {
+  const { lesson, player, playback } = lessonPlayer;
+  const [game] = useState(() => {
+    const open =
+      lesson.task && openTask(lesson.task, runFor(lesson.task, player.protocol, playback), () => undefined);
+    return open && { open, controller: taskPlayerFor(open) };
+  });
+  if (!lesson.task) return null;
+  if (!game) return <p role="alert">This task could not be loaded.</p>;
+  return <Game {...game} show={taskPanels(lesson.task, lesson)} />;
+}
+
+function Game({
+  open,
+  controller,
+  show,
+}: {
+  readonly open: OpenTask;
+  readonly controller: TaskPlayer;
+  readonly show: OpenTask['task']['show'];
+}): ReactElement {
+  const { task, base } = open;
+  const { protocol } = controller;
+  const heading = useId();
+  const { index, moment, notice, playing } = usePlayer(controller, Infinity);
+  const [selection, setSelection] = useState<Selection>();
+  /** The number of text hints given, and the moment for which a move was suggested. */
+  const [hints, setHints] = useState(0);
+  const [hintedAt, setHintedAt] = useState<string>();
+  useEffect(() => () => controller.close(), [controller]);
+
+  const { branch } = controller.run();
+  const { world } = moment;
+  const ends = movesOf(branch, base, index);
+  const done = doneAt(open, branch, index);
+  const used = done === undefined ? ends.length : ends.indexOf(done) + 1;
+  const rule = done === undefined ? open.violated(branch, index) : undefined;
+  const isOver = done === undefined && (rule !== undefined || used >= (task.moves ?? Infinity));
+  const missing = rule
+    ? [rule]
+    : used > 0 && done === undefined
+      ? open.unmet(branch, index).slice(0, MAX_UNMET_SHOWN)
+      : [];
+  const may = (move: Move): boolean => done === undefined && !isOver && allows(task, protocol, move);
+  const canDeliver = allows(task, protocol, { kind: 'deliver', message: 0 });
+  const canLose = ['drop', 'duplicate'].some((kind) =>
+    allows(task, protocol, { kind: kind as 'drop', message: 0 }),
+  );
+
+  const here = `${branch.id} ${index}`;
+  const hint = (): void => {
+    if (hints < task.hints.length) setHints(hints + 1);
+    else setHintedAt(here);
+  };
+  const next = hintedAt === here ? nextMove(open, world) : undefined;
+  const inRounds = advancesRounds(protocol, world);
+  const inWords = (move: Move): string =>
+    move.kind === 'settle'
+      ? inRounds
+        ? 'Run all rounds'
+        : 'Deliver all messages'
+      : choiceInWords(protocol, world, move);
+  const make = (move: Move): void => {
+    setSelection(undefined);
+    controller.make(move);
+  };
+  /** The last move after which the run was still on the reference solution. */
+  const fork = [base, ...ends].findLastIndex((end) => nextMove(open, branch.moments[end]!.world));
+  const select = (wanted: Selection | undefined): void => {
+    const message = wanted?.kind === 'message' ? findInFlight(world, wanted.id) : undefined;
+    // If delivery is the only option, skip the menu.
+    if (message && may({ kind: 'deliver', message: message.id }) && !canLose && message.lost === '')
+      make({ kind: 'deliver', message: message.id });
+    else setSelection(wanted);
+  };
+  const hasMenuMoves = MENU_MOVES.some(may);
+  const extra = useCallback((now: World) => taskCommands(open, now), [open]);
+  const isQuiet = inRounds ? !due(world) : world.inFlight.length === 0;
+  // An attempt has also ended when its messages or rounds have run out.
+  const hasSettled = used > 0 && (moment.by === 'clock' || moment.message !== undefined) && isQuiet;
+  const hasFailed = done === undefined && !playing && (isOver || hasSettled);
+
+  return (
+    <section className="task" aria-labelledby={heading} data-done={done !== undefined || undefined}>
+      <Figure
+        view={{ player: controller, show }}
+        selection={selection}
+        onSelect={select}
+        quiet
+        locksLinks={!LINK_MOVES.some((move) => allows(task, protocol, move))}
+      />
+      <div className="task-column">
+        <header className="task-head">
+          <p className="label">Your turn</p>
+          <h1 id={heading} ref={takeHeldFocus}>
+            <InlineText text={task.text} />
+          </h1>
+          {task.more.length > 0 && (
+            <p className="prose-text">
+              <InlineText text={task.more} />
+            </p>
+          )}
+        </header>
+        <div className="task-bar">
+          <div className="task-says" role="status">
+            {done !== undefined ? (
+              <p>
+                <b className="ok">✓ {`Solved in ${plural(used, 'move')}.`}</b>{' '}
+                {compareWithSolution(used, open.solution.length)} <InlineText text={task.why} />
+              </p>
+            ) : (
+              <p>
+                {notice ??
+                  (used === 0
+                    ? instructionText(canDeliver)
+                    : task.moves === undefined
+                      ? `${plural(used, 'move')} so far.`
+                      : `${used} of ${plural(task.moves, 'move')} used.`)}{' '}
+                {missing.map(({ line: key, text, feedback }) => (
+                  <Fragment key={key}>
+                    {feedback ? (
+                      <InlineText text={feedback} />
+                    ) : rule ? (
+                      `Not allowed: ${text}.`
+                    ) : (
+                      `Not true yet: ${text}.`
+                    )}{' '}
+                  </Fragment>
+                ))}
+                {(isOver || (hasFailed && inRounds)) && <b>Undo a move, or reset the task.</b>}
+              </p>
+            )}
+            {done === undefined && hints > 0 && hintedAt !== here && (
+              <p className="aside task-hint">
+                <InlineText text={task.hints[hints - 1]!} />
+              </p>
+            )}
+            {done === undefined && hintedAt === here && (
+              <p className="aside task-hint">
+                {next
+                  ? hintText(inWords(next.move), next.left)
+                  : `You left the reference solution ${plural(ends.length - fork, 'move')} ago.`}{' '}
+                <Button
+                  size="small"
+                  onClick={() =>
+                    next ? make(next.move) : controller.seekIndex([base, ...ends][fork] ?? base)
+                  }
+                >
+                  {next ? 'Make this move' : 'Undo to that point'}
+                </Button>
+              </p>
+            )}
+          </div>
+          <div className="flow">
+            {allows(task, protocol, { kind: 'settle' }) && (
+              <Button
+                onClick={() => make({ kind: 'settle' })}
+                disabled={!may({ kind: 'settle' }) || isQuiet || playing}
+              >
+                {inRounds ? 'Run all rounds' : 'Deliver all messages'}
+              </Button>
+            )}
+            {done === undefined && <Button onClick={hint}>Hint</Button>}
+            <Button onClick={() => controller.seekIndex(ends.at(-2) ?? base)} disabled={ends.length === 0}>
+              Undo
+            </Button>
+            <Button onClick={() => controller.seekIndex(base)} disabled={ends.length === 0}>
+              Reset
+            </Button>
+          </div>
+        </div>
+        <TaskExplanation
+          player={controller}
+          start={base}
+          hasFailed={hasFailed}
+          goal={missing.map(({ text }) => text).join(' ')}
+        />
+        <details
+          className="task-all"
+          onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: 'nearest' })}
+        >
+          <summary>List available moves</summary>
+          <ChoiceList
+            player={controller}
+            allows={may}
+            extra={extra}
+            onMenu={hasMenuMoves ? (id) => setSelection({ kind: 'node', id }) : undefined}
+            empty={
+              done === undefined && !isOver
+                ? 'Select a node in the figure to see its moves, or use the buttons above.'
+                : undefined
+            }
+          />
+        </details>
+      </div>
+      <SelectionMenu
+        withState
+        canAsk
+        within=".task"
+        player={controller}
+        selection={selection}
+        onClose={() => setSelection(undefined)}
+        allows={may}
+      />
+      <Announcer player={controller} />
+    </section>
+  );
+}

@@ -1,0 +1,154 @@
+/** Reviews questions missed at least a week ago, with different servers and seeds. */
+import { type ReactElement, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { lessons } from 'virtual:lessons';
+import { questionsOf } from '../../../course/lesson/questions.ts';
+import { variantOf } from '../../../course/lesson/playback/variant.ts';
+import { createLessonPlayer, type LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { LoadFailureNotice, Loading } from '../../../views/ui/lazy.tsx';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { allAnswers, keepAnswers, missedBefore } from '../../parts/course/answers.ts';
+import { nextLabel, StepBlocks } from '../../parts/stop/LessonColumn.tsx';
+import { withRuns } from '../../parts/course/loaded-lesson.ts';
+import { useRevealStop } from '../../parts/stop/reveal-stop.ts';
+import { useShortcuts } from '../../shell/keyboard.ts';
+import { Header } from '../../shell/Header.tsx';
+import { useTitle } from '../../parts/workbench/hooks.ts';
+import { Workbench } from '../../parts/workbench/Workbench.tsx';
+import { useStopView } from '../../parts/stop/useStopView.ts';
+import { StopAnnouncer } from '../../parts/stop/StopAnnouncer.tsx';
+
+/** A question and the player that shows it. */
+interface Asked {
+  readonly lessonPlayer: LessonPlayer;
+  readonly from: string;
+  /** Index of the stop that answers it. */
+  readonly answer: number;
+}
+
+/** Loads a variant of the question's lesson at the question; undefined if it no longer exists. */
+async function open(name: string, seed: number): Promise<Asked | undefined> {
+  const [id = ''] = name.split('/');
+  const entry = Object.hasOwn(lessons, id) ? lessons[id] : undefined;
+  const loaded = entry && (await withRuns((await entry.load()).lesson));
+  if (!loaded) return undefined;
+  const lesson = variantOf(loaded.lesson, loaded.protocol, seed);
+  const question = questionsOf(lesson).find((one) => one.name === name);
+  if (!question) return undefined;
+  const { step, block } = question;
+  const lessonPlayer = createLessonPlayer(lesson, loaded.protocol, loaded.beside, [step, step]);
+  const { stops } = lessonPlayer.playback;
+  lessonPlayer.go(stops.findIndex(({ asks }) => asks === block));
+  return {
+    lessonPlayer,
+    from: lesson.title,
+    answer: stops.findIndex(({ answers }) => answers.includes(block)),
+  };
+}
+
+export function ReviewPage(): ReactElement {
+  const [names] = useState(() => missedBefore(allAnswers(), Date.now(), (id) => Object.hasOwn(lessons, id)));
+  const [at, setAt] = useState(0);
+  const [asked, setAsked] = useState<Asked | 'missing'>();
+  useTitle('Review');
+  useEffect(() => {
+    const name = names[at];
+    let isHere = true;
+    const day = Math.floor(Date.now() / 86_400_000);
+    if (name !== undefined)
+      open(name, (day % 50) + 1).then(
+        (found) => isHere && (found ? setAsked(found) : setAt(at + 1)),
+        () => isHere && setAsked('missing'),
+      );
+    return () => {
+      isHere = false;
+    };
+  }, [names, at]);
+  const next = (): void => {
+    setAsked(undefined);
+    setAt(at + 1);
+  };
+  if (at >= names.length)
+    return (
+      <main className="error-page" id="main">
+        <h1>{names.length > 0 ? 'Review complete' : 'Nothing to review'}</h1>
+        <p>
+          {names.length > 0
+            ? 'Questions that you missed again will return in a week.'
+            : 'Questions that you miss in a lesson appear here a week later.'}
+        </p>
+        <p>
+          <a href="#/">Go to the home page</a>
+        </p>
+      </main>
+    );
+  if (asked === 'missing')
+    return (
+      <main className="error-page" id="main">
+        <LoadFailureNotice />
+      </main>
+    );
+  if (!asked) return <Loading />;
+  return <Question key={at} {...asked} number={at + 1} count={names.length} onNext={next} />;
+}
+
+function Question({
+  lessonPlayer,
+  from,
+  answer,
+  number,
+  count,
+  onNext,
+}: Asked & { readonly number: number; readonly count: number; readonly onNext: () => void }): ReactElement {
+  const { player, lesson } = lessonPlayer;
+  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const [selection, onSelect] = useState<Selection>();
+  const step = lesson.steps[0]!;
+  const isOver = stopIndex >= answer && !moving;
+  useEffect(() => {
+    const stop = keepAnswers(lessonPlayer);
+    return () => {
+      stop();
+      player.close();
+    };
+  }, [lessonPlayer, player]);
+  const next = (): void => {
+    onSelect(undefined);
+    if (isOver) onNext();
+    else lessonPlayer.next();
+  };
+  useShortcuts([
+    { keys: ['PageDown', '→', 'Enter', 'Space', 'N'], does: 'Next', run: next },
+    ...[1, 2, 3, 4, 5].map((n) => ({ keys: [String(n)], run: () => lessonPlayer.pick(n - 1) })),
+  ]);
+  const view = useStopView(lessonPlayer);
+  const prose = useRef<HTMLElement>(null);
+  useRevealStop(lessonPlayer, prose);
+  return (
+    <Workbench
+      view={view}
+      handlers={{ selection, onSelect, onPartition: () => undefined }}
+      onToggle={() => lessonPlayer.toggle()}
+      narrated
+      header={<Header crumbs={['Review', from]} />}
+      side={
+        <div className="lesson-column">
+          <div className="lesson-scroll">
+            <p className="label">{`${number} of ${count}`}</p>
+            <article ref={prose} className="lesson-prose" lang={lesson.lang}>
+              <h1>{step.title}</h1>
+              <StepBlocks lessonPlayer={lessonPlayer} />
+            </article>
+          </div>
+          <nav className="lesson-nav" aria-label="Steps">
+            <Button variant="primary" onClick={next}>
+              {moving ? 'Skip' : isOver && number === count ? 'Finish' : nextLabel(lessonPlayer)}
+            </Button>
+          </nav>
+          <StopAnnouncer lessonPlayer={lessonPlayer} />
+        </div>
+      }
+    />
+  );
+}

@@ -1,0 +1,178 @@
+/** The end of a lesson: its task as a last step, then the objectives, the missed questions and the next lesson. */
+import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
+import { course } from 'virtual:course';
+import { endsTopic, lessonsOf, nextLesson } from '../../../course/lesson/course/order.ts';
+import { plainId } from '../../../course/lesson/ids/id.ts';
+import type { Lesson } from '../../../course/lesson/lesson.ts';
+import { gradedQuestionsOf } from '../../../course/lesson/questions.ts';
+import { createLessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { answersIn } from '../../parts/course/answers.ts';
+import { ContinueInLab } from '../../parts/course/ContinueInLab.tsx';
+import { chosenPath } from '../../parts/course/learning-path.ts';
+import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
+import { LessonTask } from './LessonTask.tsx';
+import { ProseView } from '../../parts/stop/ProseView.tsx';
+import { allProgress } from '../../parts/course/progress.ts';
+import { EXERCISE_TITLES } from '../../shell/exercises.ts';
+import { Header } from '../../shell/Header.tsx';
+import { writeRoute } from '../../../playback/links/route.ts';
+import { useTitle } from '../../parts/workbench/hooks.ts';
+import { UpNext } from './UpNext.tsx';
+import { MissedQuestion } from './MissedQuestion.tsx';
+import './summary.css';
+
+const questionCount = (count: number): string =>
+  `${['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'][count] ?? count} ${count === 1 ? 'question' : 'questions'}`;
+
+/** Further missed questions open on request, because each draws two figures. */
+const MAX_SHOWN = 3;
+
+const keysOf = (lesson: Lesson) =>
+  lesson.steps
+    .flatMap(({ blocks }) => blocks)
+    .flatMap((block) => (block.kind === 'note' && block.note === 'key' ? [block] : []));
+
+const ButtonLink = ({
+  href,
+  children,
+}: {
+  readonly href: string;
+  readonly children: ReactNode;
+}): ReactElement => (
+  <a className="button button-default" href={href}>
+    {children}
+  </a>
+);
+
+export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactElement {
+  const [lessonPlayer] = useState(() => createLessonPlayer(lesson, protocol, beside));
+  useEffect(() => () => lessonPlayer.player.close(), [lessonPlayer]);
+  const [given] = useState(() => answersIn(lesson));
+  const [showsAll, setShowsAll] = useState(false);
+  useTitle(`Summary · ${lesson.title}`);
+  const summary = useRef<HTMLElement>(null);
+  const showSummary = (): void => {
+    summary.current!.scrollIntoView();
+    summary.current!.focus({ preventScroll: true });
+  };
+  const [lastStep, { stopNumber }] = [lesson.steps.at(-1)!, lessonPlayer.playback.stops.at(-1)!];
+  const Title = lesson.task ? 'h2' : 'h1';
+  const asked = gradedQuestionsOf(lesson);
+  const missed = given.filter(([, { right }]) => !right);
+  const keys = keysOf(lesson);
+  const [next] = useState(() => {
+    const done = Object.entries(allProgress()).flatMap(([id, progress]) => (progress.done ? [id] : []));
+    return nextLesson(course, done, plainId(lesson.id), chosenPath(course));
+  });
+  const here = lessonsOf(course).find(({ id }) => id === plainId(lesson.id));
+  return (
+    <div className="summary">
+      <Header
+        section="Learn"
+        crumbs={[
+          protocol.title,
+          <a
+            key="back"
+            href={writeRoute({
+              page: 'lesson',
+              lesson: lesson.id,
+              step: lesson.steps[0]!.id,
+            })}
+          >
+            {lesson.title}
+          </a>,
+        ]}
+        middle={
+          asked.length > 0 && (
+            <span className="mute">
+              {given.length === 0
+                ? `${asked.length} questions`
+                : `${asked.length} questions, ${given.length} answered, ${given.length - missed.length} correct`}
+            </span>
+          )
+        }
+      />
+      <main id="main" className="summary-main" lang={lesson.lang}>
+        {lesson.task && <LessonTask lessonPlayer={lessonPlayer} />}
+        <div>
+          <section ref={summary} className="summary-words" tabIndex={-1}>
+            <p className="label">Summary</p>
+            <Title className="summary-title">
+              {lesson.objectives.length > 0 ? 'Now you can' : lesson.title}
+            </Title>
+            <div>
+              <ul className="summary-can">
+                {lesson.objectives.map((objective) => (
+                  <li key={objective}>{objective}</li>
+                ))}
+              </ul>
+              {keys.length > 0 && (
+                <div className="summary-keys">
+                  <h2 className="label">Key points</h2>
+                  {keys.map((key) => (
+                    <ProseView key={key.line} prose={key.prose} />
+                  ))}
+                </div>
+              )}
+            </div>
+            <p className="summary-lab flow" lang="en">
+              <ContinueInLab lessonPlayer={lessonPlayer} Link={ButtonLink} isAtEnd />
+              {Object.hasOwn(EXERCISE_TITLES, protocol.id) && (
+                <ButtonLink
+                  href={`#/build/${protocol.id}`}
+                >{`${EXERCISE_TITLES[protocol.id]} yourself`}</ButtonLink>
+              )}
+              {here && endsTopic(course, here) && (
+                <ButtonLink href={`#/exam/${here.topic}`}>Exam questions on this topic</ButtonLink>
+              )}
+            </p>
+            <p className="summary-review" lang="en">
+              To review:{' '}
+              <a href={writeRoute({ page: 'article', lesson: lesson.id })}>this lesson as an article</a>, the{' '}
+              <a href={`#/reference/${protocol.id}`}>protocol summary</a> and{' '}
+              <a href="#/practice">practice problems</a>.
+            </p>
+          </section>
+          {missed.length > 0 && (
+            <section className="summary-missed" aria-labelledby="summary-missed">
+              <h2 id="summary-missed">{`${questionCount(missed.length)} to review`}</h2>
+              <p className="aside">You will be asked again in a week.</p>
+              {missed.slice(0, showsAll ? undefined : MAX_SHOWN).map(([question, { picked }]) => (
+                <MissedQuestion
+                  key={question.name}
+                  lessonPlayer={lessonPlayer}
+                  question={question}
+                  picked={picked}
+                />
+              ))}
+              {!showsAll && missed.length > MAX_SHOWN && (
+                <Button onClick={() => setShowsAll(true)}>{`Show all ${missed.length}`}</Button>
+              )}
+            </section>
+          )}
+        </div>
+        <UpNext course={course} here={here} next={next} />
+      </main>
+      <nav className="lesson-nav" aria-label="Steps">
+        <ButtonLink
+          href={writeRoute({
+            page: 'lesson',
+            lesson: lesson.id,
+            step: lastStep.id,
+            stopNumber,
+            stop: lastStep.stops?.[stopNumber],
+          })}
+        >
+          Back
+        </ButtonLink>
+        {lesson.task && (
+          <Button onClick={showSummary}>{missed.length > 0 ? `Review (${missed.length})` : 'Summary'}</Button>
+        )}
+        <a className="button button-primary" href={next ? `#/lesson/${next.id}` : '#/'}>
+          {next ? 'Next lesson' : 'All lessons'}
+        </a>
+      </nav>
+    </div>
+  );
+}

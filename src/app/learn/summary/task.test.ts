@@ -1,0 +1,66 @@
+/** Solves every lesson's task by following its hints, using only moves that the page offers. */
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { lessonsOnFile } from '../../../../tools/course/lessons-on-file.ts';
+import { playLesson } from '../../../course/lesson/playback/playback.ts';
+import {
+  doneAt,
+  type Move,
+  nextMove,
+  type OpenTask,
+  openTask,
+  runFor,
+} from '../../../course/lesson/playback/task.ts';
+import { allProtocols } from '../../../protocols/index.ts';
+import { choicesAt } from '../../parts/checker/choices.ts';
+import { taskCommands } from './task-commands.ts';
+import { taskPlayerFor, type TaskPlayer } from './task-player.ts';
+
+const protocols = await allProtocols();
+
+beforeEach(() => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+});
+
+/** Whether the list of moves has this one. Strategies, forgeries, cuts and the finer faults are in the menus that it opens. */
+function isOffered(open: OpenTask, controller: TaskPlayer, move: Move): boolean {
+  const inMenus = ['cut', 'turn', 'tamper', 'pause', 'resume', 'clock', 'disk', 'slow', 'switch'];
+  if (move.kind === 'settle' || inMenus.includes(move.kind)) return true;
+  const { world } = controller.moment();
+  const all = choicesAt(controller.protocol, world, taskCommands(open, world));
+  const actions = all.flatMap((node) => [
+    ...node.arrivals.flatMap((arrival) => arrival.actions),
+    ...node.actions,
+  ]);
+  return actions.some((action) => JSON.stringify(action) === JSON.stringify(move));
+}
+
+const isDone = (open: OpenTask, controller: TaskPlayer): boolean =>
+  doneAt(open, controller.run().branch, controller.store.getState().index) !== undefined;
+
+describe.each(lessonsOnFile())('the task of $id', ({ read, protocol: id }) => {
+  it('can be solved by its hints, even after a detour', () => {
+    const lesson = read();
+    expect(lesson.task, 'write ```task at its end').toBeDefined();
+    const protocol = protocols[id]!;
+    const played = playLesson(lesson, protocol, lesson.beside && protocols[lesson.beside.protocol]);
+    const open = openTask(lesson.task!, runFor(lesson.task!, protocol, played), (line, _, message) => {
+      throw new Error(`line ${line}: ${message}`);
+    })!;
+    const controller = taskPlayerFor(open);
+    for (let left = open.solution.length; left > 0; left--) {
+      expect(isDone(open, controller)).toBe(false);
+      // An undone move must leave no trace.
+      const { index } = controller.store.getState();
+      const [detour] = choicesAt(controller.protocol, controller.moment().world).flatMap(
+        ({ actions }) => actions,
+      );
+      if (detour && controller.make(detour)) controller.seekIndex(index);
+      const next = nextMove(open, controller.moment().world);
+      expect(next?.left).toBe(left - 1);
+      expect(isOffered(open, controller, next!.move), JSON.stringify(next!.move)).toBe(true);
+      expect(controller.make(next!.move), controller.store.getState().notice).toBe(true);
+    }
+    expect(isDone(open, controller)).toBe(true);
+    controller.close();
+  });
+});

@@ -1,0 +1,58 @@
+/** The dialogs of a workbench page, and its spoken summary. */
+import type { ReactElement } from 'react';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { shownBeside } from '../../../playback/player/shown-beside.ts';
+import { Dialog } from '../../../views/ui/Dialog.tsx';
+import { HelpDialog, PartitionDialog, RuleCard } from '../workbench/lazy-parts.ts';
+import type { PageState } from './usePage.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { Overview } from '../stop/lazy-overview.ts';
+
+const ShareDialog = lazyPart(async () => (await import('../share/ShareDialog.tsx')).ShareDialog);
+const AlgorithmDialog = lazyPart(async () => (await import('./AlgorithmDialog.tsx')).AlgorithmDialog);
+const PropertiesDialog = lazyPart(async () => (await import('./PropertiesDialog.tsx')).PropertiesDialog);
+
+export interface PageDialogsProps {
+  readonly page: PageState;
+  readonly player: Player;
+  /** The second run, if any. */
+  readonly beside?: Player | undefined;
+  /** The titles of the two figures. */
+  readonly titles?: readonly [left: string, right: string] | undefined;
+  /** The open lesson, if any. */
+  readonly lesson?: LessonPlayer | undefined;
+}
+
+/** The dialog that is open, if one is. */
+export function PageDialogs({ page, ...shown }: PageDialogsProps): ReactElement {
+  const { dialog, setDialog, said } = page;
+  const { player, lesson } = shown;
+  const onClose = (): void => setDialog(undefined);
+  return (
+    <>
+      <div className="visually-hidden" role="status">
+        {said}
+      </div>
+      {dialog === 'partition' && <PartitionDialog player={player} onClose={onClose} />}
+      {dialog === 'share' && <ShareDialog {...shown} onClose={onClose} />}
+      {dialog === 'help' && <HelpDialog protocol={player.protocol} onClose={onClose} />}
+      {dialog === 'algorithm' && lesson && (
+        <AlgorithmDialog lessonPlayer={lesson} onRules={() => setDialog('rules')} onClose={onClose} />
+      )}
+      {dialog === 'rules' && (
+        <Dialog title={`The rules of ${player.protocol.title}`} onClose={onClose} wide>
+          <RuleCard player={player} actor={undefined} />
+        </Dialog>
+      )}
+      {dialog === 'properties' && (
+        <PropertiesDialog
+          player={player}
+          beside={lesson ? shownBeside(lesson) : shown.beside}
+          onClose={onClose}
+        />
+      )}
+      {dialog === 'overview' && lesson && <Overview lessonPlayer={lesson} onClose={onClose} />}
+    </>
+  );
+}

@@ -1,0 +1,115 @@
+/** The lesson's shortcuts, and those shared with the lab. */
+import type { Player } from '../../../playback/player/player.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { blackOut, isPresenting, present, toggleFullscreen } from '../../shell/presenting.ts';
+import type { Shortcut } from '../../shell/keyboard.ts';
+import { toggleTheme } from '../../shell/theme.ts';
+import { nextSpeed } from '../workbench/PlaybackControls.tsx';
+import { isWhatIf } from '../../../playback/player/what-if.ts';
+
+/** What both modes share. */
+export interface CommonActions {
+  readonly player: Player;
+  readonly selection: Selection | undefined;
+  readonly onSelect: (selection: Selection | undefined) => void;
+  readonly onHelp: () => void;
+  readonly onPartition: () => void;
+  readonly onSay: () => void;
+  /** Opens the Share dialog. */
+  readonly onShare: () => void;
+  /** Overrides the default fullscreen toggle. */
+  readonly onFill?: () => void;
+}
+
+/** The shortcuts shared by lessons and the lab. */
+export function commonShortcuts({
+  player,
+  selection,
+  onSelect,
+  onHelp,
+  onPartition,
+  onSay,
+  onShare,
+  onFill = toggleFullscreen,
+}: CommonActions): readonly Shortcut[] {
+  const speed = (direction: 1 | -1) => () => {
+    player.setSpeed(nextSpeed(player.store.getState().speed, direction));
+  };
+  return [
+    { keys: ['['], does: 'Back one message', repeats: true, run: () => player.stepMessage(-1) },
+    { keys: [']'], does: 'Forward one message', repeats: true, run: () => player.stepMessage(1) },
+    { keys: ['-'], does: 'Slower', run: speed(-1) },
+    { keys: ['='], does: 'Faster', run: speed(1) },
+    {
+      keys: ['C'],
+      does: 'Crash or restart the selected node',
+      run: () => {
+        const id = selection?.kind === 'node' ? selection.id : focusedNode();
+        const node = player.moment().world.nodes.find((candidate) => candidate.id === id);
+        if (node) player.act({ kind: node.up ? 'crash' : 'restart', node: node.id });
+        onSelect(undefined);
+      },
+    },
+    { keys: ['J'], does: 'Partition or heal the network', run: onPartition },
+    { keys: ['D'], does: 'Toggle light or dark theme', run: toggleTheme },
+    { keys: ['M'], does: 'Announce the state to a screen reader', run: onSay },
+    { keys: ['Esc'], does: 'Close the open dialog or menu', always: true, run: () => onSelect(undefined) },
+    // Clickers send F5 and Esc to start and stop, and a period or B to black out. The period depends on the
+    // keyboard layout, so its physical key is matched too.
+    {
+      keys: ['B', '.'],
+      does: 'Black screen; any clicker key resumes',
+      always: true,
+      run: () => blackOut('black'),
+    },
+    { keys: ['code:Period'], always: true, run: () => blackOut('black') },
+    { keys: ['W'], does: 'White screen', run: () => blackOut('white') },
+    { keys: ['F', 'F5'], does: 'Toggle full screen', always: true, run: onFill },
+    { keys: ['Shift F5'], always: true, run: onFill },
+    { keys: ['Q'], does: 'Share or export: link, PNG, SVG, handout', run: onShare },
+    { keys: ['?', 'F1'], does: 'Show keyboard shortcuts', always: true, run: onHelp },
+  ];
+}
+
+/** The node that has the focus, if one has. */
+function focusedNode(): string | undefined {
+  return document.activeElement?.closest<HTMLElement>('[data-node]')?.dataset.node;
+}
+
+/** In a lesson, fullscreen also turns on presentation mode. */
+const fillForAudience = (): void => present(!isPresenting(), true);
+
+/** The keys of a lesson. */
+export function lessonShortcuts(
+  handlers: CommonActions & {
+    readonly lesson: LessonPlayer;
+    readonly onOverview: () => void;
+    readonly onNext: () => void;
+  },
+): readonly Shortcut[] {
+  const { lesson, onOverview, onNext } = handlers;
+  return [
+    { keys: ['PageDown', '→', 'Space', 'N'], does: 'Next (or skip the animation)', run: onNext },
+    { keys: ['Enter'], run: onNext },
+    { keys: ['PageUp', '←', 'Backspace', 'P'], does: 'Back', run: () => lesson.back() },
+    { keys: ['Shift Space'], run: () => lesson.back() },
+    { keys: ['↓'], does: 'Next step, without animation', run: () => lesson.nextStep() },
+    { keys: ['Shift →'], run: () => lesson.nextStep() },
+    { keys: ['↑'], does: 'Previous step, without animation', run: () => lesson.previousStep() },
+    { keys: ['Shift ←'], run: () => lesson.previousStep() },
+    { keys: ['Home'], does: 'First step', run: () => lesson.go(0) },
+    { keys: ['End'], does: 'Last step', run: () => lesson.go(lesson.playback.stops.length - 1) },
+    { keys: ['1–5'], does: 'Pick an answer' },
+    ...[1, 2, 3, 4, 5].map((n): Shortcut => ({ keys: [String(n)], run: () => lesson.pick(n - 1) })),
+    { keys: ['A'], does: 'Reveal the answer', run: () => lesson.openQuestion() && onNext() },
+    { keys: ['K'], does: 'Play or pause the animation', run: () => lesson.toggle() },
+    {
+      keys: ['R'],
+      does: 'Replay, or return from a what-if',
+      run: () => (isWhatIf(lesson.player.store.getState()) ? lesson.backOnScript() : lesson.replayStop()),
+    },
+    { keys: ['O', 'G'], does: 'All steps', run: onOverview },
+    ...commonShortcuts({ ...handlers, onFill: fillForAudience }),
+  ];
+}

@@ -1,0 +1,129 @@
+/** The user's answers, saved in this browser for the summary of a lesson and for review. */
+import * as v from 'valibot';
+import { optionIdAt, questionIdAt } from '../../../course/compat/positional-ids.ts';
+import { redirects } from '../../../course/compat/redirects.ts';
+import {
+  hasSameVerdict,
+  pickedIn,
+  redirected,
+  type SavedAnswers,
+  withRewordings,
+} from '../../../course/compat/saved-answers.ts';
+import { isOwn } from '../../../course/lesson/ids/id.ts';
+import { isCorrectAnswer, type Lesson } from '../../../course/lesson/lesson.ts';
+import {
+  gradedQuestionsOf,
+  fileIndexes,
+  inFileOrder,
+  optionIds,
+  type Question,
+} from '../../../course/lesson/questions.ts';
+import { short, upTo } from '../../../playback/player/validation.ts';
+import { type LessonPlayer, pickKey } from '../../../playback/player/lesson-player.ts';
+import { requestPersistence } from '../../shell/persistence.ts';
+import { readTable, type StoredTable, updateTable } from '../../shell/stored-table.ts';
+
+/** 11bb933 saved neither `options` nor `step`, and named a question `lesson/step/n`. */
+const schema = v.object({
+  /** The indexes that the chosen options had at the time, and their ids. */
+  picked: v.pipe(v.array(upTo(100)), v.maxLength(100), v.readonly()),
+  options: v.optional(v.pipe(v.array(short(100)), v.readonly())),
+  step: v.optional(short(200)),
+  right: v.boolean(),
+  /** In ms since 1970. */
+  when: upTo(Number.MAX_SAFE_INTEGER),
+});
+type StoredAnswer = Readonly<v.InferOutput<typeof schema>>;
+
+export type Answer = StoredAnswer & { readonly options: readonly string[] };
+
+export const isStoredAnswer = (value: unknown): value is StoredAnswer => v.is(schema, value);
+
+export const storedAnswers = (): StoredTable<StoredAnswer> => readTable('answers', isStoredAnswer);
+
+/** The latest answer to each question, by the question's current name. */
+export function allAnswers(): SavedAnswers<Answer> {
+  const named = Object.entries(storedAnswers().entries).map(([name, answer]): [string, Answer] => {
+    const [lesson = '', step = '', n] = name.split('/');
+    const options = answer.options ?? answer.picked.map(optionIdAt);
+    return [
+      n === undefined || isOwn(lesson) ? name : `${lesson}/${questionIdAt(step, Number(n))}`,
+      { ...answer, options },
+    ];
+  });
+  return redirected(named, (a, b) => (b.when > a.when ? b : a));
+}
+
+/** The answered questions of a lesson. `picked` refers to the options as they are now, and is empty if they changed. */
+export function answersIn(lesson: Lesson): readonly (readonly [Question, Answer])[] {
+  const answers = withRewordings(lesson, allAnswers());
+  const questions = gradedQuestionsOf(lesson);
+  return questions.flatMap((question) => {
+    const { name, step, prediction } = question;
+    // In a user's lesson, an answer from 11bb933 can be found only by position.
+    const n = questions.filter((other) => other.step === step).indexOf(question);
+    const old = answers[`${lesson.id}/${lesson.steps[step]!.id}/${n}`];
+    const answer =
+      answers[name] ?? (old && { ...old, options: optionIds(inFileOrder(prediction), old.picked) });
+    if (!answer) return [];
+    return [
+      [
+        question,
+        { ...answer, picked: hasSameVerdict(prediction, answer) ? pickedIn(prediction, answer) : [] },
+      ] as const,
+    ];
+  });
+}
+
+/** Saves each answer when it is revealed. Returns an unsubscribe function. */
+export function keepAnswers(lessonPlayer: LessonPlayer): () => void {
+  const { stops } = lessonPlayer.playback;
+  const open = new Map(
+    gradedQuestionsOf(lessonPlayer.lesson).map((question) => [
+      question,
+      stops.findIndex(({ step, answers }) => step === question.step && answers.includes(question.block)),
+    ]),
+  );
+  const listener = (): void => {
+    const { stopIndex, picks } = lessonPlayer.store.getState();
+    for (const [question, answered] of open) {
+      const picked = picks[pickKey(question, question.block)] ?? [];
+      if (picked.length === 0 || stopIndex < answered) continue;
+      open.delete(question);
+      const given: Answer = {
+        picked: fileIndexes(question.prediction, picked),
+        options: optionIds(question.prediction, picked),
+        step: lessonPlayer.lesson.steps[question.step]!.id,
+        right: isCorrectAnswer(question.prediction, picked),
+        when: Date.now(),
+      };
+      updateTable(storedAnswers(), { [question.name]: given });
+      requestPersistence();
+    }
+  };
+  return lessonPlayer.store.subscribe(listener);
+}
+
+/** The delay before a missed question is reviewed, in ms. */
+const WEEK = 7 * 24 * 3600_000;
+
+/** Questions per review. */
+const AT_ONCE = 3;
+
+/** The questions due for review, oldest first, from lessons that still exist. */
+export const missedBefore = (
+  answers: SavedAnswers<StoredAnswer>,
+  now: number,
+  isAvailable: (lesson: string) => boolean,
+): readonly string[] =>
+  Object.entries(answers)
+    .filter(
+      ([name, { right, when }]) =>
+        !right &&
+        when + WEEK <= now &&
+        redirects.questions.get(name) !== null &&
+        isAvailable(name.split('/')[0]!),
+    )
+    .sort(([, a], [, b]) => a.when - b.when)
+    .slice(0, AT_ONCE)
+    .map(([name]) => name);

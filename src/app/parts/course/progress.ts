@@ -1,0 +1,59 @@
+/** How far the user has come in each lesson. */
+import { movedLessons } from '../../../course/compat/moved-lessons.ts';
+import { plainId } from '../../../course/lesson/ids/id.ts';
+import type { Lesson } from '../../../course/lesson/lesson.ts';
+import { requestPersistence } from '../../shell/persistence.ts';
+import { isTable, readTable, type StoredTable, type Table, updateTable } from '../../shell/stored-table.ts';
+
+/** Progress in one lesson. The optional fields are missing from earlier releases' records. */
+export interface Progress {
+  /** The index of the furthest step reached, as of the last visit, and its id. */
+  readonly furthest: number;
+  readonly step?: string | undefined;
+  readonly done: boolean;
+  /** The address last visited, and when, in ms since 1970. */
+  readonly at?: string;
+  readonly when?: number;
+}
+
+/** Progress by lesson. */
+export type AllProgress = Table<Progress>;
+
+export const isProgress = (value: unknown): value is Progress =>
+  isTable(value) && Number.isInteger(value.furthest) && typeof value.done === 'boolean';
+
+export const storedProgress = (): StoredTable<Progress> => readTable('progress', isProgress);
+
+/** Progress in all lessons. A lesson without a record inherits that of a lesson that redirects to it. */
+export function allProgress(): AllProgress {
+  const all = { ...storedProgress().entries };
+  for (const [former, current] of movedLessons) if (all[former]) all[current] ??= all[former];
+  return all;
+}
+
+/** The address at which to resume an unfinished lesson. */
+export function placeIn(lesson: string): string | undefined {
+  const { at, done } = allProgress()[lesson] ?? {};
+  return done || typeof at !== 'string' ? undefined : at;
+}
+
+/** Records that the user is at the step with this index. */
+export function noteProgress(
+  { id, identity = plainId(id), steps }: Lesson,
+  step: number,
+  at: string,
+  done: boolean,
+): void {
+  const before = allProgress()[identity];
+  const known = steps.findIndex((one) => one.id === before?.step);
+  const furthest = Math.max(step, known < 0 ? (before?.furthest ?? 0) : known);
+  const now = {
+    furthest,
+    step: steps[furthest]?.id,
+    done: done || (before?.done ?? false),
+    at,
+    when: Date.now(),
+  };
+  updateTable(storedProgress(), { [identity]: { ...before, ...now } });
+  if (step > 0) requestPersistence();
+}

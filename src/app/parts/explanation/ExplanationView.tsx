@@ -1,0 +1,114 @@
+/** An explanation as text: the outcome first, then the reason, then what would help. */
+import { memo, type MouseEvent, type ReactElement } from 'react';
+import { useStore } from 'zustand';
+import type { CitedRule } from '../../../playback/explanation/explanation.ts';
+import { asClause } from '../../../playback/explanation/phrases.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { useShortcuts } from '../../shell/keyboard.ts';
+import { closeAnswer, goToMoment, takeOffer } from './moves.ts';
+import type { CurrentExplanation } from './useExplanation.ts';
+import './explanation.css';
+
+interface ExplanationViewProps {
+  readonly player: Player;
+  readonly current: CurrentExplanation;
+  /** What it is about, such as one of two runs. */
+  readonly label?: string | undefined;
+  readonly Heading?: 'h1' | 'h2';
+  /** Set where the run does not stop at the evidence or go on after a repair by itself. */
+  readonly onRepaired?: (() => void) | undefined;
+}
+
+/** The button is about to disappear. */
+function keepFocus({ currentTarget }: MouseEvent): void {
+  const place = currentTarget.closest<HTMLElement>('aside, main');
+  place?.setAttribute('tabindex', '-1');
+  place?.focus({ preventScroll: true });
+}
+
+/** The lesson opens in a new tab, so that the run is not lost. */
+const Rule = ({ says, cite, step }: CitedRule): ReactElement => (
+  <>
+    {says} {cite && <cite>({cite})</cite>}{' '}
+    {step && (
+      <a href={`${location.pathname}#/lesson/${step}`} target="_blank" rel="noreferrer">
+        See it in a lesson<span className="visually-hidden"> (opens a new tab)</span>
+      </a>
+    )}
+  </>
+);
+
+export const ExplanationView = memo(function ExplanationView(props: ExplanationViewProps): ReactElement {
+  const { player, current, label, Heading = 'h2', onRepaired } = props;
+  const { explanation, action, isAnswer, isAhead, isDrawn } = current;
+  const { kind, headline, reasons, safety, offer, advice, rule, subject } = explanation;
+  const pressed =
+    (then: () => void) =>
+    (event: MouseEvent): void => {
+      keepFocus(event);
+      then();
+    };
+  const repair = (): void => {
+    takeOffer(player, explanation);
+    onRepaired?.();
+  };
+  const playing = useStore(player.store, (state) => state.playing);
+  const canShow = onRepaired ? !isDrawn && (isAhead || subject.messages.length > 0) : isAhead && !playing;
+  const show = (): void => (onRepaired ? goToMoment(player, subject.at) : player.play());
+  // Esc closes a menu or a dialog first.
+  useShortcuts(
+    [
+      {
+        keys: ['Esc'],
+        always: true,
+        when: () => isAnswer && !document.querySelector('.popover, dialog[open]'),
+        run: () => closeAnswer(player),
+      },
+    ],
+    true,
+  );
+  const weakening = player
+    .moment()
+    .world.off.map((id) => player.protocol.switches[id]!)
+    .find(({ rules }) => rules.includes(rule?.id ?? ''));
+  const ruleName = kind === 'violated' ? 'Property' : weakening ? 'The rule as published' : 'Rule';
+  return (
+    <div className="explanation" data-kind={kind} lang="en">
+      <div className="explanation-about">
+        <p>
+          {isAnswer ? 'Why?' : [label, action].filter(Boolean).join(' · ')}
+          {isAhead && ' Coming up:'}
+        </p>
+        {isAnswer && (
+          <Button size="small" aria-label="Close the answer" onClick={pressed(() => closeAnswer(player))}>
+            Close
+          </Button>
+        )}
+      </div>
+      <Heading>{headline}</Heading>
+      <p className="explanation-reasons">{reasons.join(' ')}</p>
+      {safety && <p className={`explanation-safety ${safety.holds ? 'ok' : 'bad'}`}>{safety.says}</p>}
+      {safety?.because && <p className="explanation-rule">{safety.because}</p>}
+      {(offer !== undefined || advice !== undefined || canShow) && (
+        <div className="explanation-help">
+          {offer && <Button onClick={pressed(repair)}>{offer.label}</Button>}
+          {advice && <p className={offer ? 'mute' : 'explanation-reasons'}>{advice}</p>}
+          {canShow && (
+            <button type="button" className="why" onClick={pressed(show)}>
+              Show it in the figure
+            </button>
+          )}
+        </div>
+      )}
+      {rule && (isAnswer || !onRepaired) && (
+        <p className="explanation-rule">
+          <b>{ruleName}:</b> <Rule {...rule} />
+          {weakening &&
+            !reasons.concat(safety?.because ?? []).some((one) => one.includes(weakening.says.slice(1))) &&
+            ` In this run, ${asClause(weakening.says)}`}
+        </p>
+      )}
+    </div>
+  );
+});

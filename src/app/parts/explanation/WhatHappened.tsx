@@ -1,0 +1,85 @@
+/** The latest key events as sentences, each of which leads to its moment and to its reason. */
+import { type ReactElement, useEffect, useRef } from 'react';
+import type { Player } from '../../../playback/player/player.ts';
+import { usePlayer } from '../workbench/hooks.ts';
+import { askWhy } from '../workbench/shown-explanation.ts';
+import { announcementOf } from './event-list.ts';
+import { askAt } from './moves.ts';
+import { useEventList } from './useEventList.ts';
+import './explanation.css';
+
+/** The sentences shown at once. Choosing the first reveals earlier ones. */
+const SHOWN = 8;
+
+export interface WhatHappenedProps {
+  readonly player: Player;
+  /** The last moment of the scenario's script. */
+  readonly start: number;
+  /** Shown until something happens. */
+  readonly placeholder: string;
+  /** Shows the numbers that the space-time diagram uses. */
+  readonly isNumbered?: boolean;
+  /** Never seeks, because in a task that would undo moves. */
+  readonly isFixed?: boolean;
+}
+
+export function WhatHappened({
+  player,
+  start,
+  placeholder,
+  isNumbered,
+  isFixed,
+}: WhatHappenedProps): ReactElement {
+  const { listed: all, current } = useEventList(player, start);
+  const listed = isFixed ? all.slice(0, current + 1) : all;
+  const { playing, why } = usePlayer(player, Infinity);
+  const list = useRef<HTMLOListElement>(null);
+  const here = listed[current];
+  useEffect(() => {
+    const item = list.current?.querySelector<HTMLElement>('[aria-current]');
+    // Only the list moves, not the page.
+    if (item && list.current) list.current.scrollTop = item.offsetTop - list.current.clientHeight / 2;
+  }, [here?.index]);
+  const first = Math.max(0, Math.min(listed.length - SHOWN, current - 2));
+  return (
+    <>
+      {listed.length === 0 ? (
+        <p className="happened-none">{placeholder}</p>
+      ) : (
+        <ol ref={list} className="happened">
+          {listed.slice(first, first + SHOWN).map(({ index, number, kind, text, hasReason }, i) => (
+            // By position, so that a sentence keeps the focus when the next request replaces it.
+            <li key={first + i} data-asked={why === `event.${index}` || undefined}>
+              <button
+                type="button"
+                className={first + i > current ? 'listed-event listed-event-later' : 'listed-event'}
+                data-kind={kind}
+                aria-current={first + i === current ? 'step' : undefined}
+                disabled={isFixed}
+                onClick={() => player.seekIndex(index)}
+              >
+                {isNumbered && <b>{number}</b>}
+                {text}
+              </button>
+              {hasReason && (
+                <button
+                  type="button"
+                  className="why"
+                  aria-label={`Why? ${text}`}
+                  onClick={() =>
+                    isFixed ? askWhy(player, `event.${index}`) : askAt(player, index, `event.${index}`)
+                  }
+                >
+                  Why?
+                </button>
+              )}
+            </li>
+          ))}
+        </ol>
+      )}
+      <p className="visually-hidden" role="status" data-testid="headline">
+        {playing ? announcementOf(listed.slice(0, current + 1)) : ''}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,165 @@
+/** Turns a branch's key events into the sentences of "What happened". */
+import type { Action, Link } from '../../../engine/action.ts';
+import type { Protocol } from '../../../engine/protocol.ts';
+import { displayName, type RunEvent } from '../../../engine/view-model.ts';
+import { listInWords } from '../../../engine/words.ts';
+import type { NodeId, World } from '../../../engine/world.ts';
+import { issuedCommands } from '../../../playback/lab/commands.ts';
+import { isAdvance, type RunKeyEvent } from '../../../simulator/timeline/key-events.ts';
+import { type Branch, eventAt } from '../../../simulator/timeline/timeline.ts';
+import { actionInWords, faultyWord } from '../../../views/narration/action.ts';
+import { keyEventText } from '../../../views/narration/key-event-text.ts';
+import { partsOf } from '../workbench/partition.ts';
+
+export interface ListedEvent {
+  /** The index of its moment. */
+  readonly index: number;
+  /** Its number among the key events, from 1. */
+  readonly number: number;
+  /** `user action` also where the action was itself a key event of the protocol. */
+  readonly kind: RunKeyEvent['kind'];
+  readonly text: string;
+  /** It is a violation, or a rule brought it about. */
+  readonly hasReason: boolean;
+}
+
+/** The node whose links to all others these are, if there is one. */
+function loneNode(
+  { links = [] }: Extract<Action, { kind: 'cut' | 'heal' }>,
+  world: World,
+): NodeId | undefined {
+  const { ids } = world.setup.cluster;
+  return links.length === 2 * (ids.length - 1)
+    ? links[0]?.find((id) => links.every((link) => link.includes(id)))
+    : undefined;
+}
+
+/** The two groups, smaller first, if these are exactly the links between them. */
+function sidesOf(links: readonly Link[]): readonly (readonly NodeId[])[] | undefined {
+  const sides = (links[0] ?? [])
+    .toReversed()
+    .map((end) => links.flatMap(([from, to]) => (from === end ? to : [])));
+  const isExact =
+    sides.length === 2 &&
+    links.length === 2 * sides[0]!.length * sides[1]!.length &&
+    new Set(sides.flat()).size === sides.flat().length;
+  return isExact ? sides.sort((a, b) => a.length - b.length) : undefined;
+}
+
+/** The user's action, addressed to the user. */
+export function userActionInWords(protocol: Protocol, event: RunEvent): string {
+  const { action, message, before, after } = event;
+  const named =
+    message && `${message.from}’s ${displayName(protocol.viewModel, message.body.type)} to ${message.to}`;
+  switch (action.kind) {
+    case 'crash':
+      return `You crashed ${action.node}.`;
+    case 'restart':
+      return `You restarted ${action.node}.`;
+    case 'pause':
+      return `You paused ${action.node}.`;
+    case 'resume':
+      return `You resumed ${action.node}.`;
+    case 'cut': {
+      const alone = loneNode(action, after);
+      if (alone && after.nodes.length > 2) return `You isolated ${alone}.`;
+      const sides = sidesOf(action.links);
+      if (sides && action.links.length > 2 && sides.flat().length < after.nodes.length)
+        return `You cut ${listInWords(sides[0]!)} off from ${listInWords(sides[1]!)}.`;
+      if (sides && action.links.length > 2) return `You cut ${listInWords(sides[0]!)} off from the others.`;
+      const parts = partsOf(after).toSorted((a, b) => a.length - b.length);
+      if (parts.length > partsOf(before).length && after.nodes.length > 2)
+        return parts.length === 2
+          ? `You cut ${listInWords(parts[0]!)} off from the others.`
+          : `You split the network into ${parts.length} parts.`;
+      const ends = [...new Set(action.links.flat())];
+      if (action.links.length === 1) return `You cut the link from ${ends.join(' to ')}.`;
+      return ends.length === 2 ? `You cut the link between ${listInWords(ends)}.` : 'You cut several links.';
+    }
+    case 'heal': {
+      const alone = loneNode(action, after);
+      if (alone) return `You reconnected ${alone}.`;
+      return after.cuts.every((links) => links === 0) ? 'You healed the network.' : 'You restored a link.';
+    }
+    case 'command':
+      return `You sent “${action.command}” to ${action.node}.`;
+    case 'fire':
+      return `You fired ${action.node}’s ${displayName(protocol.viewModel, action.timer)} timer.`;
+    case 'deliver':
+      return `You delivered ${named ?? 'a message'}.`;
+    case 'drop':
+      return `You dropped ${named ?? 'a message'}.`;
+    case 'tamper':
+      return `You altered ${named ?? 'a message'}.`;
+    case 'forge':
+      return `You constructed a message from ${action.node} to ${action.to}.`;
+    case 'turn':
+      if (action.way === '') return `You made ${action.node} follow the protocol again.`;
+      return action.node in before.byzantine
+        ? `You changed ${action.node}’s strategy.`
+        : `You made ${action.node} ${faultyWord(protocol)}.`;
+    case 'switch':
+      return action.on
+        ? 'You switched a rule back on.'
+        : `You switched a rule off${action.node ? ` at ${action.node}` : ''}. ${protocol.switches[action.rule]?.says ?? ''}`.trim();
+    default:
+      return actionInWords(protocol, event);
+  }
+}
+
+/** Whether each request of a workload causes such an event: a client's result, or a step of a write such as `X=1`. */
+const isRoutine = (event: RunKeyEvent): boolean =>
+  event.subject === undefined
+    ? isAdvance(event) && typeof event.value === 'string' && /^\w+=\d+$/.test(event.value)
+    : event.kind === 'answered' || event.kind === 'completed';
+
+const texts = new WeakMap<RunKeyEvent, string>();
+
+function textOf(protocol: Protocol, branch: Branch, event: RunKeyEvent): string {
+  const isUsers = branch.moments[event.index]!.by === 'user';
+  const action = isUsers ? userActionInWords(protocol, eventAt(branch, event.index)!) : '';
+  return `${action} ${keyEventText(protocol, branch, event)}`.trim();
+}
+
+/**
+ * One sentence per key event. A steady workload repeats the same few events, which would push the others out of view,
+ * so each of them replaces its predecessor.
+ */
+export function listEvents(
+  protocol: Protocol,
+  branch: Branch,
+  events: readonly RunKeyEvent[],
+): readonly ListedEvent[] {
+  const kept: { readonly event: RunKeyEvent; readonly number: number }[] = [];
+  const hasWorkload = issuedCommands(branch).byWorkload > 0;
+  for (const [i, event] of events.entries()) {
+    // With a workload, a reply follows every commit and says nothing new.
+    if (hasWorkload && event.kind === 'answered') continue;
+    if (isRoutine(event)) {
+      const previous = kept.findLastIndex((one) => !isRoutine(one.event) || one.event.kind === event.kind);
+      if (previous >= 0 && isRoutine(kept[previous]!.event)) kept.splice(previous, 1);
+    }
+    kept.push({ event, number: i + 1 });
+  }
+  return kept.map(({ event, number }) => {
+    if (!texts.has(event)) texts.set(event, textOf(protocol, branch, event));
+    const isUsers = event.kind !== 'violated' && branch.moments[event.index]!.by === 'user';
+    return {
+      index: event.index,
+      number,
+      kind: isUsers ? 'user action' : event.kind,
+      text: texts.get(event)!,
+      hasReason:
+        event.kind === 'violated' ||
+        (event.kind !== 'user action' && branch.moments[event.index]!.fired.length > 0),
+    };
+  });
+}
+
+/** The one sentence that a screen reader hears during playback, until the user acts and the explanation takes over. */
+export function announcementOf(events: readonly ListedEvent[]): string {
+  const first = events.find(
+    ({ kind }) => kind === 'elected' || kind === 'proposed' || kind === 'user action',
+  );
+  return first && first.kind !== 'user action' ? first.text : '';
+}

@@ -1,0 +1,182 @@
+/** Follows the explanation of what a player shows, and passes it on to the figure and to screen readers. */
+import { useDeferredValue, useLayoutEffect, useMemo } from 'react';
+import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
+import { latest, type Run, upcoming } from '../../../simulator/drivers/run.ts';
+import { isActive } from '../../../engine/node-faults.ts';
+import { explainPresent } from '../../../playback/explanation/outcomes/present.ts';
+import type { Explanation } from '../../../playback/explanation/explanation.ts';
+import { inheritedFaults } from '../../../playback/explanation/outcomes/inherited-faults.ts';
+import { answerTo } from '../../../playback/explanation/answers/questions.ts';
+import {
+  isOvertaken,
+  lastAction,
+  notableActions,
+  outcomeAt,
+  type RunPosition,
+} from '../../../playback/explanation/situation.ts';
+import { decidesOnce } from '../../../playback/lab/workload.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import type { Subject } from '../../../simulator/timeline/subject.ts';
+import { eventAt, type Moment } from '../../../simulator/timeline/timeline.ts';
+import { type Marks, NO_MARKS } from '../../../views/shared/subject/marks.ts';
+import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
+import { shownExplanationOf } from '../workbench/shown-explanation.ts';
+import { userActionInWords } from './event-list.ts';
+import { useTeaching } from './useTeaching.ts';
+
+/**
+ * What is explained besides the user's questions. `lab`: the user's actions, and a script's stall or violation once it has
+ * come. `what-if`: always something. `present`: where the run stands, without a forecast.
+ */
+export type ExplanationScope = 'lab' | 'what-if' | 'present' | 'questions';
+
+export interface CurrentExplanation {
+  readonly explanation: Explanation;
+  /** The user's action that it is about, in words. */
+  readonly action: string | undefined;
+  readonly isAnswer: boolean;
+  /** The run has not reached the outcome yet. */
+  readonly isAhead: boolean;
+  /** The figure shows its evidence. */
+  readonly isDrawn: boolean;
+}
+
+/** A what-if names this many actions, because its outcome is that of all of them. */
+const RECENT_ACTIONS = 3;
+
+function actionsInWords(
+  { protocol, branch }: Run,
+  start: number,
+  last: Moment,
+  scope: ExplanationScope,
+): string {
+  const all = notableActions(branch, start, last.index);
+  const named = all.slice(scope === 'what-if' && !last.message ? -RECENT_ACTIONS : -1);
+  const done = named
+    .map(({ index }) => userActionInWords(protocol, eventAt(branch, index)!))
+    .join(' ')
+    .replaceAll('. You ', ', then ');
+  return [
+    ...(scope === 'present' ? [] : inheritedFaults(branch.moments[named[0]!.index - 1]!.world)),
+    done,
+  ].join(' ');
+}
+
+function explanationIn(
+  situation: RunPosition,
+  scope: ExplanationScope,
+  goal: string | undefined,
+): Explanation | undefined {
+  const { run, index, start, workload, hidden } = situation;
+  if (scope === 'questions') return undefined;
+  const cause = lastAction(run.branch, start, index)?.action?.kind;
+  if (scope === 'present' || cause === 'deliver' || cause === 'lose' || (!cause && scope === 'what-if'))
+    return explainPresent(run, index, Math.min(start, index), hidden, goal);
+  if (cause) {
+    const forecast = outcomeAt(situation);
+    return isOvertaken(run, index, forecast.subject.at)
+      ? explainPresent(run, index, Math.min(start, index), hidden)
+      : forecast;
+  }
+  if (index < start) return undefined;
+  const { world, broken } = run.branch.moments[index]!;
+  const hasLinkFault = world.cuts.some(Boolean);
+  // Setup can take away a leader's quorum before the run starts.
+  if (
+    hasLinkFault &&
+    !world.held &&
+    reachesIn(run.protocol, run.branch.moments[start]!.world)?.[0]?.suffices === false
+  )
+    return outcomeAt(situation);
+  const isOver = index > start && index === latest(run).index && !upcoming(run, workload);
+  const hasFault = index > start && (hasLinkFault || !world.nodes.every(isActive));
+  if (!isOver && !hasFault && broken.length === 0) return undefined;
+  const found = outcomeAt(situation);
+  const isShown =
+    found.kind === 'violated' ? broken.length > 0 : found.kind === 'stuck' && index >= found.subject.at;
+  return isShown ? found : undefined;
+}
+
+/** A user's protocol may throw in a step that only the forecast has reached. The run reports that when it gets there. */
+export function unlessThrown<T>(compute: () => T): T | undefined {
+  try {
+    return compute();
+  } catch {
+    return undefined;
+  }
+}
+
+function marksFor(subject: Subject, hidesQuorums: boolean): Marks {
+  const from = Math.min(...subject.messages.map(({ sent }) => sent.index));
+  const span = { from: Math.max(0, from - 1), to: subject.at };
+  return {
+    ...NO_MARKS,
+    nodes: new Set(subject.nodes.map(({ node }) => node)),
+    subject,
+    argument: undefined,
+    hidesQuorums,
+    ...(subject.messages.length > 0 && { step: span, stop: span }),
+  };
+}
+
+/** `start` is the last moment of the script. With `isLasting`, the evidence also stays after its moment. */
+export function useExplanation(
+  player: Player,
+  start: number,
+  scope: ExplanationScope,
+  { isLasting = false, goal }: { readonly isLasting?: boolean; readonly goal?: string } = {},
+): CurrentExplanation | undefined {
+  useTeaching(player.protocol);
+  const { runs, current, index: now, playing, workload, why } = usePlayer(player, TEXT_THROTTLE_MS);
+  const { protocol } = player;
+  const shownRun = runs[current]!;
+  const position = useMemo(() => [shownRun, now, start] as const, [shownRun, now, start]);
+  // A forecast takes longer than a frame, so a seek is drawn first. That costs a second render, which playback is spared.
+  const isDeferred = !playing && lastAction(shownRun.branch, start, latest(shownRun).index) !== undefined;
+  const deferred = useDeferredValue(isDeferred ? position : undefined);
+  const [run, index, scripted] = isDeferred && deferred ? deferred : position;
+  const first = Math.min(scripted, scope === 'lab' ? (run.branch.firstFork ?? scripted) : scripted);
+  const { hidden } = protocol.viewModel;
+  const answer = useMemo(
+    () => (why === undefined ? undefined : unlessThrown(() => answerTo(shownRun, now, why))),
+    [shownRun, now, why],
+  );
+  const outcome = useMemo(
+    () => unlessThrown(() => explanationIn({ run, index, start: first, workload, hidden }, scope, goal)),
+    [run, index, first, workload, hidden, scope, goal],
+  );
+  const explanation = answer ?? outcome;
+  const cause = answer || !outcome ? undefined : lastAction(run.branch, first, index);
+  const action = useMemo(() => cause && actionsInWords(run, first, cause, scope), [run, first, scope, cause]);
+
+  const subject = explanation?.subject;
+  const isDrawn =
+    subject !== undefined &&
+    !playing &&
+    run === shownRun &&
+    (now === subject.at || (isLasting && now > subject.at));
+  const drawnAt = isDrawn ? now : undefined;
+  const announcement =
+    explanation &&
+    [action, explanation.headline.replace(/[^?]$/, '$&.'), ...explanation.reasons, explanation.safety?.says]
+      .filter(Boolean)
+      .join(' ');
+  // A quorum that happens to form at this moment is not the one that the text counts.
+  const isAboutReach =
+    explanation?.kind === 'stuck' || (explanation?.kind === 'unchanged' && !decidesOnce(protocol));
+  const store = shownExplanationOf(player);
+  useLayoutEffect(() => {
+    store.setState({
+      announcement,
+      evidence:
+        subject && drawnAt !== undefined ? marksFor({ ...subject, at: drawnAt }, isAboutReach) : undefined,
+    });
+    return () => store.setState({}, true);
+  }, [store, announcement, subject, drawnAt, isAboutReach]);
+  const isAhead = explanation !== undefined && now < (explanation.since ?? explanation.subject.at);
+  const isAnswer = answer !== undefined;
+  return useMemo(
+    () => explanation && { explanation, action, isAnswer, isAhead, isDrawn },
+    [explanation, action, isAnswer, isAhead, isDrawn],
+  );
+}

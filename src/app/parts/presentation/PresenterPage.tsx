@@ -1,0 +1,239 @@
+/**
+ * The presenter view: an interactive copy of the audience's screen, the next stop and notes. Both windows
+ * stay in sync.
+ */
+import { type CSSProperties, type ReactElement, use, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Protocol } from '../../../engine/protocol.ts';
+import type { Lesson } from '../../../course/lesson/lesson.ts';
+import type { LessonStop } from '../../../course/lesson/stops.ts';
+import type { LessonPlayer, SecondRun } from '../../../playback/player/lesson-player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { Toast, Toasts } from '../../../views/ui/Notice.tsx';
+import { useSize } from '../../../views/shared/drawing/size.ts';
+import { ProseView } from '../stop/ProseView.tsx';
+import { useTitle } from '../workbench/hooks.ts';
+import { type Shortcut, useShortcuts } from '../../shell/keyboard.ts';
+import { openLesson } from '../course/open-lesson.ts';
+import { endBlackout, presentingStore } from '../../shell/presenting.ts';
+import { type Route, writeRoute } from '../../../playback/links/route.ts';
+import { lessonShortcuts } from '../controls/shortcuts.ts';
+import { type PageState, usePage } from '../controls/usePage.ts';
+import { PresentationScreen } from './PresentationScreen.tsx';
+import { turnEnd } from './presentation-keys.ts';
+import { Palette } from './Palette.tsx';
+import { SpeakerNotes } from './SpeakerNotes.tsx';
+import { PresenterTools } from './PresenterTools.tsx';
+import { StopStill } from '../stop/StopStill.tsx';
+import { usePresentation } from './usePresentation.ts';
+import { PageDialogs } from '../controls/PageDialogs.tsx';
+import './presenter.css';
+import { keepAddress } from '../../shell/address.ts';
+import { goToPrompt } from './presentation.ts';
+import { PhoneVotingContext } from './phone-voting.ts';
+import { presenterAddress, SequenceContext } from './sequence.ts';
+import { stopView } from '../../../playback/player/stop-view.ts';
+
+export interface PresenterPageProps {
+  readonly lesson: Lesson;
+  readonly protocol: Protocol;
+  readonly beside: SecondRun | undefined;
+  readonly route: Extract<Route, { page: 'speaker' }>;
+}
+
+/** The other window counts as closed after this much silence, in ms. */
+const DISCONNECT_MS = 3500;
+
+/** The width of the next stop's thumbnail, in CSS px. */
+const NEXT = 190;
+
+export function PresenterPage({ lesson, protocol, beside, route }: PresenterPageProps): ReactElement {
+  const { session } = route;
+  const [{ lessonPlayer }] = useState(() =>
+    openLesson(lesson, protocol, beside, { ...route, page: 'lesson' }),
+  );
+  const { player } = lessonPlayer;
+  const page = usePage(player);
+  const here = lessonPlayer.playback.stops[useStore(lessonPlayer.store).stopIndex]!;
+  const step = lesson.steps[here.step]!;
+  useEffect(() => () => player.close(), [player]);
+
+  // Keep the step in the URL, so that a reload works without the other window.
+  useEffect(() => {
+    const place = { lesson: lesson.id, step: step.id, stopNumber: here.stopNumber };
+    return keepAddress(writeRoute({ page: 'speaker', session, ...place }));
+  }, [lesson.id, step.id, here.stopNumber, session]);
+
+  return (
+    <>
+      <PresenterView lessonPlayer={lessonPlayer} session={session} page={page} />{' '}
+      <PageDialogs page={page} player={player} beside={lessonPlayer.beside} lesson={lessonPlayer} />
+    </>
+  );
+}
+
+function nextHeading(lessonPlayer: LessonPlayer, next: LessonStop): string {
+  if (next.step !== lessonPlayer.currentStop().step)
+    return `Next: ${lessonPlayer.lesson.steps[next.step]!.title}`;
+  if (next.asks !== undefined && next.to === next.from) return 'Next: the question';
+  return next.answers.length > 0 ? 'Next: the answer' : 'Next in this step';
+}
+
+interface PresenterViewProps {
+  readonly lessonPlayer: LessonPlayer;
+  readonly session: string;
+  readonly page: PageState;
+  readonly adaptShortcuts?: (shortcuts: readonly Shortcut[]) => readonly Shortcut[];
+}
+
+/** The presenter view of a lesson, or of the current item of a lecture. */
+export function PresenterView({
+  lessonPlayer,
+  session,
+  page,
+  adaptShortcuts = (all) => all,
+}: PresenterViewProps): ReactElement {
+  const [isAlone, setAlone] = useState(true);
+  const heard = useRef(0);
+  const { lesson, protocol, playback } = lessonPlayer;
+  const sequence = use(SequenceContext);
+  const phoneVoting = use(PhoneVotingContext);
+  const { stopIndex } = useStore(lessonPlayer.store);
+  const place = useRef<HTMLDivElement>(null);
+  const room = useSize(place);
+  const next = lessonPlayer.playback.stops[stopIndex + 1];
+  const nextView = next && stopView(lesson, lessonPlayer.playback.stops, { index: stopIndex + 1 });
+  useTitle(`Presenter view · ${lesson.title}`);
+
+  const { presentation, onPoint, typed, isFinding, setFinding } = usePresentation({
+    lessonPlayer,
+    session,
+    isSpeaker: true,
+    onSpeaker: () => undefined,
+    mouse: () => [0.5, 0.5],
+    onOtherWindow: () => {
+      heard.current = Date.now();
+      setAlone(false);
+    },
+    onLesson: (other, path) => {
+      window.location.hash = presenterAddress(session, other, path);
+    },
+  });
+  const { screen, shows } = useStore(presentation);
+  const { blackout } = useStore(presentingStore);
+  useEffect(() => {
+    presentingStore.setState({ isPresenterView: true });
+    return () => presentingStore.setState({ isPresenterView: false });
+  }, []);
+  useEffect(() => {
+    lessonPlayer.store.setState({ live: true });
+    const watch = setInterval(() => setAlone(Date.now() - heard.current > DISCONNECT_MS), 1000);
+    return () => {
+      clearInterval(watch);
+    };
+  }, [lessonPlayer]);
+
+  const onNext = (): void => {
+    page.onSelect(undefined);
+    if (!turnEnd(lessonPlayer, presentation, 1)) lessonPlayer.next();
+  };
+  useShortcuts(
+    adaptShortcuts(
+      lessonShortcuts({
+        ...page.handlers,
+        lesson: lessonPlayer,
+        onOverview: () => page.setDialog('overview'),
+        onNext,
+      }),
+    ),
+  );
+  // Lay out the copy at the audience's screen size, then scale it to fit.
+  const [width, height] = screen ?? [1280, 720];
+  const factor = room ? Math.min(room.width / width, room.height / height) : 0.5;
+  const isHidden = shows !== 'lesson' || blackout !== 'none';
+  const showPresentation = (): void => {
+    endBlackout();
+    presentation.setState({ shows: 'lesson' });
+  };
+
+  return (
+    <div className="presenter">
+      <header className="presenter-head">
+        <p className="presenter-lesson">{lesson.title}</p>
+        <p role="status" className={isAlone || isHidden ? 'presenter-alone' : 'presenter-joined'}>
+          {isAlone
+            ? 'No presentation window is connected.'
+            : blackout !== 'none'
+              ? `The audience sees a ${blackout} screen.`
+              : {
+                  lesson: 'The audience sees the presentation',
+                  page: 'The audience window is not in presentation mode.',
+                  dialog: 'A dialog covers the presentation.',
+                }[shows]}
+        </p>
+        {!isAlone && isHidden && (
+          <Button variant="primary" onClick={showPresentation}>
+            Show presentation
+          </Button>
+        )}
+      </header>
+      <div className="presenter-left">
+        <div className="presenter-copy" ref={place}>
+          <div
+            className="presenter-frame"
+            data-blackout={blackout}
+            style={{ width: width * factor, height: height * factor }}
+          >
+            <div className="scaled" style={{ width, height, '--by': factor } as CSSProperties}>
+              <PresentationScreen
+                key={sequence?.key}
+                lessonPlayer={lessonPlayer}
+                presentation={presentation}
+                selection={page.selection}
+                onSelect={page.onSelect}
+                onNext={onNext}
+                onPoint={onPoint}
+                isOriginal={false}
+              />
+            </div>
+          </div>
+        </div>
+        <PresenterTools lessonPlayer={lessonPlayer} presentation={presentation} onNext={onNext} />
+        <section className="presenter-next" aria-label="What comes next">
+          {next ? (
+            <h2>{nextHeading(lessonPlayer, next)}</h2>
+          ) : (
+            (sequence?.preview ?? <h2>This was the last step</h2>)
+          )}
+          {nextView && sequence?.hasFigure !== false && (
+            <StopStill
+              key={sequence?.key}
+              {...{ lesson, protocol, playback }}
+              index={stopIndex + 1}
+              width={NEXT}
+            />
+          )}
+          {nextView && (
+            <div className="presenter-next-words" lang={lesson.lang}>
+              <ProseView
+                prose={
+                  nextView.headline
+                    ? [{ kind: 'paragraph', text: nextView.headline }]
+                    : nextView.text.flatMap(({ prose }) => prose)
+                }
+              />
+            </div>
+          )}
+        </section>
+      </div>
+      <aside className="presenter-right" aria-label="Presenter notes">
+        {phoneVoting && (
+          <phoneVoting.PresenterPanel lessonPlayer={lessonPlayer} presentation={presentation} />
+        )}
+        <SpeakerNotes lessonPlayer={lessonPlayer} presentation={presentation} />
+      </aside>
+      {isFinding && <Palette onClose={() => setFinding(false)} />}
+      <Toasts>{typed !== '' && <Toast tone="ok">{goToPrompt(typed)}</Toast>}</Toasts>
+    </div>
+  );
+}

@@ -1,0 +1,71 @@
+/** A stop's pictures, magnified for the projector. */
+import type { ReactElement } from 'react';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { shownViolations } from '../../../engine/view-model.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { shownBeside } from '../../../playback/player/shown-beside.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import type { LiveStopView } from '../stop/live-stop-view.ts';
+import { Figure } from '../workbench/Figure.tsx';
+import { isPair, NETWORK_ALONE, titlesOf } from '../workbench/figure-view.ts';
+import { usePlayer } from '../workbench/hooks.ts';
+import { ProjectedDiagrams } from './ProjectedDiagrams.tsx';
+
+/** Two camps of generals are wide and low, and leave no room for a panel. */
+export const hasWidePair = (lessonPlayer: LessonPlayer): boolean =>
+  shownBeside(lessonPlayer) !== undefined && lessonPlayer.player.protocol.viewModel.scenery === 'camp';
+
+interface ProjectedFigureProps {
+  readonly lessonPlayer: LessonPlayer;
+  readonly view: LiveStopView;
+  readonly selection: Selection | undefined;
+  readonly onSelect: (selection: Selection | undefined) => void;
+}
+
+export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
+  const { lessonPlayer, view, selection, onSelect } = props;
+  const { player, beside, focus = 'network' } = view;
+  const { moment } = usePlayer(player);
+  const other = usePlayer(beside ?? player).moment;
+  const isWide = hasWidePair(lessonPlayer);
+  // There is room for one panel or for the timeline, whichever the step names first.
+  const hasDiagram =
+    !isWide && focus === 'network' && view.show.find((panel) => panel !== 'network') === 'space-time';
+  // At half width a list of properties would displace the figure, and the banner names the violated one.
+  const show =
+    isWide || hasDiagram
+      ? NETWORK_ALONE
+      : view.show.map((panel) => (beside && panel === 'properties' ? 'network' : panel));
+  const violationsOf = (side: Player, { broken }: typeof moment): typeof broken =>
+    shownViolations(side.protocol.viewModel, broken);
+  const withViolation = (side: Player, title: string): string => {
+    const broken =
+      isWide &&
+      Object.keys(side.protocol.properties).find((id) =>
+        violationsOf(side, side.moment()).some(({ property }) => property === id),
+      );
+    return broken ? `${title}: ${broken} violated` : title;
+  };
+  const [left, right] = titlesOf(view, { player: beside ?? player });
+  const titles = beside && ([withViolation(player, left), withViolation(beside, right)] as const);
+  return (
+    <div
+      className="presentation-figure"
+      aria-busy={view.isMoving}
+      data-left-violated={violationsOf(player, moment).length > 0 || undefined}
+      data-right-violated={violationsOf(beside ?? player, other).length > 0 || undefined}
+      data-asking={view.hidden.hints || undefined}
+    >
+      <div className={`presentation-magnified scaled${isPair(view) ? ' presentation-two' : ''}`}>
+        <Figure
+          view={{ ...view, show, titles }}
+          {...{ selection, onSelect }}
+          // Actions on the left run are mirrored, so one menu serves both.
+          right={{ onSelect: (next) => onSelect(next?.kind === 'node' ? next : undefined) }}
+          isPresented
+        />
+        {hasDiagram && <ProjectedDiagrams lessonPlayer={lessonPlayer} />}
+      </div>
+    </div>
+  );
+}

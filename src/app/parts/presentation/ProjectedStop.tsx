@@ -1,0 +1,116 @@
+/**
+ * A stop on the projector: the title and the sentence on top, the picture across the whole width, and the question
+ * below. Where the picture or the text needs the whole height, they stand side by side instead.
+ */
+import type { ReactElement, ReactNode } from 'react';
+import { useStore } from 'zustand';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { stopView } from '../../../playback/player/stop-view.ts';
+import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { WhatIf } from '../explanation/lazy-what-if.ts';
+import { InlineText, ProseView } from '../stop/ProseView.tsx';
+import { useStopView } from '../stop/useStopView.ts';
+import { ViolationBanner } from '../workbench/ViolationBanner.tsx';
+import { FittedText } from './FittedText.tsx';
+import type { PresentationStore } from './presentation.ts';
+import { PresentationQuestion } from './PresentationQuestion.tsx';
+import { ProjectedCode } from './ProjectedCode.tsx';
+import { hasWidePair, ProjectedFigure } from './ProjectedFigure.tsx';
+import { ProjectedNarration } from './ProjectedNarration.tsx';
+import { isSpoken, layoutOf } from './projected-layout.ts';
+import { projectedPicture } from './projected-picture.ts';
+import { propertyToExplain, ViolatedProperty } from './ViolatedProperty.tsx';
+
+interface ProjectedStopProps {
+  readonly lessonPlayer: LessonPlayer;
+  readonly presentation: PresentationStore;
+  readonly selection: Selection | undefined;
+  readonly onSelect: (selection: Selection | undefined) => void;
+}
+
+export function ProjectedStop(props: ProjectedStopProps): ReactElement {
+  const { lessonPlayer, presentation } = props;
+  const { lesson, player } = lessonPlayer;
+  const { stopIndex } = useStore(lessonPlayer.store);
+  const view = useStopView(lessonPlayer, { isProjected: true });
+  const { beside, step, show, question, hidden, marks, isMoving, isExplained } = view;
+  // While an answer plays without a sentence of its own, the one that led to the question stays.
+  const text =
+    view.text.length === 0 && question?.state === 'pending' && stopIndex > 0
+      ? stopView(lesson, lessonPlayer.playback.stops, { index: stopIndex - 1 }).text
+      : view.text;
+  const { picture, showsText } = useStore(presentation);
+  const main = projectedPicture(view, picture);
+  const headline = showsText ? undefined : view.headline;
+  const hasProse = !headline && !isExplained;
+  // Each figure of a wide pair names its own violation in its title.
+  const hasBanner = !hasWidePair(lessonPlayer) && !hidden.violations;
+  // An argument is one picture, which has no sides.
+  const sideOf = <Side,>(side: Side): Side | undefined => (beside && main !== 'argument' ? side : undefined);
+  const violated =
+    hasBanner && !headline && !isMoving && !view.isWhatIf && propertyToExplain(lessonPlayer, marks.stepText);
+  const narration = main === 'argument' ? <></> : <ProjectedNarration lessonPlayer={lessonPlayer} />;
+  // The narration labels what the network has no room for. Beside another picture, the algorithm says more.
+  const hasCode =
+    !headline && main !== 'network' && main !== 'argument' && !beside && show.includes('algorithm');
+  const comment: ReactNode = violated ? (
+    <ViolatedProperty of={violated} />
+  ) : (
+    !question &&
+    hasProse &&
+    (hasCode ? <ProjectedCode lessonPlayer={lessonPlayer} fallback={narration} /> : narration)
+  );
+  const isCommentBelow = layoutOf(lessonPlayer, view, { showsText, picture }) === 'bands' && !question;
+  return (
+    <MarksContext value={marks}>
+      <header className="presentation-head">
+        <h1 lang={lesson.lang}>{step.title}</h1>
+        {hasBanner && <ViolationBanner player={player} side={sideOf('left')} isScaled />}
+        {hasBanner && beside && <ViolationBanner player={beside} side={sideOf('right')} isScaled />}
+      </header>
+      <FittedText key={stopIndex} lang={lesson.lang} footer={!isCommentBelow && comment} isMoving={isMoving}>
+        {isExplained && <WhatIf lessonPlayer={lessonPlayer} form="projected" />}
+        {hasProse &&
+          text.map((block) => (
+            <div key={block.line} className={block.kind === 'note' ? 'presentation-key' : undefined}>
+              <ProseView prose={block.prose} />
+            </div>
+          ))}
+        <div>
+          {!isExplained && headline && (
+            <p className="presentation-headline">
+              <MarksContext value={NO_MARKS}>
+                <InlineText text={headline} />
+              </MarksContext>
+            </p>
+          )}
+          {hasProse && question?.state === 'answered' && question.prediction.why.length > 0 && (
+            <p className="presentation-why">
+              <InlineText text={question.prediction.why} />
+            </p>
+          )}
+        </div>
+      </FittedText>
+      <ProjectedFigure {...props} view={{ ...view, focus: main }} />
+      <div
+        className="presentation-foot"
+        data-spoken={isSpoken(step, showsText) || undefined}
+        data-tall={hasCode || step.blocks.some(({ kind }) => kind === 'predict') || undefined}
+      >
+        {question && (
+          // A highlighted name could single out the correct option.
+          <MarksContext value={NO_MARKS}>
+            <PresentationQuestion {...{ lessonPlayer, presentation, question }} />
+          </MarksContext>
+        )}
+        {isCommentBelow && comment}
+        {view.isWhatIf && (
+          <p className="presentation-off" role="status">
+            This is a what-if run. <kbd>R</kbd> ends it.
+          </p>
+        )}
+      </div>
+    </MarksContext>
+  );
+}

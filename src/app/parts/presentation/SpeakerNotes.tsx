@@ -1,0 +1,183 @@
+/** The presenter view's text, notes, answer, common questions and timer. */
+import { type ReactElement, use, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { isPoll, isStudyNote, type Prediction } from '../../../course/lesson/lesson.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { stopView } from '../../../playback/player/stop-view.ts';
+import { Button, IconButton } from '../../../views/ui/Button.tsx';
+import { InlineText, ProseView } from '../stop/ProseView.tsx';
+import { recall, remember } from '../../shell/local-storage.ts';
+import { elapsed, type PresentationStore, toggleStopwatch } from './presentation.ts';
+import { clockText, paceAt } from './pace.ts';
+import { Explanation } from '../stop/Question.tsx';
+import { NOTE_LABELS } from '../stop/StepNotes.tsx';
+import { budgets } from '../../../course/lesson/budgets.ts';
+import { SequenceContext, sequenceOf } from './sequence.ts';
+
+const SIZES = [16, 19, 22, 26, 30] as const;
+const isSize = (value: unknown): value is number => SIZES.some((size) => size === value);
+
+export interface SpeakerNotesProps {
+  readonly lessonPlayer: LessonPlayer;
+  readonly presentation: PresentationStore;
+}
+
+export function SpeakerNotes({ lessonPlayer, presentation }: SpeakerNotesProps): ReactElement {
+  const { stopIndex } = useStore(lessonPlayer.store);
+  const [size, setSize] = useState(() => recall('notes-size', isSize) ?? 19);
+  const here = lessonPlayer.playback.stops[stopIndex]!;
+  const step = lessonPlayer.lesson.steps[here.step]!;
+  const question = [here.asks, ...here.answers].flatMap((i): readonly Prediction[] => {
+    const block = i === undefined ? undefined : step.blocks[i];
+    return block?.kind === 'predict' && !isPoll(block) ? [block] : [];
+  })[0];
+  const notes = step.blocks.flatMap((block, i) =>
+    block.kind === 'note' && block.note !== 'key' ? [{ block, i }] : [],
+  );
+  const noteOf = ({ block, i }: (typeof notes)[number]): ReactElement => (
+    <div
+      key={block.line}
+      className={block.note === 'speaker' ? 'presenter-say' : 'presenter-ask'}
+      data-now={i >= here.blocks[0] && i < here.blocks[1] ? true : undefined}
+    >
+      {block.note !== 'speaker' && <h3>{NOTE_LABELS[block.note]}</h3>}
+      <ProseView prose={block.prose} />
+    </div>
+  );
+  const { headline, text } = stopView(lessonPlayer.lesson, lessonPlayer.playback.stops, { index: stopIndex });
+  const unprojected = useStore(presentation).showsText || !headline ? [] : text;
+  const pageNotes = use(SequenceContext)?.notes;
+  const scroller = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    scroller.current?.querySelector('[data-now]')?.scrollIntoView({ block: 'nearest' });
+  }, [here]);
+  const resize = (direction: 1 | -1) => (): void => {
+    const at = SIZES.findIndex((known) => known === size) + direction;
+    const next = SIZES[Math.min(SIZES.length - 1, Math.max(0, at))]!;
+    setSize(next);
+    remember('notes-size', next);
+  };
+
+  return (
+    <>
+      <Clock lessonPlayer={lessonPlayer} presentation={presentation} />
+      <div className="presenter-notes">
+        <div className="presenter-notes-head hstack">
+          <h2>Notes</h2>
+          <IconButton icon="smaller" name="Smaller notes" onClick={resize(-1)} disabled={size === SIZES[0]} />
+          <IconButton
+            icon="larger"
+            name="Larger notes"
+            onClick={resize(1)}
+            disabled={size === SIZES.at(-1)}
+          />
+        </div>
+        <div
+          role="region"
+          aria-label="Notes"
+          className="presenter-scroll"
+          ref={scroller}
+          style={{ fontSize: size }}
+          // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+          tabIndex={0}
+          lang={lessonPlayer.lesson.lang}
+        >
+          {unprojected.map(({ line, prose }) => (
+            <div key={line} className="presenter-text" data-now>
+              <ProseView prose={prose} />
+            </div>
+          ))}
+          {notes.filter(({ block }) => !isStudyNote(block)).map(noteOf)}
+          {question && <Answer question={question} />}
+          {notes.filter(({ block }) => isStudyNote(block)).map(noteOf)}
+          {pageNotes}
+          {notes.length + unprojected.length === 0 && !question && !pageNotes && (
+            <p className="mute">This step has no notes.</p>
+          )}
+        </div>
+      </div>
+    </>
+  );
+}
+
+/** The correct options and the reason. The wrong ones follow in small print. */
+function Answer({ question }: { readonly question: Prediction }): ReactElement {
+  const options = (isRight: boolean): readonly ReactElement[] =>
+    question.options
+      .filter(({ right }) => right === isRight)
+      .map(({ line, text, because }) => (
+        <li key={line}>
+          <b aria-hidden="true">{isRight ? '✓' : '✕'}</b>{' '}
+          <span className="visually-hidden">{isRight ? 'Correct:' : 'Incorrect:'}</span>
+          <InlineText text={text} />{' '}
+          {because && (
+            <span className="mute">
+              (<InlineText text={because} />)
+            </span>
+          )}
+        </li>
+      ));
+  return (
+    <div className="presenter-answer" data-now>
+      <h3>Answer</h3>
+      <ul className="presenter-right-option">{options(true)}</ul>
+      <p>
+        <Explanation {...question} />
+      </p>
+      <ul className="presenter-wrong-options">{options(false)}</ul>
+    </div>
+  );
+}
+
+/** The time of day, elapsed time and pace. */
+function Clock({ lessonPlayer, presentation }: SpeakerNotesProps): ReactElement {
+  const { timer } = useStore(presentation);
+  const { stopIndex } = useStore(lessonPlayer.store);
+  const [now, setNow] = useState(() => Date.now());
+  useEffect(() => {
+    const tick = setInterval(() => setNow(Date.now()), 250);
+    return () => {
+      clearInterval(tick);
+    };
+  }, []);
+  const step = sequenceOf(lessonPlayer)?.plannedStep() ?? lessonPlayer.playback.stops[stopIndex]!.step;
+  const seconds = elapsed(timer, now) / 1000;
+  const plan = [timer.plannedBefore ?? 0, ...budgets(lessonPlayer.lesson)];
+  const { from, to, behind } = paceAt(plan, step + 1, seconds);
+  const total = plan.reduce((sum, n) => sum + n, 0);
+  const isOn = timer.startedAt !== null;
+  const pace =
+    Math.abs(behind) < 15
+      ? '= on time'
+      : behind > 0
+        ? `− ${clockText(behind)} behind`
+        : `+ ${clockText(behind)} ahead`;
+  return (
+    <section className="presenter-clock" aria-label="Time">
+      <p className="presenter-elapsed">
+        <b>{clockText(seconds)}</b> <span>of {clockText(total)}</span>
+      </p>
+      <p className="presenter-pace" data-behind={behind > 15 ? true : undefined}>
+        {isOn || seconds > 0 ? pace : 'not started'}
+        <small>
+          this step: {clockText(from)} to {clockText(to)}
+        </small>
+      </p>
+      <p className="presenter-wall">
+        {new Date(now).toLocaleTimeString(undefined, {
+          hour: 'numeric',
+          minute: '2-digit',
+        })}
+      </p>
+      <Button kbd="T" onClick={() => presentation.setState({ timer: toggleStopwatch(timer, Date.now()) })}>
+        {isOn ? 'Stop' : 'Start'}
+      </Button>
+      <IconButton
+        icon="to-start"
+        name="Reset timer"
+        kbd="Shift T"
+        onClick={() => presentation.setState({ timer: { startedAt: null, spent: 0 } })}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,102 @@
+/** Carries a presentation's clock, settings and vote counts across a reload that also updated Parley or the lesson. */
+import * as v from 'valibot';
+import { findReleased } from '../../../course/compat/archives.ts';
+import { currentOption, currentQuestion } from '../../../course/compat/redirects.ts';
+import { plainId } from '../../../course/lesson/ids/id.ts';
+import type { Lesson } from '../../../course/lesson/lesson.ts';
+import { type Question, questionsOf } from '../../../course/lesson/questions.ts';
+import { between, readAs, short } from '../../../playback/player/validation.ts';
+import { pickKey } from '../../../playback/player/lesson-player.ts';
+import {
+  type PresentationState,
+  type SharedPresentation,
+  sharedPresentation,
+  type Votes,
+} from './presentation.ts';
+import { LECTURE_PREFIX } from './sequence.ts';
+
+/** For each key of `votes`, the name of the question followed by the ids of its options. */
+export const ballotsSchema = v.record(v.string(), v.array(short(300)));
+type Ballots = v.InferOutput<typeof ballotsSchema>;
+
+/** The questions of a lecture come from several lessons, so their ids are unique only within an item. */
+const ballotName = ({ id, steps }: Lesson, { name, step }: Question): string =>
+  id.startsWith(LECTURE_PREFIX) ? `${name}/${steps[step]!.id}` : name;
+
+export const ballotsOf = (lesson: Lesson): Ballots =>
+  Object.fromEntries(
+    questionsOf(lesson).map((one) => [
+      pickKey(one, one.block),
+      [ballotName(lesson, one), ...one.prediction.options.map(({ id }) => id!)],
+    ]),
+  );
+
+const schema = v.object({
+  /** 1 in 4cb0802, which called the blackout `cloth`. */
+  v: v.picklist([1, 3]),
+  lesson: short(200),
+  ballots: v.optional(ballotsSchema),
+  /** The planned seconds up to the end of the current step. */
+  planned: v.optional(between(0, 1e9), 0),
+  hall: v.pipe(
+    v.looseObject({}),
+    v.transform((hall): unknown => ({
+      shows: 'page',
+      ended: false,
+      goTo: null,
+      blackout: hall.cloth,
+      ...hall,
+    })),
+    sharedPresentation,
+  ),
+});
+type SavedSession = v.InferOutput<typeof schema>;
+
+export const readSavedSession = (data: unknown): SavedSession | undefined => readAs(schema, data);
+
+/** What continues in another lesson. The plan carries over with the timer, but a lecture has its own plan and starts at zero. */
+export function carriedOver({ hall, planned, lesson }: SavedSession, next: string): SharedPresentation {
+  const timer = next.startsWith(LECTURE_PREFIX) ? { startedAt: null, spent: 0 } : hall.timer;
+  const continues = timer.startedAt !== null || timer.spent > 0;
+  return {
+    ...hall,
+    timer: { ...timer, plannedBefore: continues ? (timer.plannedBefore ?? 0) + planned : 0 },
+    shows: lesson.startsWith(LECTURE_PREFIX) ? 'page' : hall.shows,
+    votes: {},
+    ended: false,
+    goTo: null,
+  };
+}
+
+async function releasedBallots({ v: version, lesson }: SavedSession): Promise<Ballots | undefined> {
+  const released = await findReleased(plainId(lesson), () => true, [version === 1 ? '4cb0802' : '11bb933']);
+  const entries = released?.steps.flatMap(({ questions }, step) =>
+    questions.map(({ id, block, options }): [string, string[]] => [
+      pickKey({ step }, block),
+      [`${released.id}/${id}`, ...options],
+    ]),
+  );
+  return entries && Object.fromEntries(entries);
+}
+
+/** The saved vote counts, at the positions that their questions and options have in `lesson`. */
+export async function migratedVotes(
+  saved: SavedSession,
+  lesson: Lesson,
+): Promise<PresentationState['votes']> {
+  const before = saved.ballots ?? (await releasedBallots(saved)) ?? ballotsOf(lesson);
+  const votes: Record<string, Votes> = {};
+  for (const [key, { rounds, round }] of Object.entries(saved.hall.votes)) {
+    const [name = '', ...oldIds] = before[key] ?? [];
+    const question = questionsOf(lesson).find((one) => ballotName(lesson, one) === currentQuestion(name));
+    if (!question) continue;
+    const ids = oldIds.map((id) => currentOption(name, id));
+    const reordered = (counts: readonly number[]): readonly number[] =>
+      question.prediction.options.map(({ id }) => counts[ids.indexOf(id!)] ?? 0);
+    votes[pickKey(question, question.block)] = {
+      round,
+      rounds: [reordered(rounds[0]), reordered(rounds[1])],
+    };
+  }
+  return votes;
+}

@@ -1,0 +1,95 @@
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { SAMPLE_LESSON, sampleLesson, samplePlayer, STOPS } from '../../../../tools/testing/sample-lesson.ts';
+import { newSession } from '../../../playback/player/channels.ts';
+import { blackOut, endBlackout, isBlackedOut } from '../../shell/presenting.ts';
+import { vote } from './presentation-keys.ts';
+import { addVotes, createPresentation } from './presentation.ts';
+import { currentSession } from './session-id.ts';
+
+vi.stubGlobal('window', { matchMedia: () => ({ matches: false }) });
+const { joinSession } = await import('./session.ts');
+
+const timer = { startedAt: null, spent: 5000 };
+const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 2 });
+let session: string;
+
+beforeEach(() => {
+  const stored = new Map<string, string>();
+  vi.stubGlobal('sessionStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
+  vi.stubGlobal('window', new EventTarget());
+  vi.stubGlobal('cancelAnimationFrame', () => undefined);
+  session = newSession();
+});
+afterEach(endBlackout);
+
+function openWindow(text = SAMPLE_LESSON, startsOver = false) {
+  const [played, presentation, onLesson] = [samplePlayer(sampleLesson(text)), createPresentation(), vi.fn()];
+  const sync = joinSession({
+    lesson: played.lesson.id,
+    played,
+    presentation,
+    session,
+    startsOver,
+    onLesson,
+    onOtherWindow: () => undefined,
+  });
+  onTestFinished(() => sync.close());
+  return { played, presentation, onLesson, sync };
+}
+
+/** Counts a vote for S2, blacks out the screen and closes the window. */
+function presentAndClose() {
+  const { played, presentation, sync } = openWindow();
+  played.go(STOPS.asksOne);
+  const { options } = played.openQuestion()!.prediction;
+  vote(played, presentation, (votes) =>
+    addVotes(
+      votes,
+      options.findIndex(({ right }) => right),
+      1,
+    ),
+  );
+  presentation.setState({ timer });
+  blackOut('black');
+  sync.close();
+  endBlackout();
+  return presentation.getState().votes;
+}
+
+it('keeps the stop and the settings of two windows alike, in both directions', async () => {
+  const [projector, presenter] = [openWindow(), openWindow()];
+  presenter.played.go(STOPS.asksOne);
+  await eventually(() => expect(projector.played.store.getState().stopIndex).toBe(STOPS.asksOne));
+  projector.presentation.setState({ scale: 2 });
+  await eventually(() => expect(presenter.presentation.getState().scale).toBe(2));
+});
+
+it('tells a window that the other has gone to another lesson', async () => {
+  const first = openWindow();
+  openWindow(SAMPLE_LESSON.replace('id: sample', 'id: other')).played.go(STOPS.last);
+  await eventually(() => expect(first.onLesson).toHaveBeenCalledWith('other', undefined));
+  expect(first.played.store.getState().stopIndex).toBe(0);
+});
+
+it('restores the votes, the timer and the blackout after a reload', () => {
+  const votes = presentAndClose();
+  expect(openWindow().presentation.getState()).toMatchObject({ votes, timer });
+  expect([isBlackedOut(), currentSession()]).toEqual([true, session]);
+});
+
+it('leaves the votes behind on starting over', () => {
+  presentAndClose();
+  expect(openWindow(SAMPLE_LESSON, true).presentation.getState().votes).toEqual({});
+});
+
+it('moves the votes with their question when the lesson was edited', async () => {
+  presentAndClose();
+  const { played, presentation } = openWindow(
+    SAMPLE_LESSON.replace('## Crash', '## New\n\nText.\n\n## Crash'),
+  );
+  played.goToStep(2);
+  const counts = played.openQuestion()!.prediction.options.map(({ right }) => Number(right));
+  await eventually(() =>
+    expect(presentation.getState().votes).toEqual({ '2.0': { round: 0, rounds: [counts, [0, 0, 0]] } }),
+  );
+});

@@ -1,0 +1,82 @@
+/** The Share dialog: link, QR code, image, video and print. */
+import { type ReactElement, useEffect, useRef, useState } from 'react';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { Dialog } from '../../../views/ui/Dialog.tsx';
+import { addressOf } from '../course/open-lesson.ts';
+import { isOwn } from '../../../course/lesson/ids/id.ts';
+import { writeBranches } from './link/branches.ts';
+import { VideoSection } from './video/VideoSection.tsx';
+import { LinkSection } from './link/LinkSection.tsx';
+import { PrintSection } from './handout/PrintSection.tsx';
+import { ImageSection } from './image/ImageSection.tsx';
+import { nameOf } from '../../shell/download.ts';
+import { liveStopView } from '../stop/live-stop-view.ts';
+import './share.css';
+
+export interface ShareDialogProps {
+  /** The player whose current state is shared. */
+  readonly player: Player;
+  /** The second run, if any. */
+  readonly beside?: Player | undefined;
+  /** The titles of the two figures. */
+  readonly titles?: readonly [left: string, right: string] | undefined;
+  /** The open lesson, if any. */
+  readonly lesson?: LessonPlayer | undefined;
+  readonly onClose: () => void;
+}
+
+/** The source of a user's lesson: empty for a bundled one, undefined while loading. */
+function useOwnText(id: string): string | undefined {
+  const [text, setText] = useState(isOwn(id) ? undefined : '');
+  useEffect(() => {
+    if (!isOwn(id)) return;
+    let isCurrent = true;
+    void import('../own-lessons/own-lessons.ts')
+      .then(({ ownLesson }) => ownLesson(id))
+      .catch(() => undefined)
+      .then((found) => isCurrent && setText(found?.markdown ?? ''));
+    return () => {
+      isCurrent = false;
+    };
+  }, [id]);
+  return text;
+}
+
+/** Shares the state at the time the dialog opens. */
+export function ShareDialog({ player, beside, titles, lesson, onClose }: ShareDialogProps): ReactElement {
+  const read = (): string => (lesson ? addressOf(lesson) : window.location.hash);
+  const [hash, setHash] = useState(read);
+  useEffect(() => {
+    // A page that has just paused updates its URL after this render.
+    const timer = setTimeout(() => setHash(lesson ? addressOf(lesson) : window.location.hash), 0);
+    return () => clearTimeout(timer);
+  }, [lesson]);
+  // Focus the main action instead of the close button.
+  const sheet = useRef<HTMLDivElement>(null);
+  const own = useOwnText(lesson?.lesson.id ?? '');
+  useEffect(() => {
+    if (own !== undefined) sheet.current?.querySelector('button')?.focus();
+  }, [own]);
+  // A side-by-side link holds only the visible pair of branches.
+  const [others] = useState(() => (beside ? '' : writeBranches(player, lesson !== undefined)));
+  const [isCodeLarge, setCodeLarge] = useState(false);
+  const name = nameOf(hash);
+  const view = lesson ? liveStopView(lesson) : { player, beside, titles };
+  return (
+    <Dialog title="Share this moment" onClose={onClose} wide>
+      <div ref={sheet} className={isCodeLarge ? 'share share-code-large' : 'share'}>
+        {own !== undefined && (
+          <LinkSection hash={hash} others={others} own={own} isLarge={isCodeLarge} onLarge={setCodeLarge} />
+        )}
+        {!isCodeLarge && (
+          <>
+            <ImageSection name={name} view={view} />
+            <VideoSection player={player} beside={beside} titles={view.titles} lesson={lesson} name={name} />
+            {lesson && <PrintSection lesson={lesson.lesson.id} />}
+          </>
+        )}
+      </div>
+    </Dialog>
+  );
+}

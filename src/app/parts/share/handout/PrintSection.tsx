@@ -1,0 +1,39 @@
+/** The Share dialog's links to handouts and assignments. */
+import type { ReactElement } from 'react';
+import { plainId } from '../../../../course/lesson/ids/id.ts';
+import { writeRoute } from '../../../../playback/links/route.ts';
+import { isWhatIf, recordOf } from './lecture-record.ts';
+
+const describeRecord = (stops: number, whatIfs: number): string =>
+  `${stops === 1 ? 'one stop' : `${stops} stops`} shown, ${whatIfs === 0 ? 'nothing else tried' : whatIfs === 1 ? 'one what-if tried' : `${whatIfs} what-ifs tried`}`;
+
+/** `lesson` is the lesson's id. */
+export function PrintSection({ lesson }: { readonly lesson: string }): ReactElement {
+  const seen = recordOf(lesson);
+  const whatIfs = seen.filter(isWhatIf).length;
+  const solution = (notes: boolean, today: boolean): string =>
+    writeRoute({ page: 'handout', lesson, notes, seen: today });
+  return (
+    <section className="share-part" aria-label="Print or assign">
+      <h3>Print or assign</h3>
+      <p className="share-says">A handout with one figure per step, the questions, and an answer key.</p>
+      <div className="share-row flow">
+        <a className="button button-default button-medium" href={solution(false, false)}>
+          Handout
+        </a>
+        <a className="button button-default button-medium" href={solution(true, false)}>
+          For the lecturer
+        </a>
+        <a className="button button-default button-medium" href={`#/assign/lesson/${plainId(lesson)}`}>
+          Assign
+        </a>
+        {seen.length > 0 && (
+          <a className="button button-default button-medium" href={solution(false, true)}>
+            Lecture record
+          </a>
+        )}
+      </div>
+      <p className="share-status">{seen.length > 0 && describeRecord(seen.length - whatIfs, whatIfs)}</p>
+    </section>
+  );
+}

@@ -1,0 +1,126 @@
+/** Renders a handout's figures: those of a lesson's article, of a lecture's items, or of the lecture record. */
+import { load } from '../../../../engine/on-demand.ts';
+import { lastAction, outcomeAt } from '../../../../playback/explanation/situation.ts';
+import type { Lesson } from '../../../../course/lesson/lesson.ts';
+import { createLessonPlayer, type LessonPlayer } from '../../../../playback/player/lesson-player.ts';
+import { eventAt, lastShared } from '../../../../simulator/timeline/timeline.ts';
+import { narrate } from '../../../../views/narration/narration.ts';
+import type { LoadedLesson } from '../../course/loaded-lesson.ts';
+import { openLesson } from '../../course/open-lesson.ts';
+import { readRoute } from '../../../../playback/links/route.ts';
+import { type Offscreen, openOffscreen } from '../Offscreen.tsx';
+import { pictureOf } from '../image/image.ts';
+import type { RecordEntry } from './lecture-record.ts';
+import { isOwn } from '../../../../course/lesson/ids/id.ts';
+import { loadLesson } from '../../course/load-lesson.ts';
+import { figureMarks } from '../../stop/stop-marks.ts';
+import { currentStopView } from '../../../../playback/player/stop-view.ts';
+import { shownBeside } from '../../../../playback/player/shown-beside.ts';
+import { forPrint } from '../../workbench/figure-view.ts';
+
+/** A rendered figure. */
+export interface Drawing {
+  readonly picture: SVGSVGElement;
+  /** Width divided by height. */
+  readonly aspect: number;
+  /** What just happened, in a sentence; empty at the start. */
+  readonly narration: string;
+}
+
+/** The user's last action and its outcome, if the run has left the script. */
+function whatIfInWords({ player, playback }: LessonPlayer): string | undefined {
+  const [run, { index }] = [player.run(), player.moment()];
+  const start = lastShared(run.branch, playback.branch);
+  const cause = lastAction(run.branch, start, index);
+  if (!cause) return undefined;
+  const { headline, reasons } = outcomeAt({ run, index, start, hidden: player.protocol.viewModel.hidden });
+  return `${narrate(player.protocol, eventAt(run.branch, cause.index)!).happened} ${headline}. ${reasons[0]}`;
+}
+
+/** Render sizes in px, for one figure and for two side by side. */
+const ALONE = [620, 520] as const;
+const ARGUMENT = [620, 400] as const;
+const BOTH = [960, 560] as const;
+/** A table is drawn alone and this much smaller, so that its text is large enough in print. */
+const SINGLE_PICTURE = 0.68;
+/** In less, a sequence diagram shows only three phases. */
+const SEQUENCE = 0.9;
+
+/** Draws a lesson's figures one by one. */
+export interface FigureRenderer {
+  readonly stop: (index: number) => Promise<Drawing>;
+  /** The figure for an entry of the lecture record. */
+  readonly seen: (seen: RecordEntry) => Promise<Drawing>;
+  readonly close: () => void;
+}
+
+const sizeFor = ({ beside }: Lesson): readonly [number, number] => (beside ? BOTH : ALONE);
+
+async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> {
+  const stop = currentStopView(from);
+  const { player } = from;
+  const view = { ...stop, player, beside: shownBeside(from), marks: figureMarks(stop, from) };
+  const { step, focus, beside } = view;
+  const [width, height] = focus === 'argument' ? ARGUMENT : beside ? BOTH : ALONE;
+  const isAlone = focus !== undefined && focus !== 'network';
+  const scale = focus === 'sequence' || focus === 'argument' ? SEQUENCE : isAlone ? SINGLE_PICTURE : 1;
+  Object.assign(offscreen.element.style, { width: `${width * scale}px`, height: `${height * scale}px` });
+  const figure = await offscreen.show(forPrint(view));
+  const { branch } = player.run();
+  const event = eventAt(branch, player.store.getState().index);
+  await load(player.protocol.teaching);
+  const narration =
+    whatIfInWords(from) ?? (event && focus !== 'argument' ? narrate(player.protocol, event).happened : '');
+  const notes = [...figure.querySelectorAll('.figure-weakened')].map(({ textContent }) => textContent);
+  const picture = pictureOf(figure, {
+    title: [...new Set(notes), narration || step.title].filter(Boolean).join('. '),
+    hasBackground: false,
+  });
+  return { picture, aspect: width / height, narration };
+}
+
+function atStep(lessonPlayer: LessonPlayer, index: number, atEnd: boolean): LessonPlayer {
+  const { stops } = lessonPlayer.playback;
+  const asked = atEnd ? -1 : stops.findIndex((stop) => stop.step === index && stop.asks !== undefined);
+  lessonPlayer.go(asked >= 0 ? asked : stops.findLastIndex((stop) => stop.step === index));
+  return lessonPlayer;
+}
+
+/** A step's figure at its first question, so that it does not reveal the answer; otherwise at its end. */
+export function drawStep(lessonPlayer: LessonPlayer, index: number, atEnd: boolean): Promise<Drawing> {
+  const offscreen = openOffscreen(...sizeFor(lessonPlayer.lesson));
+  return draw(offscreen, atStep(lessonPlayer, index, atEnd)).finally(offscreen.close);
+}
+
+/** Creates an offscreen renderer for a lesson. */
+export function openDrawing({ lesson, protocol, beside }: LoadedLesson): FigureRenderer {
+  const offscreen = openOffscreen(...sizeFor(lesson));
+  const lessonPlayer = createLessonPlayer(lesson, protocol, beside);
+
+  return {
+    stop(index) {
+      lessonPlayer.go(index);
+      return draw(offscreen, lessonPlayer);
+    },
+    async seen({ hash }) {
+      const route = readRoute(hash);
+      if (route.page !== 'lesson') throw new Error('this link does not point to a lesson');
+      // The lesson may have been updated since this was shown.
+      const found = await loadLesson(route, isOwn(lesson.id) ? lesson : undefined);
+      if (found?.route.page !== 'lesson') throw new Error('the lesson could not be loaded');
+      const { loaded } = found;
+      const opened = openLesson(loaded.lesson, loaded.protocol, loaded.beside, found.route).lessonPlayer;
+      try {
+        return await draw(offscreen, opened);
+      } finally {
+        opened.player.close();
+        opened.beside?.close();
+      }
+    },
+    close() {
+      offscreen.close();
+      lessonPlayer.player.close();
+      lessonPlayer.beside?.close();
+    },
+  };
+}

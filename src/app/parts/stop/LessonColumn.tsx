@@ -1,0 +1,265 @@
+/** The lesson's text column: progress, prose, question, running algorithm and navigation. */
+import { type KeyboardEvent, type ReactElement, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { isPoll, isReasoned } from '../../../course/lesson/lesson.ts';
+import { type LessonPlayer, pickKey } from '../../../playback/player/lesson-player.ts';
+import { Button, IconButton } from '../../../views/ui/Button.tsx';
+import { WhatIf } from '../explanation/lazy-what-if.ts';
+import { LinkedTerms } from './LinkedTerms.tsx';
+import { ProseView } from './ProseView.tsx';
+import { Question } from './Question.tsx';
+import { endOf } from '../course/open-lesson.ts';
+import { useRevealStop } from './reveal-stop.ts';
+import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
+import { eventAt } from '../../../simulator/timeline/timeline.ts';
+import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { useStopView } from './useStopView.ts';
+import type { RevealedBlock } from '../../../playback/player/stop-view.ts';
+import { StopAnnouncer } from './StopAnnouncer.tsx';
+
+const RulesView = lazyPart(async () => (await import('../../../views/panels/rules/View.tsx')).RulesView);
+const StopAlgorithm = lazyPart(async () => (await import('./StopAlgorithm.tsx')).StopAlgorithm);
+const StepNotes = lazyPart(async () => (await import('./StepNotes.tsx')).StepNotes, {
+  waiting: <div className="step-notes-waiting" />,
+});
+
+export interface LessonColumnProps {
+  readonly lessonPlayer: LessonPlayer;
+  /** A warning about the URL, if any. */
+  readonly warning: string | undefined;
+  /** Shows the checked claims. */
+  readonly withClaims?: boolean | undefined;
+  /** Restarts the lesson. Set if it was resumed. */
+  readonly onRestart?: (() => void) | undefined;
+  readonly onNext: () => void;
+  /** Set for a lesson that has no summary or article page, such as a worked solution. */
+  readonly onFinish?: (() => void) | undefined;
+  /** In a lecture, replaces the step marks. Back and Next then also lead to other items. */
+  readonly lectureProgress?: ReactElement;
+  readonly onOverview: () => void;
+  readonly onWholeAlgorithm: () => void;
+}
+
+export function LessonColumn({
+  lessonPlayer,
+  warning,
+  withClaims,
+  onRestart,
+  onNext,
+  onFinish,
+  lectureProgress,
+  onOverview,
+  onWholeAlgorithm,
+}: LessonColumnProps): ReactElement {
+  const { lesson, player, playback } = lessonPlayer;
+  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const { event, moment, playing, why } = usePlayer(player, TEXT_THROTTLE_MS);
+  const here = playback.stops[stopIndex]!;
+  const { step, hidden, isWhatIf, isExplained } = useStopView(lessonPlayer);
+  const isLast = !lectureProgress && stopIndex === playback.stops.length - 1;
+  const scroller = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (!isExplained) return;
+    scroller.current!.scrollTop = 0;
+    // On a phone it is the page that scrolls, below the pinned picture.
+    if (scroller.current!.closest('.workbench')) document.documentElement.scrollTop = 0;
+  }, [isExplained, why]);
+  const prose = useRef<HTMLElement>(null);
+  useRevealStop(lessonPlayer, prose, isExplained);
+  // On the scripted branch, show the event that the sentence describes; otherwise the latest.
+  const point =
+    !isWhatIf && !moving && here.to > here.from
+      ? eventAt(player.run().branch, lessonPlayer.scheduleOf(here).point)
+      : event;
+  const hasAlgorithm = step.show.length === 0 || step.show.includes('algorithm');
+  const firedRules = hasAlgorithm && !hidden.firedRules && (point?.fired.length ?? 0) > 0 && (
+    <div className="lesson-fired">
+      <RulesView protocol={player.protocol} event={point} off={moment.world.off} mode="fired" />
+    </div>
+  );
+
+  return (
+    <div className="lesson-column">
+      <div ref={scroller} className="lesson-scroll">
+        {lectureProgress ??
+          (!isExplained && (
+            <button
+              type="button"
+              className="lesson-progress"
+              onClick={onOverview}
+              aria-label={`Step ${here.step + 1} of ${lesson.steps.length}: all steps`}
+            >
+              {lesson.steps.map(({ id }, i) => (
+                <i key={id} className={i < here.step ? 'done' : i === here.step ? 'here' : ''} />
+              ))}
+              <span>{`Step ${here.step + 1} of ${lesson.steps.length}`}</span>
+            </button>
+          ))}
+        {warning !== undefined && (
+          <p className="lesson-warning" role="alert">
+            {warning}
+          </p>
+        )}
+        {isExplained ? (
+          <>
+            {step.notice && (
+              <div className="lesson-warning">
+                <ProseView prose={step.notice} />
+              </div>
+            )}
+            <WhatIf lessonPlayer={lessonPlayer} form="column" />
+          </>
+        ) : (
+          <LinkedTerms lesson={lesson}>
+            <div>
+              <article ref={prose} className="lesson-prose" lang={lesson.lang} key={step.id}>
+                <h1>{step.title}</h1>
+                <StepBlocks lessonPlayer={lessonPlayer} withClaims={withClaims} />
+              </article>
+              {hasAlgorithm && player.protocol.pseudocode ? (
+                <StopAlgorithm {...{ lessonPlayer, onWholeAlgorithm }} fallback={firedRules} />
+              ) : (
+                firedRules
+              )}
+              <NotesSoFar lessonPlayer={lessonPlayer} />
+            </div>
+          </LinkedTerms>
+        )}
+      </div>
+      {onRestart && !isWhatIf && (
+        <p className="lesson-off flow" role="status">
+          <span>Resumed where you left off.</span>
+          <Button onClick={onRestart}>Restart lesson</Button>
+        </p>
+      )}
+      <nav className="lesson-nav" aria-label="Steps">
+        <Button onClick={() => lessonPlayer.back()} disabled={stopIndex + here.step === 0 && !isWhatIf}>
+          Back
+        </Button>
+        {isWhatIf ? (
+          <IconButton
+            icon={playing ? 'pause' : 'play'}
+            name={playing ? 'Pause the what-if' : 'Play the what-if'}
+            kbd="K"
+            variant="default"
+            onClick={() => lessonPlayer.toggle()}
+          />
+        ) : (
+          <IconButton
+            icon="again"
+            name="Replay"
+            kbd="R"
+            disabled={here.to === here.from}
+            onClick={() => lessonPlayer.replayStop()}
+          />
+        )}
+        {isWhatIf ? (
+          <Button variant="primary" aria-keyshortcuts="R" onClick={() => lessonPlayer.backOnScript()}>
+            Return to the {lectureProgress ? 'lecture' : 'lesson'}
+          </Button>
+        ) : isLast && !moving && onFinish ? (
+          <Button variant="primary" className="lesson-end" onClick={onFinish}>
+            Finish
+          </Button>
+        ) : isLast && !moving ? (
+          <a className="button button-primary lesson-end" href={endOf(lesson)} onKeyDown={clickOnSpace}>
+            Finish
+          </a>
+        ) : (
+          <Button variant="primary" aria-keyshortcuts="ArrowRight" onClick={onNext}>
+            {moving ? 'Skip' : nextLabel(lessonPlayer)}
+          </Button>
+        )}
+      </nav>
+      <StopAnnouncer lessonPlayer={lessonPlayer} startsSilent={withClaims} />
+    </div>
+  );
+}
+
+/** Finish takes the focus from Next, so the same keys must press it. */
+function clickOnSpace(event: KeyboardEvent<HTMLElement>): void {
+  if (event.key !== ' ' || event.shiftKey || event.repeat) return;
+  event.preventDefault();
+  event.currentTarget.click();
+}
+
+/** The label of the button that leads to the next stop. */
+export function nextLabel(lessonPlayer: LessonPlayer): string {
+  const open = lessonPlayer.openQuestion();
+  if (!open) return 'Next';
+  const { prediction, block } = open;
+  if (prediction.unscripted && isPoll(prediction)) return 'Next';
+  if (!prediction.unscripted && !isReasoned(prediction) && !prediction.look) return 'See what happens';
+  return lessonPlayer.store.getState().picks[pickKey(lessonPlayer.currentStop(), block)]?.length
+    ? 'Check answer'
+    : 'Show answer';
+}
+
+/** The self-study notes that the step has reached. They are hidden until every question asked so far is answered. */
+export function NotesSoFar({ lessonPlayer }: { readonly lessonPlayer: LessonPlayer }): ReactElement | null {
+  const { notes } = useStopView(lessonPlayer);
+  return notes.length === 0 ? null : <StepNotes notes={notes} lang={lessonPlayer.lesson.lang} />;
+}
+
+/** The blocks of the step that have been revealed so far. */
+export function StepBlocks({
+  lessonPlayer,
+  withClaims = false,
+}: {
+  readonly lessonPlayer: LessonPlayer;
+  /** Shows the checked claims, for authors and instructors. */
+  readonly withClaims?: boolean | undefined;
+}): ReactElement {
+  const { revealed, marks } = useStopView(lessonPlayer);
+  return (
+    <>
+      {revealed.map((one, i) =>
+        one.block.kind === 'check' && !withClaims ? null : (
+          <MarksContext key={i} value={one.isLead ? marks : NO_MARKS}>
+            <BlockView {...one} lessonPlayer={lessonPlayer} />
+          </MarksContext>
+        ),
+      )}
+    </>
+  );
+}
+
+/** Renders prose, a question or checked claims. */
+function BlockView({
+  block,
+  question,
+  isCurrent,
+  lessonPlayer,
+}: RevealedBlock & { readonly lessonPlayer: LessonPlayer }): ReactElement | null {
+  switch (block.kind) {
+    case 'prose':
+      return (
+        <div className={isCurrent ? 'narration' : 'narration-history'} data-current={isCurrent || undefined}>
+          <ProseView prose={block.prose} />
+        </div>
+      );
+    case 'note':
+      return block.note === 'key' ? (
+        <div className="lesson-key" data-current={isCurrent || undefined}>
+          <ProseView prose={block.prose} />
+        </div>
+      ) : null;
+    case 'predict':
+      return <Question question={question!} lessonPlayer={lessonPlayer} isNow={isCurrent} />;
+    case 'check':
+      return (
+        <ul className="lesson-claims flow" aria-label="Claims checked by the simulation">
+          {block.claims.map(({ text, line }) => (
+            <li key={line}>
+              <span aria-hidden="true">✔</span> {text}
+            </li>
+          ))}
+        </ul>
+      );
+    case 'do':
+    case 'figure':
+    case 'given':
+      return null;
+  }
+}

@@ -1,0 +1,128 @@
+/** Renders lesson prose. The tree contains no raw HTML, so it cannot run scripts. */
+import { Fragment, type ReactElement, type ReactNode, useContext } from 'react';
+import type { Inline, Prose } from '../../../course/lesson/lesson.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { type Marks, useMarks } from '../../../views/shared/subject/marks.ts';
+import { TermsContext } from './LinkedTerms.tsx';
+
+const RichText = lazyPart(async () => (await import('./RichText.tsx')).RichText, {
+  waiting: <span aria-busy="true" />,
+});
+
+/** A line of prose. */
+export function InlineText({ text }: { readonly text: readonly Inline[] }): ReactElement {
+  const marks = useMarks();
+  const withTerms = useContext(TermsContext);
+  return (
+    <>
+      {text.map(
+        (piece, i) => withTerms?.(piece, (part) => inline(part, i, marks)) ?? inline(piece, i, marks),
+      )}
+    </>
+  );
+}
+
+/** Highlights the node names that are also highlighted in the figure. */
+function marked(text: string, { nodes }: Marks): ReactNode {
+  if (nodes.size === 0) return text;
+  return text
+    .split(new RegExp(`\\b(${[...nodes].join('|')})\\b`))
+    .map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part));
+}
+
+/** Short code and formulas stay on one line. Longer ones may wrap, so that they fit on a phone. */
+const wrapping = (code: string) => (code.length <= 20 ? { whiteSpace: 'nowrap' } : undefined);
+
+/** A formula, duration or message name in plain text: `2f + 1`, `20 ms`, `PRE-PREPARE`. */
+const UNBREAKABLE =
+  /\b((?:\d+[a-z]?|[a-z]′?)(?: [+−=≤≥<>] (?:\d+[a-z]?|[a-z]))+|\d+ ms|[A-Z]{3,}-[A-Z]{4,}s?)\b/;
+
+function inline(piece: Inline, key: number, marks: Marks): ReactNode {
+  switch (piece.kind) {
+    case 'text':
+      return (
+        <Fragment key={key}>
+          {piece.text.split(UNBREAKABLE).map((part, i) =>
+            i % 2 === 1 ? (
+              <span key={i} style={wrapping(part)}>
+                {part}
+              </span>
+            ) : (
+              marked(part, marks)
+            ),
+          )}
+        </Fragment>
+      );
+    case 'code':
+      return marks.texts.has(piece.text) ? (
+        <mark key={key}>
+          <code style={wrapping(piece.text)}>{piece.text}</code>
+        </mark>
+      ) : (
+        <code key={key} style={wrapping(piece.text)}>
+          {piece.text}
+        </code>
+      );
+    case 'emphasis':
+      return (
+        <em key={key}>
+          <InlineText text={piece.text} />
+        </em>
+      );
+    case 'strong':
+      return (
+        <strong key={key}>
+          <InlineText text={piece.text} />
+        </strong>
+      );
+    case 'term':
+      return <dfn key={key}>{piece.text}</dfn>;
+    case 'link':
+      return (
+        <a
+          key={key}
+          className="rich-link"
+          href={piece.href}
+          {...(!piece.href.startsWith('#') && { target: '_blank', rel: 'noreferrer' })}
+        >
+          <InlineText text={piece.text} />
+        </a>
+      );
+    default:
+      return <RichText key={key} node={piece} Text={InlineText} Blocks={ProseView} />;
+  }
+}
+
+/** A sequence of passages. */
+export function ProseView({ prose }: { readonly prose: Prose }): ReactElement {
+  return (
+    <>
+      {prose.map((passage, i) => {
+        if (passage.kind === 'paragraph') {
+          return (
+            <p key={i}>
+              <InlineText text={passage.text} />
+            </p>
+          );
+        }
+        if (passage.kind !== 'list')
+          return <RichText key={i} node={passage} Text={InlineText} Blocks={ProseView} />;
+        const items = passage.items.map((item, j) => (
+          <li key={j}>
+            <InlineText text={item} />
+            <ProseView prose={passage.nested?.[j] ?? []} />
+          </li>
+        ));
+        return passage.ordered ? (
+          <ol key={i} start={passage.start} className="points">
+            {items}
+          </ol>
+        ) : (
+          <ul key={i} className="points">
+            {items}
+          </ul>
+        );
+      })}
+    </>
+  );
+}

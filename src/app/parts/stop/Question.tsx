@@ -1,0 +1,96 @@
+/** A question on the lesson page: its options and, once it is answered, the verdict and the explanation. */
+import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
+import { isPoll, isReasoned, plain, type Prediction, takesMany } from '../../../course/lesson/lesson.ts';
+import { type LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { optionListOf, type OptionState, questionLabel } from './option-mark.ts';
+import { InlineText } from './ProseView.tsx';
+import { QuestionOptions } from './QuestionOptions.tsx';
+import type { StopQuestion } from '../../../playback/player/stop-view.ts';
+import { verdictOn } from './spoken-stop.ts';
+
+const OptionRunButton = lazyPart(async () => (await import('./OptionRunButton.tsx')).OptionRunButton);
+
+function headingOf(question: Prediction): string {
+  if (isPoll(question)) return takesMany(question) ? 'Poll: select all that apply' : 'Poll';
+  const kind = isReasoned(question) ? 'Reason' : question.look ? 'Read the figure' : questionLabel(question);
+  if (takesMany(question)) return `${kind}: select all that apply`;
+  return question.pick === 'node' ? `${kind}: select a node` : kind;
+}
+
+/** The explanation of the correct answer, with its source. */
+export function Explanation({ why, source }: Pick<Prediction, 'why' | 'source'>): ReactElement {
+  return (
+    <>
+      <InlineText text={why} />
+      {source && (
+        <span className="mute">
+          {' ('}
+          <InlineText text={source} />)
+        </span>
+      )}
+    </>
+  );
+}
+
+interface QuestionProps {
+  readonly question: StopQuestion;
+  readonly lessonPlayer: LessonPlayer;
+  /** The current stop asks or answers it. */
+  readonly isNow: boolean;
+}
+
+export function Question({
+  question: { prediction, block, key, state },
+  lessonPlayer,
+  isNow,
+}: QuestionProps): ReactElement {
+  const picked = useStore(lessonPlayer.store).picks[key] ?? [];
+  const isAnswered = state === 'answered';
+  const poll = isPoll(prediction);
+  const feedbackOn = ({ index, isPicked }: OptionState): ReactElement => {
+    const option = prediction.options[index]!;
+    return (
+      <>
+        {option.because && (isPicked || option.right) && (
+          <p className="option-because aside">
+            {poll
+              ? ''
+              : `${option.right ? (isPicked ? 'Correct' : 'You should select this') : 'Incorrect'}, because `}
+            <InlineText text={option.because} />
+            {/[.!?]$/.test(plain(option.because)) ? '' : '.'}
+          </p>
+        )}
+        {(option.right || option.possible) && (
+          <OptionRunButton lessonPlayer={lessonPlayer} block={block} option={option} />
+        )}
+      </>
+    );
+  };
+  return (
+    <section
+      className={`question${isAnswered ? ' question-answered' : ''}`}
+      data-current={isNow || undefined}
+      aria-label={questionLabel(prediction)}
+    >
+      <h2 className="label">{headingOf(prediction)}</h2>
+      <p className="question-text">
+        <InlineText text={prediction.question} />
+      </p>
+      <QuestionOptions
+        variant="page"
+        {...optionListOf(prediction, isAnswered)}
+        picked={picked}
+        onPick={state === 'open' ? (option) => lessonPlayer.pick(option) : undefined}
+        detail={(option) => isAnswered && feedbackOn(option)}
+      />
+      {isAnswered && (prediction.why.length > 0 || (picked.length > 0 && !poll)) && (
+        <p className="question-why">
+          {picked.length > 0 && !poll && <strong>{verdictOn(prediction, picked)} </strong>}
+          <Explanation {...prediction} />
+        </p>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,41 @@
+/** Tells a screen reader each stop's text, its question and the result of an answer. */
+import { type ReactElement, useEffect } from 'react';
+import { useStore } from 'zustand';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { shownExplanationOf } from '../workbench/shown-explanation.ts';
+import { LiveLines, type LiveLinesProps } from './LiveLines.tsx';
+import { spokenStop } from './spoken-stop.ts';
+import { useStopView } from './useStopView.ts';
+
+interface StopAnnouncerProps extends Pick<LiveLinesProps, 'startsSilent'> {
+  readonly lessonPlayer: LessonPlayer;
+  /** What the screen shows in place of the stop's text. */
+  readonly caption?: string | undefined;
+}
+
+export function StopAnnouncer({ lessonPlayer, caption, startsSilent }: StopAnnouncerProps): ReactElement {
+  const { lesson, player, beside, playback } = lessonPlayer;
+  const { stopIndex, picks } = useStore(lessonPlayer.store);
+  const view = useStopView(lessonPlayer);
+  const stop = playback.stops[stopIndex]!;
+  const lines = spokenStop(view, picks, caption);
+  const hasLines = lines.length > 0;
+  useEffect(() => {
+    if (!hasLines) return undefined;
+    const describe = (left?: number, right?: number): void => {
+      shownExplanationOf(player).setState({ describedMoment: left });
+      if (beside) shownExplanationOf(beside).setState({ describedMoment: right });
+    };
+    describe(stop.to, stop.beside?.to);
+    return () => describe();
+  }, [player, beside, stop, hasLines]);
+  return (
+    <LiveLines
+      title={view.step.title}
+      lines={view.isWhatIf || view.isExplained ? [] : lines}
+      scope={`${view.step.id} ${stopIndex}`}
+      lang={lesson.lang}
+      startsSilent={startsSilent}
+    />
+  );
+}

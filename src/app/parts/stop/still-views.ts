@@ -1,0 +1,38 @@
+/** The view of any stop of a recorded lesson, for articles and thumbnails. */
+import type { Run } from '../../../simulator/drivers/run.ts';
+import { withWeakeningLabels } from '../../../engine/weakenings.ts';
+import type { Lesson } from '../../../course/lesson/lesson.ts';
+import type { LessonStop } from '../../../course/lesson/stops.ts';
+import { hideMarks } from '../../../playback/player/hide-marks.ts';
+import { type StopScreen, type StopView, stopView } from '../../../playback/player/stop-view.ts';
+import { besideMarks, type StillView } from '../workbench/figure-view.ts';
+import { pictureMarks } from './stop-marks.ts';
+
+export interface PlayedScript {
+  readonly lesson: Lesson;
+  readonly stops: readonly LessonStop[];
+  /** Two, if it compares runs. */
+  readonly runs: readonly Run[];
+}
+
+export const labeledRuns = ({ lesson, runs }: PlayedScript): readonly Run[] =>
+  runs.map((run) => ({ ...run, protocol: withWeakeningLabels(run.protocol, lesson.weakened) }));
+
+/** One for each run that is drawn. `index` is that of the stop. */
+export function stillViews(
+  played: PlayedScript,
+  index: number,
+  screen?: StopScreen,
+): readonly (StopView & StillView)[] {
+  const { lesson, stops } = played;
+  const stop = stops[index]!;
+  const view = stopView(lesson, stops, { index }, screen);
+  const runs = labeledRuns(played)
+    .slice(0, view.step.hidesBeside ? 1 : 2)
+    .map((run) => ({ ...run, protocol: hideMarks(run.protocol, view.step.hidden) }));
+  const marks = pictureMarks(view, stop, stops, runs);
+  const first = { ...view, run: runs[0]!, index: stop.to, marks };
+  return runs[1] && view.focus !== 'argument'
+    ? [first, { ...view, run: runs[1], index: stop.beside!.to, marks: besideMarks(marks) }]
+    : [first];
+}

@@ -1,0 +1,87 @@
+/** Tells the figure what a stop is about, so that it can give that priority. */
+import type { Run } from '../../../simulator/drivers/run.ts';
+import { readFigure, stretchesOf } from '../../../course/lesson/figure/figure.ts';
+import { plainProse, quotedIn } from '../../../course/lesson/lesson.ts';
+import { type LessonStop, picturedStop } from '../../../course/lesson/stops.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { type StopView, wordsOf } from '../../../playback/player/stop-view.ts';
+import { defaultSubject } from '../../../views/shared/subject/default-subject.ts';
+import { type Marks, marksOf, NO_MARKS } from '../../../views/shared/subject/marks.ts';
+
+/** The moments of a stop and of its step. `stops` includes those of the step. */
+export function spansOf(
+  stop: LessonStop,
+  stops: readonly LessonStop[],
+): Pick<Marks, 'step' | 'stop' | 'beside'> {
+  const ofStep = stops.filter((one) => one.step === stop.step);
+  const [first, last] = [ofStep[0]!, ofStep.at(-1)!];
+  return {
+    step: { from: first.from, to: last.to },
+    stop: { from: stop.from, to: stop.to },
+    beside: stop.beside && { step: { from: first.beside!.from, to: last.beside!.to }, stop: stop.beside },
+  };
+}
+
+/** What the picture of a stop shows, wherever it is drawn. `stops` includes those of its step. */
+export function pictureMarks(
+  view: StopView,
+  stop: LessonStop,
+  stops: readonly LessonStop[],
+  runs: readonly Run[],
+): Marks {
+  const stretches = stretchesOf(picturedStop(view.step, stops, stop).stop, runs);
+  const figure = view.figure && readFigure(view.figure, stretches);
+  const { ids } = runs[0]!.branch.moments[0]!.world.setup.cluster;
+  const mentioned = marksOf(plainProse(view.lead), quotedIn(view.lead), ids);
+  const [first, second] = stretches.map((stretch, side): Marks => {
+    const [usual, named] = [defaultSubject(stretch), figure?.subjects[side]];
+    if (!named) return { ...mentioned, subject: usual };
+    return {
+      nodes: new Set(named.nodes.map(({ node }) => node)),
+      texts: NO_MARKS.texts,
+      subject: { ...named, changed: usual.changed, deletions: [...named.deletions, ...usual.deletions] },
+    };
+  });
+  const { beside, ...spans } = spansOf(stop, stops);
+  return {
+    ...first!,
+    ...spans,
+    beside: beside && { ...beside, ...second },
+    argument: figure?.argument,
+    hidesHints: view.hidden.hints,
+  };
+}
+
+/** The same for a player. The text describes the scripted run, so a what-if has no marks. */
+export function figureMarks(
+  view: StopView,
+  lessonPlayer: LessonPlayer,
+  stop = lessonPlayer.currentStop(),
+): Marks {
+  if (view.isWhatIf) return NO_MARKS;
+  const { stops, branch, beside } = lessonPlayer.playback;
+  return pictureMarks(view, stop, stops, [
+    { protocol: lessonPlayer.player.protocol, branch },
+    ...(beside ? [beside] : []),
+  ]);
+}
+
+/** `index` is that of the stop. */
+export function stopMarks(view: StopView, lessonPlayer: LessonPlayer, index: number): Marks {
+  const { step, words, isWhatIf } = view;
+  const hidesOtherProperties = !step.show.includes('properties');
+  if (isWhatIf) return { ...NO_MARKS, hidesOtherProperties };
+  const actions = step.blocks.flatMap((block) => (block.kind === 'do' ? block.lines : []));
+  const count = (pattern: RegExp): number => actions.filter(({ text }) => pattern.test(text)).length;
+  const { stops, branch } = lessonPlayer.playback;
+  const stop = stops[index]!;
+  const sincePrevious = branch.moments.slice((stops[index - 1] ?? stop).to + 1, stop.to + 1);
+  return {
+    ...figureMarks(view, lessonPlayer, stop),
+    hidesOtherProperties,
+    favorsRightRun: count(/^beside:/) > count(/^(?!beside:|both:)/),
+    stepText: step.blocks.map(wordsOf).join(' '),
+    isNewRun: sincePrevious.some(({ action }) => action?.kind === 'again'),
+    stopText: words,
+  };
+}

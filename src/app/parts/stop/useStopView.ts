@@ -1,0 +1,25 @@
+/** Subscribes a component to what a lesson player shows. */
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import type { StopScreen } from '../../../playback/player/stop-view.ts';
+import { isWhatIf } from '../../../playback/player/what-if.ts';
+import { explainedTopic, liveStopView, type LiveStopView } from './live-stop-view.ts';
+
+/** The result changes with the stop, not with each event of its animation. */
+export function useStopView(
+  lessonPlayer: LessonPlayer,
+  { isProjected = false, hasOnePicture = false }: StopScreen = {},
+): LiveStopView {
+  const { player, beside = player } = lessonPlayer;
+  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const isOffScript = useStore(player.store, isWhatIf);
+  // Either run can start an explanation.
+  useStore(beside.store, () => explainedTopic(lessonPlayer));
+  const topic = useStore(player.store, () => explainedTopic(lessonPlayer));
+  return useMemo(
+    () => liveStopView(lessonPlayer, { isProjected, hasOnePicture }),
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- the view reads these values from the stores
+    [lessonPlayer, stopIndex, moving, isOffScript, topic, isProjected, hasOnePicture],
+  );
+}

@@ -1,0 +1,58 @@
+/** Screen reader output: announces the last event when paused outside a stop, and offers the full state as text. */
+import { type ReactElement, useEffect, useState } from 'react';
+import type { Player } from '../../../playback/player/player.ts';
+import { summary } from '../../../views/narration/narration.ts';
+import { usePlayer, useNarration } from './hooks.ts';
+import { useShownExplanation } from './shown-explanation.ts';
+import { isWhatIf } from '../../../playback/player/what-if.ts';
+
+/** Announcements within this many ms are batched. */
+const BATCH = 500;
+
+/** A polite live region, and the state of every node as text to explore. */
+export function Announcer({
+  player,
+  title,
+}: {
+  readonly player: Player;
+  /** Identifies the figure if there are several. */
+  readonly title?: string | undefined;
+}): ReactElement {
+  const happened = useNarration(player, Infinity)?.happened;
+  const { playing, moment, notice, current } = usePlayer(player, Infinity);
+  const isAtStop = useShownExplanation(player, 'describedMoment') === moment.index && !isWhatIf({ current });
+  const narration = isAtStop ? '' : happened;
+  const announcement = useShownExplanation(player, 'announcement');
+  const [said, setSaid] = useState('');
+  useEffect(() => {
+    if (playing || narration === undefined) return;
+    const timer = setTimeout(() => setSaid(narration), BATCH);
+    return () => {
+      clearTimeout(timer);
+    };
+  }, [narration, playing]);
+  return (
+    <div className="visually-hidden">
+      <div
+        role="log"
+        aria-live="polite"
+        aria-label={title === undefined ? 'What happened' : `What happened in ${title}`}
+        data-testid="announcer"
+      >
+        {said && title !== undefined ? `${title}: ${said}` : said}
+      </div>
+      <div role="status">{notice}</div>
+      <div aria-live="polite" aria-atomic data-testid="explained">
+        {announcement}
+      </div>
+      <section
+        aria-label={title === undefined ? 'State description' : `State description of ${title}`}
+        data-testid="summary"
+      >
+        {playing
+          ? 'The figure is playing. Pause it to read its state.'
+          : summary(player.protocol, moment.world)}
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+/** The line below a lesson's picture: what a click does there, and the button for the timeline. */
+import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
+import type { Player } from '../../../playback/player/player.ts';
+import { isWhatIf } from '../../../playback/player/what-if.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { dragHint, pressNode } from './fault-hints.ts';
+import { timelineCommand, timelineStore, toggleTimeline } from './timeline-store.ts';
+
+interface LessonHintProps {
+  readonly player: Player;
+  /** A click on a node answers the question. */
+  readonly isPicking: boolean;
+  /** The timeline is always open. */
+  readonly hasControls: boolean;
+  /** A history of operations alone has no node to click. */
+  readonly hasNodes: boolean;
+}
+
+export function LessonHint({ player, isPicking, hasControls, hasNodes }: LessonHintProps): ReactElement {
+  const isShown = useStore(timelineStore);
+  const isFree = useStore(player.store, isWhatIf) || hasControls;
+  return (
+    <>
+      <span>
+        {hasNodes &&
+          (isPicking
+            ? `${pressNode(player)} to answer.`
+            : `${pressNode(player)} to ${isFree ? 'crash it or to ask why' : 'see what a crash would do, or to ask why'}.`)}
+        {isFree && <span className="figure-drag-hint"> {dragHint(player)}</span>}
+      </span>
+      {!hasControls && (
+        <Button variant="quiet" size="small" onClick={toggleTimeline}>
+          {timelineCommand(isShown)}
+        </Button>
+      )}
+    </>
+  );
+}

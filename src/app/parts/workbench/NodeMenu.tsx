@@ -1,0 +1,186 @@
+/** A node's menu: a few main actions, and everything else under More. */
+import { type FormEvent, type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
+import type { Action } from '../../../engine/action.ts';
+import { adversaryOf } from '../../../engine/equivocation.ts';
+import type { Node, NodeId, World } from '../../../engine/world.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { faultyWord } from '../../../views/narration/action.ts';
+import { describeRole } from '../../../views/narration/summary.ts';
+import { clockInWords } from '../../../views/shared/labels/status-line.ts';
+import { type NodeAction, nodeActionsOf } from './node-actions.ts';
+import { isFocusFree } from '../../shell/focus.ts';
+
+const NodeFaultsMenu = lazyPart(async () => (await import('./NodeFaultsMenu.tsx')).NodeFaultsMenu);
+const WhyMenu = lazyPart(async () => (await import('./WhyMenu.tsx')).WhyMenu);
+const ByzantineMenu = lazyPart(async () => (await import('./ByzantineMenu.tsx')).ByzantineMenu);
+
+/** The most actions between Isolate and More. */
+const MAIN_ACTIONS = 2;
+
+const MAX_COMMAND_LENGTH = 24;
+
+export interface NodeMenuProps {
+  readonly player: Player;
+  readonly world: World;
+  readonly node: Node;
+  readonly act: (action: Action) => void;
+  /** Limits the actions, as a task does. Those that remain count as main ones. */
+  readonly allows: ((action: Action) => boolean) | undefined;
+  /** Absent where no answer could be shown. */
+  readonly onAsk: ((question: string) => void) | undefined;
+  /** The node's full state. */
+  readonly state: ReactNode;
+}
+
+export function NodeMenu({ player, world, node, act, allows, onAsk, state }: NodeMenuProps): ReactElement {
+  const { protocol } = player;
+  const { id, up } = node;
+  const [view, setView] = useState<'short' | 'more' | 'byzantine' | 'why'>('short');
+  const root = useRef<HTMLDivElement>(null);
+  // The button that changed the view is gone.
+  useEffect(() => {
+    if (view !== 'short' && isFocusFree()) root.current?.focus();
+  }, [view]);
+  const may = (action: Action): boolean => allows?.(action) ?? true;
+  const { power, resume, network, others, suggestion } = nodeActionsOf(player.run(), world, node);
+  const adversary = adversaryOf(protocol);
+  const isByzantine = id in world.byzantine;
+  const mayTurn = may({ kind: 'turn', node: id, way: '' }) && adversary.ways(id, world.setup).length > 0;
+  const isTurnMain =
+    mayTurn &&
+    (isByzantine ||
+      allows !== undefined ||
+      protocol.tolerates !== undefined ||
+      protocol.viewModel.scenery === 'camp');
+  // Chosen once, so that no button moves under the pointer while the run goes on.
+  const [main] = useState(() =>
+    allows
+      ? others.filter(({ action }) => may(action))
+      : others.filter(({ isMain }) => isMain).slice(0, MAIN_ACTIONS - Number(isTurnMain)),
+  );
+  const display = protocol.viewModel.nodeDisplay(node, world);
+  const role = up
+    ? describeRole(display.role, clockInWords(display.epoch), protocol.facts.node(node, world).leads)
+    : 'crashed';
+  const item = ({ key, label, action }: NodeAction, isGone = false): ReactNode =>
+    may(action) && (
+      <Button key={key} variant="quiet" disabled={isGone} onClick={() => act(action)}>
+        {label}
+      </Button>
+    );
+  const onWhy = (): void => {
+    // The questions are about this moment.
+    player.pause();
+    setView('why');
+  };
+  const why = onAsk && (
+    <Button variant="quiet" onClick={onWhy}>
+      Why? <span aria-hidden="true">›</span>
+    </Button>
+  );
+  const rest = others.filter(({ key, action }) => may(action) && !main.some((one) => one.key === key));
+  return (
+    <div ref={root} tabIndex={-1} className={view === 'short' ? 'node-menu' : 'node-menu node-menu-expanded'}>
+      <h2>
+        <b>{id}</b> {resume ? `paused ${role}` : role}
+      </h2>
+      {(view === 'short' || view === 'more') && (
+        <>
+          {may(power.action) && (
+            <Button
+              variant="primary"
+              className={up ? 'node-menu-first node-menu-crash' : 'node-menu-first'}
+              aria-label={`${power.label} ${id}`}
+              aria-keyshortcuts="C"
+              onClick={() => act(power.action)}
+            >
+              {power.label}
+            </Button>
+          )}
+          {resume && item(resume)}
+          {item(network)}
+          {main.map((first) => {
+            const now = others.find(({ key }) => key === first.key);
+            return item(now ?? first, !now);
+          })}
+        </>
+      )}
+      {view === 'short' && isTurnMain && (
+        <Button variant="quiet" onClick={() => setView('byzantine')}>
+          {isByzantine ? 'Choose its lies…' : `Make it ${faultyWord(protocol)}…`}
+        </Button>
+      )}
+      {view === 'short' && allows && <NodeFaultsMenu {...{ protocol, world, node, act, may }} />}
+      {view === 'short' && (
+        <div className="node-menu-onward">
+          <Button variant="quiet" onClick={() => setView('more')}>
+            More <span aria-hidden="true">›</span>
+          </Button>
+          {why}
+        </div>
+      )}
+      {view === 'why' && onAsk && <WhyMenu player={player} node={id} onAsk={onAsk} />}
+      {view === 'more' && rest.length > 0 && (
+        <div className="menu-buttons menu-offered stack">
+          {rest.map(({ key, label, action }) => (
+            <Button key={key} size="small" onClick={() => act(action)}>
+              {label}
+            </Button>
+          ))}
+        </div>
+      )}
+      {view === 'more' &&
+        suggestion !== undefined &&
+        may({ kind: 'command', node: id, command: suggestion }) && (
+          <CommandForm node={id} suggestion={suggestion} act={act} />
+        )}
+      {view === 'more' && <NodeFaultsMenu {...{ protocol, world, node, act, may }} />}
+      {(view === 'more' || view === 'byzantine') && mayTurn && (
+        <ByzantineMenu
+          {...{ player, adversary, world, node, act }}
+          isTask={allows !== undefined}
+          mayForge={may({ kind: 'forge', node: id, to: id, text: '' })}
+        />
+      )}
+      {view === 'more' && <div className="menu-state">{state}</div>}
+    </div>
+  );
+}
+
+function CommandForm({
+  node,
+  suggestion,
+  act,
+}: {
+  readonly node: NodeId;
+  readonly suggestion: string;
+  readonly act: (action: Action) => void;
+}): ReactElement {
+  // Until the user takes over, the field follows the suggestion, which the workload may use up.
+  const [typed, setTyped] = useState<string>();
+  const text = typed ?? suggestion;
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (text.trim() !== '') act({ kind: 'command', node, command: text.trim().slice(0, MAX_COMMAND_LENGTH) });
+  };
+  return (
+    <form className="menu-command" onSubmit={submit}>
+      <label>
+        Command
+        <input
+          value={text}
+          maxLength={MAX_COMMAND_LENGTH}
+          spellCheck={false}
+          autoComplete="off"
+          onFocus={() => setTyped(text)}
+          onChange={(event) => setTyped(event.target.value)}
+        />
+      </label>
+      <Button type="submit" disabled={text.trim() === ''}>
+        Send to {node}
+      </Button>
+    </form>
+  );
+}

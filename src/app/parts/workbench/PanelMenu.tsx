@@ -1,0 +1,36 @@
+/** Chooses the supporting picture, where all panels are on offer. */
+import type { ReactElement } from 'react';
+import type { Panel } from '../../../course/lesson/lesson.ts';
+import type { Picture } from '../../../course/lesson/picture.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { Select } from '../../../views/ui/Select.tsx';
+import { panelsOffered } from './panel-choice.ts';
+
+interface PanelMenuProps {
+  readonly player: Player;
+  readonly main: Picture;
+  /** Empty for the usual panel. */
+  readonly show: readonly Panel[];
+  readonly onChoose: (show: readonly Panel[]) => void;
+}
+
+export function PanelMenu({ player, main, show, onChoose }: PanelMenuProps): ReactElement | null {
+  const offered = (some?: readonly Panel[]): ReturnType<typeof panelsOffered> =>
+    panelsOffered(player.protocol.viewModel, player.moment().world, some, main);
+  const all = offered();
+  if (all.length === 0) return null;
+  return (
+    <label className="figure-choice">
+      <span aria-hidden="true">Below</span>
+      <Select
+        aria-label="Panel"
+        value={offered(show)[0]?.id ?? 'network'}
+        choices={[
+          ...all.map(({ id, title }) => ({ value: id, label: title })),
+          { value: 'network', label: 'Nothing' },
+        ]}
+        onChoose={(id) => onChoose([id as Panel])}
+      />
+    </label>
+  );
+}

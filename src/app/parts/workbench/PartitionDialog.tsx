@@ -1,0 +1,213 @@
+/** The network dialog: partitions, single links, latency, loss and duplication. */
+import { type FormEvent, type ReactElement, useState } from 'react';
+import { hasTimingFaults, isSlowLink, slowDown } from './fault-choices.ts';
+import { type Action, linksBetween } from '../../../engine/action.ts';
+import { isCut, type NodeId, type World } from '../../../engine/world.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { Dialog } from '../../../views/ui/Dialog.tsx';
+import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
+import { partitionAction, partsOf } from './partition.ts';
+import { suggestedPartition } from '../../../playback/lab/suggested-partition.ts';
+import { Select } from '../../../views/ui/Select.tsx';
+
+const LABELS = {
+  says: 'Messages between the sides are lost until you heal the partition. You can also drag a line across the figure.',
+  latencyMin: 'Min. latency',
+  latencyMax: 'Max. latency',
+  loss: 'Loss',
+  duplication: 'Duplication',
+  mayBreak: 'A protocol that assumes synchrony may fail if its timing bounds are exceeded.',
+};
+
+const SIDES = ['A', 'B', 'C'] as const;
+
+export interface PartitionDialogProps {
+  readonly player: Player;
+  readonly onClose: () => void;
+}
+
+/** A dialog with one choice per node; it closes once something is done. */
+export function PartitionDialog({ player, onClose }: PartitionDialogProps): ReactElement {
+  const { world } = usePlayer(player, TEXT_THROTTLE_MS).moment;
+  const act = (action: Action): void => {
+    player.act(action);
+    onClose();
+  };
+  const { ids } = world.setup.cluster;
+  const parts = partsOf(world);
+  const isWhole = parts.length === 1;
+  const [sides, setSides] = useState<Readonly<Record<NodeId, number>>>(() => {
+    // The throttled state may be from before the leader was elected.
+    const first = isWhole ? suggestedPartition(player.protocol, player.moment().world) : parts;
+    const sideOf = (id: NodeId): number => first.findIndex((part) => part.includes(id));
+    return Object.fromEntries(ids.map((id) => [id, Math.min(sideOf(id), SIDES.length - 1)]));
+  });
+  const groups = SIDES.map((_, side) => ids.filter((id) => sides[id] === side)).filter(
+    (group) => group.length > 0,
+  );
+  return (
+    <Dialog title="Partition the network" onClose={onClose}>
+      <p>{LABELS.says}</p>
+      <table className="partition-table">
+        <thead>
+          <tr>
+            <th scope="col">Node</th>
+            {SIDES.map((side) => (
+              <th scope="col" key={side}>
+                Side {side}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {ids.map((id) => (
+            <tr key={id}>
+              <th scope="row">{id}</th>
+              {SIDES.map((side, i) => (
+                <td key={side}>
+                  <label>
+                    <input
+                      type="radio"
+                      name={`side-${id}`}
+                      checked={sides[id] === i}
+                      onChange={() => setSides({ ...sides, [id]: i })}
+                    />
+                    <span className="visually-hidden">
+                      {id} on side {side}
+                    </span>
+                  </label>
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className="dialog-buttons flow">
+        <Button
+          variant="primary"
+          disabled={groups.length < 2}
+          onClick={() => act(partitionAction(world, groups))}
+        >
+          Cut {groups.map((group) => group.length).join(' | ')}
+        </Button>
+        <Button onClick={() => act({ kind: 'heal' })} disabled={isWhole && !world.network.slow}>
+          Heal all links
+        </Button>
+      </p>
+      <OneLink world={world} act={act} canSlow={hasTimingFaults(player.protocol)} />
+      <NetworkSettings world={world} act={act} />
+    </Dialog>
+  );
+}
+
+/** Cuts or slows one link, as an alternative to clicking it. */
+function OneLink({
+  world,
+  act,
+  canSlow,
+}: {
+  readonly canSlow: boolean;
+  readonly world: World;
+  readonly act: (action: Action) => void;
+}): ReactElement {
+  const { ids } = world.setup.cluster;
+  const [from, setFrom] = useState(ids[0]!);
+  const [to, setTo] = useState(ids[1] ?? ids[0]!);
+  const isOne = from !== to;
+  const [there, back] = [isCut(world, from, to), isCut(world, to, from)];
+  const choose = (label: string, value: NodeId, onChoose: (id: NodeId) => void): ReactElement => (
+    <label>
+      {label} <Select value={value} choices={ids} onChoose={onChoose} />
+    </label>
+  );
+  return (
+    <fieldset className="one-link flow">
+      <legend>One link</legend>
+      {choose('From', from, setFrom)}
+      {choose('to', to, setTo)}
+      <Button disabled={!isOne || there} onClick={() => act({ kind: 'cut', links: [[from, to]] })}>
+        Cut one way
+      </Button>
+      <Button
+        disabled={!isOne || (there && back)}
+        onClick={() => act({ kind: 'cut', links: linksBetween([from], [to]) })}
+      >
+        Cut both ways
+      </Button>
+      {canSlow && (
+        <Button disabled={!isOne} onClick={() => act(slowDown(world, from, to))}>
+          Make slow
+        </Button>
+      )}
+      <Button
+        disabled={!isOne || (!there && !back && !isSlowLink(world, from, to))}
+        onClick={() => act({ kind: 'heal', links: linksBetween([from], [to]) })}
+      >
+        Heal link
+      </Button>
+    </fieldset>
+  );
+}
+
+/** Network settings: field, display unit, maximum and display factor. */
+const SETTINGS = [
+  ['latencyMin', 'ms', 2000, 1],
+  ['latencyMax', 'ms', 2000, 1],
+  ['loss', '%', 100, 100],
+  ['duplication', '%', 100, 100],
+] as const;
+
+/** Sets latency, loss and duplication for future messages. */
+function NetworkSettings({
+  world,
+  act,
+}: {
+  readonly world: World;
+  readonly act: (action: Action) => void;
+}): ReactElement {
+  const [said, setSaid] = useState(() =>
+    SETTINGS.map(([field, , , units]) => String(Math.round(world.network[field] * units))),
+  );
+  const wrong = SETTINGS.map(([, , most], i) => !/^\d{1,4}$/.test(said[i]!) || Number(said[i]) > most);
+  const isBackwards = Number(said[0]) > Number(said[1]);
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (wrong.includes(true) || isBackwards) return;
+    const settings = Object.fromEntries(
+      SETTINGS.map(([field, , , units], i) => [field, Number(said[i]) / units]),
+    );
+    act({ kind: 'network', ...settings });
+  };
+  return (
+    <form onSubmit={submit}>
+      <fieldset className="one-link flow">
+        <legend>Network conditions</legend>
+        {SETTINGS.map(([field, unit], i) => (
+          <label key={field}>
+            {LABELS[field]}{' '}
+            <input
+              inputMode="numeric"
+              value={said[i]}
+              maxLength={4}
+              aria-invalid={wrong[i] ?? false}
+              aria-describedby="roads-help"
+              onChange={(event) => setSaid(said.map((word, k) => (k === i ? event.target.value : word)))}
+            />{' '}
+            {unit}
+          </label>
+        ))}
+        <Button type="submit" disabled={wrong.includes(true) || isBackwards}>
+          Apply
+        </Button>
+        <p id="roads-help" className="setup-help">
+          {isBackwards
+            ? 'The minimum latency must not exceed the maximum.'
+            : wrong.includes(true)
+              ? 'Enter whole numbers, up to 2000 ms and 100%.'
+              : LABELS.mayBreak}
+        </p>
+      </fieldset>
+    </form>
+  );
+}

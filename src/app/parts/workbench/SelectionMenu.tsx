@@ -1,0 +1,167 @@
+/** The action menu for a selected node, message or link. */
+import { type ReactElement, type ReactNode, useMemo } from 'react';
+import { type Action, linksBetween } from '../../../engine/action.ts';
+import { isWaiting } from '../../../engine/node-faults.ts';
+import { adversaryOf } from '../../../engine/equivocation.ts';
+import { findInFlight, isCut } from '../../../engine/world.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { Popover } from '../../../views/ui/Popover.tsx';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { hasTimingFaults, isSlowLink, slowDown, slownessBetween } from './fault-choices.ts';
+import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { InspectorView } from '../../../views/panels/inspector/lazy.ts';
+import { anchorOf, middleOf, placeNodeMenu } from './menu-anchor.ts';
+import { NodeMenu } from './NodeMenu.tsx';
+import { askWhy } from './shown-explanation.ts';
+import './selection-menu.css';
+
+const LABELS = {
+  whatWith: (id: string) => `Actions for ${id}`,
+  cut: (from: string, to: string) => `Cut ${from} → ${to}`,
+};
+
+const TamperMenu = lazyPart(async () => (await import('./ByzantineMenu.tsx')).TamperMenu);
+
+export interface SelectionMenuProps {
+  readonly player: Player;
+  readonly selection: Selection | undefined;
+  readonly onClose: () => void;
+  /** Also shows a selected log entry, for pages without an inspector. */
+  readonly withState?: boolean;
+  /** A selector of the figure it was selected in, where there are several. */
+  readonly within?: string;
+  /** Offers “Why?”. The page must show the answer. */
+  readonly canAsk?: boolean | undefined;
+  /** Filters the actions. By default all are allowed. */
+  readonly allows?: (action: Action) => boolean;
+}
+
+/** A popover beside what was selected. */
+export function SelectionMenu({
+  player,
+  selection,
+  onClose,
+  withState,
+  within = '',
+  allows,
+  canAsk,
+}: SelectionMenuProps): ReactElement | null {
+  const { moment, event } = usePlayer(player, TEXT_THROTTLE_MS);
+  const pressed = useMemo(() => selection && anchorOf(selection, within), [selection, within]);
+  if (!selection || (selection.kind === 'entry' && !withState)) return null;
+  const anchor = (pressed?.isConnected ? pressed : anchorOf(selection, within))?.getBoundingClientRect();
+  if (!anchor) return null;
+  const act = (action: Action): void => {
+    player.act(action);
+    onClose();
+  };
+  const ask = (question: string): void => {
+    askWhy(player, question);
+    onClose();
+  };
+  const { world } = moment;
+  const adversary = adversaryOf(player.protocol);
+  const button = (action: Action, words: string, rest: { disabled?: boolean } = {}): ReactNode =>
+    (allows?.(action) ?? true) && (
+      <Button key={words} onClick={() => act(action)} {...rest}>
+        {words}
+      </Button>
+    );
+  const inside = (
+    <InspectorView world={world} before={event?.before} protocol={player.protocol} selection={selection} />
+  );
+  switch (selection.kind) {
+    case 'node': {
+      const node = world.nodes.find(({ id }) => id === selection.id);
+      return node ? (
+        <Popover
+          key={node.id}
+          anchor={anchor}
+          label={LABELS.whatWith(node.id)}
+          onClose={onClose}
+          position={placeNodeMenu}
+        >
+          <NodeMenu
+            player={player}
+            world={world}
+            node={node}
+            act={act}
+            allows={allows}
+            onAsk={canAsk ? ask : undefined}
+            state={inside}
+          />
+        </Popover>
+      ) : null;
+    }
+    case 'message': {
+      const message = findInFlight(world, selection.id);
+      return message ? (
+        <Popover anchor={anchor} label="Actions for this message" onClose={onClose}>
+          <p className="menu-says prose-text">
+            {player.protocol.viewModel.messageDisplay(message, world).says}
+          </p>
+          <div className="menu-buttons stack">
+            {button({ kind: 'deliver', message: message.id }, 'Deliver now', {
+              disabled: message.lost !== '' || isWaiting(world, message),
+            })}
+            {button({ kind: 'drop', message: message.id }, 'Drop')}
+            {button({ kind: 'delay', message: message.id, by: 50 }, 'Delay by 50 ms')}
+            {button({ kind: 'duplicate', message: message.id }, 'Duplicate')}
+          </div>
+          {adversary.tampering && (allows?.({ kind: 'tamper', message: message.id, text: '' }) ?? true) && (
+            <TamperMenu
+              key={message.id}
+              tampering={adversary.tampering}
+              world={world}
+              message={message}
+              act={act}
+            />
+          )}
+        </Popover>
+      ) : null;
+    }
+    case 'entry':
+      return (
+        <Popover anchor={anchor} label={LABELS.whatWith(selection.node)} onClose={onClose}>
+          {canAsk && (
+            <div className="menu-buttons stack">
+              <Button onClick={() => ask(`entry.${selection.index}.${selection.node}`)}>
+                Explain this entry
+              </Button>
+            </div>
+          )}
+          {inside}
+        </Popover>
+      );
+    case 'link': {
+      const { from, to } = selection;
+      const [there, back] = [isCut(world, from, to), isCut(world, to, from)];
+      const isSlow = isSlowLink(world, from, to);
+      return (
+        <Popover anchor={middleOf(anchor)} label={`Actions for the link ${from}–${to}`} onClose={onClose}>
+          <p className="menu-says prose-text">
+            {there && back
+              ? `The link between ${from} and ${to} is cut.`
+              : there || back
+                ? `The link between ${from} and ${to} is cut one way.`
+                : `The link between ${from} and ${to} ${isSlow ? `is slower by ${Math.round(slownessBetween(world, from, to))} ms` : 'works'}.`}
+          </p>
+          <div className="menu-buttons stack">
+            {button({ kind: 'cut', links: linksBetween([from], [to]) }, 'Cut both ways', {
+              disabled: there && back,
+            })}
+            {button({ kind: 'cut', links: [[from, to]] }, LABELS.cut(from, to), { disabled: there })}
+            {button({ kind: 'cut', links: [[to, from]] }, LABELS.cut(to, from), { disabled: back })}
+            {hasTimingFaults(player.protocol) &&
+              button(slowDown(world, from, to), isSlow ? 'Make slower' : 'Make slow')}
+            {button({ kind: 'heal', links: linksBetween([from], [to]) }, 'Heal', {
+              disabled: !there && !back && !isSlow,
+            })}
+          </div>
+        </Popover>
+      );
+    }
+  }
+}

@@ -1,0 +1,161 @@
+/**
+ * A lesson's layout: the figure and a side column, and on request the timeline and the playback controls.
+ */
+import { type ReactElement, type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Picture } from '../../../course/lesson/picture.ts';
+import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { Announcer } from './Announcer.tsx';
+import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx';
+import { PlaybackControls } from './PlaybackControls.tsx';
+import { ViolationBanner } from './ViolationBanner.tsx';
+import './workbench.css';
+import './phone-lesson.css';
+import { SelectionMenu } from './lazy-parts.ts';
+import { useMediaQuery } from '../../../views/ui/useMediaQuery.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { PictureSwitch } from './lazy-figure-parts.ts';
+import { usePictureChoice } from './picture-choice.ts';
+import { LessonHint } from './LessonHint.tsx';
+import { timelineStore } from './timeline-store.ts';
+import { ARGUMENT_HINT } from './RunFigure.tsx';
+import { Figure } from './Figure.tsx';
+import { type FigureView, titlesOf } from './figure-view.ts';
+import type { StopView } from '../../../playback/player/stop-view.ts';
+
+const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
+
+/** As in phone-lesson.css. */
+const PHONE = '(max-width: 820px)';
+
+export interface WorkbenchProps {
+  /** A stop's view or, for a run without a lesson, only the player. */
+  readonly view: FigureView & Partial<Pick<StopView, 'step' | 'hidden'>>;
+  readonly header: ReactNode;
+  readonly side: ReactNode;
+  readonly caption?: string;
+  /** The caller provides the narration, and the timeline appears only on request. */
+  readonly narrated?: boolean;
+  /** The side column answers “Why?”. */
+  readonly hasAnswers?: boolean;
+  readonly handlers: {
+    readonly selection: Selection | undefined;
+    readonly onSelect: (selection: Selection | undefined) => void;
+    /** Opens the partition dialog. */
+    readonly onPartition: () => void;
+  };
+  /** Play or pause. */
+  readonly onToggle: () => void;
+}
+
+export function Workbench(props: WorkbenchProps): ReactElement {
+  const { view, header, side, caption = '', narrated, onToggle } = props;
+  const { selection, onSelect, onPartition } = props.handlers;
+  const { player, beside, step, show, hidden, pickable, marks = NO_MARKS } = view;
+  const kind = step ? 'lesson' : 'lab';
+  const asking = hidden?.hints === true;
+  const switchScope = step?.id ?? '';
+  // A phone has one picture in sight, so it selects the table that a stop is about. At half width, only logs fit there.
+  const table = show?.find((panel) => view.mainPanels?.includes(panel as Picture));
+  const suggested =
+    useMediaQuery(PHONE) && (!beside || table === 'logs') ? (table as Picture | undefined) : undefined;
+  const pairChoice = usePictureChoice(view.focus, switchScope, suggested);
+  const isArgument = pairChoice.main === 'argument';
+  const isRequested = useStore(timelineStore);
+  // The controls also explain an action that was refused.
+  const hasNotice = useStore(player.store, ({ notice }) => notice !== undefined);
+  const hasControls = !narrated || isRequested || hasNotice;
+  const hasTimeline = hasControls || show?.includes('space-time') === true;
+  const canAsk = props.hasAnswers === true && !asking;
+  const isStatic = show?.some((panel) => panel.includes(':'));
+  const hasNodes = pairChoice.main !== 'operations' || show?.includes('network') !== false;
+  const hint = kind === 'lesson' && !isStatic && (
+    <LessonHint
+      player={player}
+      isPicking={pickable !== undefined}
+      hasControls={!narrated}
+      hasNodes={hasNodes}
+    />
+  );
+  const [besideSelection, setBesideSelection] = useState<Selection>();
+  const figures = (
+    <Figure
+      {...{ selection, onSelect }}
+      // Two runs share one bar and one hint, which the workbench draws.
+      {...(beside
+        ? { view: { ...view, focus: pairChoice.main } }
+        : { view, caption, hint, switchScope, suggested })}
+      right={{ selection: besideSelection, onSelect: setBesideSelection }}
+      quiet={narrated}
+      showProperties
+      isDivided
+    />
+  );
+
+  return (
+    <div
+      className={`workbench workbench-${kind}`}
+      data-asking={asking || undefined}
+      data-told={narrated || undefined}
+    >
+      <MarksContext value={marks}>{header}</MarksContext>
+      <main className="workbench-main" id="main">
+        <MarksContext value={marks}>
+          {beside ? (
+            <div className="figures">
+              <div className="figure-bar">
+                <PictureSwitch player={player} {...pairChoice} />
+                <p className="figure-caption aside">{caption}</p>
+              </div>
+              {isArgument ? figures : <div className="figures-both">{figures}</div>}
+              {Boolean(hint) && <div className="figure-hint aside">{isArgument ? ARGUMENT_HINT : hint}</div>}
+            </div>
+          ) : (
+            figures
+          )}
+          {hidden && !hidden.violations && (
+            <div className="workbench-violations">
+              <ViolationBanner player={player} side={beside && 'left'} />
+              {beside && <ViolationBanner player={beside} side="right" />}
+            </div>
+          )}
+        </MarksContext>
+        <aside className="side" aria-label={kind === 'lesson' ? 'The lesson' : 'What happened and why'}>
+          {side}
+        </aside>
+        {hasTimeline && (
+          <section className="workbench-timeline" aria-label="The timeline">
+            {beside ? (
+              <MarksContext value={marks}>
+                <PairedDiagram left={player} right={beside} />
+              </MarksContext>
+            ) : (
+              <SpaceTimeDiagram player={player} />
+            )}
+          </section>
+        )}
+        {hasControls && <PlaybackControls {...{ player, kind, onToggle, onPartition }} />}
+      </main>
+      <SelectionMenu
+        withState={kind === 'lesson'}
+        canAsk={canAsk}
+        player={player}
+        selection={selection}
+        onClose={() => onSelect(undefined)}
+      />
+      {beside && (
+        <SelectionMenu
+          withState
+          canAsk={canAsk}
+          within='[data-side="right"]'
+          player={beside}
+          selection={besideSelection}
+          onClose={() => setBesideSelection(undefined)}
+        />
+      )}
+      <Announcer player={player} />
+      {beside && <Announcer player={beside} title={titlesOf(view, { player: beside })[1]} />}
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+/** Finds the element that a selection's menu opens beside. */
+import type { NodeId } from '../../../engine/world.ts';
+import { placeClear } from '../../../views/ui/place-clear.ts';
+import type { placeBeside, Rect } from '../../../views/ui/placing.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+
+/** A node can be drawn several times: in the network, on a lifeline and as a name in a table. */
+function nodeAnchor(id: NodeId, within: string): Element | undefined {
+  const drawn = [...document.querySelectorAll(`${within} [data-node="${CSS.escape(id)}"]`)];
+  const named = [...document.querySelectorAll(`${within} .panel-name`)].filter(
+    ({ textContent }) => textContent.split(/[^\w]/)[0] === id,
+  );
+  const all = [...drawn, ...named];
+  // Safari does not focus a button that is clicked.
+  return all.find((one) => one.matches(':focus')) ?? all.find((one) => one.matches(':hover')) ?? all[0];
+}
+
+/** The selection's element, found by the attributes that views set. `within` selects the figure. */
+export function anchorOf(selection: Selection, within: string): Element | null {
+  switch (selection.kind) {
+    case 'node':
+      // A key can select a node that the current pictures do not show.
+      return nodeAnchor(selection.id, within) ?? document.querySelector(`${within} .picture-switch`);
+    case 'message':
+      return document.querySelector(`${within} [data-message="${selection.id}"]`);
+    case 'entry':
+      return document.querySelector(
+        `${within} [data-entry="${CSS.escape(selection.node)} ${selection.index}"]`,
+      );
+    case 'link': {
+      const ends = [selection.from, selection.to].map((id) => `[data-link~="${CSS.escape(id)}"]`).join('');
+      return document.querySelector(`${within} ${ends}`) ?? document.querySelector(`${within} .figure-main`);
+    }
+  }
+}
+
+/** A link spans much of the figure, so its menu opens at its middle. */
+export function middleOf({ left, top, right, bottom }: Rect): Rect {
+  const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+  return { left: x, right: x, top: y, bottom: y };
+}
+
+/** Beside the node, hiding as little of the other nodes as it can. */
+export const placeNodeMenu: typeof placeBeside = (anchor, box, room) =>
+  placeClear(
+    anchor,
+    box,
+    room,
+    [...document.querySelectorAll('.figure-main [data-node]')].map((node) => node.getBoundingClientRect()),
+  );

@@ -1,0 +1,104 @@
+/** Lists what can be done with a node, and which of it matters most. */
+import { isActive, isPaused } from '../../../engine/node-faults.ts';
+import type { Run } from '../../../simulator/drivers/run.ts';
+import { type Action, linksBetween } from '../../../engine/action.ts';
+import { displayName } from '../../../engine/view-model.ts';
+import { isCut, type Node, type World } from '../../../engine/world.ts';
+import { freshCommand, nextInSequence, requestsIn } from '../../../playback/lab/commands.ts';
+import { hasTimingFaults } from './fault-choices.ts';
+
+export interface NodeAction {
+  /** Stays the same while the label changes. */
+  readonly key: string;
+  readonly label: string;
+  readonly action: Action;
+}
+
+export interface NodeActions {
+  /** Crash or restart. */
+  readonly power: NodeAction;
+  /** Resume, if the node is paused. Pause is among the others. */
+  readonly resume: NodeAction | undefined;
+  /** Isolate or reconnect. */
+  readonly network: NodeAction;
+  /** The node's own commands and timers, the most useful first. */
+  readonly others: readonly (NodeAction & { readonly isMain: boolean })[];
+  /** What the command field starts with; undefined if the node takes no commands. */
+  readonly suggestion: string | undefined;
+}
+
+/** A phrase or a known verb reads as an instruction. Any other word is a value, and keeps its case. */
+function labelOf(command: string): string {
+  if (/^[A-Z]\?$/.test(command)) return `Read ${command[0]}`;
+  const isInstruction = /^[a-z]+ |^(begin|halt|retry|send)$/.test(command);
+  return isInstruction ? `${command.charAt(0).toUpperCase()}${command.slice(1)}` : `Request ${command}`;
+}
+
+/** A write that a protocol offers as an example. A new one takes its place. */
+const isSampleWrite = (command: string): boolean => /^[A-Z]=\d+$/.test(command);
+
+export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
+  const { protocol } = run;
+  const { viewModel } = protocol;
+  const { id, up } = node;
+  const peers = world.setup.cluster.ids.filter((other) => other !== id);
+  const links = linksBetween([id], peers);
+  const isAlone = peers.length > 0 && links.every(([from, to]) => isCut(world, from, to));
+  const { leads } = protocol.facts.node(node, world);
+  const { timer: ring } = viewModel.nodeDisplay(node, world);
+  const takesCommands =
+    isActive(node) &&
+    Object.values(protocol.kinds[node.kind]?.rules ?? {}).some(({ stimulus }) => stimulus.on === 'command');
+  const offered = (takesCommands && protocol.commands?.(world, id)) || [];
+  // A protocol that offers commands itself knows better than its random workload which of them make sense.
+  const fresh = protocol.commands ? nextInSequence(run, world) : freshCommand(run, world, id);
+  const isRequester =
+    node.kind === 'client' ||
+    leads ||
+    offered.some(isSampleWrite) ||
+    requestsIn(protocol, world).some((request) => request.node === id);
+  const request = takesCommands && isRequester && fresh !== undefined ? [fresh] : [];
+  const command = (text: string): Action => ({ kind: 'command', node: id, command: text });
+  return {
+    power: {
+      key: 'power',
+      label: up ? 'Crash' : 'Restart',
+      action: { kind: up ? 'crash' : 'restart', node: id },
+    },
+    resume: isPaused(node)
+      ? { key: 'resume', label: 'Resume', action: { kind: 'resume', node: id } }
+      : undefined,
+    network: {
+      key: 'network',
+      label: isAlone ? 'Reconnect' : 'Isolate',
+      action: { kind: isAlone ? 'heal' : 'cut', links },
+    },
+    others: [
+      ...request.map((text) => ({
+        key: 'request',
+        label: viewModel.commandLabel?.(text) ?? `Request ${text}`,
+        action: command(text),
+        isMain: true,
+      })),
+      ...offered
+        .filter((text) => request.length === 0 || !isSampleWrite(text))
+        .map((text) => ({
+          key: text,
+          label: labelOf(text),
+          action: command(text),
+          // Administration is for specialists.
+          isMain: !protocol.adminCommands || node.kind === 'client',
+        })),
+      ...Object.keys(isActive(node) ? node.timers : {}).map((timer) => ({
+        key: `timer ${timer}`,
+        label: `Fire ${displayName(viewModel, timer)} timer`,
+        action: { kind: 'fire', node: id, timer } as const,
+        isMain: timer === ring && !leads && !protocol.inRounds,
+      })),
+      ...(isActive(node) && hasTimingFaults(protocol)
+        ? [{ key: 'pause', label: 'Pause', action: { kind: 'pause', node: id } as const, isMain: true }]
+        : []),
+    ],
+    suggestion: takesCommands ? (fresh ?? offered[0] ?? '') : undefined,
+  };
+}

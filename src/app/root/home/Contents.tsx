@@ -1,0 +1,104 @@
+/** The table of contents: the lessons of a learning path, with their length and progress. */
+import type { ReactElement } from 'react';
+import { plural } from '../../../engine/words.ts';
+import type { LessonCard } from '../../../course/lesson/course/catalog.ts';
+import { formatMinutes } from '../../parts/course/duration.ts';
+import type { AllProgress } from '../../parts/course/progress.ts';
+
+/** A topic, or one meeting of a learning path. */
+export interface ContentsChapter {
+  readonly title: string;
+  readonly description?: string;
+  readonly lessons: readonly LessonCard[];
+  /** For a topic: its id, and its lessons outside the core. */
+  readonly topic?: string;
+  readonly further?: readonly LessonCard[];
+}
+
+/** The number of lessons, their length and how many are done. */
+export function describeLessons(lessons: readonly LessonCard[], progress: AllProgress): string {
+  const done = lessons.filter(({ id }) => progress[id]?.done).length;
+  const minutes = lessons.reduce((sum, card) => sum + card.minutes, 0);
+  return `${plural(lessons.length, 'lesson')}, ${formatMinutes(minutes)}${done > 0 ? `, ${done} done` : ''}`;
+}
+
+interface ContentsProps {
+  readonly chapters: readonly ContentsChapter[];
+  readonly progress: AllProgress;
+  /** The id of the recommended lesson. */
+  readonly next: string | undefined;
+}
+
+interface LessonListProps extends Omit<ContentsProps, 'chapters'> {
+  readonly lessons: readonly LessonCard[];
+  readonly isNumbered: boolean;
+}
+
+function LessonList({ lessons, progress, next, isNumbered }: LessonListProps): ReactElement {
+  return (
+    <ol className="lessons-list">
+      {lessons.map(({ id, title, objective, minutes, level, steps }, i) => {
+        const { done = false, furthest = 0 } = progress[id] ?? {};
+        return (
+          <li key={id}>
+            <a
+              href={`#/lesson/${id}`}
+              title={`${objective} (${level})`}
+              className={id === next ? 'lesson-link lesson-next' : 'lesson-link'}
+            >
+              <span className={done ? 'lesson-mark ok' : 'lesson-mark'} aria-hidden="true">
+                {done ? '✓' : id === next ? '▸' : isNumbered ? i + 1 : '·'}
+              </span>
+              <span className="lesson-title">
+                {title}
+                {level === 'advanced' && (
+                  <>
+                    {' '}
+                    <span className="detail">advanced</span>
+                  </>
+                )}
+              </span>
+              <span className="detail">
+                {done
+                  ? 'done'
+                  : furthest > 0
+                    ? `step ${Math.min(furthest + 1, steps)} of ${steps}`
+                    : `${minutes} min`}
+              </span>
+            </a>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+export function Contents({ chapters, progress, next }: ContentsProps): ReactElement {
+  return (
+    <ol className="contents">
+      {chapters.map(({ title, description, lessons, topic, further = [] }, i) => (
+        <li key={i}>
+          <header>
+            <h3>{title}</h3>
+            {description && <p className="aside">{description}</p>}
+            {lessons.length > 0 && <p className="detail">{describeLessons(lessons, progress)}</p>}
+          </header>
+          <div>
+            {lessons.length > 0 && <LessonList {...{ lessons, progress, next }} isNumbered />}
+            {further.length > 0 && (
+              <details className="contents-further" open={further.some(({ id }) => id === next)}>
+                <summary>Further reading: {describeLessons(further, progress)}</summary>
+                <LessonList {...{ progress, next }} lessons={further} isNumbered={false} />
+              </details>
+            )}
+            {topic !== undefined && (
+              <a className="contents-exam" href={`#/exam/${topic}`} aria-label={`Exam questions: ${title}`}>
+                Exam questions
+              </a>
+            )}
+          </div>
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,47 @@
+/** Checks that a lecture can be assigned, and exports it. */
+import { plural } from '../../../../engine/words.ts';
+import type { Lecture } from '../../../../course/lecture/lecture.ts';
+import { idFrom } from '../../../../course/lesson/ids/id.ts';
+import type { AssignmentFormat } from '../../../../playback/links/embedded-source.ts';
+import { changesInLecture } from '../../lectures/content/lesson-library.ts';
+import { createItemLoader } from '../../lectures/content/load-items.ts';
+import { decksOf } from '../../lectures/decks/find-deck.ts';
+import { resultsOf } from '../../lectures/play/results.ts';
+import { lecturePage, lectureText, leftOutWarning } from '../../lectures/share/export.ts';
+import { save, savedMessage } from '../../../shell/download.ts';
+import { MAX_EXERCISES } from '../scoring.ts';
+import { scormPackage } from './scorm-package.ts';
+
+/** Says what will be scored. Rejects with a message for the user if students could not complete it. */
+export async function describeAssignment(lecture: Lecture): Promise<string> {
+  const items = await createItemLoader()(lecture);
+  if (items.length === 0) throw new Error('The lecture is empty. Add items to it first.');
+  const broken = items.findIndex(({ error }) => error !== undefined);
+  if (broken >= 0) throw new Error(`Fix or remove item ${broken + 1} first. ${items[broken]!.error}`);
+  const exercises = resultsOf(items);
+  if (exercises.length > MAX_EXERCISES)
+    throw new Error(
+      `It has ${exercises.length} questions, and the limit is ${MAX_EXERCISES}. Split it into several assignments.`,
+    );
+  const points = exercises.reduce((sum, { outOf }) => sum + outOf, 0);
+  const summary =
+    points === 0
+      ? `${plural(items.length, 'item')} and no questions. An LMS will record completion, but no score.`
+      : `${plural(items.length, 'item')}, with ${plural(exercises.length, 'question')} worth ${plural(points, 'point')}. The first attempt counts.`;
+  const changed = (await changesInLecture(lecture)).length;
+  const changes =
+    changed === 0
+      ? ''
+      : ` An update of Parley may have changed ${plural(changed, 'item')}; edit the lecture to see how.`;
+  return `${summary}${changes} ${leftOutWarning(lecture, (await decksOf(lecture)).decks)}`.trim();
+}
+
+/** Downloads the students' copy and returns a status message. */
+export async function exportAssignment(lecture: Lecture, format: AssignmentFormat): Promise<string> {
+  const page = await lecturePage(await lectureText(lecture, false), format);
+  const [file, ending] =
+    format === 'scorm' ? [await scormPackage(lecture, page), 'scorm.zip'] : [page, 'assignment.html'];
+  const name = `${idFrom(lecture.title) || 'parley'}-${ending}`;
+  save(file, name);
+  return savedMessage(name);
+}

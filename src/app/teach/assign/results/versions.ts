@@ -1,0 +1,32 @@
+/** Decides whether two results files are for the same assignment, although an update of Parley changed its questions. */
+import { currentQuestion, redirects } from '../../../../course/compat/redirects.ts';
+import { isKindId } from '../../../../course/practice/catalog.ts';
+import { entryOf } from '../../../parts/course/load-lesson.ts';
+import { isBundled } from '../editions.ts';
+import type { ScoredExercise } from '../scoring.ts';
+import type { StudentResults } from './results-file.ts';
+
+/** The exercises of the export that saved the file. */
+export const askedIn = ({ exercises }: StudentResults): readonly ScoredExercise[] =>
+  exercises.filter(({ isWithdrawn }) => !isWithdrawn);
+
+const namesIn = (results: StudentResults): readonly string[] =>
+  askedIn(results).map(({ name }) => currentQuestion(name));
+
+function isFromCourse(name: string): boolean {
+  const [source = '', id = ''] = name.split('/');
+  return entryOf(source) !== undefined && !(isKindId(source) && /^\d+$/.test(id));
+}
+
+/** An update withdraws questions and adds others from the course. It touches neither problems nor a lecturer's own questions. */
+const isUpdate = (before: readonly string[], after: readonly string[]): boolean =>
+  before.every((name) => after.includes(name) || redirects.questions.get(name) === null) &&
+  after.every((name) => before.includes(name) || isFromCourse(name));
+
+/** The id does not suffice, because that of a lecture file defaults to its title, and two may be called “Quiz”. */
+export function isSameAssignment(a: StudentResults, b: StudentResults): boolean {
+  if (a.assignment.id !== b.assignment.id) return false;
+  if (isBundled(a.assignment.id)) return true;
+  const [ofA, ofB] = [namesIn(a), namesIn(b)];
+  return a.assignment.title === b.assignment.title && (isUpdate(ofA, ofB) || isUpdate(ofB, ofA));
+}

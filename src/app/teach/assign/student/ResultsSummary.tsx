@@ -1,0 +1,106 @@
+/** The student's score, the way to hand it in, and a list of all items. */
+import { type ReactElement, useState } from 'react';
+import { useStore } from 'zustand';
+import { plural } from '../../../../engine/words.ts';
+import { idFrom } from '../../../../course/lesson/ids/id.ts';
+import { Button } from '../../../../views/ui/Button.tsx';
+import { titleOf } from '../../lectures/content/load-items.ts';
+import { save, savedMessage } from '../../../shell/download.ts';
+import { writeResults } from '../results/results-file.ts';
+import { PRACTICE_ONLY, scored, type ScoredExercise, totalsOf, updateNote } from '../scoring.ts';
+import type { AssignmentSession } from './session.ts';
+import { writeWork } from './suspend-data.ts';
+
+export function ResultsSummary({
+  session,
+  onGo,
+}: {
+  readonly session: AssignmentSession;
+  readonly onGo: (index: number) => void;
+}): ReactElement {
+  const { player, exercises, editions, storage } = session;
+  const { work, hasFailed } = useStore(session.store);
+  const [status, setStatus] = useState('');
+  const scores = scored(exercises, work, editions);
+  const { points, outOf, questions, answered } = totalsOf(scores);
+  const isLms = storage.kind === 'lms';
+  const isReported = isLms && !hasFailed && storage.readOnly === undefined;
+
+  function download(): void {
+    const { id, title } = player.lecture;
+    const { student } = storage;
+    const text = writeResults({
+      assignment: { id, title },
+      student,
+      saved: new Date().toISOString(),
+      exercises: scores,
+      work: writeWork(work, exercises, Infinity),
+    });
+    const name = `${[title, student.name, student.id, 'results'].map(idFrom).filter(Boolean).join('-')}.json`;
+    save(new Blob([text], { type: 'application/json' }), name);
+    setStatus(savedMessage(name));
+  }
+
+  function statusOf({ name, score, outOf: most }: ScoredExercise): string {
+    if (most === 0) return 'New, and not counted';
+    if (score !== null) return `${score} of ${plural(most, 'point')}`;
+    return session.entryOf(name) ? 'Not scored until you press Check answers' : 'Not answered';
+  }
+
+  async function exit(): Promise<void> {
+    setStatus('Saving…');
+    if (!(await session.exit()))
+      setStatus(
+        'Your work could not be saved. Try again, or save a results file before you close this page.',
+      );
+  }
+
+  return (
+    <div className="lecture-form">
+      {outOf > 0 && (
+        <p>
+          <b>
+            {points} of {plural(outOf, 'point')}.
+          </b>{' '}
+          You have answered {answered} of {plural(questions, 'question')}. Only the first attempt counts.{' '}
+          {updateNote(scores)}
+        </p>
+      )}
+      <p>
+        {isReported
+          ? 'Your work is reported to your course site as you go. There is nothing to hand in.'
+          : isLms
+            ? 'New answers are not reaching your course site. A results file keeps a record of them.'
+            : 'Nothing is sent to your lecturer. Save your results file and hand it in. It also lets you continue on another device.'}
+      </p>
+      <div className="flow">
+        <Button variant={isReported ? 'default' : 'primary'} onClick={download}>
+          Save results file
+        </Button>
+        <Button variant={isReported ? 'primary' : 'default'} onClick={() => void exit()}>
+          {isLms ? 'Exit' : 'Switch student'}
+        </Button>
+        <span role="status">{status}</span>
+      </div>
+      <p className="mute">{PRACTICE_ONLY}</p>
+      <ol>
+        {player.items.map((item, index) => (
+          <li key={item.item.id} className="lecture-found">
+            <p>
+              {titleOf(item)}
+              {scores
+                .filter((_, i) => exercises[i]?.index === index)
+                .map((one) => (
+                  <small key={one.name}>
+                    <b>{statusOf(one)}</b>
+                    {!item.target.problem && ` · ${one.label}`}
+                  </small>
+                ))}
+            </p>
+            <Button onClick={() => onGo(index)}>Go to item {index + 1}</Button>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+/** The entry point of an exported assignment, which runs instead of the course. */
+import { type ReactElement, StrictMode, useState } from 'react';
+import { createRoot } from 'react-dom/client';
+import { messageOf } from '../../../../engine/words.ts';
+import { ErrorBoundary, Loading } from '../../../../views/ui/lazy.tsx';
+import { IN_THIS_FILE } from '../../lectures/address.ts';
+import { loadLecture } from '../../lectures/content/load-lecture.ts';
+import { AssignmentView } from './AssignmentView.tsx';
+import { findApi, lmsStorage } from './scorm.ts';
+import { type Assignment, assignmentOf, type AssignmentSession, startSession } from './session.ts';
+import { StartForm } from './StartForm.tsx';
+import '../../lectures/lectures.css';
+import '../assign.css';
+
+/** Links into the course, such as glossary entries, must not replace the assignment. */
+function openInNewTab({ target }: Event): void {
+  if (target instanceof Element) target.closest('a[href^="#/"]')?.setAttribute('target', '_blank');
+}
+
+const failure = (error: unknown): ReactElement => (
+  <main className="error-page" id="main">
+    <h1>This assignment cannot be shown</h1>
+    <p role="alert">{messageOf(error)}</p>
+  </main>
+);
+
+function WithoutLms(props: { readonly assignment: Assignment; readonly expectsLms: boolean }): ReactElement {
+  const [session, setSession] = useState<AssignmentSession>();
+  return session ? (
+    <AssignmentView session={session} closed={<StartForm {...props} onStart={setSession} />} />
+  ) : (
+    <StartForm {...props} onStart={setSession} />
+  );
+}
+
+async function open(expectsLms: boolean): Promise<ReactElement> {
+  const loaded = await loadLecture(IN_THIS_FILE);
+  // A missing item would change the total, and so the score.
+  const error = loaded.items.find((item) => item.error !== undefined)?.error;
+  if (error !== undefined) throw new Error(`${error} Reload the page, or tell your lecturer.`);
+  const assignment = await assignmentOf(loaded);
+  const api = expectsLms && findApi();
+  if (!api) return <WithoutLms assignment={assignment} expectsLms={expectsLms} />;
+  const closed = (
+    <main className="error-page" id="main">
+      <h1>You can close this page</h1>
+      <p role="alert">To continue, open the assignment again from your course page.</p>
+    </main>
+  );
+  return (
+    <AssignmentView
+      session={startSession(assignment, lmsStorage(api, assignment.exercises, assignment.editions))}
+      closed={closed}
+    />
+  );
+}
+
+export async function startAssignment(expectsLms: boolean): Promise<void> {
+  const root = createRoot(document.getElementById('root')!);
+  root.render(<Loading />);
+  document.addEventListener('click', openInNewTab, true);
+  root.render(
+    <StrictMode>
+      <ErrorBoundary instead={failure}>{await open(expectsLms).catch(failure)}</ErrorBoundary>
+    </StrictMode>,
+  );
+}

@@ -1,0 +1,106 @@
+/** The steps from a presentation without a class server to one with a room. */
+import { type ReactElement, useCallback, useState } from 'react';
+import { Button } from '../../../views/ui/Button.tsx';
+import { Notice } from '../../../views/ui/Notice.tsx';
+import { deckList } from '../lectures/decks/deck-list.ts';
+import { useAsync } from '../lectures/useAsync.ts';
+import { save, savedMessage } from '../../shell/download.ts';
+import { whilePresenting } from '../../shell/presenting.ts';
+import { setupPlan } from './setup-plan.ts';
+import './class-setup.css';
+
+export function SetupSteps({ presented }: { readonly presented: string }): ReactElement {
+  const { value: plan, error } = useAsync(useCallback(() => setupPlan(presented), [presented]));
+  return (
+    <div className="class-setup">
+      <p>
+        Phones need a class server, and this page has none. For now, ask for a show of hands and count them
+        with the number keys.
+      </p>
+      <h3>Run a server on this computer</h3>
+      {error !== undefined && <Notice tone="bad">{error}</Notice>}
+      {plan &&
+        ('address' in plan ? (
+          <ol className="points">
+            <li>
+              In the folder where Parley is installed, run:
+              <Command paths={[]} />
+            </li>
+            <li>
+              Present from <a href={plan.address}>the same page on that server</a>, and press U.
+            </li>
+          </ol>
+        ) : (
+          <ol className="points">
+            <li>
+              Save the file. It includes your notes, which students will not get.
+              {plan.missingDecks.length > 0 && (
+                <Notice tone="bad">
+                  This browser does not have {deckList(plan.missingDecks)}, so the file lacks those pages.
+                </Notice>
+              )}
+              <SaveButton file={plan.file} />
+            </li>
+            <li>
+              Move it to the folder where Parley is installed, and run there:
+              <Command
+                paths={plan.addedProtocol === undefined ? [plan.file.name] : [plan.file.name, 'DIR']}
+              />
+              {plan.addedProtocol !== undefined &&
+                `Replace DIR with this site’s project folder, because ${plan.addedProtocol} is not built in.`}
+            </li>
+            <li>Open the lecturer’s address that it prints, and press U.</li>
+          </ol>
+        ))}
+      <h3>Or use your department’s server</h3>
+      <p>
+        On a site that is built with <code>--class-server</code>, you need only a browser. Its administrator
+        will find the steps in Parley’s <code>docs/class-server.md</code>.
+      </p>
+    </div>
+  );
+}
+
+function SaveButton({ file }: { readonly file: File }): ReactElement {
+  const [status, setStatus] = useState('');
+  const onClick = (): void => {
+    // A browser may leave full screen to ask where to save it.
+    whilePresenting(() => save(file, file.name));
+    setStatus(savedMessage(file.name));
+  };
+  return (
+    <div className="flow">
+      <Button variant="primary" onClick={onClick}>
+        Save lecture file
+      </Button>
+      <span role="status">{status}</span>
+    </div>
+  );
+}
+
+function Command({ paths }: { readonly paths: readonly string[] }): ReactElement {
+  // In any other folder, npx would otherwise offer to install an unrelated package of that name.
+  const command = ['npx --no-install parley class', ...paths].join(' ');
+  const [status, setStatus] = useState('');
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(command);
+      setStatus('Copied.');
+    } catch {
+      setStatus('The browser blocked the clipboard. Select the command and copy it yourself.');
+    }
+  }
+  return (
+    <>
+      <div className="class-setup-command">
+        <code>{command}</code>
+        <Button onClick={() => void copy()}>Copy</Button>
+      </div>
+      <p role="status">{status}</p>
+      <p className="mute">
+        If Parley is not installed, get Node.js and a copy of Parley’s source. In that folder, run{' '}
+        <code>npm ci</code> and then: <code>{['npm run class', ...paths].join(' ')}</code>
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,87 @@
+/** The lecturer's buttons for a room. They show no tally, so they may appear on the projector. */
+import { type ReactElement, useState } from 'react';
+import { useStore } from 'zustand';
+import { voteKey } from '../../../playback/voting/phone.ts';
+import { plural } from '../../../engine/words.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { CsvExport } from '../../parts/share/CsvExport.tsx';
+import { exportResults } from './export-results.ts';
+import { startFaultVote } from './faults.ts';
+import { closeRoom, COUNT_HANDS, hostStore, setLocked } from './host.ts';
+import { JoinChecks } from './JoinChecks.tsx';
+import { joinHelp } from './join-help.ts';
+import { OpenRoomForm } from './OpenRoomForm.tsx';
+import { roomStore, setRevealed, updateRoom } from './room.ts';
+import { type ClassProps, usePoll } from './usePoll.ts';
+import { isOver } from '../../parts/presentation/presentation-keys.ts';
+import { sequenceOf } from '../../parts/presentation/sequence.ts';
+import './class.css';
+
+/** `onDone` is called after an action that changes the projector. */
+export function ClassControls({
+  onDone,
+  ...props
+}: ClassProps & { readonly onDone?: () => void }): ReactElement {
+  const { room } = useStore(roomStore);
+  const { error, outage, address, isUnjoined, connected, locked } = useStore(hostStore);
+  const help = address && outage === undefined && joinHelp(address.link, isUnjoined);
+  const current = usePoll(props);
+  const [closing, setClosing] = useState<string>();
+  const isSlide =
+    isOver(props.lessonPlayer, useStore(props.presentation)) || sequenceOf(props.lessonPlayer)?.isSlide();
+  const andDone = (action: () => void) => () => {
+    action();
+    onDone?.();
+  };
+  return (
+    <div className="class-controls">
+      <p role="status">
+        {outage !== undefined
+          ? `${outage} ${COUNT_HANDS}`
+          : !room
+            ? 'Open a room to let students follow and vote on their phones.'
+            : `Room ${room.code}: ${plural(connected, 'phone')} connected.${locked ? ' It is locked, so no new phone can join.' : ''}`}{' '}
+        {error}
+      </p>
+      {help && (
+        <details>
+          <summary>{help.title}: what to check</summary>
+          <JoinChecks help={help} />
+        </details>
+      )}
+      {room ? (
+        <div className="flow">
+          {current?.isAsking && (
+            <Button kbd="I" onClick={andDone(() => setRevealed(voteKey(current.poll), !current.poll.closed))}>
+              {current.poll.closed ? 'Reopen voting' : 'Show results'}
+            </Button>
+          )}
+          <Button onClick={andDone(() => updateRoom({ showsCode: !room.showsCode }))}>
+            {room.showsCode ? 'Hide' : 'Show'} QR code
+          </Button>
+          <Button onClick={() => void setLocked(!locked)}>{locked ? 'Unlock' : 'Lock'} room</Button>
+          <Button disabled={isSlide} onClick={andDone(() => startFaultVote(props.lessonPlayer, 'crash'))}>
+            Vote to crash
+          </Button>
+          <Button disabled={isSlide} onClick={andDone(() => startFaultVote(props.lessonPlayer, 'isolate'))}>
+            Vote to isolate
+          </Button>
+          <CsvExport onExport={(separator) => void exportResults(room.code, separator)} />
+          <Button onClick={() => setClosing(closing === room.code ? undefined : room.code)}>
+            {closing === room.code ? 'Keep room open' : 'Close room…'}
+          </Button>
+          {closing === room.code && (
+            <Button onClick={() => void closeRoom()}>Close and delete the votes</Button>
+          )}
+        </div>
+      ) : (
+        <OpenRoomForm
+          onOpen={andDone(() => {
+            // The rounds and hand counts so far are those of another class, or of a rehearsal.
+            props.presentation.setState({ votes: {} });
+          })}
+        />
+      )}
+    </div>
+  );
+}

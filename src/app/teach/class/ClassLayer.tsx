@@ -1,0 +1,104 @@
+/** What voting by phone adds to the audience's screen, and its shortcuts. */
+import { type ReactElement, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { voteKey } from '../../../playback/voting/phone.ts';
+import { VOTE_BY_PHONE } from '../../parts/presentation/phone-voting.ts';
+import { revealedVotes } from '../../parts/presentation/revealed-votes.ts';
+import { useShortcuts } from '../../shell/keyboard.ts';
+import { ClassDialog } from './ClassDialog.tsx';
+import { FaultPanel } from './FaultPanel.tsx';
+import { hostStore } from './host.ts';
+import { JoinPanel } from './JoinPanel.tsx';
+import { keepPolls, roomStore, setRevealed } from './room.ts';
+import { type ClassProps, usePoll } from './usePoll.ts';
+import { usePublishing } from './usePublishing.ts';
+import { useIsLastUsed, useTakeOver } from './last-used.ts';
+
+export function ClassLayer({
+  isOriginal,
+  ...props
+}: ClassProps & { readonly isOriginal: boolean }): ReactElement {
+  const { room } = useStore(roomStore);
+  const { outage, connected, participants, locked } = useStore(hostStore);
+  const [isOpen, setOpen] = useState(false);
+  const current = usePoll(props);
+  const { poll, tally, question } = current ?? {};
+  const voters = (poll && tally?.voters[poll.round]) ?? 0;
+  useTakeOver(props.lessonPlayer, isOriginal);
+  const isLastUsed = useIsLastUsed(props.lessonPlayer);
+  const publishesTo = isOriginal && isLastUsed ? room?.code : undefined;
+  usePublishing(props.lessonPlayer, poll, publishesTo);
+  useEffect(() => {
+    if (publishesTo !== undefined) keepPolls();
+  }, [publishesTo]);
+
+  useEffect(() => {
+    const [first, second] = poll?.closed?.counts ?? [];
+    if (question !== undefined && first && second)
+      revealedVotes.setState({ question, votes: { rounds: [first, second], round: 0 } });
+    return () => revealedVotes.setState({ votes: undefined });
+  }, [poll, question]);
+
+  const isPolling = room !== undefined && current?.isAsking === true;
+  useEffect(() => {
+    revealedVotes.setState({ isPolling });
+    return () => revealedVotes.setState({ isPolling: false });
+  }, [isPolling]);
+
+  // Stepping back must not reopen a round whose answer the class has seen.
+  const answered =
+    publishesTo !== undefined && poll?.closed?.answer && voters > 0 ? voteKey(poll) : undefined;
+  useEffect(() => {
+    if (answered !== undefined) setRevealed(answered, true);
+  }, [answered]);
+
+  const toggleResults = (): void => {
+    if (current?.isAsking) setRevealed(voteKey(current.poll), !current.poll.closed);
+    setOpen(false);
+  };
+  useShortcuts(
+    [
+      { keys: ['U'], does: VOTE_BY_PHONE, run: () => setOpen(true) },
+      {
+        keys: ['I'],
+        does: 'Show the results of a vote, or reopen it',
+        // Without a room, presentation mode shows the hands alone.
+        when: () => isPolling,
+        run: toggleResults,
+      },
+    ],
+    true,
+  );
+
+  const progress =
+    isOriginal && !isLastUsed
+      ? 'phones follow another tab'
+      : poll && !poll.closed
+        ? `${poll.round === 1 ? 'round 2: ' : ''}${voters}/${Math.max(voters, participants)} voted`
+        : `${connected} connected`;
+  return (
+    <>
+      <button
+        type="button"
+        className="class-badge"
+        data-room={room?.code}
+        aria-haspopup="dialog"
+        onClick={() => setOpen(true)}
+      >
+        {room
+          ? outage !== undefined
+            ? 'Phones offline: raise your hand'
+            : `${room.code}${locked ? ' (locked)' : ''} · ${progress}`
+          : VOTE_BY_PHONE}
+      </button>
+      {room?.showsCode ? (
+        <JoinPanel code={room.code} />
+      ) : (
+        current?.fault && (
+          <FaultPanel lessonPlayer={props.lessonPlayer} current={current} fault={current.fault} />
+        )
+      )}
+      {isOpen && <ClassDialog {...props} onClose={() => setOpen(false)} onToggleResults={toggleResults} />}
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+/** A student's view of the lecture: the question, the text and the figure. */
+import { type ReactElement, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { type Phone, voteKey } from '../../../playback/voting/phone.ts';
+import type { Run } from '../../../simulator/drivers/run.ts';
+import { plain } from '../../../course/lesson/lesson.ts';
+import { ProseView } from '../../parts/stop/ProseView.tsx';
+import { Header } from '../../shell/Header.tsx';
+import { Exploration } from './Exploration.tsx';
+import { PhoneFigure } from './PhoneFigure.tsx';
+import { PhonePicture } from './PhonePicture.tsx';
+import { PhonePoll } from './PhonePoll.tsx';
+import { permissionAdvice } from './local-network.ts';
+import { UNREACHABLE } from '../../../playback/voting/connection.ts';
+
+export function PhoneScreen({ phone, code }: { readonly phone: Phone; readonly code: string }): ReactElement {
+  const { screen, isJoined, waiting, votes, picture: received } = useStore(phone.store);
+  const { title, text, figures, picture, poll } = screen;
+  const isEmpty = !title && text.length === 0 && !picture && !poll;
+  const [explored, setExplored] = useState<Run>();
+  const key = poll && voteKey(poll);
+  const vote = votes[key ?? ''];
+  const isOpen = poll !== undefined && !poll.closed;
+  // A copy of the run would play the answer. That also goes for a copy made before the question.
+  const isAsking = poll !== undefined && !poll.closed?.answer;
+  if (explored && isAsking) setExplored(undefined);
+  useEffect(() => {
+    if (key !== undefined && !explored) scrollTo(0, 0);
+  }, [key, explored]);
+  if (explored) return <Exploration run={explored} onRejoin={() => setExplored(undefined)} />;
+  return (
+    <>
+      <Header crumbs={[`Room ${code}`]} />
+      <main className="phone" id="main" data-asking={isAsking || undefined}>
+        <div className="phone-text">
+          <p role="status" className={isJoined ? 'visually-hidden' : 'phone-notice'}>
+            {isJoined
+              ? isOpen
+                ? `Voting is open, round ${poll.round + 1}: ${plain(poll.question)}`
+                : title
+              : waiting === undefined
+                ? 'Connecting to the class server…'
+                : `${waiting} This page joins as soon as it can. Until then, vote by raising your hand. ${waiting === UNREACHABLE.message ? permissionAdvice() : ''}`}
+          </p>
+          <h1 className={title || isEmpty ? undefined : 'visually-hidden'}>
+            {title || 'Follow the projector'}
+          </h1>
+          {isEmpty && <p>The next slide, figure or question will appear here.</p>}
+          {picture && <PhonePicture wanted={picture} received={received} />}
+          <ProseView prose={text} />
+          {poll && (
+            <PhonePoll key={key} poll={poll} saved={vote} onVote={(choices) => phone.vote(poll, choices)} />
+          )}
+        </div>
+        {figures.map((figure, i) => (
+          <PhoneFigure key={i} {...figure} onExplore={isAsking ? undefined : setExplored} />
+        ))}
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,196 @@
+/** The lecturer's connection. It polls the tally and resends the screen, so a lost message only causes a delay. */
+import type { Socket } from 'socket.io-client';
+import { createStore } from 'zustand/vanilla';
+import { connect, isTemporary, request, UNREACHABLE } from '../../../playback/voting/connection.ts';
+import { CLASS_LIMITS } from '../../../playback/voting/limits.ts';
+import type {
+  ClassScreen,
+  PollResult,
+  PollTally,
+  Refused,
+  RequestOf,
+  RoomPicture,
+} from '../../../playback/voting/messages.ts';
+import { newSession } from '../../../playback/player/channels.ts';
+import { classServer, separateServer } from '../../shell/class-server.ts';
+import { type JoinAddress, joinAddress } from './join-address.ts';
+import { type Publication, publicationOf } from './publication.ts';
+import { roomStore, setRoom } from './room.ts';
+import { lastUsed } from './last-used.ts';
+import { permissionAdvice } from './local-network.ts';
+
+const STATUS_MS = 500;
+/** Keeps fast clicking within the server's rate limit. */
+const PUBLISH_GAP_MS = 150;
+/** Long enough for the first student to take out a phone and scan the code. */
+const FIRST_JOIN_MS = 30_000;
+
+export const COUNT_HANDS = 'Carry on with a show of hands, and count them with the number keys.';
+
+interface HostState {
+  /** Why the server cannot be used at the moment. */
+  readonly outage: string | undefined;
+  readonly address: JoinAddress | undefined;
+  /** A phone should have joined by now, and none ever has. */
+  readonly isUnjoined: boolean;
+  readonly connected: number;
+  /** The phones that are connected or have voted in the current round. */
+  readonly participants: number;
+  readonly locked: boolean;
+  readonly needsSecret: boolean;
+  /** By poll id. They remain available if the server fails. */
+  readonly tallies: Readonly<Record<string, PollTally>>;
+  readonly error: string;
+}
+
+export const hostStore = createStore<HostState>(() => ({
+  outage: undefined,
+  address: undefined,
+  isUnjoined: false,
+  connected: 0,
+  participants: 0,
+  locked: false,
+  needsSecret: false,
+  tallies: {},
+  error: '',
+}));
+
+let connection: Socket | undefined;
+const socket = (): Socket =>
+  (connection ??= connect(classServer()).on('disconnect', noteOutage).on('connect_error', noteOutage));
+
+const noteOutage = (): void => hostStore.setState({ outage: UNREACHABLE.message });
+
+/** Without a room, the server is not contacted. */
+function disconnect(): void {
+  connection?.off().disconnect();
+  connection = undefined;
+}
+
+/** In ms. A room of 0.9.0 has no age. */
+const roomAge = (): number => Date.now() - (roomStore.getState().room?.opened ?? Date.now());
+
+function control(): RequestOf<'status'> | undefined {
+  const { room } = roomStore.getState();
+  return room && { code: room.code, key: room.key };
+}
+
+function report({ error, message }: Refused): undefined {
+  const isGone = error === 'no-room' || error === 'wrong-key';
+  if (isGone) setRoom(undefined);
+  if (error === 'secret') hostStore.setState({ needsSecret: true });
+  hostStore.setState({ error: isGone ? 'The previous room has closed.' : message });
+}
+
+/** The screen that the server has yet to acknowledge. */
+let unsent: { readonly by: string; readonly publication: Publication } | undefined;
+let isPublishing = false;
+
+/** `by` is the id of the presentation. */
+export function publish(by: string, screen: ClassScreen, picture?: RoomPicture): void {
+  unsent = { by, publication: publicationOf(screen, picture) };
+  void sendScreen();
+}
+
+async function sendScreen(): Promise<void> {
+  // Another presentation may have taken over while this screen waited for the server.
+  if (unsent?.by !== lastUsed()) unsent = undefined;
+  const [room, publication] = [control(), unsent?.publication];
+  if (isPublishing || !room || !publication) return;
+  isPublishing = true;
+  // Socket.IO would buffer it, and later reopen a poll that the lecture has left behind.
+  const reply = socket().connected
+    ? await request(socket(), 'publish', { ...room, ...publication })
+    : undefined;
+  if (reply && (reply.ok || !isTemporary(reply))) {
+    if (unsent?.publication === publication) unsent = undefined;
+    if (!reply.ok) report(reply);
+  }
+  setTimeout(() => {
+    isPublishing = false;
+    void sendScreen();
+  }, PUBLISH_GAP_MS);
+}
+
+async function watchRoom(): Promise<void> {
+  // A server that is gone for good cannot say that the room has expired.
+  if (roomAge() > CLASS_LIMITS.roomHours * 3_600_000) setRoom(undefined);
+  const room = control();
+  const reply = room && (await request(socket(), 'status', room));
+  setTimeout(() => void watchRoom(), STATUS_MS);
+  if (!reply || room.code !== control()?.code) return;
+  if (!reply.ok) return isTemporary(reply) ? hostStore.setState({ outage: reply.message }) : report(reply);
+  const { url, phones, connected, participants, locked, tally } = reply;
+  const before = hostStore.getState();
+  const after = {
+    ...before,
+    address: joinAddress(room.code, url),
+    isUnjoined: phones === 0 && !locked && roomAge() > FIRST_JOIN_MS,
+    connected,
+    participants,
+    locked,
+    outage: undefined,
+    tallies: { ...before.tallies, ...(tally && { [tally.id]: tally }) },
+  };
+  if (JSON.stringify(after) !== JSON.stringify(before)) hostStore.setState(after);
+}
+
+void watchRoom();
+roomStore.subscribe(({ room }, before) => {
+  if (room?.code === before.room?.code) return;
+  if (!room) disconnect();
+  hostStore.setState(hostStore.getInitialState());
+});
+
+/** A browser reports a server that is down and one that refuses this site in the same way. */
+function whyUnreachable(): string {
+  const server = separateServer();
+  return server === undefined
+    ? `${UNREACHABLE.message} Check that “parley class” is still running.`
+    : `The class server at ${new URL(server).host} cannot be reached. Check your network, or ask its administrator whether it is running and accepts ${location.origin}. ${permissionAdvice()}`;
+}
+
+export async function openRoom(secret: string | undefined): Promise<boolean> {
+  hostStore.setState({ error: '', outage: undefined });
+  const key = newSession();
+  const reply = await Promise.race([
+    request(socket(), 'create', { key, secret }),
+    new Promise<Refused>((resolve) => socket().once('connect_error', () => resolve(UNREACHABLE))),
+  ]);
+  // The other window has opened one meanwhile.
+  if (control()) return true;
+  if (reply.ok) {
+    setRoom({
+      code: reply.code,
+      key,
+      server: separateServer(),
+      opened: Date.now(),
+      showsCode: true,
+      revealed: [],
+    });
+    return true;
+  }
+  disconnect();
+  if (isTemporary(reply))
+    hostStore.setState({ outage: reply === UNREACHABLE ? whyUnreachable() : reply.message });
+  else report(reply);
+  return false;
+}
+
+export async function setLocked(locked: boolean): Promise<void> {
+  const reply = await request(socket(), 'lock', { ...control()!, locked });
+  if (reply.ok) hostStore.setState({ locked, error: '' });
+  else report(reply);
+}
+
+export async function fetchResults(): Promise<readonly PollResult[] | undefined> {
+  hostStore.setState({ error: '' });
+  const reply = await request(socket(), 'results', control()!);
+  return reply.ok ? reply.polls : report(reply);
+}
+
+export async function closeRoom(): Promise<void> {
+  const reply = await request(socket(), 'end', control()!);
+  if (reply.ok) setRoom(undefined);
+  else report(reply);
+}

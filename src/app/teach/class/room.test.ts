@@ -1,0 +1,56 @@
+/** The lecturer's room in storage, and votes on faults. */
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { stubClassPage } from '../../../../tools/testing/class-page.ts';
+import { fakeTime } from '../../../../tools/testing/fake-time.ts';
+import { stubLocalStorage } from '../../../../tools/testing/local-storage.ts';
+import { samplePlayer, STOPS } from '../../../../tools/testing/sample-lesson.ts';
+import { isCut } from '../../../engine/world.ts';
+import { currentPoll } from './screen.ts';
+
+vi.stubGlobal('addEventListener', () => undefined);
+const { roomStore, setRevealed, setRoom, updateRoom } = await import('./room.ts');
+const { applyFault, startFaultVote, winnersOf } = await import('./faults.ts');
+
+const room = () => roomStore.getState().room!;
+
+beforeEach(() => {
+  fakeTime();
+  stubClassPage();
+  stubLocalStorage();
+  setRoom({ code: 'BCDFG', key: '0'.repeat(24), showsCode: true, revealed: [] });
+});
+afterEach(() => setRoom(undefined));
+
+it('reveals and hides each round by itself', () => {
+  for (const key of ['a', 'b', 'b', 'c']) setRevealed(key, true);
+  setRevealed('a', false);
+  expect(room()).toMatchObject({ revealed: ['b', 'c'], showsCode: false });
+});
+
+it('does not bring back a room that another window has closed', () => {
+  const items = stubLocalStorage();
+  updateRoom({ showsCode: false });
+  expect(Object.keys(items)).toEqual([]);
+});
+
+it('ignores the room of a site that shares the storage but has another server', () => {
+  stubClassPage('https://vote.example/');
+  updateRoom({ showsCode: false });
+  expect(room().showsCode).toBe(true);
+});
+
+it.each(['crash', 'isolate'] as const)('lets the class %s one of the servers that are up', (action) => {
+  const lessonPlayer = samplePlayer();
+  lessonPlayer.go(STOPS.last);
+  startFaultVote(lessonPlayer, action);
+  const fault = room().fault!;
+  const winners = (counts: number[]) =>
+    winnersOf(
+      currentPoll(lessonPlayer, {}, room(), { [fault.id]: { id: fault.id, voters: [], counts: [counts] } })!,
+    );
+  expect([winners([]), winners([2, 2]), winners([1, 2])]).toEqual([['S2', 'S3'], ['S2', 'S3'], ['S3']]);
+  applyFault(lessonPlayer, fault, 'S3');
+  const { world } = lessonPlayer.player.moment();
+  expect([!world.nodes[2]!.up, isCut(world, 'S2', 'S3')]).toEqual([action === 'crash', action === 'isolate']);
+  expect(room().fault).toBeUndefined();
+});

@@ -1,0 +1,104 @@
+/** Derives what the phones show from what the projector shows. */
+import {
+  type ClassScreen,
+  MAX_PICTURE_TEXT,
+  type Poll,
+  type PollTally,
+  type ScreenText,
+} from '../../../playback/voting/messages.ts';
+import { voteKey } from '../../../playback/voting/phone.ts';
+import { contentHash } from '../../../engine/fingerprint.ts';
+import { plain, takesMany } from '../../../course/lesson/lesson.ts';
+import { type LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import type { PresentationState } from '../../parts/presentation/presentation.ts';
+import type { FaultVote, HostedRoom } from './room.ts';
+import { sequenceOf } from '../../parts/presentation/sequence.ts';
+import { screenProse, screenText } from './screen-text.ts';
+import { currentStopView } from '../../../playback/player/stop-view.ts';
+import { clamp } from '../../../views/ui/clamp.ts';
+import { liveStopView } from '../../parts/stop/live-stop-view.ts';
+import { sentFigures } from './sent-figure.ts';
+
+export const stopName = (lessonPlayer: LessonPlayer): string =>
+  `${lessonPlayer.lesson.id}/${lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!.id}/${lessonPlayer.currentStop().stopNumber}`;
+
+/** The poll on the screen. */
+export interface CurrentPoll {
+  /** What the phones may know. */
+  readonly poll: Poll;
+  readonly tally: PollTally | undefined;
+  /** The lecturer can still open and close it. */
+  readonly isAsking: boolean;
+  /** The key of the lesson's question, unless the poll is about a fault. */
+  readonly question?: string;
+  readonly fault?: FaultVote;
+}
+
+export function currentPoll(
+  lessonPlayer: LessonPlayer,
+  hands: PresentationState['votes'],
+  { fault, revealed, restarts }: Pick<HostedRoom, 'fault' | 'revealed' | 'restarts'>,
+  tallies: Readonly<Record<string, PollTally>>,
+): CurrentPoll | undefined {
+  if (fault?.at === stopName(lessonPlayer)) {
+    const [question = [], ...options] = [`Which node should we ${fault.action}?`, ...fault.nodes].map(
+      (text): ScreenText => [{ kind: 'text', text }],
+    );
+    const poll: Poll = { id: fault.id, round: 0, question, options, many: false };
+    const tally = tallies[fault.id];
+    return {
+      fault,
+      tally,
+      isAsking: true,
+      poll: revealed.includes(voteKey(poll)) ? { ...poll, closed: { counts: tally?.counts } } : poll,
+    };
+  }
+  const shown = currentStopView(lessonPlayer).question;
+  if (!shown) return undefined;
+  const { prediction, key, state } = shown;
+  const isAnswered = state === 'answered';
+  const options = prediction.options.map(({ text }) => screenText(text));
+  const poll: Poll = {
+    id: Math.abs(
+      contentHash([
+        lessonPlayer.lesson.id,
+        prediction.id ?? '',
+        plain(prediction.question),
+        options,
+        ...(restarts ? [restarts] : []),
+      ]),
+    ).toString(36),
+    round: hands[key]?.round ?? 0,
+    question: screenText(prediction.question),
+    options,
+    many: takesMany(prediction),
+  };
+  const tally = tallies[poll.id];
+  const isAsking = state === 'open';
+  const showsCounts = isAnswered || revealed.includes(voteKey(poll));
+  const counts = [0, 1].map((round) =>
+    options.map((_, i) => (hands[key]?.rounds[round]?.[i] ?? 0) + (tally?.counts[round]?.[i] ?? 0)),
+  );
+  const answer = {
+    correct: prediction.options.flatMap(({ right }, i) => (right ? [i] : [])),
+    why: screenText(prediction.why),
+  };
+  const closed = { ...(showsCounts && { counts }), ...(isAnswered && { answer }) };
+  return { question: key, tally, isAsking, poll: isAsking && !showsCounts ? poll : { ...poll, closed } };
+}
+
+export function screenOf(lessonPlayer: LessonPlayer, poll: Poll | undefined): ClassScreen {
+  const view = liveStopView(lessonPlayer, { isProjected: true });
+  const slide = sequenceOf(lessonPlayer)?.slide();
+  const picture = slide?.picture;
+  return {
+    title: view.step.title.slice(0, 300),
+    text: screenProse(slide?.prose ?? view.text.flatMap(({ prose }) => prose)),
+    picture: picture && {
+      aspect: clamp(picture.aspect, 0.1, 10),
+      text: picture.text.slice(0, MAX_PICTURE_TEXT),
+    },
+    figures: slide ? [] : sentFigures(view),
+    poll,
+  };
+}

@@ -1,0 +1,72 @@
+/** Keeps the phones in step with the audience's window. */
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { EMPTY_SCREEN, type Poll, type RoomPicture } from '../../../playback/voting/messages.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
+import { sequenceOf } from '../../parts/presentation/sequence.ts';
+import { publish } from './host.ts';
+import { screenOf } from './screen.ts';
+import { roomPictureOf } from './slide-picture.ts';
+import { presentationId } from './last-used.ts';
+
+const WHAT_IF_MS = 1000;
+/** A broadcast is delivered at most once, so the screen is repeated. */
+const REPEAT_MS = 15_000;
+/** Moving to another lesson remounts the presentation, and should not blank the phones. */
+const BLANK_AFTER_MS = 700;
+
+/** Slides that are skipped faster than this are not drawn for the phones. */
+const PICTURE_AFTER_MS = 200;
+
+let blanking: ReturnType<typeof setTimeout> | undefined;
+
+/** The picture of the lecture's current slide, once it is ready. Each item has a lesson player of its own. */
+function useRoomPicture(lessonPlayer: LessonPlayer, isWanted: boolean): RoomPicture | undefined {
+  const [made, setMade] = useState<{
+    readonly of: LessonPlayer;
+    readonly picture: RoomPicture | undefined;
+  }>();
+  useEffect(() => {
+    const source = isWanted ? sequenceOf(lessonPlayer)?.slide()?.picture : undefined;
+    if (!source) return undefined;
+    let isCurrent = true;
+    const timer = setTimeout(
+      () => void roomPictureOf(source).then((picture) => isCurrent && setMade({ of: lessonPlayer, picture })),
+      PICTURE_AFTER_MS,
+    );
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [lessonPlayer, isWanted]);
+  return made?.of === lessonPlayer ? made.picture : undefined;
+}
+
+/** Does nothing without a room `code`. */
+export function usePublishing(
+  lessonPlayer: LessonPlayer,
+  poll: Poll | undefined,
+  code: string | undefined,
+): void {
+  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const position = useStore(lessonPlayer.player.store, ({ playing, current, index }) =>
+    playing ? 'playing' : `${current} ${index}`,
+  );
+  const pollText = JSON.stringify(poll);
+  const picture = useRoomPicture(lessonPlayer, code !== undefined);
+  const send = useStableCallback(() =>
+    publish(presentationId(lessonPlayer), screenOf(lessonPlayer, poll), picture),
+  );
+  useEffect(() => {
+    if (code === undefined) return undefined;
+    clearTimeout(blanking);
+    const first = setTimeout(send);
+    const repeat = setInterval(send, position === 'playing' && !moving ? WHAT_IF_MS : REPEAT_MS);
+    return () => {
+      clearTimeout(first);
+      clearInterval(repeat);
+      blanking = setTimeout(() => publish(presentationId(lessonPlayer), EMPTY_SCREEN), BLANK_AFTER_MS);
+    };
+  }, [code, lessonPlayer, stopIndex, moving, position, pollText, picture, send]);
+}

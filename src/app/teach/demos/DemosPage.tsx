@@ -1,0 +1,59 @@
+/** The gallery at `#/demos`, and one demonstration at `#/demos/ID`. */
+import { type ReactElement, useEffect } from 'react';
+import { course } from 'virtual:course';
+import { demos } from 'virtual:demos';
+import type { Demo } from '../../../course/lesson/course/demo.ts';
+import { Notice } from '../../../views/ui/Notice.tsx';
+import { Loading } from '../../../views/ui/lazy.tsx';
+import { lectureAddress } from '../lectures/address.ts';
+import { Header } from '../../shell/Header.tsx';
+import { useTitle } from '../../parts/workbench/hooks.ts';
+import { DemoList } from './DemoList.tsx';
+import './demos.css';
+
+const topics = course.topics.filter(({ id }) => demos.some(({ topic }) => topic === id));
+
+interface DemosPageProps {
+  /** The id of the demonstration; empty for the gallery. */
+  readonly name: string;
+  /** Set in a frame, where a demonstration plays as an embedded lesson. */
+  readonly embed?: ((demo: Demo) => ReactElement) | undefined;
+}
+
+export function DemosPage({ name, embed }: DemosPageProps): ReactElement {
+  const demo = demos.find(({ id }) => id === name);
+  if (!demo) return <Gallery unknown={name} />;
+  return embed ? embed(demo) : <Presenting demo={demo} />;
+}
+
+function Presenting({ demo }: { readonly demo: Demo }): ReactElement {
+  useEffect(() => location.replace(lectureAddress(demo.lesson.id, 'present')), [demo]);
+  return <Loading />;
+}
+
+function Gallery({ unknown }: { readonly unknown: string }): ReactElement {
+  useTitle('Demonstrations');
+  return (
+    <>
+      <Header section="Teach" crumbs={['Demonstrations']} />
+      <main id="main" className="lecture-page demos">
+        <h1>Demonstrations</h1>
+        {unknown !== '' && (
+          <Notice tone="gold">
+            There is no demonstration called “{unknown.slice(0, 40)}”. Choose one of these.
+          </Notice>
+        )}
+        <p>
+          Each stands alone, with a setup, one question for the class, the outcome and a what-if. The arrow
+          keys or a clicker move through it, and S opens your notes.
+        </p>
+        {topics.map(({ id, title }) => (
+          <section key={id}>
+            <h2>{title}</h2>
+            <DemoList demos={demos.filter(({ topic }) => topic === id)} />
+          </section>
+        ))}
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,144 @@
+/** The lab in an iframe: the figure and one row of controls. */
+import { type CSSProperties, type ReactElement, useEffect, useRef, useState } from 'react';
+import type { Replay } from '../../../simulator/drivers/replay.ts';
+import type { Protocol } from '../../../engine/protocol.ts';
+import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
+import { writeScenarioActions } from '../../../simulator/drivers/scenario-actions.ts';
+import { Button, IconButton } from '../../../views/ui/Button.tsx';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { useSize } from '../../../views/shared/drawing/size.ts';
+import { LabExplanation } from '../../parts/explanation/LabExplanation.tsx';
+import { Announcer } from '../../parts/workbench/Announcer.tsx';
+import { Figure } from '../../parts/workbench/Figure.tsx';
+import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
+import { useShortcuts } from '../../shell/keyboard.ts';
+import { openingPlayer } from '../../../playback/lab/open-run.ts';
+import { ReplayProgress } from '../../experiment/lab/ReplayProgress.tsx';
+import { type Route, writeRoute } from '../../../playback/links/route.ts';
+import { GradeNotice } from './GradeNotice.tsx';
+import { FrameNav } from './FrameNav.tsx';
+import { embeddedLab } from './embedded-lab.ts';
+import { layOut } from './layout.ts';
+import { useHostConnection } from './useHostConnection.ts';
+import '../../parts/workbench/workbench.css';
+import './embed.css';
+import { SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
+import { keepAddress } from '../../shell/address.ts';
+import { NETWORK_ALONE } from '../../parts/workbench/figure-view.ts';
+
+type LabRoute = Extract<Route, { page: 'lab' }>;
+
+/** Navigates without adding to the history, which is shared with the host page. */
+function open(hash: string): void {
+  history.replaceState(null, '', hash);
+  window.dispatchEvent(new HashChangeEvent('hashchange'));
+}
+
+/** Opens the run an address asks for. */
+function* openingAt(protocol: Protocol, route: LabRoute) {
+  const opened = yield* openingPlayer(protocol, route);
+  return { ...opened, embedded: embeddedLab(opened.player, opened.scenario, open) };
+}
+
+export interface EmbedLabProps {
+  readonly protocol: Protocol;
+  readonly route: LabRoute;
+}
+
+export function EmbedLab({ protocol, route }: EmbedLabProps): ReactElement {
+  return (
+    <ReplayProgress begin={() => openingAt(protocol, route)}>
+      {(lab) => <OpenLab protocol={protocol} lab={lab} />}
+    </ReplayProgress>
+  );
+}
+
+function OpenLab({
+  protocol,
+  lab: { player, embedded, scenario, seed, options, start, warnings },
+}: {
+  readonly protocol: Protocol;
+  readonly lab: ReturnType<typeof openingAt> extends Replay<infer T> ? T : never;
+}): ReactElement {
+  const { playing, index, version, moment, why } = usePlayer(player);
+  const [selection, onSelect] = useState<Selection>();
+  const root = useRef<HTMLDivElement>(null);
+  const size = useSize(root);
+  const layout = layOut(size ?? { width: 640, height: 480 }, false);
+  useTitle(`${scenario.title} · ${protocol.title}`);
+  useEffect(() => () => player.close(), [player]);
+
+  useEffect(() => {
+    if (playing) return undefined;
+    const hash = writeRoute({
+      page: 'lab',
+      protocol: protocol.id,
+      scenario: scenario.id,
+      seed,
+      options: writeProtocolOptions(protocol, scenario, options),
+      userActions: writeScenarioActions(player.run().branch, start),
+      at: index,
+      why,
+    });
+    embedded.written(hash);
+    return keepAddress(hash);
+  }, [playing, index, version, moment, why, player, protocol, scenario, seed, options, start, embedded]);
+
+  // Register our shortcuts first, so that only unhandled keys go to the host.
+  useShortcuts([
+    { keys: ['Space', 'K'], run: () => player.toggle() },
+    { keys: ['→', ']'], repeats: true, run: () => player.stepMessage(1) },
+    { keys: ['←', '['], repeats: true, when: () => index > 0, run: () => player.stepEvent(-1) },
+    { keys: ['Esc'], when: () => selection !== undefined, run: () => onSelect(undefined) },
+  ]);
+  const connection = useHostConnection(embedded);
+  const width = size?.width;
+  useEffect(() => {
+    if (width !== undefined) connection.size(width, Math.round(Math.min(Math.max(width * 0.75, 300), 700)));
+  }, [connection, width]);
+
+  return (
+    <div
+      ref={root}
+      className="embed"
+      data-arrangement="alone"
+      style={{ '--figure': `${layout.figure}px`, '--zoom': layout.zoom } as CSSProperties}
+    >
+      <main id="main" className="embed-main">
+        <div className="embed-figure scaled">
+          {warnings.length > 0 && (
+            <p className="lesson-warning" role="alert">
+              {warnings.join(' ')}
+            </p>
+          )}
+          <Figure
+            view={{ player, ...(layout.low && { show: NETWORK_ALONE }) }}
+            selection={selection}
+            onSelect={onSelect}
+          />
+        </div>
+        <div className="embed-words embed-explanation explanation-compact" {...{ tabIndex: 0 }}>
+          <LabExplanation player={player} start={start} />
+        </div>
+      </main>
+      <GradeNotice blocker={connection.blocker} onFirstAttempt={connection.assumeNoRecord} />
+      <FrameNav
+        title={scenario.title}
+        place={protocol.title}
+        onBack={index > 0 ? () => player.stepEvent(-1) : undefined}
+      >
+        <IconButton
+          icon="message-forward"
+          name="Next message"
+          variant="default"
+          onClick={() => player.stepMessage(1)}
+        />
+        <Button variant="primary" icon={playing ? 'pause' : 'play'} onClick={() => player.toggle()}>
+          {playing ? 'Pause' : 'Play'}
+        </Button>
+      </FrameNav>
+      <SelectionMenu canAsk player={player} selection={selection} onClose={() => onSelect(undefined)} />
+      <Announcer player={player} />
+    </div>
+  );
+}

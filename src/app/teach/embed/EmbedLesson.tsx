@@ -1,0 +1,268 @@
+/** A lesson in an iframe: figure, text, question and one row of controls. */
+import { type CSSProperties, type ReactElement, type RefObject, useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { stepRange } from '../../../course/compat/step-range.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { Button, IconButton } from '../../../views/ui/Button.tsx';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { MarksContext } from '../../../views/shared/subject/marks.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { useSize } from '../../../views/shared/drawing/size.ts';
+import { WhatIf } from '../../parts/explanation/lazy-what-if.ts';
+import { usePlayedFaults } from '../../parts/stop/usePlayedFaults.ts';
+import { Announcer } from '../../parts/workbench/Announcer.tsx';
+import { nextLabel, NotesSoFar, StepBlocks } from '../../parts/stop/LessonColumn.tsx';
+import { LinkedTerms } from '../../parts/stop/LinkedTerms.tsx';
+import { ViolationBanner } from '../../parts/workbench/ViolationBanner.tsx';
+import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
+import { type Shortcut, useShortcuts } from '../../shell/keyboard.ts';
+import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
+import {
+  unknownStepWarning,
+  addressOf,
+  type LessonRoute,
+  openLesson,
+} from '../../parts/course/open-lesson.ts';
+import { isDeck } from './host-connection.ts';
+import { Figure } from '../../parts/workbench/Figure.tsx';
+import { isPair } from '../../parts/workbench/figure-view.ts';
+import { usePicture } from './picture.ts';
+import { GradeNotice } from './GradeNotice.tsx';
+import { FrameNav } from './FrameNav.tsx';
+import { embedFrame } from './frame.ts';
+import { presentationZoom, layOut, preferredHeight } from './layout.ts';
+import { embeddedLesson } from './embedded-lesson.ts';
+import { useHostConnection } from './useHostConnection.ts';
+import '../../parts/workbench/workbench.css';
+import './embed.css';
+import { SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
+import { keepAddress } from '../../shell/address.ts';
+import { useStopView } from '../../parts/stop/useStopView.ts';
+import { isWhatIf } from '../../../playback/player/what-if.ts';
+import { StopAnnouncer } from '../../parts/stop/StopAnnouncer.tsx';
+
+const EmbedPresentation = lazyPart(async () => (await import('./EmbedPresentation.tsx')).EmbedPresentation);
+
+/** Below this width (CSS px), a button's label gives way to the step title. */
+const NARROW = 420;
+
+export interface EmbedLessonProps extends LoadedLesson {
+  readonly route: LessonRoute;
+}
+
+export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElement {
+  const { look, host } = embedFrame();
+  const [{ lessonPlayer, warning, embedded }] = useState(() => open(loaded, route));
+  const { player, lesson } = lessonPlayer;
+  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const { current, index, playing, version, why } = usePlayer(player);
+  const [selection, onSelect] = useState<Selection>();
+  // Register our shortcuts first, so that only unhandled keys go to the host.
+  useShortcuts(lessonKeys(lessonPlayer, selection, onSelect));
+  const connection = useHostConnection(embedded);
+  const root = useRef<HTMLDivElement>(null);
+  const inside = useRef<HTMLElement>(null);
+  const [size, words] = [useSize(root), useSize(inside)];
+  const { stops } = lessonPlayer.playback;
+  const here = stops[stopIndex]!;
+  const view = useStopView(lessonPlayer);
+  const { step, hidden, beside } = view;
+  const layout = layOut(size ?? { width: 640, height: 480 }, true, beside ? 2 : 1);
+  const picture = usePicture(lessonPlayer, look === 'page' && layout.low);
+  const isNarrow = size !== undefined && size.width < NARROW;
+  const isOver = stopIndex === stops.length - 1 && !moving;
+  useTitle(`${step.title} · ${lesson.title}`);
+  useEffect(() => () => player.close(), [player]);
+
+  useEffect(() => {
+    return playing ? undefined : keepAddress(addressOf(lessonPlayer));
+  }, [stopIndex, current, playing, index, version, why, lessonPlayer]);
+
+  usePlayedFaults(lessonPlayer);
+  const wantedHeight = size && words && preferredHeight(size.width, words.height);
+  useEffect(() => {
+    if (size && wantedHeight !== undefined) connection.size(size.width, wantedHeight);
+  }, [connection, size, wantedHeight]);
+
+  const next = (): void => {
+    onSelect(undefined);
+    connection.turn('next');
+  };
+  const onward = moving ? 'Skip' : nextLabel(lessonPlayer);
+  const screenScale = presentationZoom(size ?? { width: 1280, height: 720 });
+  const canGoOn = !isOver || isDeck(host);
+
+  return (
+    <div
+      ref={root}
+      className="embed"
+      data-arrangement={layout.arrangement}
+      style={{ '--figure': `${layout.figure}px`, '--zoom': layout.zoom } as CSSProperties}
+    >
+      {look === 'presentation' ? (
+        <div className="embed-presentation scaled" style={{ '--by': screenScale } as CSSProperties}>
+          <EmbedPresentation
+            lessonPlayer={lessonPlayer}
+            selection={selection}
+            onSelect={onSelect}
+            onNext={next}
+            drawnAt={screenScale}
+          />
+        </div>
+      ) : (
+        <main id="main" className="embed-main" data-asking={hidden.hints || undefined}>
+          <div
+            className={`embed-figure scaled${isPair(view) ? ' figures-both' : ''}`}
+            data-shown={picture.shown}
+          >
+            <Figure view={{ ...view, show: picture.show }} selection={selection} onSelect={onSelect} quiet />
+          </div>
+          <StepText key={here.step} lessonPlayer={lessonPlayer} warning={warning} inside={inside} />
+        </main>
+      )}
+      <GradeNotice blocker={connection.blocker} onFirstAttempt={connection.assumeNoRecord} />
+      <FrameNav
+        {...(look === 'page' && { title: step.title })}
+        place={(look === 'presentation' && warning) || `${here.step + 1} / ${lesson.steps.length}`}
+        onBack={stopIndex > 0 ? () => lessonPlayer.back() : undefined}
+      >
+        {picture.other !== undefined &&
+          (isNarrow ? (
+            <IconButton
+              icon="beside"
+              name={`Show: ${picture.other}`}
+              variant="default"
+              onClick={picture.swap}
+            />
+          ) : (
+            <Button icon="beside" aria-label={`Show: ${picture.other}`} onClick={picture.swap}>
+              {picture.other}
+            </Button>
+          ))}
+        <Button variant="primary" onClick={next} disabled={!canGoOn} aria-label={onward}>
+          {isNarrow ? '' : `${onward} `}▸
+        </Button>
+      </FrameNav>
+      {look === 'page' && (
+        <>
+          <SelectionMenu
+            withState
+            canAsk={!hidden.hints}
+            player={player}
+            selection={selection}
+            onClose={() => onSelect(undefined)}
+          />
+          <Announcer player={player} />
+          <StopAnnouncer lessonPlayer={lessonPlayer} />
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Opens the requested range of steps, with a warning if it does not exist. */
+function open({ lesson, protocol, beside }: LoadedLesson, route: LessonRoute) {
+  const { from, to } = embedFrame();
+  const part = to === undefined ? undefined : stepRange(lesson, from, to);
+  const { lessonPlayer, warning } = openLesson(lesson, protocol, beside, route, part);
+  const noPart = to === undefined || part ? undefined : unknownStepWarning(to.slice(0, 40));
+  return {
+    lessonPlayer,
+    warning: warning ?? noPart,
+    embedded: embeddedLesson(lessonPlayer, part ? `/${from}..${to}` : '', lesson),
+  };
+}
+
+/** The step's text so far, and its question. */
+function StepText({
+  lessonPlayer,
+  warning,
+  inside,
+}: {
+  readonly lessonPlayer: LessonPlayer;
+  readonly warning: string | undefined;
+  readonly inside: RefObject<HTMLElement | null>;
+}): ReactElement {
+  const { lesson, playback, player } = lessonPlayer;
+  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const { beside, marks, question, hidden, isExplained, isWhatIf: isOff } = useStopView(lessonPlayer);
+  const scroller = useRef<HTMLDivElement>(null);
+  const [box, text] = [useSize(scroller), useSize(inside)];
+  const isLaidOut = box !== undefined && text !== undefined;
+  const scrolls = box !== undefined && text !== undefined && text.height > box.height;
+  const here = playback.stops[stopIndex]!;
+  const asks = question?.state === 'open' && !isExplained;
+  useEffect(() => {
+    // Scroll only inside the frame, never the host page.
+    const element = scroller.current;
+    element?.scrollTo({ top: here.stopNumber === 0 || isExplained ? 0 : element.scrollHeight });
+    // In a short frame, figure and text scroll together: show the animation, then the question.
+    element?.parentElement?.scrollTo({ top: asks ? element.offsetTop : 0 });
+  }, [here.stopNumber, moving, asks, isLaidOut, isExplained]);
+  return (
+    <div className="embed-words" ref={scroller} {...(scrolls && { tabIndex: 0 })}>
+      <article className="lesson-prose" lang={lesson.lang} ref={inside}>
+        {warning !== undefined && (
+          <p className="lesson-warning" role="alert">
+            {warning}
+          </p>
+        )}
+        {isExplained ? (
+          <WhatIf lessonPlayer={lessonPlayer} form="compact" />
+        ) : (
+          <LinkedTerms lesson={lessonPlayer.lesson}>
+            <StepBlocks lessonPlayer={lessonPlayer} />
+          </LinkedTerms>
+        )}
+        {isOff && (
+          <Button onClick={() => lessonPlayer.backOnScript()} kbd="R">
+            End what-if
+          </Button>
+        )}
+        {!hidden.violations && !isExplained && (
+          <MarksContext value={marks}>
+            <ViolationBanner player={player} side={beside && 'left'} />
+            {beside && <ViolationBanner player={beside} side="right" />}
+          </MarksContext>
+        )}
+      </article>
+      <LinkedTerms lesson={lessonPlayer.lesson}>
+        {!isExplained && <NotesSoFar lessonPlayer={lessonPlayer} />}
+      </LinkedTerms>
+    </div>
+  );
+}
+
+/** Shortcuts for navigating and answering. Other keys go to the host. */
+function lessonKeys(
+  lessonPlayer: LessonPlayer,
+  selection: Selection | undefined,
+  onSelect: (selection: Selection | undefined) => void,
+): readonly Shortcut[] {
+  const { store, playback, player, lesson } = lessonPlayer;
+  const state = () => store.getState();
+  const hasNext = (): boolean => state().stopIndex < playback.stops.length - 1 || state().moving;
+  const hasBack = (): boolean => state().stopIndex > 0;
+  const next = (): void => {
+    onSelect(undefined);
+    lessonPlayer.next();
+  };
+  return [
+    { keys: ['PageDown', '→', 'Enter', 'Space', 'N'], when: hasNext, run: next },
+    { keys: ['PageUp', '←', 'Shift Space', 'Backspace', 'P'], when: hasBack, run: () => lessonPlayer.back() },
+    {
+      keys: ['↓'],
+      when: () => lessonPlayer.currentStop().step < lesson.steps.length - 1,
+      run: () => lessonPlayer.nextStep(),
+    },
+    { keys: ['↑'], when: hasBack, run: () => lessonPlayer.previousStep() },
+    ...[1, 2, 3, 4, 5].map((n): Shortcut => ({
+      keys: [String(n)],
+      when: () => lessonPlayer.openQuestion() !== undefined,
+      run: () => lessonPlayer.pick(n - 1),
+    })),
+    { keys: ['K'], run: () => lessonPlayer.toggle() },
+    { keys: ['R'], when: () => isWhatIf(player.store.getState()), run: () => lessonPlayer.backOnScript() },
+    { keys: ['Esc'], when: () => selection !== undefined, run: () => onSelect(undefined) },
+  ];
+}

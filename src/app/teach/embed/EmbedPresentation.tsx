@@ -1,0 +1,22 @@
+/** An embedded lesson in presentation mode, for slide decks. */
+import { type ReactElement, useEffect, useState } from 'react';
+import {
+  PresentationScreen,
+  type PresentationScreenProps,
+} from '../../parts/presentation/PresentationScreen.tsx';
+import { createPresentation } from '../../parts/presentation/presentation.ts';
+import { fullTextShortcut } from '../../parts/presentation/presentation-keys.ts';
+import { useShortcuts } from '../../shell/keyboard.ts';
+
+/** Fills the frame with the presentation screen. */
+export function EmbedPresentation(
+  props: Pick<PresentationScreenProps, 'lessonPlayer' | 'selection' | 'onSelect' | 'onNext' | 'drawnAt'>,
+): ReactElement {
+  const [presentation] = useState(createPresentation);
+  useShortcuts([fullTextShortcut(presentation)]);
+  const { store } = props.lessonPlayer;
+  useEffect(() => store.setState({ live: true }), [store]);
+  return (
+    <PresentationScreen {...props} presentation={presentation} onPoint={() => undefined} isOriginal={false} />
+  );
+}

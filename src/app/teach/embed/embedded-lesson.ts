@@ -1,0 +1,175 @@
+/** Adapts a lesson to the embed API: navigation, answers and saved state. */
+import { createStore } from 'zustand/vanilla';
+import { currentStop } from '../../../course/compat/redirects.ts';
+import { MOST_AT_ONCE } from '../../../simulator/drivers/replay.ts';
+import { isCorrectAnswer, type Lesson } from '../../../course/lesson/lesson.ts';
+import { gradedQuestionsOf, fileIndexes, optionIds, questionsOf } from '../../../course/lesson/questions.ts';
+import { type LessonPlayer, pickKey } from '../../../playback/player/lesson-player.ts';
+import {
+  restoreLessonState,
+  lessonStateKey,
+  saveLessonState,
+} from '../../../playback/player/lesson-state.ts';
+import { addressOf } from '../../parts/course/open-lesson.ts';
+import type { AnsweredQuestion, EmbeddedProgress, EmbeddedView } from './embedded-view.ts';
+import { type Grade, mergedGrades, scoreOf } from './grade.ts';
+import { type LessonRecord, readRecord, versionOf, withGrade } from './lesson-record.ts';
+
+/** The lesson as its host sees it. If `lessonPlayer` plays only some steps of `whole`, `part` names them. */
+export function embeddedLesson(
+  lessonPlayer: LessonPlayer,
+  part = '',
+  whole: Lesson = lessonPlayer.lesson,
+): EmbeddedView {
+  const { lesson, player, playback } = lessonPlayer;
+  const { stops } = playback;
+  const place = `lesson/${lesson.identity ?? lesson.id}${part}`;
+  const questions = questionsOf(lesson);
+  const version = versionOf(lesson);
+  const graded = gradedQuestionsOf(lesson);
+  const grade = createStore<Grade>(() => ({ answers: {}, earned: 0 }));
+  let isRestoring = false;
+  /** A restored position may reveal the answer to a question that was added since. That is not an attempt. */
+  let restoredStop = -1;
+
+  function progress(): EmbeddedProgress {
+    const { stopIndex, moving } = lessonPlayer.store.getState();
+    const here = stops[stopIndex]!;
+    const step = lesson.steps[here.step]!;
+    return {
+      step: step.id,
+      beat: here.stopNumber,
+      stop: step.stops?.[here.stopNumber],
+      title: step.title,
+      number: here.step + 1,
+      count: lesson.steps.length,
+      first: stopIndex === 0,
+      last: stopIndex === stops.length - 1 && !moving,
+      playing: player.store.getState().playing,
+    };
+  }
+
+  /** Records the verdict when an answer is revealed for the first time. */
+  function noteAnswers(onAnswer: (answered: AnsweredQuestion) => void): void {
+    const { picks, stopIndex } = lessonPlayer.store.getState();
+    if (isRestoring || stopIndex === restoredStop) return;
+    restoredStop = -1;
+    const here = lessonPlayer.currentStop();
+    const step = lesson.steps[here.step]!.id;
+    for (const { name, block, prediction } of graded.filter((question) => question.step === here.step)) {
+      const { answers } = grade.getState();
+      if (!here.answers.includes(block) || answers[name]?.right !== undefined) continue;
+      const picked = picks[pickKey(here, block)] ?? [];
+      const answer = {
+        options: optionIds(prediction, picked),
+        right: isCorrectAnswer(prediction, picked),
+        step,
+      };
+      grade.setState({ answers: { ...answers, [name]: answer } });
+      onAnswer({ ...answer, question: prediction.id!, picked: fileIndexes(prediction, picked) });
+    }
+  }
+
+  function state(): LessonRecord {
+    const position = saveLessonState(lessonPlayer);
+    const answers = { ...grade.getState().answers };
+    for (const { name, step, block, prediction } of questions) {
+      const picked = position.picks[pickKey({ step }, block)];
+      if (picked)
+        answers[name] = {
+          ...answers[name],
+          options: optionIds(prediction, picked),
+          step: lesson.steps[step]!.id,
+        };
+    }
+    const record: LessonRecord = {
+      v: 1,
+      place,
+      stage: position,
+      firsts: {},
+      at: addressOf(lessonPlayer),
+      version,
+    };
+    return withGrade(lesson, record, { answers, earned: scoreOf(lesson, grade.getState()) });
+  }
+
+  return {
+    place,
+    title: lesson.title,
+    steps: lesson.steps.map(({ id, title }) => ({ id, title })),
+    progress,
+    next: () => {
+      if (progress().last) return false;
+      lessonPlayer.next();
+      return true;
+    },
+    back: () => {
+      if (progress().first) return false;
+      lessonPlayer.back();
+      return true;
+    },
+    goTo: (id, number, _at, stop) => {
+      const [, stepId, stopId] = currentStop(lesson.id, id ?? '', stop);
+      const step = lesson.steps.findIndex((candidate) => candidate.id === stepId);
+      const stopNumber = stopId === undefined ? number : lesson.steps[step]?.stops?.indexOf(stopId);
+      const stopIndex = stops.findIndex(
+        (candidate) => candidate.step === step && candidate.stopNumber === stopNumber,
+      );
+      if (stopIndex < 0) return false;
+      lessonPlayer.go(stopIndex);
+      return true;
+    },
+    play: () => {
+      if (!player.store.getState().playing) lessonPlayer.toggle();
+    },
+    pause: () => player.pause(),
+    state,
+    read: (data) => {
+      const record = readRecord(data);
+      if (record?.place !== place || record.version !== version || !record.grade) return undefined;
+      // Limit how much simulation an untrusted state can demand.
+      const most = playback.branch.moments.length - 1 + (record.stage.whatIf ? MOST_AT_ONCE : 0);
+      return record.stage.cue < stops.length && record.stage.index <= most
+        ? withGrade(lesson, record, record.grade)
+        : undefined;
+    },
+    migrate: async (data) => {
+      const record = readRecord(data);
+      // `read` rejects a record of this very version only if it is damaged.
+      if (!record || (record.version === version && record.place === place)) return undefined;
+      return (await import('./migrate-record.ts')).migrateRecord(record, lessonPlayer, whole, place);
+    },
+    merge: (saved) => {
+      const now = state();
+      return withGrade(lesson, now, mergedGrades((saved as LessonRecord).grade!, now.grade!));
+    },
+    put: (next) => {
+      const record = next as LessonRecord;
+      isRestoring = true;
+      grade.setState(record.grade!);
+      restoreLessonState(lessonPlayer, record.stage);
+      restoredStop = record.stage.cue;
+      isRestoring = false;
+    },
+    changeKey: (of) => {
+      const record = of as LessonRecord;
+      return lessonStateKey(record.stage) + JSON.stringify([record.firsts, record.grade?.earned]);
+    },
+    score: () =>
+      graded.length + grade.getState().earned === 0 ? undefined : scoreOf(lesson, grade.getState()),
+    listen: (onChange, onAnswer) => {
+      const onUpdate = (): void => {
+        noteAnswers(onAnswer);
+        onChange();
+      };
+      const stops = [
+        lessonPlayer.store.subscribe(onUpdate),
+        player.store.subscribe(onUpdate),
+        grade.subscribe(onChange),
+      ];
+      return () => {
+        for (const stop of stops) stop();
+      };
+    },
+  };
+}

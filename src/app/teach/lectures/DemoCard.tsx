@@ -1,0 +1,43 @@
+/** A demonstration's picture, title, time and summary, so that a lecturer can choose it without opening it. */
+import { type ReactElement, type ReactNode, useCallback, useRef } from 'react';
+import type { Demo } from '../../../course/lesson/course/demo.ts';
+import { useSize } from '../../../views/shared/drawing/size.ts';
+import { formatMinutes } from '../../parts/course/duration.ts';
+import { demoItem, demoLecture } from './content/demo-library.ts';
+import { type LoadedItem, loadItem } from './content/load-items.ts';
+import { loadTarget } from './content/load-target.ts';
+import { Thumbnail } from './Thumbnail.tsx';
+import { useAsync } from './useAsync.ts';
+import './demo-card.css';
+import './lectures.css';
+
+interface DemoCardProps {
+  readonly demo: Demo;
+  /** Its buttons. */
+  readonly children: ReactNode;
+}
+
+const loadCover = (demo: Demo): Promise<LoadedItem> =>
+  loadItem(demoItem(demo), demoLecture(demo), loadTarget(demoItem(demo), {}, demo.cover.step));
+
+export function DemoCard({ demo, children }: DemoCardProps): ReactElement {
+  const { value: loaded } = useAsync(useCallback(() => loadCover(demo), [demo]));
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  const { title, minutes } = demo.lesson;
+  return (
+    <li className="demo-card" data-demo={demo.id}>
+      <div ref={box} className="demo-picture">
+        {size && <Thumbnail of={loaded} stop={demo.cover.stopNumber} width={size.width} />}
+      </div>
+      <header>
+        <h3>{title}</h3>
+        <span className="mute">{formatMinutes(minutes)}</span>
+      </header>
+      <p>{demo.summary}</p>
+      <div className="flow" role="group" aria-label={title}>
+        {children}
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,83 @@
+/** Lists the items that an update of Parley has changed, and asks which release a lecture is from if that is unknown. */
+import { type ReactElement, useCallback } from 'react';
+import { UNRECORDED } from '../../../../course/compat/released-steps.ts';
+import { plural } from '../../../../engine/words.ts';
+import type { StepChange } from '../../../../course/lecture/changes.ts';
+import { withItemChanged, withoutItem } from '../../../../course/lecture/edits.ts';
+import type { Lecture } from '../../../../course/lecture/lecture.ts';
+import { withRelease } from '../../../../course/lecture/releases.ts';
+import { Button } from '../../../../views/ui/Button.tsx';
+import { Notice } from '../../../../views/ui/Notice.tsx';
+import { changesInLecture } from '../content/lesson-library.ts';
+import { useAsync } from '../useAsync.ts';
+import type { LectureDraft } from './draft.ts';
+
+interface ChangesNoticeProps {
+  readonly draft: LectureDraft;
+  readonly lecture: Lecture;
+  readonly onSelect: (index: number) => void;
+}
+
+/** A longer list starts closed, so that it does not push the lecture off the screen. */
+const MOST_OPEN = 3;
+
+function withAccepted(lecture: Lecture, changes: readonly StepChange[]): Lecture {
+  let changed = lecture;
+  for (const { accepted, isRedundant } of changes)
+    if (accepted)
+      changed = isRedundant
+        ? withoutItem(changed, accepted.id)
+        : withItemChanged(changed, accepted.id, accepted);
+  return changed;
+}
+
+export function ChangesNotice({ draft, lecture, onSelect }: ChangesNoticeProps): ReactElement | null {
+  const { value: changes = [] } = useAsync(useCallback(() => changesInLecture(lecture), [lecture]));
+  if (changes.length === 0) return null;
+  const undecided = changes.filter(({ accepted }) => !accepted);
+  const listed = undecided.length > 0 ? undecided : changes;
+  const count = plural(listed.length, 'item');
+  const redundant = changes.filter(({ isRedundant }) => isRedundant).length;
+  const edit = (change: (old: Lecture) => Lecture): void => {
+    // The focused button is about to disappear.
+    document.querySelector<HTMLElement>('.builder-item[aria-current]')?.focus({ preventScroll: true });
+    draft.edit(change);
+  };
+  return (
+    <Notice tone="gold">
+      <p>
+        {undecided.length > 0
+          ? `Which release of Parley was this lecture made with? It does not say, and that matters for ${count}. Choose the one whose steps you recognize below; you can undo it. Until then, it is read as ${UNRECORDED[0]}.`
+          : `An update of Parley has changed ${count} of this lecture. Check that your titles and notes still fit. Students keep the points that they have earned.`}
+      </p>
+      <details className="builder-changes" open={listed.length <= MOST_OPEN}>
+        <summary>
+          {undecided.length > 0 ? 'What differs' : 'What changed'} in {count}
+        </summary>
+        <ul>
+          {listed.map(({ index, says }) => (
+            <li key={index}>
+              <Button variant="quiet" size="small" onClick={() => onSelect(index)}>
+                Item {index + 1}
+              </Button>
+              <span>{says}.</span>
+            </li>
+          ))}
+        </ul>
+      </details>
+      <div className="flow">
+        {undecided.length > 0 ? (
+          UNRECORDED.toReversed().map((release) => (
+            <Button key={release} onClick={() => edit((old) => withRelease(old, release))}>
+              Made with {release}
+            </Button>
+          ))
+        ) : (
+          <Button onClick={() => edit((old) => withAccepted(old, changes))}>
+            Accept changes{redundant > 0 && `, and remove ${plural(redundant, 'repeated item')}`}
+          </Button>
+        )}
+      </div>
+    </Notice>
+  );
+}

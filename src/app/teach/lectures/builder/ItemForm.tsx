@@ -1,0 +1,195 @@
+/** The fields of the selected item, and its preview. */
+import { type ClipboardEvent, type ReactElement, type ReactNode, useRef, useState } from 'react';
+import { withItemChanged } from '../../../../course/lecture/edits.ts';
+import {
+  canAsk,
+  type ItemKind,
+  LAYOUTS,
+  type LectureItem,
+  type SlideLayout,
+} from '../../../../course/lecture/lecture.ts';
+import { Button } from '../../../../views/ui/Button.tsx';
+import { clamp } from '../../../../views/ui/clamp.ts';
+import { Notice } from '../../../../views/ui/Notice.tsx';
+import { pathsFor } from '../../../create/editor/image-files.ts';
+import { useFileDrop } from '../../../create/editor/useFileDrop.ts';
+import { type LoadedItem, usualSeconds } from '../content/load-items.ts';
+import { isPresentationFile } from '../decks/read-deck.ts';
+import { FileButton } from '../FileButton.tsx';
+import { PresentLink } from '../PresentLink.tsx';
+import { addImages } from './add-images.ts';
+import type { LectureDraft } from './draft.ts';
+import { ItemPreview } from './ItemPreview.tsx';
+import { QuestionList } from './QuestionList.tsx';
+import { TargetFields } from './TargetFields.tsx';
+import { useDividedText } from './useDividedText.ts';
+import type { ItemActions } from './useItemActions.ts';
+
+interface ItemFormProps {
+  readonly draft: LectureDraft;
+  readonly item: LectureItem;
+  readonly loaded: LoadedItem | undefined;
+  readonly actions: ItemActions;
+  /** Takes the files that become slides of their own. */
+  readonly onPages: (files: readonly File[]) => void;
+  /** Shown below the preview. */
+  readonly children?: ReactNode;
+}
+
+const TEXT_LABELS: Readonly<Record<ItemKind, string>> = {
+  slide: 'Slide text',
+  page: 'Description, for screen readers and below the page in the students’ copy',
+  demo: 'Introduction, shown before the demonstration begins',
+  step: 'Introduction, shown before the step begins',
+  lab: 'Text beside the figure',
+  practice: 'Text above the problem',
+};
+
+const LAYOUT_LABELS: Readonly<Record<SlideLayout, string>> = {
+  title: 'Title slide',
+  image: 'Image beside text',
+};
+
+const MAX_MINUTES = 600;
+const inMinutes = (seconds: number): number => Number((seconds / 60).toFixed(2));
+
+export function ItemForm({
+  draft,
+  item,
+  loaded,
+  actions: { index, add, move, remove, chooseMoment },
+  onPages,
+  children,
+}: ItemFormProps): ReactElement {
+  const { id, kind } = item;
+  const text = useRef<HTMLTextAreaElement>(null);
+  const [{ prose, blocks }, textWith] = useDividedText(item);
+  const [imageErrors, setImageErrors] = useState<readonly string[]>([]);
+  const set = (change: Partial<LectureItem>): void =>
+    draft.edit((old) => withItemChanged(old, id, change), `${id} ${Object.keys(change).join()}`);
+  const onFiles = (files: readonly File[]): void => {
+    const isAttached = (file: File): boolean => pathsFor(item.text, file).length > 0;
+    const arePages = kind === 'page' || files.length > 1 || files.some(isPresentationFile);
+    if (arePages && !files.every(isAttached)) onPages(files);
+    else void addImages(draft, id, text.current!.selectionEnd || prose.length, files).then(setImageErrors);
+  };
+  const isDropping = useFileDrop(onFiles);
+  const onPaste = (event: ClipboardEvent): void => {
+    const { files, types } = event.clipboardData;
+    // Office programs put a picture of the copied text on the clipboard as well.
+    if (files.length === 0 || (types.includes('text/plain') && types.includes('text/html'))) return;
+    event.preventDefault();
+    onFiles([...files]);
+  };
+  const problems = [loaded?.error ?? [], loaded?.warnings ?? [], imageErrors].flat();
+  return (
+    <section className="builder-form" aria-label={`Item ${index + 1}`}>
+      <div className="flow">
+        <Button onClick={() => move(id, index - 1)}>Move up</Button>
+        <Button onClick={() => move(id, index + 1)}>Move down</Button>
+        <Button onClick={() => add([item])}>Duplicate</Button>
+        <Button onClick={remove}>Remove</Button>
+        <PresentLink lectureKey={draft.key} from={id} />
+      </div>
+      <div className="lecture-form">
+        <TargetFields item={item} onChange={(target) => set({ target })} onLab={() => chooseMoment(true)} />
+        <div className="builder-fields">
+          <label>
+            Title
+            <input
+              dir="auto"
+              maxLength={300}
+              value={item.title}
+              placeholder={loaded?.target.step.title}
+              onChange={({ target }) => set({ title: target.value })}
+            />
+          </label>
+          <label>
+            Minutes
+            <input
+              type="number"
+              min={0}
+              max={MAX_MINUTES}
+              step="any"
+              value={item.seconds === undefined ? '' : inMinutes(item.seconds)}
+              placeholder={loaded && String(inMinutes(usualSeconds(loaded)))}
+              onChange={({ target }) =>
+                set({
+                  seconds:
+                    target.value === ''
+                      ? undefined
+                      : Math.round(clamp(target.valueAsNumber, 0, MAX_MINUTES) * 60),
+                })
+              }
+            />
+          </label>
+        </div>
+        <label>
+          {TEXT_LABELS[kind]}
+          <textarea
+            ref={text}
+            dir="auto"
+            rows={kind === 'slide' ? 7 : 3}
+            value={prose}
+            onPaste={onPaste}
+            onChange={({ target }) => set({ text: textWith({ prose: target.value }) })}
+          />
+        </label>
+        <div className="flow">
+          {kind !== 'page' && <FileButton label="Add image" accept="image/*" onFiles={onFiles} />}
+          {kind === 'slide' &&
+            LAYOUTS.map((layout) => (
+              <label key={layout} className="flow">
+                <input
+                  type="checkbox"
+                  checked={item.layout === layout}
+                  onChange={({ target }) => set({ layout: target.checked ? layout : undefined })}
+                />
+                {LAYOUT_LABELS[layout]}
+              </label>
+            ))}
+          <span className="mute">
+            {isDropping
+              ? 'Drop an image to add it here. A PDF or several images become slides.'
+              : 'Markdown, with math between $ signs.'}
+          </span>
+        </div>
+        {canAsk(kind) && (
+          <QuestionList
+            blocks={blocks}
+            hint={
+              kind === 'page' || (kind === 'slide' && prose.trim() !== '')
+                ? `In class, the ${kind} comes first, and the next click asks.`
+                : ''
+            }
+            onChange={(changed) => {
+              const change = { text: textWith({ blocks: changed }) };
+              draft.edit((old) => withItemChanged(old, id, change));
+            }}
+          />
+        )}
+        {problems.length > 0 && (
+          <Notice tone="gold">
+            {problems.map((problem, i) => (
+              <p key={i}>{problem}</p>
+            ))}
+          </Notice>
+        )}
+        <label>
+          Private notes
+          <textarea
+            dir="auto"
+            rows={4}
+            value={item.notes}
+            placeholder="Shown in the presenter view, and left out of the students’ copy."
+            onChange={({ target }) => set({ notes: target.value })}
+          />
+        </label>
+      </div>
+      <div className="builder-beside">
+        <ItemPreview loaded={loaded} />
+        {children}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,77 @@
+/** Offers the suggested demonstrations: all at once above the builder, and each on a card. */
+import { type ReactElement, useState } from 'react';
+import { plural } from '../../../../engine/words.ts';
+import type { LectureItem } from '../../../../course/lecture/lecture.ts';
+import { Button } from '../../../../views/ui/Button.tsx';
+import { Notice } from '../../../../views/ui/Notice.tsx';
+import { demoItem } from '../content/demo-library.ts';
+import { DemoCard } from '../DemoCard.tsx';
+import type { ItemActions } from './useItemActions.ts';
+import { hasDemo, type DemoSuggestion } from './useSuggestions.ts';
+
+export interface SuggestionsProps {
+  readonly suggestions: readonly DemoSuggestion[];
+  readonly items: readonly LectureItem[];
+  readonly actions: ItemActions;
+}
+
+/** Inserts those that the lecture lacks, as one edit. */
+export function accept({ suggestions, items, actions }: SuggestionsProps): void {
+  const open = suggestions.filter(({ demo }) => !hasDemo(items, demo));
+  if (open.length > 0) actions.addAfter(open.map(({ demo, after }) => [after, demoItem(demo)]));
+}
+
+/** It goes once the lecturer has begun to choose demonstrations. */
+export function SuggestionsNotice(
+  props: SuggestionsProps & { readonly onReview: () => void },
+): ReactElement | null {
+  const { suggestions, items, onReview } = props;
+  const [isDismissed, setDismissed] = useState(false);
+  if (isDismissed || suggestions.length === 0 || items.some(({ kind }) => kind === 'demo')) return null;
+  const minutes = suggestions.reduce((sum, { demo }) => sum + demo.lesson.minutes, 0);
+  const addAll = (): void => {
+    accept(props);
+    document.querySelector<HTMLElement>('.builder-item[aria-current]')?.focus();
+  };
+  return (
+    <Notice onDismiss={() => setDismissed(true)}>
+      <div className="flow">
+        <b>
+          {plural(suggestions.length, 'demonstration')} for your slides, {minutes} minutes in all
+        </b>
+        <Button variant="primary" onClick={addAll}>
+          Add all
+        </Button>
+        <Button onClick={onReview}>Review</Button>
+      </div>
+    </Notice>
+  );
+}
+
+export function SuggestedDemos({ suggestions, items, actions }: SuggestionsProps): ReactElement | null {
+  if (suggestions.length === 0) return null;
+  return (
+    <section className="builder-suggestions" aria-label="Suggested demonstrations">
+      <h2 className="label">Suggested</h2>
+      <ul className="demo-cards">
+        {suggestions.map(({ demo, after }) => {
+          const at = items.findIndex(({ id }) => id === after);
+          const isAdded = hasDemo(items, demo);
+          return (
+            <DemoCard key={demo.id} demo={demo}>
+              <Button
+                aria-disabled={isAdded}
+                onClick={() => accept({ suggestions: [{ demo, after }], items, actions })}
+              >
+                {isAdded ? 'Added' : 'Add'}
+              </Button>
+              <small className="mute">
+                after {at + 1}: <bdi>{items[at]!.title}</bdi>
+              </small>
+            </DemoCard>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

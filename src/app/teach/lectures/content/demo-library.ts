@@ -1,0 +1,35 @@
+/** Loads the demonstrations. */
+import { emptyLecture, type Lecture, type LectureItem, newItem } from '../../../../course/lecture/lecture.ts';
+import { assertDemoId, type Demo } from '../../../../course/lesson/course/demo.ts';
+
+export const loadDemos = (): Promise<readonly Demo[]> =>
+  import('virtual:demos').then(
+    ({ demos }) => demos,
+    () =>
+      Promise.reject(new Error('the demonstrations could not be downloaded; check the network and reload')),
+  );
+
+/** Rejects with a message for the author. */
+export async function findDemo(id: string): Promise<Demo> {
+  const demos = await loadDemos();
+  assertDemoId(
+    id,
+    demos.map((demo) => demo.id),
+  );
+  return demos.find((demo) => demo.id === id)!;
+}
+
+/** The title is copied, so that the file is readable. */
+export const demoItem = ({ id, lesson: { title } }: Demo): LectureItem => ({
+  ...newItem('demo', id),
+  id,
+  title,
+});
+
+/** The lecture that presents a demonstration alone. */
+export const demoLecture = (demo: Demo): Lecture => ({
+  ...emptyLecture(`demo-${demo.id}`),
+  title: demo.lesson.title,
+  description: demo.summary,
+  items: [demoItem(demo)],
+});

@@ -1,0 +1,71 @@
+/** Loads the lessons of a lecture: those of the course, and those that it contains. */
+import { lessons } from 'virtual:lessons';
+import { demoOutline, type LessonOutline, outlineOf } from '../../../../course/compat/step-outline.ts';
+import { changesIn, type StepChange } from '../../../../course/lecture/changes.ts';
+import type { Lecture } from '../../../../course/lecture/lecture.ts';
+import { withInferredReleases } from '../../../../course/lecture/releases.ts';
+import { findStep, type LessonLibrary } from '../../../../course/lecture/targets.ts';
+import { DEMO_PREFIX, isOwn } from '../../../../course/lesson/ids/id.ts';
+import type { Lesson } from '../../../../course/lesson/lesson.ts';
+import { createLessonChecker } from '../../../create/editor/lesson-checker.ts';
+import { entryOf } from '../../../parts/course/load-lesson.ts';
+import { findDemo } from './demo-library.ts';
+
+const checked = new Map<string, { readonly markdown: string; readonly lesson: Promise<Lesson> }>();
+
+/** Checks run one at a time, because each has a worker and a time limit. */
+let lastCheck: Promise<unknown> = Promise.resolve();
+
+async function check(id: string, markdown: string): Promise<Lesson> {
+  const checker = createLessonChecker();
+  const {
+    lesson,
+    problems: [problem],
+  } = (await checker.check(markdown))!;
+  checker.close();
+  if (lesson && !problem) return { ...lesson, id, identity: isOwn(id) ? `own-${lesson.id}` : id };
+  throw new Error(`its lesson has an error in line ${problem?.line}: ${problem?.message}`);
+}
+
+/** Parses a user's lesson and checks its claims. Rejects with the first error. */
+export function checkedLesson(id: string, markdown: string): Promise<Lesson> {
+  if (checked.get(id)?.markdown !== markdown) {
+    const lesson = lastCheck.then(() => check(id, markdown));
+    lastCheck = lesson.catch(() => undefined);
+    checked.set(id, { markdown, lesson });
+  }
+  return checked.get(id)!.lesson;
+}
+
+export const libraryOf = (contained: Lecture['lessons']): LessonLibrary<Lesson> => ({
+  ids: [...Object.keys(lessons), ...Object.keys(contained)],
+  load: (id) =>
+    entryOf(id)
+      ?.load()
+      .then(
+        ({ lesson }) => lesson,
+        () => Promise.reject(new Error('its lesson could not be downloaded; check the network and reload')),
+      ) ?? checkedLesson(id, contained[id]!),
+});
+
+/** The step of the course from which an item's id was derived, if there is one. */
+export async function stepWithItemId(
+  id: string,
+): Promise<readonly [lesson: string, step: string] | undefined> {
+  for (const name of Object.keys(lessons).filter((one) => id.startsWith(`${one}-`))) {
+    const target = `${name}/${id.slice(name.length + 1)}`;
+    const found = await findStep({ target }, libraryOf({})).catch(() => undefined);
+    if (found) return [found.lesson.id, found.lesson.steps[found.index]!.id];
+  }
+  return undefined;
+}
+
+/** How this build's lessons and demonstrations differ from those that a lecture was made with. */
+export async function changesInLecture(lecture: Lecture): Promise<readonly StepChange[]> {
+  const { ids, load } = libraryOf(lecture.lessons);
+  const outline = (id: string): Promise<LessonOutline> =>
+    id.startsWith(DEMO_PREFIX)
+      ? findDemo(id.slice(DEMO_PREFIX.length)).then(demoOutline)
+      : load(id).then(outlineOf);
+  return changesIn(await withInferredReleases(lecture), { ids, load: outline });
+}

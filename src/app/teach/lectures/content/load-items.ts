@@ -1,0 +1,152 @@
+/** Prepares the items of a lecture for display. An item that cannot be loaded becomes a slide that says why. */
+import { messageOf } from '../../../../engine/words.ts';
+import { canAsk, type ItemKind, type Lecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
+import { splitNotes } from '../../../../course/lecture/private-notes.ts';
+import { readSlideText } from '../../../../course/lecture/slide-text.ts';
+import {
+  type Block,
+  plain,
+  type Prediction,
+  type Prose,
+  type Step,
+} from '../../../../course/lesson/lesson.ts';
+import { partsOf } from './demo-parts.ts';
+import { warningsOf } from './item-warnings.ts';
+import { blankTarget, type LoadedTarget, loadTarget } from './load-target.ts';
+import { withQuestions } from './own-questions.ts';
+import { answersProse } from './problem-prose.ts';
+import { withTopics } from '../../../../course/lesson/default-pictures.ts';
+
+export interface LoadedItem {
+  readonly item: LectureItem;
+  readonly target: LoadedTarget;
+  /** The target's step under the item's id, title and time. The lecturer's text and notes precede its blocks. */
+  readonly step: Step & { readonly time: number };
+  readonly prose: Prose;
+  /** The lecturer's own. They are also the blocks of the target's step. */
+  readonly questions: readonly Prediction[];
+  /** Why the target cannot be shown. */
+  readonly error: string | undefined;
+  readonly warnings: readonly string[];
+}
+
+export const KIND_LABELS: Readonly<Record<ItemKind, string>> = {
+  slide: 'Slide',
+  page: 'Page',
+  demo: 'Demonstration',
+  step: 'Step',
+  lab: 'Lab moment',
+  practice: 'Practice problem',
+};
+
+/** Whether the item shows text instead of a figure at this stop. */
+export const isSlideAt = ({ item, error }: LoadedItem, stop: number): boolean =>
+  error !== undefined ||
+  item.kind === 'slide' ||
+  item.kind === 'page' ||
+  (item.kind === 'practice' && stop === 0);
+
+export function titleOf({ step, questions, target }: LoadedItem): string {
+  const part = target.demo?.lesson.steps.indexOf(target.step) ?? 0;
+  const title = step.title || plain(questions[0]?.question ?? []) || 'Untitled slide';
+  return part > 0 ? `${title}, part ${part + 1}` : title;
+}
+
+/** The time of an item that has none of its own. For a demonstration, that of all its parts. */
+export const usualSeconds = ({ target: { demo, seconds } }: LoadedItem): number =>
+  demo ? 60 * demo.lesson.minutes : seconds;
+
+export const totalSeconds = (items: readonly LoadedItem[]): number =>
+  items.reduce((sum, { step }) => sum + step.time, 0);
+
+export async function loadItem(
+  item: LectureItem,
+  lecture: Lecture,
+  loading = loadTarget(item, lecture.lessons),
+): Promise<LoadedItem> {
+  const [bare, error] = await loading.then(
+    (found) => [found, undefined] as const,
+    async (cause: unknown) =>
+      [await blankTarget(), `This item cannot be shown: ${messageOf(cause)}`] as const,
+  );
+  const written = splitNotes(item.text);
+  const text = readSlideText(written.text, lecture, canAsk(item.kind));
+  const { questions } = text;
+  const isShownFirst = item.kind === 'page' || (item.kind === 'slide' && text.prose.length > 0);
+  const target = withQuestions(bare, { questions, item, lecture, isShownFirst });
+  const notes = readSlideText(`${written.notes}\n\n${item.notes}`.trim(), lecture);
+  const own = [
+    { kind: 'prose', line: -2, prose: target.problem ? [] : text.prose },
+    {
+      kind: 'note',
+      note: 'speaker',
+      line: -1,
+      prose: [...notes.prose, ...(target.problem ? answersProse(target.problem) : [])],
+    },
+  ] satisfies Block[];
+  const step = {
+    ...target.step,
+    id: item.id,
+    title:
+      item.title ||
+      (error === undefined ? target.step.title : `Missing ${KIND_LABELS[item.kind].toLowerCase()}`),
+    time: item.seconds ?? target.seconds,
+    // The lecturer's introduction is a stop of its own, and is shown whole.
+    ...(target.step.headlines && text.prose.length > 0 && { headlines: [[], ...target.step.headlines] }),
+    blocks: [
+      ...own
+        .filter(({ prose }) => prose.length > 0)
+        .map((block) => withTopics(block, target.step.show, lecture.lang)),
+      ...target.step.blocks,
+    ],
+  };
+  const warnings = [
+    ...warningsOf(
+      'Text',
+      { ...text, notices: [...written.notices, ...text.notices] },
+      canAsk(item.kind) ? written.text : '',
+    ),
+    ...warningsOf('Notes', notes),
+  ];
+  return {
+    item,
+    target,
+    step,
+    prose: text.prose,
+    questions,
+    error,
+    warnings: [...(target.warnings ?? []), ...warnings],
+  };
+}
+
+async function loadParts(
+  item: LectureItem,
+  lecture: Lecture,
+  loading: Promise<LoadedTarget>,
+): Promise<readonly LoadedItem[]> {
+  const whole = await loadItem(item, lecture, loading);
+  const { demo } = whole.target;
+  return demo
+    ? Promise.all(partsOf(item, demo).map(([part, target]) => loadItem(part, lecture, target)))
+    : [whole];
+}
+
+/** Loads successive versions of a lecture, and repeats no work for the items that stayed the same. */
+export function createItemLoader(): (lecture: Lecture) => Promise<readonly LoadedItem[]> {
+  const targets = new Map<string, Promise<LoadedTarget>>();
+  let loaded = new WeakMap<LectureItem, Promise<readonly LoadedItem[]>>();
+  let last: Lecture | undefined;
+  return (lecture) => {
+    if (last?.lessons !== lecture.lessons) targets.clear();
+    if (last?.lessons !== lecture.lessons || last.definitions !== lecture.definitions) loaded = new WeakMap();
+    last = lecture;
+    return Promise.all(
+      lecture.items.map((item) => {
+        const key = `${item.kind} ${item.release ?? ''} ${item.target}`;
+        if (!targets.has(key)) targets.set(key, loadTarget(item, lecture.lessons));
+        if (!loaded.has(item)) loaded.set(item, loadParts(item, lecture, targets.get(key)!));
+        return loaded.get(item)!;
+      }),
+    ).then((parts) => parts.flat());
+  };
+}

@@ -1,0 +1,26 @@
+/** A lecturer's PDF or image, with what has been read from it. */
+import type { DeckPage } from '../../../../course/lecture/pages.ts';
+
+/** A file that is read only when it is needed. Each read returns a new buffer. */
+export type DeckData = Pick<Blob, 'size' | 'type' | 'arrayBuffer'>;
+
+export interface Deck {
+  /** See `deckName`. */
+  readonly name: string;
+  readonly file: DeckData;
+  readonly pages: readonly DeckPage[];
+  /** The `READER_VERSION` that read the pages. A PDF that an earlier one read is read again. */
+  readonly readBy?: number | undefined;
+}
+
+/** Version 1, in 0.9.0, had no character maps, and took speaker notes for a part of the slide. */
+export const READER_VERSION = 2;
+
+/** A copy in memory, which outlasts the stored file. */
+export const blobOf = async (file: DeckData): Promise<Blob> =>
+  file instanceof Blob ? file : new Blob([await file.arrayBuffer()], { type: file.type });
+
+export interface ReadOptions {
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: ((done: number, total: number) => void) | undefined;
+}

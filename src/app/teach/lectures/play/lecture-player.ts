@@ -1,0 +1,235 @@
+/** Moves through a lecture: from stop to stop, from item to item, and into another lesson and back. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { messageOf } from '../../../../engine/words.ts';
+import { isPoll } from '../../../../course/lesson/lesson.ts';
+import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
+import {
+  restoreLessonState,
+  type SavedLessonState,
+  saveLessonState,
+} from '../../../../playback/player/lesson-state.ts';
+import {
+  LECTURE_PREFIX,
+  type SequencedPlayer,
+  type PlayerSequence,
+} from '../../../parts/presentation/sequence.ts';
+import { wholeItemId } from '../content/demo-parts.ts';
+import { closeLessonPlayer, itemPlayer } from '../content/item-player.ts';
+import { stepWithItemId } from '../content/lesson-library.ts';
+import { isSlideAt, type LoadedItem } from '../content/load-items.ts';
+import { loadDetour, type LoadedLecture } from '../content/load-lecture.ts';
+import { slideContentOf } from '../content/slide-content.ts';
+import { isWhatIf } from '../../../../playback/player/what-if.ts';
+
+/** A lesson that is visited to answer a question. Its items are numbered after the lecture's. */
+interface Detour {
+  readonly lesson: string;
+  readonly items: readonly LoadedItem[];
+  /** The item and stop to return to. */
+  readonly index: number;
+  readonly stop: number;
+  readonly state: SavedLessonState | undefined;
+}
+
+export interface LecturePosition {
+  readonly index: number;
+  readonly current: LoadedItem;
+  /** The item that follows the last stop. */
+  readonly upcoming: LoadedItem | undefined;
+  readonly lessonPlayer: SequencedPlayer;
+  readonly detour: Detour | undefined;
+  readonly warning: string | undefined;
+}
+
+type Prepare = (lessonPlayer: LessonPlayer) => void;
+
+export interface LecturePlayer extends LoadedLecture, PlayerSequence {
+  readonly store: StoreApi<LecturePosition>;
+  /** Goes to the start of an item. */
+  readonly go: (index: number) => void;
+  /** Goes to `ITEM/STOP`, or to a detour from there: `ITEM/STOP/LESSON/STEP/STOP`. */
+  readonly open: (path: readonly string[], prepare?: Prepare) => Promise<void>;
+  readonly endDetour: () => void;
+}
+
+/** `onOtherRevision` is called when another window shows a different version of the lecture. */
+export function createLecturePlayer(
+  loaded: LoadedLecture,
+  onOtherRevision: (revision: string, path: readonly string[]) => void,
+): LecturePlayer {
+  const { lecture } = loaded;
+  const items = [...loaded.items, loaded.closing];
+  const store = createStore(() => ({}) as LecturePosition);
+  /** Counts moves, so that a detour which loads slowly cannot undo a later one. */
+  let moves = 0;
+
+  function positionAt(index: number, detour?: Detour): LecturePosition {
+    const all = [...items, ...(detour?.items ?? [])];
+    const current = all[index]!;
+    const lessonPlayer = linked(
+      itemPlayer(all, index, { ...lecture, id: LECTURE_PREFIX + loaded.key }),
+      current,
+    );
+    return {
+      index,
+      current,
+      lessonPlayer,
+      detour,
+      upcoming: all[index + 1] ?? (detour && all[detour.index]),
+      warning: undefined,
+    };
+  }
+
+  /** The new lesson player is prepared before it is published, so that other windows never see an intermediate state. */
+  function show(index: number, detour: Detour | undefined, prepare?: Prepare): void {
+    moves++;
+    const before = store.getState();
+    if (before.index === index && before.detour === detour) {
+      before.lessonPlayer.go(0);
+      prepare?.(before.lessonPlayer);
+      return;
+    }
+    const position = positionAt(index, detour);
+    const { picks, live } = before.lessonPlayer.store.getState();
+    const kept = Object.entries(picks).filter(
+      ([key]) => detour === before.detour || Number.parseInt(key, 10) < items.length,
+    );
+    position.lessonPlayer.store.setState({ picks: Object.fromEntries(kept), live });
+    position.lessonPlayer.player.setSpeed(before.lessonPlayer.player.store.getState().speed);
+    prepare?.(position.lessonPlayer);
+    store.setState(position);
+    closeLessonPlayer(before.lessonPlayer);
+  }
+
+  function turn(by: 1 | -1, prepare?: Prepare): void {
+    const { index, detour } = store.getState();
+    if (detour ? detour.items[index + by - items.length] : items[index + by])
+      show(index + by, detour, prepare);
+    else self.endDetour();
+  }
+
+  /** Continues a lesson player's navigation into the neighboring items. */
+  function linked(lessonPlayer: LessonPlayer, { item }: LoadedItem): SequencedPlayer {
+    const { player, playback } = lessonPlayer;
+    const isOnScript = (): boolean => !isWhatIf(player.store.getState());
+    const isAtStart = (): boolean => isOnScript() && lessonPlayer.currentStop().stopNumber === 0;
+    /** A student sees a solution only by asking for it, because that ends the attempt. */
+    const hidesSolution = (kind: string | undefined): boolean =>
+      kind === 'practice' && !lessonPlayer.store.getState().live;
+    return {
+      ...lessonPlayer,
+      sequence: self,
+      next() {
+        const open = lessonPlayer.openQuestion()?.prediction;
+        // A reader has no results to see, so a poll without an explanation has nothing to reveal.
+        if (
+          open?.unscripted &&
+          isPoll(open) &&
+          open.why.length === 0 &&
+          !lessonPlayer.store.getState().live &&
+          isOnScript()
+        )
+          lessonPlayer.next();
+        const isAtEnd =
+          lessonPlayer.currentStop() === playback.stops.at(-1) || (isAtStart() && hidesSolution(item.kind));
+        const { moving, live, stopIndex } = lessonPlayer.store.getState();
+        // A lab run has no last event, so the clicker must be able to leave it.
+        const isLabRunning = live && item.kind === 'lab' && !isOnScript();
+        if (isAtEnd && !moving && (isOnScript() || isLabRunning)) turn(1, (next) => next.go(0, true));
+        // The run may be what answers the question, so it goes on.
+        else if (isLabRunning) lessonPlayer.store.setState({ stopIndex: stopIndex + 1 });
+        else lessonPlayer.next();
+      },
+      back() {
+        if (!isAtStart()) lessonPlayer.back();
+        else if (hidesSolution(items[lessonPlayer.currentStop().step - 1]?.item.kind)) turn(-1);
+        else turn(-1, (previous) => previous.go(previous.playback.stops.length - 1));
+      },
+      nextStep: () => turn(1),
+      previousStep: () => (isAtStart() ? turn(-1) : lessonPlayer.go(0)),
+      goToStep: self.go,
+      toggle() {
+        if (item.kind === 'lab' && isOnScript()) player.fork();
+        lessonPlayer.toggle();
+      },
+    };
+  }
+
+  const self: LecturePlayer = {
+    ...loaded,
+    store,
+    subscribe: store.subscribe,
+    lessonPlayer: () => store.getState().lessonPlayer,
+    isSlide: () => isSlideAt(store.getState().current, self.lessonPlayer().currentStop().stopNumber),
+    slide: () => (self.isSlide() ? slideContentOf(store.getState().current) : undefined),
+    plannedStep: () => store.getState().detour?.index ?? store.getState().index,
+    go: (index) => items[index] && show(index, undefined),
+    path() {
+      const { current, lessonPlayer, detour } = store.getState();
+      const here = [...current.item.id.split('/'), String(lessonPlayer.currentStop().stopNumber)];
+      return detour ? [items[detour.index]!.item.id, String(detour.stop), ...here] : here;
+    },
+    async open([id, stop = '0', lesson, step, detourStop = '0'], prepare) {
+      const found = id === undefined ? 0 : items.findIndex(({ item }) => item.id === id);
+      const index = Math.max(0, found);
+      if (found < 0 && items.some(({ item }) => item.kind === 'demo' && item.id === wholeItemId(id!))) {
+        await self.open([wholeItemId(id!)], prepare);
+        store.setState({ warning: 'This demonstration has changed, so it opened at its beginning.' });
+        return;
+      }
+      const former = found < 0 && (await stepWithItemId(id!));
+      if (former) {
+        await self.open([items[0]!.item.id, '0', ...former, stop], prepare);
+        store.setState({ warning: 'This lecture no longer has that step, so it opened in its lesson.' });
+        return;
+      }
+      const at =
+        (wanted: string): Prepare =>
+        (lessonPlayer) => {
+          if (found >= 0) lessonPlayer.go(Number(wanted));
+          prepare?.(lessonPlayer);
+        };
+      const before = store.getState();
+      if (lesson === undefined) show(index, undefined, at(stop));
+      else {
+        const move = ++moves;
+        const state =
+          before.index === index && before.lessonPlayer.currentStop().stopNumber === Number(stop)
+            ? saveLessonState(before.lessonPlayer)
+            : before.detour?.state;
+        try {
+          const detour =
+            before.detour?.lesson === lesson
+              ? before.detour
+              : { lesson, index, stop: Number(stop), state, items: await loadDetour(lesson, lecture) };
+          const offset = detour.items.findIndex(({ target }) => target.step.id === step);
+          if (move === moves) show(items.length + Math.max(0, offset), detour, at(detourStop));
+        } catch (error) {
+          if (move === moves && self.plannedStep() !== index) show(index, undefined);
+          store.setState({ warning: `The detour cannot be shown: ${messageOf(error)}.` });
+        }
+      }
+      if (found < 0)
+        store.setState({
+          warning: `This lecture has no item “${id!.slice(0, 40)}”, so it opened at the beginning.`,
+        });
+    },
+    follow(revision, path, prepare) {
+      if (revision !== loaded.revision) onOtherRevision(revision, path);
+      else if (path.slice(0, -1).join() !== self.path().slice(0, -1).join()) void self.open(path, prepare);
+      else {
+        moves++;
+        prepare(self.lessonPlayer());
+      }
+    },
+    endDetour() {
+      const { detour } = store.getState();
+      if (detour)
+        show(detour.index, undefined, (lessonPlayer) =>
+          detour.state ? restoreLessonState(lessonPlayer, detour.state) : lessonPlayer.go(detour.stop),
+        );
+    },
+  };
+  store.setState(positionAt(0));
+  return self;
+}

@@ -1,0 +1,52 @@
+/** Imports the lecture that `parley class LECTURE` holds. Once it is in this browser, it outlasts a failure of the server. */
+import { LECTURE_FOLDER } from '../../../../playback/links/class-addresses.ts';
+import { deckList } from '../decks/deck-list.ts';
+import { decksOf } from '../decks/find-deck.ts';
+import { findLecture } from '../storage/find-lecture.ts';
+import { isUnsavedLecture } from '../storage/saved-lectures.ts';
+import { importLectureFiles } from './import.ts';
+
+export interface ClassLecture {
+  readonly key: string;
+  readonly warnings: readonly string[];
+}
+
+const OUTDATED =
+  'This address is incomplete, or from an earlier start of “parley class”. Open the lecturer’s address that it printed last.';
+
+function unreachable(): never {
+  throw new Error(
+    'The class server cannot be reached. Start “parley class” again, and open the address that it prints.',
+  );
+}
+
+async function download(secret: string): Promise<File> {
+  if (!/^[\da-f]+$/.test(secret)) throw new Error(OUTDATED);
+  const answer = await fetch(LECTURE_FOLDER + secret).catch(unreachable);
+  if (answer.status === 403)
+    throw new Error(
+      'This address works only on the computer that runs “parley class”. To present from another, start it with --url.',
+    );
+  if (answer.status >= 500) unreachable();
+  if (!answer.ok) throw new Error(OUTDATED);
+  return new File([await answer.arrayBuffer().catch(unreachable)], 'lecture.zip');
+}
+
+/** Rejects with a message for the user. */
+export async function importClassLecture(secret: string): Promise<ClassLecture> {
+  const work = { signal: new AbortController().signal, onPhase: () => undefined };
+  const { keys, messages } = await importLectureFiles([await download(secret)], work);
+  const [key] = keys;
+  if (key === undefined) throw new Error(messages.join(' '));
+  const warnings = [...messages];
+  const { missing } = await decksOf(await findLecture(key));
+  if (missing.length > 0)
+    warnings.push(
+      `The file came without ${deckList(missing)}. Edit the lecture, and choose what is missing.`,
+    );
+  if (isUnsavedLecture(key))
+    warnings.push(
+      'This browser’s storage is full or blocked, so the lecture is kept only until you close or reload the page.',
+    );
+  return { key, warnings };
+}

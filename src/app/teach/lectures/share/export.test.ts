@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import { emptyLecture, newItem } from '../../../../course/lecture/lecture.ts';
+import { zipEntries } from '../../../../course/lecture/zip.ts';
+import { leftOutWarning, lectureFile, notesWarning } from './export.ts';
+
+const blankPage = { title: '', text: '', aspect: 1 };
+const twoDecks = [
+  { name: 'a.pdf', file: new Blob(['a']), pages: [blankPage] },
+  {
+    name: 'b.pdf',
+    file: new Blob(['b']),
+    pages: [blankPage, { ...blankPage, notes: { side: 'right', text: '' } as const }],
+  },
+];
+
+it('warns only about the decks that would give away notes or hidden pages', () => {
+  const lecture = {
+    ...emptyLecture('week'),
+    items: ['a.pdf/1', 'b.pdf/1'].map((target) => newItem('page', target)),
+  };
+  expect(leftOutWarning(lecture, twoDecks)).toMatch(/^b\.pdf is included whole, with 1 page /);
+  expect(notesWarning(twoDecks).match(/\w\.pdf/g)).toEqual(['b.pdf']);
+  expect([leftOutWarning(lecture, twoDecks.slice(0, 1)), notesWarning(twoDecks.slice(0, 1))]).toEqual([
+    '',
+    '',
+  ]);
+});
+
+it('writes plain Markdown, or an archive if there are decks', async () => {
+  const [plain, archive] = [
+    await lectureFile('text', [], 'week'),
+    await lectureFile('text', twoDecks, 'week'),
+  ];
+  expect([plain.name, await plain.text(), archive.name]).toEqual(['week.md', 'text', 'week.zip']);
+  expect(
+    zipEntries(new Uint8Array(await archive.arrayBuffer()))
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual(['a.pdf', 'b.pdf', 'week.md']);
+});

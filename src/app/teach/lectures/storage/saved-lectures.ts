@@ -1,0 +1,123 @@
+/** Stores the user's lectures in IndexedDB. One that the browser refuses stays in memory until the page closes. */
+import { del, get, update, values } from 'idb-keyval';
+import * as v from 'valibot';
+import { ITEM_KINDS, LAYOUTS, type Lecture, MAX_ITEMS } from '../../../../course/lecture/lecture.ts';
+import { type MergeConflict, mergeLectures } from '../../../../course/lecture/merge.ts';
+import { withInferredReleases } from '../../../../course/lecture/releases.ts';
+import { newId } from '../../../parts/own-lessons/own-lessons.ts';
+import { openDatabase } from '../../../shell/database.ts';
+import { requestPersistence } from '../../../shell/persistence.ts';
+
+export interface SavedLecture {
+  /** Begins with `own-`. */
+  readonly key: string;
+  readonly lecture: Lecture;
+  /** In ms since 1970. */
+  readonly changed: number;
+}
+
+const text = v.string();
+const itemSchema = v.object({
+  id: text,
+  kind: v.picklist(ITEM_KINDS),
+  target: text,
+  release: v.optional(text),
+  title: text,
+  seconds: v.optional(v.number()),
+  layout: v.optional(v.picklist(LAYOUTS)),
+  text,
+  notes: text,
+});
+const lectureSchema = v.object({
+  id: text,
+  title: text,
+  description: text,
+  author: v.optional(text),
+  date: v.optional(text),
+  lang: text,
+  // Merging the work of two tabs can exceed the limit.
+  items: v.pipe(v.array(itemSchema), v.maxLength(4 * MAX_ITEMS)),
+  definitions: v.record(text, text),
+  lessons: v.record(text, text),
+});
+const schema = v.object({
+  key: v.pipe(text, v.regex(/^own-[a-z\d]+$/)),
+  lecture: lectureSchema,
+  changed: v.number(),
+});
+
+export const isSavedLecture = (value: unknown): value is SavedLecture => v.is(schema, value);
+
+/** `base` is the version that the database last accepted. */
+const unsaved = new Map<string, { readonly record: SavedLecture; readonly base: Lecture }>();
+
+export const isUnsavedLecture = (key: string): boolean => unsaved.has(key);
+
+const database = openDatabase('parley-lectures', 'lectures');
+
+export async function savedLecture(key: string): Promise<Lecture | undefined> {
+  const found = unsaved.get(key)?.record ?? (await get<unknown>(key, database).catch(() => undefined));
+  return isSavedLecture(found) ? found.lecture : undefined;
+}
+
+/** Newest first. */
+export async function savedLectures(): Promise<readonly SavedLecture[]> {
+  const stored = (await values<unknown>(database).catch((): unknown[] => [])).filter(isSavedLecture);
+  return [
+    ...stored.filter(({ key }) => !unsaved.has(key)),
+    ...[...unsaved.values()].map(({ record }) => record),
+  ].sort((a, b) => b.changed - a.changed);
+}
+
+/** The items of every record, also of those in an unknown format, to search for the names of decks. Rejects if they cannot be read. */
+export const storedLecturesText = async (): Promise<string> =>
+  JSON.stringify([await values<unknown>(database), [...unsaved.values()]], (key, value: unknown) =>
+    key === 'definitions' ? undefined : value,
+  );
+
+/** Saves the changes since `since`, merged in one transaction with those of other tabs. Returns the result. */
+export async function saveLecture(
+  key: string,
+  lecture: Lecture,
+  since: Lecture = lecture,
+  onConflict?: (conflict: MergeConflict) => void,
+): Promise<Lecture> {
+  const base = unsaved.get(key)?.base ?? since;
+  const record = { key, lecture, changed: Date.now() };
+  let merged = lecture;
+  requestPersistence();
+  try {
+    await update<unknown>(
+      key,
+      (old) => {
+        if (isSavedLecture(old)) merged = mergeLectures(base, lecture, old.lecture, onConflict);
+        else if (old !== undefined) throw new Error('a record in an unknown format is never overwritten');
+        return { ...record, lecture: merged };
+      },
+      database,
+    );
+    unsaved.delete(key);
+    return merged;
+  } catch {
+    unsaved.set(key, { record, base });
+    return lecture;
+  }
+}
+
+export async function deleteLecture(key: string): Promise<void> {
+  unsaved.delete(key);
+  await del(key, database).catch(() => undefined);
+}
+
+/** Adds a lecture unless an equal one is here already, and returns its key. It never replaces another. */
+export async function addLecture(lecture: Lecture, wantedKey = newId()): Promise<string> {
+  // The builder saves the releases that it has inferred.
+  const canonical = async (one: Lecture): Promise<string> =>
+    JSON.stringify(v.parse(lectureSchema, await withInferredReleases(one)));
+  const all = await savedLectures();
+  for (const other of all.filter((one) => one.lecture.id === lecture.id))
+    if ((await canonical(other.lecture)) === (await canonical(lecture))) return other.key;
+  const key = all.some((other) => other.key === wantedKey) ? newId() : wantedKey;
+  await saveLecture(key, lecture);
+  return key;
+}

@@ -1,0 +1,184 @@
+// @module-tag slow: it opens every link of every release.
+import { describe, expect, it } from 'vitest';
+import type { LinkFixture } from '../../../tools/release/fixtures.ts';
+import { observe } from '../../../tools/release/observe.ts';
+import {
+  fixture,
+  openLink,
+  parsed,
+  protocols,
+  releases,
+  releasesWith,
+  routeOf,
+  sourceOf,
+  sourceWith,
+} from '../../../tools/release/test-support.ts';
+import type { WhyFixture } from '../../../tools/release/why-links.ts';
+import { answerTo } from '../../playback/explanation/answers/questions.ts';
+import { openingPlayer } from '../../playback/lab/open-run.ts';
+import { addressOf, type LessonRoute } from '../../app/parts/course/open-lesson.ts';
+import { namesMoment } from '../../playback/links/route.ts';
+import { atOnce } from '../../simulator/drivers/replay.ts';
+import { isArchived, plainId } from '../lesson/ids/id.ts';
+import type { Lesson } from '../lesson/lesson.ts';
+import type { LessonPlayer } from '../../playback/player/lesson-player.ts';
+import { releasedLessons } from './archives.ts';
+import { currentStop } from './redirects.ts';
+
+function byLesson(release: string) {
+  const groups = new Map<string, LinkFixture[]>();
+  for (const entry of fixture<LinkFixture[]>(release, 'lesson-links')) {
+    const { lesson } = routeOf(entry[0]) as LessonRoute;
+    groups.set(lesson, [...(groups.get(lesson) ?? []), entry]);
+  }
+  return [...groups];
+}
+
+function seenOn({ player, beside }: LessonPlayer) {
+  const { current, runs } = player.store.getState();
+  if (current !== 0) return [observe(player)];
+  const seen = [observe(player, beside)];
+  for (let i = 1; i < runs.length; i++) {
+    player.goTo(i);
+    seen.push(observe(player));
+  }
+  return seen;
+}
+
+const CORRECTED = 'was corrected after this link was made';
+
+/** The only links whose moment a correction changed: a read of the two-phase write can now take a second round. */
+const CHANGED_BY_CORRECTION = /^#\/lesson\/quorums-two-phases\/(now\?beat=1$|worst)/;
+
+/** A rewrite that keeps nothing of a lesson except its id. */
+const stub = parsed('## New\n\nS1 crashes.\n=> crash S1\n');
+const rewritten = sourceWith((lesson): Lesson => ({ ...stub, id: lesson.id }));
+
+describe.each(releases.filter((release) => release !== '4cb0802'))('lesson links of %s', (release) => {
+  describe.each([
+    ['today', sourceWith()],
+    ['after a complete rewrite', rewritten],
+  ])('%s', (_, source) => {
+    it.each(byLesson(release))(
+      '%s: open the same moment, except for listed corrections, which show a notice',
+      async (_lesson, links) => {
+        for (const [link, ...seen] of links.filter(([one]) => namesMoment(routeOf(one) as LessonRoute))) {
+          const { lessonPlayer, warning } = await openLink(link, source);
+          const { lesson, also } = routeOf(link) as LessonRoute;
+          // The short link carries the changed what-if as a second branch.
+          const isChanged =
+            release === '11bb933' &&
+            (CHANGED_BY_CORRECTION.test(link) ||
+              (lesson === 'quorums-two-phases' && also?.startsWith('23.') === true));
+          if (!isChanged) expect(seenOn(lessonPlayer), link).toEqual(seen);
+          if (isChanged || warning !== undefined) expect(warning, link).toContain(CORRECTED);
+        }
+      },
+    );
+  });
+});
+
+it.each(releases)(
+  'a link without a query to any step of %s opens the current lesson, with no notice',
+  async (release) => {
+    for (const { id, steps } of await releasedLessons(release))
+      for (const step of steps) {
+        const { lessonPlayer, warning } = await openLink(`#/lesson/${id}/${step.id}`);
+        const [lesson, stepId, stop] = currentStop(id, step.id);
+        const shown = lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!;
+        expect([
+          lessonPlayer.lesson.id,
+          shown.id,
+          shown.stops![lessonPlayer.currentStop().stopNumber],
+          warning,
+        ]).toEqual([lesson, stepId, stop ?? shown.stops![0], undefined]);
+      }
+  },
+);
+
+// Where the two releases disagree about the moment, 11bb933 takes precedence.
+it.each(byLesson('4cb0802'))('links of 4cb0802 to %s open their step', async (lesson, links) => {
+  for (const [link] of links) {
+    const { step } = routeOf(link) as LessonRoute;
+    const { lessonPlayer } = await openLink(link);
+    const expected = isArchived(lessonPlayer.lesson.id)
+      ? [lesson, step]
+      : currentStop(lesson, step!).slice(0, 2);
+    expect(
+      [plainId(lessonPlayer.lesson.id), lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!.id],
+      link,
+    ).toEqual(expected);
+  }
+});
+
+it.each(releases)('lab links of %s open the same moment', (release) => {
+  const links = ['lab-links', 'setup-links', 'fault-links']
+    .filter((name) => releasesWith(name).includes(release))
+    .flatMap((name) => fixture<LinkFixture[]>(release, name));
+  const different = links.flatMap(([link, seen]) => {
+    const route = routeOf(link);
+    if (route.page !== 'lab') return [link];
+    const { player, warnings } = atOnce(openingPlayer(protocols[route.protocol]!, route));
+    const isFine =
+      observe(player) === seen &&
+      warnings.every((warning) => warning.includes(CORRECTED) || warning.includes('was set directly'));
+    return isFine ? [] : [`${route.protocol}/${route.scenario}`];
+  });
+  // These scenarios changed between the two releases, and 11bb933 takes precedence.
+  const superseded = release === '4cb0802' ? /^(paxos\/|raft\/figure-7$)/ : /^$/;
+  expect(different.filter((scenario) => !superseded.test(scenario))).toEqual([]);
+});
+
+it.each(releasesWith('why-links'))(
+  '“Why?” links of %s open their moment, and an answer that cites the same rule',
+  async (release) => {
+    for (const { link, seen, rule } of fixture<WhyFixture[]>(release, 'why-links')) {
+      const route = routeOf(link);
+      const { player } =
+        route.page === 'lab'
+          ? atOnce(openingPlayer(protocols[route.protocol]!, route))
+          : (await openLink(link)).lessonPlayer;
+      const { index, why = '' } = player.store.getState();
+      const answer = answerTo(player.run(), index, why);
+      expect
+        .soft([observe(player), answer !== undefined, answer?.rule?.id], link)
+        .toEqual([seen, true, rule]);
+    }
+  },
+);
+
+describe('a link to a lesson that has changed', () => {
+  const link = '#/lesson/raft-log-repair/nap?beat=4&from=106&do=106.280.crash.S2&at=107';
+
+  it('can be shared again from the replay', async () => {
+    const { lessonPlayer } = await openLink(link, rewritten);
+    expect(isArchived(lessonPlayer.lesson.id)).toBe(true);
+    const again = await openLink(addressOf(lessonPlayer), rewritten);
+    expect(seenOn(again.lessonPlayer)).toEqual(seenOn(lessonPlayer));
+  });
+
+  it('opens the current lesson with a notice where a replay would not do', async () => {
+    const { lessonPlayer, warning } = await openLink(link, rewritten, false);
+    expect([lessonPlayer.lesson.id, lessonPlayer.isOnScript()]).toEqual(['raft-diverging-logs', true]);
+    expect(warning).toContain('nearest moment');
+  });
+
+  it('opens the nearest moment and says so if the released script can no longer be played', async () => {
+    const raft = protocols.raft!;
+    const rules = Object.entries(raft.kinds).map(([name, kind]) => [name, { ...kind, rules: {} }] as const);
+    const inert = { ...raft, kinds: Object.fromEntries(rules) };
+    const { lessonPlayer, warning } = await openLink(link, {
+      ...sourceOf(stub),
+      protocol: () => Promise.resolve(inert),
+    });
+    expect(lessonPlayer.lesson.title).toBe('New');
+    expect(warning).toContain('nearest moment');
+  });
+});
+
+it.each(['all', 'works', 'crash', 'one-round'])('redirects consensus-problem/%s', async (step) => {
+  const { lessonPlayer } = await openLink(`#/lesson/consensus-problem/${step}`);
+  expect([lessonPlayer.lesson.id, lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!.id]).toEqual(
+    currentStop('deciding-in-rounds', step).slice(0, 2),
+  );
+});

@@ -1,0 +1,95 @@
+/** Lectures, assignments, practice problems and class journals of the releases that have them. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { openMemoryStore } from '../../node/class-server/memory-store.ts';
+import { Rooms } from '../../node/class-server/rooms.ts';
+import {
+  type JournalFixture,
+  type LectureFixture,
+  type PracticeFixture,
+  problemHash,
+} from '../../../tools/release/teaching-fixtures.ts';
+import type { TeachingFixture } from '../../../tools/release/teaching-storage.ts';
+import { fixture, protocols, releasesWith } from '../../../tools/release/test-support.ts';
+import { readResults } from '../../app/teach/assign/results/results-file.ts';
+import { currentWork, scored, totalsOf } from '../../app/teach/assign/scoring.ts';
+import { assignmentOf } from '../../app/teach/assign/student/session.ts';
+import { browserStorage } from '../../app/teach/assign/student/storage.ts';
+import { readWork } from '../../app/teach/assign/student/suspend-data.ts';
+import { prepareLecture } from '../../app/teach/lectures/content/load-lecture.ts';
+import { parseLecture } from '../lecture/parse.ts';
+import { withInferredReleases } from '../lecture/releases.ts';
+import { problemKinds } from '../practice/catalog.ts';
+import { generateProblem } from '../practice/generate.ts';
+import { grade } from '../practice/grade.ts';
+import { CLASS_LIMITS } from '../../playback/voting/limits.ts';
+
+describe.each(releasesWith('teaching'))('of %s', (release) => {
+  const teaching = fixture<TeachingFixture>(release, 'teaching');
+
+  it.each(fixture<LectureFixture[]>(release, 'lectures').map((one) => [one.lecture.id, one] as const))(
+    'the lecture %s reads as it did, and every item plays',
+    { tags: 'slow' },
+    async (id, { text, lecture }) => {
+      const parsed = parseLecture(text);
+      expect(parsed).toMatchObject({ lecture, problems: [] });
+      const { items } = await prepareLecture(id, await withInferredReleases(parsed.lecture!));
+      // Pages need a browser, and are opened by `e2e/upgrade.spec.ts`.
+      expect(items.flatMap(({ item, error }) => (item.kind === 'page' ? [] : (error ?? [])))).toEqual([]);
+    },
+  );
+
+  it(
+    'practice links show the same problems, and their answers are still correct',
+    { tags: release === releasesWith('teaching')[0] ? [] : 'slow' },
+    () => {
+      for (const { kind, seed, hash, answers } of fixture<PracticeFixture[]>(release, 'practice')) {
+        const problem = generateProblem(kind, seed, protocols[problemKinds[kind].protocol]!);
+        const results = problem.parts.map((part, i) => grade(part, answers[i]!).result);
+        expect([problemHash(problem), results], `${kind}/${seed}`).toEqual([
+          hash,
+          answers.map(() => 'correct'),
+        ]);
+      }
+    },
+  );
+
+  it('SCORM state, a browser’s work and a results file keep their points and percentage in a new export', async () => {
+    const items = new Map(Object.entries(teaching.assignmentStorage));
+    vi.stubGlobal('localStorage', { getItem: (name: string) => items.get(name) ?? null });
+    const lecture = parseLecture(teaching.lectureText).lecture!;
+    const { exercises, editions } = await assignmentOf(await prepareLecture(lecture.id, lecture));
+    const results = readResults(new TextEncoder().encode(teaching.resultsFile), 'results.json');
+    if (typeof results === 'string') throw new Error(results);
+    const totals = totalsOf(results.exercises);
+    expect(`Results: ${totals.points} of ${totals.outOf}`).toBe(teaching.score);
+    expect(totals).toMatchObject({ answered: 2, percent: Number(teaching.scorm['cmi.core.score.raw']) });
+    for (const work of [
+      readWork(teaching.scorm['cmi.suspend_data']!)!,
+      readWork(results.work)!,
+      browserStorage(lecture.id, exercises, results.student).read(),
+    ])
+      expect(totalsOf(scored(exercises, currentWork(exercises, work, editions), editions))).toEqual(totals);
+  });
+
+  it('a class journal keeps its votes, and its room stays open', async () => {
+    const { written, text, control, phone, polls } = fixture<JournalFixture>(release, 'class-journal');
+    const folder = mkdtempSync(join(tmpdir(), 'parley-journal-'));
+    writeFileSync(join(folder, 'journal'), text);
+    const clock = vi.spyOn(Date, 'now').mockReturnValue(written + 1000);
+    onTestFinished(() => {
+      clock.mockRestore();
+      rmSync(folder, { recursive: true });
+    });
+    const store = await openMemoryStore(join(folder, 'journal'), CLASS_LIMITS.records);
+    const rooms = new Rooms(store, CLASS_LIMITS);
+    expect((await rooms.results(control)).polls).toMatchObject(polls);
+    const { code } = control;
+    await rooms.join({ code, phone });
+    await rooms.vote({ code, phone, vote: { poll: 'q2', round: 0, choices: [1], seq: 2 } });
+    expect((await rooms.status(control)).tally!.counts[0]).toEqual([0, 2, 1]);
+    await store.close();
+  });
+});

@@ -1,0 +1,22 @@
+/** The `rev` of a link: `ENGINE` in the lab, `ENGINE.SCRIPT.MOMENT` in a lesson. */
+import { fingerprint, fold } from '../../engine/fingerprint.ts';
+import type { World } from '../../engine/world.ts';
+import type { Lesson } from '../lesson/lesson.ts';
+import { withReleasedFields } from './state-fields.ts';
+
+/** Increases when a released protocol or scenario changes its behavior; see `corrections.ts`. Links without one have 1. */
+export const ENGINE_REVISION = 5;
+
+/** Lets a later version tell whether it shows the same moment, even if it has no archive of the lesson's script. */
+export const momentCheck = (world: World): string =>
+  (fold(fingerprint(withReleasedFields(world)), world.now) % 36 ** 3).toString(36);
+
+/** The prefix that all links into this version of a lesson share. */
+const prefixOf = ({ script = '' }: Lesson): string => `${ENGINE_REVISION}.${script}.`;
+
+/** The revision of a link that shows `world`, or that branches off there. */
+export const revisionAt = (lesson: Lesson, world: World): string => prefixOf(lesson) + momentCheck(world);
+
+/** Whether a link was made with this engine and this script, so that its numbers can be used as they are. */
+export const isCurrent = (rev: string | undefined, lesson: Lesson): boolean =>
+  rev?.startsWith(prefixOf(lesson)) === true;

@@ -1,0 +1,349 @@
+/** The tests of the three stages of Paxos. */
+import type { Message, NodeId } from '../../../engine/world.ts';
+import type { Test } from '../exercise.ts';
+import { type TestCluster, quorum } from '../testing/cluster.ts';
+import {
+  challenge,
+  choose,
+  expectFinished,
+  expectLearned,
+  propose,
+  retry,
+  stateOf,
+  submit,
+} from './moves.ts';
+
+const anyServer = (c: TestCluster): NodeId => c.rng.pick(c.ids)!;
+
+function learnsEverywhere(c: TestCluster, proposer: NodeId): void {
+  const value = submit(c, proposer);
+  const only = c.running.length < c.ids.length ? ' with a bare majority running' : '';
+  expectLearned(c, c.running, `after ${proposer} was given ${value}${only}`);
+}
+
+/** A proposer starts several ballots that reach nobody else, so that its next is higher than any other so far. */
+function raiseBallot(c: TestCluster, id: NodeId): void {
+  for (let i = 0; i < 3; i++) c.exchange([id], () => retry(c, id));
+}
+
+/** S1 completes phase 1 without its own acceptor, if the design lets it. Returns copies of the promises, still in flight. */
+function copyPromises(c: TestCluster): readonly Message[] {
+  const answers = (): readonly Message[] => c.others('S1').flatMap((id) => c.messages(id, 'S1'));
+  submit(c, 'S1');
+  for (const id of c.others('S1')) c.deliver(c.messages('S1', id));
+  const promises = answers();
+  c.duplicate(promises);
+  c.deliver(promises);
+  return answers();
+}
+
+/** S5 accepts a ballot whose Prepare it has missed, perhaps restarts, and then gets the Accept of a lower ballot. */
+function overtakePrepare(c: TestCluster, restarts: boolean): void {
+  const first = propose(c, 'S1', ['S1', 'S2', 'S3']);
+  const second = propose(c, 'S2', ['S2', 'S3', 'S4']);
+  c.deliver(second('S2', 'S3', 'S5'));
+  if (restarts) c.restart('S5');
+  c.deliver(first('S5'));
+  challenge(c, 'S4', ['S1', 'S4', 'S5']);
+}
+
+/** A promise that reports another value arrives when S1 has already proposed its own. */
+function reportLate(c: TestCluster): void {
+  propose(c, 'S5', ['S3', 'S4', 'S5']);
+  const accepts = propose(c, 'S1', ['S1', 'S2', 'S3'])('S5');
+  const prepares = c.messages('S1', 'S5').filter(({ id }) => !accepts.some((one) => one.id === id));
+  c.exchange(c.ids, () => c.deliver(prepares));
+}
+
+/** S1 starts a higher ballot after another value was chosen. The promises for its first one say nothing about that. */
+function startOver(c: TestCluster): void {
+  propose(c, 'S1', ['S1', 'S2', 'S3']);
+  choose(c, 'S5', ['S3', 'S4', 'S5']);
+  raiseBallot(c, 'S1');
+  c.exchange(c.ids, () => retry(c, 'S1'));
+}
+
+export const oneProposerTests: readonly Test[] = [
+  {
+    id: 'learns',
+    kind: 'timed',
+    title: 'Every server learns the proposed value',
+    play: (c) => learnsEverywhere(c, anyServer(c)),
+  },
+  {
+    id: 'bare-majority',
+    kind: 'timed',
+    title: 'A majority is enough',
+    play(c) {
+      const proposer = anyServer(c);
+      c.crash(...c.rng.sample(c.others(proposer), c.majority - 1));
+      learnsEverywhere(c, proposer);
+    },
+  },
+  {
+    id: 'repeated-replies',
+    kind: 'schedule',
+    title: 'Learns nothing from a minority, however often it replies',
+    play(c) {
+      const minority = c.ids.slice(0, c.majority - 1);
+      const accepts = propose(c, 'S1', c.ids)(...minority);
+      c.duplicate(accepts);
+      c.deliver(accepts);
+      c.duplicate(c.world.inFlight.filter(({ from }) => minority.includes(from)));
+      c.exchange(minority, () => c.deliver(c.world.inFlight.filter(({ to }) => minority.includes(to))));
+    },
+  },
+  {
+    id: 'early-learner',
+    kind: 'search',
+    title: 'Search for a value that is learned too early',
+    steps: 3_000,
+  },
+];
+
+export const rivalTests: readonly Test[] = [
+  {
+    id: 'adopts',
+    kind: 'schedule',
+    title: 'A later proposer learns the value that is already chosen',
+    play(c) {
+      choose(c, 'S1', quorum(c, 'S1', 'S2'));
+      c.dropAll();
+      c.crash('S1');
+      submit(c, 'S3');
+      // Its first ballots may be too low, and it need not retry by itself yet.
+      for (let i = 0; i < 4 && !c.wait(2, () => stateOf(c, 'S3').learned !== null); i++) retry(c, 'S3');
+      expectLearned(c, ['S3'], 'after the last of its five attempts');
+    },
+  },
+  {
+    id: 'late-accept',
+    kind: 'schedule',
+    title: 'Keeps its promise when an earlier ballot arrives late',
+    play(c) {
+      const [left, right] = [quorum(c, 'S1', 'S2'), quorum(c, 'S2', 'S3')];
+      const first = propose(c, 'S1', left);
+      const second = propose(c, 'S3', right);
+      c.deliver([...first(...left), ...second(...right), ...c.messages('S1', 'S3')]);
+    },
+  },
+  {
+    id: 'highest-report',
+    kind: 'schedule',
+    title: 'Adopts the value of the highest ballot reported',
+    play(c) {
+      propose(c, 'S1', quorum(c, 'S1', 'S2'));
+      choose(c, 'S3', quorum(c, 'S2', 'S3'));
+      // S2 hears of the older proposal last, and S1 hears of it first.
+      for (const id of ['S2', 'S1']) challenge(c, id, quorum(c, 'S1', 'S2'));
+    },
+  },
+  {
+    id: 'accept-promises',
+    kind: 'schedule',
+    title: 'Survives an Accept that overtakes its Prepare',
+    sizes: [5],
+    play: (c) => overtakePrepare(c, false),
+  },
+  {
+    id: 'late-promises',
+    kind: 'schedule',
+    title: 'Survives promises that arrive late or twice',
+    sizes: [5],
+    play(c) {
+      const answersOf = (...ids: readonly NodeId[]): readonly Message[] =>
+        ids.flatMap((id) => c.messages(id, 'S1'));
+      /** If S1 takes these for enough promises, its next messages reach everyone. */
+      const tempt = (answers: readonly Message[]): void => c.exchange(c.ids, () => c.deliver(answers));
+      c.exchange(['S1'], () => submit(c, 'S1'));
+      for (const id of ['S2', 'S3']) c.deliver(c.messages('S1', id));
+      const late = answersOf('S2', 'S3');
+      choose(c, 'S5', ['S3', 'S4', 'S5']);
+      raiseBallot(c, 'S1');
+      tempt(late);
+      c.exchange(['S1'], () => retry(c, 'S1'));
+      c.deliver(c.messages('S1', 'S2').slice(-1));
+      c.duplicate(answersOf('S2'));
+      tempt(answersOf('S2'));
+    },
+    variants: [reportLate, startOver],
+  },
+  {
+    id: 'late-accepted',
+    kind: 'schedule',
+    title: 'Counts only the acceptances of one ballot',
+    sizes: [5],
+    play(c) {
+      c.deliver(propose(c, 'S1', ['S1', 'S2', 'S3'])('S1', 'S2'));
+      const late = c.messages('S2', 'S1');
+      const accepts = propose(c, 'S1', ['S1', 'S3', 'S4']);
+      c.exchange(['S1', 'S3'], () => c.deliver([...accepts('S1', 'S3'), ...late, ...c.messages('S1', 'S1')]));
+    },
+  },
+  {
+    id: 'all-at-once',
+    kind: 'timed',
+    title: 'Agrees when every server proposes',
+    play(c) {
+      c.setUnreliable(true);
+      for (const id of c.rng.sample(c.ids, Infinity)) {
+        submit(c, id);
+        c.wait(c.rng.pick([0, 0.1, 0.3])!);
+      }
+      c.wait(2);
+    },
+  },
+  { id: 'two-values', kind: 'search', title: 'Search for two chosen values', steps: 12_000 },
+];
+
+export const failureTests: readonly Test[] = [
+  {
+    id: 'retries',
+    kind: 'timed',
+    title: 'Keeps trying until a majority answers',
+    play(c) {
+      const proposer = anyServer(c);
+      c.partition([proposer]);
+      submit(c, proposer);
+      // A proposer with a short timer has tried often enough long before that, and its run stays readable.
+      c.wait(
+        3,
+        () =>
+          c.run.branch.moments.filter(({ action }) => action?.kind === 'lose').length >
+          8 * (c.ids.length - 1),
+      );
+      c.heal();
+      expectFinished(c, [proposer], 'after the partition healed');
+    },
+  },
+  {
+    id: 'lost-accepts',
+    kind: 'schedule',
+    title: 'Recovers when phase 2 is lost',
+    play(c) {
+      propose(c, 'S1', c.ids);
+      c.dropAll();
+      expectFinished(c, ['S1'], 'after the last lost message');
+    },
+  },
+  {
+    id: 'overtakes',
+    kind: 'schedule',
+    title: 'Overtakes the ballot of a proposer that has crashed',
+    play(c) {
+      c.exchange(['S1'], () => submit(c, 'S1'));
+      c.exchange(['S3'], () => submit(c, 'S3'));
+      raiseBallot(c, 'S3');
+      propose(c, 'S3', c.others('S1'));
+      c.crash('S3');
+      c.dropAll();
+      expectFinished(c, ['S1'], 'after S3’s crash');
+    },
+  },
+  {
+    id: 'duel',
+    kind: 'timed',
+    title: 'Ends a duel, and every proposer learns the result',
+    play(c) {
+      c.setUnreliable(true);
+      for (const id of c.ids) submit(c, id);
+      c.wait(2);
+      c.setUnreliable(false);
+      expectFinished(c, c.ids, 'after the last lost message');
+    },
+  },
+  {
+    id: 'keeps-promise',
+    kind: 'schedule',
+    title: 'Keeps a promise across a restart',
+    play(c) {
+      const [left, right] = [quorum(c, 'S1', 'S2'), quorum(c, 'S2', 'S3')];
+      const first = propose(c, 'S1', left);
+      const second = propose(c, 'S3', right);
+      c.restart(...quorum(c, 'S2'));
+      c.deliver([...first(...left), ...second(...right)]);
+    },
+  },
+  {
+    id: 'keeps-implied-promise',
+    kind: 'schedule',
+    title: 'Keeps the promise that accepting implies across a restart',
+    sizes: [5],
+    play: (c) => overtakePrepare(c, true),
+  },
+  {
+    id: 'accepted-after-restart',
+    kind: 'schedule',
+    title: 'Survives acceptances that arrive after the proposer’s restart',
+    sizes: [3],
+    play(c) {
+      choose(c, 'S1', c.ids);
+      const replies = (): readonly Message[] => c.others('S1').flatMap((id) => c.messages(id, 'S1'));
+      const originals = replies();
+      c.duplicate(originals);
+      c.exchange(c.ids, () => c.deliver(originals));
+      c.restart('S1');
+      c.exchange(c.ids, () => c.deliver(replies()));
+    },
+  },
+  {
+    id: 'keeps-proposal',
+    kind: 'schedule',
+    title: 'Keeps an accepted proposal across a restart',
+    play(c) {
+      propose(c, 'S1', quorum(c, 'S1', 'S2'));
+      choose(c, 'S3', quorum(c, 'S2', 'S3'));
+      c.restart(...c.ids);
+      challenge(c, 'S1', quorum(c, 'S1', 'S2'));
+    },
+  },
+  {
+    id: 'new-ballot',
+    kind: 'schedule',
+    title: 'Uses no ballot twice, even across a restart',
+    sizes: [3],
+    play(c) {
+      const copies = copyPromises(c);
+      c.deliver(c.messages('S1', 'S2'));
+      c.restart('S1');
+      c.exchange(['S1', 'S3'], () => {
+        submit(c, 'S1');
+        c.deliver(copies);
+      });
+    },
+  },
+  {
+    id: 'promises-after-restart',
+    kind: 'schedule',
+    title: 'Survives promises that arrive after the proposer’s restart',
+    sizes: [3],
+    play(c) {
+      const copies = copyPromises(c);
+      for (const id of ['S2', 'S3']) c.deliver(c.messages('S1', id));
+      c.restart('S1');
+      c.exchange(c.ids, () => c.deliver(copies));
+      challenge(c, 'S3', ['S2', 'S3']);
+    },
+  },
+  {
+    id: 'turmoil',
+    kind: 'timed',
+    title: 'Chooses a value after many partitions and restarts',
+    play(c) {
+      const { rng } = c;
+      c.setUnreliable(true);
+      for (let round = 0; round < 6; round++) {
+        submit(c, anyServer(c));
+        c.wait(rng.pick([0.1, 0.3, 0.5])!);
+        if (rng.chance(0.5)) c.restart(...rng.sample(c.ids, 1 + rng.below(c.ids.length)));
+        else c.partition(rng.sample(c.ids, 1 + rng.below(c.majority - 1)));
+      }
+      c.heal();
+      c.setUnreliable(false);
+      const proposer = anyServer(c);
+      const value = submit(c, proposer);
+      expectFinished(c, [proposer], `after the faults ended and ${proposer} was given ${value}`);
+    },
+  },
+  { id: 'two-values-crash', kind: 'search', title: 'Search for a crash that does harm', steps: 12_000 },
+];

@@ -1,0 +1,113 @@
+/** How the steps and demonstrations of a lecture have changed since they were chosen. */
+import { currentQuestion } from '../compat/redirects.ts';
+import {
+  compareReleases,
+  releasedDemo,
+  releasedStep,
+  currentStepIds,
+  UNRECORDED,
+} from '../compat/released-steps.ts';
+import type { LessonOutline, StepOutline } from '../compat/step-outline.ts';
+import { CURRENT_RELEASE } from '../compat/version.ts';
+import { listInWords } from '../../engine/words.ts';
+import { DEMO_PREFIX } from '../lesson/ids/id.ts';
+import { isFromLesson, type Lecture, type LectureItem } from './lecture.ts';
+import { lacksRelease } from './releases.ts';
+import { findStep, type LessonLibrary } from './targets.ts';
+
+export interface StepChange {
+  /** The index of the item. */
+  readonly index: number;
+  /** A sentence without its full stop. */
+  readonly says: string;
+  /** The item as this release would write it. Absent if the author must first say which release it is from. */
+  readonly accepted?: Pick<LectureItem, 'id' | 'target' | 'title' | 'release'>;
+  /** It now repeats an earlier item, and holds nothing of the author's own. */
+  readonly isRedundant?: boolean;
+}
+
+const placeOf = ({ kind, target, release }: LectureItem): string =>
+  kind === 'demo' ? target : currentStepIds(target, release).join('/');
+
+/** Each is a predicate, such as "asks a new question". */
+function differences(then: StepOutline, now: StepOutline): readonly string[] {
+  const kept = then.asks.map(currentQuestion);
+  const gone = kept.filter((name) => !now.asks.includes(name)).length;
+  const added = now.asks.filter((name) => !kept.includes(name)).length;
+  return [
+    then.title !== now.title && `has become “${now.title}”`,
+    then.run !== now.run && 'shows a different run',
+    ...(gone === 1 && added === 1
+      ? ['asks a different question']
+      : [
+          gone > 0 &&
+            `no longer asks ${kept.length === 1 ? 'its question' : `${gone} of its ${kept.length} questions`}`,
+          added > 0 && `asks ${added === 1 ? 'a new question' : `${added} new questions`}`,
+        ]),
+  ].flatMap((one) => one || []);
+}
+
+async function bothReadings({ target }: LectureItem): Promise<string | undefined> {
+  const [newer, older] = await Promise.all(UNRECORDED.map((release) => releasedStep(target, release)));
+  if (!newer || !older) return undefined;
+  return older.title === newer.title
+    ? `In ${UNRECORDED[0]}, “${newer.title}” ${listInWords(differences(older, newer)) || 'differs'}, compared with ${UNRECORDED[1]}`
+    : `This step is “${older.title}” in ${UNRECORDED[1]}, and “${newer.title}” in ${UNRECORDED[0]}`;
+}
+
+async function currentOutline(
+  item: LectureItem,
+  library: LessonLibrary<LessonOutline>,
+): Promise<StepOutline> {
+  if (item.kind === 'demo') return (await library.load(DEMO_PREFIX + item.target)).steps[0]!;
+  const { lesson, index } = await findStep(item, library);
+  return lesson.steps[index]!;
+}
+
+async function changeOf(
+  { items }: Lecture,
+  index: number,
+  library: LessonLibrary<LessonOutline>,
+): Promise<StepChange | undefined> {
+  const item = items[index]!;
+  if (lacksRelease(item)) {
+    const says = await bothReadings(item);
+    return says === undefined ? undefined : { index, says };
+  }
+  const { id, kind, target, release = CURRENT_RELEASE } = item;
+  if (compareReleases(release, CURRENT_RELEASE) > 0)
+    return {
+      index,
+      says: `This ${kind === 'demo' ? 'demonstration' : 'step'} was chosen in Parley ${release}, and may be different in this older release`,
+      accepted: { id, target, title: item.title, release: CURRENT_RELEASE },
+    };
+  const then = await (kind === 'demo' ? releasedDemo : releasedStep)(target, release);
+  // A target that cannot be found is an error of its own.
+  const now = then && (await currentOutline(item, library).catch(() => undefined));
+  if (!now) return undefined;
+  const twin = items.findIndex((other) => other.kind === kind && placeOf(other) === placeOf(item));
+  const isMerged = twin < index && items[twin]!.target !== target;
+  const changes = [
+    ...differences(then, now),
+    ...(isMerged ? [`is now the same step as item ${twin + 1}`] : []),
+  ];
+  if (changes.length === 0) return undefined;
+  const title = item.title === then.title ? now.title : item.title;
+  return {
+    index,
+    says: `Since ${release}, “${then.title}” ${listInWords(changes)}`,
+    accepted: { id, target: placeOf(item), title, release: CURRENT_RELEASE },
+    isRedundant: isMerged && item.text === '' && item.notes === '' && ['', then.title].includes(item.title),
+  };
+}
+
+/** The lecture must have passed through `withInferredReleases`. The library also loads each `demoOutline`. */
+export async function changesIn(
+  lecture: Lecture,
+  library: LessonLibrary<LessonOutline>,
+): Promise<readonly StepChange[]> {
+  const changes = lecture.items.flatMap(({ kind }, index) =>
+    isFromLesson(kind) ? [changeOf(lecture, index, library)] : [],
+  );
+  return (await Promise.all(changes)).flatMap((change) => change ?? []);
+}

@@ -1,0 +1,169 @@
+/** Reads a lecture file. An error in one item is reported, and the others are still read. */
+import { isSeq } from 'yaml';
+import { isId } from '../../engine/spelling.ts';
+import { extractImages } from '../lesson/files/image-data.ts';
+import { digest } from '../lesson/ids/digest.ts';
+import { idFrom } from '../lesson/ids/id.ts';
+import { limits, megabytes } from '../lesson/limits.ts';
+import { splitFrontMatter } from '../lesson/parser/frontmatter-text.ts';
+import { normalizeText } from '../lesson/parser/typography.ts';
+import { readYaml } from '../lesson/parser/yaml-reader.ts';
+import { inOrder, type Problem, problemAt, type Report } from '../lesson/problem.ts';
+import { isLectureText } from './detect.ts';
+import {
+  derivedId,
+  emptyLecture,
+  FORMAT_VERSION,
+  freeId,
+  type Lecture,
+  type LectureItem,
+  MAX_ITEMS,
+} from './lecture.ts';
+import { divideLines, joinLines } from './private-notes.ts';
+import { readRelease, withRelease } from './releases.ts';
+import { type ItemSection, readSections } from './sections.ts';
+
+export interface ParsedLecture {
+  /** Absent if the file as a whole cannot be used. */
+  readonly lecture?: Lecture;
+  readonly sections: readonly ItemSection[];
+  readonly problems: readonly Problem[];
+  /** Lines that may have been read differently from what their author intended. */
+  readonly notices: readonly Problem[];
+}
+
+const SPLIT = 'split it into several lectures';
+
+const refused = (line: number, message: string, hint: string): ParsedLecture => ({
+  sections: [],
+  notices: [],
+  problems: [problemAt(line, 1, message, hint)],
+});
+
+/** Why a text is too large to be a lecture, if it is. */
+export function oversize(markdown: string): string | undefined {
+  if (markdown.length > limits.fileBytes)
+    return `a lecture has at most ${megabytes(limits.fileBytes)}, including its images`;
+  return extractImages(markdown).text.length > limits.characters
+    ? `a lecture has at most ${limits.characters} characters of text`
+    : undefined;
+}
+
+export function parseLecture(markdown: string): ParsedLecture {
+  const excess = oversize(markdown);
+  if (excess !== undefined) return refused(1, excess, SPLIT);
+  const { text, restore } = extractImages(normalizeText(markdown));
+  if (!isLectureText(text))
+    return refused(1, 'this is not a lecture', `start the file with the three lines ---, lecture: 1 and ---`);
+  const problems: Problem[] = [];
+  const report: Report = (...found) => problems.push(problemAt(...found));
+  const { yaml, firstLine, body } = splitFrontMatter(text.split('\n'), report);
+  const { version, release, ...head } = readHead(yaml, firstLine, report);
+  if (version > FORMAT_VERSION)
+    return refused(
+      firstLine,
+      `this lecture has format version ${version}, from a newer Parley`,
+      `update Parley; if you meant the lecture's number, put it in the title and write lecture: 1`,
+    );
+  const { divided, unclosed, notices: ofNotes } = divideLines(body);
+  // Everything below would be misread, and private notes could end up on a slide.
+  if (unclosed !== undefined)
+    return refused(
+      unclosed + 1,
+      'this block or comment is never closed',
+      'end a block with ``` and a comment with -->',
+    );
+  const notices = [...ofNotes];
+  const notice: Report = (...found) => notices.push(problemAt(...found));
+  const { sections, ...attached } = readSections(divided, { restore, report, notice });
+  if (sections.length > MAX_ITEMS)
+    return refused(sections[MAX_ITEMS]!.line, `a lecture has at most ${MAX_ITEMS} items`, SPLIT);
+  const items = identified(sections, report).map((item) => ({
+    ...item,
+    text: restore(item.text),
+    notes: restore(item.notes),
+  }));
+  const lecture = { ...head, ...attached, items };
+  return {
+    lecture: release === undefined ? lecture : withRelease(lecture, release),
+    sections,
+    problems: inOrder(problems),
+    notices: inOrder(notices),
+  };
+}
+
+interface FrontMatter extends Lecture {
+  readonly version: number;
+  readonly release: string | undefined;
+}
+
+function readHead(yaml: string, firstLine: number, report: Report): FrontMatter {
+  const quoted = yaml
+    .replace(
+      /^(description: +)([^"'|>\n].*: .*)/im,
+      (_, key: string, value: string) => key + JSON.stringify(value),
+    )
+    // As a number, 0.10 would be 0.1.
+    .replace(/^(release: +)([\d.]+)/im, '$1"$2"');
+  const reader = readYaml(quoted, firstLine, report);
+  const entries = reader.entries(reader.root, 'the front matter', [
+    'lecture',
+    'release',
+    'id',
+    'title',
+    'description',
+    'author',
+    'date',
+    'lang',
+  ]);
+  const read = (key: string): string | undefined =>
+    entries.has(key) ? reader.text(entries.get(key)!, key) : undefined;
+  const optional = (key: string): Readonly<Record<string, string>> => {
+    const value = entries.get(key);
+    const parts = !value ? [] : isSeq(value.node) ? reader.items(value, key) : [value];
+    const text = parts.flatMap((part) => reader.text(part, key) ?? []).join(', ');
+    return text === '' ? {} : { [key]: text };
+  };
+  const blank = emptyLecture('');
+  const [version, id, title = blank.title] = [Number(read('lecture')), read('id'), read('title')];
+  if (!(version >= 1))
+    report(entries.get('lecture')?.line ?? 1, 1, 'the format version is missing', `write lecture: 1`);
+  if (id !== undefined && !isId(id))
+    report(
+      entries.get('id')!.line,
+      1,
+      `"${id}" is not a valid id`,
+      'use lowercase letters, digits and hyphens',
+    );
+  const release = read('release');
+  return {
+    ...blank,
+    version,
+    release:
+      release === undefined ? undefined : readRelease(release, entries.get('release')!.line, 1, report),
+    id: idFrom(id ?? title) || `lecture-${digest(title, 6)}`,
+    title,
+    description: read('description') ?? '',
+    ...optional('author'),
+    ...optional('date'),
+    lang: read('lang') ?? blank.lang,
+  };
+}
+
+/** The items with their text, and with an id each. */
+function identified(sections: readonly ItemSection[], report: Report): readonly LectureItem[] {
+  const taken = new Set(sections.map(({ item }) => item.id));
+  return sections.map(({ item, line, body }) => {
+    const twin = sections.find((other) => item.id !== '' && other.line < line && other.item.id === item.id);
+    if (twin)
+      report(
+        line,
+        1,
+        `two items have the id "${item.id}"`,
+        `rename this one or the one in line ${twin.line}`,
+      );
+    const id = item.id === '' || twin ? freeId(derivedId(item), taken) : item.id;
+    taken.add(id);
+    return { ...item, ...joinLines(body), id };
+  });
+}

@@ -1,0 +1,39 @@
+/** Finds the step or practice problem that an item refers to. Each function throws an error for the author if there is none. */
+import { currentStepIds } from '../compat/released-steps.ts';
+import { didYouMean } from '../../engine/spelling.ts';
+import { budgets, type TimedLesson } from '../lesson/budgets.ts';
+import { isKindId, isSeed, type KindId, kindIds, MAX_SEED } from '../practice/catalog.ts';
+import type { LectureItem } from './lecture.ts';
+
+export interface LessonLibrary<L extends TimedLesson> {
+  readonly ids: readonly string[];
+  readonly load: (id: string) => Promise<L>;
+}
+
+/** Finds the step that now has the content which the item named in its release. */
+export async function findStep<L extends TimedLesson>(
+  { target, release }: Pick<LectureItem, 'target' | 'release'>,
+  { ids, load }: LessonLibrary<L>,
+): Promise<{ readonly lesson: L; readonly index: number; readonly seconds: number }> {
+  const [id, step] = currentStepIds(target.slice(0, 200), release);
+  if (!ids.includes(id))
+    throw new Error(`there is no lesson "${id}"; ${didYouMean(id, ids) ?? 'replace or remove this item'}`);
+  const lesson = await load(id);
+  const steps = lesson.steps.map((one) => one.id);
+  const index = steps.indexOf(step);
+  if (index < 0)
+    throw new Error(
+      `the lesson "${id}" has no step "${step}"; ${didYouMean(step, steps) ?? `use one of: ${steps.join(' ')}`}`,
+    );
+  return { lesson, index, seconds: Math.round(budgets(lesson)[index]!) };
+}
+
+export function findProblem(target: string): { readonly kind: KindId; readonly seed: number } {
+  const [kind = '', number = '1'] = target.slice(0, 200).split('/');
+  if (!isKindId(kind))
+    throw new Error(
+      `there are no practice problems called "${kind}"; ${didYouMean(kind, kindIds) ?? `use one of: ${kindIds.join(' ')}`}`,
+    );
+  if (!isSeed(Number(number))) throw new Error(`"${number}" is not a problem number; use 1 to ${MAX_SEED}`);
+  return { kind, seed: Number(number) };
+}

@@ -1,0 +1,326 @@
+/** The parsed form of a lesson, as plain JSON. */
+import type { WeakeningLabel } from '../../engine/protocol.ts';
+import type { Inline, Prose } from './rich-text.ts';
+import type { panels, Picture } from './picture.ts';
+
+export * from './rich-text.ts';
+
+export interface Lesson {
+  readonly id: string;
+  readonly title: string;
+  /** The id of the protocol it plays. */
+  readonly protocol: string;
+  readonly level: Level;
+  /** How long it takes to teach. */
+  readonly minutes: number;
+  /** What a reader can do afterwards, one sentence each. */
+  readonly objectives: readonly string[];
+  /** The ids of its prerequisites. Default: the previous lesson in its topic. */
+  readonly after?: readonly string[];
+  /** Ids of the syllabus items it covers. */
+  readonly teaches: readonly string[];
+  readonly lang: string;
+  /** The options of its questions are in a fixed pseudorandom order, not in the order of the file. */
+  readonly shuffle?: true;
+  readonly cluster: ClusterSpec;
+  /** A second run, shown beside the first under the same playhead. */
+  readonly beside?: Beside;
+  /** Its own words for the figure's note on a weakened protocol. */
+  readonly weakened?: readonly WeakeningLabel[];
+  readonly steps: readonly Step[];
+  /** The closing exercise. */
+  readonly task?: TaskBlock;
+  /** A user's run that replaces the setup actions of the first step. */
+  readonly priorRun?: PriorRun;
+  /** The hash of its action script, which links carry. Set by `identify`, as are the ids of stops, questions and options. */
+  readonly script?: string;
+  /** The name under which answers and grades are saved, where `id` is only an address in this browser. */
+  readonly identity?: string;
+}
+
+/** A run up to moment `at`, with its user actions encoded as in a link. */
+export interface PriorRun {
+  readonly at: number;
+  readonly userActions: string;
+}
+
+export type Level = 'beginner' | 'intermediate' | 'advanced';
+
+/** The nodes and simulation settings of a lesson. */
+export interface ClusterSpec {
+  /** Names of the nodes; the letters before the number tell their kind. */
+  readonly nodes: readonly string[];
+  /** Names of clients, which come after the nodes. */
+  readonly clients: readonly string[];
+  readonly seed: number;
+  /** One-way latency in virtual ms; the protocol's own if absent. */
+  readonly latency?: readonly [min: number, max: number];
+  /** The probability of message loss. */
+  readonly loss?: number;
+  readonly options: Readonly<Record<string, string | number | boolean>>;
+  /** Held: a timer fires only when the lesson says so. */
+  readonly timers: 'held' | 'run';
+  /** Preset timer lengths by node, in virtual ms. */
+  readonly timeouts: Readonly<Record<string, readonly number[]>>;
+}
+
+/** The settings of the second run in a side-by-side lesson. */
+export interface Beside {
+  readonly protocol: string;
+  /** Its nodes, including clients. Default: those of the first run. */
+  readonly nodes?: readonly string[];
+  readonly options: ClusterSpec['options'];
+  readonly off: readonly string[];
+  /** The figure titles. By default they describe how the runs differ. */
+  readonly titles?: readonly [left: string, right: string];
+}
+
+/** A titled section of a lesson. */
+export interface Step {
+  readonly id: string;
+  readonly title: string;
+  /** How long it takes to teach, in seconds, if the lesson says. */
+  readonly time?: number;
+  /** The line of its heading, from 1. */
+  readonly line: number;
+  /** The panels to show, in order; empty for the defaults. */
+  readonly show: readonly Panel[];
+  /** The main picture, if the author named it. */
+  readonly focus?: Picture;
+  /** The caption under the figure. */
+  readonly fig?: string;
+  /** The initial viewpoint: the figure hides what this node cannot know. */
+  readonly viewpoint?: string;
+  /** The second run is simulated, but only the first is shown. */
+  readonly hidesBeside?: true;
+  /** Its last figure heads the lesson's own page. */
+  readonly isCover?: true;
+  /** The marks and properties that appear in the figure from this step on, as written. */
+  readonly introduces?: readonly string[];
+  /** The marks and the ids of the properties that the figure still leaves out. */
+  readonly hidden?: readonly string[];
+  /** Preceding skipped steps, which are simulated but not shown. */
+  readonly skippedSteps?: readonly Step[];
+  /** Questions that it answers, in a student's words. Only search reads them. */
+  readonly answers?: readonly string[];
+  /** Stays on screen when an explanation takes the place of the blocks. */
+  readonly notice?: Prose;
+  readonly blocks: readonly Block[];
+  /** The id of each of its stops, unique within the step. */
+  readonly stops?: readonly string[];
+  /** For each stop, what the projector shows in place of its text; empty for a stop without a headline. */
+  readonly headlines?: readonly (readonly Inline[])[];
+}
+
+/** The marks that a lesson can hide. `fields` are the numbers that messages carry, and `bound` is the generals' fault bound. */
+export const FIGURE_MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'fields', 'bound'] as const;
+
+/** All steps in order, including skipped ones. */
+export const allSteps = ({ steps }: Pick<Lesson, 'steps'>): readonly Step[] =>
+  steps.flatMap((step) => [...(step.skippedSteps ?? []), step]);
+
+/** Index of the step with that id or, if none has it, that number (from 1); -1 if there is none. */
+export function stepCalled({ steps }: { readonly steps: readonly Pick<Step, 'id'>[] }, name: string): number {
+  const named = steps.findIndex(({ id }) => id === name);
+  return named < 0 && steps[Number(name) - 1] ? Number(name) - 1 : named;
+}
+
+/** A quorum system to draw instead of the network: `weights:3+1+1` or `grid:3x3`. */
+type QuorumDiagram = `${'weights' | 'grid'}:${string}`;
+export type Panel = (typeof panels)[number] | QuorumDiagram;
+
+/** A part of a step. `line` is where it begins in the file, from 1. */
+export type Block =
+  | {
+      readonly kind: 'prose';
+      readonly line: number;
+      readonly prose: Prose;
+      /** The panels that it is about. */
+      readonly topics?: readonly Picture[];
+    }
+  /** Actions, one per line. */
+  | {
+      readonly kind: 'do';
+      /** The explicit id, if the author wrote one. */
+      readonly id?: string;
+      readonly line: number;
+      readonly lines: readonly ScriptLine[];
+      /** Allows more events than a viewer can follow individually. */
+      readonly montage?: true;
+      /** The open question is checked and its answer shown at this stop. */
+      readonly reveal?: true;
+    }
+  /** Claims that must hold at this point, one per line. */
+  | { readonly kind: 'check'; readonly line: number; readonly claims: readonly ScriptLine[] }
+  /** Node states to set directly, one per line. */
+  | {
+      readonly kind: 'given';
+      /** The explicit id, if the author wrote one. */
+      readonly id?: string;
+      readonly line: number;
+      readonly lines: readonly ScriptLine[];
+      readonly impossible: boolean;
+    }
+  | Prediction
+  | FigureBlock
+  | NoteBlock;
+
+/** What the picture of its stop shows, one thing per line. */
+export interface FigureBlock {
+  readonly kind: 'figure';
+  readonly line: number;
+  readonly lines: readonly ScriptLine[];
+  /** Replaces the step's caption. */
+  readonly caption?: string;
+  /** Its caption in the article and the handout, which print only the figures that have one. */
+  readonly article?: string;
+  /** The main picture, if the author named it or the lines call for one. */
+  readonly focus?: Picture;
+}
+
+export interface NoteBlock {
+  readonly kind: 'note';
+  readonly line: number;
+  readonly note: NoteKind;
+  readonly prose: Prose;
+}
+
+/** Whether a block is a note that students read on their own, but that the projector does not show. */
+export const isStudyNote = (
+  block: Block,
+): block is NoteBlock & { readonly note: 'ask' | 'detail' | 'source' } =>
+  block.kind === 'note' && block.note !== 'speaker' && block.note !== 'key';
+
+/** A speaker note, a likely question with its answer, a key point, a fuller explanation, or a citation. */
+export type NoteKind = 'speaker' | 'ask' | 'key' | 'detail' | 'source';
+
+/** A line of a fenced block. It may begin with `beside:` (the second run) or `both:`. */
+export interface ScriptLine {
+  readonly line: number;
+  /** The column at which the text begins, from 1. */
+  readonly column: number;
+  readonly text: string;
+}
+
+/** A question asked before the simulation continues. */
+export interface Prediction {
+  readonly kind: 'predict';
+  /** Unique within the lesson. */
+  readonly id?: string;
+  readonly line: number;
+  /** The answer is meant to be read from the figure, not predicted. */
+  readonly look?: true;
+  /** A lecturer's own question, which no run answers. */
+  readonly unscripted?: true;
+  /** The main picture from the question until its answer, if the author named it. */
+  readonly focus?: Picture;
+  /** The panels that it is about. */
+  readonly topics?: readonly Picture[];
+  /** The panels that its answer is about, if they differ. */
+  readonly answerTopics?: readonly Picture[];
+  /** One option, several, a node in the figure, or a log. */
+  readonly pick: 'one' | 'many' | 'node' | 'log';
+  readonly question: readonly Inline[];
+  readonly options: readonly Option[];
+  /** The explanation of the correct answer. */
+  readonly why: readonly Inline[];
+  /** Where the literature supports that explanation. */
+  readonly source?: readonly Inline[];
+}
+
+/** One answer to a question. */
+export interface Option {
+  /** Unique within the question. */
+  readonly id?: string;
+  readonly line: number;
+  readonly text: readonly Inline[];
+  readonly right: boolean;
+  /** The claim that verifies `right`. Absent in reasoned questions and polls. */
+  readonly claim?: ScriptLine;
+  /** Feedback for students who choose it. */
+  readonly because?: readonly Inline[];
+  /** For an incorrect option: the condition under which it comes true, and the actions that show it. */
+  readonly possible?: { readonly condition: readonly Inline[]; readonly actions: ScriptLine };
+}
+
+/** Whether the answer rests on an argument and its source rather than on the simulation. */
+export const isReasoned = ({ source, options }: Prediction): boolean =>
+  source !== undefined && options.every(({ claim }) => !claim);
+
+/** A poll has no correct answer. */
+export const isPoll = ({ options }: Prediction): boolean => !options.some(({ right }) => right);
+
+/** Whether exactly the correct options were picked. */
+export const isCorrectAnswer = ({ options }: Prediction, picked: readonly number[]): boolean =>
+  options.every(({ right }, i) => right === picked.includes(i));
+
+/** Whether several options can be selected. */
+export const takesMany = ({ pick, options }: Prediction): boolean =>
+  pick === 'many' || options.filter(({ right }) => right).length > 1;
+
+/**
+ * The moves that a task can allow. `settle` delivers all messages, `ask` is a client request, and `tell` is
+ * any command.
+ */
+export const moveKinds = [
+  'deliver',
+  'drop',
+  'duplicate',
+  'crash',
+  'restart',
+  'timeout',
+  'ask',
+  'tell',
+  'cut',
+  'turn',
+  'forge',
+  'settle',
+  'pause',
+  'clock',
+  'disk',
+  'slow',
+  'switch',
+] as const;
+export type MoveKind = (typeof moveKinds)[number];
+
+/** A claim of a task, with the feedback that students get when it stands in their way. */
+export interface TaskClaim extends ScriptLine {
+  readonly feedback?: readonly Inline[];
+}
+
+/** An attempt that tests a task: another valid solution, or a near miss. */
+export interface TaskCase {
+  readonly line: number;
+  readonly accepted: boolean;
+  readonly moves: readonly ScriptLine[];
+}
+
+/** An exercise in which students drive the simulation to a goal. */
+export interface TaskBlock {
+  readonly kind: 'task';
+  readonly line: number;
+  /** The one-line instruction. */
+  readonly text: readonly Inline[];
+  /** Further instructions. */
+  readonly more: readonly Inline[];
+  /** Setup actions, run after the lesson's own script. */
+  readonly begin: readonly ScriptLine[];
+  /** The goals, which must all hold at once. */
+  readonly claims: readonly TaskClaim[];
+  /** An attempt fails once any of these has been true. */
+  readonly never?: readonly TaskClaim[];
+  readonly cases?: readonly TaskCase[];
+  readonly hints: readonly (readonly Inline[])[];
+  /** A reference solution, which proves the task solvable and supplies move hints. */
+  readonly solution: readonly ScriptLine[];
+  /** The explanation shown once it is solved. */
+  readonly why: readonly Inline[];
+  /** The panels to show, in order; empty: those of the last step. */
+  readonly show: readonly Panel[];
+  /** It is played on the second run of the lesson. */
+  readonly beside?: true;
+  /** The move limit. */
+  readonly moves?: number;
+  /** The allowed moves. Default: all. */
+  readonly only?: readonly MoveKind[];
+}

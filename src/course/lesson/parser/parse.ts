@@ -1,0 +1,157 @@
+/** Parses the text of a lesson. Never throws: the result is a lesson or a list of errors. */
+import { messageOf } from '../../../engine/words.ts';
+import type { ScanContext } from './context.ts';
+import { splitFrontMatter } from './frontmatter-text.ts';
+import { type FrontMatter, type ParseOptions, readFrontMatter } from './frontmatter.ts';
+import { withHiddenMarks } from './hidden-marks.ts';
+import { idFrom } from '../ids/id.ts';
+import { identify } from '../ids/assign-ids.ts';
+import { extractImages } from '../files/image-data.ts';
+import type { Lesson, Step } from '../lesson.ts';
+import { imageBudget, tooLarge, tooLong } from '../limits.ts';
+import { definitionsIn, parseMarkdown } from './markdown.ts';
+import { inOrder, type Problem, problemAt, type Report } from '../problem.ts';
+import { plainProse } from '../rich-text.ts';
+import { scan } from './scan.ts';
+import { scriptMatcher } from './script-match.ts';
+import { readSteps } from './steps.ts';
+import { normalizeText } from './typography.ts';
+import { stopOutlinesOf } from '../stops.ts';
+import { shuffled } from './shuffle.ts';
+import { withDefaultPictures } from '../default-pictures.ts';
+
+/** A lesson, or the errors in its text. */
+export type Parsed = {
+  /** Advice on length and timing. */
+  readonly warnings: readonly Problem[];
+  /** Text that may have been read differently from what its author intended. */
+  readonly notices: readonly Problem[];
+} & (
+  | { readonly ok: true; readonly lesson: Lesson }
+  | {
+      readonly ok: false;
+      readonly problems: readonly Problem[];
+      /** The part that could be parsed, for finding further errors. It must not be played. */
+      readonly draft?: Lesson;
+    }
+);
+
+/** A step with more words than this is hard to read on a projector. */
+export const MAX_WORDS = 62;
+
+const collect =
+  (list: Problem[]): Report =>
+  (...found) =>
+    list.push(problemAt(...found));
+
+/** Parses a lesson's Markdown, within the size limits. */
+export function parseLesson(markdown: string, known: ParseOptions = {}): Parsed {
+  const problems: Problem[] = [];
+  const warnings: Problem[] = [];
+  const notices: Problem[] = [];
+  const [report, warn, notice] = [collect(problems), collect(warnings), collect(notices)];
+  let draft: Lesson | undefined;
+  try {
+    const text = normalizeText(markdown);
+    const long = tooLong(text);
+    if (long) return { ok: false, problems: [long], warnings, notices };
+    draft = read(text, known, { report, notice }, warn);
+    const large = tooLarge(draft);
+    if (large.length > 0) return { ok: false, problems: large, warnings: [], notices: [] };
+    draft = withDefaultPictures(identify(draft, report));
+    if (draft.shuffle) draft = shuffled(draft);
+  } catch (error) {
+    report(1, 1, `this file cannot be read: ${messageOf(error)}`);
+  }
+  const remarks = { warnings: inOrder(warnings), notices: inOrder(notices) };
+  if (draft && problems.length === 0) return { ok: true, lesson: draft, ...remarks };
+  return { ok: false, problems: inOrder(problems), ...remarks, ...(draft && { draft }) };
+}
+
+const protocolsOf = ({ protocol, beside }: Pick<FrontMatter, 'protocol' | 'beside'>): readonly string[] => [
+  protocol,
+  ...(beside ? [beside.protocol] : []),
+];
+
+/** The ids of the protocols in the front matter, so that they can be loaded before the lesson is parsed. */
+export function protocolsNamedIn(markdown: string, known: ParseOptions): readonly string[] {
+  const text = normalizeText(markdown);
+  if (tooLong(text)) return [];
+  const ignore = collect([]);
+  try {
+    return protocolsOf(readFrontMatter(splitFrontMatter(text.split('\n'), ignore).yaml, 1, known, ignore));
+  } catch {
+    // parseLesson reports the error.
+    return [];
+  }
+}
+
+function read(
+  markdown: string,
+  known: ParseOptions,
+  { report, notice }: Omit<ScanContext, 'matcher'>,
+  warn: Report,
+): Lesson {
+  const { text, restore } = extractImages(markdown);
+  const { yaml, firstLine, body } = splitFrontMatter(text.split('\n'), report);
+  const { hide, ...head } = readFrontMatter(yaml, firstLine, known, report);
+  const protocols = (known.loaded ?? []).filter(({ id }) => protocolsOf(head).includes(id));
+  const matcher = scriptMatcher(protocols, [
+    ...head.cluster.nodes,
+    ...head.cluster.clients,
+    ...(head.beside?.nodes ?? []),
+  ]);
+  const { source, actions } = scan(body, { report, notice, matcher });
+  const tree = parseMarkdown(source.join('\n'));
+  const { title, steps, task } = readSteps(tree.children, actions, {
+    report,
+    notice,
+    matcher,
+    source,
+    definitions: definitionsIn(tree),
+    restoreImages: imageBudget(restore),
+    lang: head.lang,
+  });
+  for (const step of steps) warnOfLength(step, warn);
+  if (head.minutes > 0) warnOfTime(head.minutes, steps, warn);
+  const called = head.title || title;
+  return {
+    ...head,
+    title: called,
+    id: head.id || idFrom(called) || 'lesson',
+    minutes: head.minutes || minutesOf(steps),
+    steps: withHiddenMarks(steps, hide, protocols, report),
+    ...(task && { task }),
+  };
+}
+
+/** The total duration in whole minutes. An untimed step counts as one. */
+const minutesOf = (steps: readonly Step[]): number =>
+  Math.max(1, Math.round(steps.reduce((sum, { time = 60 }) => sum + time, 0) / 60));
+
+/** The projector shows one stop at a time, so a step as a whole may be of any length. */
+function warnOfLength(step: Step, warn: Report): void {
+  for (const { blocks } of stopOutlinesOf(step, 0)) {
+    const prose = step.blocks.slice(...blocks).filter((block) => block.kind === 'prose');
+    const words = prose.flatMap((block) => plainProse(block.prose).split(/\s+/)).length;
+    if (words > MAX_WORDS)
+      warn(
+        prose[0]!.line,
+        1,
+        `this stop has ${words} words`,
+        `about ${MAX_WORDS} fit on a projector; move the rest into a > [!detail] note`,
+      );
+  }
+}
+
+function warnOfTime(minutes: number, steps: readonly Step[], warn: Report): void {
+  if (steps.some(({ time }) => time === undefined)) return;
+  const sum = steps.reduce((seconds, { time = 0 }) => seconds + time, 0) / 60;
+  if (Math.abs(sum - minutes) >= 1)
+    warn(
+      1,
+      1,
+      `the steps take ${Math.round(sum)} minutes in total, but the front matter says ${minutes}`,
+      'adjust minutes: or the time= of the steps',
+    );
+}

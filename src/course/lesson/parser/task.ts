@@ -1,0 +1,122 @@
+/** Parses a `task` block: instruction, goals and solution. */
+import { didYouMean } from '../../../engine/spelling.ts';
+import type { Attribute, Attributes } from './attributes.ts';
+import { readPanels } from './heading.ts';
+import type { TaskBlock, MoveKind, Inline, ScriptLine, TaskCase, TaskClaim } from '../lesson.ts';
+import type { Report } from '../problem.ts';
+import type { ParseContext } from './context.ts';
+import { lineOfProse } from './inline.ts';
+import { moveSpellings } from './spellings.ts';
+
+/** The largest allowed move limit. */
+const MAX_MOVES = 60;
+
+/** The rest of a line after a prefix, with its position. */
+function afterPrefix({ line, column, text }: ScriptLine, sign: string): ScriptLine {
+  const rest = text.slice(sign.length);
+  return { line, column: column + text.length - rest.trimStart().length, text: rest.trim() };
+}
+
+/** Actions above the goals (`:=`) are the setup; those below are the solution. */
+export function readTask(
+  lines: readonly ScriptLine[],
+  { moves, only, show }: Attributes['named'],
+  line: number,
+  context: ParseContext,
+): TaskBlock {
+  const { report } = context;
+  const text: ScriptLine[] = [];
+  const begin: ScriptLine[] = [];
+  const claims: TaskClaim[] = [];
+  const never: TaskClaim[] = [];
+  const cases: (TaskCase & { readonly moves: ScriptLine[] })[] = [];
+  const solution: ScriptLine[] = [];
+  const hints: (readonly Inline[])[] = [];
+  let why: readonly Inline[] = [];
+  for (const said of lines) {
+    const [, part, words = ''] = /^(hint|why)\s?:\s*(.*)$/i.exec(said.text) ?? [];
+    const [label = ''] = /^(never|accepts|rejects)\s?:/i.exec(said.text) ?? [];
+    if (said.text.startsWith('=>')) {
+      const move = afterPrefix(said, '=>');
+      if (move.text !== '') (claims.length === 0 ? begin : (cases.at(-1)?.moves ?? solution)).push(move);
+    } else if (said.text.startsWith(':=')) {
+      const claim = afterPrefix(said, ':=');
+      if (solution.length > 0)
+        report(
+          said.line,
+          said.column,
+          'this goal comes after the solution',
+          'move all := lines above the actions that solve the task',
+        );
+      else if (claim.text !== '') claims.push(withFeedback(claim, context));
+    } else if (/^never/i.test(label)) never.push(withFeedback(afterPrefix(said, label), context));
+    else if (label && solution.length > 0)
+      cases.push({ line: said.line, accepted: /^accepts/i.test(label), moves: [] });
+    else if (part?.toLowerCase() === 'why') why = lineOfProse(words, said.line, context);
+    else if (part) hints.push(lineOfProse(words, said.line, context));
+    else if (begin.length + claims.length + hints.length === 0) text.push(said);
+    else
+      report(
+        said.line,
+        said.column,
+        `unexpected "${said.text}"`,
+        'start an action with =>, a goal with :=, a hint with Hint: and the explanation with Why:',
+      );
+  }
+  const [first, ...rest] = text;
+  if (lines.length > 0) {
+    if (!first) report(line, 1, 'this task has no instruction', 'write it in the first line of the block');
+    if (claims.length === 0) report(line, 1, 'this task has no goal', 'write := and the claim');
+    else if (solution.length === 0)
+      report(line, 1, 'this task has no solution', 'add its => actions below the goal');
+  }
+  for (const attempt of cases)
+    if (attempt.moves.length === 0)
+      report(attempt.line, 1, 'this attempt has no moves', 'add its => actions below this line');
+  const most = moves && readMoves(moves, line, report);
+  return {
+    kind: 'task',
+    line,
+    text: first ? lineOfProse(first.text, first.line, context) : [],
+    more: rest[0] ? lineOfProse(rest.map((said) => said.text).join(' '), rest[0].line, context) : [],
+    begin,
+    claims,
+    ...(never.length > 0 && { never }),
+    ...(cases.length > 0 && { cases }),
+    hints,
+    solution,
+    why,
+    show: readPanels(show, line, report),
+    ...(most !== undefined && { moves: most }),
+    ...(only && { only: readMoveKinds(only, line, report) }),
+  };
+}
+
+/** Reads `CLAIM ; feedback`. */
+function withFeedback(written: ScriptLine, context: ParseContext): TaskClaim {
+  const [, text, feedback] = /^(.*?)\s*;\s*(.+)$/.exec(written.text) ?? [];
+  return text && feedback
+    ? { ...written, text, feedback: lineOfProse(feedback, written.line, context) }
+    : written;
+}
+
+function readMoves({ value, column }: Attribute, line: number, report: Report): number | undefined {
+  const moves = /^\d{1,3}$/.test(value) ? Number(value) : 0;
+  if (moves >= 1 && moves <= MAX_MOVES) return moves;
+  report(line, column, `"${value}" is not a valid number of moves`, `write a number from 1 to ${MAX_MOVES}`);
+  return undefined;
+}
+
+function readMoveKinds({ value, column }: Attribute, line: number, report: Report): readonly MoveKind[] {
+  return value.split(',').flatMap((word) => {
+    const move = moveSpellings.idOf(word);
+    if (!move)
+      report(
+        line,
+        column,
+        `unknown move "${word}"`,
+        didYouMean(word, moveSpellings.names) ?? `use one of: ${moveSpellings.names.join(' ')}`,
+      );
+    return move ?? [];
+  });
+}

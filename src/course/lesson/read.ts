@@ -1,0 +1,49 @@
+/** Reads and checks the text of a lesson with the protocols that it names. Shared by the editor and the command line. */
+import type { Protocol } from '../../engine/protocol.ts';
+import { protocolCalled, protocols } from '../../protocols/index.ts';
+import { parseAsReleased } from './earlier-reading.ts';
+import type { Lesson } from './lesson.ts';
+import { limits, onBudget, within } from './limits.ts';
+import { type Parsed, parseLesson, protocolsNamedIn } from './parser/parse.ts';
+import { type CheckedPlayback, checkClaims } from './checks/check-claims.ts';
+import { checkFigures } from './checks/check-figures.ts';
+import { checkTask } from './checks/check-task.ts';
+
+/**
+ * Loads the protocols that a lesson names, and parses it. `teaches` are the valid syllabus ids, if they are to be checked.
+ * `isCurrent` if the lesson is known to be written for this release.
+ */
+export async function readLesson(
+  text: string,
+  teaches?: readonly string[],
+  isCurrent = false,
+): Promise<Parsed> {
+  const known = { protocols: Object.keys(protocols), ...(teaches && { teaches }) };
+  const loaded = await Promise.all(protocolsNamedIn(text, known).map((id) => protocolCalled(id)));
+  const [protocol, beside] = loaded;
+  const parse = (markdown: string): Parsed =>
+    parseLesson(markdown, { ...known, loaded: loaded.filter((one) => one !== undefined) });
+  return isCurrent || !protocol
+    ? parse(text)
+    : parseAsReleased(text, parse, (lesson) => checkLesson(lesson, protocol, beside).problems);
+}
+
+/** Runs a lesson within the limit on events, and checks its claims, its figures and its task. */
+export function checkLesson(
+  lesson: Lesson,
+  protocol: Protocol,
+  beside: Protocol | undefined,
+): CheckedPlayback {
+  return within({ moments: limits.moments, isOver: () => false }, () => {
+    const playback = checkClaims(lesson, onBudget(protocol), beside && onBudget(beside));
+    return playback.problems.length > 0
+      ? playback
+      : {
+          ...playback,
+          problems: [
+            ...checkFigures(lesson, onBudget(protocol), playback),
+            ...checkTask(lesson, onBudget(protocol), playback),
+          ],
+        };
+  });
+}

@@ -1,0 +1,27 @@
+/** The lesson language stays compatible: every action, claim, figure and task of the released lessons still works. */
+// @module-tag slow: it checks every lesson of each release.
+import { describe, expect, it } from 'vitest';
+import { figureHashes, type FiguresFixture } from '../../../tools/release/figures.ts';
+import { fixture, releasesWith } from '../../../tools/release/fixture-files.ts';
+import { protocolCalled } from '../../protocols/index.ts';
+import { readFigure } from './figure/figure.ts';
+import { problemLine } from './problem.ts';
+import { checkLesson, readLesson } from './read.ts';
+
+describe.each(releasesWith('lesson-files'))('of %s', (release) => {
+  const files = fixture<Record<string, string>>(release, 'lesson-files');
+  const figures = new Map(
+    releasesWith('figures').includes(release) ? fixture<FiguresFixture[]>(release, 'figures') : [],
+  );
+
+  it.each(Object.keys(files))('accepts %s as released', async (file) => {
+    const parsed = await readLesson(files[file]!, undefined, true);
+    if (!parsed.ok) throw new Error(problemLine(file, parsed.problems[0]!));
+    const { lesson } = parsed;
+    const beside = lesson.beside && (await protocolCalled(lesson.beside.protocol));
+    const protocol = (await protocolCalled(lesson.protocol))!;
+    const checked = checkLesson(lesson, protocol, beside);
+    expect(checked.problems.map((problem) => problemLine(file, problem))).toEqual([]);
+    expect(figureHashes(lesson, protocol, checked, readFigure)).toEqual(figures.get(lesson.id) ?? {});
+  });
+});

@@ -1,0 +1,154 @@
+/** The rules that a recording is checked against, with the fields that each needs and the lesson that explains it. */
+import type { Lemma } from '../../../engine/lemma.ts';
+import { coreLemmas } from '../../../protocols/raft/lemmas/core.ts';
+import type { RaftField } from '../mapping/names.ts';
+
+export interface RecordingCheck extends Pick<Lemma, 'name' | 'says' | 'cite'> {
+  /** What a server that breaks it does, in a few words that follow its name. */
+  readonly label: string;
+  /** The usual cause, as a question. */
+  readonly hint: string;
+  readonly needs: readonly RaftField[];
+  readonly lesson: { readonly id: string; readonly step: string; readonly title: string };
+}
+
+const ELECTION = { id: 'raft-one-leader', title: 'Raft leader election' };
+const VOTES = { id: 'raft-terms-and-votes', title: 'Terms, randomized timeouts and persistent votes' };
+const OLD_LEADERS = { id: 'raft-old-leaders', title: 'How terms neutralize stale leaders' };
+const RESTRICTION = { id: 'raft-best-leader', title: "Raft's election restriction and Leader Completeness" };
+const REPLICATION = { id: 'raft-replication', title: 'Log replication and commitment' };
+const REPAIR = { id: 'raft-log-repair', title: "Repairing a follower's log" };
+const LOST_WRITE = { id: 'raft-lost-write', title: 'Incident: an acknowledgment before fsync loses a write' };
+export const FIGURE_8 = {
+  id: 'raft-figure-8',
+  step: 'copies',
+  title: 'Committing entries from earlier terms (Figure 8)',
+};
+
+const GRANTS = ['RequestVote.term', 'RequestVoteReply.voteGranted'] as const;
+const LOGS = ['currentTerm', 'log', 'AppendEntries.term'] as const;
+const REQUESTS = [...LOGS, 'AppendEntries.prevLogIndex', 'AppendEntries.prevLogTerm'] as const;
+const ACKNOWLEDGMENTS = [...REQUESTS, 'AppendEntries.entries', 'AppendEntriesReply.success'] as const;
+
+const CHECKS = {
+  'term-grows': {
+    label: 'returns to an earlier term',
+    hint: 'Does a late request or reply overwrite currentTerm without comparing the terms?',
+    lesson: { ...OLD_LEADERS, step: 'refused' },
+    needs: ['currentTerm'],
+  },
+  'vote-is-kept': {
+    label: 'changes its vote',
+    hint: 'Is votedFor cleared only when the term grows, and not whenever the server becomes a follower?',
+    lesson: { ...ELECTION, step: 'two' },
+    needs: GRANTS,
+  },
+  'vote-is-recorded': {
+    label: 'does not record its vote',
+    hint: 'Does the handler refuse an earlier term, adopt a later one, and set votedFor before it grants the vote?',
+    lesson: { ...ELECTION, step: 'candidate' },
+    needs: [...GRANTS, 'currentTerm', 'votedFor'],
+  },
+  'vote-is-saved': {
+    label: 'does not save its vote',
+    hint: 'Does every change of currentTerm or votedFor lead to a save, and are both encoded and read back?',
+    lesson: { ...VOTES, step: 'disk' },
+    needs: [...GRANTS, 'currentTerm', 'votedFor'],
+  },
+  'candidate-reports-log': {
+    label: 'overstates its log',
+    hint: 'Is lastLogTerm the term of the last entry, and not the current term?',
+    lesson: { ...RESTRICTION, step: 's1' },
+    needs: ['currentTerm', 'log', 'RequestVote.term', 'RequestVote.lastLogIndex', 'RequestVote.lastLogTerm'],
+  },
+  'vote-is-for-current-log': {
+    label: 'votes for an outdated log',
+    hint: 'Are the last entries’ terms compared first and their indexes second, also after a snapshot?',
+    lesson: { ...RESTRICTION, step: 'longest' },
+    needs: [...GRANTS, 'currentTerm', 'log'],
+  },
+  'leader-has-quorum': {
+    label: 'leads without a majority',
+    hint: 'After each wait, does the server check that it still has the term and role that it had before?',
+    lesson: { ...ELECTION, step: 'majority' },
+    needs: GRANTS,
+  },
+  'leader-appends': {
+    label: 'rewrites its log as leader',
+    hint: 'Are the role and the term read under the same lock as the change to the log, and are earlier terms refused?',
+    lesson: { ...REPLICATION, step: 'command' },
+    needs: LOGS,
+  },
+  'request-shows-log': {
+    label: 'misstates its log',
+    hint: 'Are all fields of the request read at once, while the server still leads?',
+    lesson: { ...REPAIR, step: 'probe' },
+    needs: REQUESTS,
+  },
+  'only-conflicts-are-deleted': {
+    label: 'deletes matching entries',
+    hint: 'Is the log cut only at an entry whose term differs? A late request or snapshot can be shorter than the log.',
+    lesson: { ...REPLICATION, step: 'late' },
+    needs: LOGS,
+  },
+  'follower-copies-leader': {
+    label: 'departs from its leader’s log',
+    hint: 'Does the handler adopt a later term, refuse an earlier one and compare prevLogTerm before it stores anything? Does the leader copy the entries that it sends?',
+    lesson: { ...REPAIR, step: 'conflict' },
+    needs: LOGS,
+  },
+  'acknowledgment-is-true': {
+    label: 'acknowledges wrongly',
+    hint: 'Can the handler reply with success before it has checked the request and stored all of its entries?',
+    lesson: { ...REPLICATION, step: 'previous' },
+    needs: ACKNOWLEDGMENTS,
+  },
+  'entries-are-saved': {
+    label: 'does not save its log',
+    hint: 'Does every change of the log or the term lead to a save, and are both encoded and read back?',
+    lesson: { ...LOST_WRITE, step: 'sync' },
+    needs: ACKNOWLEDGMENTS,
+  },
+  'match-was-acknowledged': {
+    label: 'counts a missing copy',
+    hint: 'Is matchIndex computed from the request that was answered, and only if that request is from the current term?',
+    lesson: { ...REPLICATION, step: 'enough' },
+    needs: [...LOGS, 'matchIndex', 'commitIndex'],
+  },
+  'commit-has-quorum': {
+    label: 'commits too early',
+    hint: 'Does the leader require both a majority of saved copies and an entry of its current term?',
+    lesson: { ...REPLICATION, step: 'enough' },
+    needs: [...LOGS, 'commitIndex'],
+  },
+  'commit-is-known': {
+    label: 'commits too far',
+    hint: 'Does commitIndex advance only after the consistency check, and no further than the request’s last entry?',
+    lesson: { ...REPLICATION, step: 'knows' },
+    needs: [...LOGS, 'commitIndex'],
+  },
+  'applied-commands-agree': {
+    label: 'applies a different command',
+    name: 'State Machine Safety',
+    says: 'All servers apply the same command at each index.',
+    cite: 'Raft Fig. 3',
+    hint: 'Is each command read from the log under the lock, and only up to commitIndex?',
+    lesson: { ...REPLICATION, step: 'knows' },
+    needs: [],
+  },
+  'applied-in-order': {
+    label: 'applies out of order',
+    name: 'Commands are applied in order',
+    says: 'A server applies each committed command once, in the order of its log.',
+    cite: 'Raft Fig. 2, All Servers',
+    hint: 'Does a single thread hand over all commands and snapshots, and wait until each is taken?',
+    lesson: { ...REPLICATION, step: 'knows' },
+    needs: [],
+  },
+} satisfies Readonly<Record<string, Partial<RecordingCheck>>>;
+
+export type CheckId = keyof typeof CHECKS;
+
+export const CHECK_IDS = Object.keys(CHECKS) as readonly CheckId[];
+
+export const checkOf = (id: CheckId): RecordingCheck => ({ ...coreLemmas[id]!, ...CHECKS[id] });

@@ -1,0 +1,156 @@
+/** Checks a lecture file: its syntax, its slides and everything that it refers to. */
+import { openLabMoment } from '../../playback/links/lab-moment.ts';
+import { UNRECORDED } from '../../course/compat/released-steps.ts';
+import { type LessonOutline, outlineOf } from '../../course/compat/step-outline.ts';
+import { CURRENT_RELEASE } from '../../course/compat/version.ts';
+import { changesIn } from '../../course/lecture/changes.ts';
+import { withInferredReleases } from '../../course/lecture/releases.ts';
+import { messageOf, plural } from '../../engine/words.ts';
+import {
+  canAsk,
+  DEFAULT_SECONDS,
+  type Lecture,
+  type LectureItem,
+  SECONDS_PER_QUESTION,
+} from '../../course/lecture/lecture.ts';
+import { parseLecture } from '../../course/lecture/parse.ts';
+import type { ItemSection } from '../../course/lecture/sections.ts';
+import { readSlideText } from '../../course/lecture/slide-text.ts';
+import { findProblem, findStep, type LessonLibrary } from '../../course/lecture/targets.ts';
+import { assertDemoId } from '../../course/lesson/course/demo.ts';
+import { DEMO_PREFIX } from '../../course/lesson/ids/id.ts';
+import { inOrder, type Problem, problemAt } from '../../course/lesson/problem.ts';
+import { checkLesson, readLesson } from '../../course/lesson/read.ts';
+import { protocolCalled } from '../../protocols/index.ts';
+import { checkDecks } from './check-decks.ts';
+import { EXIT } from './command.ts';
+import { type DeckFile, type DeckOpener, decksAmong } from './deck-file.ts';
+
+/** The lessons that a lecture may use, by id. Each is read only if it is needed. */
+export type KnownLessons = ReadonlyMap<string, () => LessonOutline>;
+
+export interface CheckedLecture {
+  readonly lecture?: Lecture;
+  /** By the names that the lecture has for them. */
+  readonly decks: ReadonlyMap<string, DeckFile>;
+  readonly problems: readonly Problem[];
+  readonly warnings: readonly Problem[];
+  readonly summary: string;
+  readonly exitCode: number;
+}
+
+async function embeddedLesson(id: string, markdown: string): Promise<LessonOutline> {
+  const failure = ({ line, message }: Problem): Error =>
+    new Error(`in line ${line} of the lesson "${id}": ${message}`);
+  const parsed = await readLesson(markdown);
+  if (!parsed.ok) throw failure(parsed.problems[0]!);
+  const { lesson } = parsed;
+  const beside = lesson.beside && (await protocolCalled(lesson.beside.protocol));
+  const [problem] = checkLesson(lesson, (await protocolCalled(lesson.protocol))!, beside).problems;
+  if (problem) throw failure(problem);
+  return outlineOf(lesson);
+}
+
+function libraryOf({ lessons }: Lecture, known: KnownLessons): LessonLibrary<LessonOutline> {
+  const loaded = new Map<string, LessonOutline>();
+  return {
+    ids: [...known.keys(), ...Object.keys(lessons)],
+    async load(id) {
+      if (!loaded.has(id)) loaded.set(id, known.get(id)?.() ?? (await embeddedLesson(id, lessons[id]!)));
+      return loaded.get(id)!;
+    },
+  };
+}
+
+/** Returns the default time of the item, or rejects if its target cannot be shown as written. */
+async function checkTarget(
+  item: LectureItem,
+  library: LessonLibrary<LessonOutline>,
+  warn: (message: string) => void,
+): Promise<number> {
+  const { kind, target } = item;
+  const lessons = { ...library, ids: library.ids.filter((id) => !id.startsWith(DEMO_PREFIX)) };
+  if (kind === 'step') return (await findStep(item, lessons)).seconds;
+  if (kind === 'demo') {
+    const ids = library.ids.flatMap((id) => (id.startsWith(DEMO_PREFIX) ? id.slice(DEMO_PREFIX.length) : []));
+    assertDemoId(target, ids);
+    return 60 * (await library.load(DEMO_PREFIX + target)).minutes;
+  }
+  if (kind === 'practice') findProblem(target);
+  if (kind === 'lab') {
+    const { warnings, isFaulty } = await openLabMoment(target, protocolCalled);
+    if (isFaulty) throw new Error(warnings.join(' '));
+    if (warnings.length > 0) warn(warnings.join(' '));
+  }
+  return DEFAULT_SECONDS[kind];
+}
+
+/** A warning for each item that an update has changed, or may have. */
+async function changeWarnings(
+  lecture: Lecture,
+  sections: readonly ItemSection[],
+  library: LessonLibrary<LessonOutline>,
+): Promise<readonly Problem[]> {
+  const [newer, older] = UNRECORDED;
+  return (await changesIn(lecture, library)).map(({ index, says, accepted }) =>
+    problemAt(
+      sections[index]!.line,
+      1,
+      says.replace(/^./, (first) => first.toLowerCase()),
+      accepted
+        ? `check the item, and then write ${lecture.items[index]!.kind}=${accepted.target} release=${CURRENT_RELEASE}`
+        : `it is read as ${newer}; add "release: ${older}" or "release: ${newer}" to the front matter`,
+    ),
+  );
+}
+
+export async function checkLecture(
+  text: string,
+  known: KnownLessons,
+  openDeck: DeckOpener = decksAmong('', []),
+): Promise<CheckedLecture> {
+  const { lecture: written, sections, problems: syntax, notices } = parseLecture(text);
+  if (!written)
+    return { decks: new Map(), problems: syntax, warnings: [], summary: '', exitCode: EXIT.invalid };
+  const lecture = await withInferredReleases(written);
+  const library = libraryOf(lecture, known);
+  const { decks, problems: ofDecks, warnings: aboutDecks } = await checkDecks(sections, openDeck);
+  const problems = [...syntax, ...ofDecks];
+  const warnings = [...(await changeWarnings(lecture, sections, library)), ...notices, ...aboutDecks];
+  let seconds = 0;
+  for (const [i, item] of lecture.items.entries()) {
+    const { line, body } = sections[i]!;
+    try {
+      const usual = await checkTarget(item, library, (message) => warnings.push(problemAt(line, 1, message)));
+      seconds += item.seconds ?? usual;
+    } catch (error) {
+      problems.push(problemAt(line, 1, messageOf(error)));
+    }
+    for (const [markdown, part] of [
+      [item.text, 'text'],
+      [item.notes, 'note'],
+    ] as const) {
+      const read = readSlideText(markdown, lecture, part === 'text' && canAsk(item.kind));
+      if (item.seconds === undefined) seconds += SECONDS_PER_QUESTION * read.questions.length;
+      const inFile = (problem: Problem): Problem => {
+        const above = markdown.split('\n', problem.line).map((one) => one.trim());
+        const written = above.pop();
+        // The same line may occur several times, as the opening of a question does.
+        const found = body.filter((one) => one[part]?.trim() === written);
+        return { ...problem, line: found[above.filter((one) => one === written).length]?.line ?? line };
+      };
+      problems.push(...read.problems.map(inFile));
+      warnings.push(...read.notices.map(inFile));
+    }
+  }
+  if (sections.length === 0)
+    problems.push(problemAt(1, 1, 'the lecture has no items', 'start one with ## and a title'));
+  return {
+    lecture,
+    decks,
+    problems: inOrder(problems),
+    warnings: inOrder(warnings),
+    summary: `${plural(sections.length, 'item')}, ${plural(Math.round(seconds / 60), 'minute')}`,
+    exitCode: syntax.length > 0 ? EXIT.invalid : problems.length > 0 ? EXIT.failed : EXIT.ok,
+  };
+}

@@ -1,0 +1,58 @@
+/** Locates the files of the Parley package, from the sources and from the bundle in lib/. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join, relative, sep } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
+import type { LessonOutline } from '../../course/compat/step-outline.ts';
+import { withoutClassServer } from './site/class-page.ts';
+import { withoutHomeText } from './site/pages/documents.ts';
+import { SERVICE_WORKER, withPrecached } from './site/precache.ts';
+import { JOIN_PAGE } from '../../playback/links/class-addresses.ts';
+
+/** File contents by relative path, with forward slashes. */
+export type Files = ReadonlyMap<string, string | Buffer>;
+
+export const packagePath = (path: string): string =>
+  join(dirname(createRequire(import.meta.url).resolve('parley/package.json')), path);
+
+const readJson = (path: string): unknown => JSON.parse(readFileSync(packagePath(path), 'utf8'));
+
+export const builtInLessonIds = (): readonly string[] => readJson('lib/lesson-ids.json') as string[];
+
+/** The steps and times of the built-in lessons, by id. */
+export const builtInLessons = (): ReadonlyMap<string, () => LessonOutline> =>
+  new Map(
+    (readJson('lib/lesson-steps.json') as [string, LessonOutline][]).map(([id, lesson]) => [
+      id,
+      () => lesson,
+    ]),
+  );
+
+/** Reads a folder of the package, except hidden files and the entries in `except`. */
+export function readPackageFolder(path: string, except: readonly string[] = []): Files {
+  const root = packagePath(path);
+  return new Map(
+    readdirSync(root, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => relative(root, join(parentPath, name)))
+      .filter((name) => !name.startsWith('.') && !except.includes(name.split(sep)[0]!))
+      .map((name) => [name.replaceAll(sep, '/'), readFileSync(join(root, name))]),
+  );
+}
+
+/** The single-file app repeats the whole site, so the package holds it only in compressed form. */
+export const SINGLE_FILE = { built: 'dist/parley.html', packed: 'lib/parley.html.br' };
+
+/** What the static pages add to a site. */
+export const PAGE_FILES = ['learn', 'glossary', 'protocols', 'preview.png', 'sitemap.xml'];
+
+/** The app, without the static pages or a class server. */
+export function prebuiltSite(): Files {
+  const site = new Map(readPackageFolder('dist', [...PAGE_FILES, JOIN_PAGE]));
+  const page = withoutClassServer(withoutHomeText(String(site.get('index.html'))));
+  site.set('index.html', page);
+  site.set(SERVICE_WORKER, withPrecached(String(site.get(SERVICE_WORKER)), new Map([['index.html', page]])));
+  if (!site.has('parley.html') && existsSync(packagePath(SINGLE_FILE.packed)))
+    site.set('parley.html', brotliDecompressSync(readFileSync(packagePath(SINGLE_FILE.packed))));
+  return site;
+}

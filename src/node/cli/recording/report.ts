@@ -1,0 +1,94 @@
+/** The verdict on a recording as lines of text. The most important come last, where a terminal shows them. */
+import { plural } from '../../../engine/words.ts';
+import { secondsInWords } from '../../../course/recording/describe.ts';
+import type { CitedEvent, RecordingFinding } from '../../../course/recording/judging/findings.ts';
+import { isOptional, type MappedField } from '../../../course/recording/mapping/names.ts';
+import {
+  NEVER_CHECKED,
+  NOTES_ARE,
+  type RecordedTestVerdict,
+  type RecordingVerdict,
+  skippedChecks,
+  verdictInWords,
+  whereToLook,
+} from '../../../course/recording/verdict.ts';
+import { SERVE_PORT } from '../command.ts';
+
+const plain = (name: string): string => name.split('.').at(-1)!.toLowerCase();
+
+function mappingLines(mapping: readonly MappedField[]): readonly string[] {
+  const notable = mapping.filter(({ field, name, remark, candidates }) =>
+    name === undefined
+      ? !isOptional(field) && (candidates.length > 0 || !field.includes('.'))
+      : remark !== undefined || plain(name) !== plain(field),
+  );
+  if (notable.length === 0) return ['Your fields have the names in Figure 2 of the Raft paper.'];
+  const width = Math.max(...notable.map(({ field }) => field.length));
+  return [
+    'How your fields were read (change one with --map FIELD=NAME or --map FIELD=off):',
+    ...notable.map(
+      ({ field, name = 'off', remark }) => `  ${field.padEnd(width)}  ${name}${remark ? ` (${remark})` : ''}`,
+    ),
+    '  The others have the names in Figure 2 of the Raft paper.',
+  ];
+}
+
+const eventLine = ({ time, says, source }: CitedEvent, mark = ' '): string =>
+  `  ${mark} ${secondsInWords(time).padStart(9)}  ${says}${source ? ` [${source}]` : ''}`;
+
+const violationLines = (found: RecordingFinding): readonly string[] => [
+  ...found.evidence.map((event) => eventLine(event)),
+  eventLine(found, '✕'),
+  `  Rule: ${found.requires} (${found.cite})`,
+  `  In your code: ${found.hint}${found.source ? ` ${whereToLook(found.source)}` : ''}`,
+  `  Lesson: ${found.lesson.title} (#/lesson/${found.lesson.id}/${found.lesson.step})`,
+  '',
+];
+
+function testLines({ name, outcome, events, violation, ending }: RecordedTestVerdict): readonly string[] {
+  const title = `${name} (${outcome}, ${plural(events, 'event')})`;
+  if (violation)
+    return [`${title}: VIOLATION: ${violation.server} ${violation.label}`, ...violationLines(violation)];
+  const facts = ending
+    ? [`  In its last ${plural(ending.seconds, 'second')}:`, ...ending.facts.map((fact) => `    ${fact}`), '']
+    : [];
+  return [`${title}: no violation found`, ...facts];
+}
+
+function noteLines(tests: readonly RecordedTestVerdict[]): readonly string[] {
+  const all = tests.flatMap(({ name, notes }) => notes.map((note) => ({ test: name, note })));
+  const lines = [...new Set(all.map(({ note }) => note.rule))].flatMap((rule) => {
+    const [first, ...others] = all.filter(({ note }) => note.rule === rule);
+    return [
+      `  Note in ${first!.test}${others.length > 0 ? ` and ${plural(others.length, 'other test')}` : ''}:`,
+      eventLine(first!.note),
+    ];
+  });
+  return lines.length > 0 ? [NOTES_ARE, ...lines] : [];
+}
+
+export function reportOf(file: string, verdict: RecordingVerdict): readonly string[] {
+  const { tests, mapping, notes } = verdict;
+  const skipped = skippedChecks(tests).map(
+    ({ why, names, tests: count }) =>
+      `Not checked in ${plural(count, 'test')}, because ${why}: ${names.join('; ')}.`,
+  );
+  return [
+    notes,
+    mappingLines(mapping),
+    [...skipped, NEVER_CHECKED],
+    noteLines(tests),
+    tests.flatMap(testLines),
+    [
+      verdictInWords(verdict),
+      ...(tests.some(({ violation }) => violation)
+        ? []
+        : [
+            'Tests with crashes and an unreliable network reach the most bugs, so record those more than once.',
+          ]),
+      `To see it drawn, run “parley serve”, and open ${file} at http://localhost:${SERVE_PORT}/#/recording`,
+    ],
+  ]
+    .flatMap((lines) => ['', ...lines])
+    .filter((line, i, all) => line !== '' || Boolean(all[i - 1]));
+}

@@ -1,0 +1,290 @@
+/**
+ * The pages, each with the way its address is read and written. `Route` is derived from this table, and the compiler
+ * checks that `app/root` has a component for each.
+ */
+import { ENGINE_REVISION } from '../../course/compat/revision.ts';
+
+/** What follows a page's name in an address. All of it is untrusted. */
+export interface Address {
+  /** The segments, decoded. */
+  readonly path: readonly string[];
+  /** The parameters, not decoded. A parameter without `=` has no value. */
+  readonly query: ReadonlyMap<string, string | undefined>;
+  /** A parameter, or the empty text. */
+  text(this: void, name: string): string;
+  decoded(this: void, name: string): string;
+  number(this: void, name: string): number | undefined;
+}
+
+export interface PageAddress<Params> {
+  /** The first segment of the address, if it is not the page's name. */
+  readonly segment?: string;
+  /** Undefined leads to the home page. */
+  read(address: Address): Params | undefined;
+  /** The segments, not yet encoded. Undefined ones are left out. */
+  path(params: Params): readonly (string | undefined)[];
+  /** The parameters, as they are written. Empty and undefined ones are left out. */
+  query?(params: Params): Readonly<Record<string, string | number | undefined>>;
+}
+
+const page = <Params>(address: PageAddress<Params>): PageAddress<Params> => address;
+
+const withoutParams = page<object>({ read: () => ({}), path: () => [] });
+
+/** A look-up page. `name` is the rest of the path: a query, a glossary entry, a protocol, a topic or a demonstration. */
+const withName = page<{ readonly name: string }>({
+  read: ({ path }) => ({ name: path.join('/') }),
+  path: ({ name }) => [name],
+});
+
+/** A page that reads the rest of the path itself. */
+const withPath = page<{ readonly path: readonly string[] }>({
+  read: ({ path }) => ({ path }),
+  path: ({ path }) => path,
+});
+
+const unlessEmpty = (step: string | undefined): string | undefined => (step === '' ? undefined : step);
+const unlessZero = (number: number | undefined): number | undefined => (number === 0 ? undefined : number);
+
+/** One of two runs. */
+export interface SideRoute {
+  readonly protocol: string;
+  readonly scenario: string;
+  readonly options: string;
+  readonly userActions: string;
+}
+
+export const PAGES = {
+  lesson: page<{
+    readonly lesson: string;
+    /** Step id and stop number; absent: the beginning. */
+    readonly step?: string | undefined;
+    readonly stopNumber?: number | undefined;
+    /** The id of the stop, which outlasts its number. */
+    readonly stop?: string | undefined;
+    /** The revision that the link was made with; see `compat/revision.ts`. */
+    readonly rev?: string | undefined;
+    /** Further what-if branches, which only short links carry; see `share/link/branches.ts`. */
+    readonly also?: string | undefined;
+    /** Why the page does not show exactly what the link did. Not part of the address. */
+    readonly notice?: string | undefined;
+    /** Set if the position comes from saved progress. */
+    readonly isResumed?: true;
+    /** A what-if: user actions after moment `from`, shown at moment `at`. */
+    readonly from?: number | undefined;
+    readonly userActions?: string;
+    readonly at?: number | undefined;
+    /** The id of a question about that moment; see `explanation/questions.ts`. */
+    readonly why?: string | undefined;
+  }>({
+    read: ({ path: [lesson, step], query, text, decoded, number }) =>
+      lesson === undefined
+        ? undefined
+        : {
+            lesson,
+            step,
+            stopNumber: number('beat') ?? 0,
+            stop: query.get('stop'),
+            rev: query.get('rev'),
+            also: query.get('also'),
+            from: number('from'),
+            userActions: text('do'),
+            at: number('at'),
+            ...(query.has('why') && { why: decoded('why') }),
+          },
+    path: ({ lesson, step }) => [lesson, unlessEmpty(step)],
+    query: ({ stopNumber, from, userActions, at, stop, rev, why = '' }) => ({
+      beat: unlessZero(stopNumber),
+      from,
+      do: userActions,
+      at,
+      why: encodeURIComponent(why),
+      stop,
+      rev,
+    }),
+  }),
+
+  /** A lesson's summary. */
+  end: page<{ readonly lesson: string }>({
+    read: ({ path: [lesson] }) => (lesson === undefined ? undefined : { lesson }),
+    path: ({ lesson }) => [lesson],
+  }),
+
+  /** A lesson as one scrolling page. */
+  article: page<{
+    readonly lesson: string;
+    readonly step?: string | undefined;
+    /** Shows only the figure with this number, for the frame of a static page. */
+    readonly figure?: number | undefined;
+  }>({
+    read: ({ path: [lesson, step], query, number }) =>
+      lesson === undefined
+        ? undefined
+        : { lesson, step, ...(query.has('figure') && { figure: number('figure') }) },
+    path: ({ lesson, step }) => [lesson, unlessEmpty(step)],
+    query: ({ figure }) => ({ figure }),
+  }),
+
+  /** A printable handout. */
+  handout: page<{
+    readonly lesson: string;
+    /** The lecturer's copy. */
+    readonly notes: boolean;
+    /** The lecture record. */
+    readonly seen: boolean;
+  }>({
+    read: ({ path: [lesson], query }) =>
+      lesson === undefined ? undefined : { lesson, notes: query.has('notes'), seen: query.has('seen') },
+    path: ({ lesson }) => [lesson],
+    query: ({ notes, seen }) => ({ notes: notes ? 1 : undefined, seen: seen ? 1 : undefined }),
+  }),
+
+  /** The presenter view of a session. */
+  speaker: page<{
+    readonly session: string;
+    readonly lesson: string;
+    readonly step?: string | undefined;
+    readonly stopNumber?: number | undefined;
+  }>({
+    read: ({ path: [session = '', lesson, step], number }) =>
+      lesson === undefined || !/^[0-9a-f]{24}$/.test(session)
+        ? undefined
+        : { session, lesson, step, stopNumber: number('beat') ?? 0 },
+    path: ({ session, lesson, step }) => [session, lesson, unlessEmpty(step)],
+    query: ({ stopNumber }) => ({ beat: unlessZero(stopNumber) }),
+  }),
+
+  lab: page<{
+    readonly protocol: string;
+    readonly scenario: string;
+    readonly seed?: number | undefined;
+    readonly options: string;
+    readonly userActions: string;
+    /** The moment to show; undefined for the last. */
+    readonly at?: number | undefined;
+    /** The id of a question about that moment; see `explanation/questions.ts`. */
+    readonly why?: string | undefined;
+    /** The tool to open: `find` for the model checker, `adversary`, `setup` or `ask`; or `paused`. Empty for none. */
+    readonly mode?: string;
+    /** `on` or `off`. By default, only a lab that opens running has a workload. */
+    readonly workload?: string | undefined;
+    /** The adversary's goal; empty for none. */
+    readonly goal?: string;
+    /** The revision that the link was made with; see `compat/revision.ts`. */
+    readonly rev?: string | undefined;
+  }>({
+    read: ({ path: [protocol = 'raft', scenario = ''], query, text, decoded, number }) => ({
+      protocol,
+      scenario,
+      seed: number('seed'),
+      options: decoded('o'),
+      userActions: text('do'),
+      at: number('at'),
+      ...(query.has('why') && { why: decoded('why') }),
+      mode: text('mode'),
+      goal: decoded('goal'),
+      workload: query.get('workload'),
+      rev: query.get('rev'),
+    }),
+    path: ({ protocol, scenario }) => [protocol, scenario],
+    query: ({ seed, options, userActions, at, mode = '', goal = '', workload, rev, why = '' }) => ({
+      seed,
+      o: encodeURIComponent(options),
+      do: userActions,
+      at,
+      why: encodeURIComponent(why),
+      mode: encodeURIComponent(mode),
+      goal: encodeURIComponent(goal),
+      workload,
+      rev: rev ?? (userActions || at ? ENGINE_REVISION : undefined),
+    }),
+  }),
+
+  /** Two runs with the same seed under one playhead. */
+  beside: page<{
+    readonly left: SideRoute;
+    readonly right: SideRoute;
+    /** The revision that the link was made with; see `compat/revision.ts`. */
+    readonly rev?: string | undefined;
+    readonly seed?: number | undefined;
+    /** The playhead in virtual microseconds; undefined for the end. */
+    readonly at?: number | undefined;
+  }>({
+    read({ path, query, text, decoded, number }) {
+      const side = ([protocol = 'raft', scenario = '']: readonly string[], prefix: string): SideRoute => ({
+        protocol,
+        scenario,
+        options: decoded(`${prefix}o`),
+        userActions: text(`${prefix}do`),
+      });
+      return {
+        left: side(path, ''),
+        right: side(path.length > 2 ? path.slice(2) : path, 'v'),
+        rev: query.get('rev'),
+        seed: number('seed'),
+        at: number('at'),
+      };
+    },
+    path: ({ left, right }) => [left.protocol, left.scenario, right.protocol, right.scenario],
+    query: ({ left, right, seed, at, rev }) => ({
+      seed,
+      o: encodeURIComponent(left.options),
+      do: left.userActions,
+      vo: encodeURIComponent(right.options),
+      vdo: right.userActions,
+      at,
+      rev: rev ?? (left.userActions || right.userActions || at ? ENGINE_REVISION : undefined),
+    }),
+  }),
+
+  /** A short link: the part after `#/s/`. */
+  short: page<{ readonly link: string }>({
+    segment: 's',
+    read: ({ path: [link = ''] }) => ({ link }),
+    path: ({ link }) => [link],
+  }),
+
+  /** The editor, or its start page without an id. */
+  write: page<{ readonly own: string | undefined }>({
+    read: ({ path: [own] }) => ({ own }),
+    path: ({ own }) => [own],
+  }),
+
+  /** The quorum editor: a server count and dot-separated bit sets. */
+  quorums: page<{ readonly servers?: string | undefined; readonly groups?: string | undefined }>({
+    read: ({ path: [servers, groups] }) => ({ servers, groups }),
+    path: ({ servers, groups = '' }) => (servers ? [servers, groups] : []),
+  }),
+
+  demos: withName,
+  search: withName,
+  glossary: withName,
+  reference: withName,
+  exam: page<{
+    readonly name: string;
+    /** The question whose answer is open, from 1. */
+    readonly question?: number | undefined;
+  }>({
+    read: (address) => ({
+      ...withName.read(address)!,
+      ...(address.query.has('question') && { question: address.number('question') }),
+    }),
+    path: ({ name }) => [name],
+    query: ({ question }) => ({ question }),
+  }),
+
+  assign: withPath,
+  build: withPath,
+  join: withPath,
+  lectures: withPath,
+  practice: withPath,
+
+  /** The review of missed questions. */
+  again: withoutParams,
+  /** Licenses. */
+  notices: withoutParams,
+  cost: withoutParams,
+  papers: withoutParams,
+  recording: withoutParams,
+  teach: withoutParams,
+};

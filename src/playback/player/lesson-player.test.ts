@@ -1,0 +1,46 @@
+/** Steps forward and backward through every bundled lesson. */
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
+import { stopOutlinesOf } from '../../course/lesson/stops.ts';
+import { allProtocols } from '../../protocols/index.ts';
+import { createLessonPlayer, type LessonPlayer, pickKey } from './lesson-player.ts';
+import { createPair } from './pair.ts';
+
+const protocols = await allProtocols();
+
+// No frames are delivered, so animations end only by being skipped.
+beforeEach(() => {
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  vi.stubGlobal('cancelAnimationFrame', () => undefined);
+});
+
+/** The moments that the figures show. */
+const picture = ({ player, beside }: LessonPlayer) => [player.moment().index, beside?.moment().index];
+
+describe.each(lessonsOnFile())('$id', ({ read }) => {
+  const lesson = read();
+  it('can be traversed in both directions with any answers', () => {
+    const second = lesson.beside && { protocol: protocols[lesson.beside.protocol]!, createPair };
+    const walk = createLessonPlayer(lesson, protocols[lesson.protocol]!, second);
+    const there: unknown[] = [];
+    for (const [i, { step, asks }] of lesson.steps.flatMap((one, n) => stopOutlinesOf(one, n)).entries()) {
+      if (i > 0) walk.next();
+      if (walk.store.getState().moving) walk.next();
+      expect(walk.store.getState()).toMatchObject({ stopIndex: i, moving: false });
+      expect([walk.currentStop().step, walk.openQuestion()?.block]).toEqual([step, asks]);
+      expect(walk.isOnScript()).toBe(true);
+      const options = walk.openQuestion()?.prediction.options ?? [];
+      options.forEach(({ right }, option) => right && walk.pick(option));
+      const right = options.flatMap((option, n) => (option.right ? [n] : []));
+      if (asks !== undefined) expect(walk.store.getState().picks[pickKey({ step }, asks)]).toEqual(right);
+      there.push(picture(walk));
+    }
+    walk.next();
+    expect(picture(walk), 'after the end').toEqual(there.at(-1));
+    for (const before of there.slice(0, -1).reverse()) {
+      walk.back();
+      expect(picture(walk)).toEqual(before);
+    }
+    walk.player.close();
+  });
+});

@@ -1,0 +1,216 @@
+/** What a stop shows. The lesson page, the projector, embeds, phones, articles and handouts all render this. */
+import {
+  type Block,
+  type FigureBlock,
+  type Inline,
+  isStudyNote,
+  type Lesson,
+  type NoteBlock,
+  plain,
+  plainProse,
+  type Prediction,
+  type Prose,
+  type Step,
+} from '../../course/lesson/lesson.ts';
+import { picturedStop, type StopOutline } from '../../course/lesson/stops.ts';
+import { type LessonPlayer, pickKey } from './lesson-player.ts';
+import { pictureOf, type StopPicture } from './stop-picture.ts';
+import { isWhatIf } from './what-if.ts';
+
+/** A place in a list of stops. */
+export interface StopPosition {
+  readonly index: number;
+  /** The animation that leads to the stop is playing. */
+  readonly isMoving?: boolean;
+  readonly isWhatIf?: boolean;
+}
+
+/** How a screen differs from the lesson page. */
+export interface StopScreen {
+  /** A class is still voting or discussing while the answer plays, so hints stay hidden until it is given. */
+  readonly isProjected?: boolean;
+  /** There is room for one picture only, so all of the stop's text counts in choosing it. */
+  readonly hasOnePicture?: boolean;
+}
+
+/** `open`: it awaits an answer. `pending`: the run that answers it is under way. */
+export type QuestionState = 'open' | 'pending' | 'answered';
+
+export interface StopQuestion {
+  readonly prediction: Prediction;
+  /** Its index in the step. */
+  readonly block: number;
+  /** Its key in `picks` and `votes`. */
+  readonly key: string;
+  readonly state: QuestionState;
+}
+
+/** A block that the step has revealed. */
+export interface RevealedBlock {
+  readonly block: Block;
+  /** The stop adds it or, for a question, answers it. */
+  readonly isCurrent: boolean;
+  /** It describes the stop's animation. */
+  readonly isLead: boolean;
+  /** Set for a question. */
+  readonly question: StopQuestion | undefined;
+}
+
+/** A passage or a key point. */
+export type TextBlock = Extract<Block, { readonly prose: Prose }>;
+
+export interface StopView extends StopPicture {
+  readonly step: Step;
+  readonly isMoving: boolean;
+  readonly isWhatIf: boolean;
+  /** The stop's own text. During the animation, only the part that precedes it. */
+  readonly text: readonly TextBlock[];
+  /** The stop in one sentence, for the projector. One that gives an answer waits for the animation. */
+  readonly headline: readonly Inline[] | undefined;
+  /** The text that describes the animation. */
+  readonly lead: Prose;
+  /** The step from its start up to this stop. */
+  readonly revealed: readonly RevealedBlock[];
+  /** The self-study notes that the step has reached. There are none while they could give an answer away. */
+  readonly notes: readonly NoteBlock[];
+  /** A question appears after the animation that leads to it, and stays until the stop that answers it. */
+  readonly question: StopQuestion | undefined;
+  /** What could give an answer away. */
+  readonly hidden: {
+    /** The caption, and the marks in the figure that judge its state. */
+    readonly hints: boolean;
+    /** The names of violated properties. They are also left out beside an argument that has moved on from the run. */
+    readonly violations: boolean;
+    readonly firedRules: boolean;
+  };
+  /** The words of the question or sentence that the stop is about, for finding the property that it names. */
+  readonly words: string;
+  /** What the author points at. It describes the scripted run, and may show an answer, so it waits for that. */
+  readonly figure: FigureBlock | undefined;
+  readonly caption: string;
+}
+
+/** The question that this stop answers or leads toward answering, if any. */
+function askedBefore(stops: readonly StopOutline[], index: number): number | undefined {
+  const { step, asks, answers } = stops[index]!;
+  if (answers.length > 0 || asks !== undefined) return answers[0];
+  const asking = stops.slice(0, index).findLast((stop) => stop.asks !== undefined || stop.answers.length > 0);
+  return asking?.step === step ? asking.asks : undefined;
+}
+
+/** The words of a passage, or of a question and its explanation. */
+export const wordsOf = (block: Block): string =>
+  block.kind === 'prose'
+    ? plainProse(block.prose)
+    : block.kind === 'predict'
+      ? `${plain(block.question)} ${plain(block.why)}`
+      : '';
+
+export function stopView(
+  { steps, beside }: Pick<Lesson, 'steps' | 'beside'>,
+  stops: readonly StopOutline[],
+  { index, isMoving = false, isWhatIf = false }: StopPosition,
+  { isProjected = false, hasOnePicture = false }: StopScreen = {},
+): StopView {
+  const stop = stops[index]!;
+  const step = steps[stop.step]!;
+  const [from, to] = stop.blocks;
+  const answersIn = (some: readonly StopOutline[]): readonly number[] =>
+    some.flatMap((one) => (one.step === stop.step ? one.answers : []));
+  const answered = answersIn(stops.slice(0, isMoving ? index : index + 1));
+  const questionAt = (block = -1): StopQuestion | undefined => {
+    const prediction = step.blocks[block];
+    if (prediction?.kind !== 'predict') return undefined;
+    const state = answered.includes(block) ? 'answered' : block === stop.asks ? 'open' : 'pending';
+    return { prediction, block, key: pickKey(stop, block), state };
+  };
+  const proseUpTo = (end: number) => step.blocks.slice(from, end).filter((block) => block.kind === 'prose');
+
+  // Outcomes and questions appear only after the animation.
+  const visible = step.blocks.slice(0, isMoving ? stop.after : to);
+  const asks = isMoving ? undefined : stop.asks;
+  const question = questionAt(asks ?? askedBefore(stops, index));
+  const isOpen = question?.state === 'open';
+  const isUnanswered = question !== undefined && question.state !== 'answered';
+  const hints = isProjected ? isUnanswered : isOpen && !isWhatIf;
+  const hasAnswersAhead = answersIn(stops.slice(index + 1)).some((block) => block < to);
+
+  // The events that lead up to a question play in the network, and after them only the question counts.
+  const isAsking = stop.asks !== undefined;
+  const about = questionAt(isAsking ? asks : stop.answers.at(-1))?.prediction;
+  // On a phone, a second run or the notes that end a step leave room for only one picture.
+  const isCrowded = (beside !== undefined && !step.hidesBeside) || stops[index + 1]?.step !== stop.step;
+  const said = isAsking ? [] : proseUpTo(hasOnePicture ? to : isCrowded ? stop.after : from);
+  const topics = [
+    ...((isAsking ? undefined : about?.answerTopics) ?? about?.topics ?? []),
+    ...said.flatMap((block) => block.topics ?? []),
+  ];
+  const written = picturedStop(step, stops, stop).figure;
+  const isEarly = isMoving && (stop.answers.length > 0 || written?.focus === 'argument');
+  const figure = isWhatIf || isEarly ? undefined : written;
+  const isAside =
+    figure?.focus === 'argument' &&
+    !step.blocks.slice(from, to).some((block) => block.kind === 'do' && block.lines.length > 0);
+  const headline = step.headlines?.[stop.stopNumber - (isMoving && stop.answers.length > 0 ? 1 : 0)];
+
+  return {
+    step,
+    isMoving,
+    isWhatIf,
+    text: visible
+      .slice(from)
+      .flatMap((block) =>
+        block.kind === 'prose' || (block.kind === 'note' && block.note === 'key') ? [block] : [],
+      ),
+    headline: headline?.length ? headline : undefined,
+    lead: proseUpTo(stop.after).flatMap(({ prose }) => prose),
+    revealed: visible.map((block, i) => ({
+      block,
+      isCurrent: i >= from || stop.answers.includes(i),
+      isLead: i >= from && i < stop.after,
+      question: questionAt(i),
+    })),
+    notes: isMoving || hasAnswersAhead ? [] : visible.filter(isStudyNote),
+    question,
+    hidden: { hints, violations: (hints && !isWhatIf) || isAside, firedRules: isMoving || isOpen },
+    figure,
+    caption: figure?.caption ?? figure?.article ?? step.fig ?? step.title,
+    words: [
+      ...(about ? [wordsOf(about), ...about.options.flatMap(({ claim }) => claim?.text ?? [])] : []),
+      ...said.map(wordsOf),
+    ].join(' '),
+    ...pictureOf({ beside, step, stop, figure, question: question?.prediction, topics }),
+  };
+}
+
+/** Whether what comes next in the lesson would give away the answer to its question. */
+export const awaitsAnswer = ({ question }: StopView): boolean =>
+  question !== undefined && question.state !== 'answered';
+
+/**
+ * The stop that pictures a step for someone at stop `reached`: its first question that is still to be answered, or else its
+ * end. While a question is open, the later steps have none, because they begin with its outcome.
+ */
+export function previewStop(
+  lesson: Pick<Lesson, 'steps' | 'beside'>,
+  stops: readonly StopOutline[],
+  step: number,
+  reached: StopPosition,
+): number | undefined {
+  if (awaitsAnswer(stopView(lesson, stops, reached)) && step > stops[reached.index]!.step) return undefined;
+  const passed = stops.slice(0, reached.isMoving ? reached.index : reached.index + 1);
+  const isAnswered = (block: number): boolean =>
+    passed.some((stop) => stop.step === step && stop.answers.includes(block));
+  const asking = stops.findIndex(
+    (stop) => stop.step === step && stop.asks !== undefined && !isAnswered(stop.asks),
+  );
+  return asking >= 0 ? asking : stops.findLastIndex((stop) => stop.step === step);
+}
+
+/** What a lesson player shows now. */
+export function currentStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): StopView {
+  const { lesson, playback, store, player } = lessonPlayer;
+  const { stopIndex, moving } = store.getState();
+  const position = { index: stopIndex, isMoving: moving, isWhatIf: isWhatIf(player.store.getState()) };
+  return stopView(lesson, playback.stops, position, screen);
+}

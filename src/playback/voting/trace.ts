@@ -1,0 +1,61 @@
+/**
+ * A run up to one moment, as compressed text. Phones replay it instead of loading the lesson, which holds the
+ * answers, the notes and the rest of the run.
+ */
+import * as v from 'valibot';
+import { act, type Run, startRun } from '../../simulator/drivers/run.ts';
+import { compressJson, decompressJson, type Format } from '../../course/encoding/deflate.ts';
+import type { Action } from '../../engine/action.ts';
+import type { Protocol, WeakeningLabel } from '../../engine/protocol.ts';
+import type { NetworkSettings } from '../../engine/world.ts';
+import type { ClusterSpec } from '../../course/lesson/lesson.ts';
+import { setupOfLesson } from '../../course/lesson/playback/setup.ts';
+import type { Moment } from '../../simulator/timeline/timeline.ts';
+import { MAX_TRACE_LENGTH } from './messages.ts';
+import { weakeningsIn, withWeakeningLabels } from '../../engine/weakenings.ts';
+
+const MAX_EVENTS = 3000;
+const FORMAT: Format = { alphabet: 'standard', maxBytes: 1_000_000 };
+
+const labelsSchema = v.optional(v.array(v.object({ ids: v.array(v.string()), text: v.string() })));
+
+interface Trace {
+  readonly protocol: string;
+  readonly cluster: ClusterSpec;
+  readonly network: NetworkSettings;
+  readonly events: readonly (readonly [Action, by: Moment['by'], at: number])[];
+  /** Only those that apply now, because the others tell what the lesson will do. */
+  readonly labels?: readonly WeakeningLabel[];
+}
+
+/** Empty if the run is too long to send. */
+export function writeTrace({ protocol, branch: { moments } }: Run, index: number): string {
+  if (index > MAX_EVENTS) return '';
+  const { cluster, seed, options, network, held, timeouts } = moments[0]!.world.setup;
+  const weakened = weakeningsIn(protocol, moments[index]!.world).map(({ id }) => id);
+  const trace: Trace = {
+    protocol: protocol.id,
+    cluster: { nodes: cluster.ids, clients: [], seed, options, timers: held ? 'held' : 'run', timeouts },
+    network,
+    events: moments.slice(1, index + 1).map(({ action, by, world }) => [action!, by, world.now]),
+    labels: protocol.weakeningLabels?.filter(({ ids }) => ids.every((id) => weakened.includes(id))) ?? [],
+  };
+  const text = compressJson(trace, FORMAT);
+  return text.length > MAX_TRACE_LENGTH ? '' : text;
+}
+
+/** Rejects if the trace is malformed: the setup is checked like a lesson's, and the engine checks each action. */
+export async function readTrace(
+  text: string,
+  load: (id: string) => Promise<Protocol | undefined>,
+): Promise<Run> {
+  const { protocol: id, cluster, network, events, labels } = decompressJson(text, FORMAT) as Trace;
+  const protocol = await load(id);
+  if (!protocol || events.length > MAX_EVENTS) throw new Error('the trace cannot be played');
+  const setup = setupOfLesson({ id, cluster }, protocol, (_line, _column, message) => {
+    throw new Error(message);
+  });
+  const run = startRun(withWeakeningLabels(protocol, v.parse(labelsSchema, labels)), { ...setup, network });
+  for (const event of events) act(run, ...event);
+  return run;
+}

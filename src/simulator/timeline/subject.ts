@@ -1,0 +1,85 @@
+/** What a picture is about, as data. A lesson names it or leaves it to the default, and every view draws it in its own way. */
+import type { Protocol } from '../../engine/protocol.ts';
+import type { NodeId } from '../../engine/world.ts';
+import type { Deletion } from './deletions.ts';
+import type { MessageRecord } from './messages.ts';
+import type { Branch } from './timeline.ts';
+
+/** A part of a picture, with the author's words for it. */
+export type Labeled<T> = T & { readonly label?: string | undefined };
+
+export type NamedQuorum = Labeled<{ readonly members: readonly NodeId[] }>;
+
+export interface Subject {
+  /** The moment at which the picture rests. Labels describe that moment, and appear only there. */
+  readonly at: number;
+  /** The author has named it, so everything else recedes. */
+  readonly isNamed: boolean;
+  readonly messages: readonly Labeled<MessageRecord>[];
+  readonly nodes: readonly Labeled<{ readonly node: NodeId }>[];
+  /** The nodes whose main value the stop has changed. */
+  readonly changed: readonly NodeId[];
+  readonly entries: readonly Labeled<{ readonly node: NodeId; readonly indexes: readonly number[] }>[];
+  readonly deletions: readonly Labeled<Deletion>[];
+  readonly quorums: readonly NamedQuorum[];
+  readonly timers: readonly Labeled<{ readonly node: NodeId; readonly name: string }>[];
+  /** The node whose view of the run is highlighted. */
+  readonly observer?: NodeId | undefined;
+}
+
+export const emptySubject = (at: number): Subject => ({
+  ...{ at, isNamed: false },
+  ...{ messages: [], nodes: [], changed: [], entries: [], deletions: [], quorums: [], timers: [] },
+});
+
+/** One or two quorums of a run among the nodes of their kind, or those that a proof supposes. */
+export interface RunQuorums {
+  readonly kind: 'quorums';
+  readonly nodes: readonly NodeId[];
+  readonly quorums: readonly NamedQuorum[];
+  readonly faulty?: readonly NodeId[];
+}
+
+/** Any two quorums of these sizes. With one size, both have it. */
+export interface QuorumSizes {
+  readonly kind: 'sizes';
+  readonly nodes: number;
+  /** What precedes the number in a node's name. */
+  readonly prefix: string;
+  readonly sizes: readonly Labeled<{ readonly size: number }>[];
+  readonly faulty: number | undefined;
+}
+
+/** A run that a picture simulates for itself. It is drawn from moment `from` to its subject's. */
+export interface ComparedRun {
+  readonly title: string;
+  readonly protocol: Protocol;
+  readonly branch: Branch;
+  readonly from: number;
+  readonly subject: Subject;
+  /** The labels of the claims that hold at its end. */
+  readonly outcomes: readonly string[];
+}
+
+export interface RunComparison {
+  readonly kind: 'runs';
+  /** It starts at the first of its values. `{}` in the label stands for the value. */
+  readonly slider: Labeled<{ readonly values: readonly number[] }> | undefined;
+  runsAt(this: void, value: number | undefined): readonly ComparedRun[];
+}
+
+export interface TableCell {
+  readonly text: string;
+  /** It is drawn as an entry of this term, ballot or view. */
+  readonly epoch?: number;
+  readonly mark?: 'highlighted' | 'deleted';
+}
+
+/** The first row and the first column are headings. All rows have the same length. */
+export interface FigureTable {
+  readonly kind: 'table';
+  readonly rows: readonly (readonly TableCell[])[];
+}
+
+/** A picture of an argument, which takes the place of the run. */
+export type Argument = RunQuorums | QuorumSizes | RunComparison | FigureTable;

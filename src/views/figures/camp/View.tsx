@@ -1,0 +1,206 @@
+/** The camp: generals around a city, and messengers between them. */
+import { type CSSProperties, type ReactElement, useMemo, useRef } from 'react';
+import type { NodeId } from '../../../engine/world.ts';
+import { distanceToSegment, type Point } from '../../shared/drawing/geometry.ts';
+import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
+import { usePlaying } from '../../shared/motion/motion.ts';
+import { useSize } from '../../shared/drawing/size.ts';
+import { annotationsOf } from '../../shared/arrows/annotations.ts';
+import { arrangeFigure } from '../../shared/arrows/arrangement.ts';
+import { Arrows } from '../../shared/arrows/Arrows.tsx';
+import type { FigureParts } from '../../shared/arrows/at-rest.ts';
+import { Partition } from '../../shared/partition/Partition.tsx';
+import { boxStyle } from './box.ts';
+import { CityArt } from './CityArt.tsx';
+import { CampClock } from './Clock.tsx';
+import { General } from './General.tsx';
+import { estimatedParts } from './estimated-parts.ts';
+import { CampBackground } from './Background.tsx';
+import { type CampLayout, campLayout } from './layout.ts';
+import { Messenger } from './Messenger.tsx';
+import { campFigure } from './messenger-shape.ts';
+import { campScene, type RoadShape } from './scene.ts';
+import { useMarks } from '../../shared/subject/marks.ts';
+import '../../shared/drawing/faces.css';
+import './view.css';
+
+export interface CampViewProps extends NetworkProps {
+  /** The viewpoint. Only what this general knows is drawn. */
+  readonly viewpoint?: NodeId | undefined;
+  /** Uses the projector's layout. */
+  readonly isPresented?: boolean | undefined;
+}
+
+const PARTS: FigureParts = {
+  nodes: '.camp-person',
+  texts: `.camp-name > *, .camp-banner, .camp-thought, .camp-chips, .camp-city span, .camp-clock, .camp-bound, .camp-rest,
+    .figure-viewpoint`,
+  movable: ['.heal-button', '.camp-flight'],
+  pieces: '.camp-message, .camp-signatures, .camp-runner-head, .camp-runner-legs',
+};
+
+const ROAD_REACH = 12;
+
+/** The position of the count of undrawn messengers. */
+const restPlace = ({ city, clock }: CampLayout): CSSProperties | undefined =>
+  city
+    ? { left: city.at.x, top: city.at.y + 4 }
+    : clock && { left: (clock.left + clock.right) / 2, top: clock.bottom };
+
+const roadAt = (roads: readonly RoadShape[], at: Point): RoadShape | undefined =>
+  roads.find(({ line }) => line.some((p, i) => i > 0 && distanceToSegment(at, line[i - 1]!, p) < ROAD_REACH));
+
+const boundPlace = ({ bound, width }: CampLayout): CSSProperties => ({
+  ...boxStyle(bound),
+  ...(bound.left > width / 2 && { justifyContent: 'end', textAlign: 'end' }),
+});
+
+/** The camp. Fills its container. */
+export function CampView(props: CampViewProps): ReactElement {
+  const {
+    moment,
+    viewModel,
+    playhead,
+    selection,
+    quorums,
+    onSelect,
+    compact,
+    pickable,
+    viewpoint,
+    isPresented,
+  } = props;
+  const marks = useMarks();
+  const { world } = moment;
+  const { cluster } = world.setup;
+  const absentNode = viewModel.absentNode?.(world);
+  const ids = useMemo(() => cluster.ids.filter((id) => id !== absentNode), [cluster, absentNode]);
+  const root = useRef<HTMLDivElement>(null);
+  const size = useSize(root);
+  const playing = usePlaying(playhead);
+
+  const layout = useMemo(
+    () =>
+      size && size.width > 0 && size.height > 0
+        ? campLayout(size.width, size.height, ids, compact === true, isPresented)
+        : undefined,
+    [size, ids, compact, isPresented],
+  );
+  const selectedMessage = selection?.kind === 'message' ? selection.id : undefined;
+  // Only an arrow can take the author's label, or recede.
+  const asArrows = marks.subject?.isNamed === true && marks.subject.messages.some(({ ended }) => !ended);
+  const scene = useMemo(
+    () =>
+      layout &&
+      campScene(world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, asArrows),
+    [world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, asArrows],
+  );
+  const annotations = useMemo(
+    () =>
+      layout &&
+      scene &&
+      annotationsOf(marks, moment.index, scene.arrows, campFigure(viewModel, layout, viewpoint)),
+    [marks, moment.index, viewModel, layout, scene, viewpoint],
+  );
+  const hasTrails = asArrows || annotations?.trails.some(({ state }) => state !== 'in flight') === true;
+
+  const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, ids, props);
+  const pressGround = (at: Point): void => {
+    const road = scene && roadAt(scene.roads, at);
+    onSelect(road && { kind: 'link', from: road.from, to: road.to });
+  };
+
+  const hasCityName = layout?.named === true && scene?.more === 0 && !hasTrails;
+  const hasBound =
+    scene?.bound !== undefined && !isPresented && !(scene.bound.holds && marks.hidesOtherProperties);
+  const estimate =
+    import.meta.env.SSR && layout && scene && annotations
+      ? arrangeFigure(
+          estimatedParts(layout, scene, playhead.t, { hasCityName, hasBound }),
+          annotations,
+          marks,
+          playhead.t,
+        )
+      : undefined;
+
+  const link = selection?.kind === 'link' ? [selection.from, selection.to] : [];
+  const names = ['camp', 'faces'];
+  if (playing) names.push('camp-playing');
+  if (hasTrails) names.push('camp-annotated');
+  if (compact) names.push('camp-close');
+  return (
+    <div
+      ref={root}
+      role="group"
+      aria-label={`Camp of ${ids.join(', ')}${viewpoint === undefined ? '' : `, as ${viewpoint} sees it`}; ${world.inFlight.length} messages in flight`}
+      className={names.join(' ')}
+    >
+      {scene && layout && annotations && (
+        <>
+          <CampBackground
+            width={layout.width}
+            height={layout.height}
+            roads={scene.roads}
+            selected={scene.roads.find(({ from, to }) => link.includes(from) && link.includes(to))?.key}
+          />
+          {layout.city && <CityArt city={layout.city} named={hasCityName} />}
+          {scene.clock && layout.clock && (
+            <p className="camp-clock detail hstack" style={boxStyle(layout.clock)}>
+              <CampClock clock={scene.clock} playhead={playhead} />
+            </p>
+          )}
+          {scene.generals.map((general) => (
+            <General
+              key={general.id}
+              general={general}
+              detail={layout.detail}
+              selected={selection?.kind === 'node' && selection.id === general.id}
+              marked={marks.nodes.has(general.id)}
+              pickable={pickable?.nodes.includes(general.id) ?? false}
+              tabStop={general.id === stop}
+              onPress={press}
+              onNavigate={walk}
+            />
+          ))}
+          {scene.flights.map((flight, i) => (
+            <Messenger
+              key={flight.id}
+              flight={flight}
+              move={estimate?.moves[i]}
+              playhead={playhead}
+              selected={selection?.kind === 'message' && selection.id === flight.id}
+              isTabStop={!playing}
+              onPress={pressMessage}
+              onDrop={dropMessage}
+            />
+          ))}
+          {scene.bound && hasBound && (
+            <p
+              className={scene.bound.holds ? 'camp-bound' : 'camp-bound camp-bound-broken'}
+              style={boundPlace(layout)}
+            >
+              <span aria-hidden="true">{scene.bound.holds ? '✓' : '✕'}</span> {scene.bound.says}
+            </p>
+          )}
+          {scene.more > 0 && (
+            <p className="camp-rest" style={restPlace(layout)}>
+              … and {scene.more} more
+            </p>
+          )}
+          <Partition
+            {...props}
+            {...{ root, layout }}
+            isHidden={viewpoint !== undefined}
+            onPress={pressGround}
+          />
+          <Arrows
+            {...{ root, playhead, selection, pressMessage, dropMessage }}
+            parts={PARTS}
+            estimate={estimate?.resting}
+            annotations={annotations}
+            width={layout.width}
+          />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,238 @@
+/** Computes messenger shapes: runners or scrolls while there are few and they have room, and otherwise arrows. */
+import type { MessageDisplay, ViewModel } from '../../../engine/view-model.ts';
+import type { Message, NodeId, World } from '../../../engine/world.ts';
+import type { AnnotatedFigure } from '../../shared/arrows/annotations.ts';
+import { type ArrowShape, arrowOf, FEW } from '../../shared/arrows/arrow-shape.ts';
+import { type Hue, hueOf, hueOfTone } from '../../shared/drawing/epoch.ts';
+import type { Point } from '../../shared/drawing/geometry.ts';
+import { offsetPath } from '../../shared/drawing/path.ts';
+import type { Size } from '../../shared/drawing/size.ts';
+import { textWidth } from '../../shared/drawing/text-width.ts';
+import { boxAt, depth } from './box.ts';
+import type { CampLayout } from './layout.ts';
+import { type MessengerSize, openRoads, part, RUNNER, SCROLL, type Paths, pathsOf } from './road.ts';
+
+/** How much of a messenger is drawn. */
+export type RoadLevel = 'runner' | 'scroll';
+
+export interface MessengerShape {
+  readonly id: number;
+  readonly level: RoadLevel;
+  /** The sender's index, which determines the color. */
+  readonly sender: number;
+  readonly text: string;
+  readonly hue: Hue;
+  /** The relay path, if it has more than the sender: `C→L2`. */
+  readonly route: string;
+  /** The honest value; empty if it is the same or hidden. */
+  readonly original: string;
+  readonly signatures: readonly { readonly signer: number; readonly isValid: boolean }[];
+  /** The scroll's size. */
+  readonly size: Size;
+  /** It runs to the left. */
+  readonly leftward: boolean;
+  readonly lost: boolean;
+  /** Evenly spaced points of its path from `sentAt` to `endsAt`. */
+  readonly path: readonly Point[];
+  readonly sentAt: number;
+  readonly endsAt: number;
+  readonly says: string;
+}
+
+/** The limit on the arrows that are drawn. */
+const DRAWN = 140;
+/** The overlap allowed between passing scrolls, in px. */
+const SLACK = 14;
+
+/** The space reserved at each level, in px. */
+const EXTENT: Readonly<Record<RoadLevel, MessengerSize>> = { runner: RUNNER, scroll: SCROLL };
+/** The spacing of a road's two lanes, in px. */
+const SIDE_BY_SIDE_WIDTH = 25;
+
+/** Scroll padding, and heights for one and two lines, in px. */
+const ROLLS = 26;
+const HEIGHT = { one: 25, two: 38 } as const;
+/** The fraction of the path at which a message is lost: on a cut road, and otherwise. */
+const TORN = 0.46;
+const ASTRAY = 0.55;
+/** The size of each link's range of message ids; see `messageId`. */
+const PER_LINK = 2 ** 20;
+
+/** Paths depend only on the layout and level, so they are cached. */
+const paths = new WeakMap<CampLayout, Map<RoadLevel | 'arrow', Paths>>();
+
+function waysAt(layout: CampLayout, level: RoadLevel | 'arrow'): Paths {
+  const known = paths.get(layout) ?? new Map<RoadLevel | 'arrow', Paths>();
+  paths.set(layout, known);
+  const { plots, roads } = layout;
+  const found =
+    known.get(level) ?? (level === 'arrow' ? openRoads(plots, roads) : pathsOf(plots, roads, EXTENT[level]));
+  known.set(level, found);
+  return found;
+}
+
+/** Whether messengers on all these paths avoid overlap at their midpoints, where roads cross. */
+function isRoomy(paths: readonly (readonly Point[])[], extent: MessengerSize): boolean {
+  const boxes = paths.flatMap((path) => {
+    const middle = path[Math.floor(path.length / 2)];
+    return middle ? [boxAt(middle, extent.width, extent.height)] : [];
+  });
+  return boxes.every((box, i) => boxes.slice(i + 1).every((other) => depth(box, other) <= SLACK));
+}
+
+const levels = new WeakMap<CampLayout, Map<NodeId | undefined, RoadLevel | 'arrow'>>();
+
+/** The most detailed level that fits a broadcast by one general, or by all if undefined. */
+function roomiest(layout: CampLayout, teller: NodeId | undefined): RoadLevel | 'arrow' {
+  const found = levels.get(layout) ?? new Map<NodeId | undefined, RoadLevel | 'arrow'>();
+  levels.set(layout, found);
+  const first = layout.plots[0]?.id;
+  const level =
+    found.get(teller) ??
+    (['runner', 'scroll'] as const).find((one) => {
+      const those = [...waysAt(layout, one)].filter(([key]) => {
+        const [from, to] = key.split(' ');
+        return teller === undefined ? from !== first && to !== first : from === teller;
+      });
+      return isRoomy(
+        those.map(([, path]) => path),
+        EXTENT[one],
+      );
+    }) ??
+    'arrow';
+  found.set(teller, level);
+  return level;
+}
+
+/** How much is drawn of each of these messengers. */
+function levelOf(inFlight: readonly Message[], layout: CampLayout): RoadLevel | 'arrow' {
+  const teller = inFlight[0]?.from;
+  if (inFlight.length > FEW || layout.detail === 'initials' || layout.hasShortRoads) return 'arrow';
+  return roomiest(layout, inFlight.every(({ from }) => from === teller) ? teller : undefined);
+}
+
+/** The width and height of a scroll with these words on it. */
+function scrollSize(text: string, second: string): Size {
+  const width = Math.max(textWidth(text, 'sans-capitals', 13, 0.057), textWidth(second, 'mono', 12)) + ROLLS;
+  return { width: Math.round(Math.max(52, width)), height: second === '' ? HEIGHT.one : HEIGHT.two };
+}
+
+const inWords = (display: MessageDisplay, original: string): string =>
+  [
+    display.says,
+    original === '' ? '' : `a lie: should say ${original}`,
+    display.signatures?.some(({ isValid }) => !isValid) ? 'invalid signature' : '',
+  ]
+    .filter((words) => words !== '')
+    .map((words, i) => (i === 0 ? words.replace(/\.$/, '') : words))
+    .join('; ');
+
+/** In full and in short. Signatures are what a signed order is judged by, so both list them. */
+function arrowLabels({ value, label, glyph, signatures = [] }: MessageDisplay): readonly [string, string] {
+  const signed = signatures.map(({ signer, isValid }) => `:${signer}${isValid ? '' : '✕'}`).join('');
+  return [(value?.text ?? label) + signed, (value?.text[0] ?? glyph) + signed];
+}
+
+/** How the camp lays out and words the messages that stay. */
+export const campFigure = (
+  viewModel: ViewModel,
+  layout: CampLayout,
+  viewpoint: NodeId | undefined,
+): AnnotatedFigure => ({
+  viewModel,
+  viewpoint,
+  centerOf: (node) => layout.plots.find(({ id }) => id === node)?.at,
+  linkOf: ({ from, to }) => waysAt(layout, 'arrow').get(`${from} ${to}`),
+  lossOf: ({ lost }) => (lost === 'cut' ? TORN : ASTRAY),
+  labelsOf(display) {
+    const labels = arrowLabels(display);
+    const source = display.signatures?.length ? undefined : display.route?.at(-2);
+    return source === undefined ? labels : [`${source} said ${labels[0]}`, ...labels];
+  },
+});
+
+/** A message whose content the viewpoint cannot know. */
+const UNSEEN = {
+  label: '',
+  glyph: '',
+  shape: 'heartbeat',
+  hue: hueOf(undefined),
+  says: '',
+  isForged: false,
+} as const;
+
+/** The messages in flight. A crowd is thinned to a stable sample, which always includes `selected`. */
+export function messengersOf(
+  world: World,
+  viewModel: ViewModel,
+  layout: CampLayout,
+  viewpoint: NodeId | undefined,
+  selected: number | undefined,
+  asArrows = false,
+): {
+  readonly flights: readonly MessengerShape[];
+  readonly arrows: readonly ArrowShape[];
+  readonly more: number;
+} {
+  const all = world.inFlight.filter(({ from, to }) => from !== to);
+  const level = asArrows ? 'arrow' : levelOf(all, layout);
+  const oneIn = all.length <= DRAWN ? 1 : 2 ** Math.ceil(Math.log2(all.length / DRAWN));
+  const kept = all.filter(({ id }) => (id + Math.floor(id / PER_LINK)) % oneIn === 0 || id === selected);
+  const indexOf = (id: NodeId) => world.setup.cluster.index.get(id) ?? 0;
+  const flights: MessengerShape[] = [];
+  const arrows: ArrowShape[] = [];
+  for (const message of kept) {
+    const { id, from, to, sentAt, endsAt } = message;
+    const isUnseen = viewpoint !== undefined && from !== viewpoint && to !== viewpoint;
+    const road = waysAt(layout, isUnseen ? 'arrow' : level).get(`${from} ${to}`);
+    if (!road) continue;
+    const end = message.lost === '' ? 1 : message.lost === 'cut' ? TORN : ASTRAY;
+    if (isUnseen) {
+      arrows.push(arrowOf(message, world, road, end, UNSEEN));
+      continue;
+    }
+    const display = viewModel.messageDisplay(
+      viewpoint === undefined ? message : withoutHonestValue(message),
+      world,
+    );
+    const route = routeOf(display);
+    const original = viewpoint === undefined ? (display.original?.text ?? '') : '';
+    const text = display.value?.text ?? display.label;
+    const hue = hueOfTone(display.value?.tone ?? display.tone, display.epoch);
+    const says = inWords(display, original);
+    const signatures = display.signatures ?? [];
+    if (level === 'arrow') {
+      const [label, glyph] = arrowLabels(display);
+      const look = {
+        label,
+        glyph,
+        shape: 'request',
+        hue,
+        says,
+        isForged: original !== '',
+      } as const;
+      arrows.push(arrowOf(message, world, road, end, look));
+      continue;
+    }
+    const aside = ((id % PER_LINK) % 2) * (from === layout.plots[0]?.id ? 2 : SIDE_BY_SIDE_WIDTH);
+    const lane = aside === 0 ? road : offsetPath(road, aside);
+    flights.push({
+      ...{ id, level, text, hue, route, original, sentAt, endsAt, says },
+      sender: indexOf(from),
+      signatures: signatures.map(({ signer, isValid }) => ({ signer: indexOf(signer), isValid })),
+      size: scrollSize(text, [route, original].filter((words) => words !== '').join(' ')),
+      leftward: road.at(-1)!.x < road[0]!.x,
+      lost: message.lost !== '',
+      path: end === 1 ? lane : part(lane, 0, end),
+    });
+  }
+  return { flights, arrows, more: all.length - kept.length };
+}
+
+/** Removes the honest value, which the receiver cannot know. */
+function withoutHonestValue(message: Message): Message {
+  const { meant: _, ...rest } = message;
+  return rest;
+}
+
+const routeOf = ({ route }: MessageDisplay): string => (route && route.length > 1 ? route.join('→') : '');

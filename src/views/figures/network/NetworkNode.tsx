@@ -1,0 +1,212 @@
+/** A selectable node, drawn as a disc or card, with its role mark, timer ring and caption. */
+import type { CSSProperties, KeyboardEvent, ReactElement } from 'react';
+import type { NodeId } from '../../../engine/world.ts';
+import type { Playhead } from '../../../simulator/timeline/playhead.ts';
+import { hueStyle } from '../../shared/drawing/epoch.ts';
+import { memoByShape } from '../../shared/drawing/memo.ts';
+import { Moving, Presence } from '../../ui/Moving.tsx';
+import { Dagger } from '../../shared/drawing/Dagger.tsx';
+import type { SizedLine } from './card-lines.ts';
+import { Crown, QuestionMark } from './marks.tsx';
+import { Ring } from './Ring.tsx';
+import type { NodeShape } from './node-shape.ts';
+
+interface Props {
+  readonly nodeShape: NodeShape;
+  readonly playhead: Playhead;
+  readonly selected: boolean;
+  /** Mentioned by the current sentence. */
+  readonly marked: boolean;
+  /** The stop has changed its value. */
+  readonly isChanged: boolean;
+  readonly pickable: boolean;
+  /** The one node that Tab reaches; arrow keys go on from there. */
+  readonly tabStop: boolean;
+  readonly onPress: (id: NodeId) => void;
+  readonly onNavigate: (id: NodeId, event: KeyboardEvent) => void;
+}
+
+/** Cards narrower than this (px) use tighter letter spacing. */
+const TIGHT = 122;
+
+/** Below this radius (px), the vote tally sits on the rim. */
+const SMALL = 29;
+
+/** The exit animation for volatile state lost in a crash. */
+const FALL = { opacity: 0, y: 44, rotate: 14 };
+const FALLING = { duration: 0.32, ease: 'easeIn' } as const;
+
+function Marks({ mark }: { readonly mark: NodeShape['mark'] }): ReactElement | null {
+  switch (mark) {
+    case 'crown':
+      return <Crown />;
+    case 'question':
+      return <QuestionMark />;
+    case 'mask':
+      return <Dagger />;
+    case 'none':
+    case 'client':
+      return null;
+  }
+}
+
+function Tally({ had: count, needed }: { readonly had: number; readonly needed: number }): ReactElement {
+  const pips = Math.max(count, needed);
+  return (
+    <span className="tally">
+      {Array.from({ length: pips }, (_, i) => (
+        <i key={i} className={i < count ? 'pip pip-filled' : 'pip'} />
+      ))}
+    </span>
+  );
+}
+
+/** What is written on a card. */
+function Lines({ lines }: { readonly lines: readonly SizedLine[] }): ReactElement {
+  return (
+    <>
+      {lines.map(({ text, strong, size }, i) => (
+        <span
+          key={i}
+          className={`card-line${strong ? ' card-strong' : ''}${size ? ' card-large' : ''}`}
+          style={{ fontSize: size }}
+        >
+          {text}
+        </span>
+      ))}
+    </>
+  );
+}
+
+function Caption({ nodeShape }: { readonly nodeShape: NodeShape }): ReactElement {
+  return (
+    <div
+      className={`caption caption-${nodeShape.caption}`}
+      aria-hidden="true"
+      style={nodeShape.room === undefined ? undefined : { maxWidth: nodeShape.room }}
+    >
+      <span className={nodeShape.up ? 'role' : 'role role-down'}>{nodeShape.role}</span>
+      <Presence initial={false}>
+        {nodeShape.up && nodeShape.badge !== '' && (
+          <Moving as="span" key="badge" className="badge" exit={FALL} transition={FALLING}>
+            {nodeShape.badge}
+          </Moving>
+        )}
+      </Presence>
+      {nodeShape.thought !== '' && <span className="thought">“{nodeShape.thought}”</span>}
+    </div>
+  );
+}
+
+function NetworkNodeView({
+  nodeShape,
+  playhead,
+  selected,
+  marked,
+  isChanged,
+  pickable,
+  tabStop,
+  onPress,
+  onNavigate,
+}: Props): ReactElement {
+  const place = {
+    left: nodeShape.at.x,
+    top: nodeShape.at.y,
+    '--x': `${nodeShape.at.x}px`,
+    '--r': `${nodeShape.card ? nodeShape.card.height / 2 : nodeShape.radius}px`,
+    ...(nodeShape.card && { '--half': `${nodeShape.card.width / 2}px` }),
+    ...hueStyle(nodeShape.hue),
+  } as CSSProperties;
+  const names = ['node', `node-${nodeShape.mark}`];
+  if (!nodeShape.up) names.push('node-down');
+  if (nodeShape.isPaused) names.push('node-paused');
+  if (marked) names.push('node-marked');
+  if (nodeShape.aside) names.push('node-aside');
+  if (nodeShape.isPlain) names.push('node-plain');
+  if (!nodeShape.card && nodeShape.radius < SMALL) names.push('node-small');
+  if (nodeShape.shared) names.push('node-shared');
+  if (nodeShape.card)
+    names.push(
+      nodeShape.card.isBrief
+        ? 'node-card node-short'
+        : nodeShape.card.width < TIGHT
+          ? 'node-card node-tight'
+          : 'node-card',
+    );
+  if (nodeShape.card && nodeShape.decided) names.push('node-decided');
+  if (nodeShape.card?.lines.some(({ size }) => size)) names.push('node-valued');
+  if (isChanged) names.push('node-changed');
+  if (selected) names.push('node-selected');
+  if (pickable) names.push('node-pickable');
+  return (
+    <div className={names.join(' ')} style={place}>
+      {nodeShape.timer && !nodeShape.card && nodeShape.heldSince !== undefined && (
+        <span className="ring-held" aria-hidden="true" />
+      )}
+      {nodeShape.timer && (
+        <Ring
+          {...nodeShape.timer}
+          heldSince={nodeShape.heldSince}
+          playhead={playhead}
+          bar={nodeShape.card !== undefined}
+        />
+      )}
+      <button
+        type="button"
+        className="node-body"
+        data-node={nodeShape.id}
+        aria-label={nodeShape.says}
+        aria-pressed={selected}
+        tabIndex={tabStop ? 0 : -1}
+        onClick={() => {
+          onPress(nodeShape.id);
+        }}
+        onKeyDown={(event) => {
+          onNavigate(nodeShape.id, event);
+        }}
+      >
+        <span className={nodeShape.id.length > 2 ? 'node-name node-name-long' : 'node-name'}>
+          {nodeShape.id}
+        </span>
+        {nodeShape.card ? (
+          <Lines lines={nodeShape.card.lines} />
+        ) : (
+          nodeShape.clock !== '' && <span className="node-clock">{nodeShape.clock}</span>
+        )}
+        {nodeShape.innerBadge && <span className="node-badge">{nodeShape.innerBadge}</span>}
+        {nodeShape.tally && <Tally {...nodeShape.tally} />}
+        {(marked || pickable || nodeShape.shared) && <span className="node-highlight" />}
+      </button>
+      <Presence initial={false}>
+        {nodeShape.up && nodeShape.mark !== 'none' && nodeShape.mark !== 'client' && (
+          <Moving
+            as="span"
+            key={nodeShape.mark}
+            className="mark"
+            initial={{ opacity: 0, y: -10 }}
+            animate={{ opacity: 1, y: 0, rotate: 0 }}
+            exit={FALL}
+            transition={FALLING}
+          >
+            <Marks mark={nodeShape.mark} />
+            {nodeShape.isFaultyLeader && <Crown />}
+          </Moving>
+        )}
+      </Presence>
+      {(nodeShape.fault ?? nodeShape.tag) && (
+        <span className={nodeShape.fault ? 'node-tag node-fault' : 'node-tag'} aria-hidden="true">
+          {nodeShape.fault ?? nodeShape.tag}
+        </span>
+      )}
+      {nodeShape.caption !== 'none' && <Caption nodeShape={nodeShape} />}
+      {nodeShape.card && !nodeShape.up && nodeShape.caption === 'none' && (
+        <span className="card-down" aria-hidden="true">
+          {nodeShape.card.isBrief ? 'down' : nodeShape.role}
+        </span>
+      )}
+    </div>
+  );
+}
+
+/** A node; rerenders only when its shape or its selection changes. */
+export const NetworkNode = memoByShape(NetworkNodeView, 'nodeShape');

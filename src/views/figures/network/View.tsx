@@ -1,0 +1,203 @@
+/** The network figure: nodes in a ring or rows, with links and messages. */
+import { type ReactElement, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import type { ViewModel } from '../../../engine/view-model.ts';
+import type { World } from '../../../engine/world.ts';
+import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
+import { useMarks } from '../../shared/subject/marks.ts';
+import { distanceToSegment, type Point } from '../../shared/drawing/geometry.ts';
+import { useSize } from '../../shared/drawing/size.ts';
+import { annotationsOf } from '../../shared/arrows/annotations.ts';
+import { arrangeFigure } from '../../shared/arrows/arrangement.ts';
+import { Arrows } from '../../shared/arrows/Arrows.tsx';
+import type { FigureParts } from '../../shared/arrows/at-rest.ts';
+import { estimatedParts } from './estimated-parts.ts';
+import { networkFigure } from './flight-shape.ts';
+import { Background } from './Background.tsx';
+import { type RowOfNodes, type NetworkLayout, networkLayout } from './layout.ts';
+import { outlineBorders } from './outline-borders.ts';
+import { NetworkNode } from './NetworkNode.tsx';
+import { networkScene } from './scene.ts';
+import { smallNetwork } from './small.ts';
+import './view.css';
+import { lazyPart } from '../../ui/lazy.tsx';
+
+/** These parts are optional, so a failed load shows no error. */
+const isWanted = (): boolean => false;
+
+// Pointer handling loads after the figure.
+const Strokes = lazyPart(async () => (await import('../../shared/partition/Strokes.tsx')).Strokes, {
+  isWanted,
+});
+// A run starts without a quorum or a partition.
+const OverlayLabels = lazyPart(async () => (await import('./OverlayLabels.tsx')).OverlayLabels, { isWanted });
+// Few protocols change who belongs to the cluster.
+const SetOutlines = lazyPart(async () => (await import('./SetOutlines.tsx')).SetOutlines, { isWanted });
+
+const PARTS: FigureParts = {
+  nodes: '.node-body, .ring-bar',
+  texts: '.tally, .mark > *, .caption > *, .card-down, .node-tag, span.set-outline-other',
+  movable: ['.set-outline-key', '.heal-button', '.loop-words', '.loop-key'],
+  spared: outlineBorders,
+};
+
+/** The hit distance for links, in px. */
+const LINK_REACH = 12;
+
+/** The rows of nodes as JSON; undefined for a ring. */
+function rowsAsText(world: World, viewModel: ViewModel): string | undefined {
+  const rows = viewModel.rows?.(world)?.filter((ids) => ids.length > 0);
+  if (!rows || rows.length === 0) return undefined;
+  const cards = cardsAsText(world, viewModel).split(' ');
+  return JSON.stringify(
+    rows.map((ids): RowOfNodes => ({ ids, cards: ids.some((id) => cards.includes(id)) })),
+  );
+}
+
+/** The nodes that are drawn as cards. */
+const cardsAsText = (world: World, viewModel: ViewModel): string =>
+  world.nodes
+    .filter((node) => viewModel.nodeDisplay(node, world).card)
+    .map(({ id }) => id)
+    .join(' ');
+
+/** Lays nodes out in rows. */
+type LayRows = (
+  width: number,
+  height: number,
+  rows: readonly RowOfNodes[],
+  compact: boolean,
+) => NetworkLayout;
+
+/** Cached after the first load. */
+let layRowsOnce: LayRows | undefined;
+
+/** Loads the row layout, which is separate because most protocols use a ring. */
+export const loadRowsLayout = async (): Promise<LayRows> =>
+  (layRowsOnce = (await import('./rows.ts')).rowsLayout);
+
+function useRowsLayout(isNeeded: boolean): LayRows | undefined {
+  const [layRows, setLayRows] = useState(() => layRowsOnce);
+  useEffect(() => {
+    if (!isNeeded || layRows) return;
+    let isHere = true;
+    void loadRowsLayout().then((rowsLayout) => {
+      if (isHere) setLayRows(() => rowsLayout);
+    });
+    return () => {
+      isHere = false;
+    };
+  }, [isNeeded, layRows]);
+  return layRows;
+}
+
+/** In px. A narrower figure, such as one of two on a phone, has no room for captions. */
+const NARROWEST = 300;
+
+/** Fills its container. */
+export function NetworkView(props: NetworkProps): ReactElement {
+  const { moment, viewModel, playhead, selection, quorums, onSelect, onAct, onPartition, pickable } = props;
+  const marks = useMarks();
+  const { world } = moment;
+  const { cluster } = world.setup;
+  const root = useRef<HTMLDivElement>(null);
+  const size = useSize(root);
+  const compact = props.compact === true || (size !== undefined && size.width < NARROWEST);
+
+  // Strings serve as stable memo keys for the layout.
+  const rows = rowsAsText(world, viewModel);
+  const cards = cardsAsText(world, viewModel);
+  const layRows = useRowsLayout(rows !== undefined);
+  const layout = useMemo(() => {
+    if (!size || size.width <= 0 || size.height <= 0) return undefined;
+    return rows === undefined
+      ? (compact ? smallNetwork : networkLayout)(size.width, size.height, cluster, cards.split(' '))
+      : layRows?.(size.width, size.height, JSON.parse(rows) as readonly RowOfNodes[], compact);
+  }, [size, cluster, compact, rows, cards, layRows]);
+  const scene = useMemo(
+    () => layout && networkScene(world, viewModel, layout, quorums),
+    [world, viewModel, layout, quorums],
+  );
+  const annotations = useMemo(
+    () =>
+      layout &&
+      scene &&
+      annotationsOf(
+        marks,
+        moment.index,
+        scene.flights,
+        networkFigure(viewModel, layout, scene.partitionLines),
+      ),
+    [marks, moment.index, viewModel, layout, scene],
+  );
+  const estimate =
+    import.meta.env.SSR && layout && scene && annotations
+      ? arrangeFigure(estimatedParts(layout, scene), annotations, marks, playhead.t)
+      : undefined;
+  const changed = marks.subject?.at === moment.index ? marks.subject.changed : [];
+  const order = layout ? [...layout.ring, ...layout.aside] : [];
+
+  const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, order, props);
+  const heal = useCallback(() => {
+    onAct({ kind: 'heal' });
+  }, [onAct]);
+
+  const pressGround = (at: Point): void => {
+    const link = scene?.links.find(({ a, b }) => distanceToSegment(at, a, b) < LINK_REACH);
+    onSelect(link && { kind: 'link', from: link.from, to: link.to });
+  };
+
+  const selectedLink = selection?.kind === 'link' ? [selection.from, selection.to] : [];
+  return (
+    <div
+      ref={root}
+      role="group"
+      aria-label={`Network of ${cluster.ids.join(', ')}; ${world.inFlight.length} messages in flight`}
+      className={`network${compact ? ' network-compact' : ''}${rows === undefined ? '' : ' network-rows'}${layout?.low ? ' network-low' : ''}${compact && quorums.length > 1 ? ' network-loops' : ''}`}
+    >
+      {scene && layout && annotations && (
+        <>
+          <Background
+            width={layout.width}
+            height={layout.height}
+            links={scene.links}
+            partitionLines={scene.partitionLines}
+            loops={scene.loops}
+            selected={
+              scene.links.find(({ from, to }) => selectedLink.includes(from) && selectedLink.includes(to))
+                ?.key
+            }
+          />
+          <Strokes root={root} onPartition={onPartition} onPress={pressGround} />
+          {viewModel.lazy && <SetOutlines world={world} viewModel={viewModel} layout={layout} />}
+          {scene.nodeShapes.map((nodeShape) => (
+            <NetworkNode
+              key={nodeShape.id}
+              nodeShape={nodeShape}
+              playhead={playhead}
+              selected={selection?.kind === 'node' && selection.id === nodeShape.id}
+              marked={marks.nodes.has(nodeShape.id)}
+              isChanged={changed.includes(nodeShape.id)}
+              pickable={pickable?.nodes.includes(nodeShape.id) ?? false}
+              tabStop={nodeShape.id === stop}
+              onPress={press}
+              onNavigate={walk}
+            />
+          ))}
+          <OverlayLabels
+            scene={scene}
+            moves={estimate?.moves}
+            layout={layout}
+            {...(!props.compact && onPartition && { onHeal: heal })}
+          />
+          <Arrows
+            {...{ root, playhead, selection, pressMessage, dropMessage }}
+            parts={PARTS}
+            estimate={estimate?.resting}
+            annotations={annotations}
+            width={layout.width}
+          />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,171 @@
+/** A node as shapes: its body, marks, ring and caption. */
+import { isPaused, timerTime } from '../../../engine/node-faults.ts';
+import type { NodeDisplay, ViewModel, Quorum } from '../../../engine/view-model.ts';
+import type { NodeId, World } from '../../../engine/world.ts';
+import { type Hue, hueOfEpoch, hueOfTone } from '../../shared/drawing/epoch.ts';
+import { faultLabels, shortFaultLabel } from '../../shared/labels/fault-labels.ts';
+import type { Point } from '../../shared/drawing/geometry.ts';
+import { clockInWords, statusLine } from '../../shared/labels/status-line.ts';
+import { textWidth } from '../../shared/drawing/text-width.ts';
+import { fittedLines, type SizedLine, sizedLines } from './card-lines.ts';
+import type { CaptionSide, NetworkLayout, NodePlace } from './layout.ts';
+import { toneOf } from './loop-shape.ts';
+
+/** The view model of a node. */
+export interface NodeShape {
+  readonly id: NodeId;
+  readonly at: Point;
+  readonly radius: number;
+  readonly caption: CaptionSide;
+  /** Its size and lines if it is a card. */
+  readonly card: (NonNullable<NodePlace['card']> & { readonly lines: readonly SizedLine[] }) | undefined;
+  /** Overrides the caption width, in px. */
+  readonly room: number | undefined;
+  /** The thought bubble's text; empty if there is none or no room. */
+  readonly thought: string;
+  readonly hue: Hue;
+  /** Has no epoch, and so a neutral color. */
+  readonly isPlain: boolean;
+  readonly up: boolean;
+  readonly aside: boolean;
+  readonly role: string;
+  readonly mark: NodeDisplay['mark'];
+  /** A Byzantine leader has a crown as well as its dagger. */
+  readonly isFaultyLeader: boolean;
+  readonly clock: string;
+  readonly badge: string;
+  /** The badge, if the node has no caption but is large enough to hold it. */
+  readonly innerBadge: string;
+  readonly tag: string | undefined;
+  /** What is wrong with it, short of a crash. It takes the place of the tag. */
+  readonly fault: string | undefined;
+  readonly isPaused: boolean;
+  readonly tally: { readonly had: number; readonly needed: number } | undefined;
+  /** The ring's timer, virtual ms; undefined when none runs. */
+  readonly timer: { readonly startedAt: number; readonly dueAt: number } | undefined;
+  /** When timers were frozen, in virtual ms. The ring shows that time. */
+  readonly heldSince: number | undefined;
+  /** Member of more than one quorum. */
+  readonly shared: boolean;
+  /** Member of a quorum that decides: a card then has a strong outline. */
+  readonly decided: boolean;
+  /** The accessible description. */
+  readonly says: string;
+}
+
+/** Line heights, in px. */
+const THOUGHT_LINE = 19;
+const ROLE_LINE = 18;
+
+/** The least radius that holds the word “down” below a name, in px. */
+const DOWN_RADIUS = 24;
+
+/** The most characters that fit on the smallest node. */
+const SHORT_OUTCOME = 5;
+
+/** Whether a thought fits beside a node, clear of its message paths. */
+function fitsBeside(thought: string, { at, room, radius, caption }: NodePlace): boolean {
+  if (room === undefined || room < 120 || caption === 'none' || caption === 'below') return false;
+  const height = Math.ceil(textWidth(thought, 'serif', 15) / room) * THOUGHT_LINE + ROLE_LINE;
+  return height <= 2 * Math.min(radius + 14, at.y - 2);
+}
+
+/** The shape of a node at its place. */
+export function nodeShapeOf(
+  world: World,
+  viewModel: ViewModel,
+  id: NodeId,
+  place: NodePlace,
+  layout: NetworkLayout,
+  quorums: readonly Quorum[],
+): NodeShape | undefined {
+  const node = world.nodes[world.setup.cluster.index.get(id) ?? -1];
+  if (!node) return undefined;
+  const display = viewModel.nodeDisplay(node, world);
+  const log = viewModel.log(node);
+  // A small node has room for the first letter only.
+  const word = place.radius < 31 ? (display.epoch?.word[0] ?? '') : `${display.epoch?.word} `;
+  // Where there is room for very little, the number alone.
+  const isBrief =
+    layout.rows &&
+    (place.radius < 31 || textWidth(`${word}${display.epoch?.number}`, 'sans', 12) > 2 * place.radius - 8);
+  const isLabeled =
+    layout.rows ?? (layout.ring.includes(id) && (!layout.small || place.radius >= DOWN_RADIUS));
+  // A crashed node without a caption says so itself.
+  const still = isLabeled && !node.up && place.caption === 'none' && !place.card;
+  const clock = still
+    ? 'down'
+    : display.epoch && clockInWords(display.epoch) !== ''
+      ? `${isBrief ? '' : word}${display.epoch.shown ?? display.epoch.number}`
+      : '';
+  const timer = node.up && display.timer !== undefined ? node.timers[display.timer] : undefined;
+  const isLiar = node.up && world.byzantine[id] !== undefined;
+  const role = !node.up ? 'crashed' : isLiar ? `faulty ${display.role}` : display.role;
+  const badge = node.up ? (display.badge ?? '') : '';
+  const length = log ? log.last : 0;
+  const lines = display.card ?? [];
+  const says = [
+    id,
+    role,
+    ...statusLine(display),
+    badge,
+    display.tag ?? '',
+    ...faultLabels(node),
+    log ? `log ${length} ${length === 1 ? 'entry' : 'entries'}` : '',
+  ];
+  const thought = node.up && display.thought && fitsBeside(display.thought, place) ? display.thought : '';
+  // Without a badge, the outcome matters more than the epoch.
+  const hasBadge = !layout.tight && place.caption !== 'none';
+  const outcome =
+    hasBadge || !node.up ? undefined : display.decision ? `✓ ${display.decision.text}` : display.result;
+  const tone = display.mark === 'client' ? 'gold' : display.tone;
+  const ofQuorums = quorums.filter((quorum) => quorum.members.includes(id));
+  return {
+    id,
+    at: place.at,
+    radius: place.radius,
+    caption: place.caption,
+    card: place.card && {
+      ...place.card,
+      lines: sizedLines(
+        place.card.isBrief ? fittedLines(lines, place.card.width) : lines,
+        place.card,
+        display.tally !== undefined,
+      ),
+    },
+    room: place.room,
+    thought,
+    hue: tone ? hueOfTone(tone) : hueOfEpoch(display.epoch, viewModel.firstEpoch),
+    isPlain: node.up && display.epoch?.hue === 0,
+    up: node.up,
+    aside: layout.aside.includes(id),
+    role,
+    mark: isLiar ? 'mask' : node.up || display.mark === 'client' ? display.mark : 'none',
+    isFaultyLeader: isLiar && display.mark === 'crown',
+    innerBadge:
+      layout.small &&
+      !place.card &&
+      !display.tally &&
+      outcome === undefined &&
+      place.radius >= 38 &&
+      textWidth(badge, 'serif', 12) < 1.2 * place.radius
+        ? badge
+        : '',
+    tag: display.tag,
+    fault: node.up ? shortFaultLabel(node) : undefined,
+    isPaused: isPaused(node),
+    clock:
+      outcome !== undefined && outcome.length <= Math.max(SHORT_OUTCOME, place.radius / 5.5)
+        ? outcome
+        : clock,
+    badge: layout.tight || thought !== '' ? '' : badge,
+    tally:
+      node.up && display.tally ? { had: display.tally.had.length, needed: display.tally.needed } : undefined,
+    timer: timer && { startedAt: timer.startedAt, dueAt: timer.dueAt },
+    heldSince:
+      timer && isPaused(node) ? timerTime(world, node, timer) : world.held ? world.heldSince : undefined,
+    shared: ofQuorums.length > 1,
+    decided: ofQuorums.some((quorum) => quorum.decides && toneOf(quorum) === 'ok'),
+    says: says.filter((part) => part !== '').join(', '),
+  };
+}

@@ -1,0 +1,124 @@
+/** Computes the network figure's shapes from a state, view model and layout. */
+import type { ViewModel, Quorum } from '../../../engine/view-model.ts';
+import type { NodeId, World } from '../../../engine/world.ts';
+import { cutBetween, groupsOfRing } from '../../shared/partition/cuts.ts';
+import type { ArrowShape } from '../../shared/arrows/arrow-shape.ts';
+import { flightsOf, networkFigure } from './flight-shape.ts';
+import type { NetworkLayout } from './layout.ts';
+import { type LinkShape, linksOf } from './link-shape.ts';
+import { type LoopShape, loopsOf } from './loop-shape.ts';
+import { nodeShapeOf, type NodeShape } from './node-shape.ts';
+import { island, type PartitionLine, partitionLinesBetween } from '../../shared/partition/partition-line.ts';
+import { fractionUntil } from '../../shared/drawing/path.ts';
+
+/** All shapes of the network figure. */
+export interface NetworkScene {
+  readonly nodeShapes: readonly NodeShape[];
+  readonly flights: readonly ArrowShape[];
+  readonly links: readonly LinkShape[];
+  readonly partitionLines: readonly PartitionLine[];
+  readonly loops: readonly LoopShape[];
+  /** The partitions of the ring nodes; one group if the network is whole. */
+  readonly groups: readonly (readonly NodeId[])[];
+}
+
+/** The last partition lines per layout, cached because they rarely change. */
+const drawn = new WeakMap<
+  NetworkLayout,
+  { readonly key: string; readonly partitionLines: readonly PartitionLine[] }
+>();
+
+/** The clients that can reach exactly one side of a partition, each with that side. */
+type Reach = readonly (readonly [client: NodeId, group: readonly NodeId[]])[];
+
+/** The clients that the partition lines separate from every node of their side. */
+function misplaced(
+  reach: Reach,
+  partitionLines: readonly Pick<PartitionLine, 'middle'>[],
+  { places }: NetworkLayout,
+): Reach {
+  const lines = partitionLines.map(({ middle }) => middle);
+  return reach.filter(([client, group]) =>
+    group.every((id) => fractionUntil([places.get(client)!.at, places.get(id)!.at], lines) !== undefined),
+  );
+}
+
+function tearsOf(
+  groups: readonly (readonly NodeId[])[],
+  castaways: readonly NodeId[],
+  reach: Reach,
+  layout: NetworkLayout,
+): readonly PartitionLine[] {
+  const key = JSON.stringify([groups, castaways, reach]);
+  const last = drawn.get(layout);
+  if (last?.key === key) return last.partitionLines;
+  const sides = new Set(reach.map(([, group]) => group));
+  const across = partitionLinesBetween(groups, layout, (middle) =>
+    sides.size > 1 ? misplaced(reach, [{ middle }], layout).length : 0,
+  );
+  // If a line across the figure would leave the clients on the wrong side, the groups that they cannot reach are torn out.
+  const parts =
+    sides.size === 1 && misplaced(reach, across, layout).length > 0
+      ? groups.filter((group) => !sides.has(group)).map((group) => island(group, layout))
+      : across;
+  const partitionLines = [...parts, ...castaways.map((id) => island([id], layout))];
+  drawn.set(layout, { key, partitionLines });
+  return partitionLines;
+}
+
+/** The last outlines per layout, cached because a quorum stays outlined for several events. */
+const outlined = new WeakMap<
+  NetworkLayout,
+  { readonly quorums: readonly Quorum[]; readonly loops: readonly LoopShape[] }
+>();
+
+function cachedLoops(quorums: readonly Quorum[], layout: NetworkLayout): readonly LoopShape[] {
+  if (outlined.get(layout)?.quorums !== quorums)
+    outlined.set(layout, { quorums, loops: loopsOf(quorums, layout) });
+  return outlined.get(layout)!.loops;
+}
+
+export function networkScene(
+  world: World,
+  viewModel: ViewModel,
+  layout: NetworkLayout,
+  quorums: readonly Quorum[],
+): NetworkScene {
+  const groups = groupsOfRing(world, layout.ring);
+  const castaways = layout.aside.filter((id) =>
+    layout.ring.every((other) => cutBetween(world, id, other) === 'both'),
+  );
+  const reach = layout.aside.flatMap((id): Reach => {
+    const sides = groups.filter((group) => group.some((other) => cutBetween(world, id, other) !== 'both'));
+    return groups.length > 1 && sides.length === 1 ? [[id, sides[0]!]] : [];
+  });
+  // A line around one server would also seem to cut off the clients that still reach it, so its links are drawn as broken.
+  const isBridged =
+    groups.length === 2 &&
+    groups.some(({ length }) => length === 1) &&
+    layout.aside.length > reach.length + castaways.length;
+  const parted = isBridged ? [layout.ring] : groups;
+  const partitionLines = tearsOf(parted, castaways, isBridged ? [] : reach, layout);
+  // No partition line suits clients that are on different sides, so a misplaced one gets a label.
+  const elsewhere = new Map(
+    misplaced(reach, new Set(reach.map(([, side]) => side)).size > 1 ? partitionLines : [], layout),
+  );
+  const links = linksOf(world, layout, parted, partitionLines).filter(
+    ({ from, to }) => !castaways.includes(from) && !castaways.includes(to),
+  );
+  return {
+    nodeShapes: [...layout.ring, ...layout.aside].flatMap((id) => {
+      const place = layout.places.get(id);
+      const nodeShape = place && nodeShapeOf(world, viewModel, id, place, layout, quorums);
+      const side = elsewhere.get(id);
+      if (!nodeShape?.up || !nodeShape.aside || groups.length < 2) return nodeShape ?? [];
+      const isConnected = layout.ring.every((other) => cutBetween(world, id, other) === 'none');
+      return side || isConnected ? { ...nodeShape, role: `reaches ${side?.join(' ') ?? 'all'}` } : nodeShape;
+    }),
+    flights: flightsOf(world, networkFigure(viewModel, layout, partitionLines)),
+    links,
+    partitionLines,
+    loops: cachedLoops(quorums, layout),
+    groups,
+  };
+}

@@ -1,0 +1,173 @@
+/** Two quorums and the nodes that they share. If they are not those of a run, the reader can change their sizes. */
+import { type ReactElement, useRef, useState } from 'react';
+import type { QuorumSizes, RunQuorums } from '../../../simulator/timeline/subject.ts';
+import { clamp } from '../../ui/clamp.ts';
+import { useMarks } from '../../shared/subject/marks.ts';
+import { useSize } from '../../shared/drawing/size.ts';
+import { textWidth } from '../../shared/drawing/text-width.ts';
+import { type OverlapScene, runOverlap, worstOverlap } from './overlap-scene.ts';
+import { MAX_SERVERS } from './quorums.ts';
+import './overlap.css';
+
+/** In px: the greatest distance between nodes, and the room that the verdict and the controls are assumed to take. */
+const [WIDEST, VERDICT, CONTROLS] = [140, 50, 70];
+
+function Row({
+  scene: { nodes, outlines },
+  below,
+}: {
+  readonly scene: OverlapScene;
+  readonly below: number;
+}): ReactElement {
+  const root = useRef<HTMLDivElement>(null);
+  const { width = 0, height = 0 } =
+    useSize(root, (all) => ({ ...all, height: Math.min(260, all.height - below) })) ?? {};
+  const font = clamp(Math.min(width / 32, height / 9), 14, 20);
+  const pitch = Math.max(1, Math.min(WIDEST, (width - 16) / nodes.length, (height - 3.4 * font) / 1.1));
+  const xOf = (place: number): number => width / 2 + (place - nodes.length / 2) * pitch;
+  const middle = height / 2;
+  const [first, second] = outlines;
+  const says = outlines.map(
+    ({ from, to, label }) =>
+      `${label}: ${nodes
+        .slice(from, to + 1)
+        .map(({ id }) => id)
+        .join(', ')}`,
+  );
+  return (
+    <div ref={root} className="overlap-row">
+      {width > 0 && (
+        <svg {...{ width, height }} role="img" aria-label={[`${nodes.length} nodes`, ...says].join('. ')}>
+          {first && second && second.from <= first.to && (
+            <rect
+              className="overlap-shared"
+              x={xOf(second.from)}
+              y={middle - 0.55 * pitch}
+              width={(first.to - second.from + 1) * pitch}
+              height={1.1 * pitch}
+              rx={pitch / 6}
+            />
+          )}
+          {outlines.map(({ from, to, label }, i) => {
+            const side = i === 0 ? -1 : 1;
+            const half = textWidth(label, 'sans-measured', font) / 2;
+            return (
+              <g key={side} data-part={i === 0 ? 'first' : 'second'}>
+                <rect
+                  className="overlap-outline"
+                  x={xOf(from) + 2}
+                  y={middle + (side * 0.05 - 0.45) * pitch}
+                  width={Math.max(0, (to - from + 1) * pitch - 4)}
+                  height={0.9 * pitch}
+                  rx={0.45 * pitch}
+                />
+                <text
+                  x={clamp(xOf((from + to + 1) / 2), half, width - half)}
+                  y={middle + side * (0.55 * pitch + 0.9 * font)}
+                  fontSize={font}
+                >
+                  {label}
+                </text>
+              </g>
+            );
+          })}
+          {nodes.map(({ id, part }, i) => (
+            <g key={id} data-part={part} transform={`translate(${xOf(i + 0.5)} ${middle})`}>
+              <circle data-node={id} r={0.33 * pitch} />
+              <text fontSize={Math.max(12, pitch / 4.6)}>{part === 'faulty' ? `${id}†` : id}</text>
+            </g>
+          ))}
+        </svg>
+      )}
+    </div>
+  );
+}
+
+interface StepperProps {
+  readonly name: string;
+  readonly value: number;
+  readonly range: readonly [least: number, most: number];
+  readonly onChange: (value: number) => void;
+}
+
+function Stepper({ name, value, range, onChange }: StepperProps): ReactElement {
+  const button = (by: number): ReactElement => {
+    const next = clamp(value + by, ...range);
+    return (
+      <button
+        type="button"
+        aria-label={`${by < 0 ? 'Decrease' : 'Increase'} ${name}`}
+        aria-disabled={next === value}
+        onClick={() => onChange(next)}
+      >
+        {by < 0 ? '−' : '+'}
+      </button>
+    );
+  };
+  return (
+    <span className="overlap-stepper">
+      {button(-1)}
+      <span aria-live="polite">{`${name}: ${value}`}</span>
+      {button(1)}
+    </span>
+  );
+}
+
+function Controls({
+  value,
+  onChange,
+}: {
+  readonly value: QuorumSizes;
+  readonly onChange: (value: QuorumSizes) => void;
+}): ReactElement {
+  const { nodes, sizes, faulty } = value;
+  const resize = (count: number): void =>
+    onChange({
+      ...value,
+      nodes: count,
+      sizes: sizes.map((one) => ({ ...one, size: Math.min(one.size, count) })),
+      faulty: faulty && Math.min(faulty, count),
+    });
+  return (
+    <div className="overlap-controls player-only">
+      <Stepper name="nodes" value={nodes} range={[2, MAX_SERVERS]} onChange={resize} />
+      {faulty !== undefined && (
+        <Stepper
+          name="faulty (†)"
+          value={faulty}
+          range={[0, nodes]}
+          onChange={(next) => onChange({ ...value, faulty: next })}
+        />
+      )}
+      {sizes.map(({ size, label }, i) => (
+        <Stepper
+          key={i}
+          name={label ?? 'quorum'}
+          value={size}
+          range={[1, nodes]}
+          onChange={(next) => onChange({ ...value, sizes: sizes.with(i, { size: next, label }) })}
+        />
+      ))}
+    </div>
+  );
+}
+
+export function QuorumOverlap({ argument }: { readonly argument: RunQuorums | QuorumSizes }): ReactElement {
+  const isAsked = useMarks().hidesHints === true;
+  // The reader's sizes last until the lesson asks for others.
+  const key = JSON.stringify([argument, isAsked]);
+  const [chosen, setChosen] = useState<{ readonly key: string; readonly sizes: QuorumSizes }>();
+  const shown = chosen?.key === key ? chosen.sizes : argument;
+  const scene = shown.kind === 'sizes' ? worstOverlap(shown, isAsked) : runOverlap(shown);
+  return (
+    <div className="overlap">
+      <Row scene={scene} below={VERDICT + (shown.kind === 'sizes' ? CONTROLS : 0)} />
+      <p className="overlap-verdict" data-safe={scene.isSafe} aria-live="polite">
+        {!isAsked && scene.verdict}
+      </p>
+      {shown.kind === 'sizes' && !isAsked && (
+        <Controls value={shown} onChange={(sizes) => setChosen({ key, sizes })} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,137 @@
+/** Labels the arrows that matter, and places the author's notes. A label sits on its arrow, and a note on its lifeline. */
+import { labelOnPath } from '../../../shared/arrows/label-on-path.ts';
+import type { Footprint } from '../../../shared/arrows/placement.ts';
+import type { Point } from '../../../shared/drawing/geometry.ts';
+import type { Size } from '../../../shared/drawing/size.ts';
+import type { SequenceArrow } from './arrows.ts';
+import { clipped } from './fit-text.ts';
+import { clearPlace, labelSize, noteAfterEvents, PADDING } from './notes.ts';
+import { hidesTip } from './rest.ts';
+import type { SequenceScene } from './scene.ts';
+
+/** A box with its top left corner. Only a note can have two lines, or reach beyond the lifelines. */
+export interface ArrowLabel {
+  /** That of its message, or of a note's node. */
+  readonly id: number | string;
+  readonly text: string;
+  /** A note has none. */
+  readonly ink: string | undefined;
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+}
+
+/** With more labels than this, fewer arrows are labeled. */
+const MAX_LABELS = 7;
+/** So many arrows of one wording are tried. */
+const CANDIDATES = 4;
+/** In px: the side of a mark. */
+const MARK = 16;
+
+/** The widest choice of arrows that needs few labels, in groups that share one. Each sender's value gets its own. */
+function choose(arrows: readonly SequenceArrow[], isNamed: boolean): readonly (readonly SequenceArrow[])[] {
+  const news = arrows.filter(({ isRoutine }) => !isRoutine);
+  const own = arrows.filter(({ emphasis }) => emphasis === 'stop');
+  const ownNews = own.filter(({ isRoutine }) => !isRoutine);
+  const latest = Math.max(...news.map(({ touched }) => touched));
+  const choices = [
+    news.filter(({ isValue }) => isValue),
+    news.filter(
+      ({ emphasis, state }) => emphasis === 'stop' || (state === 'in flight' && emphasis === 'plain'),
+    ),
+    ownNews,
+    ownNews.filter(({ state }) => state !== 'in flight'),
+    ownNews.length === 0 ? own : [],
+    news.filter(({ touched, emphasis }) => touched === latest && emphasis !== 'earlier'),
+  ];
+  for (const chosen of choices) {
+    const groups = new Map<string, SequenceArrow[]>();
+    for (const arrow of chosen.filter(({ isTitled }) => !isTitled)) {
+      const key = `${arrow.column} ${arrow.label} ${arrow.isValue ? arrow.fromRow : ''}`;
+      groups.set(key, [...(groups.get(key) ?? []), arrow]);
+    }
+    // A message that differs from the rest says the most, so it gets room first.
+    if (groups.size > 0 && (isNamed || groups.size <= MAX_LABELS))
+      return [...groups.values()].sort((a, b) => a.length - b.length);
+  }
+  return [];
+}
+
+const pathOf = ({ start, end }: SequenceArrow): readonly Point[] => [start, end];
+const rowsOf = ({ fromRow, toRow }: SequenceArrow): number => Math.abs(fromRow - toRow);
+
+/** `only` labels that one arrow instead. */
+export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly ArrowLabel[] {
+  const { arrows, frame, marks, bars, lifelines, isNamed } = scene;
+  const { left, right, header, bottom, gap, fontSize, lineHeight } = frame;
+  const area = { width: right - left, height: Math.floor(bottom) };
+  const taken: Footprint[] = [
+    { x: area.width / 2, y: header / 2, width: area.width, height: header },
+    ...marks.map(({ x, y }) => ({ x, y, width: MARK, height: MARK })),
+    ...bars.map(({ left: x, y, width }) => ({ x: x + width / 2, y, width, height: lineHeight + PADDING })),
+    ...bars
+      .filter(({ isLabelBelow }) => isLabelBelow)
+      .map(({ left: x, y, text }) => {
+        const size = labelSize([text], frame);
+        return { ...size, x: x + size.width / 2, y: y + lineHeight + PADDING };
+      }),
+  ];
+  const fitted = (words: string): Size & { readonly text: string } => {
+    const text = clipped(words, area.width - 4 * PADDING, fontSize);
+    return { text, ...labelSize([text], frame) };
+  };
+  const labels: ArrowLabel[] = [];
+  const add = (box: Footprint, label: Pick<ArrowLabel, 'id' | 'text' | 'ink'>): boolean => {
+    const placed = {
+      ...label,
+      x: box.x - box.width / 2 + 1,
+      y: box.y - box.height / 2 + 1,
+      width: box.width - 2,
+    };
+    if (!only && hidesTip([...labels, placed], arrows, lineHeight)) return false;
+    taken.push(box);
+    labels.push(placed);
+    return true;
+  };
+  const bold = arrows.filter(({ emphasis }) => emphasis !== 'earlier');
+  // On a lifeline, a label would seem to describe that node.
+  const lines = frame.ys.map((y) => [0, 2 * area.width].map((x) => ({ x, y })));
+  for (const lifeline of lifelines) {
+    const { id, y, note } = lifeline;
+    if (note === undefined) continue;
+    const after = noteAfterEvents(scene, lifeline, taken);
+    if (after && add(after, { id, text: after.text, ink: undefined })) continue;
+    const size = fitted(note);
+    const stretch = [Math.max(0, area.width - 2 * size.width), area.width].map((x) => ({ x, y }));
+    const box = labelOnPath([stretch], size, { frame: area, taken, others: bold.map(pathOf) });
+    if (box) add(box, { id, text: size.text, ink: undefined });
+  }
+  for (const group of only ? [[only]] : gap >= lineHeight + 2 ? choose(arrows, isNamed) : []) {
+    const { label, column } = group[0]!;
+    const size = fitted(label);
+    const tried = group.toSorted((a, b) => rowsOf(b) - rowsOf(a)).slice(0, CANDIDATES);
+    const others = [
+      ...lines,
+      ...bold.filter((one) => one.label !== label || one.column !== column).map(pathOf),
+    ];
+    // A place that leaves a message in flight no room gives way to the next best.
+    const refused: Footprint[] = [];
+    while (refused.length < CANDIDATES) {
+      const box = labelOnPath(tried.map(pathOf), size, {
+        frame: area,
+        taken: [...taken, ...refused],
+        others,
+      });
+      if (!box || add(box, { id: tried[box.on]!.id, text: size.text, ink: tried[box.on]!.ink })) break;
+      refused.push({ ...box, width: 1, height: 1 });
+    }
+  }
+  // No column names a partition that began before the picture.
+  for (const { kind, left: from, right: to, top: y } of isNamed ? scene.intervals : []) {
+    if (kind !== 'cut off' || from > 0) continue;
+    const size = fitted('cut off');
+    const box = clearPlace(scene, { from, to, y }, size, taken);
+    if (box) add(box, { id: `cut off ${y}`, text: size.text, ink: 'var(--bad)' });
+  }
+  return labels;
+}

@@ -1,0 +1,72 @@
+/** A table that takes the place of the run, as a lecturer would draw it on the board. */
+import { type CSSProperties, type ReactElement, useRef } from 'react';
+import type { FigureTable, TableCell } from '../../../simulator/timeline/subject.ts';
+import { hueOf } from '../../shared/drawing/epoch.ts';
+import { useSize } from '../../shared/drawing/size.ts';
+import { fitTable } from './fit.ts';
+import './view.css';
+
+/** In px, on each side. */
+const MARGIN = 8;
+
+const toneOf = (text: string): string | undefined =>
+  text.startsWith('✓') ? 'ok' : /^[✗✕]/.test(text) ? 'bad' : undefined;
+
+interface TableFigureProps {
+  readonly table: FigureTable;
+  /** The protocol's first term, ballot or view, which has the first color. */
+  readonly firstEpoch: number | undefined;
+}
+
+function Content({
+  text,
+  epoch,
+  mark,
+  firstEpoch,
+}: TableCell & Pick<TableFigureProps, 'firstEpoch'>): ReactElement {
+  const words = mark === 'deleted' ? <del>{text}</del> : text;
+  if (epoch === undefined) return <span className={toneOf(text)}>{words}</span>;
+  const { tint, ink } = hueOf(epoch, firstEpoch);
+  return (
+    <span className="table-entry" style={{ '--tint': tint, '--hue': ink } as CSSProperties}>
+      {text !== '' && <small>{epoch}</small>} {text === '' ? epoch : words}
+    </span>
+  );
+}
+
+export function TableFigure({ table, firstEpoch }: TableFigureProps): ReactElement {
+  const root = useRef<HTMLDivElement>(null);
+  const size = useSize(root);
+  const fit = size && fitTable(table, { width: size.width - 2 * MARGIN, height: size.height - 2 * MARGIN });
+  return (
+    <div ref={root} className="table-figure">
+      {fit && (
+        <table style={{ fontSize: fit.font }}>
+          <colgroup>
+            {fit.columns.map((width, i) => (
+              <col key={i} style={{ width: `${width}em` }} />
+            ))}
+          </colgroup>
+          <tbody>
+            {table.rows.map((row, y) => (
+              <tr key={y}>
+                {row.map((cell, x) => {
+                  const Cell = cell.text !== '' && (x === 0 || y === 0) ? 'th' : 'td';
+                  return (
+                    <Cell
+                      key={x}
+                      scope={Cell === 'td' ? undefined : y === 0 ? 'col' : 'row'}
+                      data-mark={cell.mark}
+                    >
+                      <Content {...cell} firstEpoch={firstEpoch} />
+                    </Cell>
+                  );
+                })}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </div>
+  );
+}

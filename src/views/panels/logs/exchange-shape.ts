@@ -1,0 +1,55 @@
+/** Places a message's arrow, card and entries over the log table. Lengths are in px from the table's corner. */
+import type { LogCell } from '../../../engine/view-model.ts';
+import { clamp } from '../../ui/clamp.ts';
+import { type Columns, sum } from './columns.ts';
+import type { ComparedMessage } from './exchange.ts';
+
+/** A column of the table. */
+export interface LogColumn {
+  readonly left: number;
+  readonly width: number;
+  /** False for a position outside the columns shown, such as 0, which is drawn at their edge. */
+  readonly isShown: boolean;
+}
+
+export interface ExchangeShape {
+  /** The columns of the entry that the message names, and of the one that it is compared with. */
+  readonly from: LogColumn;
+  readonly to: LogColumn;
+  /** The carried entries that there is room for, each in its own column. */
+  readonly entries: readonly (LogCell & LogColumn)[];
+  /** The side of the arrow that the card is on, and the place of its nearer edge. */
+  readonly side: 'left' | 'right';
+  readonly edge: number;
+  readonly width: number;
+}
+
+/** Between the card and the arrow or the entries. */
+const GAP = 14;
+
+export const middleOf = ({ left, width }: LogColumn): number => left + width / 2;
+
+export function exchangeShape(request: ComparedMessage, columns: Columns, cardWidth: number): ExchangeShape {
+  const { names, first, widths } = columns;
+  const width = names + sum(widths);
+  const columnAt = (index: number): LogColumn => {
+    const i = index - first;
+    const left = names + sum(widths.slice(0, clamp(i, 0, widths.length)));
+    return { left: i < 0 ? left - 3 : left, width: widths[i] ?? 0, isShown: widths[i] !== undefined };
+  };
+  const [from, to] = [columnAt(request.index), columnAt(request.against ?? request.index)];
+  const entries = (request.entries ?? [])
+    .map((cell) => ({ ...cell, ...columnAt(cell.index) }))
+    .filter(({ isShown }) => isShown);
+  const before = Math.min(from.left, to.left, middleOf(from) - GAP, middleOf(to) - GAP) - GAP / 2;
+  const after = Math.max(middleOf(from), middleOf(to)) + GAP;
+  const last = entries.at(-1);
+  const afterEntries = last ? last.left + last.width + GAP / 2 : after;
+  const shape = { from, to, width };
+  if (before >= cardWidth) return { ...shape, entries, side: 'left', edge: before };
+  if (afterEntries + cardWidth <= width) return { ...shape, entries, side: 'right', edge: afterEntries };
+  // The card matters more than the entries, which its title counts.
+  return width - after >= before
+    ? { ...shape, entries: [], side: 'right', edge: Math.min(after, width - cardWidth) }
+    : { ...shape, entries, side: 'left', edge: cardWidth };
+}

@@ -1,0 +1,108 @@
+/**
+ * Divides the main picture's height among the logs. The rows keep their order: the two ends of the message grow,
+ * and room opens on either side of its receiver. All lengths are in px.
+ */
+import { clamp } from '../../ui/clamp.ts';
+import type { Size } from '../../shared/drawing/size.ts';
+
+/** A horizontal strip of the picture. */
+export interface LogStrip {
+  readonly top: number;
+  readonly height: number;
+}
+
+export interface RowHeights {
+  /** The space above the table, and the height of its header and of its decided row; 0 omits that row. */
+  readonly top: number;
+  readonly header: number;
+  readonly decided: number;
+  /** Where the last strip ends. */
+  readonly bottom: number;
+  /** `shift` is the room that has opened above a row. */
+  readonly rows: readonly (LogStrip & { readonly shift: number })[];
+  /** The room for the message, on the sender's side of the receiver, and for the outcome, on its other side. */
+  readonly card: LogStrip;
+  readonly outcome: LogStrip;
+  /** The picture has room for larger text and the legend. */
+  readonly isTall: boolean;
+  /** The picture is low but wide, so the fields share a line, and so do the outcome and the reply. */
+  readonly isFlat: boolean;
+  /** The rows of the message's sender and receiver; undefined if there is no message, or no room for one. */
+  readonly ends: readonly [from: number, to: number] | undefined;
+}
+
+/** The least and the greatest height of each part. A low picture has `flat` for the least. */
+const PARTS = {
+  header: { least: 18, most: 30 },
+  decided: { least: 18, most: 38 },
+  plain: { least: 18, most: 80 },
+  large: { least: 34, most: 84 },
+  small: { least: 17, most: 42 },
+  card: { least: 56, flat: 38, most: 136 },
+  outcome: { least: 38, flat: 20, most: 68 },
+};
+type Part = keyof typeof PARTS;
+
+/** How much a large row can give up by putting its cells on one line. */
+const SQUEEZE = 12;
+const LEGEND = 34;
+/** From this height, text is larger. */
+const TALL = 460;
+/** The width from which a card with its fields on one line fits beside any arrow. */
+const ONE_LINE = 440;
+
+/** `wanted` are the rows of the message's sender and receiver. */
+export function rowHeights(
+  { width, height }: Size,
+  count: number,
+  hasDecided: boolean,
+  wanted?: readonly [from: number, to: number],
+): RowHeights {
+  const isTall = height >= TALL + Math.max(0, count - 5) * PARTS.small.most;
+  const room = height - (isTall ? LEGEND : 4);
+  const common: readonly Part[] = hasDecided ? ['header', 'decided'] : ['header'];
+  const paired: readonly Part[] = ['large', 'large', 'card', 'outcome', ...repeat('small', count - 2)];
+  const total = (parts: readonly Part[], of: (part: Part) => number): number =>
+    parts.reduce((sum, part) => sum + of(part), 0);
+  const isFlat = width >= ONE_LINE && total([...common, ...paired], (part) => PARTS[part].least) + 56 > room;
+  const least = (part: Part): number => {
+    const limits = PARTS[part];
+    return isFlat && 'flat' in limits ? limits.flat : limits.least;
+  };
+  const spare = (part: Part): number =>
+    isFlat && 'flat' in PARTS[part] ? 12 : PARTS[part].most - least(part);
+  // The heights with a message also set the header's place, so that it stays put when a message comes or goes.
+  const all = [...common, ...paired];
+  const share = clamp((room - total(all, least)) / total(all, spare), 0, 1);
+  const squeeze = Math.ceil((total(['header', ...paired], least) - height) / 2);
+  const ends = squeeze <= SQUEEZE ? wanted : undefined;
+  const sizeOf = (part: Part): number =>
+    Math.floor(least(part) + share * spare(part)) - (part === 'large' ? Math.max(0, squeeze) : 0);
+  const top = Math.max(0, Math.floor((room - total(all, sizeOf)) / 2));
+  const header = sizeOf('header');
+  const decided =
+    hasDecided && (ends ? total(all, least) : total([...common, ...repeat('plain', count)], least)) <= height
+      ? sizeOf('decided')
+      : 0;
+
+  let y = top + header + decided;
+  let shift = 0;
+  const plain = clamp(Math.floor((room - y) / count), PARTS.plain.least, PARTS.plain.most);
+  const strips = { card: { top: 0, height: 0 }, outcome: { top: 0, height: 0 } };
+  const open = (part: 'card' | 'outcome'): void => {
+    strips[part] = { top: y, height: sizeOf(part) };
+    y += sizeOf(part);
+    shift += sizeOf(part);
+  };
+  const rows = Array.from({ length: count }, (_, i) => {
+    const isDown = ends !== undefined && ends[0] < ends[1];
+    if (i === ends?.[1]) open(isDown ? 'card' : 'outcome');
+    const row = { top: y, shift, height: ends ? sizeOf(ends.includes(i) ? 'large' : 'small') : plain };
+    y += row.height;
+    if (i === ends?.[1]) open(isDown ? 'outcome' : 'card');
+    return row;
+  });
+  return { top, header, decided, bottom: y, rows, ...strips, isTall, isFlat, ends };
+}
+
+const repeat = (part: Part, times: number): readonly Part[] => Array<Part>(Math.max(0, times)).fill(part);

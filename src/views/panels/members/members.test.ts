@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import type { Membership, ViewModel } from '../../../engine/view-model.ts';
+import { createCluster } from '../../../engine/world.ts';
+import { setOutlinesScene } from '../../figures/network/set-outlines.ts';
+import { networkLayout } from '../../figures/network/layout.ts';
+import { emptyWorld } from '../../../../tools/testing/empty-world.ts';
+import { membersScene } from './scene.ts';
+
+const ids = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6'];
+const cluster = createCluster(ids.map((id) => [id, 'server'] as const));
+const world = emptyWorld(cluster, () => ({}));
+const layout = networkLayout(760, 270, cluster);
+
+const old = ['S1', 'S2', 'S3'];
+const next = ['S3', 'S4'];
+const row = (node: string, sets: readonly (readonly string[])[], at: number) => ({
+  node,
+  sets,
+  at,
+  committed: at === 0,
+  leads: node === 'S1',
+  differs: at === 0,
+});
+const joint: Membership = {
+  sets: [
+    { kind: 'old', members: old, needed: 2, by: ['S1', 'S2'] },
+    { kind: 'new', members: next, needed: 2, by: ['S1'] },
+  ],
+  learners: ['S5'],
+  outside: ['S6'],
+  rows: [row('S1', [old, next], 2), row('S2', [old], 0), row('S5', [], 0), row('S6', [], 0)],
+};
+const sceneOf = (membership: Membership | undefined) =>
+  membersScene(world, { membership: () => membership } as unknown as ViewModel);
+
+describe('the members table', () => {
+  it('does not compare a stale leader with itself', () => {
+    const rows = [row('S1', [old], 0), { ...row('S3', [old, next], 2), leads: true }];
+    expect(sceneOf({ ...joint, rows }).rows.map(({ differs }) => differs)).toEqual(['differs from S3', '']);
+  });
+
+  it('shows each configuration, its entry and differences from the leader’s', () => {
+    const { rows, says } = sceneOf(joint);
+    expect(rows[0]).toMatchObject({ entry: '2', committed: false, differs: '', status: '' });
+    expect(rows[0]?.sets.map(({ kind }) => kind)).toEqual(['old', 'new']);
+    expect(rows[1]).toMatchObject({ entry: 'initial', committed: true, differs: 'differs from S1' });
+    expect(rows.slice(2).map(({ status }) => status)).toEqual(['catching up', 'non-member']);
+    expect(says).toMatch(/^Every decision needs a majority of both the old and the new configuration\./);
+  });
+
+  it('does not count a server without a configuration as using a different one', () => {
+    expect(sceneOf(joint).says).toContain('different configurations');
+    const rows = joint.rows.filter(({ node }) => node !== 'S2');
+    expect(sceneOf({ ...joint, rows }).says).not.toContain('different configurations');
+  });
+
+  it('shows quorum sizes and the members of both configurations', () => {
+    expect(sceneOf(joint).sets.map(({ name, needed }) => `${name} ${needed}`)).toEqual([
+      'old quorum 2 of S1 S2 S3',
+      'new quorum 2 of S3 S4',
+    ]);
+    expect(sceneOf(joint).others).toEqual(['in both: S3', 'catching up: S5', 'not members: S6']);
+  });
+
+  it.each([
+    [['S2', 'S3'], 'quorum 2 of S1 S2 S3 and 2 of S3 S4'],
+    [['S3'], 'quorum 2 of S1 S2 S3 (at S3 also 2 of S3 S4)'],
+    [[], 'quorum 2 of S1 S2 S3'],
+  ])('names both quorums for followers %j in a joint configuration', (followers, expected) => {
+    const sets: Membership['sets'] = [
+      { kind: 'now', members: next, needed: 2, by: ['S1', ...followers] },
+      { kind: 'other', members: old, needed: 2, by: ['S2', 'S3'] },
+    ];
+    expect(sceneOf({ ...joint, sets }).sets[1]?.needed).toBe(expected);
+  });
+
+  it('has no rows without membership data', () => {
+    expect(sceneOf(undefined)).toMatchObject({
+      rows: [],
+      says: 'The configuration includes every server and has not changed.',
+    });
+  });
+});
+
+describe('membership outlines', () => {
+  it('enclose each set and distinguish learners from non-members', () => {
+    const scene = setOutlinesScene(joint, world, layout)!;
+    expect(scene.setOutlines.map(({ kind }) => kind)).toEqual(['old', 'new']);
+    expect(new Set(scene.setOutlines.map(({ path }) => path)).size).toBe(2);
+    expect(scene.learners).toEqual([
+      { at: layout.places.get('S5')!.at, radius: expect.any(Number) as number },
+    ]);
+    expect(scene.outside).toHaveLength(1);
+    expect(scene.others).toMatchObject([
+      { node: 'S2', text: 'uses 123', says: 'S2 uses configuration S1 S2 S3' },
+    ]);
+  });
+
+  it('stay inside the figure', () => {
+    const numbers = setOutlinesScene(joint, world, layout)!
+      .setOutlines.flatMap(({ path }) => path.match(/-?[\d.]+,-?[\d.]+/g) ?? [])
+      .map((pair) => pair.split(',').map(Number) as [number, number]);
+    expect(numbers.length).toBeGreaterThan(20);
+    for (const [x, y] of numbers) {
+      expect(x >= 0 && x <= layout.width).toBe(true);
+      expect(y >= 0 && y <= layout.height).toBe(true);
+    }
+  });
+
+  it('are omitted if every node is a voter', () => {
+    const all: Membership = {
+      sets: [{ kind: 'now', members: ids, needed: 4, by: ids }],
+      learners: [],
+      outside: [],
+      rows: [],
+    };
+    expect(setOutlinesScene(all, world, layout)).toBeUndefined();
+    expect(setOutlinesScene(undefined, world, layout)).toBeUndefined();
+  });
+});

@@ -1,0 +1,505 @@
+// @vitest-environment dom
+import { expect, it, vi } from 'vitest';
+import {
+  all,
+  attributes,
+  click,
+  fill,
+  press,
+  show,
+  text,
+  textOf,
+  texts,
+  withCleanPage,
+} from '../../../tools/testing/dom.ts';
+import { atMomentsOf, momentsOf } from '../../../tools/testing/lesson-moments.ts';
+import { MotionRoot } from '../ui/MotionRoot.tsx';
+import { certificatesScene } from './certificates/scene.ts';
+import { electableScene } from './electable/scene.ts';
+import { InspectorView } from './inspector/View.tsx';
+import { ledgerScene, viewersOf } from './ledger/scene.ts';
+import { logsScene } from './logs/scene.ts';
+import { machineScene } from './machine/scene.ts';
+import { MarksContext, NO_MARKS } from '../shared/subject/marks.ts';
+import { membersScene } from './members/scene.ts';
+import type { PanelProps } from './Panel.tsx';
+import { panels } from './panels.ts';
+import { PropertyBadges } from './properties/View.tsx';
+import { quorumProgressScene } from './quorum-progress/scene.ts';
+import { receivedScene } from './received/scene.ts';
+import { RulesView } from './rules/View.tsx';
+
+withCleanPage();
+
+function showPanel(id: string, props: PanelProps, hidesHints = false): Promise<void> {
+  const { View } = panels.find((panel) => panel.id === id)!;
+  return show(
+    <MarksContext value={{ ...NO_MARKS, hidesHints }}>
+      <MotionRoot>
+        <View {...props} />
+      </MotionRoot>
+    </MarksContext>,
+  );
+}
+
+/** The names of the rows that match, or that contain a match. */
+const rowsWith = (selector: string): string[] =>
+  all(selector).map((element) =>
+    textOf(
+      element.closest('tr')!.querySelector('.panel-name b') ??
+        element.closest('tr')!.querySelector('.panel-name'),
+    ),
+  );
+
+const nodesOf = (rows: readonly { readonly node: string }[]): string[] => rows.map(({ node }) => node);
+
+const lastOf = async (file: string): Promise<PanelProps> => (await momentsOf(file)).at(-1)!;
+
+it('draws each log with its entries, leader, crashes, conflicts and committed prefix', () =>
+  atMomentsOf(['raft/figure-8', 'raft/snapshots', 'paxos/multi-paxos'], async (props, agree) => {
+    const { moment, event, viewModel } = props;
+    await showPanel('logs', props);
+    const indexes = texts('th.index').map(Number);
+    const { rows, decided, longest } = logsScene(
+      moment,
+      event,
+      { viewModel, facts: props.protocol.facts },
+      indexes[0]!,
+      indexes.length,
+    );
+    const cells = rows.flatMap(({ id, cells: own }) =>
+      own.flatMap((cell) => (typeof cell === 'object' ? { ...cell, at: `${id} ${cell.index}` } : [])),
+    );
+    const ids = (which: typeof rows): string[] => which.map(({ id }) => id);
+    agree(
+      'entries',
+      all('button.cell:not(.cell-snapshot)').map((cell) => [
+        cell.dataset.entry,
+        text('.cell-epoch', cell),
+        text('.cell-text', cell),
+        text('.cell-tick', cell),
+      ]),
+      cells.map((cell) => [
+        cell.at,
+        cell.hasEpoch ? String(cell.epoch) : '',
+        cell.text,
+        cell.ticked ? '✓' : '',
+      ]),
+    );
+    agree(
+      'conflicts',
+      attributes('button.cell-conflict', 'data-entry'),
+      cells.filter((cell) => cell.conflict).map(({ at }) => at),
+    );
+    agree(
+      'crashes',
+      rowsWith('.row-down'),
+      ids(rows.filter(({ id }) => !moment.world.nodes.find((node) => node.id === id)!.up)),
+    );
+    agree('leaders', rowsWith('.row-crown'), ids(rows.filter((row) => row.hasCrown)));
+    agree(
+      'roles',
+      texts('.row-role'),
+      rows.map(({ role }) => role),
+    );
+    agree(
+      'snapshots',
+      attributes('button.cell-snapshot', 'aria-label'),
+      rows.flatMap(({ snapshot }) => snapshot?.says ?? []),
+    );
+    agree(
+      'committed',
+      texts('.cell-decided .cell-text'),
+      decided?.cells.flatMap((cell) => cell?.text ?? []) ?? [],
+    );
+    agree(
+      'unused indexes',
+      texts('.index-beyond').map(Number),
+      indexes.filter((index) => index > longest),
+    );
+    for (const kind of ['commit', 'next', 'match'])
+      agree(
+        `${kind} pointers`,
+        rowsWith(`tr .pointer-${kind}`),
+        rows.flatMap(({ id, pointers }) => pointers.filter((one) => one.kind === kind).map(() => id)),
+      );
+    agree(
+      'nextIndex',
+      text('tbody').match(/nextIndex \d+/g) ?? [],
+      rows.flatMap(({ pointers }) =>
+        pointers.filter(({ kind }) => kind === 'next').map(({ index }) => `nextIndex ${index}`),
+      ),
+    );
+  }));
+
+it('selects and deselects entries and nodes, and walks the logs with the arrow keys', async () => {
+  const onSelect = vi.fn();
+  const selection = { kind: 'entry', node: 'S2', index: 1 } as const;
+  await showPanel('logs', { ...(await lastOf('raft/figure-8')), onSelect, selection });
+  const entry = (at: string): HTMLElement => all(`[data-entry="${at}"]`)[0]!;
+  expect(attributes('[aria-pressed=true]', 'data-entry')).toEqual(['S2 1']);
+  await click(entry('S2 1'), entry('S3 1'), all('.panel-name')[0]!);
+  expect(onSelect.mock.calls).toEqual([
+    [undefined],
+    [{ ...selection, node: 'S3' }],
+    [{ kind: 'node', id: 'S1' }],
+  ]);
+  for (const [key, to] of [
+    ['ArrowRight', 'S2 2'],
+    ['ArrowDown', 'S3 1'],
+    ['ArrowUp', 'S1 1'],
+  ] as const) {
+    await press(key, entry('S2 1'));
+    expect(attributes('.cell[tabindex="0"]', 'data-entry')).toEqual([to]);
+  }
+});
+
+it('shows the verdict of a consistency check, except while a question is open', async () => {
+  let verdicts = 0;
+  for (const props of await momentsOf('raft/log-repair')) {
+    await showPanel('logs', { ...props, isMain: true });
+    const [outcome] = all('.exchange-outcome');
+    if (!outcome) continue;
+    verdicts++;
+    expect(textOf(outcome).startsWith('✕')).toBe(outcome.dataset.tone === 'bad');
+    expect(all('.row:not(.row-common):not(.row-recedes)')).toHaveLength(2);
+    await showPanel('logs', { ...props, isMain: true }, true);
+    expect(text('.exchange-card')).toContain('AppendEntries');
+    expect(all('.exchange-outcome, .exchange-reply, .exchange-compared[data-tone]')).toEqual([]);
+  }
+  expect(verdicts).toBeGreaterThan(0);
+});
+
+it('draws each ballot with its votes and outcome', () =>
+  atMomentsOf(['paxos/why-every-rule', 'paxos/already-chosen'], async (props, agree) => {
+    await showPanel('ledger', props);
+    const { rows } = ledgerScene(props.moment, props.before, props.viewModel, undefined)!;
+    const numbers = (which: typeof rows): string[] => which.map(({ number }) => String(number));
+    agree('ballots', texts('.ledger-row th b'), numbers(rows));
+    agree('chosen', texts('.ledger-row-chosen th b'), numbers(rows.filter((row) => row.chosen)));
+    agree('violations', texts('.ledger-row-violation th b'), numbers(rows.filter((row) => row.violates)));
+    agree(
+      'outcomes',
+      texts('.ledger-fate'),
+      rows.map(({ chosen, violates, says }) => `${chosen ? (violates ? '✕ ' : '✓ ') : ''}${says}`),
+    );
+    agree(
+      'cells',
+      all('.ledger-cell').map((cell) => [cell.classList[1], text('.visually-hidden', cell)]),
+      rows.flatMap(({ cells }) => cells.map(({ state, says }) => [`ledger-${state}`, says])),
+    );
+  }));
+
+it('limits the ledger to what the chosen node knows', async () => {
+  const props = await lastOf('paxos/already-chosen');
+  const viewer = viewersOf(props.moment, props.viewModel).at(-1)!;
+  await showPanel('ledger', props);
+  await fill('as known by', viewer);
+  const { rows } = ledgerScene(props.moment, props.before, props.viewModel, viewer)!;
+  expect(text('caption')).toContain(`as known by ${viewer}`);
+  expect(texts('.ledger-cell .visually-hidden')).toEqual(
+    rows.flatMap(({ cells }) => cells.map(({ says }) => says)),
+  );
+});
+
+it('counts the replies that each node has collected', () =>
+  atMomentsOf(['paxos/already-chosen', 'paxos/dies-in-accept'], async (props, agree) => {
+    await showPanel('quorum-progress', props);
+    const pages = quorumProgressScene(props.moment.world, props.event?.before, props.viewModel);
+    const tallies = pages.flatMap((page) => page.tallies);
+    const responses = tallies.flatMap((tally) => tally.responses);
+    agree(
+      'nodes',
+      texts('.quorum-progress .progress-card:not(.mute) .panel-name'),
+      nodesOf(pages.filter(({ up }) => up)),
+    );
+    agree(
+      'counts',
+      texts('.tally-count'),
+      tallies.map(({ reached, says }) => (reached ? `✓ ${says}` : says)),
+    );
+    agree(
+      'pips',
+      all('.tally-pips i').map((pip) => pip.matches('.filled')),
+      tallies.flatMap(({ pips }) => pips),
+    );
+    agree(
+      'replies',
+      texts('.answer b'),
+      responses.map(({ from }) => from),
+    );
+    agree(
+      'decisive replies',
+      texts('.answer-decisive b'),
+      responses.filter((one) => one.decisive).map(({ from }) => from),
+    );
+    agree('verdicts', texts('.progress-card-verdict'), pages.map(({ verdict }) => verdict).filter(Boolean));
+  }));
+
+it('tells complete certificates from partial ones', () =>
+  atMomentsOf(['pbft/three-phases', 'pbft/overlap'], async (props, agree) => {
+    await showPanel('certificates', props);
+    const sequenceNumber = Number(/\d+/.exec(text('.certificates-chooser b'))?.[0]);
+    const scene = certificatesScene(props.protocol, props.moment.world, {
+      sequenceNumber,
+    });
+    const rows = scene?.rows ?? [];
+    const honest = rows.filter(({ sentValues }) => !sentValues);
+    const signatures = honest.flatMap(({ cells }) =>
+      cells.flatMap((cell) => (cell.isProposal ? [] : cell.signatures)),
+    );
+    agree(
+      'counts',
+      texts('.signatures-count'),
+      signatures.map(({ isCertificate, by, missing }) =>
+        isCertificate ? '✓' : `${by.length}/${by.length + missing}`,
+      ),
+    );
+    agree(
+      'certificates',
+      texts('.signatures-whole > .visually-hidden'),
+      signatures.filter((one) => one.isCertificate).map(({ says }) => `${says}: a certificate`),
+    );
+    agree(
+      'signers',
+      texts('.signature:not(.signature-missing)'),
+      signatures.flatMap(({ by }) => by.map(({ id }) => id)),
+    );
+    agree(
+      'empty places',
+      all('.signatures').map((row) => all('.signature-missing', row).length),
+      signatures.map((one) => (one.isConflicting ? 0 : one.missing)),
+    );
+    agree('liars', rowsWith('.certificates-sent'), nodesOf(rows.filter(({ sentValues }) => sentValues)));
+    agree(
+      'executed',
+      texts('td:last-child > .chip'),
+      honest.flatMap(({ executed }) => executed?.text ?? []),
+    );
+    expect(rowsWith('.panel-row-down')).toEqual(nodesOf(rows.filter(({ up }) => !up)));
+  }));
+
+it('draws each state machine, and says whether they have diverged', () =>
+  atMomentsOf(['raft/clients'], async (props, agree) => {
+    await showPanel('machine', props);
+    const { rows, apart, names } = machineScene(props.moment.world, props.event?.before, props.viewModel);
+    agree('keys', texts('.machine-name'), names);
+    agree(
+      'positions',
+      texts('.machine-applied'),
+      rows.map(({ applied }) => (applied ? `through ${applied}` : 'nothing')),
+    );
+    agree(
+      'values',
+      texts('.machine-text'),
+      rows.flatMap((row) => [...row.values, ...row.sessions].map((place) => place.text || '–')),
+    );
+    agree('crashes', rowsWith('.panel-row-down .panel-down'), nodesOf(rows.filter(({ up }) => !up)));
+    expect(text('.panel-summary').includes('diverged')).toBe(apart.length > 0);
+    expect(rowsWith('.machine-differs').length).toBe(text('tbody').split('≠').length - 1);
+  }));
+
+it('draws each configuration, and whether it is committed', () =>
+  atMomentsOf(['raft/membership'], async (props, agree) => {
+    await showPanel('members', props);
+    const { rows } = membersScene(props.moment.world, props.viewModel);
+    agree(
+      'configurations',
+      texts('tbody td:nth-child(2)'),
+      rows.map(({ sets }) => sets.map((set) => set.text).join(' and ') || 'none'),
+    );
+    agree(
+      'committed',
+      rowsWith('td .ok'),
+      nodesOf(rows.filter(({ committed, sets }) => committed && sets.length > 0)),
+    );
+    agree('leaders', rowsWith('.members-leads'), nodesOf(rows.filter(({ leads }) => leads)));
+    expect(texts('td .bad')).toEqual(rows.map(({ differs }) => differs).filter(Boolean));
+    expect(rowsWith('.panel-row-down')).toEqual(nodesOf(rows.filter(({ up }) => !up)));
+  }));
+
+it('shows who could win an election, and why', () =>
+  atMomentsOf(['raft/figure-8'], async (props, agree) => {
+    await showPanel('electable', props);
+    const { rows } = electableScene(props.moment.world, props.viewModel, props.epoch);
+    const standing = rows.filter(({ bar }) => bar === '');
+    agree('winners', rowsWith('.electable-wins'), nodesOf(rows.filter(({ wins }) => wins)));
+    agree(
+      'results',
+      texts('.electable-result > .visually-hidden'),
+      standing.map(({ wins }) => (wins ? ': could win' : ': could not')),
+    );
+    agree(
+      'counts',
+      texts('.electable-brief'),
+      standing.flatMap(({ counts }) => counts.map(({ granted, needed }) => `${granted}/${needed}`)),
+    );
+    agree(
+      'votes',
+      texts('.electable-answer b').map((sign) => sign === '✓'),
+      rows.flatMap(({ answers }) => answers.map(({ answer }) => answer === 'yes' || answer === 'self')),
+    );
+    await click('S2');
+    expect(text('[role=status]')).toBe(`S2: ${rows[1]!.reasons.join(' ')}`);
+  }));
+
+it('shows what each general received and decided', () =>
+  atMomentsOf(['generals/treacherous-commander', 'generals/signed'], async (props, agree) => {
+    const { moment, before, viewModel } = props;
+    await showPanel('received', props);
+    const { rows } = receivedScene(moment.world, before?.world, viewModel, undefined, '', moment.history)!;
+    const cells = rows.flatMap((row) => row.cells.flatMap((cell) => cell ?? []));
+    agree(
+      'values',
+      texts('.received-value > .visually-hidden'),
+      cells.map(({ says }) => says),
+    );
+    agree(
+      'orders',
+      texts('.received-value .chip:not(.received-discarded)'),
+      cells.flatMap(({ value }) => value?.text ?? []),
+    );
+    agree(
+      'decisions',
+      texts('.received-result .chip'),
+      rows.flatMap(({ result }) => result?.text ?? []),
+    );
+    agree(
+      'traitors',
+      texts('.received-row-traitor .panel-name'),
+      rows.filter((row) => row.traitor).map(({ label }) => label),
+    );
+    agree(
+      'signatures',
+      all('.received-signature').map((seal) => !seal.matches('.received-signature-bad')),
+      cells.flatMap((cell) =>
+        [cell, ...cell.discarded].flatMap(({ signatures }) => signatures.map(({ isValid }) => isValid)),
+      ),
+    );
+    agree(
+      'majorities',
+      all('.received-share-won').map((share) => share.children.length),
+      rows.flatMap(({ votes, result }) =>
+        votes.filter((vote) => vote.text === result?.text).map(({ count }) => count),
+      ),
+    );
+  }));
+
+it('marks operations that cannot be linearized, except while a question is open', () =>
+  atMomentsOf(['quorums/linearizability', 'quorums/reading'], async (props, agree) => {
+    const { bars = [], says = '' } =
+      props.viewModel.operations!(props.moment.world, props.moment.history) ?? {};
+    const shown = bars.toSorted((a, b) => a.from - b.from).slice(-8);
+    const labels = (which: typeof shown): string[] => which.map((bar) => bar.text).sort();
+    await showPanel('operations', props);
+    agree('operations', texts('.operation').sort(), labels(shown));
+    agree('unfinished', texts('.operation-open').sort(), labels(shown.filter(({ to }) => to === undefined)));
+    agree('clashes', texts('.operation-violates').sort(), labels(shown.filter(({ violates }) => violates)));
+    expect(text('.panel-summary')).toBe(says);
+    await showPanel('operations', props, true);
+    expect(all('.operation-violates, .bad, li > i')).toEqual([]);
+    expect(text('.panel-summary')).toBe('Time runs from left to right.');
+  }));
+
+it('lists the senders of the messages in flight', () =>
+  atMomentsOf(['pbft/three-phases'], async (props, agree) => {
+    await showPanel('messages', props);
+    const listed = texts('li > b').flatMap((ends) => ends.split(' → ')[0]!.split(/,? /));
+    const { inFlight } = props.moment.world;
+    agree(
+      'senders',
+      [...new Set(listed)].sort(),
+      [...new Set(inFlight.filter(({ lost }) => !lost).map(({ from }) => from))].sort(),
+    );
+    expect(text().includes('No messages are in flight.')).toBe(inFlight.length === 0);
+  }));
+
+it('draws the samples of the signal, and what each computer read', () =>
+  atMomentsOf(['generals/shuttle'], async (props, agree) => {
+    await showPanel('signal', props);
+    const states = texts('td.signal-state .chip');
+    agree(
+      'computers',
+      texts('tbody .panel-name'),
+      props.viewModel.signal!(props.moment.world)?.states.map(({ node }) => node) ?? [],
+    );
+    agree(
+      'levels',
+      texts('.signal-sample text'),
+      texts('thead .visually-hidden').flatMap((label) => /level (.+)/.exec(label)?.[1] ?? []),
+    );
+    expect(text('.signal-split').endsWith('split')).toBe(text('.signal-split b').includes('-'));
+    expect(text('.signal-split').endsWith('no states yet')).toBe(states.length === 0);
+  }));
+
+it('names the violated properties in the panel, the badges and their list', () =>
+  atMomentsOf(['generals/three-generals'], async (props, agree) => {
+    const { protocol, moment } = props;
+    const violated = moment.broken.map(({ property }) => protocol.properties[property]!.name).sort();
+    await showPanel('properties', props);
+    agree('violations', texts('.property-broken b').sort(), violated);
+    expect(texts('.property-verdict').filter((verdict) => verdict === '✕ violated')).toHaveLength(
+      violated.length,
+    );
+    await show(<PropertyBadges protocol={protocol} moment={moment} compact={3} />);
+    expect(all('.property-status-all.bad').length > 0).toBe(violated.length > 0);
+    await click(all('.property-status-all')[0]!);
+    agree(
+      'witnesses',
+      texts('.property-witness p:first-child').sort(),
+      moment.broken.map(({ says }) => says).sort(),
+    );
+    expect(all('.property').slice(0, violated.length)).toEqual(all('.property-broken'));
+  }));
+
+it('inspects the fields of a node and the contents of a message', () =>
+  atMomentsOf(['raft/log-repair'], async ({ moment: { world }, event, protocol, viewModel }, agree) => {
+    const node = world.nodes.find(({ id }) => id === event?.fired[0]?.node) ?? world.nodes[0]!;
+    const shared = { world, before: event?.before, protocol };
+    await show(<InspectorView {...shared} selection={{ kind: 'node', id: node.id }} />);
+    const fields = viewModel.fields(node, world);
+    const old = event
+      ? viewModel.fields(
+          event.before.nodes.find(({ id }) => id === node.id)!,
+          event.before,
+        )
+      : [];
+    const names = (which: typeof fields): string[] => which.map(({ name }) => name);
+    agree('fields', texts('.field-name'), names(fields));
+    agree(
+      'durable fields',
+      all('.disk').map((disk) => text('dt', disk.closest('.field')!)),
+      names(fields.filter(({ durable }) => durable)),
+    );
+    for (const row of all('.field-changed')) {
+      const [was, is] = [old, fields].map((list) => list.find(({ name }) => name === text('dt', row))?.value);
+      for (const part of texts('del', row)) expect(was).toContain(part);
+      for (const part of texts('ins', row)) expect(is).toContain(part);
+    }
+    await click(fields[0]!.name);
+    expect(texts('.field-says')).toEqual([fields[0]!.says]);
+    const [message] = world.inFlight;
+    await show(<InspectorView {...shared} selection={{ kind: 'message', id: message?.id ?? -1 }} />);
+    agree(
+      'message',
+      texts('.inspector-says'),
+      message ? [viewModel.messageDisplay(message, world).says] : [],
+    );
+  }));
+
+it('lists the rules that fired and those that are switched off, each once', () =>
+  atMomentsOf(['paxos/already-chosen'], async ({ protocol, event }, agree) => {
+    const fired = [...new Set(event?.fired.map(({ rule }) => rule))].sort();
+    const off = Object.keys(protocol.switches).slice(1, 2);
+    await show(<RulesView {...{ protocol, event, off }} mode="fired" />);
+    agree('fired', attributes('.rule', 'data-rule').sort(), fired);
+    await show(<RulesView {...{ protocol, event, off }} mode="card" onSwitch={() => undefined} />);
+    agree('highlighted', attributes('.rule-highlighted', 'data-rule').sort(), fired);
+    agree(
+      'weakened',
+      attributes('.rule-weak', 'data-rule').sort(),
+      [...new Set(off.flatMap((id) => protocol.switches[id]!.rules))].sort(),
+    );
+    const unchecked = all('[aria-checked=false]').map((input) => text('.rule-switch', input.parentElement!));
+    agree('switches', [...new Set(unchecked)].sort(), off.toSorted());
+  }));

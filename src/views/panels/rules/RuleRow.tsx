@@ -1,0 +1,107 @@
+/** One rule of the card: a line that opens to its citation, its switches and the answer to “Why not?”. */
+import { type ReactElement, useState } from 'react';
+import { Button } from '../../ui/Button.tsx';
+import { Icon } from '../../ui/icons.tsx';
+import { Switch } from '../../ui/Switch.tsx';
+import type { RuleItem } from './scene.ts';
+import { listInWords } from '../../../engine/words.ts';
+
+/** Describes how a switch has weakened the rule. */
+export function Weakened({
+  rule: { weakened, isVoid },
+}: {
+  readonly rule: Pick<RuleItem, 'weakened' | 'isVoid'>;
+}): ReactElement | null {
+  if (weakened === '') return null;
+  return (
+    <span className="rule-weakened">
+      <Icon name="warning" size={14} />
+      <span>
+        {`Switched off. ${weakened}`} <b>{voidInWords(isVoid)}</b>
+      </span>
+    </span>
+  );
+}
+
+/** Lists the properties that are no longer guaranteed. */
+function voidInWords(breaks: readonly string[]): string {
+  return breaks.length === 0
+    ? 'Safety still holds; only liveness may suffer.'
+    : `No longer guaranteed: ${listInWords(breaks)}.`;
+}
+
+/** A rule as a disclosure. */
+export function RuleRow(props: {
+  readonly rule: RuleItem;
+  readonly whyNot?: ((rule: string) => string | undefined) | undefined;
+  readonly onSwitch?: ((rule: string, on: boolean) => void) | undefined;
+}): ReactElement {
+  const { rule, whyNot, onSwitch } = props;
+  const [asked, setAsked] = useState(false);
+  const lit = rule.fired.length > 0;
+  const names = ['rule'];
+  if (lit) names.push('rule-highlighted');
+  if (rule.weakened !== '') names.push('rule-weak');
+  const answer = asked ? whyNot?.(rule.id) : undefined;
+  return (
+    <li className={names.join(' ')} data-rule={rule.id}>
+      <details>
+        <summary>
+          <span className="rule-id">{rule.id}</span>
+          <span className="rule-words">
+            <span className="rule-says prose-text">{rule.says}</span>
+            {lit && <span className="rule-fired">fired on {rule.fired.join(', ')}</span>}
+            <Weakened rule={rule} />
+          </span>
+          <span className="rule-arrow">
+            <Icon name="chevron-down" size={14} />
+          </span>
+        </summary>
+        <div className="rule-more">
+          <p className="detail">
+            {rule.cite}. Triggered by {rule.waitsFor}.
+          </p>
+          {whyNot && (
+            <div className="rule-ask">
+              <Button
+                size="small"
+                aria-expanded={asked}
+                onClick={() => {
+                  setAsked(!asked);
+                }}
+              >
+                {lit ? 'Why?' : 'Why not?'}
+              </Button>
+              <p className="rule-answer prose-text" role="status">
+                {answer}
+              </p>
+            </div>
+          )}
+          {onSwitch &&
+            rule.switches.map(({ id, says, on, breaks }) => (
+              <Switch
+                key={id}
+                on={on}
+                label={<span className="rule-switch">{id}</span>}
+                says={
+                  <>
+                    {`Off: ${says}`}{' '}
+                    <span className={on ? 'rule-void' : 'rule-void bad'}>
+                      {on
+                        ? breaks.length === 0
+                          ? 'Required for liveness, not for safety.'
+                          : `Required for: ${listInWords(breaks)}.`
+                        : voidInWords(breaks)}
+                    </span>
+                  </>
+                }
+                onSwitch={(now) => {
+                  onSwitch(id, now);
+                }}
+              />
+            ))}
+        </div>
+      </details>
+    </li>
+  );
+}

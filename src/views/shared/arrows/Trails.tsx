@@ -1,0 +1,70 @@
+/** Draws what stays of a stop's messages, and the author's notes. */
+import type { ReactElement } from 'react';
+import { hueStyle } from '../drawing/epoch.ts';
+import { pathThrough } from '../drawing/geometry.ts';
+import { lengthOf, poseAt, subpath } from '../drawing/path.ts';
+import type { AnnotationLabel } from './annotation-labels.ts';
+import type { Annotations, ArrowTrail } from './annotations.ts';
+import { arrowhead, cross } from './arrow-paths.ts';
+
+const [HEAD, ARM] = [12, 6];
+
+function TrailLine({
+  trail: { state, path, missed, hue, recedes },
+}: {
+  readonly trail: ArrowTrail;
+}): ReactElement {
+  const whole = lengthOf(path);
+  const { at, heading } = poseAt(path, whole);
+  const head = state === 'delivered' ? Math.min(HEAD, whole / 2) : 0;
+  return (
+    <g className="trail" data-state={state} opacity={recedes ? 0.4 : 1} style={hueStyle(hue)}>
+      <path
+        className={state === 'in flight' ? 'trail-ahead' : 'trail-line'}
+        d={pathThrough(subpath(path, 0, whole - 0.8 * head))}
+      />
+      {missed.length > 0 && <path className="trail-ahead" d={pathThrough(missed)} />}
+      {state === 'delivered' ? (
+        <path className="trail-head" d={arrowhead(at, heading, head)} />
+      ) : (
+        state !== 'in flight' && <path className="trail-cross" d={cross(at, ARM)} />
+      )}
+    </g>
+  );
+}
+
+export function Trails({
+  trails,
+  notes,
+  labels,
+}: Annotations & { readonly labels: readonly AnnotationLabel[] }): ReactElement | null {
+  if (trails.length + notes.length === 0) return null;
+  const says = [
+    ...trails.filter(({ state }) => state !== 'in flight').map((trail) => trail.says),
+    ...notes.map(({ node, text }) => `${node}: ${text}`),
+  ];
+  return (
+    <>
+      <svg className="trails" aria-hidden="true">
+        {trails.map((trail) => (
+          <TrailLine key={trail.id} trail={trail} />
+        ))}
+        <path
+          className="trail-tie"
+          d={labels.map((label) => (label.anchor ? pathThrough([label, label.anchor]) : '')).join('')}
+        />
+      </svg>
+      {labels.map(({ key, text, x, y, fontSize, hue }) => (
+        <span
+          key={key}
+          className={hue ? 'trail-label' : 'trail-label trail-note'}
+          style={{ left: x, top: y, fontSize, ...(hue && hueStyle(hue)) }}
+          aria-hidden="true"
+        >
+          {text}
+        </span>
+      ))}
+      <p className="visually-hidden">{says.join('. ')}</p>
+    </>
+  );
+}

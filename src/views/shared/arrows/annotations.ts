@@ -1,0 +1,115 @@
+/** What a figure of nodes and links draws for its subject: a whole arrow for each message, and notes at nodes. */
+import type { MessageDisplay, ViewModel } from '../../../engine/view-model.ts';
+import type { Message, NodeId } from '../../../engine/world.ts';
+import { endOf, type MessageEnd } from '../../../simulator/timeline/messages.ts';
+import { type Hue, hueOfTone } from '../drawing/epoch.ts';
+import type { Point } from '../drawing/geometry.ts';
+import type { Marks } from '../subject/marks.ts';
+import { lengthOf, offsetPath, subpath } from '../drawing/path.ts';
+import { nodeLabel, relabeled } from '../subject/subject-labels.ts';
+import { type ArrowShape, FEW, LANE } from './arrow-shape.ts';
+
+/** The way that a message took, or is taking. */
+export interface ArrowTrail {
+  readonly id: number;
+  readonly state: MessageEnd | 'in flight';
+  readonly path: readonly Point[];
+  /** The rest of the way of a lost message. */
+  readonly missed: readonly Point[];
+  readonly hue: Hue;
+  /** From the fullest to the shortest. */
+  readonly labels: readonly string[];
+  /** The highlighted node has no part in it. */
+  readonly recedes: boolean;
+  readonly says: string;
+}
+
+export interface Annotations {
+  /** The messages in flight, with the subject's labels. */
+  readonly arrows: readonly ArrowShape[];
+  readonly trails: readonly ArrowTrail[];
+  readonly notes: readonly { readonly node: NodeId; readonly text: string; readonly at: Point }[];
+}
+
+/** How a figure lays out and words its messages. */
+export interface AnnotatedFigure {
+  readonly viewModel: ViewModel;
+  readonly viewpoint?: NodeId | undefined;
+  readonly centerOf: (node: NodeId) => Point | undefined;
+  /** From the sender's edge to the receiver's. */
+  readonly linkOf: (message: Message) => readonly Point[] | undefined;
+  /** The fraction of that link at which the message is lost, if it is. */
+  readonly lossOf: (message: Message, link: readonly Point[]) => number;
+  readonly labelsOf: (display: MessageDisplay) => readonly string[];
+}
+
+const ENDINGS = {
+  delivered: 'delivered',
+  lost: 'lost',
+  undeliverable: 'its receiver was down',
+  'in flight': 'in flight',
+};
+/** A message to a crashed node ends this many px before it. */
+const SHORT_OF_NODE = 10;
+
+/** `now` is the index of the moment shown. */
+export function annotationsOf(
+  marks: Marks,
+  now: number,
+  arrows: readonly ArrowShape[],
+  figure: AnnotatedFigure,
+): Annotations {
+  const { subject } = marks;
+  if (!subject || now > subject.at || now < (marks.stop?.from ?? 0)) return { arrows, trails: [], notes: [] };
+  const { viewModel, viewpoint } = figure;
+  const words = new Map<number, string | undefined>();
+  const trails = subject.messages.flatMap(({ message, sent, ended }): readonly ArrowTrail[] => {
+    const { id, from, to } = message;
+    const link = figure.linkOf(message);
+    if (!link || sent.index > now) return [];
+    const end = ended && ended.index <= now ? endOf(ended)! : 'in flight';
+    // A node knows of a message to it only once it arrives, and never learns that its own was lost.
+    if (viewpoint !== undefined && from !== viewpoint && (to !== viewpoint || end !== 'delivered')) return [];
+    const state = viewpoint !== undefined && end !== 'in flight' ? 'delivered' : end;
+    const { meant: _, ...asReceived } = message;
+    const display = viewModel.messageDisplay(viewpoint === undefined ? message : asReceived, sent.world);
+    const label = relabeled(marks, now, id, display);
+    words.set(id, label);
+    const isGuided = subject.isNamed || (arrows.length <= FEW && display.shape !== 'heartbeat');
+    if (state === 'in flight' && !(isGuided && arrows.some((arrow) => arrow.id === id))) return [];
+    const later = subject.messages.filter(
+      (one) => one.message.from === from && one.message.to === to && one.message.id > id,
+    );
+    const lane = offsetPath(link, LANE * (1 + 2 * later.length));
+    const whole = lengthOf(lane);
+    const isStopped = state === 'lost' || (state === 'in flight' && message.lost === 'cut');
+    const reach = isStopped
+      ? whole * figure.lossOf(message, link)
+      : state === 'undeliverable'
+        ? whole - SHORT_OF_NODE
+        : whole;
+    const labels = [...(label === undefined ? [] : [label]), ...figure.labelsOf(display)];
+    return [
+      {
+        ...{ id, state, labels },
+        path: subpath(lane, 0, Math.max(1, reach)),
+        missed: state === 'lost' ? subpath(lane, reach, whole) : [],
+        hue: hueOfTone(display.value?.tone ?? display.tone, display.epoch, viewModel.firstEpoch),
+        recedes: subject.observer !== undefined && to !== subject.observer,
+        says: `${from} to ${to}: ${labels[0]} (${ENDINGS[state]})`,
+      },
+    ];
+  });
+  return {
+    trails,
+    arrows: arrows.map((arrow) => ({
+      ...arrow,
+      ...(words.get(arrow.id) !== undefined && { label: words.get(arrow.id)!, isWorded: true }),
+      recedes: subject.isNamed && now === subject.at && !words.has(arrow.id),
+    })),
+    notes: [...new Set(subject.nodes.map(({ node }) => node))].flatMap((node) => {
+      const [text, at] = [nodeLabel(marks, now, node), figure.centerOf(node)];
+      return text !== undefined && at && (viewpoint ?? node) === node ? { node, text, at } : [];
+    }),
+  };
+}

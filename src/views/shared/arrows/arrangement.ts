@@ -1,0 +1,129 @@
+/** Finds room for the arrows and labels of a paused figure, whether its parts were measured or estimated. */
+import type { Marks } from '../subject/marks.ts';
+import type { Size } from '../drawing/size.ts';
+import { textWidth } from '../drawing/text-width.ts';
+import {
+  type AnnotationLabel,
+  annotationLabels,
+  clearOfTexts,
+  trailFootprints,
+} from './annotation-labels.ts';
+import type { Annotations, ArrowTrail } from './annotations.ts';
+import { type ArrowShape, FEW, wordings } from './arrow-shape.ts';
+import { type Footprint, nearestFree, overlaps } from './placement.ts';
+import {
+  footprintsOf,
+  type RestingArrow,
+  restingArrows,
+  type RestingLabel,
+  restingLabels,
+} from './resting.ts';
+
+/** The room that a figure's parts take, in px. `FigureParts` says how each kind is treated. */
+export interface PartFootprints {
+  readonly frame: Size;
+  readonly nodes: readonly Footprint[];
+  readonly texts: readonly Footprint[];
+  readonly movable: readonly (Footprint & { readonly isOptional?: boolean })[];
+  readonly spared?: readonly Footprint[];
+  /** The size of a label's font, which the reader may have changed. */
+  readonly em?: number;
+}
+
+/** The style that takes a movable part out of the way. */
+export interface PartMove {
+  readonly translate: string;
+  readonly visibility?: 'hidden';
+}
+
+export interface ArrangedFigure {
+  readonly resting: RestingFigure;
+  /** One for each movable part. */
+  readonly moves: readonly PartMove[];
+}
+
+/** By message id. */
+export interface RestingFigure {
+  readonly arrows: Readonly<Record<number, RestingArrow>>;
+  readonly labels: Readonly<Record<number, RestingLabel>>;
+  readonly trails: readonly ArrowTrail[];
+  readonly annotations: readonly AnnotationLabel[];
+}
+
+/** A label's padding and borders in px. */
+const LABEL_FRAME = { width: 12, height: 6 };
+const USUAL_EM = 12;
+
+const shaftsOf = (placed: ReadonlyMap<number, RestingArrow>): readonly Footprint[] =>
+  [...placed.values()].filter(({ count }) => count > 0).flatMap(footprintsOf);
+
+const endedFootprints = (trails: readonly ArrowTrail[]): readonly Footprint[] =>
+  trailFootprints(trails.filter(({ state }) => state !== 'in flight'));
+
+export function arrangeFigure(
+  parts: PartFootprints,
+  annotations: Annotations,
+  marks: Marks,
+  time: number,
+): ArrangedFigure {
+  const { frame, spared = [], em = USUAL_EM } = parts;
+  const { arrows, trails } = annotations;
+  const texts = [...parts.texts];
+  const fixed = [...texts, ...parts.nodes];
+  const cleared = trails.map((trail) => clearOfTexts(trail, texts));
+  const lines = endedFootprints(cleared);
+  const moves: PartMove[] = [];
+  let resting = restingArrows(arrows, time, texts);
+  for (const box of parts.movable) {
+    const taken = [...fixed, ...shaftsOf(resting)];
+    const free =
+      (lines.length > 0 ? nearestFree(box, [...taken, ...spared, ...lines], frame, box.width) : undefined) ??
+      nearestFree(box, [...taken, ...spared], frame) ??
+      nearestFree(box, taken, frame);
+    const { x = 0, y = 0 } = free ?? nearestFree(box, fixed, frame) ?? {};
+    const placed = { ...box, x: box.x + x, y: box.y + y };
+    // Without room between the arrows, they give way. If one cannot, an optional part is left out.
+    const yielded = free ? resting : restingArrows(arrows, time, [...texts, placed]);
+    const isLeftOut = !free && box.isOptional && shaftsOf(yielded).some((shaft) => overlaps(shaft, placed));
+    moves.push({ translate: `${x}px ${y}px`, ...(isLeftOut && { visibility: 'hidden' }) });
+    if (isLeftOut) continue;
+    resting = yielded;
+    fixed.push(placed);
+    texts.push(placed);
+  }
+  const groups = wordings(arrows, marks);
+  return {
+    moves,
+    resting: labelled({ ...annotations, trails: cleared }, groups, resting, { frame, fixed, em }),
+  };
+}
+
+const lettersIn = (labels: ReadonlyMap<number, RestingLabel>): number =>
+  [...labels.values()].reduce((sum, { text }) => sum + text.length, 0);
+
+function labelled(
+  annotations: Annotations,
+  groups: readonly (readonly ArrowShape[])[],
+  resting: ReadonlyMap<number, RestingArrow>,
+  { frame, fixed, em }: { readonly frame: Size; readonly fixed: readonly Footprint[]; readonly em: number },
+): RestingFigure {
+  const shafts = shaftsOf(resting);
+  const sizeOf = (text: string) => ({
+    width: Math.ceil(textWidth(text, 'mono', em)) + LABEL_FRAME.width,
+    height: Math.ceil(em) + LABEL_FRAME.height,
+  });
+  const lines = endedFootprints(annotations.trails);
+  const repeats = annotations.arrows.length <= FEW && lines.length === 0;
+  // A message in flight can be pressed, so its whole label matters more than a clear view of the trails.
+  const [labels] = (lines.length > 0 ? [lines, []] : [[]])
+    .map((avoided) =>
+      restingLabels(groups, resting, { frame, taken: [...fixed, ...shafts, ...avoided], sizeOf }, repeats),
+    )
+    .sort((a, b) => lettersIn(b) - lettersIn(a)) as [ReadonlyMap<number, RestingLabel>];
+  return {
+    arrows: Object.fromEntries(resting),
+    labels: Object.fromEntries(labels),
+    trails: annotations.trails,
+    annotations: annotationLabels(annotations, frame, [...fixed, ...shafts, ...labels.values()], em),
+  };
+}

@@ -1,0 +1,202 @@
+/** Where arrows and their labels stand while the figure is paused. Lengths are in px. */
+import { clamp } from '../../ui/clamp.ts';
+import { crossing, distance, distanceToSegment, moved, type Point } from '../drawing/geometry.ts';
+import { lengthOf, type Pose, poseAt } from '../drawing/path.ts';
+import type { Size } from '../drawing/size.ts';
+import { type ArrowShape, SHORTEST } from './arrow-shape.ts';
+import { type Footprint, nearestFree, overlaps } from './placement.ts';
+
+export interface RestingArrow extends Pose {
+  /** How many messages it stands for. The others are at the same place, with a count of 0. */
+  readonly count: number;
+  /** It is shortened if that keeps it off the others. */
+  readonly length: number;
+  readonly ends: readonly [tail: Point, tip: Point];
+}
+
+export interface RestingLabel extends Footprint {
+  readonly text: string;
+}
+
+/** Between the shafts of two arrows, and around an arrow for text. */
+const APART = 7;
+const HALF_WIDTH = 4;
+/** Up to this many arrows keep this distance where their links allow it, so that each is easy to press. */
+const ROOMY = { arrows: 6, apart: 16 };
+/** An arrow slides along its link in these steps, and leaves it by these amounts only if the whole link is taken. */
+const STEP = 6;
+const SIDESTEPS = [0, 8, -18, 16, 24, -26, 32, -34, 44, -46, 56, -58];
+/** More messages than this on one link, or more than fit, are counted instead of lined up. */
+const QUEUE = 3;
+/** An arrow prefers to rest this far from the ends of its way, where links converge. */
+const MARGIN = 24;
+
+const rightOf = ({ x, y }: Point): Point => ({ x: -y, y: x });
+
+/** Small boxes that cover an arrow, because one box around a diagonal would be mostly empty. */
+export function footprintsOf({ ends: [tail], heading, length }: RestingArrow): readonly Footprint[] {
+  const count = Math.ceil(length / (2 * HALF_WIDTH));
+  return Array.from({ length: count + 1 }, (_, i) => ({
+    ...moved(tail, heading, (length * i) / count),
+    width: 2 * HALF_WIDTH,
+    height: 2 * HALF_WIDTH,
+  }));
+}
+
+const touches = ({ ends: [a, b] }: RestingArrow, { ends: [c, d] }: RestingArrow, apart: number): boolean =>
+  crossing(a, b, c, d) !== undefined ||
+  Math.min(
+    distanceToSegment(a, c, d),
+    distanceToSegment(b, c, d),
+    distanceToSegment(c, a, b),
+    distanceToSegment(d, a, b),
+  ) < apart;
+
+/** The messages that share an arrow: on a full link, those that look alike. The first to arrive come first. */
+function bundlesOf(arrows: readonly ArrowShape[]): readonly (readonly ArrowShape[])[] {
+  const onLink = new Map<string, number>();
+  for (const { from, to } of arrows) onLink.set(`${from} ${to}`, (onLink.get(`${from} ${to}`) ?? 0) + 1);
+  const bundles = new Map<string, ArrowShape[]>();
+  for (const arrow of arrows) {
+    const { id, from, to, path, length, hue, lost, isForged } = arrow;
+    const room = Math.min(QUEUE, 1 + Math.floor(lengthOf(path) / (length + APART)));
+    const key = onLink.get(`${from} ${to}`)! > room ? [from, to, hue.ink, lost, isForged].join() : String(id);
+    bundles.set(key, [...(bundles.get(key) ?? []), arrow]);
+  }
+  return [...bundles.values()];
+}
+
+/** Each arrow at the free place on its link that is nearest to where it is at `time`, by message id. */
+export function restingArrows(
+  arrows: readonly ArrowShape[],
+  time: number,
+  texts: readonly Footprint[],
+): ReadonlyMap<number, RestingArrow> {
+  const resting = new Map<number, RestingArrow>();
+  const placed: RestingArrow[] = [];
+  for (const bundle of bundlesOf(arrows)) {
+    const { path, length, sentAt, endsAt } = bundle[0]!;
+    const whole = lengthOf(path);
+    const margin = Math.min(whole / 3, MARGIN);
+    // In whole steps, so that a small seek moves few arrows.
+    const steps = Math.round((whole * (time - sentAt)) / (endsAt - sentAt || 1) / STEP);
+    const gone = clamp(steps * STEP, margin, whole - margin);
+    const stations = [
+      gone,
+      whole,
+      ...Array.from({ length: Math.ceil(whole / STEP) }, (_, i) => i * STEP),
+    ].sort((a, b) => Math.abs(a - gone) - Math.abs(b - gone));
+    const isOffText = (one: RestingArrow): boolean => {
+      const around = { ...one.at, width: length + APART, height: length + APART };
+      const near = texts.filter((text) => overlaps(text, around));
+      return near.length === 0 || !footprintsOf(one).some((box) => near.some((text) => overlaps(box, text)));
+    };
+    const isClearBy =
+      (apart: number) =>
+      (one: RestingArrow): boolean =>
+        !placed.some(
+          (other) =>
+            distance(one.at, other.at) < (one.length + other.length) / 2 + apart &&
+            touches(one, other, apart),
+        ) && isOffText(one);
+    const first = (
+      sidesteps: readonly number[],
+      size: number,
+      isFree: (one: RestingArrow) => boolean,
+    ): RestingArrow | undefined => {
+      for (const aside of sidesteps)
+        for (const station of stations) {
+          const { at: onLink, heading } = poseAt(path, station);
+          const at = moved(onLink, rightOf(heading), aside);
+          const ends = [moved(at, heading, -size / 2), moved(at, heading, size / 2)] as const;
+          const one = { at, heading, ends, length: size, count: bundle.length };
+          if (isFree(one)) return one;
+        }
+      return undefined;
+    };
+    // Crossing another arrow misleads less than leaving the link.
+    const found =
+      (arrows.length <= ROOMY.arrows ? first([0], length, isClearBy(ROOMY.apart)) : undefined) ??
+      first([0], length, isClearBy(APART)) ??
+      first(SIDESTEPS.slice(0, 2), SHORTEST, isClearBy(APART)) ??
+      first(SIDESTEPS, SHORTEST, isOffText) ??
+      first([0], SHORTEST, () => true)!;
+    placed.push(found);
+    for (const [i, { id }] of bundle.entries()) resting.set(id, i === 0 ? found : { ...found, count: 0 });
+  }
+  return resting;
+}
+
+/** How far a label may be from its place beside the arrow: without a line to the arrow, and with one. */
+export const BESIDE = 10;
+const WITH_LINE = 70;
+
+/** The distance from an arrow's middle, to its right, at which a box just clears it. */
+const clearanceOf = (heading: Point, { width, height }: Size): number =>
+  HALF_WIDTH + 2 + (Math.abs(heading.y) * width + Math.abs(heading.x) * height) / 2;
+
+/** What labels need to know about the figure. */
+export interface LabelRoom {
+  readonly frame: Size;
+  readonly taken: readonly Footprint[];
+  readonly sizeOf: (text: string) => Size;
+}
+
+/**
+ * One label for each wording, shortened if it must be. With `repeats`, the other arrows of that wording get it too where
+ * there is room right beside them. An arrow that stands for several messages gets their count, if there is room.
+ */
+export function restingLabels(
+  wordings: readonly (readonly ArrowShape[])[],
+  resting: ReadonlyMap<number, RestingArrow>,
+  { frame, sizeOf, ...room }: LabelRoom,
+  repeats: boolean,
+): ReadonlyMap<number, RestingLabel> {
+  const taken = [...room.taken];
+  const labels = new Map<number, RestingLabel>();
+  const place = ({ id }: Pick<ArrowShape, 'id'>, text: string, reach: number): boolean => {
+    if (labels.has(id)) return false;
+    const { at, heading } = resting.get(id)!;
+    const size = sizeOf(text);
+    const [best] = [1, -1]
+      .flatMap((side) => {
+        const box = { ...size, ...moved(at, rightOf(heading), side * clearanceOf(heading, size)) };
+        const by = nearestFree(box, taken, frame, reach);
+        return by ? { ...box, x: box.x + by.x, y: box.y + by.y, text, cost: Math.hypot(by.x, by.y) } : [];
+      })
+      .sort((a, b) => a.cost - b.cost);
+    if (!best) return false;
+    taken.push(best);
+    labels.set(id, best);
+    return true;
+  };
+  // A message that differs from the rest says the most, so it gets room first.
+  const groups = wordings.toSorted((a, b) => a.length - b.length);
+  const label = (isShort: boolean): readonly (string | undefined)[] =>
+    groups.map((group) => {
+      const { label: whole, glyph, shape, isWorded } = group[0]!;
+      const texts = isShort || (shape === 'heartbeat' && !isWorded) ? [glyph] : [whole, glyph];
+      const reaches = isShort ? [BESIDE, WITH_LINE, Infinity] : [BESIDE, WITH_LINE];
+      return texts.find((text) => reaches.some((reach) => group.some((one) => place(one, text, reach))));
+    });
+  let shown = label(false);
+  // One long label must not take the room of several short ones.
+  if (shown.includes(undefined)) {
+    taken.length = room.taken.length;
+    labels.clear();
+    shown = label(true);
+  }
+  for (const [i, group] of repeats ? groups.entries() : [])
+    for (const one of group) {
+      const text = shown[i];
+      if (text !== undefined && one.shape !== 'heartbeat' && resting.get(one.id)!.count > 0)
+        place(one, text, 2 * BESIDE);
+    }
+  for (const [id, { count, at }] of resting) {
+    // If the arrow already has a label, one of the messages that it stands for carries the count.
+    const members =
+      count > 1 ? [id, ...[...resting].filter(([, other]) => other.at === at).map(([other]) => other)] : [];
+    members.some((member) => place({ id: member }, `×${count}`, BESIDE));
+  }
+  return labels;
+}

@@ -1,0 +1,212 @@
+/** Draws a network partition as a ragged line. */
+import type { NodeId } from '../../../engine/world.ts';
+import {
+  between,
+  centroid,
+  circlePoints,
+  convexHull,
+  direction,
+  type Disc,
+  distance,
+  distanceToSegment,
+  moved,
+  pathThrough,
+  type Point,
+  smoothed,
+} from '../drawing/geometry.ts';
+import type { Size } from '../drawing/size.ts';
+
+/** What a partition line needs to know of a figure. */
+export interface PartitionedFigure extends Size {
+  readonly places: ReadonlyMap<NodeId, Disc & { readonly card?: Size }>;
+  /** The nodes that a line may separate, in order around the center. */
+  readonly ring: readonly NodeId[];
+  readonly center: Point;
+  readonly small?: boolean;
+  /** Nodes that stand in rows have their own lines, or groups to outline as islands. */
+  readonly rows?: {
+    dividers(groups: readonly (readonly NodeId[])[]): {
+      readonly lines: readonly (readonly Point[])[];
+      readonly islands: readonly (readonly NodeId[])[];
+    };
+  };
+}
+
+/** A partition line as SVG paths: the hole, the white fiber along its edges, and its middle line. */
+export interface PartitionLine {
+  readonly key: string;
+  readonly hole: string;
+  readonly fiber: string;
+  readonly middle: readonly Point[];
+}
+
+/** Half the width of the gap, in px. */
+const HALF = 6;
+const STEP = 5;
+/** How far a partition line extends beyond the figure, in px. */
+export const OVERSHOOT = 24;
+
+/** A number in [-1, 1] that depends on the seed only (xorshift on an FNV-like hash): the same partition line every time. */
+export function jitter(seed: string, i: number): number {
+  let hash = 2166136261 ^ Math.imul(i + 1, 0x9e3779b1);
+  for (let k = 0; k < seed.length; k++) hash = Math.imul(hash ^ seed.charCodeAt(k), 16777619);
+  hash ^= hash >>> 15;
+  hash = Math.imul(hash, 0x85ebca6b);
+  hash ^= hash >>> 13;
+  return (hash >>> 0) / 2 ** 31 - 1;
+}
+
+/** Noise for an edge: a slow wave plus fine jitter. */
+function wander(seed: string, i: number): number {
+  const [k, t] = [Math.floor(i / 4), (i % 4) / 4];
+  const swing = jitter(seed, k) * (1 - t) + jitter(seed, k + 1) * t;
+  return swing * 4.5 + jitter(`${seed}.`, i) * 1.3;
+}
+
+/** Builds a partition line along these points. */
+export function partitionLineAlong(line: readonly Point[], seed: string, closed = false): PartitionLine {
+  const middle = smoothed(line, STEP, closed);
+  const edge = (name: string, side: number, width: number, wild: number): Point[] =>
+    middle.map((p, i) => {
+      const before = middle[i - 1] ?? (closed ? middle[middle.length - 1] : undefined) ?? p;
+      const after = middle[i + 1] ?? (closed ? middle[0] : undefined) ?? p;
+      const way = direction(before, after);
+      const off = side * (width + wild * Math.abs(jitter(seed + name, i)));
+      return moved(p, { x: -way.y, y: way.x }, off + wander(seed, i));
+    });
+  const hole = [edge('l', 1, HALF, 1.2), edge('r', -1, HALF, 1.2)] as const;
+  // Real torn paper shows more of its core on one edge.
+  const fiber = [edge('L', 1, HALF + 3.5, 3), edge('R', -1, HALF + 1.2, 1.2)] as const;
+  const band = ([a, b]: readonly [readonly Point[], readonly Point[]]) =>
+    closed ? pathThrough(a, true) + pathThrough(b, true) : pathThrough([...a, ...[...b].reverse()], true);
+  const round = closed ? [...middle, ...middle.slice(0, 1)] : middle;
+  return { key: seed, hole: band(hole), fiber: band(fiber), middle: round };
+}
+
+/** Extends a ray to just beyond the figure's edge. */
+function toTheEdge(from: Point, through: Point, width: number, height: number): Point {
+  const way = direction(from, through);
+  let p = through;
+  while (p.x > -OVERSHOOT && p.x < width + OVERSHOOT && p.y > -OVERSHOOT && p.y < height + OVERSHOOT)
+    p = moved(p, way, 8);
+  return p;
+}
+
+/** The angles by which a line may turn outside the ring to pass a client, in radians and in order of preference. */
+const BENDS = [0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.2, -1.2];
+
+/**
+ * Separates groups of ring nodes: contiguous groups by a line, and interleaved ones as islands. `misplacedBy` counts the
+ * clients that a line would leave on the wrong side.
+ */
+export function partitionLinesBetween(
+  groups: readonly (readonly NodeId[])[],
+  layout: PartitionedFigure,
+  misplacedBy: (line: readonly Point[]) => number,
+): readonly PartitionLine[] {
+  const { ring, places, width, height } = layout;
+  if (groups.length < 2) return [];
+  const seed = groups.map((group) => group.join('')).join('|');
+  if (layout.rows) {
+    const { lines, islands } = layout.rows.dividers(groups);
+    return [
+      ...lines.map((line, i) => partitionLineAlong(line, `${seed}${i}`)),
+      ...islands.map((group) => island(group, layout)),
+    ];
+  }
+  const at = (id: NodeId): Point => places.get(id)?.at ?? layout.center;
+  const groupOf = (id: NodeId) => groups.findIndex((group) => group.includes(id));
+  const borders = ring.flatMap((id, i) => {
+    const next = ring[(i + 1) % ring.length] ?? id;
+    return groupOf(id) === groupOf(next) ? [] : [between(at(id), at(next), 0.5)];
+  });
+  const [first, second] = groups.map((group) => centroid(group.map(at)));
+  const [one, two] = borders;
+  if (groups.length === 2 && first && second && one && two && borders.length === 2) {
+    if (distance(one, two) < 1) {
+      const way = direction(first, second);
+      const across = { x: -way.y, y: way.x };
+      const ends = [moved(one, across, -1), moved(one, across, 1)] as const;
+      return [
+        partitionLineAlong(
+          ends.map((end) => toTheEdge(one, end, width, height)),
+          seed,
+        ),
+      ];
+    }
+    const middle = between(first, second, 0.5);
+    const ends = (border: Point): readonly Point[] =>
+      BENDS.map((bend) => {
+        const angle = Math.atan2(border.y - middle.y, border.x - middle.x) + bend;
+        return toTheEdge(
+          moved(border, { x: Math.cos(angle), y: Math.sin(angle) }, -1),
+          border,
+          width,
+          height,
+        );
+      });
+    const faults = (line: readonly Point[]): number =>
+      misplacedBy(line) +
+      2 *
+        [...places.values()].filter((place) =>
+          line
+            .slice(1)
+            .some((p, i) => distanceToSegment(place.at, line[i]!, p) < place.radius * 1.3 + 2 * HALF),
+        ).length;
+    const line = ends(one)
+      .flatMap((start) => ends(two).map((end) => [start, one, middle, two, end]))
+      .reduce((best, other) => (faults(other) < faults(best) ? other : best));
+    return [partitionLineAlong(line, seed)];
+  }
+  if (borders.length === groups.length) {
+    return borders.map((border, i) =>
+      partitionLineAlong(
+        [layout.center, border, toTheEdge(layout.center, border, width, height)],
+        `${seed}${i}`,
+      ),
+    );
+  }
+  const largest = groups.reduce((best, group) => (group.length > best.length ? group : best));
+  return groups.filter((group) => group !== largest).map((group) => island(group, layout));
+}
+
+/** A partition line all around some nodes. */
+export function island(group: readonly NodeId[], layout: PartitionedFigure): PartitionLine {
+  const points = group.flatMap((id) => {
+    const place = layout.places.get(id);
+    if (!place) return [];
+    const { at, radius, card } = place;
+    const circle = circlePoints({ at, radius: radius + (card ? 14 : layout.small ? 10 : 26) }, 10);
+    const wider = card ? card.width / 2 - radius : 0;
+    return circle.map(({ x, y }) => ({ x: x + Math.sign(Math.round(x - at.x)) * wider, y }));
+  });
+  return partitionLineAlong(convexHull(points), group.join(''), true);
+}
+
+/** How many directions are tried for a straight partition line. */
+const DIRECTIONS = 72;
+
+/** The straight partition line that leaves the widest gap between two groups; undefined if every line touches a node. */
+export function straightPartitionLine(
+  one: readonly Disc[],
+  other: readonly Disc[],
+  { width, height }: Size,
+  seed: string,
+): PartitionLine | undefined {
+  const [best] = Array.from({ length: DIRECTIONS }, (_, i) => {
+    const angle = (2 * Math.PI * i) / DIRECTIONS;
+    const normal = { x: Math.cos(angle), y: Math.sin(angle) };
+    const along = ({ x, y }: Point): number => (x - width / 2) * normal.x + (y - height / 2) * normal.y;
+    const near = Math.max(...one.map(({ at, radius }) => along(at) + radius));
+    const far = Math.min(...other.map(({ at, radius }) => along(at) - radius));
+    return { normal, gap: far - near, offset: (near + far) / 2 };
+  }).sort((a, b) => b.gap - a.gap);
+  if (best!.gap < 0) return undefined;
+  const { normal, offset } = best!;
+  const middle = moved({ x: width / 2, y: height / 2 }, normal, offset);
+  const reach = Math.hypot(width, height) / 2 + OVERSHOOT;
+  return partitionLineAlong(
+    [-reach, reach].map((by) => moved(middle, { x: -normal.y, y: normal.x }, by)),
+    seed,
+  );
+}

@@ -1,0 +1,60 @@
+/** Highlights what a sentence mentions, in both the text and the figure. */
+import { createContext, useContext } from 'react';
+import type { NodeId } from '../../../engine/world.ts';
+import type { Argument, Subject } from '../../../simulator/timeline/subject.ts';
+
+/** Two indexes of moments in a branch. */
+export interface MomentSpan {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The nodes that are named, and the entries that are quoted. */
+export interface Marks {
+  readonly nodes: ReadonlySet<NodeId>;
+  readonly texts: ReadonlySet<string>;
+  /** The step's text. The properties that it names are shown first. */
+  readonly stepText?: string;
+  /** The step has more actions for the second run alone than for the first alone. */
+  readonly favorsRightRun?: boolean;
+  /** The stop's question, verdict or sentence. Among the step's properties, those that it names are shown first. */
+  readonly stopText?: string;
+  /** The moments at which the step begins and ends. */
+  readonly step?: MomentSpan | undefined;
+  /** The same for the stop. */
+  readonly stop?: MomentSpan;
+  readonly subject?: Subject | undefined;
+  /** The logs begin here if they are too long to fit, instead of showing their newest entries. */
+  readonly firstLogIndex?: number;
+  readonly argument?: Argument | undefined;
+  /** What differs in the run beside this one, if there is one. */
+  readonly beside?: Partial<Pick<Marks, 'step' | 'stop' | 'subject' | 'nodes' | 'texts'>> | undefined;
+  /** Properties appear only if they are violated or `stepText` names them. */
+  readonly hidesOtherProperties?: boolean;
+  /** The run has been reset since the previous stop. */
+  readonly isNewRun?: boolean;
+  /** Only the subject's own quorums are outlined. */
+  readonly hidesQuorums?: boolean;
+  /** A question is open, so nothing may be drawn that answers it. */
+  readonly hidesHints?: boolean;
+}
+
+/** No highlights. */
+export const NO_MARKS: Marks = { nodes: new Set(), texts: new Set() };
+
+/** Provided by the lesson and read by the views. */
+export const MarksContext = createContext<Marks>(NO_MARKS);
+export const useMarks = (): Marks => useContext(MarksContext);
+
+/** The nodes that a text names, in that order. */
+export const nodesIn = (text: string, ids: readonly NodeId[]): readonly NodeId[] =>
+  [...new Set(text.split(/[^\p{L}\d]+/u))].filter((word) => ids.includes(word));
+
+/** The nodes and entries that a text mentions. If it names more than half the nodes, none is highlighted. */
+export function marksOf(text: string, quoted: readonly string[], ids: readonly NodeId[]): Marks {
+  const named = nodesIn(text, ids);
+  return {
+    nodes: new Set(named.length * 2 > ids.length ? [] : named),
+    texts: new Set(quoted),
+  };
+}

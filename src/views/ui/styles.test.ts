@@ -1,0 +1,62 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+const sheets = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.css') && !/(tokens|fonts)\.css$/.test(file))
+  .map((file) => `src/${file}`);
+
+/** Declarations of these properties that use a literal length instead of a token. */
+const strays = (properties: RegExp): readonly string[] =>
+  sheets.flatMap((file) =>
+    [...readFileSync(file, 'utf8').matchAll(/^\s*([a-z-]+):\s([^;{}]+);/gm)]
+      .filter(([, name = '', value = '']) => properties.test(name) && /[\d.]+(px|rem|pt)\b/.test(value))
+      .map(([text]) => `${file}: ${text.trim()}`),
+  );
+
+test('font sizes use tokens', () => {
+  expect(strays(/^font(-size)?$/)).toEqual([]);
+});
+
+test('spacing uses tokens', () => {
+  expect(strays(/^(padding|margin)(-|$)|^(row-|column-)?gap$/)).toEqual([]);
+});
+
+test('nothing depends on CSS zoom, which engines treat differently, or on features that Safari 16 lacks', () => {
+  const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && !file.endsWith('TopLayer.tsx'))
+    .map((file) => `src/${file}`);
+  const matching = (files: readonly string[], pattern: RegExp): readonly string[] =>
+    files.filter((file) => pattern.test(readFileSync(file, 'utf8')));
+  expect(matching(sheets, /^\s*zoom:|:popover-open|^\s*content: .* \/ '';/m)).toEqual([]);
+  expect(
+    matching(
+      sources,
+      /currentCSSZoom|style=\{\{[^}]* zoom\b[:, ]|(show|hide)Popover|:popover-open| popover=/,
+    ),
+  ).toEqual([]);
+});
+
+test('no rule selects any sibling of any element, which makes Chromium restyle a whole figure when one arrow goes', () => {
+  expect(sheets.filter((file) => /\* [+~] \*/.test(readFileSync(file, 'utf8')))).toEqual([]);
+});
+
+/** The classes that are styled in the sheets below a folder. */
+const classesIn = (folder: string): readonly (readonly [name: string, file: string])[] =>
+  sheets
+    .filter((file) => file.startsWith(folder))
+    .flatMap((file) =>
+      [...readFileSync(file, 'utf8').matchAll(/\.([a-z][\w-]*)(?=[^{}]*\{)/g)].map(
+        ([, name = '']) => [name, file] as const,
+      ),
+    );
+
+test('pages do not style the classes of views', () => {
+  // Views may refer to the figure's layout classes.
+  const ofViews = new Set(
+    ['figures', 'panels', 'shared', 'narration']
+      .flatMap((folder) => classesIn(`src/views/${folder}/`))
+      .flatMap(([name]) => (/^(figure|panels)/.test(name) ? [] : [name])),
+  );
+  expect(ofViews.size).toBeGreaterThan(300);
+  expect(classesIn('src/app/').filter(([name]) => ofViews.has(name))).toEqual([]);
+});
