@@ -4,10 +4,13 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { screenshots } from './manual/screenshots.ts';
 
+const sources = readdirSync('src', { recursive: true, encoding: 'utf8' }).map(
+  (name) => `src/${name.replaceAll('\\', '/')}`,
+);
 const pages = [
   ...readdirSync('.'),
   ...readdirSync('docs').map((name) => `docs/${name}`),
-  ...readdirSync('src/protocols').map((name) => `src/protocols/${name}/README.md`),
+  ...sources.filter((file) => file.endsWith('/README.md')),
 ].filter((file) => file.endsWith('.md') && existsSync(file));
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> };
 
@@ -32,10 +35,11 @@ describe.each(pages)('%s', (page) => {
     const paths = captures(prose, /`((?:src|tools|e2e|bench|docs)\/[\w./-]+)`/g).filter(
       (path) => !existsSync(path),
     );
-    // A protocol's README names files relative to its own folder or one above it.
+    // A README in `src` names files inside its own folder, or relative to one above it.
     const local = captures(page.startsWith('src/') ? prose : '', /`([\w./-]+\.ts)`/g).filter(
       (path) =>
-        ![dirname(page), 'src/protocols', 'src', '.'].some((folder) => existsSync(join(folder, path))),
+        ![dirname(page), 'src/protocols', 'src', '.'].some((folder) => existsSync(join(folder, path))) &&
+        !sources.some((file) => file.startsWith(`${dirname(page)}/`) && file.endsWith(`/${path}`)),
     );
     const commands = captures(readFileSync(page, 'utf8'), /npm run ([a-z][\w:]*\w)/g).filter(
       (name) => !scripts[name],
