@@ -27,6 +27,22 @@ const noViewModel = { property: 'viewModel', message: 'Logic reads protocol.fact
 const noRandom = { object: 'Math', property: 'random', message: 'Use roll() from src/engine/random.ts.' };
 const noClock = { object: 'globalThis', property: 'Date', message: 'Time is virtual here.' };
 
+/** The only modules that may read a view model. */
+const presenters = [
+  'src/{views,app}/**',
+  // They build, load or try out a view model.
+  'src/api/**',
+  'src/engine/old-names.ts',
+  'src/protocols/{kit/protocol,kit/view-model-adapter,leaderless/byzantine-paxos}.ts',
+  'src/course/exercise/student-protocol.ts',
+  'src/playback/player/hide-marks.ts',
+  'src/node/cli/{commands/explore,project/diagnose}.ts',
+  // They quote the figure, pace it, or warn an author about it.
+  'src/playback/explanation/display-text.ts',
+  'src/simulator/timeline/schedule.ts',
+  'src/course/lesson/checks/{lint,missing-panels}.ts',
+];
+
 export default defineConfig({
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   ignorePatterns: ['dist', 'coverage', 'test-results', 'playwright-report'],
@@ -108,6 +124,11 @@ export default defineConfig({
   },
   overrides: [
     {
+      files: ['src/**'],
+      excludeFiles: ['**/*.test.{ts,tsx}', ...presenters],
+      rules: { 'no-restricted-properties': ['error', noViewModel] },
+    },
+    {
       // These layers must be deterministic.
       files: ['src/{engine,simulator,protocols}/**/*.ts'],
       excludeFiles: ['**/*.test.ts'],
@@ -118,15 +139,6 @@ export default defineConfig({
         ),
         'no-restricted-properties': ['error', noRandom, noClock],
       },
-    },
-    {
-      files: [
-        'src/simulator/{checker,drivers}/**/*.ts',
-        'src/playback/lab/**/*.ts',
-        'src/simulator/timeline/{key-events,evidence,waits}.ts',
-      ],
-      excludeFiles: ['**/*.test.ts'],
-      rules: { 'no-restricted-properties': ['error', noRandom, noClock, noViewModel] },
     },
     {
       // Searches have real time limits. Their counterexamples still replay deterministically.
@@ -148,6 +160,12 @@ export default defineConfig({
         ),
         'no-restricted-properties': ['error', noRandom],
       },
+    },
+    {
+      // A later list of properties replaces an earlier one.
+      files: ['src/{engine,simulator,protocols,course/lesson,playback/lab}/**/*.ts'],
+      excludeFiles: ['**/*.test.ts', ...presenters],
+      rules: { 'no-restricted-properties': ['error', noRandom, noClock, noViewModel] },
     },
     {
       // Command-line tools print, and config files need default exports.

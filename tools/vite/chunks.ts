@@ -11,7 +11,7 @@ const WORKBENCH = new RegExp(
     '/src/simulator/drivers/(run|replay|setup|script)\\.ts',
     '/src/playback/player/(player|clock|cursor|transport|navigation|branching)\\.ts',
     // Small helpers that nearly all protocols use.
-    '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options)\\.ts',
+    '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims)\\.ts',
     // Helpers that only panels use are left to load with the panels.
     '/src/views/(shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model)[\\w-]+\\.ts|narration/(?!key-events|title))',
     '/src/views/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy|Select)\\.',

@@ -1,5 +1,5 @@
 /** What the states, messages and events of Paxos mean. */
-import type { Declarations } from '../../engine/declarations.ts';
+import type { Declarations, RunSettings } from '../../engine/declarations.ts';
 import type { KeyEventFinder } from '../../engine/facts.ts';
 import { type QuorumRule, sizeContext } from '../../engine/quorum.ts';
 import { type Message, type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
@@ -20,6 +20,8 @@ const ROLES = {
 /** An acceptor's epoch is the ballot of its vote. */
 export const acceptorFacts: Declarations<AcceptorState> = { epoch: ({ na }) => na, vote: ({ va }) => va };
 
+export const promisesIn = (settings: RunSettings): number => promisesNeeded(sizeContext(settings));
+
 export const proposerFacts: Declarations<ProposerState> = {
   role: ({ phase }) => ROLES[phase],
   leads: ({ leader }, id, { setup }) => setup.options.leader === 'one' && leader === id,
@@ -31,7 +33,7 @@ export const proposerFacts: Declarations<ProposerState> = {
       return [
         {
           awaits: 'Promise',
-          needed: promisesNeeded(sizeContext(settings)),
+          needed: promisesIn(settings),
           had: promises.map(({ from }) => from),
           voters,
         },
@@ -45,7 +47,7 @@ export const proposerFacts: Declarations<ProposerState> = {
 /** A proposer needs the larger of the two phases' quorums. */
 export const quorum: QuorumRule = (world, { id }) => {
   if (!proposersOf(idsIn(world)).includes(id)) return undefined;
-  const [phase1, { phase2 }] = [promisesNeeded(sizeContext(world)), quorumsIn(world)];
+  const [phase1, { phase2 }] = [promisesIn(world), quorumsIn(world)];
   const says = `A quorum is ${phase1} in phase 1 and ${phase2} in phase 2.`;
   return { voters: acceptorsOf(idsIn(world)), needed: Math.max(phase1, phase2), noun: 'acceptor', says };
 };

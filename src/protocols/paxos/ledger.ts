@@ -2,6 +2,7 @@
 import type { Ledger, LedgerCell, LedgerRow } from '../../engine/view-model.ts';
 import { listInWords, plural } from '../../engine/words.ts';
 import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import { promisesIn } from './facts.ts';
 import {
   acceptorsOf,
   fastBallot,
@@ -30,7 +31,7 @@ export function quorumsInWords(world: World): string {
   const quorums = quorumsIn(world);
   const { size, phase2, fast } = quorums;
   const hasPhase1 = !world.off.includes('PSW-PHASE1');
-  const phase1 = !hasPhase1 ? phase2 : world.off.includes('PSW-MAJ') ? 1 : quorums.phase1;
+  const phase1 = hasPhase1 ? promisesIn(world) : phase2;
   const sizes =
     hasPhase1 && (options.quorums === 'flexible' || phase1 !== phase2)
       ? `quorum sizes: ${phase1} in phase 1, ${phase2} in phase 2`
@@ -78,7 +79,7 @@ function isTooLate(ballot: Ballot, { world, all }: View, needed: number): boolea
 }
 
 function becomes(ballot: Ballot, view: View): string {
-  const { size, phase1 } = quorumsIn(view.world);
+  const [{ size }, phase1] = [quorumsIn(view.world), promisesIn(view.world)];
   const needed = votesNeeded(quorumsIn(view.world), view.world.setup.options, ballot.n);
   const most = mostAccepted(ballot);
   if (most && most.by.length >= needed) return `chosen: ${most.by.length} of ${size}`;

@@ -1,6 +1,7 @@
 /** The panel of proposers' received promises and learners' vote counts. */
 import type { QuorumProgress, Tally, Tone } from '../../engine/view-model.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import { promisesIn } from './facts.ts';
 import { fastBallot, idsIn, learnersOf, proposersOf, votesNeeded } from './roles.ts';
 import { quorumsIn } from './history.ts';
 import type { LearnerState, ProposerState, Vote } from './state.ts';
@@ -39,7 +40,7 @@ function promisesAsTally(state: ProposerState, world: World): Tally {
   const { decisive } = choice(state, world);
   return {
     label: 'promises',
-    needed: quorumsIn(world).phase1,
+    needed: promisesIn(world),
     responses: state.promises.map(({ from, na, va }) => ({
       from,
       text: na === 0 ? 'nothing accepted' : atBallot(va!, na),
@@ -54,7 +55,7 @@ type Verdict = readonly [verdict: string, tone: Tone];
 function verdictOfPromises(state: ProposerState, world: World): Verdict {
   const { own, promises, ballot } = state;
   const { value, why, ballot: reported } = choice(state, world);
-  const missing = quorumsIn(world).phase1 - promises.length;
+  const missing = promisesIn(world) - promises.length;
   if (ballot === fastBallot(world.setup.options) && ballot !== 0)
     return missing > 0
       ? [waitsFor(missing), 'plain']

@@ -1,18 +1,9 @@
 /** Checks lessons off the main thread, so that no input can block the page. */
 import { messageOf } from '../../../engine/words.ts';
 import { problemAt } from '../../../course/lesson/problem.ts';
+import type { CheckRequest, CheckResponse } from './check-messages.ts';
 import { type CheckOutcome, checkText } from './check-text.ts';
 import { loadProject } from '../../parts/project/project.ts';
-
-export interface CheckRequest {
-  readonly id: number;
-  readonly text: string;
-}
-
-export interface CheckResponse {
-  readonly id: number;
-  readonly outcome: CheckOutcome;
-}
 
 self.addEventListener('message', ({ data }: MessageEvent<CheckRequest>) => {
   const { id, text } = data;

@@ -1,6 +1,6 @@
 /** Checks lessons in a worker, and terminates it if a check takes too long. */
 import { problemAt } from '../../../course/lesson/problem.ts';
-import type { CheckResponse, CheckRequest } from './check.worker.ts';
+import type { CheckRequest, CheckResponse } from './check-messages.ts';
 import CheckWorker from './check.worker.ts?worker';
 import type { CheckOutcome } from './check-text.ts';
 import { projectUrl } from '../../parts/project/project.ts';

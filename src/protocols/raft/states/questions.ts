@@ -61,7 +61,7 @@ export function questions(situation: Situation): readonly StateQuestion[] | stri
       : { subject, verdict: 'no run found', says: `${says} One election was tried, and it failed.` };
   });
 
-  const decided = history === undefined ? undefined : protocol.viewModel.decided?.(world, history);
+  const decided = history === undefined ? undefined : protocol.commitment?.log(world, history);
   return [
     { asks: 'Who can be elected?', answers: candidacies },
     entryFates(situation, (index, term) => decided?.at(index)?.epoch === term, {

@@ -1,5 +1,6 @@
 /** Computes the inspector's content from the selection and the current and previous states. */
 import { unsyncedFields } from '../../../engine/disk.ts';
+import { entryAt, isSameValue } from '../../../engine/facts.ts';
 import { isPaused, timerTime } from '../../../engine/node-faults.ts';
 import { faultLabels } from '../../shared/labels/fault-labels.ts';
 import {
@@ -199,7 +200,7 @@ function inFolded(
   };
 }
 
-function inEntry(id: string, index: number, world: World, { viewModel, epoch }: Protocol): Details {
+function inEntry(id: string, index: number, world: World, { viewModel, facts, epoch }: Protocol): Details {
   const log = viewModel.log(nodeNamed(world, id)!);
   if (log?.snapshot && index <= log.snapshot.index)
     return inFolded(id, log.snapshot, world, viewModel, epoch);
@@ -218,10 +219,8 @@ function inEntry(id: string, index: number, world: World, { viewModel, epoch }: 
     prepared: ['Prepared: this replica has no commit certificate for it.'],
   }[cell.kind ?? 'none'];
   const symmetric = world.nodes.filter((node) => {
-    const other = viewModel.log(node);
-    if (!other || index < other.first || index > other.last) return false;
-    const { text, epoch: number } = other.cell(index) ?? {};
-    return text === cell.text && (other.bySlot === true || number === cell.epoch);
+    const [own, copy] = [nodeNamed(world, id)!, node].map((one) => entryAt(facts.log(one), index));
+    return copy && isSameValue(copy.value, own?.value) && (log!.bySlot === true || copy.epoch === own?.epoch);
   });
   return {
     kind: 'words',

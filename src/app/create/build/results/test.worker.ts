@@ -1,22 +1,11 @@
 /** Runs a stage's tests off the page's thread. The student's code runs in the interpreter here too. */
 import { CodeError } from '../../../../api/handlers/program.ts';
-import type { CodeMistake } from '../../../../api/handlers/types.ts';
 import { messageOf } from '../../../../engine/words.ts';
 import { exerciseCalled } from '../../../../course/exercise/index.ts';
 import { containedProgram } from '../../../../course/exercise/sandbox/contained-program.ts';
 import { wasmEngine } from '../../../../course/exercise/sandbox/wasm-engine.ts';
-import { type TestReport, testing, type TestOptions } from '../../../../course/exercise/testing/run-tests.ts';
-
-export interface TestRequest {
-  readonly exercise: string;
-  readonly stage: number;
-  readonly code: string;
-  readonly options: TestOptions;
-}
-
-export type TestResponse =
-  | { readonly report: TestReport; readonly isDone: boolean }
-  | { readonly mistake: CodeMistake };
+import { testing } from '../../../../course/exercise/testing/run-tests.ts';
+import type { TestRequest, TestResponse } from './test-messages.ts';
 
 const REPORT_INTERVAL_MS = 100;
 

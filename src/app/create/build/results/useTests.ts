@@ -5,7 +5,7 @@ import type { BuildExercise } from '../../../../course/exercise/exercise.ts';
 import type { Failure } from '../../../../course/exercise/testing/failure.ts';
 import type { TestReport } from '../../../../course/exercise/testing/run-tests.ts';
 import { useStableCallback } from '../../../../views/shared/drawing/memo.ts';
-import type { TestRequest, TestResponse } from './test.worker.ts';
+import type { TestRequest, TestResponse } from './test-messages.ts';
 import TestWorker from './test.worker.ts?worker';
 
 /** A worker that has been silent for this long is stuck in something that the interpreter cannot interrupt. */

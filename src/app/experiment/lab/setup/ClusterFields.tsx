@@ -9,7 +9,8 @@ import { Field } from './Field.tsx';
 
 function quorumInWords(protocol: Protocol, world: World): string | undefined {
   const need = commonQuorum(protocol, world);
-  return need && (need.says ?? `A quorum is ${need.needed} of ${need.voters.length}.`);
+  if (!need) return undefined;
+  return need.says ?? `A quorum is ${need.needed} of ${need.voters.length}.`;
 }
 
 const headingFor = (kind: string): string =>

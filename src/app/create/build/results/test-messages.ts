@@ -1,0 +1,14 @@
+/** What the page and its worker say to each other. */
+import type { CodeMistake } from '../../../../api/handlers/types.ts';
+import type { TestReport, TestOptions } from '../../../../course/exercise/testing/run-tests.ts';
+
+export interface TestRequest {
+  readonly exercise: string;
+  readonly stage: number;
+  readonly code: string;
+  readonly options: TestOptions;
+}
+
+export type TestResponse =
+  | { readonly report: TestReport; readonly isDone: boolean }
+  | { readonly mistake: CodeMistake };
