@@ -62,6 +62,13 @@ module.exports = {
       layer('views/(figures|panels)/[^/]+'),
       layer('views/$1'),
     ),
+    // The sequence diagram borrows one column of the certificates table.
+    only(
+      'shared-parts-know-no-view',
+      layer('views/(shared|narration)'),
+      layer('views/(figures|panels)'),
+      'certificates/scene',
+    ),
     only('controls-are-generic', layer('views/ui'), '^src/', layer('views/ui')),
     only(
       'lessons-open-without-the-checker',

@@ -87,8 +87,7 @@ const isCheck = process.argv.includes('--check');
 if (isCheck && forbidden.length > 0) {
   console.error(`Imports that are not allowed:\n${forbidden.join('\n')}`);
   process.exitCode = 1;
-}
-if (redrawn === page) console.log(`The diagram in ${file} is up to date.`);
+} else if (redrawn === page) console.log(`The diagram in ${file} is up to date.`);
 else if (isCheck) {
   console.error(`The diagram in ${file} is out of date: run \`npm run diagram\` and commit the result.`);
   process.exitCode = 1;

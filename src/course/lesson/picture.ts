@@ -21,7 +21,7 @@ export const panels = [
 /** A screen has places of its own for these. */
 const OWN_PLACE = ['network', 'algorithm', 'space-time', 'inspector'] as const;
 
-/** A panel that `views/panels.ts` lists, and that a figure draws. */
+/** A panel that `views/panels/panels.ts` lists, and that a figure draws. */
 type FigurePanel = Exclude<(typeof panels)[number], (typeof OWN_PLACE)[number]>;
 
 const figurePanels = panels.filter((id): id is FigurePanel => OWN_PLACE.every((own) => own !== id));

@@ -103,3 +103,37 @@ it('finds a committed entry in a log that is drawn differently from the committe
   expect(outcomeAt({ run, index, start: 0 }).safety?.says).toBe('No committed entry is lost.');
   expect(answerTo(run, index, 'entry.1.S1')?.headline).toBe('¿1=X is committed');
 });
+
+describe('counts the quorum that the sentence is about', () => {
+  function said(id: string, script: string, options = {}, question?: string): string {
+    const protocol = protocols[id]!;
+    const { run } = openScenario(protocol, {
+      ...protocol.scenarios[0]!,
+      options,
+      script: script.split('; '),
+    });
+    const { index } = latest(run);
+    return (question ? answerTo(run, index, question)! : outcomeAt({ run, index, start: 0 })).reasons.join(
+      ' ',
+    );
+  }
+
+  it('when only the client counts', () =>
+    expect(said('pbft', 'switch off BSW-PHASES; submit X=1 to C1; crash S2; crash S3; crash S4')).toContain(
+      'C1 needs 2 of the 4 replicas, but',
+    ));
+
+  it('when an election takes more than a commit', () => {
+    const words = said('tangaroa', 'switch off TSW-QUORUM; crash S4');
+    expect(words).toMatch(/leads term/);
+    expect(words).not.toContain('any 2 of the 4');
+  });
+
+  it('when some servers have no vote', () => {
+    const script = 'elect S1; crash S2; crash S3; submit X=1 to S1';
+    expect(said('raft', script, { voters: 3 })).toMatch(
+      /2 of S1, S2 and S3 to commit, but of these it can reach only itself/,
+    );
+    expect(said('raft', script, { voters: 3 }, 'entry.1.S1')).toContain('a quorum (2 of S1, S2 and S3)');
+  });
+});

@@ -8,7 +8,8 @@ import { VOTING_VERSION } from './version.ts';
 
 it.each([
   [VOTING_VERSION, /^opened$/],
-  [undefined, /^opened$/],
+  // Pages without a version speak the first.
+  [undefined, VOTING_VERSION > 1 ? /^version: This page is from an older/ : /^opened$/],
   [VOTING_VERSION + 1, /^version: The class server runs an older/],
   ['1', /^version: /],
   [0, /^version: This page is from an older/],

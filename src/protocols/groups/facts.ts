@@ -16,12 +16,11 @@ export const memberFacts: Declarations<MemberState> = {
     entry(index) {
       const line = log[index - 1];
       if (!line) return undefined;
-      // A crash resets the history to its initial value, which would read as view 1.
-      if (!isUp) return { value: null, epoch: 0 };
       return {
         value: line.isView ? line.view.n : line.text,
         epoch: line.view.n,
-        isConfiguration: line.isView === true,
+        // A crash resets the history to its initial value, which is then no installed view.
+        isConfiguration: isUp && line.isView === true,
       };
     },
   }),

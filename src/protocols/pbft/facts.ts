@@ -2,7 +2,7 @@
 import type { Declarations } from '../../engine/declarations.ts';
 import type { RunEvent } from '../../engine/event.ts';
 import type { KeyEvent, KeyEventKind } from '../../engine/key-event.ts';
-import { type QuorumRule, sizeContext } from '../../engine/quorum.ts';
+import { type QuorumRule, sizeContext, type QuorumNeed } from '../../engine/quorum.ts';
 import { type Node, nodesOf } from '../../engine/world.ts';
 import { byzantineQuorum } from '../kit/byzantine-quorum.ts';
 import { changedNode } from '../kit/judging.ts';
@@ -54,14 +54,14 @@ export const replicaFacts: Declarations<ReplicaState> = {
 };
 
 export const quorum: QuorumRule = (world, { kind, state }) => {
-  if (kind !== 'server') return undefined;
   const c = sizeContext(world);
-  // The primary sends no PREPARE. Without the two rounds of votes, only the client's f + 1 replies remain.
-  const toExecute = c.isEnabled('BSW-PHASES')
-    ? Math.max(prepareQuorum(c) + 1, c.isEnabled('BSW-COMMIT') ? commitQuorum(c) : 0)
-    : weakQuorum(c);
-  const needed = (state as ReplicaState).active ? toExecute : Math.max(toExecute, viewChangeQuorum(c));
-  return byzantineQuorum(c, needed, assumedFaults(c, c.size));
+  const ofSize = (needed: number): QuorumNeed => byzantineQuorum(c, needed, assumedFaults(c, c.size));
+  // Without the two rounds of votes, only the client counts: it needs f + 1 replies.
+  if (!c.isEnabled('BSW-PHASES')) return kind === 'client' ? ofSize(weakQuorum(c)) : undefined;
+  if (kind !== 'server') return undefined;
+  // The primary sends no PREPARE.
+  const toExecute = Math.max(prepareQuorum(c) + 1, c.isEnabled('BSW-COMMIT') ? commitQuorum(c) : 0);
+  return ofSize((state as ReplicaState).active ? toExecute : Math.max(toExecute, viewChangeQuorum(c)));
 };
 
 interface Phase {

@@ -7,7 +7,7 @@ import { type Message, type NodeId, type World, type Node, nodesOf } from '../..
 import { refusesClient } from '../kit/client-facts.ts';
 import type { CommittedTasks } from '../kit/decided.ts';
 import { commitment, firstOf, fromNotes, leadership } from '../kit/key-events.ts';
-import { quorumSize, setsOf, mayCampaign } from './configuration.ts';
+import { quorumSize, setsOf, mayCampaign, allMembers } from './configuration.ts';
 import { changedServer, committedEntries, type RaftHistory } from './history.ts';
 import type { RaftBody, ServerState, Members } from './state.ts';
 
@@ -98,7 +98,7 @@ const leadershipWithVotes: KeyEventFinder = (event, context) => {
   const found = leadership(event, context);
   if (found?.kind !== 'elected') return found;
   const { votesGranted, members } = changedServer(event)!.is.state;
-  return { ...found, count: votesGranted.length, outOf: members.voters.length };
+  return { ...found, count: votesGranted.length, outOf: allMembers(members).length };
 };
 
 const setback = fromNotes(({ what, about, because, at: position }, node) => {

@@ -6,7 +6,8 @@ import { labDocuments } from './lab-documents.ts';
 const raft = (await protocolCalled('raft'))!;
 
 it('lists general tools once, and state tools only for protocols that have a state model', () => {
-  const labs = labDocuments([raft, { ...raft, id: 'other' }]).flatMap(({ item }) => {
+  const { stateModel: _, ...other } = raft;
+  const labs = labDocuments([raft, { ...other, id: 'other' }]).flatMap(({ item }) => {
     const route = readRoute(item.href);
     return route.page === 'lab' ? [`${route.protocol} ${route.mode ?? ''}`.trim()] : [];
   });

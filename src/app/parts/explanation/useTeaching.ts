@@ -7,7 +7,8 @@ import { LoadError } from '../../../views/ui/lazy.tsx';
 const requests = new WeakMap<object, Promise<unknown>>();
 
 export function useTeaching({ teaching }: Protocol): void {
-  if (!teaching || isLoaded(teaching)) return;
+  // React requires a component that has suspended to call `use` again.
+  if (!teaching || (isLoaded(teaching) && !requests.has(teaching))) return;
   const request =
     requests.get(teaching) ??
     load(teaching).catch((cause: unknown) => Promise.reject(new LoadError(String(cause), { cause })));

@@ -5,7 +5,7 @@ import type { EntryFacts } from '../../../engine/declarations.ts';
 import { type CommittedEntry, type CommittedLog, entryAt, isSameValue } from '../../../engine/facts.ts';
 import { isMetBy } from '../../../engine/quorum.ts';
 import { teachingOf } from '../../../engine/teaching.ts';
-import { pluralOf, withVerb } from '../../../engine/words.ts';
+import { pluralOf, withVerb, listInWords } from '../../../engine/words.ts';
 import { type Node, type NodeId, nodeOf, nodesOf } from '../../../engine/world.ts';
 import { runStart } from '../../../simulator/timeline/messages.ts';
 import { lastChange } from '../analysis/last-change.ts';
@@ -66,7 +66,10 @@ export function explainEntry(run: Run, index: number, id: NodeId, position: numb
   const needs = [protocol.quorum?.({ ...world, off: [] }, owner) ?? []].flat();
   const isOnQuorum = !winner && needs.length > 0 && isMetBy(needs, holders);
   const exception = isOnQuorum ? teaching.majorityIsNotEnough : undefined;
-  const size = needs.length > 1 ? ' of each configuration' : needs[0] ? ` of ${needs[0].needed}` : '';
+  const isCount = needs.length < 2 && needs.every(({ voters }) => voters.length === peers.length);
+  const enough = isCount
+    ? `a quorum${needs[0] ? ` of ${needs[0].needed}` : ''}`
+    : `a quorum (${needs.map(({ needed, voters }) => `${needed} of ${listInWords(voters)}`).join(', and also ')})`;
   const stored = `${withVerb(holders, 'stores', 'store')} it, which is ${holders.length} of the ${peers.length} ${pluralOf(owner.kind)}.`;
   const isKnown = entry.isKnown || position <= log.committed;
   const verdict = isCommitted
@@ -77,7 +80,7 @@ export function explainEntry(run: Run, index: number, id: NodeId, position: numb
       ? `Another entry, ${committedText(protocol, moment, position)}, is ${word} at this position and will replace it.`
       : isOnQuorum
         ? (exception?.[1] ?? `The number of copies alone does not make an entry ${word} in this protocol.`)
-        : `Until a quorum${size} has accepted it, a new leader may replace it.`;
+        : `Until ${enough} has accepted it, a new leader may replace it.`;
   const rule = citedRule(protocol, teaching.commitRule);
   return {
     kind: 'answer',

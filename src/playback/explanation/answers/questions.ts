@@ -199,14 +199,14 @@ function explainMoment(run: Run, index: number): Explanation | undefined {
 
 /** Where a protocol does not say what is committed, this is the step that wrote the entry. */
 function explainCell(run: Run, index: number, id: NodeId, position: number): Explanation | undefined {
-  const valueAt = (node: Node): Value => entryAt(run.protocol.facts.log(node), position)?.value;
+  const entryOf = (node: Node): Value => entryAt(run.protocol.facts.log(node), position);
   const owner = nodeOf(run.branch.moments[index]!.world, id);
-  if (valueAt(owner) === undefined) return undefined;
+  if (entryOf(owner) === undefined) return undefined;
   const text = entryText(run.protocol, owner, position);
   return (
     explainEntry(run, index, id, position) ??
     explainState(run, index, id, `Why does ${id} hold ${text}?`, (node) =>
-      isSameValue(valueAt(node), valueAt(owner)),
+      isSameValue(entryOf(node), entryOf(owner)),
     )
   );
 }

@@ -65,9 +65,10 @@ export function stallInWords(
   const teaching = teachingOf(protocol);
   const isOnce = decidesOnce(protocol);
   const areClients = unserved.length > 0 && unserved.every((id) => nodeOf(world, id).kind === 'client');
+  const isClientsQuorum = blockage.kind === 'no quorum' && nodeOf(world, blockage.node).kind === 'client';
   const general = isOnce
     ? 'Nothing can be decided'
-    : protocol.commitment
+    : protocol.commitment && !isClientsQuorum
       ? 'Nothing new can be committed'
       : (teaching.halted ?? 'No request can complete');
   const particular =

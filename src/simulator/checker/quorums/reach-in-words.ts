@@ -26,18 +26,18 @@ export function absenceInWords(absent: readonly Absentee[], from?: NodeId): stri
 
 /** `replies` and `purpose` complete “needs votes from 3 of the 5 servers to be elected”. */
 export function shortfallInWords(
-  { node, need, present, absent, isJoint }: QuorumReach,
+  { node, need, present, absent, isJoint, hasOutsiders }: QuorumReach,
   replies?: string,
   purpose?: string,
 ): string {
-  const voters = isJoint ? listInWords(need.voters) : `the ${need.voters.length} ${pluralOf(need.noun)}`;
+  const voters = hasOutsiders ? listInWords(need.voters) : `the ${need.voters.length} ${pluralOf(need.noun)}`;
   const needs = [replies && `${replies} from`, `${need.needed} of ${voters}`, purpose]
     .filter(Boolean)
     .join(' ');
   const reached = [...(present.includes(node) ? ['itself'] : []), ...present.filter((id) => id !== node)];
   const reach =
-    present.join() === node && !isJoint
+    present.join() === node && !hasOutsiders
       ? 'it is alone'
-      : `${isJoint ? 'of these ' : ''}it can reach ${reached.length > 0 ? `only ${listInWords(reached)}` : 'none'}`;
+      : `${hasOutsiders ? 'of these ' : ''}it can reach ${reached.length > 0 ? `only ${listInWords(reached)}` : 'none'}`;
   return `${absenceInWords(absent, node)}. ${isJoint ? 'In its joint configuration, ' : ''}${node} needs ${needs}, but ${reach}.`;
 }

@@ -43,6 +43,8 @@ export interface QuorumReach {
   /** Of several sets of voters, the one in which it has the least to spare. */
   readonly need: QuorumNeed & { readonly noun: string };
   readonly isJoint: boolean;
+  /** Some nodes of the voters' kind are not among them. */
+  readonly hasOutsiders: boolean;
   readonly present: readonly NodeId[];
   readonly absent: readonly Absentee[];
   readonly suffices: boolean;
@@ -56,8 +58,15 @@ export function reachOf(protocol: Protocol, world: World, { node, needs }: Colle
     .map((need) => {
       const absent = absentees(protocol, world, node, need.voters, need.isBroadcast);
       const present = need.voters.filter((voter) => absent.every((one) => one.node !== voter));
-      const noun = need.noun ?? nodeOf(world, need.voters[0]!).kind;
-      return { need: { ...need, noun }, present, absent, spare: present.length - need.needed };
+      const { kind } = nodeOf(world, need.voters[0]!);
+      const hasOutsiders = need.voters.length < world.setup.cluster.byKind.get(kind)!.length;
+      return {
+        need: { noun: kind, ...need },
+        hasOutsiders,
+        present,
+        absent,
+        spare: present.length - need.needed,
+      };
     })
     .reduce((a, b) => (b.spare < a.spare ? b : a));
   const { leads, isElecting, epoch = 0 } = protocol.facts.node(nodeOf(world, node), world);

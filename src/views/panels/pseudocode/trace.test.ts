@@ -63,10 +63,10 @@ it('has pseudocode for every main protocol', () => {
     Object.keys(all)
       .filter((id) => all[id]!.pseudocode)
       .sort(),
-  ).toEqual(MAIN.toSorted());
+  ).toEqual(expect.arrayContaining(MAIN));
 });
 
-describe.each(MAIN)('%s', (id) => {
+describe.each(Object.keys(all).filter((id) => all[id]!.pseudocode))('%s', (id) => {
   const protocol = all[id]!;
   const procedures = protocol.pseudocode!;
 

@@ -79,6 +79,8 @@ export function decisionsInWords(
 
 function quorumInWords({ node, need, present, absent, leads }: QuorumReach, purpose = ''): string {
   const size = `${need.needed} of the ${need.voters.length} ${pluralOf(need.noun)}`;
+  if (absent.length === 0 && need.needed === need.voters.length)
+    return `Every ${need.noun} is needed${purpose}, and none is missing.`;
   if (absent.length === 0)
     return `All ${need.voters.length} ${pluralOf(need.noun)} can be reached, and any ${need.needed} are enough${purpose}.`;
   return `${absenceInWords(absent)}, but ${leads ? node : 'the protocol'} needs only ${size}, and ${withVerb(present, 'is', 'are')} enough${purpose}.`;

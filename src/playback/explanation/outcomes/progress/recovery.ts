@@ -1,4 +1,5 @@
 /** Explains how a service recovers, usually by replacing its leader. */
+import { commonQuorum } from '../../../../engine/quorum.ts';
 import { absenceInWords } from '../../../../simulator/checker/quorums/reach-in-words.ts';
 import { absentees, obstacleAt, reachesIn } from '../../../../simulator/checker/quorums/reach.ts';
 import { leadersOf } from '../../../../engine/facts.ts';
@@ -130,7 +131,10 @@ export function recovery(findings: Findings): ProgressWords {
         (!vacancy.isTakeover && skippedInWords(findings, event)) || vacancy.says,
         happened,
       ).join(' '),
-      reach?.absent.length
+      // An election may take another quorum than the winner needs now.
+      reach?.absent.length &&
+        commonQuorum(protocol, source.run.branch.moments[event.index - 1]!.world)?.needed ===
+          reach.need.needed
         ? `That works without ${listInWords(reach.absent.map(({ node }) => node))}, because any ${reach.need.needed} of the ${reach.need.voters.length} are a quorum.`
         : why?.reasons[1],
       staleLeaderInWords(protocol, world),
