@@ -1,6 +1,7 @@
 /** The facts of users' protocols: declared, derived from the run, or read from an older view model. */
 import { describe, expect, it } from 'vitest';
 import { listEvents } from '../app/parts/explanation/event-list.ts';
+import { answerTo } from '../playback/explanation/answers/questions.ts';
 import { act, advance, latest, startRun } from '../simulator/drivers/run.ts';
 import { setupOf } from '../simulator/drivers/setup.ts';
 import { KEY_EVENT_CATEGORIES } from '../engine/key-event.ts';
@@ -199,4 +200,24 @@ describe('a user’s protocol describes itself like a bundled one', () => {
     [{ teaching: { rules: { 'ASK VOET': ['', 'Why.'] } } }, /unknown rule "VOET"/],
     [{ commitment: {} }, /commitment.log is missing/],
   ])('and is told what is wrong with %o', (rest, message) => expect(() => afterCrash(rest)).toThrow(message));
+});
+
+it.each([
+  [true, 3],
+  [false, 1],
+])('counts the copies in a log that is drawn with bySlot: %s', (bySlot, count) => {
+  const viewModel = {
+    log: ({ id }: Node) => ({
+      first: 1,
+      last: 1,
+      commit: 0,
+      applied: 0,
+      bySlot,
+      cell: (index: number) => ({ index, epoch: Number(id[1]), text: 'a' }),
+    }),
+    decided: () => ({ word: 'chosen', through: 0, at: () => undefined }),
+  };
+  const protocol = election({}, { viewModel });
+  const { run } = openScenario(protocol, { ...protocol.scenarios[0]!, nodes: { server: 3 } });
+  expect(answerTo(run, 0, 'entry.1.S1')?.reasons[0]).toContain(`${count} of the 3 servers`);
 });

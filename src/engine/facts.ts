@@ -34,6 +34,8 @@ export interface CommittedEntry {
 export interface CommittedLog<E = CommittedEntry> {
   /** Every entry up to this position is committed. */
   readonly through: number;
+  /** `Commitment.bySlot`, for a protocol that says so only in its drawn logs. */
+  readonly bySlot?: boolean;
   at(this: void, position: number): E | undefined;
 }
 

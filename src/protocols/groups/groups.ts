@@ -7,6 +7,7 @@ import { listInWords } from '../../engine/words.ts';
 import type { World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
 import { field } from '../kit/field.ts';
+import { firstRunning } from '../kit/main-timer.ts';
 import { claim, crashAfterReaching, each, messagesSent, verb } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { logEntries, nodeFact } from '../kit/fact-claims.ts';
@@ -244,6 +245,7 @@ export const groups = defineProtocol({
     if (off.includes('RSW-PRIMARY') || !members.includes(id)) return undefined;
     return { voters: members, needed: Math.floor(members.length / 2) + 1 };
   },
+  mainTimer: firstRunning('patience'),
   scenarios: [
     {
       id: 'five',

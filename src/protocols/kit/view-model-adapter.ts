@@ -108,6 +108,7 @@ const commitmentFrom = (viewModel: ViewModel, facts: StateFacts): Commitment => 
     const decided = viewModel.decided!(world, history);
     return {
       through: decided.through,
+      bySlot: world.nodes.some((node) => viewModel.log(node)?.bySlot),
       at(position) {
         const cell = decided.at(position);
         if (!cell) return undefined;

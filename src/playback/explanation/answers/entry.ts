@@ -50,9 +50,10 @@ export function explainEntry(run: Run, index: number, id: NodeId, position: numb
   const entry = entryAt(log, position);
   if (!log || !entry || !commitment) return undefined;
   const word = committedWord(protocol, moment);
+  const { at, bySlot = commitment.bySlot } = commitment.log(world, history);
   const isSame = ({ value, epoch = entry.epoch }: CommittedEntry): boolean =>
-    isSameValue(value, entry.value) && (commitment.bySlot === true || epoch === entry.epoch);
-  const winner = commitment.log(world, history).at(position);
+    isSameValue(value, entry.value) && (bySlot === true || epoch === entry.epoch);
+  const winner = at(position);
   const isCommitted = winner !== undefined && isSame(winner);
   const stores = (node: Node): boolean => {
     const own = facts.log(node);
