@@ -32,6 +32,17 @@ export const emptySubject = (at: number): Subject => ({
   ...{ messages: [], nodes: [], changed: [], entries: [], deletions: [], quorums: [], timers: [] },
 });
 
+/** What a move that the reader is invited to make acts on. */
+export interface MoveTarget {
+  readonly nodes: readonly NodeId[];
+  /** The ids of messages in flight. */
+  readonly messages: readonly number[];
+  /** The sides of a partition that is still to be made. */
+  readonly groups?: readonly (readonly NodeId[])[] | undefined;
+  /** The move heals the network. */
+  readonly heals?: boolean;
+}
+
 /** One or two quorums of a run among the nodes of their kind, or those that a proof supposes. */
 export interface RunQuorums {
   readonly kind: 'quorums';

@@ -1,7 +1,7 @@
 /** Highlights what a sentence mentions, in both the text and the figure. */
 import { createContext, useContext } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
-import type { Argument, Subject } from '../../../simulator/timeline/subject.ts';
+import type { Argument, MoveTarget, Subject } from '../../../simulator/timeline/subject.ts';
 
 /** Two indexes of moments in a branch. */
 export interface MomentSpan {
@@ -24,6 +24,8 @@ export interface Marks {
   /** The same for the stop. */
   readonly stop?: MomentSpan;
   readonly subject?: Subject | undefined;
+  /** Views give its elements the attribute `data-invited`, and draw a dashed line between its groups. */
+  readonly invited?: MoveTarget | undefined;
   /** The logs begin here if they are too long to fit, instead of showing their newest entries. */
   readonly firstLogIndex?: number;
   readonly argument?: Argument | undefined;
