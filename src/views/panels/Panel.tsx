@@ -19,6 +19,7 @@ import type { Branch, Moment } from '../../simulator/timeline/timeline.ts';
 import type { Pickable } from '../shared/input/network-input.ts';
 import type { Selection } from '../shared/input/selection.ts';
 import { useStableCallback } from '../shared/drawing/memo.ts';
+import { useMarks } from '../shared/subject/marks.ts';
 import './panel.css';
 
 /** The props of every panel. Protocol-specific content comes from `viewModel`. */
@@ -174,11 +175,13 @@ export function NodeName({
   readonly children?: ReactNode;
 }): ReactElement {
   const { selected, press, isMain } = use(Names);
+  const isInvited = useMarks().invited?.nodes.includes(id);
   return (
     <button
       type="button"
       className="panel-name"
       data-node={isMain ? id : undefined}
+      data-invited={isMain && isInvited ? true : undefined}
       aria-pressed={selected === id}
       onClick={() => press(id)}
     >

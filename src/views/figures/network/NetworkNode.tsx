@@ -17,6 +17,7 @@ interface Props {
   readonly selected: boolean;
   /** Mentioned by the current sentence. */
   readonly marked: boolean;
+  readonly isInvited: boolean;
   /** The stop has changed its value. */
   readonly isChanged: boolean;
   readonly pickable: boolean;
@@ -103,6 +104,7 @@ function NetworkNodeView({
   playhead,
   selected,
   marked,
+  isInvited,
   isChanged,
   pickable,
   tabStop,
@@ -155,6 +157,7 @@ function NetworkNodeView({
         type="button"
         className="node-body"
         data-node={nodeShape.id}
+        data-invited={isInvited || undefined}
         aria-label={nodeShape.says}
         aria-pressed={selected}
         tabIndex={tabStop ? 0 : -1}
@@ -175,7 +178,7 @@ function NetworkNodeView({
         )}
         {nodeShape.innerBadge && <span className="node-badge">{nodeShape.innerBadge}</span>}
         {nodeShape.tally && <Tally {...nodeShape.tally} />}
-        {(marked || pickable || nodeShape.shared) && <span className="node-highlight" />}
+        {(marked || isInvited || pickable || nodeShape.shared) && <span className="node-highlight" />}
       </button>
       <Presence initial={false}>
         {nodeShape.up && nodeShape.mark !== 'none' && nodeShape.mark !== 'client' && (

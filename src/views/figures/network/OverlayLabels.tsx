@@ -1,6 +1,7 @@
 /** The network figure's quorum labels and heal button. */
 import { memo, type ReactElement } from 'react';
 import type { PartMove } from '../../shared/arrows/arrangement.ts';
+import { useMarks } from '../../shared/subject/marks.ts';
 import type { NetworkLayout, NodePlace } from './layout.ts';
 import { loopClasses, wordsRoom } from './loop-shape.ts';
 import type { NetworkScene } from './scene.ts';
@@ -67,6 +68,7 @@ function shortNames(names: readonly string[]): readonly string[] {
 
 /** A compact figure has no quorum labels, so a key names its outlines if there are several. Without `onHeal` there is no heal button. */
 export function OverlayLabels({ scene, layout, moves, onHeal }: Props): ReactElement {
+  const isInvited = useMarks().invited?.heals === true;
   const hasCuts = scene.partitionLines.length > 0 || scene.links.some((link) => link.state.startsWith('cut'));
   const names = shortNames(scene.loops.map(({ says }) => says.split(':')[0]!));
   return (
@@ -85,7 +87,12 @@ export function OverlayLabels({ scene, layout, moves, onHeal }: Props): ReactEle
         </p>
       )}
       {hasCuts && onHeal && (
-        <button type="button" className={cornerOf(layout)} onClick={onHeal}>
+        <button
+          type="button"
+          className={cornerOf(layout)}
+          data-invited={isInvited || undefined}
+          onClick={onHeal}
+        >
           {layout.tight ? 'Heal' : 'Heal the network'}
         </button>
       )}

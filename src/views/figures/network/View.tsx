@@ -28,6 +28,9 @@ const isWanted = (): boolean => false;
 const Strokes = lazyPart(async () => (await import('../../shared/partition/Strokes.tsx')).Strokes, {
   isWanted,
 });
+const CutGuide = lazyPart(async () => (await import('../../shared/partition/CutGuide.tsx')).CutGuide, {
+  isWanted,
+});
 // A run starts without a quorum or a partition.
 const OverlayLabels = lazyPart(async () => (await import('./OverlayLabels.tsx')).OverlayLabels, { isWanted });
 // Few protocols change who belongs to the cluster.
@@ -167,6 +170,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
                 ?.key
             }
           />
+          {marks.invited?.groups && <CutGuide groups={marks.invited.groups} figure={layout} />}
           <Strokes root={root} onPartition={onPartition} onPress={pressGround} />
           {viewModel.lazy && <SetOutlines world={world} viewModel={viewModel} layout={layout} />}
           {scene.nodeShapes.map((nodeShape) => (
@@ -176,6 +180,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
               playhead={playhead}
               selected={selection?.kind === 'node' && selection.id === nodeShape.id}
               marked={marks.nodes.has(nodeShape.id)}
+              isInvited={marks.invited?.nodes.includes(nodeShape.id) ?? false}
               isChanged={changed.includes(nodeShape.id)}
               pickable={pickable?.nodes.includes(nodeShape.id) ?? false}
               tabStop={nodeShape.id === stop}
@@ -187,7 +192,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
             scene={scene}
             moves={estimate?.moves}
             layout={layout}
-            {...(!props.compact && onPartition && { onHeal: heal })}
+            {...((!props.compact || marks.invited?.heals) && onPartition && { onHeal: heal })}
           />
           <Arrows
             {...{ root, playhead, selection, pressMessage, dropMessage }}

@@ -34,7 +34,7 @@ const replyName = (viewModel: ViewModel, { message: { body } }: ComparedMessage)
 
 export function Exchange(props: Props): ReactElement {
   const { exchange, world, ends, heights, columns, viewModel, selection, onSelect } = props;
-  const { hidesHints } = useMarks();
+  const { hidesHints, invited } = useMarks();
   const { request } = exchange;
   const [outcome, reply] = hidesHints ? [] : [request.outcome, exchange.reply];
   const { message, entries = [] } = request;
@@ -76,6 +76,7 @@ export function Exchange(props: Props): ReactElement {
         className={`${className} exchange-in-flight`}
         style={style}
         data-message={id}
+        data-invited={invited?.messages.includes(id) ? true : undefined}
         aria-label={`${says} In flight.`}
         aria-pressed={isSelected}
         onClick={() => onSelect(isSelected ? undefined : { kind: 'message', id })}

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { circlePoints, type Point } from '../drawing/geometry.ts';
 import { fractionUntil } from '../drawing/path.ts';
-import { straightPartitionLine, partitionLinesBetween } from './partition-line.ts';
+import { partitionLinesBetween } from './partition-line.ts';
+import { straightPartitionLine } from './straight-line.ts';
 
 const RING = [...'ABCDE'];
 const middle = { x: 300, y: 300 };

@@ -182,31 +182,3 @@ export function island(group: readonly NodeId[], layout: PartitionedFigure): Par
   });
   return partitionLineAlong(convexHull(points), group.join(''), true);
 }
-
-/** How many directions are tried for a straight partition line. */
-const DIRECTIONS = 72;
-
-/** The straight partition line that leaves the widest gap between two groups; undefined if every line touches a node. */
-export function straightPartitionLine(
-  one: readonly Disc[],
-  other: readonly Disc[],
-  { width, height }: Size,
-  seed: string,
-): PartitionLine | undefined {
-  const [best] = Array.from({ length: DIRECTIONS }, (_, i) => {
-    const angle = (2 * Math.PI * i) / DIRECTIONS;
-    const normal = { x: Math.cos(angle), y: Math.sin(angle) };
-    const along = ({ x, y }: Point): number => (x - width / 2) * normal.x + (y - height / 2) * normal.y;
-    const near = Math.max(...one.map(({ at, radius }) => along(at) + radius));
-    const far = Math.min(...other.map(({ at, radius }) => along(at) - radius));
-    return { normal, gap: far - near, offset: (near + far) / 2 };
-  }).sort((a, b) => b.gap - a.gap);
-  if (best!.gap < 0) return undefined;
-  const { normal, offset } = best!;
-  const middle = moved({ x: width / 2, y: height / 2 }, normal, offset);
-  const reach = Math.hypot(width, height) / 2 + OVERSHOOT;
-  return partitionLineAlong(
-    [-reach, reach].map((by) => moved(middle, { x: -normal.y, y: normal.x }, by)),
-    seed,
-  );
-}

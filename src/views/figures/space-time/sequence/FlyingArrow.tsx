@@ -15,6 +15,7 @@ interface Props {
   readonly playhead: Playhead;
   readonly isSelected: boolean;
   readonly isPointed: boolean;
+  readonly isInvited: boolean;
   /** Tab reaches it only while nothing moves. */
   readonly isStill: boolean;
   readonly onPress: (id: number) => void;
@@ -42,7 +43,12 @@ function FlyingArrowView(props: Props): ReactElement {
     <div
       className="sequence-track"
       data-emphasis={arrow.emphasis}
-      style={{ ...track, color: ink, transform: `rotate(${angle.toFixed(4)}rad)` }}
+      style={{
+        ...track,
+        overflowY: props.isInvited ? 'visible' : undefined,
+        color: ink,
+        transform: `rotate(${angle.toFixed(4)}rad)`,
+      }}
     >
       <button
         ref={button}
@@ -51,6 +57,7 @@ function FlyingArrowView(props: Props): ReactElement {
         style={place}
         {...messageTarget(id, onPress, onPoint)}
         data-pointed={isPointed || undefined}
+        data-invited={props.isInvited || undefined}
         aria-label={arrow.says}
         aria-pressed={isSelected}
         aria-keyshortcuts="Delete"

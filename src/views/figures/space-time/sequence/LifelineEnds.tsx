@@ -14,6 +14,7 @@ interface Props {
   readonly isSelected: boolean;
   /** The sentence names it. */
   readonly isMarked: boolean;
+  readonly isInvited: boolean;
   /** It is an option of the open question. */
   readonly isPickable: boolean;
   readonly isTabStop: boolean;
@@ -38,6 +39,7 @@ function LifelineEndsView(props: Props): ReactElement {
         data-down={up ? undefined : ''}
         data-marked={isMarked ? '' : undefined}
         data-pickable={isPickable ? '' : undefined}
+        data-invited={props.isInvited || undefined}
         aria-label={says}
         aria-pressed={isSelected}
         tabIndex={isTabStop ? 0 : -1}

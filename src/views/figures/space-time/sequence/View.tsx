@@ -27,7 +27,7 @@ export interface SequenceViewProps extends Pick<
 > {
   readonly protocol: Protocol;
   readonly branch: Branch;
-  readonly marks: Pick<Marks, 'nodes' | 'step' | 'stop' | 'subject' | 'hidesHints'>;
+  readonly marks: Pick<Marks, 'nodes' | 'step' | 'stop' | 'subject' | 'hidesHints' | 'invited'>;
   /** Draws these lifelines of the step alone, as a picture that cannot be operated. */
   readonly excerpt?: readonly NodeId[];
   readonly duration?: SequenceOptions['duration'];
@@ -65,7 +65,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
     size,
   } = props;
   const required = pickable?.nodes;
-  const { nodes, step, stop, subject, hidesHints = false } = props.marks;
+  const { nodes, step, stop, subject, invited, hidesHints = false } = props.marks;
   const { index } = moment;
   const root = useRef<HTMLDivElement>(null);
   const sheet = useRef<HTMLDivElement>(null);
@@ -153,6 +153,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
             frame={frame}
             isSelected={selection?.kind === 'node' && selection.id === lifeline.id}
             isMarked={nodes.has(lifeline.id)}
+            isInvited={invited?.nodes.includes(lifeline.id) === true}
             isPickable={pickable?.nodes.includes(lifeline.id) === true}
             isTabStop={input.stop === lifeline.id}
             onPress={input.press}
@@ -232,6 +233,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
                     playhead={playhead}
                     isSelected={arrow.id === selectedId}
                     isPointed={arrow.id === pointedId}
+                    isInvited={invited?.messages.includes(arrow.id) === true}
                     isStill={!isPlaying}
                     onPress={input.pressMessage}
                     onDrop={input.dropMessage}

@@ -1,0 +1,24 @@
+/** The dashed line along which the reader is invited to partition a figure. */
+import type { ReactElement } from 'react';
+import type { NodeId } from '../../../engine/world.ts';
+import { pathThrough } from '../drawing/geometry.ts';
+import type { PartitionedFigure } from './partition-line.ts';
+import { straightestLines } from './straight-line.ts';
+import './partition.css';
+
+interface Props {
+  readonly groups: readonly (readonly NodeId[])[];
+  readonly figure: PartitionedFigure;
+}
+
+export function CutGuide({ groups, figure }: Props): ReactElement {
+  const lines = straightestLines(groups, figure);
+  return <GuidePath path={lines.map(({ middle }) => pathThrough(middle)).join('')} />;
+}
+
+export const GuidePath = ({ path }: { readonly path: string }): ReactElement => (
+  <svg className="partition-layer cut-guide" aria-hidden="true">
+    <path className="cut-guide-halo" d={path} />
+    <path className="cut-guide-line" d={path} />
+  </svg>
+);
