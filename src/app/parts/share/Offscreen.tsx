@@ -3,6 +3,7 @@ import { MotionGlobalConfig } from 'framer-motion';
 import type { ReactElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Player } from '../../../playback/player/player.ts';
+import { IsVideo } from '../../../views/shared/arrows/useArrangement.ts';
 import { usePlayer, useNarration } from '../workbench/hooks.ts';
 import { Figure } from '../workbench/Figure.tsx';
 import { type FigureView, isPair } from '../workbench/figure-view.ts';
@@ -95,13 +96,12 @@ export function openOffscreen(width: number, height: number): Offscreen {
     element,
     settle,
     async show(view, caption) {
-      element.toggleAttribute('data-video', caption !== undefined);
       element.toggleAttribute('data-asking', view.marks?.hidesHints === true);
       root.render(
-        <>
+        <IsVideo value={caption !== undefined}>
           {caption !== undefined && <Head player={view.player} caption={caption} />}
           <Figures view={view} />
-        </>,
+        </IsVideo>,
       );
       await settle(true);
       const figure = element.querySelector('.figures, .figure');

@@ -12,7 +12,7 @@ import { ink } from './ink.ts';
 
 interface Props {
   readonly flight: MessengerShape;
-  /** Where it makes way to, in a figure that cannot be measured. */
+  /** Where it makes way to while the figure is paused. */
   readonly move: PartMove | undefined;
   readonly playhead: Playhead;
   readonly selected: boolean;
@@ -180,4 +180,4 @@ function MessengerView({
 }
 
 /** A messenger; rerenders only when its shape or its selection changes, never because time passes. */
-export const Messenger = memoByShape(MessengerView, 'flight');
+export const Messenger = memoByShape(MessengerView, 'flight', 'move');

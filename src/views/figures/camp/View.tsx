@@ -1,14 +1,13 @@
 /** The camp: generals around a city, and messengers between them. */
-import { type CSSProperties, type ReactElement, useMemo, useRef } from 'react';
+import { type CSSProperties, type ReactElement, useCallback, useMemo, useRef } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
 import { distanceToSegment, type Point } from '../../shared/drawing/geometry.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
 import { usePlaying } from '../../shared/motion/motion.ts';
 import { useSize } from '../../shared/drawing/size.ts';
 import { annotationsOf } from '../../shared/arrows/annotations.ts';
-import { arrangeFigure } from '../../shared/arrows/arrangement.ts';
 import { Arrows } from '../../shared/arrows/Arrows.tsx';
-import type { FigureParts } from '../../shared/arrows/at-rest.ts';
+import { type PartsOf, useArrangement } from '../../shared/arrows/useArrangement.ts';
 import { Partition } from '../../shared/partition/Partition.tsx';
 import { boxStyle } from './box.ts';
 import { CityArt } from './CityArt.tsx';
@@ -30,14 +29,6 @@ export interface CampViewProps extends NetworkProps {
   /** Uses the projector's layout. */
   readonly isPresented?: boolean | undefined;
 }
-
-const PARTS: FigureParts = {
-  nodes: '.camp-person',
-  texts: `.camp-name > *, .camp-banner, .camp-thought, .camp-chips, .camp-city span, .camp-clock, .camp-bound, .camp-rest,
-    .figure-viewpoint`,
-  movable: ['.heal-button', '.camp-flight'],
-  pieces: '.camp-message, .camp-signatures, .camp-runner-head, .camp-runner-legs',
-};
 
 const ROAD_REACH = 12;
 
@@ -112,15 +103,11 @@ export function CampView(props: CampViewProps): ReactElement {
   const hasCityName = layout?.named === true && scene?.more === 0 && !hasTrails;
   const hasBound =
     scene?.bound !== undefined && !isPresented && !(scene.bound.holds && marks.hidesOtherProperties);
-  const estimate =
-    import.meta.env.SSR && layout && scene && annotations
-      ? arrangeFigure(
-          estimatedParts(layout, scene, playhead.t, { hasCityName, hasBound }),
-          annotations,
-          marks,
-          playhead.t,
-        )
-      : undefined;
+  const partsOf = useCallback<PartsOf>(
+    (_, time = 0) => layout && scene && estimatedParts(layout, scene, time, { hasCityName, hasBound }),
+    [layout, scene, hasCityName, hasBound],
+  );
+  const { resting, moves } = useArrangement(root, partsOf, annotations, playhead);
 
   const link = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   const names = ['camp', 'faces'];
@@ -161,11 +148,11 @@ export function CampView(props: CampViewProps): ReactElement {
               onNavigate={walk}
             />
           ))}
-          {scene.flights.map((flight, i) => (
+          {scene.flights.map((flight) => (
             <Messenger
               key={flight.id}
               flight={flight}
-              move={estimate?.moves[i]}
+              move={moves[flight.id]}
               playhead={playhead}
               selected={selection?.kind === 'message' && selection.id === flight.id}
               isTabStop={!playing}
@@ -193,9 +180,7 @@ export function CampView(props: CampViewProps): ReactElement {
             onPress={pressGround}
           />
           <Arrows
-            {...{ root, playhead, selection, pressMessage, dropMessage }}
-            parts={PARTS}
-            estimate={estimate?.resting}
+            {...{ resting, playhead, selection, pressMessage, dropMessage }}
             annotations={annotations}
             width={layout.width}
           />

@@ -59,6 +59,6 @@ export function estimatedParts(
       ...boxes.map(footprintOf),
       ...(city ? [{ x: city.x, y: city.y + CITY_NAME.height / 2, ...CITY_NAME }] : []),
     ],
-    movable: flights.map((flight) => messengerAt(flight, time)),
+    movable: flights.map((flight) => ({ ...messengerAt(flight, time), key: String(flight.id) })),
   };
 }

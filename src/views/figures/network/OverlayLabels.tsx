@@ -1,7 +1,7 @@
 /** The network figure's quorum labels and heal button. */
 import { memo, type ReactElement } from 'react';
-import type { PartMove } from '../../shared/arrows/arrangement.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
+import type { ArrangedFigure } from '../../shared/arrows/arrangement.ts';
 import type { NetworkLayout, NodePlace } from './layout.ts';
 import { loopClasses, wordsRoom } from './loop-shape.ts';
 import type { NetworkScene } from './scene.ts';
@@ -9,8 +9,7 @@ import type { NetworkScene } from './scene.ts';
 interface Props {
   readonly scene: NetworkScene;
   readonly layout: NetworkLayout;
-  /** Where each quorum's label goes, in a figure that cannot be measured. */
-  readonly moves: readonly PartMove[] | undefined;
+  readonly moves: ArrangedFigure['moves'];
   readonly onHeal?: () => void;
 }
 
@@ -37,13 +36,12 @@ const LoopWords = memo(function LoopWords({
 }: Pick<NetworkScene, 'loops'> & Pick<Props, 'layout' | 'moves'>): ReactElement {
   return (
     <>
-      {(layout.small ? [] : loops).map((loop, i) => (
+      {(layout.small ? [] : loops).map((loop) => (
         <p
           key={loop.key}
-          data-optional
           className={`loop-words loop-words-${loop.tone}${loop.written ? ' loop-words-written' : layout.tight ? ' loop-words-tight' : ''}`}
           style={{
-            ...moves?.[i],
+            ...moves[loop.key],
             borderStyle: loop.isDashed ? 'dashed' : undefined,
             left: loop.wordsAt.x,
             top: loop.wordsAt.y,

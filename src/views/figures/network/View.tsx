@@ -7,14 +7,12 @@ import { useMarks } from '../../shared/subject/marks.ts';
 import { distanceToSegment, type Point } from '../../shared/drawing/geometry.ts';
 import { useSize } from '../../shared/drawing/size.ts';
 import { annotationsOf } from '../../shared/arrows/annotations.ts';
-import { arrangeFigure } from '../../shared/arrows/arrangement.ts';
 import { Arrows } from '../../shared/arrows/Arrows.tsx';
-import type { FigureParts } from '../../shared/arrows/at-rest.ts';
+import { type PartsOf, useArrangement } from '../../shared/arrows/useArrangement.ts';
 import { estimatedParts } from './estimated-parts.ts';
 import { networkFigure } from './flight-shape.ts';
 import { Background } from './Background.tsx';
 import { type RowOfNodes, type NetworkLayout, networkLayout } from './layout.ts';
-import { outlineBorders } from './outline-borders.ts';
 import { NetworkNode } from './NetworkNode.tsx';
 import { networkScene } from './scene.ts';
 import { smallNetwork } from './small.ts';
@@ -35,13 +33,6 @@ const CutGuide = lazyPart(async () => (await import('../../shared/partition/CutG
 const OverlayLabels = lazyPart(async () => (await import('./OverlayLabels.tsx')).OverlayLabels, { isWanted });
 // Few protocols change who belongs to the cluster.
 const SetOutlines = lazyPart(async () => (await import('./SetOutlines.tsx')).SetOutlines, { isWanted });
-
-const PARTS: FigureParts = {
-  nodes: '.node-body, .ring-bar',
-  texts: '.tally, .mark > *, .caption > *, .card-down, .node-tag, span.set-outline-other',
-  movable: ['.set-outline-key', '.heal-button', '.loop-words', '.loop-key'],
-  spared: outlineBorders,
-};
 
 /** The hit distance for links, in px. */
 const LINK_REACH = 12;
@@ -132,10 +123,11 @@ export function NetworkView(props: NetworkProps): ReactElement {
       ),
     [marks, moment.index, viewModel, layout, scene],
   );
-  const estimate =
-    import.meta.env.SSR && layout && scene && annotations
-      ? arrangeFigure(estimatedParts(layout, scene), annotations, marks, playhead.t)
-      : undefined;
+  const partsOf = useCallback<PartsOf>(
+    () => layout && scene && estimatedParts(layout, scene),
+    [layout, scene],
+  );
+  const { resting, moves } = useArrangement(root, partsOf, annotations, playhead);
   const changed = marks.subject?.at === moment.index ? marks.subject.changed : [];
   const order = layout ? [...layout.ring, ...layout.aside] : [];
 
@@ -190,14 +182,12 @@ export function NetworkView(props: NetworkProps): ReactElement {
           ))}
           <OverlayLabels
             scene={scene}
-            moves={estimate?.moves}
+            moves={moves}
             layout={layout}
             {...((!props.compact || marks.invited?.heals) && onPartition && { onHeal: heal })}
           />
           <Arrows
-            {...{ root, playhead, selection, pressMessage, dropMessage }}
-            parts={PARTS}
-            estimate={estimate?.resting}
+            {...{ resting, playhead, selection, pressMessage, dropMessage }}
             annotations={annotations}
             width={layout.width}
           />

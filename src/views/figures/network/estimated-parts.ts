@@ -88,7 +88,9 @@ export const estimatedParts = (
     height: card?.height ?? 2 * (radius + RING),
   })),
   texts: nodeShapes.flatMap((node) => [...captionOf(node), ...markOf(node, layout), ...tagOf(node)]),
-  movable: layout.small ? [] : loops.map((loop) => ({ ...labelOf(loop, layout), isOptional: true })),
+  movable: layout.small
+    ? []
+    : loops.map((loop) => ({ ...labelOf(loop, layout), key: loop.key, isOptional: true })),
   spared: loops.flatMap(({ path, members, written }) =>
     written ? [] : bordersOf(path, nodeShapes, ({ id }) => members.includes(id)),
   ),

@@ -1,7 +1,6 @@
 /** Finds the parts of quorum outlines that show that a nearby node is not a member. */
 import { between, type Disc, distance, type Point } from '../../shared/drawing/geometry.ts';
 import type { Footprint } from '../../shared/arrows/placement.ts';
-import { nodePlacesIn } from '../../shared/partition/node-places.ts';
 
 /** The distance between the points at which an outline is sampled, in px. */
 const SPACING = 6;
@@ -45,11 +44,3 @@ export function bordersOf<Node extends Disc>(
       : [];
   });
 }
-
-/** A label there would leave open whether the node belongs to the quorum. */
-export const outlineBorders = (root: HTMLElement): readonly Footprint[] =>
-  [...root.querySelectorAll<SVGPathElement>('.loop:not(.loop-dotted) .loop-line')].flatMap((outline) =>
-    bordersOf(outline.getAttribute('d') ?? '', [...nodePlacesIn(root).values()], ({ at }) =>
-      outline.isPointInFill(new DOMPoint(at.x, at.y)),
-    ),
-  );

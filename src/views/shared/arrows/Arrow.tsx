@@ -118,6 +118,7 @@ function ArrowView({
   if (selected) names.push('flight-selected');
   if (pointed) names.push('flight-pointed');
   if (arrow.recedes) names.push('flight-recedes');
+  if (arrow.isInvited) names.push('flight-invited');
   if (rest) names.push('flight-resting');
   // Custom properties on the layer itself would make each of its moves a full restyle.
   const style = {
@@ -147,6 +148,7 @@ function ArrowView({
           style={style}
           {...messageTarget(id, onPress, onPoint)}
           aria-label={notes === '' ? arrow.says : `${arrow.says} (${notes})`}
+          data-invited={arrow.isInvited}
           aria-pressed={selected}
           aria-keyshortcuts="Delete"
           tabIndex={isTabStop ? 0 : -1}

@@ -1,5 +1,5 @@
 /** The messages of a figure, as arrows on their links. */
-import { type ReactElement, type RefObject, useState } from 'react';
+import { type ReactElement, useState } from 'react';
 import { clamp } from '../../ui/clamp.ts';
 import { distance, pathThrough } from '../drawing/geometry.ts';
 import { useMarks } from '../subject/marks.ts';
@@ -10,18 +10,14 @@ import type { Annotations } from './annotations.ts';
 import { Arrow } from './Arrow.tsx';
 import { type ArrowShape, wordings } from './arrow-shape.ts';
 import type { RestingFigure } from './arrangement.ts';
-import { type FigureParts, useRestingFigure } from './at-rest.ts';
 import { BESIDE } from './resting.ts';
 import { Trails } from './Trails.tsx';
 import './arrows.css';
 
 interface Props
   extends Pick<NetworkProps, 'playhead' | 'selection'>, Pick<NetworkInput, 'pressMessage' | 'dropMessage'> {
-  readonly root: RefObject<HTMLElement | null>;
-  /** It must keep its identity. */
-  readonly parts: FigureParts;
-  /** Stands in for measurements where there is no browser. */
-  readonly estimate: RestingFigure | undefined;
+  /** From `useArrangement`. */
+  readonly resting: RestingFigure | undefined;
   readonly annotations: Annotations;
   /** The figure's width in px. */
   readonly width: number;
@@ -54,11 +50,8 @@ function sideOf({ path, label }: ArrowShape, width: number): 1 | -1 {
   return room < Math.min(textWidth(label, 'mono', 12) * LABEL_ROOM, width / 2) ? -1 : 1;
 }
 
-/** It must come after the parts that it moves, so that they are in place when it measures them. */
 export function Arrows({
-  root,
-  parts,
-  estimate,
+  resting,
   annotations,
   width,
   playhead,
@@ -70,7 +63,6 @@ export function Arrows({
   const marks = useMarks();
   const playing = usePlaying(playhead);
   const [pointed, setPointed] = useState<number>();
-  const resting = useRestingFigure(root, parts, annotations, playhead) ?? estimate;
   // Moving labels cannot avoid each other, so each wording rides on one arrow: the last to arrive.
   const riders = resting
     ? []

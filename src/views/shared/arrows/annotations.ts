@@ -56,10 +56,13 @@ const SHORT_OF_NODE = 10;
 export function annotationsOf(
   marks: Marks,
   now: number,
-  arrows: readonly ArrowShape[],
+  inFlight: readonly ArrowShape[],
   figure: AnnotatedFigure,
 ): Annotations {
-  const { subject } = marks;
+  const { subject, invited } = marks;
+  const arrows = inFlight.map((arrow) =>
+    invited?.messages.includes(arrow.id) ? { ...arrow, isInvited: true } : arrow,
+  );
   if (!subject || now > subject.at || now < (marks.stop?.from ?? 0)) return { arrows, trails: [], notes: [] };
   const { viewModel, viewpoint } = figure;
   const words = new Map<number, string | undefined>();
@@ -105,7 +108,7 @@ export function annotationsOf(
     arrows: arrows.map((arrow) => ({
       ...arrow,
       ...(words.get(arrow.id) !== undefined && { label: words.get(arrow.id)!, isWorded: true }),
-      recedes: subject.isNamed && now === subject.at && !words.has(arrow.id),
+      recedes: subject.isNamed && now === subject.at && !words.has(arrow.id) && !arrow.isInvited,
     })),
     notes: [...new Set(subject.nodes.map(({ node }) => node))].flatMap((node) => {
       const [text, at] = [nodeLabel(marks, now, node), figure.centerOf(node)];

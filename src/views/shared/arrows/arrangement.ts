@@ -1,4 +1,4 @@
-/** Finds room for the arrows and labels of a paused figure, whether its parts were measured or estimated. */
+/** Finds room for the arrows and labels of a paused figure. */
 import type { Marks } from '../subject/marks.ts';
 import type { Size } from '../drawing/size.ts';
 import { textWidth } from '../drawing/text-width.ts';
@@ -19,15 +19,23 @@ import {
   restingLabels,
 } from './resting.ts';
 
-/** The room that a figure's parts take, in px. `FigureParts` says how each kind is treated. */
+export interface MovablePart extends Footprint {
+  readonly key: string;
+  /** It is hidden if it has no room. */
+  readonly isOptional?: boolean;
+}
+
+/** The room that a figure's parts take, in px. */
 export interface PartFootprints {
   readonly frame: Size;
+  /** An arrow's link already ends at the nodes, so only labels avoid them. */
   readonly nodes: readonly Footprint[];
+  /** What else must stay uncovered. */
   readonly texts: readonly Footprint[];
-  readonly movable: readonly (Footprint & { readonly isOptional?: boolean })[];
+  /** What is moved out of the way, in this order. */
+  readonly movable: readonly MovablePart[];
+  /** Places that are covered only if there is no other room. */
   readonly spared?: readonly Footprint[];
-  /** The size of a label's font, which the reader may have changed. */
-  readonly em?: number;
 }
 
 /** The style that takes a movable part out of the way. */
@@ -37,9 +45,10 @@ export interface PartMove {
 }
 
 export interface ArrangedFigure {
-  readonly resting: RestingFigure;
-  /** One for each movable part. */
-  readonly moves: readonly PartMove[];
+  /** Undefined while the figure plays. */
+  readonly resting?: RestingFigure;
+  /** By the key of the movable part. */
+  readonly moves: Readonly<Record<string, PartMove>>;
 }
 
 /** By message id. */
@@ -52,7 +61,6 @@ export interface RestingFigure {
 
 /** A label's padding and borders in px. */
 const LABEL_FRAME = { width: 12, height: 6 };
-const USUAL_EM = 12;
 
 const shaftsOf = (placed: ReadonlyMap<number, RestingArrow>): readonly Footprint[] =>
   [...placed.values()].filter(({ count }) => count > 0).flatMap(footprintsOf);
@@ -65,14 +73,15 @@ export function arrangeFigure(
   annotations: Annotations,
   marks: Marks,
   time: number,
+  em: number,
 ): ArrangedFigure {
-  const { frame, spared = [], em = USUAL_EM } = parts;
+  const { frame, spared = [] } = parts;
   const { arrows, trails } = annotations;
   const texts = [...parts.texts];
   const fixed = [...texts, ...parts.nodes];
   const cleared = trails.map((trail) => clearOfTexts(trail, texts));
   const lines = endedFootprints(cleared);
-  const moves: PartMove[] = [];
+  const moves: Record<string, PartMove> = {};
   let resting = restingArrows(arrows, time, texts);
   for (const box of parts.movable) {
     const taken = [...fixed, ...shaftsOf(resting)];
@@ -85,7 +94,7 @@ export function arrangeFigure(
     // Without room between the arrows, they give way. If one cannot, an optional part is left out.
     const yielded = free ? resting : restingArrows(arrows, time, [...texts, placed]);
     const isLeftOut = !free && box.isOptional && shaftsOf(yielded).some((shaft) => overlaps(shaft, placed));
-    moves.push({ translate: `${x}px ${y}px`, ...(isLeftOut && { visibility: 'hidden' }) });
+    moves[box.key] = { translate: `${x}px ${y}px`, ...(isLeftOut && { visibility: 'hidden' }) };
     if (isLeftOut) continue;
     resting = yielded;
     fixed.push(placed);

@@ -27,6 +27,8 @@ export interface ArrowShape {
   readonly isWorded?: boolean;
   /** The picture is about other messages. */
   readonly recedes?: boolean;
+  /** The reader is invited to act on it. */
+  readonly isInvited?: boolean;
   readonly length: number;
   /** The path of its middle from `sentAt` to `endsAt`. */
   readonly path: readonly Point[];
@@ -80,7 +82,8 @@ export function wordings(
   { nodes, stop }: Marks,
 ): readonly (readonly ArrowShape[])[] {
   if (arrows.length > FEW && !stop) return [];
-  const named = ({ from, to }: ArrowShape): number => Number(nodes.has(from)) + Number(nodes.has(to));
+  const named = ({ from, to, isInvited }: ArrowShape): number =>
+    isInvited ? 3 : Number(nodes.has(from)) + Number(nodes.has(to));
   const groups = new Map<string, ArrowShape[]>();
   for (const arrow of arrows.toSorted((a, b) => named(b) - named(a) || b.sentAt - a.sentAt))
     if (arrow.label !== '' && !arrow.recedes)

@@ -52,15 +52,18 @@ const touches = ({ ends: [a, b] }: RestingArrow, { ends: [c, d] }: RestingArrow,
     distanceToSegment(d, a, b),
   ) < apart;
 
-/** The messages that share an arrow: on a full link, those that look alike. The first to arrive come first. */
+/** The messages that share an arrow: on a full link, those that look alike. Invited ones come first, then the first to arrive. */
 function bundlesOf(arrows: readonly ArrowShape[]): readonly (readonly ArrowShape[])[] {
   const onLink = new Map<string, number>();
   for (const { from, to } of arrows) onLink.set(`${from} ${to}`, (onLink.get(`${from} ${to}`) ?? 0) + 1);
   const bundles = new Map<string, ArrowShape[]>();
-  for (const arrow of arrows) {
+  for (const arrow of arrows.toSorted((a, b) => Number(!a.isInvited) - Number(!b.isInvited))) {
     const { id, from, to, path, length, hue, lost, isForged } = arrow;
     const room = Math.min(QUEUE, 1 + Math.floor(lengthOf(path) / (length + APART)));
-    const key = onLink.get(`${from} ${to}`)! > room ? [from, to, hue.ink, lost, isForged].join() : String(id);
+    const key =
+      onLink.get(`${from} ${to}`)! > room && !arrow.isInvited
+        ? [from, to, hue.ink, lost, isForged].join()
+        : String(id);
     bundles.set(key, [...(bundles.get(key) ?? []), arrow]);
   }
   return [...bundles.values()];
@@ -75,9 +78,9 @@ export function restingArrows(
   const resting = new Map<number, RestingArrow>();
   const placed: RestingArrow[] = [];
   for (const bundle of bundlesOf(arrows)) {
-    const { path, length, sentAt, endsAt } = bundle[0]!;
+    const { path, length, sentAt, endsAt, isInvited } = bundle[0]!;
     const whole = lengthOf(path);
-    const margin = Math.min(whole / 3, MARGIN);
+    const margin = isInvited ? whole / 2 : Math.min(whole / 3, MARGIN);
     // In whole steps, so that a small seek moves few arrows.
     const steps = Math.round((whole * (time - sentAt)) / (endsAt - sentAt || 1) / STEP);
     const gone = clamp(steps * STEP, margin, whole - margin);
