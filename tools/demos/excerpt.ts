@@ -24,7 +24,12 @@ const paragraphOf = (text: readonly Inline[]): Prose => [{ kind: 'paragraph', te
 /** A stop in a form that is a stop of its own wherever it is put: a passage, its actions, and then the rest. */
 function blocksOf(step: Step, stop: StopOutline, changes: StopChanges, question: string): Block[] {
   const stops = stopOutlinesOf(step, 0);
-  const { lead, ...view } = stopView({ steps: [step] }, stops, { index: stop.stopNumber });
+  const { lead, ...view } = stopView(
+    { steps: [step] },
+    stops,
+    { index: stop.stopNumber },
+    { isPrinted: true },
+  );
   const { headline = [], figure = view.figure } = changes;
   const focus = changes.figure ? figure?.focus : view.focus;
   const own = step.blocks.slice(Math.max(stop.blocks[0], setupBlockCount(step)), stop.blocks[1]);

@@ -21,7 +21,7 @@ function kindOf({ pictures }: FigurePictures, markup: string): string {
         ? run.protocol.viewModel.scenery
         : focus;
   const panels = [...markup.matchAll(/ data-panel="(.+?)"/g)].map(([, panel]) => panel);
-  const parts = new Set([main ?? focus, ...panels]);
+  const parts = new Set([...(marks?.argument?.kind === 'runs' ? ['runs'] : []), main ?? focus, ...panels]);
   if (markup.includes('class="article-diagram"')) parts.add('space-time');
   return (pictures.length > 1 ? '2×' : '') + [...parts].join('+');
 }

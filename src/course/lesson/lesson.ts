@@ -174,6 +174,8 @@ export interface FigureBlock {
   readonly caption?: string;
   /** Its caption in the article and the handout, which print only the figures that have one. */
   readonly article?: string;
+  /** It simulates runs of its own, or is a table of words, which stands in the text. */
+  readonly form?: 'runs' | 'words';
   /** The main picture, if the author named it or the lines call for one. */
   readonly focus?: Picture;
 }
@@ -200,6 +202,8 @@ export interface ScriptLine {
   /** The column at which the text begins, from 1. */
   readonly column: number;
   readonly text: string;
+  /** On an action that is the reader's move: the sentence that invites it, which is empty for the default. */
+  readonly invitation?: string;
 }
 
 /** A question asked before the simulation continues. */

@@ -38,14 +38,15 @@ function usualIn(step: Step, stops: readonly StopOutline[]): readonly Placement[
   const { blocks, title, fig = title } = step;
   const pictures = new Set<StopOutline>();
   return stops.flatMap((stop) => {
-    const { stop: picture, figure } = picturedStop(step, stops, stop);
+    const { stop: picture, figure } = picturedStop(step, stops, stop, true);
     const question = blocks[stop.asks ?? -1];
     const isAboutRun =
       question?.kind === 'predict' && (question.look ?? !(isReasoned(question) || isPoll(question)));
     const isLast = stops
       .slice(stop.stopNumber)
-      .every((one) => picturedStop(step, stops, one).stop === picture);
-    if (pictures.has(picture) || !(isAboutRun || isLast || figure?.focus === 'argument')) return [];
+      .every((one) => picturedStop(step, stops, one, true).stop === picture);
+    if (pictures.has(picture) || !(isAboutRun || isLast || figure?.focus === 'argument' || figure?.form))
+      return [];
     pictures.add(picture);
     const end = blocks.slice(0, stop.blocks[1]).findLastIndex(({ kind }) => kind !== 'note') + 1;
     const caption = figure?.caption ?? (isLast && stop.asks === undefined ? fig : title);
@@ -53,14 +54,29 @@ function usualIn(step: Step, stops: readonly StopOutline[]): readonly Placement[
   });
 }
 
-/** The parts of each step. A lesson that chooses any figure prints only those that it chooses. */
-export function printedSteps({ steps }: Pick<Lesson, 'steps'>): readonly (readonly PrintedPart[])[] {
+/** A passage below the actions, or an answer, already tells what the move did. */
+function narration({ blocks, line }: Step, stop: StopOutline, text = ''): readonly PrintedPart[] {
+  const isTold =
+    stop.answers.length > 0 || blocks.slice(stop.after, stop.blocks[1]).some(({ kind }) => kind === 'prose');
+  return isTold || text === ''
+    ? []
+    : [{ kind: 'prose', line, prose: [{ kind: 'paragraph', text: [{ kind: 'text', text }] }] }];
+}
+
+/** The parts of each step. A lesson that chooses any figure prints only those that it chooses. `moves` narrates the reader's moves, by stop. */
+export function printedSteps(
+  { steps }: Pick<Lesson, 'steps'>,
+  moves: readonly string[] = [],
+): readonly (readonly PrintedPart[])[] {
   const hasChoice = choosesFigures(steps);
   let [figures, earlierStops] = [0, 0];
   return steps.map((step, index) => {
     const stops = stopOutlinesOf(step, index);
     const placements = (hasChoice ? chosenIn : usualIn)(step, stops);
     const parts = [...step.blocks, undefined].flatMap((block, at): readonly PrintedPart[] => [
+      ...stops
+        .filter(({ after }) => after === at)
+        .flatMap((stop) => narration(step, stop, moves[earlierStops + stop.stopNumber])),
       ...placements
         .filter(({ before }) => before === at)
         .map(({ stop, caption }): PrintedFigure => ({

@@ -3,6 +3,7 @@
  * them.
  */
 import { type Block, type FigureBlock, isReasoned, type Prediction, type Step } from './lesson.ts';
+import type { Invitation } from './playback/invitation.ts';
 
 /** The part of a step that one press of Next reveals. */
 export interface StopOutline {
@@ -28,6 +29,8 @@ export interface LessonStop extends StopOutline {
   readonly to: number;
   /** The same range in the second run, if any. Both runs reach the same time at `to`. */
   readonly beside?: { readonly from: number; readonly to: number };
+  /** The moves that it hands to the reader, in order. */
+  readonly invitations?: readonly Invitation[];
 }
 
 /** Whether a block contains actions. */
@@ -97,16 +100,23 @@ export function stopOutlinesOf(step: Step, index: number): readonly StopOutline[
   });
 }
 
-/** The stop whose picture `stop` shows, with its figure. One with neither actions nor a figure keeps the picture before it. */
+/**
+ * The stop whose picture `stop` shows, with its figure. One with neither actions nor a figure keeps the picture before it.
+ * A table of words counts as a figure only `withTables`.
+ */
 export function picturedStop<Stop extends StopOutline>(
   step: Step,
   stops: readonly Stop[],
   stop: Stop,
+  withTables = false,
 ): { readonly stop: Stop; readonly figure: FigureBlock | undefined } {
   const blocks = step.blocks.slice(...stop.blocks);
-  const figure = blocks.find((block) => block.kind === 'figure');
-  const isOwn = figure !== undefined || blocks.some((block) => 'lines' in block && block.lines.length > 0);
+  const figure = blocks
+    .filter((block) => block.kind === 'figure')
+    .find(({ form }) => withTables || form !== 'words');
+  const isOwn =
+    figure !== undefined || blocks.some((block) => acts(block) && 'lines' in block && block.lines.length > 0);
   const previous =
     !isOwn && stops.find((one) => one.step === stop.step && one.stopNumber === stop.stopNumber - 1);
-  return previous ? picturedStop(step, stops, previous) : { stop, figure };
+  return previous ? picturedStop(step, stops, previous, withTables) : { stop, figure };
 }

@@ -76,6 +76,8 @@ export const PAGES = {
     readonly at?: number | undefined;
     /** The id of a question about that moment; see `explanation/questions.ts`. */
     readonly why?: string | undefined;
+    /** The number of the figure's run that the what-if or the question is about. */
+    readonly run?: number | undefined;
   }>({
     read: ({ path: [lesson, step], query, text, decoded, number }) =>
       lesson === undefined
@@ -87,14 +89,16 @@ export const PAGES = {
             stop: query.get('stop'),
             rev: query.get('rev'),
             also: query.get('also'),
+            ...(query.has('run') && { run: number('run') }),
             from: number('from'),
             userActions: text('do'),
             at: number('at'),
             ...(query.has('why') && { why: decoded('why') }),
           },
     path: ({ lesson, step }) => [lesson, unlessEmpty(step)],
-    query: ({ stopNumber, from, userActions, at, stop, rev, why = '' }) => ({
+    query: ({ stopNumber, run, from, userActions, at, stop, rev, why = '' }) => ({
       beat: unlessZero(stopNumber),
+      run,
       from,
       do: userActions,
       at,

@@ -7,7 +7,7 @@ import type { Transport } from './transport.ts';
 export function createBranching(
   { store, state, run, moment, lineEnd }: Cursor,
   { clock, controls, halt, stop, isScheduled }: Transport,
-): Pick<Player, 'act' | 'goTo' | 'fork' | 'adopt'> {
+): Pick<Player, 'act' | 'goTo' | 'fork' | 'adopt' | 'load'> {
   function goTo(line: number, to?: number): void {
     stop();
     const target = state().runs[line];
@@ -56,6 +56,11 @@ export function createBranching(
         current: runs.length,
         version: version + 1,
       });
+    },
+    load(runs, index) {
+      stop();
+      store.setState({ runs, current: 0, index, version: state().version + 1, why: undefined });
+      clock.seek(moment().world.now);
     },
     adopt(line, to) {
       store.setState({ runs: [...state().runs, line] });

@@ -1,12 +1,23 @@
 /** Plays a lesson, tracking the current stop, the answers and whether the user has left the script. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Invitation } from '../../course/lesson/playback/invitation.ts';
 import type { Action } from '../../engine/action.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import { type LessonStop, picturedStop, type StopOutline } from '../../course/lesson/stops.ts';
-import { type Lesson, plainProse, type Prediction, takesMany } from '../../course/lesson/lesson.ts';
+import {
+  type Lesson,
+  plainProse,
+  type Prediction,
+  takesMany,
+  type FigureBlock,
+} from '../../course/lesson/lesson.ts';
 import type { Playback } from '../../course/lesson/playback/playback.ts';
 import { playbackOf } from '../../course/lesson/playback/recent-playbacks.ts';
+import type { Run } from '../../simulator/drivers/run.ts';
+import type { ComparedRun, RunComparison } from '../../simulator/timeline/subject.ts';
+import { comparisonAt, longestRun, numberedRun, scriptOf } from './figure-runs.ts';
 import { hideMarks } from './hide-marks.ts';
+import { isInvited } from './invited-move.ts';
 import type { createPair } from './pair.ts';
 import { createPlayer, type Player } from './player.ts';
 import { reachedAt, type Schedule, schedule } from '../../simulator/timeline/schedule.ts';
@@ -19,8 +30,13 @@ export interface LessonState {
   readonly stopIndex: number;
   /** The options picked, by `step.block`. */
   readonly picks: Readonly<Record<string, readonly number[]>>;
-  /** True during the animation to the stop. */
+  /** True during the animation to the stop, also while that waits for the reader's move. */
   readonly moving: boolean;
+  /** The move that the animation is heading for, and whether it has got there. */
+  readonly invitation?: Invitation | undefined;
+  readonly isWaiting?: boolean;
+  /** The number of the figure's run that the player shows instead of the lesson's own. */
+  readonly run?: number | undefined;
   /** Whether autoplay is on. It stops at questions. */
   readonly running: boolean;
   /** In presentation mode, a what-if starts playing automatically, with timers running. */
@@ -43,7 +59,15 @@ export interface LessonPlayer {
   currentStop(): LessonStop;
   /** The animation that leads to a stop. */
   scheduleOf(stop: LessonStop): Schedule;
-  /** Finishes the current animation, or advances one stop. Off script, it advances one message. */
+  /** The runs that the current stop's figure simulates, and the one that the player shows. */
+  comparison(): RunComparison | undefined;
+  figureRun(): ComparedRun | undefined;
+  /** Gives the player that run of a stop's figure or, without a number, the lesson's own. */
+  showRun(run: number | undefined, stopIndex?: number): void;
+  canReplay(): boolean;
+  /** In a what-if, the invited move that the reader has not made. Returning to the lesson offers it again. */
+  skippedMove(): Invitation | undefined;
+  /** Finishes the current animation, makes the invited move, or advances one stop. Off script, it advances one message. */
   next(): void;
   /** Goes back one stop. Off script, it goes back one message, returning to the lesson at the fork. */
   back(): void;
@@ -61,13 +85,15 @@ export interface LessonPlayer {
   toggle(): void;
   /** Replays the current stop. */
   replayStop(): void;
-  /** Resumes a stop's animation at virtual time `t`, to match another window. */
-  resume(stopIndex: number, t: number): void;
+  /** Resumes a stop's animation at virtual time `t` and moment `index`, to match another window. */
+  resume(stopIndex: number, t: number, index: number, run?: number): void;
   /** Leaves the what-if branch and returns to the current stop. */
   backOnScript(): void;
   /** Whether the figure shows a scripted moment of the current stop. */
   isOnScript(): boolean;
 }
+
+const AT_REST = { moving: false, invitation: undefined, isWaiting: false };
 
 /** The autoplay pause after an animation, in ms: a base and an amount per word. */
 const READ = 700;
@@ -146,14 +172,44 @@ export function playRecording(
   const hidesBeside = ({ step }: LessonStop): boolean => lesson.steps[step]!.hidesBeside === true;
   const run = { protocol: withWeakeningLabels(protocol, lesson.weakened), branch: playback.branch };
   const pair =
-    playback.beside && second?.createPair(run, playback.beside, { last: () => currentStop().beside?.to });
+    playback.beside &&
+    second?.createPair(run, playback.beside, {
+      last: () => state().invitation?.beside!.from ?? currentStop().beside?.to,
+    });
   const both = pair ? ([pair.left, pair.right] as const) : ([createPlayer(run, first.to)] as const);
+  /** The branches of the runs that the player has shown before, by their first. */
+  const branches = new Map<Run, readonly Run[]>();
+  const comparisons = new Map<FigureBlock | undefined, RunComparison | undefined>();
+  const figureOf = (at: LessonStop): FigureBlock | undefined =>
+    picturedStop(lesson.steps[at.step]!, stops, at).figure;
+  function comparisonOf(at: LessonStop): RunComparison | undefined {
+    const figure = figureOf(at);
+    if (!comparisons.has(figure))
+      comparisons.set(
+        figure,
+        comparisonAt(lesson.steps[at.step]!, stops, at, [run].concat(playback.beside ?? [])),
+      );
+    return comparisons.get(figure);
+  }
+  function figureRun(): ComparedRun | undefined {
+    const [shown] = both[0].store.getState().runs;
+    return shown === run ? undefined : (shown as ComparedRun);
+  }
+  const moveAfter = (index: number): Invitation | undefined =>
+    figureRun() ? undefined : currentStop().invitations?.find(({ from }) => from >= index);
   const handled = (one: Player): Player => ({
     ...one,
     get protocol() {
-      return hideMarks(one.protocol, lesson.steps[currentStop().step]!.hidden);
+      const shown = one === both[0] ? figureRun() : undefined;
+      return shown?.protocol ?? hideMarks(one.protocol, lesson.steps[currentStop().step]!.hidden);
     },
-    act: (action) => actOffScript(one, action),
+    invitation: () => (one === both[0] ? state().invitation : undefined),
+    act(action) {
+      const { invitation } = state();
+      if (one !== both[0] || !invitation || !isInvited(invitation, action)) return actOffScript(one, action);
+      makeMove();
+      return true;
+    },
   });
   const player = handled(both[0]);
   const beside = both[1] && handled(both[1]);
@@ -166,17 +222,18 @@ export function playRecording(
     beside,
     store,
     currentStop,
-    scheduleOf(stop) {
-      const { blocks, after, from, to, beside: also } = stop;
-      return schedule(
-        { protocol, branch: playback.branch, from, to },
-        wordsOf(stop, blocks[0], after),
-        hidesBeside(stop) ? undefined : also && playback.beside && { ...playback.beside, ...also },
-      );
+    scheduleOf: (stop) => scheduleBetween(stop),
+    comparison: () => comparisonOf(currentStop()),
+    figureRun,
+    showRun(number, stopIndex = state().stopIndex) {
+      player.pause();
+      store.setState({ ...AT_REST, stopIndex, run: loadRun(stops[stopIndex]!, number) });
     },
+    canReplay: () => currentStop().to > currentStop().from || self.comparison() !== undefined,
     next() {
       if (state().moving) {
-        player.finish();
+        if (state().isWaiting) makeMove();
+        else skip();
         return;
       }
       stop();
@@ -210,26 +267,28 @@ export function playRecording(
       if (!target) return;
       clearTimeout(next);
       if (!motion) stop();
-      if (isOff()) player.goTo(0, target.from);
+      player.pause();
+      if (isOff()) player.goTo(0, figureRun()?.from ?? target.from);
       for (const { store: own } of both) if (own.getState().why) own.setState({ why: undefined });
-      // An argument takes the place of the run, so there is nothing to watch, unless the run answers a question first.
-      const isUnseen =
-        target.answers.length === 0 &&
-        picturedStop(lesson.steps[target.step]!, stops, target).figure?.focus === 'argument';
-      store.setState({ stopIndex: to, moving: motion && !isUnseen && target.to > target.from });
-      if (state().moving) move(target);
+      const [before, figure] = [stops[to - 1], target].map((one) => one && figureOf(one));
+      const isNew = scriptOf(figure) !== '' && scriptOf(figure) !== scriptOf(before);
+      if (motion && (playsScript(target) || isNew)) start(to);
       else {
-        seekStop(target, 'to');
+        const comparison = comparisonOf(target);
+        self.showRun(comparison && longestRun(comparison), to);
+        if (!comparison) seekStop(target, 'to');
         advanceAfterReading(wordsOf(target, ...target.blocks));
       }
     },
-    resume(to, t) {
-      const stop = stops[to];
-      if (!stop) return;
-      seekStop(stop, 'from');
-      player.seek(t);
-      store.setState({ stopIndex: to, moving: true });
-      playOn(stop);
+    resume(to, t, index, number) {
+      const target = stops[to];
+      if (!target) return;
+      self.showRun(number, to);
+      if (!figureRun()) seekStop(target, 'from');
+      player.seekIndex(index);
+      // Several moments can have the same time, and a move may lie between them.
+      if (t > player.head.t) player.seek(t);
+      playOn();
     },
     goToStep(step) {
       const to = stops.findIndex((candidate) => candidate.step === step);
@@ -261,32 +320,39 @@ export function playRecording(
         player.pause();
       } else {
         store.setState({ running: true });
-        const { from, to } = currentStop();
-        if (index >= from && index < to) {
-          store.setState({ moving: true });
-          playOn(currentStop());
-        } else autoAdvance();
+        const { from, to } = figureRun() ?? currentStop();
+        if (state().isWaiting) makeMove();
+        else if (index >= from && index < to) playOn();
+        else autoAdvance();
       }
     },
     replayStop() {
       stop();
-      if (isOff()) self.backOnScript();
-      if (currentStop().to > currentStop().from) move(currentStop());
+      if (isOff()) self.go(state().stopIndex);
+      if (self.canReplay()) start(state().stopIndex);
     },
     backOnScript() {
-      self.go(state().stopIndex);
+      const open = self.skippedMove();
+      if (!open) return self.go(state().stopIndex);
+      stop();
+      player.goTo(0, open.from);
+      playOn();
+    },
+    skippedMove() {
+      const { firstFork } = player.run().branch;
+      return isOff() && !state().isOptionRun ? moveAfter(firstFork!) : undefined;
     },
     isOnScript() {
       const { index } = player.store.getState();
-      const { from, to } = currentStop();
+      const { from, to } = figureRun() ?? currentStop();
       return !isOff() && index >= Math.min(from, to) && index <= to;
     },
   };
   /** Never appends to the script's branch: an action at its end forks first. */
   function actOffScript(side: Player, action: Action): boolean {
     const { index } = both[0].store.getState();
-    const isAtEnd = !isOff() && index === playback.branch.moments.length - 1;
-    if (isAtEnd) for (const one of both) one.fork();
+    const isAtEnd = !isOff() && index === player.run().branch.moments.length - 1;
+    if (isAtEnd) for (const one of figureRun() ? [side] : both) one.fork();
     // A hidden run is elsewhere in its script, and would refuse the action.
     pair?.setMirror(!hidesBeside(currentStop()));
     const isDone = side.act(action);
@@ -305,26 +371,96 @@ export function playRecording(
     return isDone;
   }
 
-  /** Moves both runs to the start or end of a stop. */
-  function seekStop(stop: LessonStop, where: 'from' | 'to'): void {
+  /** Moves both runs to the start or end of a stop or a move. */
+  function seekStop(stop: LessonStop | Invitation, where: 'from' | 'to'): void {
     player.seekIndex(stop[where]);
     if (stop.beside) pair?.right.seekIndex(stop.beside[where]);
   }
 
-  /** Plays from here to the end of a stop. */
-  function playOn(stop: LessonStop): void {
-    const animation = self.scheduleOf(stop);
-    const isAtStart = player.store.getState().index === stop.from;
+  /** Shows the end of that run of the stop's figure, or else returns to the script. Returns its number, if it exists. */
+  function loadRun(at: LessonStop, number: number | undefined): number | undefined {
+    const comparison = number === undefined ? undefined : comparisonOf(at);
+    const wanted = comparison && numberedRun(comparison, number!);
+    const { runs } = player.store.getState();
+    if (runs[0] !== (wanted ?? run)) {
+      if (isOff()) player.goTo(0);
+      branches.set(runs[0]!, runs);
+      player.load(branches.get(wanted ?? run) ?? [wanted!], (wanted ?? at).to);
+    } else if (wanted) player.goTo(0, wanted.to);
+    return wanted && number;
+  }
+
+  /** Another picture takes the place of the stop's own actions, unless they answer a question or involve the reader. */
+  function playsScript(at: LessonStop): boolean {
+    const figure = figureOf(at);
+    const isReplaced = figure?.focus === 'argument' || figure?.form === 'runs';
+    return at.to > at.from && (!isReplaced || at.answers.length > 0 || at.invitations !== undefined);
+  }
+
+  /** Plays a stop from its start: its own actions, and then the runs of its figure. */
+  function start(stopIndex: number, isScriptDone = false): void {
+    const target = stops[stopIndex]!;
+    const comparison = isScriptDone || !playsScript(target) ? comparisonOf(target) : undefined;
+    player.pause();
+    const number = loadRun(target, comparison && longestRun(comparison));
+    store.setState({ ...AT_REST, stopIndex, run: number, moving: true });
+    if (comparison) player.seekIndex(figureRun()!.from);
+    else seekStop(target, 'from');
+    playOn();
+  }
+
+  /** Plays from here to the reader's next move, or else to the end of the run on screen. */
+  function playOn(): void {
+    const [here, shown, { index }] = [currentStop(), figureRun(), player.moment()];
+    const made = here.invitations?.findLast(({ to }) => to <= index);
+    const invitation = moveAfter(index);
+    const animation = shown ? schedule(shown, 0) : scheduleBetween(here, made, invitation);
+    clearTimeout(next);
+    store.setState({ moving: true, invitation, isWaiting: false });
     player.playOut(
       animation,
-      () => {
-        if (stop.beside) pair?.right.seekIndex(stop.beside.to);
-        store.setState({ moving: false });
-        // Allow time to read the text that follows the animation.
-        advanceAfterReading(wordsOf(stop, stop.after, stop.blocks[1]));
+      (isOver) => {
+        if (!shown && here.beside) pair?.right.seekIndex(invitation?.beside!.from ?? here.beside.to);
+        if (!isOver) store.setState({ ...AT_REST, running: false });
+        else if (invitation) {
+          store.setState({ isWaiting: true });
+          advanceAfterReading(wordsOf(here, here.blocks[0], here.after));
+        } else if (!shown && comparisonOf(here)) start(state().stopIndex, true);
+        else {
+          store.setState(AT_REST);
+          // Allow time to read the text that follows the animation.
+          advanceAfterReading(wordsOf(here, here.after, here.blocks[1]));
+        }
       },
-      isAtStart ? 0 : reachedAt(animation, player.head.t),
+      index === invitation?.from ? animation.ms : reachedAt(animation, player.head.t),
     );
+  }
+
+  /** The animation of a stop, or of its part between two of the reader's moves. */
+  function scheduleBetween(at: LessonStop, made?: Invitation, coming?: Invitation): Schedule {
+    const also = !hidesBeside(at) && at.beside;
+    return schedule(
+      { ...run, from: made?.to ?? at.from, to: coming?.from ?? at.to },
+      made ? 0 : wordsOf(at, at.blocks[0], at.after),
+      also && playback.beside
+        ? { ...playback.beside, from: made?.beside!.to ?? also.from, to: coming?.beside!.from ?? also.to }
+        : undefined,
+    );
+  }
+
+  /** Ends the animation, except that it never passes over the reader's move. */
+  function skip(): void {
+    player.finish();
+    // The runs of a figure may have followed the stop's own actions.
+    player.finish();
+  }
+
+  function makeMove(): void {
+    const invitation = state().invitation!;
+    player.finish();
+    store.setState({ invitation: undefined, isWaiting: false });
+    seekStop(invitation, 'to');
+    playOn();
   }
 
   function advanceAfterReading(words: number): void {
@@ -334,7 +470,8 @@ export function playRecording(
   /** Advances autoplay, or ends it at a question or the last stop. */
   function autoAdvance(): void {
     if (!state().running) return;
-    if (isOff() || self.openQuestion() || state().stopIndex === stops.length - 1) stop();
+    if (state().isWaiting) makeMove();
+    else if (isOff() || self.openQuestion() || state().stopIndex === stops.length - 1) stop();
     else self.go(state().stopIndex + 1, true);
   }
 
@@ -348,17 +485,11 @@ export function playRecording(
       block.kind === 'prose' ? plainProse(block.prose).split(/\s+/) : [],
     ).length;
 
-  function move(stop: LessonStop): void {
-    seekStop(stop, 'from');
-    // Seeking ended any earlier animation and cleared this flag.
-    store.setState({ moving: true });
-    playOn(stop);
-  }
-
-  if (pair) seekStop(first, 'to');
-  // A pause, a seek or a what-if ends the animation.
+  self.go(0);
+  // A seek or a what-if ends the wait for the reader's move.
   player.store.subscribe((now, before) => {
-    if (before.playing && !now.playing && state().moving) store.setState({ moving: false });
+    if (state().isWaiting && (now.index !== before.index || now.current !== before.current))
+      store.setState(AT_REST);
   });
   return self;
 }

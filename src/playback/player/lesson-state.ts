@@ -5,6 +5,7 @@ import { forkRun, latest, tick } from '../../simulator/drivers/run.ts';
 import { userActionsOf, readUserActions, writeUserActions } from '../../simulator/timeline/user-actions.ts';
 import { lastShared, type Branch } from '../../simulator/timeline/timeline.ts';
 import type { LessonPlayer } from './lesson-player.ts';
+import { adoptWhatIf, originOf } from './stored-what-if.ts';
 import { between, readAs, short, upTo } from './validation.ts';
 import { SPEEDS } from './player.ts';
 import { isWhatIf } from './what-if.ts';
@@ -31,6 +32,8 @@ const stateSchema = v.object({
   ),
   picks,
   why: v.optional(short(80)),
+  /** The number of the figure's run that is shown, if one is. */
+  run: v.optional(upTo(100)),
 });
 export type SavedLessonState = Readonly<v.InferOutput<typeof stateSchema>>;
 
@@ -38,7 +41,7 @@ const written = new WeakMap<Branch, { upto: number; actionCount: number; text: s
 
 /** The user actions since the branch left the script. It is called often, so it scans only new moments. */
 function whatIfOn(lessonPlayer: LessonPlayer, branch: Branch): SavedLessonState['whatIf'] {
-  const from = lastShared(branch, lessonPlayer.playback.branch);
+  const from = lastShared(branch, originOf(lessonPlayer).branch);
   let known = written.get(branch);
   if (!known) written.set(branch, (known = { upto: from, actionCount: 0, text: '' }));
   const before = known.actionCount;
@@ -56,7 +59,7 @@ function whatIfOn(lessonPlayer: LessonPlayer, branch: Branch): SavedLessonState[
 export function saveLessonState(lessonPlayer: LessonPlayer): SavedLessonState {
   const { player } = lessonPlayer;
   const { current, index, playing, speed, why } = player.store.getState();
-  const { stopIndex, moving, picks } = lessonPlayer.store.getState();
+  const { stopIndex, moving, picks, run } = lessonPlayer.store.getState();
   return {
     cue: stopIndex,
     moving,
@@ -67,6 +70,7 @@ export function saveLessonState(lessonPlayer: LessonPlayer): SavedLessonState {
     speed,
     picks,
     ...(why !== undefined && { why }),
+    ...(run !== undefined && { run }),
   };
 }
 
@@ -84,26 +88,41 @@ export function readLessonState(data: unknown, stopCount: number): SavedLessonSt
 /** Restores a state. If its what-if cannot be replayed, the player stays on script. */
 export function restoreLessonState(lessonPlayer: LessonPlayer, state: SavedLessonState): void {
   const { player, store } = lessonPlayer;
+  const shown = store.getState();
+  if (shown.run !== state.run || (state.run !== undefined && shown.stopIndex !== state.cue))
+    lessonPlayer.showRun(state.run, state.cue);
   const now = saveLessonState(lessonPlayer);
+  const stop = lessonPlayer.playback.stops[state.cue]!;
   if (JSON.stringify(now.whatIf) !== JSON.stringify(state.whatIf)) {
-    if (isWhatIf(player.store.getState())) player.goTo(0, lessonPlayer.playback.stops[state.cue]!.from);
+    if (isWhatIf(player.store.getState())) player.goTo(0, stop.from);
     if (state.whatIf) replayWhatIf(lessonPlayer, state.whatIf, state.index);
   }
   if (state.speed !== now.speed) player.setSpeed(state.speed);
-  const isMoving = state.playing && state.moving && !state.whatIf;
-  if (isMoving) {
+  const isWaiting = state.run === undefined && stop.invitations?.some(({ from }) => from === state.index);
+  if ((state.playing || isWaiting) && state.moving && !state.whatIf) {
     const keepsUp =
-      now.playing && now.moving && now.cue === state.cue && Math.abs(player.head.t - state.t) < 5;
-    if (!keepsUp) lessonPlayer.resume(state.cue, state.t);
+      (isWaiting ? now.index === state.index : now.playing) &&
+      now.moving &&
+      now.cue === state.cue &&
+      Math.abs(player.head.t - state.t) < 5;
+    if (!keepsUp) lessonPlayer.resume(state.cue, state.t, state.index, state.run);
   } else {
     if (now.cue !== state.cue || now.moving || now.playing !== state.playing) player.pause();
-    store.setState({ stopIndex: state.cue, moving: false });
+    store.setState({ stopIndex: state.cue, moving: false, invitation: undefined, isWaiting: false });
     if (state.playing) {
       if (!now.playing || Math.abs(player.head.t - state.t) > 5) {
         player.seek(state.t);
         player.play();
       }
-    } else seekTo(lessonPlayer, state);
+    } else if (
+      state.run === undefined &&
+      !state.whatIf &&
+      state.index === stop.to &&
+      lessonPlayer.comparison()
+    )
+      // Up to 0.10.0, a state named the moment of the script behind a figure's runs.
+      lessonPlayer.go(state.cue);
+    else seekTo(lessonPlayer, state);
   }
   store.setState({ picks: state.picks });
   if (state.why !== player.store.getState().why) player.store.setState({ why: state.why });
@@ -119,12 +138,13 @@ function seekTo({ player }: LessonPlayer, { index, t }: SavedLessonState): void 
 
 /** Replays a what-if and shows the given moment. */
 function replayWhatIf(
-  { player, playback }: LessonPlayer,
+  lessonPlayer: LessonPlayer,
   { from, deeds }: { from: number; deeds: string },
   index: number,
 ): void {
-  const [script] = player.store.getState().runs;
-  if (!script || from >= playback.branch.moments.length) return;
+  const { player } = lessonPlayer;
+  const script = originOf(lessonPlayer);
+  if (from >= script.branch.moments.length) return;
   const run = forkRun(script, from, player.store.getState().runs.length);
   try {
     if (replay(run, readUserActions(latest(run).world.setup.cluster, deeds)) !== undefined) return;
@@ -132,5 +152,5 @@ function replayWhatIf(
     return;
   }
   while (latest(run).index < index && tick(run));
-  player.adopt(run, index);
+  adoptWhatIf(lessonPlayer, run, index);
 }

@@ -39,7 +39,9 @@ export function createPair(
   { t, last }: { readonly t?: number; readonly last?: () => number | undefined } = {},
 ): Pair {
   const store = createStore<PairState>(() => ({ mirror: true }));
-  const rightEnd = () => latest(right.run()).world;
+  /** The left player has loaded another run, in which the right one has no part. */
+  const isAlone = (): boolean => left.store.getState().runs[0] !== leftRun;
+  const rightEnd = () => latest((isAlone() ? left : right).run()).world;
   const left: Player = createPlayer(leftRun, latest(leftRun).index, () => rightEnd());
   const right: Player = createPlayer(rightRun, latest(rightRun).index);
   const lines = (): readonly [number, number] => [
@@ -49,7 +51,7 @@ export function createPair(
   /** Maps each left branch to the right branch most recently paired with it. */
   const pairedLines = new Map<number, number>([[0, 0]]);
   function syncRight(): void {
-    right.follow(left.head, lines().every((line) => line === 0) ? last?.() : undefined);
+    if (!isAlone()) right.follow(left.head, lines().every((line) => line === 0) ? last?.() : undefined);
   }
   const unfollow = left.head.onChange(syncRight);
 
@@ -171,10 +173,21 @@ export function createPair(
       syncRight();
     },
   };
+  const paired: Player = { ...left, ...time, act: (action) => act(left, right, action) };
+  const leader = (): Player => (isAlone() ? left : paired);
   if (t !== undefined) left.seek(t);
   syncRight();
   return {
-    left: { ...left, ...time, act: (action) => act(left, right, action) },
+    left: {
+      ...left,
+      stepEvent: (direction) => leader().stepEvent(direction),
+      stepMessage: (direction) => leader().stepMessage(direction),
+      toStart: () => leader().toStart(),
+      toEnd: () => leader().toEnd(),
+      goTo: (line, index) => leader().goTo(line, index),
+      adopt: (run, index) => leader().adopt(run, index),
+      act: (action) => leader().act(action),
+    },
     right: {
       ...right,
       ...time,

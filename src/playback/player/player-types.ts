@@ -1,5 +1,6 @@
 /** The interface and state of a player. */
 import type { StoreApi } from 'zustand/vanilla';
+import type { Invitation } from '../../course/lesson/playback/invitation.ts';
 import type { Run, Workload } from '../../simulator/drivers/run.ts';
 import type { Action } from '../../engine/action.ts';
 import type { Protocol } from '../../engine/protocol.ts';
@@ -67,6 +68,10 @@ export interface Player {
   follow(head: Playhead, last: number | undefined): void;
   /** Adds a branch, such as one from a link, and switches to it, by default at its end. */
   adopt(run: Run, index?: number): void;
+  /** Replaces all branches, and shows a moment of the first. */
+  load(runs: readonly Run[], index: number): void;
+  /** In a lesson, the move that the reader is invited to make. Acting it continues the script. */
+  invitation?(): Invitation | undefined;
   dismissNotice(): void;
   /** Stops the clocks. */
   close(): void;

@@ -1,4 +1,4 @@
-/** A step with `beside=no` shows the first run alone. */
+/** A step with `beside=no` shows the first run alone, and so does a figure with runs of its own. */
 import type { LessonPlayer } from './lesson-player.ts';
 import type { Player } from './player.ts';
 
@@ -6,4 +6,4 @@ import type { Player } from './player.ts';
 export const shownBeside = (
   lessonPlayer: LessonPlayer,
   step = lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!,
-): Player | undefined => (step.hidesBeside ? undefined : lessonPlayer.beside);
+): Player | undefined => (step.hidesBeside || lessonPlayer.figureRun() ? undefined : lessonPlayer.beside);

@@ -35,8 +35,10 @@ export function pictureOf({ beside, step, stop, figure, question, topics }: Pict
   const passages = step.blocks
     .slice(...stop.blocks)
     .flatMap((block) => (block.kind === 'prose' ? block.prose : []));
-  const focus =
-    question?.focus ?? passages.find((passage) => passage.focus)?.focus ?? figure?.focus ?? step.focus;
+  // Only the network and the logs can draw two quorums.
+  const hasQuorums = figure?.lines.filter(({ text }) => /^(both:\s*)?(quorum|count)\s/i.test(text))[1];
+  const usual = hasQuorums && step.focus !== 'logs' ? 'network' : step.focus;
+  const focus = question?.focus ?? passages.find((passage) => passage.focus)?.focus ?? figure?.focus ?? usual;
   return {
     focus,
     mainPanels: focus || figure ? [] : topics,

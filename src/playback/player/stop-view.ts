@@ -23,6 +23,10 @@ export interface StopPosition {
   /** The animation that leads to the stop is playing. */
   readonly isMoving?: boolean;
   readonly isWhatIf?: boolean;
+  /** The what-if began instead of an invited move, so the stop's outcome is still unknown. */
+  readonly isUnfinished?: boolean;
+  /** The lesson's own run is on screen, even if the figure has others. */
+  readonly isOwnRun?: boolean;
 }
 
 /** How a screen differs from the lesson page. */
@@ -31,6 +35,8 @@ export interface StopScreen {
   readonly isProjected?: boolean;
   /** There is room for one picture only, so all of the stop's text counts in choosing it. */
   readonly hasOnePicture?: boolean;
+  /** A table of words is a figure by itself. */
+  readonly isPrinted?: boolean;
 }
 
 /** `open`: it awaits an answer. `pending`: the run that answers it is under way. */
@@ -87,6 +93,8 @@ export interface StopView extends StopPicture {
   readonly words: string;
   /** What the author points at. It describes the scripted run, and may show an answer, so it waits for that. */
   readonly figure: FigureBlock | undefined;
+  /** A table of words, which stands in the text or beside the picture. */
+  readonly table: FigureBlock | undefined;
   readonly caption: string;
 }
 
@@ -109,15 +117,16 @@ export const wordsOf = (block: Block): string =>
 export function stopView(
   { steps, beside }: Pick<Lesson, 'steps' | 'beside'>,
   stops: readonly StopOutline[],
-  { index, isMoving = false, isWhatIf = false }: StopPosition,
-  { isProjected = false, hasOnePicture = false }: StopScreen = {},
+  { index, isMoving = false, isWhatIf = false, isUnfinished = false, isOwnRun = isMoving }: StopPosition,
+  { isProjected = false, hasOnePicture = false, isPrinted = false }: StopScreen = {},
 ): StopView {
   const stop = stops[index]!;
   const step = steps[stop.step]!;
   const [from, to] = stop.blocks;
+  const isUnderWay = isMoving || isUnfinished;
   const answersIn = (some: readonly StopOutline[]): readonly number[] =>
     some.flatMap((one) => (one.step === stop.step ? one.answers : []));
-  const answered = answersIn(stops.slice(0, isMoving ? index : index + 1));
+  const answered = answersIn(stops.slice(0, isUnderWay ? index : index + 1));
   const questionAt = (block = -1): StopQuestion | undefined => {
     const prediction = step.blocks[block];
     if (prediction?.kind !== 'predict') return undefined;
@@ -127,8 +136,8 @@ export function stopView(
   const proseUpTo = (end: number) => step.blocks.slice(from, end).filter((block) => block.kind === 'prose');
 
   // Outcomes and questions appear only after the animation.
-  const visible = step.blocks.slice(0, isMoving ? stop.after : to);
-  const asks = isMoving ? undefined : stop.asks;
+  const visible = step.blocks.slice(0, isUnderWay ? stop.after : to);
+  const asks = isUnderWay ? undefined : stop.asks;
   const question = questionAt(asks ?? askedBefore(stops, index));
   const isOpen = question?.state === 'open';
   const isUnanswered = question !== undefined && question.state !== 'answered';
@@ -145,12 +154,17 @@ export function stopView(
     ...((isAsking ? undefined : about?.answerTopics) ?? about?.topics ?? []),
     ...said.flatMap((block) => block.topics ?? []),
   ];
-  const written = picturedStop(step, stops, stop).figure;
-  const isEarly = isMoving && (stop.answers.length > 0 || written?.focus === 'argument');
+  const written = picturedStop(step, stops, stop, isPrinted).figure;
+  const table = picturedStop(step, stops, stop, true).figure;
+  const isEarly =
+    written?.form === 'runs'
+      ? isOwnRun
+      : isMoving && (stop.answers.length > 0 || written?.focus === 'argument');
   const figure = isWhatIf || isEarly ? undefined : written;
   const isAside =
-    figure?.focus === 'argument' &&
-    !step.blocks.slice(from, to).some((block) => block.kind === 'do' && block.lines.length > 0);
+    figure?.form === 'runs' ||
+    (figure?.focus === 'argument' &&
+      !step.blocks.slice(from, to).some((block) => block.kind === 'do' && block.lines.length > 0));
   const headline = step.headlines?.[stop.stopNumber - (isMoving && stop.answers.length > 0 ? 1 : 0)];
 
   return {
@@ -172,8 +186,13 @@ export function stopView(
     })),
     notes: isMoving || hasAnswersAhead ? [] : visible.filter(isStudyNote),
     question,
-    hidden: { hints, violations: (hints && !isWhatIf) || isAside, firedRules: isMoving || isOpen },
+    hidden: {
+      hints,
+      violations: (hints && !isWhatIf) || isAside,
+      firedRules: isMoving || isOpen || figure?.form === 'runs',
+    },
     figure,
+    table: table?.form === 'words' && !isPrinted && !isMoving && !isWhatIf ? table : undefined,
     caption: figure?.caption ?? figure?.article ?? step.fig ?? step.title,
     words: [
       ...(about ? [wordsOf(about), ...about.options.flatMap(({ claim }) => claim?.text ?? [])] : []),
@@ -211,6 +230,12 @@ export function previewStop(
 export function currentStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): StopView {
   const { lesson, playback, store, player } = lessonPlayer;
   const { stopIndex, moving } = store.getState();
-  const position = { index: stopIndex, isMoving: moving, isWhatIf: isWhatIf(player.store.getState()) };
+  const position = {
+    index: stopIndex,
+    isMoving: moving,
+    isWhatIf: isWhatIf(player.store.getState()),
+    isUnfinished: lessonPlayer.skippedMove() !== undefined,
+    isOwnRun: !lessonPlayer.figureRun(),
+  };
   return stopView(lesson, playback.stops, position, screen);
 }

@@ -1,9 +1,8 @@
 /** What a picture is about, as data. A lesson names it or leaves it to the default, and every view draws it in its own way. */
-import type { Protocol } from '../../engine/protocol.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { Deletion } from './deletions.ts';
 import type { MessageRecord } from './messages.ts';
-import type { Branch } from './timeline.ts';
+import type { Stretch } from './schedule.ts';
 
 /** A part of a picture, with the author's words for it. */
 export type Labeled<T> = T & { readonly label?: string | undefined };
@@ -43,7 +42,7 @@ export interface MoveTarget {
   readonly heals?: boolean;
 }
 
-/** One or two quorums of a run among the nodes of their kind, or those that a proof supposes. */
+/** One or two quorums that a proof supposes. */
 export interface RunQuorums {
   readonly kind: 'quorums';
   readonly nodes: readonly NodeId[];
@@ -61,12 +60,9 @@ export interface QuorumSizes {
   readonly faulty: number | undefined;
 }
 
-/** A run that a picture simulates for itself. It is drawn from moment `from` to its subject's. */
-export interface ComparedRun {
+/** A run that a picture simulates for itself. */
+export interface ComparedRun extends Stretch {
   readonly title: string;
-  readonly protocol: Protocol;
-  readonly branch: Branch;
-  readonly from: number;
   readonly subject: Subject;
   /** The labels of the claims that hold at its end. */
   readonly outcomes: readonly string[];

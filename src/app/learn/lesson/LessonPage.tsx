@@ -76,8 +76,7 @@ export function LessonPage({
   }, [lessonPlayer]);
   // Play the opening animation unless the URL names a step.
   useEffect(() => {
-    if (route.step === undefined && lessonPlayer.currentStop().to > lessonPlayer.currentStop().from)
-      lessonPlayer.replayStop();
+    if (route.step === undefined) lessonPlayer.replayStop();
   }, [route.step, lessonPlayer]);
 
   useEffect(() => {

@@ -143,7 +143,7 @@ function Question({
           </div>
           <nav className="lesson-nav" aria-label="Steps">
             <Button variant="primary" onClick={next}>
-              {moving ? 'Skip' : isOver && number === count ? 'Finish' : nextLabel(lessonPlayer)}
+              {isOver && number === count ? 'Finish' : nextLabel(lessonPlayer)}
             </Button>
           </nav>
           <StopAnnouncer lessonPlayer={lessonPlayer} />

@@ -4,8 +4,8 @@ import { ENGINE_REVISION } from '../../../course/compat/revision.ts';
 import { RECORDED_RUN, writeRecordedRun } from '../../../playback/lab/recorded-run.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
-import type { Player } from '../../../playback/player/player.ts';
 import { shownBeside } from '../../../playback/player/shown-beside.ts';
+import type { Run } from '../../../simulator/drivers/run.ts';
 
 export interface ContinueInLabProps {
   readonly lessonPlayer: LessonPlayer;
@@ -14,32 +14,36 @@ export interface ContinueInLabProps {
   readonly Link: ComponentType<{ readonly href: string; readonly children: ReactNode }>;
 }
 
-function addressOf(player: Player, index: number): string {
+function addressOf({ protocol, branch }: Run, index: number): string {
   return writeRoute({
     page: 'lab',
-    protocol: player.protocol.id,
+    protocol: protocol.id,
     scenario: '',
-    options: `${RECORDED_RUN}:${writeRecordedRun(player.run().branch, index)}`,
+    options: `${RECORDED_RUN}:${writeRecordedRun(branch, index)}`,
     userActions: '',
     rev: String(ENGINE_REVISION),
   });
 }
 
 export function ContinueInLab({ lessonPlayer, isAtEnd, Link }: ContinueInLabProps): readonly ReactElement[] {
-  const { player, lesson, playback } = lessonPlayer;
-  const beside = shownBeside(lessonPlayer, isAtEnd ? lesson.steps.at(-1) : undefined);
+  const { player, lesson, protocol, playback } = lessonPlayer;
+  const beside = isAtEnd
+    ? !lesson.steps.at(-1)!.hidesBeside && lessonPlayer.beside
+    : shownBeside(lessonPlayer);
   const links = useMemo(() => {
     const last = playback.stops.at(-1)!;
-    const left = addressOf(player, isAtEnd ? last.to : player.moment().index);
+    const left = isAtEnd
+      ? addressOf({ protocol, branch: playback.branch }, last.to)
+      : addressOf(player.run(), player.moment().index);
     if (!beside) return [{ href: left, label: 'Continue in the lab' }];
     return [
       { href: left, label: 'Continue the left run in the lab' },
       {
-        href: addressOf(beside, isAtEnd ? last.beside!.to : beside.moment().index),
+        href: addressOf(beside.run(), isAtEnd ? last.beside!.to : beside.moment().index),
         label: 'Continue the right run in the lab',
       },
     ];
-  }, [player, beside, playback, isAtEnd]);
+  }, [player, beside, protocol, playback, isAtEnd]);
   return links.map(({ href, label }) => (
     <Link key={label} href={href}>
       {label}

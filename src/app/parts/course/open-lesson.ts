@@ -1,5 +1,6 @@
 /** Opens a lesson at the position in its URL. */
 import { revisionAt } from '../../../course/compat/revision.ts';
+import { adoptWhatIf, originOf } from '../../../playback/player/stored-what-if.ts';
 import { MOST_AT_ONCE, replay } from '../../../simulator/drivers/replay.ts';
 import { advance, forkRun, latest } from '../../../simulator/drivers/run.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
@@ -54,9 +55,12 @@ export function openLesson(
       Math.max(stopIndex >= 0 ? stopIndex : stops.findIndex((candidate) => candidate.step === step), 0),
     );
   }
+  // A what-if or a question that names no run is about the lesson's own.
+  if (route.run !== undefined || route.userActions || route.why) lessonPlayer.showRun(route.run);
   if (route.userActions && route.from !== undefined) {
     try {
-      const { branch } = lessonPlayer.playback;
+      const origin = originOf(lessonPlayer);
+      const { branch } = origin;
       const userActions = readUserActions(
         latest(lessonPlayer.player.run()).world.setup.cluster,
         route.userActions,
@@ -65,11 +69,11 @@ export function openLesson(
         throw new Error(
           `it branches at event ${route.from}, but the lesson has only ${branch.moments.length}`,
         );
-      const what = forkRun(lessonPlayer.player.run(), route.from, 1);
+      const what = forkRun(origin, route.from, 1);
       const failure = replay(what, userActions);
       if (failure) warning = `${warning ?? ''} ${whatIfWarning(failure)}`;
       else advance(what, Infinity, Math.min((route.at ?? 0) - latest(what).index, MOST_AT_ONCE));
-      lessonPlayer.player.adopt(what, route.at);
+      adoptWhatIf(lessonPlayer, what, route.at);
     } catch (error) {
       warning = whatIfWarning(messageOf(error));
     }
@@ -84,8 +88,9 @@ export function addressOf(lessonPlayer: LessonPlayer): string {
   const { step, stopNumber, to } = lessonPlayer.currentStop();
   const state = player.store.getState();
   const { branch } = player.run();
-  const from = isWhatIf(state) ? lastShared(branch, playback.branch) : to;
-  const { world } = branch.moments[from]!;
+  const origin = originOf(lessonPlayer).branch;
+  const from = isWhatIf(state) ? lastShared(branch, origin) : to;
+  const { world } = playback.branch.moments[origin === playback.branch ? from : to]!;
   const { id, stops } = lesson.steps[step]!;
   return writeRoute({
     page: 'lesson',
@@ -94,10 +99,11 @@ export function addressOf(lessonPlayer: LessonPlayer): string {
     stopNumber,
     stop: stops?.[stopNumber],
     why: state.why,
+    run: isWhatIf(state) || state.why ? lessonPlayer.store.getState().run : undefined,
     rev: revisionAt(lesson, world),
     ...(isWhatIf(state) && {
       from,
-      userActions: writeUserActions(world.setup.cluster, userActionsOf(branch, from)),
+      userActions: writeUserActions(player.moment().world.setup.cluster, userActionsOf(branch, from)),
       // Without a moment, the link opens after the last action.
       at: state.playing ? undefined : state.index,
     }),

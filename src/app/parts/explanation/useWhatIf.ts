@@ -68,10 +68,10 @@ export function usePlayToOutcome(lessonPlayer: LessonPlayer): void {
       playing &&
       !playToOutcome(player, beside) &&
       isNew &&
-      action.index > lastShared(player.run().branch, lessonPlayer.playback.branch)
+      action.index > lastShared(player.run().branch, player.store.getState().runs[0]!.branch)
     )
       player.pause();
-  }, [lessonPlayer, player, beside, playing, action]);
+  }, [player, beside, playing, action]);
 }
 
 /** The explanation for one of a lesson's runs, and the moment at which that run left the script. */

@@ -27,7 +27,7 @@ export function PresenterTools({ lessonPlayer, presentation, onNext }: Presenter
   const { tool, zoom, votes, showsText } = useStore(presentation);
   const { blackout } = useStore(presentingStore);
   const { playing } = usePlayer(lessonPlayer.player);
-  const { question, isWhatIf: isOff } = useStopView(lessonPlayer);
+  const { question, move, isWhatIf: isOff } = useStopView(lessonPlayer);
   const onBack = (): void => {
     if (!turnEnd(lessonPlayer, presentation, -1)) lessonPlayer.back();
   };
@@ -48,7 +48,15 @@ export function PresenterTools({ lessonPlayer, presentation, onNext }: Presenter
           Back
         </Button>
         <Button size="large" variant="primary" onClick={onNext}>
-          {moving ? 'Skip' : isOff ? 'Next message' : question?.state === 'open' ? 'Reveal' : 'Next'}
+          {move?.isWaiting
+            ? move.command
+            : moving
+              ? 'Skip'
+              : isOff
+                ? 'Next message'
+                : question?.state === 'open'
+                  ? 'Reveal'
+                  : 'Next'}
         </Button>
         {isOff && (
           <Button size="large" kbd="K" onClick={() => lessonPlayer.toggle()}>

@@ -1,5 +1,6 @@
 /** A stop's pictures, magnified for the projector. */
 import type { ReactElement } from 'react';
+import { readTable } from '../../../course/lesson/figure/table.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { shownViolations } from '../../../engine/view-model.ts';
 import type { Player } from '../../../playback/player/player.ts';
@@ -7,8 +8,9 @@ import { shownBeside } from '../../../playback/player/shown-beside.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import type { LiveStopView } from '../stop/live-stop-view.ts';
 import { Figure } from '../workbench/Figure.tsx';
-import { isPair, NETWORK_ALONE, titlesOf } from '../workbench/figure-view.ts';
+import { isPair, NETWORK_ALONE, titlesOf, argumentOf } from '../workbench/figure-view.ts';
 import { usePlayer } from '../workbench/hooks.ts';
+import { TableFigure } from '../workbench/lazy-figure-parts.ts';
 import { ProjectedDiagrams } from './ProjectedDiagrams.tsx';
 
 /** Two camps of generals are wide and low, and leave no room for a panel. */
@@ -29,11 +31,16 @@ export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
   const other = usePlayer(beside ?? player).moment;
   const isWide = hasWidePair(lessonPlayer);
   // There is room for one panel or for the timeline, whichever the step names first.
+  const table = view.table && !view.isExplained ? readTable(view.table.lines) : undefined;
   const hasDiagram =
-    !isWide && focus === 'network' && view.show.find((panel) => panel !== 'network') === 'space-time';
+    !isWide &&
+    !table &&
+    !argumentOf(view) &&
+    focus === 'network' &&
+    view.show.find((panel) => panel !== 'network') === 'space-time';
   // At half width a list of properties would displace the figure, and the banner names the violated one.
   const show =
-    isWide || hasDiagram
+    isWide || hasDiagram || table
       ? NETWORK_ALONE
       : view.show.map((panel) => (beside && panel === 'properties' ? 'network' : panel));
   const violationsOf = (side: Player, { broken }: typeof moment): typeof broken =>
@@ -48,22 +55,38 @@ export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
   };
   const [left, right] = titlesOf(view, { player: beside ?? player });
   const titles = beside && ([withViolation(player, left), withViolation(beside, right)] as const);
+  // A table of words takes half of the width. Only one network fits into the other half.
+  const isTableAlone =
+    table && (beside !== undefined || focus !== 'network' || argumentOf(view) !== undefined);
+  const halves = table
+    ? isTableAlone
+      ? ''
+      : ' presentation-tabled'
+    : isPair(view)
+      ? ' presentation-two'
+      : '';
   return (
     <div
       className="presentation-figure"
-      aria-busy={view.isMoving}
+      aria-busy={view.isMoving && !view.move?.isWaiting}
       data-left-violated={violationsOf(player, moment).length > 0 || undefined}
       data-right-violated={violationsOf(beside ?? player, other).length > 0 || undefined}
       data-asking={view.hidden.hints || undefined}
     >
-      <div className={`presentation-magnified scaled${isPair(view) ? ' presentation-two' : ''}`}>
+      <div className={`presentation-magnified scaled${halves}`}>
         <Figure
-          view={{ ...view, show, titles }}
+          view={{
+            ...view,
+            show,
+            titles,
+            ...(isTableAlone && { focus: 'argument', marks: { ...view.marks, argument: table } }),
+          }}
           {...{ selection, onSelect }}
           // Actions on the left run are mirrored, so one menu serves both.
           right={{ onSelect: (next) => onSelect(next?.kind === 'node' ? next : undefined) }}
           isPresented
         />
+        {table && !isTableAlone && <TableFigure table={table} firstEpoch={undefined} />}
         {hasDiagram && <ProjectedDiagrams lessonPlayer={lessonPlayer} />}
       </div>
     </div>

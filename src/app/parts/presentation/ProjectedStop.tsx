@@ -34,7 +34,7 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
   const { lesson, player } = lessonPlayer;
   const { stopIndex } = useStore(lessonPlayer.store);
   const view = useStopView(lessonPlayer, { isProjected: true });
-  const { beside, step, show, question, hidden, marks, isMoving, isExplained } = view;
+  const { beside, step, show, question, hidden, marks, move, isMoving, isExplained } = view;
   // While an answer plays without a sentence of its own, the one that led to the question stays.
   const text =
     view.text.length === 0 && question?.state === 'pending' && stopIndex > 0
@@ -50,10 +50,10 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
   const sideOf = <Side,>(side: Side): Side | undefined => (beside && main !== 'argument' ? side : undefined);
   const violated =
     hasBanner && !headline && !isMoving && !view.isWhatIf && propertyToExplain(lessonPlayer, marks.stepText);
-  const narration = main === 'argument' ? <></> : <ProjectedNarration lessonPlayer={lessonPlayer} />;
+  const isAside = main === 'argument' || marks.argument?.kind === 'runs';
+  const narration = isAside || move ? <></> : <ProjectedNarration lessonPlayer={lessonPlayer} />;
   // The narration labels what the network has no room for. Beside another picture, the algorithm says more.
-  const hasCode =
-    !headline && main !== 'network' && main !== 'argument' && !beside && show.includes('algorithm');
+  const hasCode = !headline && main !== 'network' && !isAside && !beside && show.includes('algorithm');
   const comment: ReactNode = violated ? (
     <ViolatedProperty of={violated} />
   ) : (
@@ -78,7 +78,13 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
             </div>
           ))}
         <div>
-          {!isExplained && headline && (
+          {/* A headline tells how the move ends, so it waits for that. */}
+          {!isExplained && move && (
+            <p className="presentation-headline presentation-move">
+              <b lang="en">Your move:</b> {move.sentence}
+            </p>
+          )}
+          {!isExplained && !move && headline && (
             <p className="presentation-headline">
               <MarksContext value={NO_MARKS}>
                 <InlineText text={headline} />

@@ -39,5 +39,7 @@ export function layoutOf(
   const needsHeight = isSpoken(step, showsText)
     ? hasTallNetwork && projectedPicture(view, picture) === 'network'
     : hasTallNetwork || hasTallText(step);
-  return needsHeight ? 'columns' : 'bands';
+  // A table of words and the runs of a figure need the width.
+  const needsWidth = (view.table ?? view.figure?.form) !== undefined && isSpoken(step, showsText);
+  return needsHeight && !needsWidth ? 'columns' : 'bands';
 }

@@ -18,6 +18,7 @@ export function showNextPicture(lessonPlayer: LessonPlayer, presentation: Presen
   const ids = picturesOffered(player.protocol.viewModel, player.moment().world, view.focus).map(
     ({ id }) => id,
   );
+  if (ids.length === 0) return;
   const at = ids.indexOf(projectedPicture(view, presentation.getState().picture));
   presentation.setState({ picture: { scope: scopeOf(view), id: ids[(at + 1) % ids.length]! } });
 }

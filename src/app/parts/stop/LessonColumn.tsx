@@ -5,10 +5,12 @@ import { isPoll, isReasoned } from '../../../course/lesson/lesson.ts';
 import { type LessonPlayer, pickKey } from '../../../playback/player/lesson-player.ts';
 import { Button, IconButton } from '../../../views/ui/Button.tsx';
 import { WhatIf } from '../explanation/lazy-what-if.ts';
+import { moveWords } from '../workbench/move-words.ts';
 import { LinkedTerms } from './LinkedTerms.tsx';
 import { ProseView } from './ProseView.tsx';
 import { Question } from './Question.tsx';
 import { endOf } from '../course/open-lesson.ts';
+import { YourMove } from './YourMove.tsx';
 import { useRevealStop } from './reveal-stop.ts';
 import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import { eventAt } from '../../../simulator/timeline/timeline.ts';
@@ -20,6 +22,7 @@ import { StopAnnouncer } from './StopAnnouncer.tsx';
 
 const RulesView = lazyPart(async () => (await import('../../../views/panels/rules/View.tsx')).RulesView);
 const StopAlgorithm = lazyPart(async () => (await import('./StopAlgorithm.tsx')).StopAlgorithm);
+const WordTable = lazyPart(async () => (await import('./WordTable.tsx')).WordTable);
 const StepNotes = lazyPart(async () => (await import('./StepNotes.tsx')).StepNotes, {
   waiting: <div className="step-notes-waiting" />,
 });
@@ -69,7 +72,7 @@ export function LessonColumn({
   useRevealStop(lessonPlayer, prose, isExplained);
   // On the scripted branch, show the event that the sentence describes; otherwise the latest.
   const point =
-    !isWhatIf && !moving && here.to > here.from
+    !isWhatIf && !hidden.firedRules && here.to > here.from
       ? eventAt(player.run().branch, lessonPlayer.scheduleOf(here).point)
       : event;
   const hasAlgorithm = step.show.length === 0 || step.show.includes('algorithm');
@@ -150,7 +153,7 @@ export function LessonColumn({
             icon="again"
             name="Replay"
             kbd="R"
-            disabled={here.to === here.from}
+            disabled={!lessonPlayer.canReplay()}
             onClick={() => lessonPlayer.replayStop()}
           />
         )}
@@ -168,7 +171,7 @@ export function LessonColumn({
           </a>
         ) : (
           <Button variant="primary" aria-keyshortcuts="ArrowRight" onClick={onNext}>
-            {moving ? 'Skip' : nextLabel(lessonPlayer)}
+            {nextLabel(lessonPlayer)}
           </Button>
         )}
       </nav>
@@ -186,6 +189,8 @@ function clickOnSpace(event: KeyboardEvent<HTMLElement>): void {
 
 /** The label of the button that leads to the next stop. */
 export function nextLabel(lessonPlayer: LessonPlayer): string {
+  const { moving, invitation, isWaiting } = lessonPlayer.store.getState();
+  if (moving) return isWaiting ? `${moveWords(lessonPlayer.player, invitation!).command} for me` : 'Skip';
   const open = lessonPlayer.openQuestion();
   if (!open) return 'Next';
   const { prediction, block } = open;
@@ -211,16 +216,21 @@ export function StepBlocks({
   /** Shows the checked claims, for authors and instructors. */
   readonly withClaims?: boolean | undefined;
 }): ReactElement {
-  const { revealed, marks } = useStopView(lessonPlayer);
+  const { revealed, marks, move, table, hidden } = useStopView(lessonPlayer);
   return (
     <>
       {revealed.map((one, i) =>
-        one.block.kind === 'check' && !withClaims ? null : (
+        one.block === table ? (
+          <div key={i} data-current>
+            <WordTable block={table} hasCaption={!hidden.hints} />
+          </div>
+        ) : one.block.kind === 'check' && !withClaims ? null : (
           <MarksContext key={i} value={one.isLead ? marks : NO_MARKS}>
             <BlockView {...one} lessonPlayer={lessonPlayer} />
           </MarksContext>
         ),
       )}
+      {move?.isWaiting && <YourMove {...move} />}
     </>
   );
 }

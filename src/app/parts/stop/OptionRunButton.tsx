@@ -24,6 +24,7 @@ export function OptionRunButton({ lessonPlayer, block, option }: OptionRunProps)
   const { player, playback } = lessonPlayer;
   if (branchActionsOf(option) === undefined || lessonPlayer.beside) return null;
   const play = (): void => {
+    lessonPlayer.showRun(undefined);
     const { runs } = player.store.getState();
     const run = optionRun(
       player.protocol,

@@ -18,7 +18,12 @@ export function StopAnnouncer({ lessonPlayer, caption, startsSilent }: StopAnnou
   const { stopIndex, picks } = useStore(lessonPlayer.store);
   const view = useStopView(lessonPlayer);
   const stop = playback.stops[stopIndex]!;
-  const lines = spokenStop(view, picks, caption);
+  const { move } = view;
+  const invitation = move?.isWaiting
+    ? [`Your move: ${move.sentence} ${move.how} Or continue, to have it done for you.`]
+    : [];
+  const lines = [...spokenStop(view, picks, move && caption ? '' : caption), ...invitation];
+  const described = lessonPlayer.player.invitation?.()?.from ?? (lessonPlayer.figureRun() ?? stop).to;
   const hasLines = lines.length > 0;
   useEffect(() => {
     if (!hasLines) return undefined;
@@ -26,9 +31,9 @@ export function StopAnnouncer({ lessonPlayer, caption, startsSilent }: StopAnnou
       shownExplanationOf(player).setState({ describedMoment: left });
       if (beside) shownExplanationOf(beside).setState({ describedMoment: right });
     };
-    describe(stop.to, stop.beside?.to);
+    describe(described, stop.beside?.to);
     return () => describe();
-  }, [player, beside, stop, hasLines]);
+  }, [player, beside, stop, described, hasLines]);
   return (
     <LiveLines
       title={view.step.title}

@@ -1,15 +1,20 @@
 /** The view of the stop that a lesson player is at, with its players, marks and handlers. */
+import { targetOf } from '../../../playback/player/invited-move.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { shownBeside } from '../../../playback/player/shown-beside.ts';
 import { currentStopView, type StopScreen, type StopView } from '../../../playback/player/stop-view.ts';
 import { hasIntervened, isWhatIf } from '../../../playback/player/what-if.ts';
-import type { Marks } from '../../../views/shared/subject/marks.ts';
+import { type Marks, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import type { Pickable } from '../../../views/shared/input/network-input.ts';
+import type { FigureContent } from '../workbench/figure-view.ts';
+import { moveWords, type MoveWords } from '../workbench/move-words.ts';
 import { pickableOf } from './pickable.ts';
 import { stopMarks } from './stop-marks.ts';
 
-export interface LiveStopView extends StopView {
+export interface LiveStopView extends StopView, Pick<FigureContent, 'runChoice'> {
+  /** The move that the animation is heading for or, if `isWaiting`, has stopped at. */
+  readonly move: (MoveWords & { readonly isWaiting: boolean }) | undefined;
   readonly player: Player;
   /** The second run, if the step shows it. */
   readonly beside: Player | undefined;
@@ -40,15 +45,23 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
   // An explanation's evidence is mostly messages, which a table does not draw.
   const keepsFocus = !topic || view.focus === 'sequence' || (topic === 'entry' && view.focus !== 'argument');
   const open = view.question?.state === 'open' && !view.isWhatIf ? view.question.prediction : undefined;
+  const { stopIndex, invitation, isWaiting = false, run } = lessonPlayer.store.getState();
+  const marks = stopMarks(view, lessonPlayer, stopIndex);
   return {
     ...view,
+    move: invitation && { ...moveWords(lessonPlayer.player, invitation), isWaiting },
+    runChoice: run === undefined ? undefined : { shown: run, onShow: (other) => lessonPlayer.showRun(other) },
     player: lessonPlayer.player,
     beside: shownBeside(lessonPlayer),
     isExplained: topic !== undefined,
     focus: keepsFocus ? view.focus : undefined,
     // The lesson's words describe the scripted run.
     ...(view.isWhatIf && { caption: 'A what-if run', mainPanels: [] }),
-    marks: stopMarks(view, lessonPlayer, lessonPlayer.store.getState().stopIndex),
+    // The caption and the highlights are about what the move brings about.
+    ...(invitation && { caption: view.step.title }),
+    marks: invitation
+      ? { ...marks, ...NO_MARKS, invited: isWaiting ? targetOf(invitation) : undefined }
+      : marks,
     pickable:
       open?.pick === 'node' ? pickableOf(open.options, (option) => lessonPlayer.pick(option)) : undefined,
   };

@@ -68,7 +68,7 @@ export function useRevealStop(
   prose: RefObject<HTMLElement | null>,
   isReplaced = false,
 ): void {
-  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const { stopIndex, moving, isWaiting } = useStore(lessonPlayer.store);
   const here = lessonPlayer.playback.stops[stopIndex]!;
   useEffect(() => {
     if (isReplaced) return undefined;
@@ -94,5 +94,5 @@ export function useRevealStop(
     for (const input of INPUTS)
       window.addEventListener(input, stop, { capture: true, signal: listening.signal });
     return stop;
-  }, [here, moving, prose, isReplaced]);
+  }, [here, moving, isWaiting, prose, isReplaced]);
 }

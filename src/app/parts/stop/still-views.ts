@@ -1,4 +1,5 @@
 /** The view of any stop of a recorded lesson, for articles and thumbnails. */
+import { longestRun, numberedRun } from '../../../playback/player/figure-runs.ts';
 import type { Run } from '../../../simulator/drivers/run.ts';
 import { withWeakeningLabels } from '../../../engine/weakenings.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
@@ -31,6 +32,9 @@ export function stillViews(
     .slice(0, view.step.hidesBeside ? 1 : 2)
     .map((run) => ({ ...run, protocol: hideMarks(run.protocol, view.step.hidden) }));
   const marks = pictureMarks(view, stop, stops, runs);
+  const { argument } = marks;
+  const own = argument?.kind === 'runs' && numberedRun(argument, longestRun(argument));
+  if (own) return [{ ...view, run: own, index: own.to, marks }];
   const first = { ...view, run: runs[0]!, index: stop.to, marks };
   return runs[1] && view.focus !== 'argument'
     ? [first, { ...view, run: runs[1], index: stop.beside!.to, marks: besideMarks(marks) }]

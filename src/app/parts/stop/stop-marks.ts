@@ -1,4 +1,5 @@
 /** Tells the figure what a stop is about, so that it can give that priority. */
+import { hideMarks } from '../../../playback/player/hide-marks.ts';
 import type { Run } from '../../../simulator/drivers/run.ts';
 import { readFigure, stretchesOf } from '../../../course/lesson/figure/figure.ts';
 import { plainProse, quotedIn } from '../../../course/lesson/lesson.ts';
@@ -59,9 +60,11 @@ export function figureMarks(
   stop = lessonPlayer.currentStop(),
 ): Marks {
   if (view.isWhatIf) return NO_MARKS;
+  if (view.figure?.form === 'runs')
+    return { ...NO_MARKS, argument: lessonPlayer.comparison(), hidesHints: view.hidden.hints };
   const { stops, branch, beside } = lessonPlayer.playback;
   return pictureMarks(view, stop, stops, [
-    { protocol: lessonPlayer.player.protocol, branch },
+    { protocol: hideMarks(lessonPlayer.protocol, view.step.hidden), branch },
     ...(beside ? [beside] : []),
   ]);
 }
@@ -81,7 +84,7 @@ export function stopMarks(view: StopView, lessonPlayer: LessonPlayer, index: num
     hidesOtherProperties,
     favorsRightRun: count(/^beside:/) > count(/^(?!beside:|both:)/),
     stepText: step.blocks.map(wordsOf).join(' '),
-    isNewRun: sincePrevious.some(({ action }) => action?.kind === 'again'),
+    isNewRun: view.figure?.form !== 'runs' && sincePrevious.some(({ action }) => action?.kind === 'again'),
     stopText: words,
   };
 }

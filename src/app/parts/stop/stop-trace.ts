@@ -12,7 +12,7 @@ export function stopTrace(lessonPlayer: LessonPlayer, view: StopView, index: num
   if (view.hidden.firedRules) return undefined;
   const { player } = lessonPlayer;
   const { branch } = player.run();
-  const stop = lessonPlayer.currentStop();
+  const stop = lessonPlayer.figureRun() ?? lessonPlayer.currentStop();
   if (view.isWhatIf || index !== stop.to)
     return traceIn(player.protocol, branch, { from: Math.max(0, index - 1), to: index });
   const { lead, question } = view;

@@ -12,7 +12,7 @@ export function useStopView(
   { isProjected = false, hasOnePicture = false }: StopScreen = {},
 ): LiveStopView {
   const { player, beside = player } = lessonPlayer;
-  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const { stopIndex, moving, invitation, isWaiting, run } = useStore(lessonPlayer.store);
   const isOffScript = useStore(player.store, isWhatIf);
   // Either run can start an explanation.
   useStore(beside.store, () => explainedTopic(lessonPlayer));
@@ -20,6 +20,17 @@ export function useStopView(
   return useMemo(
     () => liveStopView(lessonPlayer, { isProjected, hasOnePicture }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the view reads these values from the stores
-    [lessonPlayer, stopIndex, moving, isOffScript, topic, isProjected, hasOnePicture],
+    [
+      lessonPlayer,
+      stopIndex,
+      moving,
+      invitation,
+      isWaiting,
+      run,
+      isOffScript,
+      topic,
+      isProjected,
+      hasOnePicture,
+    ],
   );
 }

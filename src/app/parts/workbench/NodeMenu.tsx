@@ -9,6 +9,7 @@ import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { faultyWord } from '../../../views/narration/action.ts';
 import { describeRole } from '../../../views/narration/summary.ts';
 import { clockInWords } from '../../../views/shared/labels/status-line.ts';
+import { InvitedChoice } from './InvitedChoice.tsx';
 import { type NodeAction, nodeActionsOf } from './node-actions.ts';
 import { isFocusFree } from '../../shell/focus.ts';
 
@@ -86,6 +87,7 @@ export function NodeMenu({ player, world, node, act, allows, onAsk, state }: Nod
       <h2>
         <b>{id}</b> {resume ? `paused ${role}` : role}
       </h2>
+      {view === 'short' && <InvitedChoice player={player} selection={{ kind: 'node', id }} act={act} />}
       {(view === 'short' || view === 'more') && (
         <>
           {may(power.action) && (

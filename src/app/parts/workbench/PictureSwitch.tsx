@@ -23,7 +23,7 @@ export function PictureSwitch({ player, main, requested, choose }: PictureSwitch
           </button>
         ))}
       </div>
-      {isNewRun && main !== 'argument' && <span className="figure-new-run">New run</span>}
+      {isNewRun && <span className="figure-new-run">New run</span>}
     </>
   );
 }

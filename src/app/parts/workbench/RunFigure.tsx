@@ -1,7 +1,5 @@
 /** One run of a `Figure`: the main picture with its narration, and the supporting picture below it. */
 import { type CSSProperties, type ReactElement, type ReactNode, useMemo, useState } from 'react';
-import type { Action } from '../../../engine/action.ts';
-import type { Quorum } from '../../../engine/view-model.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import { MarksContext, NO_MARKS, useMarks } from '../../../views/shared/subject/marks.ts';
 import type { Panel } from '../../../course/lesson/lesson.ts';
@@ -9,27 +7,24 @@ import type { Picture } from '../../../course/lesson/picture.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { receivedOf } from '../../../views/panels/received/table-cache.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
+import { MainPicture, press } from './MainPicture.tsx';
 import { useFeaturedSpan } from './featured-span.ts';
-import { usePlayer, useQuorums } from './hooks.ts';
+import { usePlayer } from './hooks.ts';
 import {
   ComparedRuns,
-  MainPanel,
   PanelMenu,
   PictureSwitch,
   PropertyStatus,
   QuorumOverlap,
-  SequenceFigure,
   TableFigure,
   ViewpointMenu,
 } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
-import { NetworkFigure } from './NetworkFigure.tsx';
 import { Sentence } from './Sentence.tsx';
 import './figure.css';
-import { partitionAction } from './partition.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { useShownExplanation } from './shown-explanation.ts';
-import { isReticent, weakeningNote } from '../../../views/shared/labels/weakening-note.ts';
+import { weakeningNote } from '../../../views/shared/labels/weakening-note.ts';
 import type { FigureView } from './figure-view.ts';
 
 const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
@@ -72,8 +67,6 @@ export interface RunFigureProps {
   readonly locksLinks?: boolean | undefined;
 }
 
-export const ARGUMENT_HINT = 'To crash a node or to ask why, choose Network above.';
-
 const ignore = (): void => undefined;
 
 /** The nodes that can be chosen as a viewpoint. */
@@ -87,7 +80,10 @@ export function RunFigure(props: RunFigureProps): ReactElement {
   const { view } = props;
   const { player, marks: own = NO_MARKS } = view;
   const evidence = useShownExplanation(player, 'evidence');
-  const marks = useMemo(() => (evidence ? { ...own, ...evidence } : own), [own, evidence]);
+  const marks = useMemo(
+    () => (evidence ? { ...own, ...evidence, argument: undefined } : own),
+    [own, evidence],
+  );
   // One node's view would hide the traitor that an explanation names.
   const isExplained = useShownExplanation(player, 'announcement') !== undefined;
   return (
@@ -101,38 +97,15 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
   const { player, beside, show, focus, viewpoint, pickable } = props.view;
   const { selection, onSelect = ignore, caption = '', title, name = title } = props;
   const { showProperties, compact, quiet, isPresented, locksLinks } = props;
-  const { moment, event } = usePlayer(player);
+  const { moment } = usePlayer(player);
   const marks = useMarks();
-  const { argument, subject, hidesQuorums } = marks;
-  const formed = useQuorums(player);
-  const named = useMemo(
-    () =>
-      subject?.quorums.map(({ members, label = 'quorum' }): Quorum => ({
-        members,
-        says: label,
-        decides: true,
-        tone: 'accent',
-      })),
-    [subject],
-  );
-  const quorums =
-    named && (named.length > 0 || isReticent(marks) || hidesQuorums) && subject?.at === moment.index
-      ? named
-      : formed;
+  const { argument } = marks;
   const choice = usePictureChoice(
     useFeaturedSpan(player)?.span.picture ?? focus,
     props.switchScope,
     props.suggested,
   );
   const [chosenPanels, setChosenPanels] = useState<readonly Panel[]>([]);
-  const act = (action: Action): void => {
-    player.act(action);
-  };
-  // Pause while a message is selected, so that it does not arrive.
-  const select = (next: Selection | undefined): void => {
-    if (next?.kind === 'message') player.pause();
-    onSelect(next);
-  };
   // The user's viewpoint lasts until a step requests a different one.
   const [chosen, setChosen] = useState({ requested: viewpoint, viewpoint });
   if (chosen.requested !== viewpoint) setChosen({ requested: viewpoint, viewpoint });
@@ -143,41 +116,35 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
     chosen.viewpoint !== undefined && viewers.includes(chosen.viewpoint) ? chosen.viewpoint : undefined;
   const setViewpoint = (next: NodeId | undefined): void =>
     setChosen({ requested: viewpoint, viewpoint: next });
-  const quorumSystem = show?.find((panel) => panel.includes(':'));
+  const quorumSystem = argument?.kind !== 'runs' && show?.find((panel) => panel.includes(':'));
   const shownArgument = choice.main === 'argument' ? argument : undefined;
+  const comparison = argument?.kind === 'runs' ? argument : undefined;
   const main = !shownArgument && (quorumSystem || choice.main === 'argument') ? 'network' : choice.main;
-  const hint = shownArgument && props.hint ? ARGUMENT_HINT : props.hint;
-  const note = weakeningNote(player.protocol, moment.world, marks, shownArgument !== undefined);
-  const canSwitch = props.switchScope !== undefined && !quorumSystem;
+  const hint = !shownArgument && props.hint;
+  const note = weakeningNote(
+    player.protocol,
+    moment.world,
+    marks,
+    (shownArgument ?? comparison) !== undefined,
+  );
+  const canSwitch = props.switchScope !== undefined && !quorumSystem && !shownArgument;
   const names = ['figure'];
   if (main === 'network' && player.protocol.viewModel.rows?.(moment.world)?.length) names.push('figure-rows');
   if (quorumSystem) names.push('figure-static');
   if (compact) names.push('figure-compact');
   if (isPresented) names.push('figure-presentation');
 
-  const picture = { player, selection, pickable, viewpoint: through, isPresented };
-  const panel = { ...picture, main, other: beside, of: name };
-  const network = quorumSystem ? (
-    <QuorumSystem system={quorumSystem} />
-  ) : (
-    <NetworkFigure
-      moment={moment}
-      event={event}
-      facts={player.protocol.facts}
-      viewModel={player.protocol.viewModel}
-      playhead={player.head}
-      selection={selection}
-      quorums={quorums}
-      onSelect={select}
-      onAct={act}
-      onSeek={(index) => player.seekIndex(index)}
-      onPartition={locksLinks ? undefined : (groups) => act(partitionAction(moment.world, groups))}
-      pickable={pickable}
-      compact={isPresented === true || (compact === true && player.protocol.viewModel.scenery === 'camp')}
-      viewpoint={through}
-      isPresented={isPresented}
-    />
-  );
+  const panel = {
+    player,
+    selection,
+    pickable,
+    viewpoint: through,
+    isPresented,
+    main,
+    other: beside,
+    of: name,
+  };
+  const picture = { ...panel, onSelect, compact, locksLinks };
   const viewpointMenu = viewers.length > 0 && (
     <ViewpointMenu viewers={viewers} value={through} onChoose={setViewpoint} />
   );
@@ -193,7 +160,7 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
         <div className="figure-bar">
           {canSwitch && <PictureSwitch player={player} {...choice} />}
           <p className="figure-caption aside">{caption}</p>
-          {canSwitch && !shownArgument && viewpointMenu}
+          {canSwitch && viewpointMenu}
           {canSwitch && !show && (
             <PanelMenu player={player} main={main} show={chosenPanels} onChoose={setChosenPanels} />
           )}
@@ -218,18 +185,16 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
         >
           {note && <p className="figure-weakened">{note}</p>}
         </div>
-        {shownArgument?.kind === 'runs' ? (
-          <ComparedRuns comparison={shownArgument} />
+        {comparison ? (
+          <ComparedRuns {...picture} comparison={comparison} runChoice={props.view.runChoice} />
         ) : shownArgument?.kind === 'table' ? (
           <TableFigure table={shownArgument} firstEpoch={player.protocol.viewModel.firstEpoch} />
-        ) : shownArgument ? (
+        ) : shownArgument && shownArgument.kind !== 'runs' ? (
           <QuorumOverlap argument={shownArgument} />
-        ) : main === 'network' ? (
-          network
-        ) : main === 'sequence' ? (
-          <SequenceFigure {...picture} onSelect={select} />
+        ) : quorumSystem ? (
+          <QuorumSystem system={quorumSystem} />
         ) : (
-          <MainPanel {...panel} onSelect={select} fallback={network} />
+          <MainPicture {...picture} />
         )}
         {!canSwitch && main === 'network' && viewpointMenu}
         <Sentence
@@ -240,9 +205,13 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
         />
         {Boolean(hint) && <div className="figure-hint aside">{hint}</div>}
       </div>
-      {/* On a projector, the sequence diagram and the tables need all the room. */}
-      {(main === 'network' || !isPresented) && (
-        <Panels {...panel} onSelect={onSelect} show={show ?? (canSwitch ? chosenPanels : undefined)} />
+      {/* The runs of a figure need all the room, and on a projector so do the sequence diagram and the tables. */}
+      {!comparison && (main === 'network' || !isPresented) && (
+        <Panels
+          {...panel}
+          onSelect={(pressed) => onSelect(press(player, pressed))}
+          show={show ?? (canSwitch ? chosenPanels : undefined)}
+        />
       )}
     </section>
   );

@@ -8,6 +8,7 @@ import type { Player } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Popover } from '../../../views/ui/Popover.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
+import { InvitedChoice } from './InvitedChoice.tsx';
 import { hasTimingFaults, isSlowLink, slowDown, slownessBetween } from './fault-choices.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
@@ -103,6 +104,7 @@ export function SelectionMenu({
             {player.protocol.viewModel.messageDisplay(message, world).says}
           </p>
           <div className="menu-buttons stack">
+            <InvitedChoice {...{ player, selection, act }} />
             {button({ kind: 'deliver', message: message.id }, 'Deliver now', {
               disabled: message.lost !== '' || isWaiting(world, message),
             })}

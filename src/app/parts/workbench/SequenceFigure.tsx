@@ -5,11 +5,11 @@ import type { Player } from '../../../playback/player/player.ts';
 import { useMarks } from '../../../views/shared/subject/marks.ts';
 import type { Pickable } from '../../../views/shared/input/network-input.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { SequenceView } from '../../../views/figures/space-time/sequence/View.tsx';
+import { SequenceView, type SequenceViewProps } from '../../../views/figures/space-time/sequence/View.tsx';
 import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer } from './hooks.ts';
 
-export interface SequenceFigureProps {
+export interface SequenceFigureProps extends Pick<SequenceViewProps, 'excerpt' | 'duration'> {
   readonly player: Player;
   readonly selection: Selection | undefined;
   readonly onSelect: (selection: Selection | undefined) => void;

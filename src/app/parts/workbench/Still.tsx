@@ -1,5 +1,5 @@
 /** A noninteractive thumbnail of one moment. */
-import { type ReactElement, useEffect, useState } from 'react';
+import { type ReactElement, useEffect, useMemo } from 'react';
 import { createPlayer } from '../../../playback/player/player.ts';
 import type { Size } from '../../../views/shared/drawing/size.ts';
 import { Figure } from './Figure.tsx';
@@ -22,10 +22,8 @@ export const stillSize = (width: number): Size => ({ width, height: (width * DRA
 
 export function Still({ view, width, drawn }: StillProps): ReactElement {
   const { run, index, marks } = view;
-  const [still] = useState(() => createPlayer(run, index));
-  useEffect(() => {
-    still.seekIndex(index);
-  }, [still, index]);
+  const { protocol, branch } = run;
+  const still = useMemo(() => createPlayer({ protocol, branch }, index), [protocol, branch, index]);
   useEffect(() => () => still.close(), [still]);
   const size = { ...DRAWN, ...drawn };
   const scale = width / size.width;

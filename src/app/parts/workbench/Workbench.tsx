@@ -19,7 +19,6 @@ import { PictureSwitch } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
 import { LessonHint } from './LessonHint.tsx';
 import { timelineStore } from './timeline-store.ts';
-import { ARGUMENT_HINT } from './RunFigure.tsx';
 import { Figure } from './Figure.tsx';
 import { type FigureView, titlesOf } from './figure-view.ts';
 import type { StopView } from '../../../playback/player/stop-view.ts';
@@ -70,12 +69,12 @@ export function Workbench(props: WorkbenchProps): ReactElement {
   const canAsk = props.hasAnswers === true && !asking;
   const isStatic = show?.some((panel) => panel.includes(':'));
   const hasNodes = pairChoice.main !== 'operations' || show?.includes('network') !== false;
-  const hint = kind === 'lesson' && !isStatic && (
+  const hint = kind === 'lesson' && !isStatic && !isArgument && (
     <LessonHint
       player={player}
       isPicking={pickable !== undefined}
       hasControls={!narrated}
-      hasNodes={hasNodes}
+      hasNodes={hasNodes && !marks.invited}
     />
   );
   const [besideSelection, setBesideSelection] = useState<Selection>();
@@ -105,11 +104,11 @@ export function Workbench(props: WorkbenchProps): ReactElement {
           {beside ? (
             <div className="figures">
               <div className="figure-bar">
-                <PictureSwitch player={player} {...pairChoice} />
+                {!isArgument && <PictureSwitch player={player} {...pairChoice} />}
                 <p className="figure-caption aside">{caption}</p>
               </div>
               {isArgument ? figures : <div className="figures-both">{figures}</div>}
-              {Boolean(hint) && <div className="figure-hint aside">{isArgument ? ARGUMENT_HINT : hint}</div>}
+              {Boolean(hint) && <div className="figure-hint aside">{hint}</div>}
             </div>
           ) : (
             figures

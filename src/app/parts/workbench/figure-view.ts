@@ -16,6 +16,8 @@ export interface FigureContent extends Partial<StopPicture> {
   readonly marks?: Marks;
   /** Pressing a node answers a question instead of selecting it. */
   readonly pickable?: Pickable | undefined;
+  /** Which of a figure's own runs the player shows, and how to show another. Without it, they cannot be acted on. */
+  readonly runChoice?: { readonly shown: number; readonly onShow: (run: number) => void } | undefined;
 }
 
 /** A figure that follows a player. */
@@ -40,14 +42,19 @@ export const forPrint = <View extends FigureContent>(view: View): View =>
 
 /** The argument that takes the place of the run, if one does. */
 export const argumentOf = ({ focus, marks }: FigureContent): Marks['argument'] =>
-  focus === 'argument' ? marks?.argument : undefined;
+  focus === 'argument' || marks?.argument?.kind === 'runs' ? marks?.argument : undefined;
 
 /** Whether two runs are drawn. An argument is one picture, even if it is about two runs. */
 export const isPair = ({ beside, focus }: FigureView): boolean =>
   beside !== undefined && focus !== 'argument';
 
 /** The marks count moments in the first run, and the second has its own. */
-export const besideMarks = (marks: Marks): Marks => ({ ...marks, ...marks.beside, beside: marks });
+export const besideMarks = (marks: Marks): Marks => ({
+  ...marks,
+  ...marks.beside,
+  beside: marks,
+  invited: undefined,
+});
 
 function stateOf(view: FigureView | StillView): { readonly protocol: Protocol; readonly world: World } {
   return 'player' in view
@@ -58,7 +65,7 @@ function stateOf(view: FigureView | StillView): { readonly protocol: Protocol; r
 /** The note above the picture of a weakened protocol. */
 export function noteOn(view: FigureView | StillView): string {
   const { protocol, world } = stateOf(view);
-  return weakeningNote(protocol, world, view.marks ?? NO_MARKS, view.focus === 'argument');
+  return weakeningNote(protocol, world, view.marks ?? NO_MARKS, argumentOf(view) !== undefined);
 }
 
 /** The titles of two runs. Unless the author names them, they are the protocols, or else say how the second run differs. */

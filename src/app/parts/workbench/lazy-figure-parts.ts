@@ -17,9 +17,7 @@ export const QuorumOverlap = lazyPart(
   async () => (await import('../../../views/figures/quorum-system/Overlap.tsx')).QuorumOverlap,
 );
 
-export const ComparedRuns = lazyPart(
-  async () => (await import('../../../views/figures/space-time/sequence/ComparedRuns.tsx')).ComparedRuns,
-);
+export const ComparedRuns = lazyPart(async () => (await import('./ComparedRuns.tsx')).ComparedRuns);
 
 export const TableFigure = lazyPart(
   async () => (await import('../../../views/figures/table/View.tsx')).TableFigure,

@@ -4,10 +4,16 @@ import { placeClear } from '../../../views/ui/place-clear.ts';
 import type { placeBeside, Rect } from '../../../views/ui/placing.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 
+/** Of a figure's runs, only one belongs to the player. */
+const findAll = (selector: string): readonly Element[] =>
+  [...document.querySelectorAll(selector)].filter((one) => !one.closest('[data-following]'));
+
+const find = (selector: string): Element | null => findAll(selector)[0] ?? null;
+
 /** A node can be drawn several times: in the network, on a lifeline and as a name in a table. */
 function nodeAnchor(id: NodeId, within: string): Element | undefined {
-  const drawn = [...document.querySelectorAll(`${within} [data-node="${CSS.escape(id)}"]`)];
-  const named = [...document.querySelectorAll(`${within} .panel-name`)].filter(
+  const drawn = findAll(`${within} [data-node="${CSS.escape(id)}"]`);
+  const named = findAll(`${within} .panel-name`).filter(
     ({ textContent }) => textContent.split(/[^\w]/)[0] === id,
   );
   const all = [...drawn, ...named];
@@ -20,16 +26,14 @@ export function anchorOf(selection: Selection, within: string): Element | null {
   switch (selection.kind) {
     case 'node':
       // A key can select a node that the current pictures do not show.
-      return nodeAnchor(selection.id, within) ?? document.querySelector(`${within} .picture-switch`);
+      return nodeAnchor(selection.id, within) ?? find(`${within} .picture-switch`);
     case 'message':
-      return document.querySelector(`${within} [data-message="${selection.id}"]`);
+      return find(`${within} [data-message="${selection.id}"]`);
     case 'entry':
-      return document.querySelector(
-        `${within} [data-entry="${CSS.escape(selection.node)} ${selection.index}"]`,
-      );
+      return find(`${within} [data-entry="${CSS.escape(selection.node)} ${selection.index}"]`);
     case 'link': {
       const ends = [selection.from, selection.to].map((id) => `[data-link~="${CSS.escape(id)}"]`).join('');
-      return document.querySelector(`${within} ${ends}`) ?? document.querySelector(`${within} .figure-main`);
+      return find(`${within} ${ends}`) ?? find(`${within} .figure-main`);
     }
   }
 }

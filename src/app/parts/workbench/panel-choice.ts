@@ -33,13 +33,14 @@ export function picturesOffered(
   world: World,
   requested: Picture | undefined,
 ): readonly { readonly id: Picture; readonly title: string }[] {
+  // A proof about supposed nodes has no other picture.
+  if (requested === 'argument') return [];
   const tables = panels.filter(
     ({ id, isAvailable }) => (id === 'logs' || id === requested) && isAvailable(viewModel, world),
   );
   return [
     { id: 'network', title: 'Network' },
     { id: 'sequence', title: 'Sequence' },
-    ...(requested === 'argument' ? [{ id: requested, title: 'Diagram' }] : []),
     ...tables.map(({ id, title }) => ({ id: id as Picture, title })),
   ];
 }

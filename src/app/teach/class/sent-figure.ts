@@ -1,18 +1,27 @@
 /** The part of a stop's view that travels to the phones. A released class server refuses any other field. */
 import { currentPanels } from '../../../course/compat/panels.ts';
 import { currentPanelName, type Picture } from '../../../course/lesson/picture.ts';
+import { runsBeside } from '../../../playback/player/figure-runs.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import type { ClassScreen } from '../../../playback/voting/messages.ts';
 import { writeTrace } from '../../../playback/voting/trace.ts';
 import type { LiveStopView } from '../../parts/stop/live-stop-view.ts';
-import { type FigureView, titlesOf } from '../../parts/workbench/figure-view.ts';
+import { type FigureView, titlesOf, NETWORK_ALONE } from '../../parts/workbench/figure-view.ts';
 
 export type SentFigure = ClassScreen['figures'][number];
 
 /** One for each run. */
 export function sentFigures(view: LiveStopView): readonly SentFigure[] {
   const { player, beside, show, focus, marks, viewpoint } = view;
+  const { argument } = marks;
+  const own = argument?.kind === 'runs' && view.runChoice ? runsBeside(argument, view.runChoice.shown) : [];
+  // A phone takes two figures.
+  if (own.length > 0)
+    return own.slice(0, 2).map((run) => ({
+      ...{ title: run.title || undefined, trace: writeTrace(run, run.to), show: NETWORK_ALONE, focus },
+      ...{ since: run.from, hidesHints: marks.hidesHints, eyes: viewpoint },
+    }));
   return (beside ? [player, beside] : [player]).map((side, i) => ({
     title: beside && titlesOf(view, { player: beside })[i]!.slice(0, 300),
     trace: writeTrace(side.run(), side.moment().index),

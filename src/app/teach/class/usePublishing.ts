@@ -49,7 +49,7 @@ export function usePublishing(
   poll: Poll | undefined,
   code: string | undefined,
 ): void {
-  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const { stopIndex, moving, run } = useStore(lessonPlayer.store);
   const position = useStore(lessonPlayer.player.store, ({ playing, current, index }) =>
     playing ? 'playing' : `${current} ${index}`,
   );
@@ -68,5 +68,5 @@ export function usePublishing(
       clearInterval(repeat);
       blanking = setTimeout(() => publish(presentationId(lessonPlayer), EMPTY_SCREEN), BLANK_AFTER_MS);
     };
-  }, [code, lessonPlayer, stopIndex, moving, position, pollText, picture, send]);
+  }, [code, lessonPlayer, stopIndex, moving, run, position, pollText, picture, send]);
 }

@@ -88,7 +88,7 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
     onSelect(undefined);
     connection.turn('next');
   };
-  const onward = moving ? 'Skip' : nextLabel(lessonPlayer);
+  const onward = nextLabel(lessonPlayer);
   const screenScale = presentationZoom(size ?? { width: 1280, height: 720 });
   const canGoOn = !isOver || isDeck(host);
 
@@ -185,7 +185,7 @@ function StepText({
 }): ReactElement {
   const { lesson, playback, player } = lessonPlayer;
   const { stopIndex, moving } = useStore(lessonPlayer.store);
-  const { beside, marks, question, hidden, isExplained, isWhatIf: isOff } = useStopView(lessonPlayer);
+  const { beside, marks, question, move, hidden, isExplained, isWhatIf: isOff } = useStopView(lessonPlayer);
   const scroller = useRef<HTMLDivElement>(null);
   const [box, text] = [useSize(scroller), useSize(inside)];
   const isLaidOut = box !== undefined && text !== undefined;
@@ -198,7 +198,7 @@ function StepText({
     element?.scrollTo({ top: here.stopNumber === 0 || isExplained ? 0 : element.scrollHeight });
     // In a short frame, figure and text scroll together: show the animation, then the question.
     element?.parentElement?.scrollTo({ top: asks ? element.offsetTop : 0 });
-  }, [here.stopNumber, moving, asks, isLaidOut, isExplained]);
+  }, [here.stopNumber, moving, move?.isWaiting, asks, isLaidOut, isExplained]);
   return (
     <div className="embed-words" ref={scroller} {...(scrolls && { tabIndex: 0 })}>
       <article className="lesson-prose" lang={lesson.lang} ref={inside}>

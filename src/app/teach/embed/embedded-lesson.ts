@@ -128,7 +128,10 @@ export function embeddedLesson(
       const record = readRecord(data);
       if (record?.place !== place || record.version !== version || !record.grade) return undefined;
       // Limit how much simulation an untrusted state can demand.
-      const most = playback.branch.moments.length - 1 + (record.stage.whatIf ? MOST_AT_ONCE : 0);
+      const most =
+        playback.branch.moments.length -
+        1 +
+        (record.stage.whatIf || record.stage.run !== undefined ? MOST_AT_ONCE : 0);
       return record.stage.cue < stops.length && record.stage.index <= most
         ? withGrade(lesson, record, record.grade)
         : undefined;

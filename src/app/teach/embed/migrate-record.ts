@@ -60,7 +60,7 @@ async function migratedPosition(
   const resting = { ...saved, cue, moving: false, playing: false };
   if (whatIf && saved.index < moments.length + MOST_AT_ONCE) return resting;
   const { index, world } = moments[playback.stops[cue]!.to]!;
-  return { ...resting, whatIf: null, index, t: world.now };
+  return { ...resting, whatIf: null, run: undefined, index, t: world.now };
 }
 
 /** The record in terms of the lesson on `lessonPlayer`, which may be a part of `whole`; undefined if it belongs to another lesson. */

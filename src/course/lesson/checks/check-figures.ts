@@ -55,19 +55,16 @@ function checkShape(lines: readonly FigureLine[]): void {
   runs[MOST.runs]?.fail(`a figure compares at most ${MOST.runs} runs`, elsewhere);
   sliders[1]?.fail('a figure has one slider', elsewhere);
   for (const side of [0, 1])
-    all('size', 'senders', 'holders', 'supposed')
-      .filter((line) => line.side === side)[2]
-      ?.fail('a figure shows at most two quorums', elsewhere);
+    for (const own of runs.length > 0 ? linesByRun(lines) : [lines])
+      all('size', 'senders', 'holders', 'count', 'supposed')
+        .filter((line) => line.side === side && own.includes(line))[2]
+        ?.fail('a figure shows at most two quorums', elsewhere);
   if (runs.length === 0)
     all('start', 'sequel', 'outcome', 'slider')[0]?.fail(
       'this line needs a run',
       'add one: run crash S1 then settle "Title"',
     );
-  else
-    all('size', 'senders', 'holders', 'supposed', 'entries', 'deleted')[0]?.fail(
-      'compared runs show no quorums or entries',
-      elsewhere,
-    );
+  else all('size', 'supposed')[0]?.fail('a run shows only quorums that it has', elsewhere);
   for (const { args, fail } of sliders) {
     const { size } = new Set(args.numbers as readonly number[]);
     if (size < 2 || size > MOST.values)
@@ -121,12 +118,7 @@ function checkRuns(lines: readonly FigureLine[], { slider, runsAt }: RunComparis
   const settings = (slider?.values ?? [undefined]).map((value) => runsAt(value));
   if (settings.some(({ length }) => length < byRun.length)) return;
   for (const line of lines) {
-    if (line.kind === 'view')
-      for (const runs of settings)
-        checkView(
-          line,
-          runs.map((run) => ({ ...run, to: run.subject.at })),
-        );
+    if (line.kind === 'view') for (const runs of settings) checkView(line, runs);
     if (line.kind !== 'outcome') continue;
     if (
       !settings.some((runs) =>

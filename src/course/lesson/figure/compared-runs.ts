@@ -62,7 +62,9 @@ function simulate(
   if (!plays('run', 'sequel')) return [];
   const subject = namedSubject(lines, { ...run, from, to: latest(run).index });
   const outcomes = lines.filter((line) => line.kind === 'outcome' && holds(line, run, from)).map(outcomeOf);
-  return [{ title: head.label ?? '', protocol, branch: run.branch, from, subject, outcomes }];
+  // It is a script of its own, and no what-if.
+  const script = { id: 0, moments: run.branch.moments, forked: undefined };
+  return [{ title: head.label ?? '', protocol, branch: script, from, to: subject.at, subject, outcomes }];
 }
 
 export function comparedRuns(lines: readonly FigureLine[], stretches: readonly Stretch[]): RunComparison {

@@ -1,6 +1,5 @@
 /** Reads a `figure` block against the runs at its stop. */
 import type { Run } from '../../../simulator/drivers/run.ts';
-import { nodeOf } from '../../../engine/world.ts';
 import type { Stretch } from '../../../simulator/timeline/schedule.ts';
 import type { Argument, Subject } from '../../../simulator/timeline/subject.ts';
 import type { FigureBlock } from '../lesson.ts';
@@ -25,11 +24,7 @@ export const stretchesOf = (stop: LessonStop, runs: readonly Run[]): readonly St
     return { protocol, branch, from, to };
   });
 
-function overlapOf(
-  lines: readonly FigureLine[],
-  subjects: StopFigure['subjects'],
-  stretches: readonly Stretch[],
-): Argument | undefined {
+function overlapOf(lines: readonly FigureLine[]): Argument | undefined {
   const supposed = lines.filter(({ kind }) => kind === 'supposed');
   if (supposed.length > 0)
     return {
@@ -47,16 +42,7 @@ function overlapOf(
       sizes: sizes.map(({ args, label }) => ({ size: args.size as number, label })),
       faulty: lines.find(({ kind }) => kind === 'faulty')?.args.number as number | undefined,
     };
-  const side = subjects.findIndex((subject) => subject?.quorums.length === 2);
-  if (side < 0) return undefined;
-  const { quorums } = subjects[side]!;
-  const { world } = stretches[side]!.branch.moments[0]!;
-  const kinds = quorums.flatMap(({ members }) => members.map((id) => nodeOf(world, id).kind));
-  return {
-    kind: 'quorums',
-    quorums,
-    nodes: world.nodes.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id),
-  };
+  return undefined;
 }
 
 /** What is not in the run is reported and left out. */
@@ -83,5 +69,5 @@ export function readFigure(
     const own = lines.filter((line) => line.side === side || line.kind === 'view');
     return own.length > 0 ? namedSubject(own, stretch) : undefined;
   });
-  return { lines, subjects, argument: overlapOf(lines, subjects, stretches) };
+  return { lines, subjects, argument: overlapOf(lines) };
 }

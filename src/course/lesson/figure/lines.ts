@@ -13,6 +13,7 @@ const PATTERNS = {
   deleted: ['deleted entries of {nodes}'],
   senders: ['quorum {nodes} sent {word} to {node}'],
   holders: ['quorum {nodes} store {text}'],
+  count: ['count {nodes} sent {word} to {node}', 'count {nodes} store {text}'],
   timer: ['timer {word} of {nodes}'],
   view: ['view of {node}'],
   size: ['any {size:number} of {number}', 'any {size:number} of {nodes}'],

@@ -5,7 +5,7 @@ import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { deletionsIn } from '../../../simulator/timeline/deletions.ts';
 import { endOf, type MessageRecord, messagesUpTo, runStart } from '../../../simulator/timeline/messages.ts';
 import type { Stretch } from '../../../simulator/timeline/schedule.ts';
-import { emptySubject, type Subject } from '../../../simulator/timeline/subject.ts';
+import { emptySubject, type Subject, type NamedQuorum } from '../../../simulator/timeline/subject.ts';
 import type { FigureLine } from './lines.ts';
 
 interface Scene extends Stretch {
@@ -80,11 +80,12 @@ function messagesNamed(line: FigureLine, scene: Scene): readonly MessageRecord[]
   return found;
 }
 
-/** Whether each member has done what the line says. The receiver of the messages counts itself. */
-function isQuorum(line: FigureLine, members: readonly NodeId[], scene: Scene): boolean {
-  const { args, kind, fail } = line;
-  const records = kind === 'senders' ? recordsOfType(line, scene) : [];
-  if (!records) return false;
+/** In a quorum each member must have done what the line says, and `count` says how many have. The receiver of the messages counts itself. */
+function namedSet(line: FigureLine, members: readonly NodeId[], scene: Scene): NamedQuorum | undefined {
+  const { args, kind, label, fail } = line;
+  const isSent = 'word' in args;
+  const records = isSent ? recordsOfType(line, scene) : [];
+  if (!records) return undefined;
   const stores = (id: NodeId): boolean => {
     const log = scene.protocol.facts.log(nodeOf(scene.world, id));
     for (let index = log?.first ?? 0; log && index <= log.last; index++) {
@@ -95,14 +96,19 @@ function isQuorum(line: FigureLine, members: readonly NodeId[], scene: Scene): b
   };
   const hasSent = (id: NodeId): boolean =>
     id === args.node || records.some(({ message }) => message.from === id && message.to === args.node);
-  const outsider = members.find((id) => !(kind === 'senders' ? hasSent(id) : stores(id)));
-  if (outsider === undefined) return true;
-  const lack =
-    kind === 'senders'
-      ? `has not sent ${args.word as string} to ${args.node as string}`
-      : `does not store ${args.text as string}`;
+  const done = members.filter(isSent ? hasSent : stores);
+  const outsider = members.find((id) => !done.includes(id));
+  if (kind === 'count' || outsider === undefined) {
+    const kinds = members.map((id) => nodeOf(scene.world, id).kind);
+    const all = kind === 'count' ? members : scene.world.nodes.filter((node) => kinds.includes(node.kind));
+    const words = kind === 'count' && label?.includes('{}') === false ? `${label}: {}` : (label ?? '{}');
+    return { members, label: words.replace('{}', `${done.length} of ${all.length}`) };
+  }
+  const lack = isSent
+    ? `has not sent ${args.word as string} to ${args.node as string}`
+    : `does not store ${args.text as string}`;
   fail(`${outsider} ${lack} at this stop`, 'remove it from the quorum');
-  return false;
+  return undefined;
 }
 
 function withLine(subject: Subject, line: FigureLine, scene: Scene): Partial<Subject> {
@@ -161,7 +167,8 @@ function withLine(subject: Subject, line: FigureLine, scene: Scene): Partial<Sub
     }
     case 'senders':
     case 'holders':
-      return isQuorum(line, nodes, scene) ? { quorums: [...subject.quorums, { members: nodes, label }] } : {};
+    case 'count':
+      return { quorums: subject.quorums.concat(namedSet(line, nodes, scene) ?? []) };
     case 'timer': {
       const past = branch.moments.slice(runStart(branch, to), to + 1);
       const found = nodes.flatMap((node) => {

@@ -20,7 +20,10 @@ function cellOf(written: string): TableCell {
   };
 }
 
-export function readTable(lines: readonly ScriptLine[], report: Report): FigureTable {
+export const hasEntries = (lines: readonly ScriptLine[]): boolean =>
+  readTable(lines).rows.some((row) => row.some(({ epoch }) => epoch !== undefined));
+
+export function readTable(lines: readonly ScriptLine[], report: Report = () => undefined): FigureTable {
   const written = lines.filter((line) => !isRule(line));
   const rows = written.map(({ text }) =>
     text

@@ -12,6 +12,7 @@ import { LEADING_ARROW, plainScript, plainSpaces } from './typography.ts';
 import { DIRECTIVE } from './script-match.ts';
 import { figureBlock } from './figure.ts';
 import { focusField } from './focus.ts';
+import { withInvitations } from './your-move.ts';
 
 /** A line longer than this is rejected. */
 const MAX_LINE_LENGTH = 400;
@@ -47,7 +48,7 @@ export function readFence(kind: FenceKind, code: Code, context: ParseContext): B
   if (lines.length === 0) report(line, 1, `this ${kind} block is empty`, 'fill it in or remove it');
   switch (kind) {
     case 'do':
-      return { ...actionBlock(line, lines), ...explicit };
+      return { ...actionBlock(line, lines, report), ...explicit };
     case 'check':
       return { kind, line, claims: lines.map(cleanScript).filter(({ text }) => text !== '') };
     case 'figure':
@@ -82,10 +83,16 @@ export function readFence(kind: FenceKind, code: Code, context: ParseContext): B
 export function actionBlock(
   line: number,
   written: readonly ScriptLine[],
+  report: Report,
 ): Extract<Block, { readonly kind: 'do' }> {
-  const all = written.map(cleanScript).filter(({ text }) => text !== '');
+  const all = written.map(cleanScript);
   const has = (word: string): boolean => all.some(({ text }) => text.toLowerCase() === word);
-  const lines = all.filter(({ text }) => !DIRECTIVE.test(text));
+  const lines = withInvitations(
+    all.flatMap((one, i) =>
+      one.text === '' || DIRECTIVE.test(one.text) ? [] : { ...one, written: written[i]!.text },
+    ),
+    report,
+  );
   return {
     kind: 'do',
     line,

@@ -1,6 +1,6 @@
 /** A `figure` block. Its lines are read later, against the run. */
 import type { FigureBlock, ScriptLine } from '../lesson.ts';
-import { isTableRow } from '../figure/table.ts';
+import { isTableRow, hasEntries } from '../figure/table.ts';
 import type { Picture } from '../picture.ts';
 import { plainScript, plainSpaces } from './typography.ts';
 
@@ -17,12 +17,18 @@ function cleaned({ text, ...place }: ScriptLine): ScriptLine {
   return { ...place, text: plain.replace(/("[^"]*")|(?:^|\s)#.*/g, '$1').trim() };
 }
 
+const countOf = (lines: readonly ScriptLine[], start: string): number =>
+  lines.filter(({ text }) => new RegExp(`^${start}\\s`, 'i').test(text)).length;
+
 function pictureFor(lines: readonly ScriptLine[]): Picture | undefined {
-  const count = (start: string): number =>
-    lines.filter(({ text }) => new RegExp(`^${start}\\s`, 'i').test(text)).length;
-  const isOverlap = count('(both:\\s*)?quorum') > 1 || count('(both|beside):\\s*quorum') > 1;
-  if (isOverlap || count('(\\w+:\\s*)?(any|run|suppose)') > 0 || lines.some(isTableRow)) return 'argument';
-  return count('(\\w+:\\s*)?timer') > 0 ? 'sequence' : undefined;
+  if (countOf(lines, '(\\w+:\\s*)?(any|suppose)') > 0 || lines.some(isTableRow)) return 'argument';
+  return countOf(lines, '(\\w+:\\s*)?timer') > 0 ? 'sequence' : undefined;
+}
+
+/** A table with entries draws the logs that a proof supposes, and stays a picture. */
+function formOf(lines: readonly ScriptLine[]): FigureBlock['form'] {
+  if (lines.some(isTableRow)) return hasEntries(lines) ? undefined : 'words';
+  return countOf(lines, '(\\w+:\\s*)?run') > 0 ? 'runs' : undefined;
 }
 
 export function figureBlock(
@@ -41,12 +47,14 @@ export function figureBlock(
       .join(' '),
   );
   const focus = named ?? pictureFor(lines);
+  const form = formOf(lines);
   return {
     kind: 'figure',
     line,
     lines,
     ...(caption && { caption }),
     ...(article && { article }),
+    ...(form && { form }),
     ...(focus && { focus }),
   };
 }

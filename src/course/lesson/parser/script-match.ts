@@ -15,6 +15,9 @@ export interface ScriptMatcher {
 /** Lines that are written like actions, but only affect how a stop is shown. */
 export const DIRECTIVE = /^(montage|reveal|stop)$/i;
 
+/** Hands the next action to the reader, perhaps with a sentence. */
+export const YOUR_MOVE = /^your\s+move(?:\s*:|\s|$)/i;
+
 /** Matching backtracks, so longer text is taken for prose without trying. */
 const MAX_LENGTH = 200;
 const NODE_NAME = /\b(?:[A-Z][a-z]*\d+|[A-Z])\b/g;
@@ -40,7 +43,8 @@ export function scriptMatcher(protocols: readonly Protocol[], nodes: readonly st
     text.length <= MAX_LENGTH &&
     !endsSentence(text) &&
     languages.some((language) => language[kind](text, { nodes: [...nodes, ...namesIn(text)] }).ok);
-  const isAction = (text: string): boolean => DIRECTIVE.test(bare(text)) || matches('action', bare(text));
+  const isAction = (text: string): boolean =>
+    [DIRECTIVE, YOUR_MOVE].some((one) => one.test(bare(text))) || matches('action', bare(text));
   return {
     isAction,
     isClaim: (text) => matches('claim', bare(text)),

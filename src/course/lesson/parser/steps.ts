@@ -38,7 +38,7 @@ export function readSteps(
     const step = steps.at(-1);
     if (!step)
       report(lines[0]!.line, 1, 'this line comes before the first step', 'add a heading above it: ## Title');
-    else append(step.blocks, actionBlock(lines[0]!.line, lines));
+    else append(step.blocks, actionBlock(lines[0]!.line, lines, report));
   };
   for (const child of children) {
     const line = child.position?.start.line ?? 1;

@@ -19,6 +19,7 @@ import {
   type Step,
 } from '../lesson.ts';
 import { inOrder, type Problem, problemAt, type Report } from '../problem.ts';
+import { type Invitation, openingMove } from './invitation.ts';
 import { setupOfLesson } from './setup.ts';
 import { readAction, type SideAction, type Sides } from '../language/sides.ts';
 import { withWeakeningLabels } from '../../../engine/weakenings.ts';
@@ -75,6 +76,8 @@ export function playLesson(
   const observer = observe?.(sides, report);
   const stops: LessonStop[] = [];
   const plays: Play[] = [];
+  /** Those of the stop that is being played. */
+  let invitations: Invitation[] = [];
   // An unreadable line makes everything after it meaningless, so all of them are reported and nothing runs.
   if (problems.length === 0) lesson.steps.every((step, index) => playStep(index, step));
   return { stops, plays, problems: inOrder(problems), branch: run.branch, ...(beside && { beside }) };
@@ -86,11 +89,12 @@ export function playLesson(
     const scene = setupBlockCount(step);
     const followsPriorRun = lesson.priorRun !== undefined && stops.length === 0;
     for (const stop of stopOutlinesOf(step, index)) {
+      invitations = [];
       let from = latest(run).index;
       let besideFrom = beside && latest(beside).index;
       for (let block = stop.blocks[0]; block < stop.blocks[1]; block++) {
         if (!(followsPriorRun && block < scene)) {
-          if (!playBlock(index, step, block)) return false;
+          if (!playBlock(index, step, block, isShown && block < scene)) return false;
           observer?.afterBlock(step, stop, block);
         }
         if (block + 1 !== scene) continue;
@@ -99,16 +103,18 @@ export function playLesson(
       }
       observer?.afterStop(step, stop);
       const also = beside && { beside: { from: besideFrom!, to: latest(beside).index } };
-      if (isShown) stops.push({ ...stop, from, to: latest(run).index, ...also });
+      if (isShown)
+        stops.push({ ...stop, from, to: latest(run).index, ...also, ...(invitations[0] && { invitations }) });
     }
     return true;
   }
 
-  function playBlock(index: number, step: Step, at: number): boolean {
+  function playBlock(index: number, step: Step, at: number, isSetup: boolean): boolean {
     const block = step.blocks[at];
     if (block?.kind !== 'do' && block?.kind !== 'given') return true;
     for (const written of block.lines) {
       const from = latest(run).index;
+      const besideFrom = beside && latest(beside).index;
       try {
         actions.get(written)!.play(sides);
         if (beside && written === block.lines.at(-1)) keepPace(run, beside);
@@ -117,6 +123,24 @@ export function playLesson(
         return false;
       }
       plays.push({ step: index, block: at, line: written.line, from, to: latest(run).index });
+      const { line, column, invitation: sentence } = written;
+      if (sentence === undefined) continue;
+      const move = openingMove(run.branch.moments.slice(from + 1));
+      const second = beside && {
+        beside: {
+          from: besideFrom!,
+          to: openingMove(beside.branch.moments.slice(besideFrom! + 1))?.to ?? besideFrom!,
+        },
+      };
+      if (isSetup) report(line, column, 'this move comes before the step opens', 'write a passage above it');
+      else if (move) invitations.push({ from, ...move, ...second, sentence });
+      else
+        report(
+          line,
+          column,
+          'the reader cannot make this move',
+          'invite a crash, restart, pause, partition, heal, drop, timeout, request or lie of the first run',
+        );
     }
     return true;
   }

@@ -1,4 +1,4 @@
-/** A table that takes the place of the run, as a lecturer would draw it on the board. */
+/** A figure's table, as a lecturer would draw it on the board. */
 import { type CSSProperties, type ReactElement, useRef } from 'react';
 import type { FigureTable, TableCell } from '../../../simulator/timeline/subject.ts';
 import { hueOf } from '../../shared/drawing/epoch.ts';
@@ -34,6 +34,26 @@ function Content({
   );
 }
 
+export function TableRows({ table, firstEpoch }: TableFigureProps): ReactElement {
+  return (
+    <tbody>
+      {table.rows.map((row, y) => (
+        <tr key={y}>
+          {row.map((cell, x) => {
+            const Cell = cell.text !== '' && (x === 0 || y === 0) ? 'th' : 'td';
+            return (
+              <Cell key={x} scope={Cell === 'td' ? undefined : y === 0 ? 'col' : 'row'} data-mark={cell.mark}>
+                <Content {...cell} firstEpoch={firstEpoch} />
+              </Cell>
+            );
+          })}
+        </tr>
+      ))}
+    </tbody>
+  );
+}
+
+/** Fills its container. */
 export function TableFigure({ table, firstEpoch }: TableFigureProps): ReactElement {
   const root = useRef<HTMLDivElement>(null);
   const size = useSize(root);
@@ -41,30 +61,13 @@ export function TableFigure({ table, firstEpoch }: TableFigureProps): ReactEleme
   return (
     <div ref={root} className="table-figure">
       {fit && (
-        <table style={{ fontSize: fit.font }}>
+        <table className="drawn-table" style={{ fontSize: fit.font }}>
           <colgroup>
             {fit.columns.map((width, i) => (
               <col key={i} style={{ width: `${width}em` }} />
             ))}
           </colgroup>
-          <tbody>
-            {table.rows.map((row, y) => (
-              <tr key={y}>
-                {row.map((cell, x) => {
-                  const Cell = cell.text !== '' && (x === 0 || y === 0) ? 'th' : 'td';
-                  return (
-                    <Cell
-                      key={x}
-                      scope={Cell === 'td' ? undefined : y === 0 ? 'col' : 'row'}
-                      data-mark={cell.mark}
-                    >
-                      <Content {...cell} firstEpoch={firstEpoch} />
-                    </Cell>
-                  );
-                })}
-              </tr>
-            ))}
-          </tbody>
+          <TableRows table={table} firstEpoch={firstEpoch} />
         </table>
       )}
     </div>

@@ -33,12 +33,12 @@ export function ArticlePicture({ view, name, title, besideNote, replay }: Articl
   const disableNodes = (picture: HTMLElement | null): void =>
     void picture
       ?.querySelector('.figure-main')
-      ?.toggleAttribute('inert', focus === 'network' || focus === 'sequence');
+      ?.toggleAttribute('inert', !argumentOf(view) && (focus === 'network' || focus === 'sequence'));
   const assumed = use(AssumedSize);
   const said = useNarration(player)?.happened ?? 'The initial state.';
   return (
     <div className="article-picture" data-argument={argumentOf(view)?.kind} ref={disableNodes}>
-      {focus !== 'argument' && (
+      {!argumentOf(view) && (
         <p className="visually-hidden">
           {said} {noteOn(view)}
         </p>
@@ -51,7 +51,7 @@ export function ArticlePicture({ view, name, title, besideNote, replay }: Articl
         quiet
         locksLinks
       />
-      {show?.includes('space-time') && focus === 'network' && (
+      {show?.includes('space-time') && focus === 'network' && !argumentOf(view) && (
         <div className="article-diagram" inert>
           <AssumedSize value={assumed && { ...assumed, height: DIAGRAM_HEIGHT }}>
             <SpaceTimeDiagram player={player} />

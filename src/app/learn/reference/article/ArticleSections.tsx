@@ -1,6 +1,7 @@
 /** The steps of a lesson as the sections of an article, in the app and on a static page. */
 import { type ComponentType, Fragment, type ReactElement } from 'react';
 import { type PrintedPart, printedSteps } from '../../../../course/lesson/printed.ts';
+import { narratedMoves } from '../../../parts/stop/narrated-moves.ts';
 import { ArticleBlock } from './ArticleBlock.tsx';
 import type { ArticleFigureProps } from './ArticleFigure.tsx';
 import type { PlayedScript } from '../../../parts/stop/still-views.ts';
@@ -21,7 +22,7 @@ export function ArticleSections({
 }: ArticleSectionsProps): ReactElement {
   return (
     <>
-      {printedSteps(played.lesson).map((parts, i) => {
+      {printedSteps(played.lesson, narratedMoves(played.stops, played.runs[0]!)).map((parts, i) => {
         const { id, title } = played.lesson.steps[i]!;
         return (
           <section key={id} className="article-section">

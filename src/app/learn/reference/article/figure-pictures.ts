@@ -2,6 +2,7 @@
 import { stretchesOf } from '../../../../course/lesson/figure/figure.ts';
 import { openTask, runFor, taskPanels } from '../../../../course/lesson/playback/task.ts';
 import { picturedStop } from '../../../../course/lesson/stops.ts';
+import { runsBeside } from '../../../../playback/player/figure-runs.ts';
 import type { Stretch } from '../../../../simulator/timeline/schedule.ts';
 import type { ArticlePictureProps } from './ArticlePicture.tsx';
 import { labeledRuns, type PlayedScript, stillViews } from '../../../parts/stop/still-views.ts';
@@ -21,7 +22,7 @@ export interface FigurePictures {
 /** `index` is that of the stop. */
 export function picturesOf(played: PlayedScript, index: number, name: string): FigurePictures {
   const { stops } = played;
-  const views = stillViews(played, index);
+  const views = stillViews(played, index, { isPrinted: true });
   const [view, second] = [views[0]!, views[1]];
   const argument = argumentOf(view);
   const titles = second && titlesOf(view, second);
@@ -36,7 +37,12 @@ export function picturesOf(played: PlayedScript, index: number, name: string): F
       title: titles && `${side === 0 ? 'Left' : 'Right'}: ${titles[side]}`,
       besideNote: second && noteOn(views[1 - side]!),
     })),
-    stretches: !argument && stretches.some(({ from, to }) => to > from) ? stretches : [],
+    stretches:
+      argument?.kind === 'runs' && !argument.slider
+        ? runsBeside(argument, 0).filter((run) => run === view.run)
+        : !argument && stretches.some(({ from, to }) => to > from)
+          ? stretches
+          : [],
     hasControls:
       argument?.kind === 'sizes'
         ? !view.hidden.hints

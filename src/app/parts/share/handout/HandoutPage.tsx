@@ -1,5 +1,7 @@
 /** The handout of a lesson, or its lecture record. */
 import { type ReactElement, useMemo, useState } from 'react';
+import { playbackOf } from '../../../../course/lesson/playback/recent-playbacks.ts';
+import { narratedMoves } from '../../stop/narrated-moves.ts';
 import { useTitle } from '../../workbench/hooks.ts';
 import type { LoadedLesson } from '../../course/loaded-lesson.ts';
 import { type Route, writeRoute } from '../../../../playback/links/route.ts';
@@ -17,20 +19,24 @@ function shownOnce(seen: readonly RecordEntry[]): readonly RecordEntry[] {
 }
 
 export function HandoutPage(props: HandoutPageProps): ReactElement {
-  const { lesson, protocol, route } = props;
+  const { lesson, protocol, beside, route } = props;
   const { notes } = route;
   useTitle(`${lesson.title} · ${route.seen ? 'Lecture record' : notes ? 'Lecturer’s copy' : 'Handout'}`);
   const [seen] = useState(() => (route.seen ? shownOnce(recordOf(lesson.id)) : undefined));
   const { drawings, all, failed } = useDrawings(props, seen);
   const isWhole = drawings.length === all;
+  const moves = useMemo(() => {
+    const { stops, branch } = playbackOf(lesson, protocol, beside?.protocol);
+    return narratedMoves(stops, { protocol, branch });
+  }, [lesson, protocol, beside]);
   const parts = useMemo(
     () =>
       isWhole
         ? seen
           ? recordParts(lesson, protocol.title, seen, drawings)
-          : lessonParts(lesson, protocol.title, drawings, notes)
+          : lessonParts(lesson, protocol.title, drawings, notes, moves)
         : [],
-    [isWhole, seen, lesson, protocol, drawings, notes],
+    [isWhole, seen, lesson, protocol, drawings, notes, moves],
   );
   return (
     <HandoutView

@@ -16,7 +16,7 @@ import { loadLesson } from '../../course/load-lesson.ts';
 import { figureMarks } from '../../stop/stop-marks.ts';
 import { currentStopView } from '../../../../playback/player/stop-view.ts';
 import { shownBeside } from '../../../../playback/player/shown-beside.ts';
-import { forPrint } from '../../workbench/figure-view.ts';
+import { forPrint, argumentOf } from '../../workbench/figure-view.ts';
 
 /** A rendered figure. */
 export interface Drawing {
@@ -28,9 +28,9 @@ export interface Drawing {
 }
 
 /** The user's last action and its outcome, if the run has left the script. */
-function whatIfInWords({ player, playback }: LessonPlayer): string | undefined {
+function whatIfInWords({ player }: LessonPlayer): string | undefined {
   const [run, { index }] = [player.run(), player.moment()];
-  const start = lastShared(run.branch, playback.branch);
+  const start = lastShared(run.branch, player.store.getState().runs[0]!.branch);
   const cause = lastAction(run.branch, start, index);
   if (!cause) return undefined;
   const { headline, reasons } = outcomeAt({ run, index, start, hidden: player.protocol.viewModel.hidden });
@@ -57,20 +57,21 @@ export interface FigureRenderer {
 const sizeFor = ({ beside }: Lesson): readonly [number, number] => (beside ? BOTH : ALONE);
 
 async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> {
-  const stop = currentStopView(from);
+  const stop = currentStopView(from, { isPrinted: true });
   const { player } = from;
   const view = { ...stop, player, beside: shownBeside(from), marks: figureMarks(stop, from) };
   const { step, focus, beside } = view;
-  const [width, height] = focus === 'argument' ? ARGUMENT : beside ? BOTH : ALONE;
+  const isArgument = argumentOf(view) !== undefined;
+  const [width, height] = isArgument ? ARGUMENT : beside ? BOTH : ALONE;
   const isAlone = focus !== undefined && focus !== 'network';
-  const scale = focus === 'sequence' || focus === 'argument' ? SEQUENCE : isAlone ? SINGLE_PICTURE : 1;
+  const scale = focus === 'sequence' || isArgument ? SEQUENCE : isAlone ? SINGLE_PICTURE : 1;
   Object.assign(offscreen.element.style, { width: `${width * scale}px`, height: `${height * scale}px` });
   const figure = await offscreen.show(forPrint(view));
   const { branch } = player.run();
   const event = eventAt(branch, player.store.getState().index);
   await load(player.protocol.teaching);
   const narration =
-    whatIfInWords(from) ?? (event && focus !== 'argument' ? narrate(player.protocol, event).happened : '');
+    whatIfInWords(from) ?? (event && !isArgument ? narrate(player.protocol, event).happened : '');
   const notes = [...figure.querySelectorAll('.figure-weakened')].map(({ textContent }) => textContent);
   const picture = pictureOf(figure, {
     title: [...new Set(notes), narration || step.title].filter(Boolean).join('. '),

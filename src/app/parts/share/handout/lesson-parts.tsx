@@ -93,12 +93,13 @@ export function lessonParts(
   protocol: string,
   drawings: readonly Drawing[],
   notes: boolean,
+  moves?: readonly string[],
 ): readonly HandoutPart[] {
   const questions = questionsOf(lesson);
   return [
     head(lesson, protocol, notes ? 'Lecturer’s copy' : 'Handout'),
     ...objectivesOf(lesson),
-    ...printedSteps(lesson).flatMap((parts, i): readonly HandoutPart[] => {
+    ...printedSteps(lesson, moves).flatMap((parts, i): readonly HandoutPart[] => {
       const step = lesson.steps[i]!;
       return [
         {

@@ -38,11 +38,13 @@ interface Progress {
 const focused = (button: HTMLButtonElement | null): void => button?.focus();
 
 export function VideoSection({ player, beside, titles, lesson, name }: VideoSectionProps): ReactElement {
-  // The range is in steps on a lesson's script, and in moments otherwise.
-  const isByStep = lesson !== undefined && !isWhatIf(player.store.getState());
+  // The range is in steps on a lesson's own run, and in moments otherwise.
+  const isByStep = lesson !== undefined && !lesson.figureRun() && !isWhatIf(player.store.getState());
   const here = isByStep ? lesson.currentStop().step : player.store.getState().index;
   const last = isByStep ? lesson.lesson.steps.length - 1 : player.run().branch.moments.length - 1;
-  const [from, setFrom] = useState(isByStep ? here : (player.run().branch.forked?.index ?? 0));
+  const [from, setFrom] = useState(
+    isByStep ? here : (player.run().branch.forked?.index ?? lesson?.figureRun()?.from ?? 0),
+  );
   const [to, setTo] = useState(here);
   const [progress, setProgress] = useState<Progress>();
   const [said, setSaid] = useState('');

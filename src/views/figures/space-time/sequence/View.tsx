@@ -28,8 +28,8 @@ export interface SequenceViewProps extends Pick<
   readonly protocol: Protocol;
   readonly branch: Branch;
   readonly marks: Pick<Marks, 'nodes' | 'step' | 'stop' | 'subject' | 'hidesHints' | 'invited'>;
-  /** Draws these lifelines of the step alone, as a picture that cannot be operated. */
-  readonly excerpt?: readonly NodeId[];
+  /** Draws these lifelines of the step alone. */
+  readonly excerpt?: readonly NodeId[] | undefined;
   readonly duration?: SequenceOptions['duration'];
   readonly period?: SequenceOptions['period'];
   readonly viewpoint?: NodeId | undefined;
@@ -140,12 +140,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
 
   return (
     <>
-      <div
-        ref={root}
-        inert={excerpt !== undefined}
-        className="sequence-inside"
-        style={{ fontSize, lineHeight: `${lineHeight}px` }}
-      >
+      <div ref={root} className="sequence-inside" style={{ fontSize, lineHeight: `${lineHeight}px` }}>
         {lifelines.map((lifeline) => (
           <LifelineEnds
             key={lifeline.id}

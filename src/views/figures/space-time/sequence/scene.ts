@@ -137,7 +137,7 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
   const { world } = branch.moments[index]!;
   const { ids } = world.setup.cluster;
   const source = { branch, facts: protocol.facts, viewModel, viewpoint };
-  const traces = excerpt ? excerptOf(source, step!) : tracesAt(source, index, step);
+  const traces = excerpt ? excerptOf(source, step!, index) : tracesAt(source, index, step);
   const trace = traces.present;
   const named =
     subject?.isNamed && subject.messages.length > 0

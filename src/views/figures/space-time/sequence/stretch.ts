@@ -43,9 +43,11 @@ export interface Traces {
 }
 
 /** A stretch that is drawn whole, and without what came before it. */
-export function excerptOf(source: TraceSource, { from, to }: MomentSpan): Traces {
-  const trace = traceOf(source, Math.max(from, runStart(source.branch, to)), to, false);
-  return { present: trace, whole: trace };
+export function excerptOf(source: TraceSource, { from, to }: MomentSpan, index = to): Traces {
+  const upTo = (end: number, isAhead: boolean): Trace =>
+    traceOf(source, Math.min(end, Math.max(from, runStart(source.branch, end))), end, isAhead);
+  const present = upTo(index, false);
+  return { present, whole: index < to ? upTo(to, true) : present };
 }
 
 export function tracesAt(source: TraceSource, index: number, step: MomentSpan | undefined): Traces {

@@ -1,0 +1,173 @@
+/**
+ * The runs of a `figure` block side by side, perhaps with a slider that reruns them. The figure's player shows one of them.
+ * The others play along, and take its place when the reader touches them.
+ */
+import { type ReactElement, use, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useStore } from 'zustand';
+import type { NodeId } from '../../../engine/world.ts';
+import { runsBeside } from '../../../playback/player/figure-runs.ts';
+import { createPlayer, type Player } from '../../../playback/player/player.ts';
+import { schedule } from '../../../simulator/timeline/schedule.ts';
+import type { ComparedRun, RunComparison } from '../../../simulator/timeline/subject.ts';
+import { MAX_GAP } from '../../../views/figures/space-time/sequence/frame.ts';
+import { activeNodes } from '../../../views/figures/space-time/sequence/lanes.ts';
+import { excerptOf } from '../../../views/figures/space-time/sequence/stretch.ts';
+import { timedPeriod } from '../../../views/figures/space-time/sequence/timers.ts';
+import { AssumedSize, useSize } from '../../../views/shared/drawing/size.ts';
+import { MarksContext, useMarks } from '../../../views/shared/subject/marks.ts';
+import { runMarks } from '../../../views/shared/subject/run-marks.ts';
+import type { FigureContent } from './figure-view.ts';
+import { MainPicture, type MainPictureProps } from './MainPicture.tsx';
+import './compared-runs.css';
+
+/** In px: the least width of a run beside another, the least height of a lifeline, and that of a run's headings and outcome. */
+const [NARROWEST, LANE, FRAME] = [200, 20, 60];
+
+const lanesOf = ({
+  protocol: { facts, viewModel },
+  branch,
+  from,
+  to,
+  subject,
+}: ComparedRun): readonly NodeId[] =>
+  activeNodes(
+    branch.moments[0]!.world.setup.cluster.ids,
+    excerptOf({ branch, facts, viewModel }, { from, to }).present,
+    subject,
+    () => subject.messages.length === 0 || subject.observer !== undefined,
+  );
+
+const durationOf = ({ protocol, branch, subject }: ComparedRun): number =>
+  subject.timers.length > 0 ? timedPeriod(protocol, branch, subject).duration : 0;
+
+/** A player that plays the run while `leader` plays another, and otherwise rests at its end. */
+function useFollower(run: ComparedRun, leader: Player, isNeeded: boolean): Player {
+  const follower = useMemo(() => createPlayer(run, run.to), [run]);
+  const speed = useStore(leader.store, (state) => isNeeded && state.playing && state.speed);
+  useLayoutEffect(() => {
+    if (!speed) return undefined;
+    follower.setSpeed(speed);
+    follower.seekIndex(run.from);
+    follower.playOut(schedule(run, 0));
+    return () => follower.seekIndex(run.to);
+  }, [follower, run, speed]);
+  return follower;
+}
+
+interface OneRunProps extends MainPictureProps {
+  readonly run: ComparedRun;
+  /** Gives this run to the figure's player. */
+  readonly onShow: (() => void) | undefined;
+}
+
+function OneRun({ run, onShow, ...picture }: OneRunProps): ReactElement {
+  const { player: leader, main, excerpt, onSelect } = picture;
+  const figureMarks = useMarks();
+  const { hidesHints = false } = figureMarks;
+  const isShown = useStore(leader.store, ({ runs }) => runs[0]!.branch === run.branch);
+  const follower = useFollower(run, leader, !isShown);
+  const isOver = useStore((isShown ? leader : follower).store, ({ index }) => index >= run.to);
+  const marks = useMemo(() => runMarks(run, hidesHints, main === 'sequence'), [run, hidesHints, main]);
+  const { ids } = run.branch.moments[0]!.world.setup.cluster;
+  const lanes = useMemo(() => excerpt?.filter((id) => ids.includes(id)), [excerpt, ids]);
+  const following: Partial<MainPictureProps> = {
+    player: {
+      ...follower,
+      act(action) {
+        onShow?.();
+        return leader.act(action);
+      },
+    },
+    selection: undefined,
+    onSelect(selection) {
+      // The menu looks for its anchor in the player's run.
+      if (selection && onShow) flushSync(onShow);
+      onSelect(selection);
+    },
+  };
+  return (
+    <div className="compared-run" role="group" aria-label={run.title} data-following={!isShown || undefined}>
+      <p className="compared-title">{run.title}</p>
+      <div className="compared-picture" inert={!onShow}>
+        <MarksContext value={marks}>
+          <MainPicture {...picture} {...(!isShown && following)} excerpt={lanes} of={run.title} />
+        </MarksContext>
+      </div>
+      <p className="compared-outcome" aria-live="polite">
+        {isOver && !hidesHints && run.outcomes.join(', ')}
+      </p>
+    </div>
+  );
+}
+
+interface ComparedRunsProps extends MainPictureProps, Pick<FigureContent, 'runChoice'> {
+  readonly comparison: RunComparison;
+}
+
+export function ComparedRuns({ comparison, runChoice, ...picture }: ComparedRunsProps): ReactElement {
+  const { slider } = comparison;
+  const { hidesHints } = useMarks();
+  // An article has no lesson player to keep the slider's place.
+  const [own, setOwn] = useState(0);
+  const { shown = own, onShow = setOwn } = runChoice ?? {};
+  const runs = runsBeside(comparison, shown);
+  const setting = Math.floor(shown / runs.length);
+  const value = slider?.values[setting];
+  const isSequence = picture.main === 'sequence';
+  const lanes = useMemo(() => [...new Set(runs.flatMap(lanesOf))], [runs]);
+  const duration = Math.max(...runs.map(durationOf));
+  const root = useRef<HTMLDivElement>(null);
+  const { width = 0, height = 0 } = useSize(root) ?? {};
+  const isStacked =
+    isSequence && width / runs.length < NARROWEST && height / runs.length >= LANE * lanes.length + FRAME;
+  const [columns, rows] = isStacked ? [1, runs.length] : [runs.length, 1];
+  const assumed = use(AssumedSize) && {
+    width: Math.floor(width / columns),
+    height: Math.floor(height / rows) - (isStacked ? 0.4 : 1) * FRAME - (slider ? 0.6 * FRAME : 0),
+  };
+  const values = [...new Set(slider?.values)].sort((a, b) => a - b);
+  const says = (slider?.label?.includes('{}') ? slider.label : `${slider?.label ?? ''} {}`).replace(
+    '{}',
+    String(value),
+  );
+  return (
+    <div
+      className="compared"
+      style={{
+        gridTemplateRows: `minmax(0, ${isSequence ? `${MAX_GAP * lanes.length + 2 * FRAME}px` : '1fr'})`,
+      }}
+    >
+      <div ref={root} className={isStacked ? 'compared-runs compared-stacked' : 'compared-runs'}>
+        <AssumedSize value={assumed}>
+          {runs.map((run, i) => (
+            <OneRun
+              key={i}
+              {...picture}
+              {...{ run, duration }}
+              excerpt={lanes}
+              compact={runs.length > 1}
+              onShow={runChoice && (() => onShow(setting * runs.length + i))}
+            />
+          ))}
+        </AssumedSize>
+      </div>
+      {slider && (
+        <label className="compared-slider">
+          <span>{says}</span>
+          <input
+            type="range"
+            className="player-only"
+            max={values.length - 1}
+            value={values.indexOf(value!)}
+            aria-valuetext={String(value)}
+            disabled={hidesHints}
+            onChange={({ target }) =>
+              onShow(slider.values.indexOf(values[target.valueAsNumber]!) * runs.length)
+            }
+          />
+        </label>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,92 @@
+/** Draws a player's moment as the network, the sequence diagram or a table, and hands the reader's input to that player. */
+import { type ReactElement, useMemo } from 'react';
+import type { Picture } from '../../../course/lesson/picture.ts';
+import type { Action } from '../../../engine/action.ts';
+import type { Quorum } from '../../../engine/view-model.ts';
+import { isLie, moveOn } from '../../../playback/player/invited-move.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { isReticent } from '../../../views/shared/labels/weakening-note.ts';
+import { useMarks } from '../../../views/shared/subject/marks.ts';
+import { usePlayer, useQuorums } from './hooks.ts';
+import { MainPanel, SequenceFigure } from './lazy-figure-parts.ts';
+import { NetworkFigure } from './NetworkFigure.tsx';
+import { partitionAction } from './partition.ts';
+import type { SequenceFigureProps } from './SequenceFigure.tsx';
+
+export interface MainPictureProps extends SequenceFigureProps {
+  readonly main: Picture;
+  /** The player of the run beside this one. */
+  readonly other: Player | undefined;
+  /** The figure's name. */
+  readonly of: string | undefined;
+  readonly compact: boolean | undefined;
+  readonly locksLinks: boolean | undefined;
+}
+
+/** Pressing the target of an invited move makes that move. Returns what is selected otherwise. */
+export function press(player: Player, pressed: Selection | undefined): Selection | undefined {
+  const invitation = player.invitation?.();
+  const move = pressed && invitation && moveOn(invitation, pressed);
+  if (!move) return pressed;
+  player.finish();
+  if (isLie(move)) return pressed;
+  player.act(move);
+  return undefined;
+}
+
+export function MainPicture({
+  main,
+  other,
+  of,
+  compact,
+  locksLinks,
+  ...picture
+}: MainPictureProps): ReactElement {
+  const { player, selection, pickable, viewpoint, isPresented } = picture;
+  const { facts, viewModel } = player.protocol;
+  const { moment, event } = usePlayer(player);
+  const marks = useMarks();
+  const { subject, hidesQuorums } = marks;
+  const formed = useQuorums(player);
+  const named = useMemo(
+    () =>
+      subject?.quorums.map(({ members, label = 'quorum' }): Quorum => ({
+        members,
+        says: label,
+        decides: true,
+        tone: 'accent',
+      })),
+    [subject],
+  );
+  const quorums =
+    named && (named.length > 0 || isReticent(marks) || hidesQuorums) && subject?.at === moment.index
+      ? named
+      : formed;
+  const act = (action: Action): void => {
+    player.act(action);
+  };
+  const select = (pressed: Selection | undefined): void => {
+    const next = press(player, pressed);
+    // A selected message must not arrive.
+    if (next?.kind === 'message') player.pause();
+    picture.onSelect(next);
+  };
+  if (main === 'sequence') return <SequenceFigure {...picture} onSelect={select} />;
+  const network = (
+    <NetworkFigure
+      {...{ moment, event, facts, viewModel, selection, quorums, pickable, viewpoint, isPresented }}
+      playhead={player.head}
+      onSelect={select}
+      onAct={act}
+      onSeek={(index) => player.seekIndex(index)}
+      onPartition={locksLinks ? undefined : (groups) => act(partitionAction(moment.world, groups))}
+      compact={isPresented === true || (compact === true && viewModel.scenery === 'camp')}
+    />
+  );
+  return main === 'network' ? (
+    network
+  ) : (
+    <MainPanel {...picture} {...{ main, other, of }} onSelect={select} fallback={network} />
+  );
+}

@@ -1,0 +1,44 @@
+/** Finds the move that a `your move` line hands to the reader. */
+import type { Action } from '../../../engine/action.ts';
+import type { Moment } from '../../../simulator/timeline/timeline.ts';
+
+const MOVES = [
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'cut',
+  'heal',
+  'drop',
+  'fire',
+  'command',
+  'turn',
+  'tamper',
+  'forge',
+] as const;
+
+export type Move = Extract<Action, { readonly kind: (typeof MOVES)[number] }>;
+
+/** The animation of a stop waits at moment `from`, and the reader's move takes it to `to`. */
+export interface Invitation {
+  readonly from: number;
+  readonly to: number;
+  /** The same in the second run. */
+  readonly beside?: { readonly from: number; readonly to: number };
+  /** They are of one kind, and any of them stands for all, as in `drop all`. */
+  readonly moves: readonly Move[];
+  /** The author's words; empty for the default. */
+  readonly sentence: string;
+}
+
+/** `moments` are those of one line of actions. The move is how it begins, such as the timeout of an election. */
+export function openingMove(moments: readonly Moment[]): Pick<Invitation, 'to' | 'moves'> | undefined {
+  // A partition first heals the one that it replaces.
+  const own = moments.slice(
+    Number(moments[0]?.action?.kind === 'heal' && moments[1]?.action?.kind === 'cut'),
+  );
+  const kind = MOVES.find((one) => one === own[0]?.action?.kind);
+  const end = own.findIndex(({ action, by }) => by !== 'user' || action!.kind !== kind);
+  const made = end < 0 ? own : own.slice(0, end);
+  return made[0] && { to: made.at(-1)!.index, moves: made.map(({ action }) => action as Move) };
+}
