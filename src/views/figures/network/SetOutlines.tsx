@@ -1,36 +1,22 @@
 /** Draws membership: outlines around voting sets, faded non-members and a key. */
-import { type CSSProperties, type ReactElement, useMemo } from 'react';
-import type { ViewModel } from '../../../engine/view-model.ts';
-import type { World } from '../../../engine/world.ts';
+import type { ReactElement } from 'react';
+import type { PartMove } from '../../shared/arrows/arrangement.ts';
 import { memoByShape } from '../../shared/drawing/memo.ts';
-import { useCompleteViewModel } from '../../shared/drawing/complete-view-model.ts';
-import type { Point } from '../../shared/drawing/geometry.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
-import { type SetOutlinesScene, setOutlinesScene } from './set-outlines.ts';
+import { outlinesInKey, type SetOutlinesScene } from './set-outlines.ts';
 import type { NetworkLayout } from './layout.ts';
 import './set-outlines.css';
 
-/** Suspends until the view model has loaded. */
-export function SetOutlines(props: {
-  readonly world: World;
-  readonly viewModel: ViewModel;
-  readonly layout: NetworkLayout;
-}): ReactElement | null {
-  const { world, layout } = props;
-  const viewModel = useCompleteViewModel(props.viewModel);
-  const scene = useMemo(
-    () => setOutlinesScene(viewModel.membership?.(world), world, layout),
-    [viewModel, world, layout],
-  );
-  return <Drawn scene={scene} layout={layout} />;
-}
+export { setOutlineParts, setOutlinesScene } from './set-outlines.ts';
 
-interface DrawnProps {
+interface Props {
+  /** Without it there is no key. */
+  readonly keyPlace: PartMove | undefined;
   readonly scene: SetOutlinesScene | undefined;
   readonly layout: NetworkLayout;
 }
 
-function DrawnView({ scene, layout }: DrawnProps): ReactElement {
+function SetOutlinesView({ scene, layout, keyPlace }: Props): ReactElement {
   const { width, height } = layout;
   const frame = { width, height, viewBox: `0 0 ${width} ${height}`, 'aria-hidden': true };
   return (
@@ -77,17 +63,17 @@ function DrawnView({ scene, layout }: DrawnProps): ReactElement {
               />
             ))}
           </svg>
-          {scene.others.map(({ node, at, radius, text, says }) => (
-            <span key={node} className="set-outline-other" style={placeOf(at, radius, layout)}>
+          {scene.others.map(({ node, at, text, says }) => (
+            <span key={node} className="set-outline-other" style={{ left: at.x, top: at.y }}>
               <span aria-hidden="true">{text}</span>
               <span className="visually-hidden">{says}</span>
             </span>
           ))}
-          <ul
+          {keyPlace && <ul style={keyPlace}
             className={layout.wide ? 'set-outline-key' : 'set-outline-key set-outline-key-narrow'}
             aria-label="Members"
           >
-            {scene.setOutlines.map(({ key, kind, name, needed }) => (
+            {outlinesInKey(scene, layout).map(({ key, kind, name, needed }) => (
               <li key={key} className={`set-outline-key-${kind}`}>
                 <i aria-hidden="true" /> <b>{name}</b>
                 <span className="set-outline-key-more">: {needed}</span>
@@ -98,7 +84,7 @@ function DrawnView({ scene, layout }: DrawnProps): ReactElement {
                 {words}
               </li>
             ))}
-          </ul>
+          </ul>}
         </>
       )}
     </>
@@ -106,15 +92,4 @@ function DrawnView({ scene, layout }: DrawnProps): ReactElement {
 }
 
 /** Rerenders only when something about it changes. */
-const Drawn = memoByShape(DrawnView, 'scene');
-
-/** The label height in px. */
-const LABEL = 22;
-/** From a node's center to the nearest label position that clears its text, in px. */
-const BELOW_TEXT = 25;
-
-/** Below the node, or beside it at the bottom edge of the figure. The compact layout's flatter label always fits below. */
-const placeOf = (at: Point, radius: number, { height, small }: NetworkLayout): CSSProperties =>
-  small || at.y + radius + 3 + LABEL / 2 <= height
-    ? { left: at.x, top: Math.max(at.y + radius + (small ? 1 : 3), at.y + BELOW_TEXT) }
-    : { left: at.x + radius - 6, top: at.y + radius - LABEL / 2, translate: '0 -50%' };
+export const SetOutlines = memoByShape(SetOutlinesView, 'scene', 'keyPlace');

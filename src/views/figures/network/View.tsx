@@ -1,5 +1,5 @@
 /** The network figure: nodes in a ring or rows, with links and messages. */
-import { type ReactElement, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactElement, useCallback, useMemo, useRef } from 'react';
 import type { ViewModel } from '../../../engine/view-model.ts';
 import type { World } from '../../../engine/world.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
@@ -9,10 +9,11 @@ import { useSize } from '../../shared/drawing/size.ts';
 import { annotationsOf } from '../../shared/arrows/annotations.ts';
 import { Arrows } from '../../shared/arrows/Arrows.tsx';
 import { type PartsOf, useArrangement } from '../../shared/arrows/useArrangement.ts';
-import { estimatedParts } from './estimated-parts.ts';
+import { preload, useLoaded } from '../../shared/drawing/loaded.ts';
+import { nodeParts } from './node-parts.ts';
 import { networkFigure } from './flight-shape.ts';
 import { Background } from './Background.tsx';
-import { type RowOfNodes, type NetworkLayout, networkLayout } from './layout.ts';
+import { type RowOfNodes, networkLayout } from './layout.ts';
 import { NetworkNode } from './NetworkNode.tsx';
 import { networkScene } from './scene.ts';
 import { smallNetwork } from './small.ts';
@@ -30,9 +31,11 @@ const CutGuide = lazyPart(async () => (await import('../../shared/partition/CutG
   isWanted,
 });
 // A run starts without a quorum or a partition.
-const OverlayLabels = lazyPart(async () => (await import('./OverlayLabels.tsx')).OverlayLabels, { isWanted });
+const loadOverlay = () => import('./OverlayLabels.tsx');
+const OverlayLabels = lazyPart(async () => (await preload(loadOverlay)).OverlayLabels, { isWanted });
 // Few protocols change who belongs to the cluster.
-const SetOutlines = lazyPart(async () => (await import('./SetOutlines.tsx')).SetOutlines, { isWanted });
+const loadSets = () => import('./SetOutlines.tsx');
+const SetOutlines = lazyPart(async () => (await preload(loadSets)).SetOutlines, { isWanted });
 
 /** The hit distance for links, in px. */
 const LINK_REACH = 12;
@@ -54,35 +57,9 @@ const cardsAsText = (world: World, viewModel: ViewModel): string =>
     .map(({ id }) => id)
     .join(' ');
 
-/** Lays nodes out in rows. */
-type LayRows = (
-  width: number,
-  height: number,
-  rows: readonly RowOfNodes[],
-  compact: boolean,
-) => NetworkLayout;
-
-/** Cached after the first load. */
-let layRowsOnce: LayRows | undefined;
-
-/** Loads the row layout, which is separate because most protocols use a ring. */
-export const loadRowsLayout = async (): Promise<LayRows> =>
-  (layRowsOnce = (await import('./rows.ts')).rowsLayout);
-
-function useRowsLayout(isNeeded: boolean): LayRows | undefined {
-  const [layRows, setLayRows] = useState(() => layRowsOnce);
-  useEffect(() => {
-    if (!isNeeded || layRows) return;
-    let isHere = true;
-    void loadRowsLayout().then((rowsLayout) => {
-      if (isHere) setLayRows(() => rowsLayout);
-    });
-    return () => {
-      isHere = false;
-    };
-  }, [isNeeded, layRows]);
-  return layRows;
-}
+// Most protocols use a ring.
+const loadRows = () => import('./rows.ts');
+export const loadRowsLayout = (): Promise<unknown> => preload(loadRows);
 
 /** In px. A narrower figure, such as one of two on a phone, has no room for captions. */
 const NARROWEST = 300;
@@ -100,7 +77,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
   // Strings serve as stable memo keys for the layout.
   const rows = rowsAsText(world, viewModel);
   const cards = cardsAsText(world, viewModel);
-  const layRows = useRowsLayout(rows !== undefined);
+  const layRows = useLoaded(rows === undefined ? undefined : loadRows)?.rowsLayout;
   const layout = useMemo(() => {
     if (!size || size.width <= 0 || size.height <= 0) return undefined;
     return rows === undefined
@@ -123,9 +100,25 @@ export function NetworkView(props: NetworkProps): ReactElement {
       ),
     [marks, moment.index, viewModel, layout, scene],
   );
+  const overlay = useLoaded(loadOverlay);
+  const sets = useLoaded(viewModel.lazy && loadSets);
+  const lazyModel = useLoaded(viewModel.lazy?.load);
+  const members = useMemo(
+    () => layout && sets?.setOutlinesScene({ ...viewModel, ...lazyModel }.membership?.(world), world, layout),
+    [sets, viewModel, lazyModel, world, layout],
+  );
+  const canHeal = (!props.compact || marks.invited?.heals === true) && onPartition !== undefined;
   const partsOf = useCallback<PartsOf>(
-    () => layout && scene && estimatedParts(layout, scene),
-    [layout, scene],
+    (fonts, time) => {
+      if (!layout || !scene) return undefined;
+      const labels = overlay?.overlayParts(scene, layout, fonts, canHeal);
+      const ofSets = members && sets?.setOutlineParts(members, layout, fonts);
+      const movable = [...(ofSets && !props.compact ? ofSets.movable : []), ...(labels?.movable ?? [])];
+      if (time === undefined && movable.length === 0) return undefined;
+      const { nodes, texts } = nodeParts(scene.nodeShapes, layout, fonts, Boolean(members?.setOutlines.length));
+      return { ...labels, frame: layout, nodes, texts: [...texts, ...(ofSets?.texts ?? [])], movable };
+    },
+    [layout, scene, overlay, sets, members, canHeal, props.compact],
   );
   const { resting, moves } = useArrangement(root, partsOf, annotations, playhead);
   const changed = marks.subject?.at === moment.index ? marks.subject.changed : [];
@@ -164,7 +157,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
           />
           {marks.invited?.groups && <CutGuide groups={marks.invited.groups} figure={layout} />}
           <Strokes root={root} onPartition={onPartition} onPress={pressGround} />
-          {viewModel.lazy && <SetOutlines world={world} viewModel={viewModel} layout={layout} />}
+          {viewModel.lazy && <SetOutlines scene={members} keyPlace={moves.members} layout={layout} />}
           {scene.nodeShapes.map((nodeShape) => (
             <NetworkNode
               key={nodeShape.id}
@@ -180,13 +173,8 @@ export function NetworkView(props: NetworkProps): ReactElement {
               onNavigate={walk}
             />
           ))}
-          <OverlayLabels
-            scene={scene}
-            moves={moves}
-            layout={layout}
-            {...((!props.compact || marks.invited?.heals) && onPartition && { onHeal: heal })}
-          />
-          <Arrows
+          <OverlayLabels loops={scene.loops} moves={moves} layout={layout} onHeal={heal} />
+<Arrows
             {...{ resting, playhead, selection, pressMessage, dropMessage }}
             annotations={annotations}
             width={layout.width}

@@ -1,7 +1,7 @@
 /** Computes the outlines (loops) around quorums. */
 import type { Quorum } from '../../../engine/view-model.ts';
 import type { NodeId } from '../../../engine/world.ts';
-import { circlePoints, convexHull, pathThrough, type Point } from '../../shared/drawing/geometry.ts';
+import { centroid, circlePoints, convexHull, pathThrough, type Point } from '../../shared/drawing/geometry.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
 import { cutOut } from './cut-out.ts';
 import type { NetworkLayout } from './layout.ts';
@@ -18,6 +18,8 @@ export interface LoopShape {
   readonly tone: LoopTone;
   /** An earlier loop has the same tone, so this one is told apart by its line. */
   readonly isDashed: boolean;
+  /** It is one of two quorums that the figure compares. Each has its own tint, and keeps its label. */
+  readonly isPaired: boolean;
   readonly says: string;
   readonly wordsAt: Point;
   /** The text anchor for a plain label below the outline; undefined for a centered box. */
@@ -38,8 +40,8 @@ const TIGHT_STEP = 4;
 export const toneOf = ({ decides, tone }: Quorum): LoopTone => tone ?? (decides ? 'ok' : 'pending');
 
 /** The classes that give a loop, and its sample in the legend, their color and line. */
-export const loopClasses = ({ tone, written, isDashed }: LoopShape): string =>
-  `loop-${tone}${written ? ' loop-dotted' : ''}${isDashed ? ' loop-dashed' : ''}`;
+export const loopClasses = ({ tone, written, isDashed, isPaired }: LoopShape): string =>
+  `loop-${tone}${isPaired ? ' loop-paired' : written ? ' loop-dotted' : ''}${isDashed ? ' loop-dashed' : ''}`;
 
 /** How high the labels of quorums are, one under the other, px. */
 const heightOf = (quorums: readonly Quorum[]): number =>
@@ -98,6 +100,7 @@ export function outlineOf(
 export function loopsOf(quorums: readonly Quorum[], layout: NetworkLayout): readonly LoopShape[] {
   const inRows = layout.rows?.loops(quorums);
   const isTight = layout.small && quorums.length > 1;
+  const isPaired = quorums.length === 2 && quorums.every(({ tone }) => tone === 'accent');
   return quorums.map((quorum, i) => {
     const shape = {
       key: `${quorum.says} ${quorum.members.join('')}`,
@@ -105,22 +108,24 @@ export function loopsOf(quorums: readonly Quorum[], layout: NetworkLayout): read
       decides: quorum.decides,
       tone: toneOf(quorum),
       isDashed: quorums.slice(0, i).some((other) => toneOf(other) === toneOf(quorum)),
+      isPaired,
       says: quorum.says,
     };
     const inRow = inRows?.[i];
     if (inRow) return { ...shape, ...inRow };
     const { center } = layout;
-    // Conflicting quorums are labeled at a member that tells them apart.
-    const own = quorum.members.find((id) =>
+    // Paired and conflicting quorums are labeled at the members that tell them apart.
+    const own = quorum.members.filter((id) =>
       quorums.every((other) => other === quorum || !other.members.includes(id)),
     );
-    const apart = quorum.tone === 'bad' && quorums.length > 1 ? layout.places.get(own ?? '')?.at : undefined;
+    const ownPlaces = own.flatMap((id) => layout.places.get(id)?.at ?? []);
+    const isApart = ownPlaces.length > 0 && (isPaired || (quorum.tone === 'bad' && quorums.length > 1));
     return {
       ...shape,
       path: outlineOf(quorum.members, layout, isTight ? TIGHT_PADDING + i * TIGHT_STEP : PADDING + i * STEP)
         .map((boundary) => pathWithin(boundary, layout))
         .join(''),
-      wordsAt: apart ?? {
+      wordsAt: isApart ? centroid(ownPlaces) : {
         x: center.x,
         y: center.y + heightOf(quorums.slice(0, i)) - (heightOf(quorums) - heightOf([quorum])) / 2,
       },
@@ -128,7 +133,3 @@ export function loopsOf(quorums: readonly Quorum[], layout: NetworkLayout): read
     };
   });
 }
-
-/** The width at which an outline's label wraps, in px. */
-export const wordsRoom = ({ written }: LoopShape, { width }: NetworkLayout): number =>
-  written ? width - 16 : Math.min(250, width * 0.4);

@@ -5,7 +5,8 @@ import { distance, distanceToSegment } from '../../shared/drawing/geometry.ts';
 import { emptyWorld } from '../../../../tools/testing/empty-world.ts';
 import { keyframesAlong } from '../../shared/arrows/Arrow.tsx';
 import { wordings } from '../../shared/arrows/arrow-shape.ts';
-import { footprintsOf, restingArrows, restingLabels } from '../../shared/arrows/resting.ts';
+import { labelsOf } from '../../shared/arrows/labels.ts';
+import { footprintsOf, restingArrows } from '../../shared/arrows/resting.ts';
 import { NO_MARKS } from '../../shared/subject/marks.ts';
 import { ringLayout, networkLayout } from './layout.ts';
 import { networkScene } from './scene.ts';
@@ -197,10 +198,9 @@ describe('messages', () => {
     expect(wordings(arrowsOf(everyPair.slice(0, 6)), NO_MARKS).flat()).toHaveLength(6);
     expect(wordings(arrowsOf(everyPair), NO_MARKS)).toEqual([]);
     const marks = { ...NO_MARKS, stop: { from: 0, to: 1 }, nodes: new Set(['S3', 'S4']) };
-    const groups = wordings(arrowsOf(everyPair), marks);
-    const room = { frame: layout, taken: [], sizeOf: () => ({ width: 60, height: 18 }) };
-    const labels = restingLabels(groups, restingArrows(arrowsOf(everyPair), 20, []), room, false);
-    expect([...labels.keys()]).toEqual([message('S3', 'S4').id]);
+    const arrows = arrowsOf(everyPair);
+    const labels = labelsOf({ arrows, trails: [], notes: [] }, restingArrows(arrows, 20, []), marks, { frame: layout, taken: [] }, 12);
+    expect(labels.map(({ id }) => id)).toEqual([message('S3', 'S4').id]);
   });
   it.each([10, 20, 30])(
     'rest on their links without touching, when all servers send at once (t = %i)',

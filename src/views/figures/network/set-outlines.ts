@@ -1,7 +1,10 @@
 /** Computes a dashed outline around each voting set. */
 import type { Membership } from '../../../engine/view-model.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
-import type { Disc } from '../../shared/drawing/geometry.ts';
+import type { PartFootprints } from '../../shared/arrows/arrangement.ts';
+import type { FontSizes } from '../../shared/drawing/font-sizes.ts';
+import { textWidth, wrappedText } from '../../shared/drawing/text-width.ts';
+import type { Disc, Point } from '../../shared/drawing/geometry.ts';
 import { shortened } from '../../shared/labels/abbreviate.ts';
 import { othersInWords, type SetShape, setsInWords } from '../../shared/labels/membership.ts';
 import type { NetworkLayout } from './layout.ts';
@@ -13,7 +16,9 @@ export interface SetOutlineShape extends SetShape {
 }
 
 /** A node whose configuration differs from the leader's. */
-export interface DifferingNodeShape extends Disc {
+export interface DifferingNodeShape {
+  /** The center of its label. */
+  readonly at: Point;
   readonly node: NodeId;
   /** Its configuration, abbreviated if necessary. */
   readonly text: string;
@@ -38,6 +43,17 @@ const APART = 7;
 const EDGES_APART = 4;
 /** More outlines than this cannot be told apart. */
 const MAX_HULLS = 3;
+
+/** The height of a node's label, and the nearest that it may be to the node's center, in px. */
+const [LABEL, BELOW_TEXT] = [22, 25];
+/** The width of a sample of a line in the key, in px. */
+const SAMPLE = 30;
+
+/** Below the node, or beside it at the bottom edge of the figure. The compact layout's flatter label always fits below. */
+const labelPlace = ({ at, radius }: Disc, text: string, { height, small }: NetworkLayout): Point =>
+  small || at.y + radius + 3 + LABEL / 2 <= height
+    ? { x: at.x, y: at.y + Math.max(radius + (small ? 1 : 3), BELOW_TEXT) }
+    : { x: at.x + radius + textWidth(text, 'mono', 12) / 2, y: at.y + radius - LABEL / 2 };
 
 /** Undefined if all nodes agree that every node is a voter. */
 export function setOutlinesScene(
@@ -68,14 +84,37 @@ export function setOutlinesScene(
     others: others.flatMap(({ node, sets: own }) =>
       discOf(node).map((disc) => {
         const text = own.map((set) => set.join(' ')).join(' + ');
-        return {
-          ...disc,
-          node,
-          text: `${layout.small ? '' : 'uses '}${layout.tight && own.length > 1 ? 'joint' : shortened(text)}`,
+        const label = `${layout.small ? '' : 'uses '}${layout.tight && own.length > 1 ? 'joint' : shortened(text)}`;
+return {
+node, text: label, at: labelPlace(disc, label, layout),
           says: `${node} uses configuration ${text}`,
         };
       }),
     ),
     words: othersInWords(membership),
+  };
+}
+
+export const outlinesInKey = ({ setOutlines }: SetOutlinesScene, { small }: NetworkLayout): readonly SetOutlineShape[] =>
+  setOutlines.filter(({ kind }) => !small || kind !== 'other');
+
+/** The room that the nodes' labels and the key take. */
+export function setOutlineParts(scene: SetOutlinesScene, layout: NetworkLayout, { smallest }: FontSizes): Pick<PartFootprints, 'texts' | 'movable'> {
+  const { wide, small } = layout;
+  const item = (text: string, indent: number): ReturnType<typeof wrappedText> =>
+    wrappedText(text, 19.5 * smallest, (line) => textWidth(line, 'sans-measured', smallest) + (text.startsWith(line) ? indent : 0));
+  const items = [
+    ...outlinesInKey(scene, layout).map(({ name, needed }) => item(wide ? `${name}: ${needed}` : name, SAMPLE)),
+    ...(wide ? scene.words : []).map((words) => item(words, 0)),
+  ];
+  const width = Math.ceil(Math.max(0, ...items.map((one) => one.width))) + 2;
+  const height = items.reduce((sum, { lines }) => sum + 1.3 * smallest * lines, 0);
+  return {
+    texts: scene.others.map(({ at, text }) => ({
+      ...at,
+      width: textWidth(text, 'mono', smallest, -0.03) + (small ? 6 : 14),
+      height: small ? smallest + 3 : 1.25 * smallest + 7,
+    })),
+    movable: [{ key: 'members', x: wide ? layout.width - 8 - width / 2 : 8 + width / 2, y: 4 + height / 2, width, height, style: {} }],
   };
 }

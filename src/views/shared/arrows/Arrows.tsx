@@ -10,7 +10,7 @@ import type { Annotations } from './annotations.ts';
 import { Arrow } from './Arrow.tsx';
 import { type ArrowShape, wordings } from './arrow-shape.ts';
 import type { RestingFigure } from './arrangement.ts';
-import { BESIDE } from './resting.ts';
+import { BESIDE } from './labels.ts';
 import { Trails } from './Trails.tsx';
 import './arrows.css';
 
@@ -28,9 +28,9 @@ const PX_PER_CHARACTER = 20;
 
 /** The lines from arrows to labels that had no room beside them. */
 function leadersOf({ arrows, labels }: RestingFigure): string {
-  return Object.entries(labels)
-    .map(([id, { x, y, width, height }]) => {
-      const { at } = arrows[Number(id)]!;
+  return labels.filter(({ fontSize }) => !fontSize)
+    .map(({ id, x, y, width, height }) => {
+      const { at } = arrows.get(Number(id))!;
       const edge = {
         x: clamp(at.x, x - width / 2, x + width / 2),
         y: clamp(at.y, y - height / 2, y + height / 2),
@@ -68,7 +68,7 @@ export function Arrows({
     ? []
     : wordings(arrows, marks).map((group) => group.reduce((a, b) => (b.endsAt > a.endsAt ? b : a)));
   const labelOf = (arrow: ArrowShape) => {
-    const placed = resting?.labels[arrow.id];
+    const placed = resting?.labels.find(({ id }) => id === arrow.id);
     if (placed) return { text: placed.text, at: { x: placed.x, y: placed.y } };
     const isShort = arrow.shape === 'heartbeat' || arrow.label.length * PX_PER_CHARACTER > width;
     return riders.includes(arrow) ? { text: isShort ? arrow.glyph : arrow.label } : undefined;
@@ -78,7 +78,7 @@ export function Arrows({
       <Trails
         {...annotations}
         trails={resting?.trails ?? annotations.trails}
-        labels={resting?.annotations ?? []}
+        labels={resting?.labels.filter(({ fontSize }) => fontSize) ?? []}
       />
       {resting && (
         <svg className="arrow-leaders" aria-hidden="true">
@@ -90,7 +90,7 @@ export function Arrows({
           key={arrow.id}
           arrow={arrow}
           playhead={playhead}
-          rest={resting?.arrows[arrow.id]}
+          rest={resting?.arrows.get(arrow.id)}
           label={labelOf(arrow)}
           side={sideOf(arrow, width)}
           selected={selection?.kind === 'message' && selection.id === arrow.id}

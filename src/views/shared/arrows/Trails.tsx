@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { hueStyle } from '../drawing/epoch.ts';
 import { pathThrough } from '../drawing/geometry.ts';
 import { lengthOf, poseAt, subpath } from '../drawing/path.ts';
-import type { AnnotationLabel } from './annotation-labels.ts';
+import type { Label } from './labels.ts';
 import type { Annotations, ArrowTrail } from './annotations.ts';
 import { arrowhead, cross } from './arrow-paths.ts';
 
@@ -37,7 +37,7 @@ export function Trails({
   trails,
   notes,
   labels,
-}: Annotations & { readonly labels: readonly AnnotationLabel[] }): ReactElement | null {
+}: Annotations & { readonly labels: readonly Label[] }): ReactElement | null {
   if (trails.length + notes.length === 0) return null;
   const says = [
     ...trails.filter(({ state }) => state !== 'in flight').map((trail) => trail.says),
@@ -54,9 +54,9 @@ export function Trails({
           d={labels.map((label) => (label.anchor ? pathThrough([label, label.anchor]) : '')).join('')}
         />
       </svg>
-      {labels.map(({ key, text, x, y, fontSize, hue }) => (
+      {labels.map(({ id, text, x, y, fontSize, hue }) => (
         <span
-          key={key}
+          key={`${typeof id} ${id}`}
           className={hue ? 'trail-label' : 'trail-label trail-note'}
           style={{ left: x, top: y, fontSize, ...(hue && hueStyle(hue)) }}
           aria-hidden="true"

@@ -1,28 +1,21 @@
-/** Finds room for the arrows and labels of a paused figure. */
-import type { Marks } from '../subject/marks.ts';
+/** Finds room for a figure's movable parts, and while it is paused for its arrows and labels. */
+import type { CSSProperties } from 'react';
+import type { Point } from '../drawing/geometry.ts';
 import type { Size } from '../drawing/size.ts';
-import { textWidth } from '../drawing/text-width.ts';
-import {
-  type AnnotationLabel,
-  annotationLabels,
-  clearOfTexts,
-  trailFootprints,
-} from './annotation-labels.ts';
+import type { Marks } from '../subject/marks.ts';
 import type { Annotations, ArrowTrail } from './annotations.ts';
-import { type ArrowShape, FEW, wordings } from './arrow-shape.ts';
-import { type Footprint, nearestFree, overlaps } from './placement.ts';
-import {
-  footprintsOf,
-  type RestingArrow,
-  restingArrows,
-  type RestingLabel,
-  restingLabels,
-} from './resting.ts';
+import { type Label, labelsOf } from './labels.ts';
+import { type Footprint, overlaps, place } from './placement.ts';
+import { clearOfTexts, endedFootprints, footprintsOf, type RestingArrow, restingArrows } from './resting.ts';
 
 export interface MovablePart extends Footprint {
   readonly key: string;
   /** It is hidden if it has no room. */
   readonly isOptional?: boolean;
+  /** Other centers that suit it, the best first. */
+  readonly elsewhere?: readonly Point[];
+  /** With a style, the part is drawn in exactly its box. Without one, it is only shifted from where it is. */
+  readonly style?: CSSProperties;
 }
 
 /** The room that a figure's parts take, in px. */
@@ -39,10 +32,7 @@ export interface PartFootprints {
 }
 
 /** The style that takes a movable part out of the way. */
-export interface PartMove {
-  readonly translate: string;
-  readonly visibility?: 'hidden';
-}
+export type PartMove = CSSProperties;
 
 export interface ArrangedFigure {
   /** Undefined while the figure plays. */
@@ -51,88 +41,64 @@ export interface ArrangedFigure {
   readonly moves: Readonly<Record<string, PartMove>>;
 }
 
-/** By message id. */
 export interface RestingFigure {
-  readonly arrows: Readonly<Record<number, RestingArrow>>;
-  readonly labels: Readonly<Record<number, RestingLabel>>;
+  /** By message id. */
+  readonly arrows: ReadonlyMap<number, RestingArrow>;
   readonly trails: readonly ArrowTrail[];
-  readonly annotations: readonly AnnotationLabel[];
+  readonly labels: readonly Label[];
 }
 
-/** A label's padding and borders in px. */
-const LABEL_FRAME = { width: 12, height: 6 };
+/** A part moves this many px before it tries its next center. */
+const RELOCATION = 12;
 
 const shaftsOf = (placed: ReadonlyMap<number, RestingArrow>): readonly Footprint[] =>
   [...placed.values()].filter(({ count }) => count > 0).flatMap(footprintsOf);
 
-const endedFootprints = (trails: readonly ArrowTrail[]): readonly Footprint[] =>
-  trailFootprints(trails.filter(({ state }) => state !== 'in flight'));
+function moveOf({ x, y, width, height, style }: MovablePart, to: Point): PartMove {
+  const from = style ? { x: width / 2, y: height / 2 } : { x, y };
+  const translate = `${Math.round(to.x - from.x)}px ${Math.round(to.y - from.y)}px`;
+  return { translate, ...(style && { inset: '0 auto auto 0', width, minHeight: height, ...style }) };
+}
 
+/** `time` is undefined while the figure plays. `em` is the size of its smallest text. */
 export function arrangeFigure(
   parts: PartFootprints,
   annotations: Annotations,
   marks: Marks,
-  time: number,
+  time: number | undefined,
   em: number,
 ): ArrangedFigure {
   const { frame, spared = [] } = parts;
-  const { arrows, trails } = annotations;
   const texts = [...parts.texts];
-  const fixed = [...texts, ...parts.nodes];
-  const cleared = trails.map((trail) => clearOfTexts(trail, texts));
-  const lines = endedFootprints(cleared);
+  const room = { frame, taken: [...texts, ...parts.nodes] };
+  const trails = annotations.trails.map((trail) => clearOfTexts(trail, texts));
+  const lines = endedFootprints(trails);
+  const restAmong = (boxes: readonly Footprint[]): RestingFigure['arrows'] =>
+    time === undefined ? new Map() : restingArrows(annotations.arrows, time, boxes);
   const moves: Record<string, PartMove> = {};
-  let resting = restingArrows(arrows, time, texts);
-  for (const box of parts.movable) {
-    const taken = [...fixed, ...shaftsOf(resting)];
-    const free =
-      (lines.length > 0 ? nearestFree(box, [...taken, ...spared, ...lines], frame, box.width) : undefined) ??
-      nearestFree(box, [...taken, ...spared], frame) ??
-      nearestFree(box, taken, frame);
-    const { x = 0, y = 0 } = free ?? nearestFree(box, fixed, frame) ?? {};
-    const placed = { ...box, x: box.x + x, y: box.y + y };
+  let arrows = restAmong(texts);
+  let shafts = shaftsOf(arrows);
+  for (const part of parts.movable) {
+    const candidates = [part, ...(part.elsewhere ?? [])].map(({ x, y }, i) => ({ x, y, width: part.width, height: part.height, cost: i * RELOCATION }));
+    const box =
+      place({ frame, taken: [...room.taken] }, [
+        { candidates, reach: part.width, avoided: [...shafts, ...spared, ...lines] },
+        ...[[...shafts, ...spared], shafts, []].map((avoided) => ({ candidates, reach: Infinity, avoided })),
+      ]) ?? part;
+    const isCovered = (other: Footprint): boolean => overlaps(other, box);
+    moves[part.key] = moveOf(part, box);
     // Without room between the arrows, they give way. If one cannot, an optional part is left out.
-    const yielded = free ? resting : restingArrows(arrows, time, [...texts, placed]);
-    const isLeftOut = !free && box.isOptional && shaftsOf(yielded).some((shaft) => overlaps(shaft, placed));
-    moves[box.key] = { translate: `${x}px ${y}px`, ...(isLeftOut && { visibility: 'hidden' }) };
-    if (isLeftOut) continue;
-    resting = yielded;
-    fixed.push(placed);
-    texts.push(placed);
+    const yielded = shafts.some(isCovered) ? restAmong([...texts, box]) : arrows;
+    const yieldedShafts = yielded === arrows ? shafts : shaftsOf(yielded);
+    if (part.isOptional && [...yieldedShafts, ...texts].some(isCovered)) {
+      moves[part.key]!.visibility = 'hidden';
+      continue;
+    }
+    [arrows, shafts] = [yielded, yieldedShafts];
+    room.taken.push(box);
+    texts.push(box);
   }
-  const groups = wordings(arrows, marks);
-  return {
-    moves,
-    resting: labelled({ ...annotations, trails: cleared }, groups, resting, { frame, fixed, em }),
-  };
-}
-
-const lettersIn = (labels: ReadonlyMap<number, RestingLabel>): number =>
-  [...labels.values()].reduce((sum, { text }) => sum + text.length, 0);
-
-function labelled(
-  annotations: Annotations,
-  groups: readonly (readonly ArrowShape[])[],
-  resting: ReadonlyMap<number, RestingArrow>,
-  { frame, fixed, em }: { readonly frame: Size; readonly fixed: readonly Footprint[]; readonly em: number },
-): RestingFigure {
-  const shafts = shaftsOf(resting);
-  const sizeOf = (text: string) => ({
-    width: Math.ceil(textWidth(text, 'mono', em)) + LABEL_FRAME.width,
-    height: Math.ceil(em) + LABEL_FRAME.height,
-  });
-  const lines = endedFootprints(annotations.trails);
-  const repeats = annotations.arrows.length <= FEW && lines.length === 0;
-  // A message in flight can be pressed, so its whole label matters more than a clear view of the trails.
-  const [labels] = (lines.length > 0 ? [lines, []] : [[]])
-    .map((avoided) =>
-      restingLabels(groups, resting, { frame, taken: [...fixed, ...shafts, ...avoided], sizeOf }, repeats),
-    )
-    .sort((a, b) => lettersIn(b) - lettersIn(a)) as [ReadonlyMap<number, RestingLabel>];
-  return {
-    arrows: Object.fromEntries(resting),
-    labels: Object.fromEntries(labels),
-    trails: annotations.trails,
-    annotations: annotationLabels(annotations, frame, [...fixed, ...shafts, ...labels.values()], em),
-  };
+  if (time === undefined) return { moves };
+  room.taken.push(...shafts);
+  return { moves, resting: { arrows, trails, labels: labelsOf({ ...annotations, trails }, arrows, marks, room, em) } };
 }

@@ -1,4 +1,4 @@
-/** Finds the nearest free place for a label. All lengths are px. */
+/** Finds a free place for a label, in any figure. All lengths are px. */
 import type { Point } from '../drawing/geometry.ts';
 import type { Size } from '../drawing/size.ts';
 
@@ -55,4 +55,54 @@ export function nearestFree(
     }
   }
   return best;
+}
+
+/** A place that a label could take. */
+export interface Candidate extends Footprint {
+  /** How much worse it is than the ideal place. Each px that it is moved adds 1. */
+  readonly cost?: number;
+}
+
+/** One way to place a label. Its candidates may carry whatever the caller needs to draw them. */
+export interface Attempt<C extends Candidate> {
+  /** The cheapest first. */
+  readonly candidates: Iterable<C>;
+  /** How far a candidate may move to a free place inside the frame. Without it, it stays as it is. */
+  readonly reach?: number;
+  /** Obstacles for this attempt only. */
+  readonly avoided?: readonly Footprint[];
+  /** What a free place costs in addition; `Infinity` rules it out. */
+  readonly penalty?: (box: Footprint) => number;
+}
+
+/** A figure, and what must stay uncovered in it so far. */
+export interface Room {
+  readonly frame: Size;
+  readonly taken: Footprint[];
+  /** A further condition, which may be slow, because only the best place so far is tested. */
+  readonly allows?: (box: Footprint) => boolean;
+}
+
+/** Takes the cheapest free place of the first attempt that has one. */
+export function place<C extends Candidate>({ frame, taken, allows }: Room, attempts: readonly Attempt<C>[]): C | undefined {
+  for (const { candidates, reach, avoided, penalty } of attempts) {
+    const obstacles = avoided ? [...taken, ...avoided] : taken;
+    let best: C | undefined;
+    let least = Infinity;
+    for (const candidate of candidates) {
+      const { x, y, cost = 0 } = candidate;
+      if (cost >= least) break;
+      const by = reach
+        ? nearestFree(candidate, obstacles, frame, Math.min(reach, least - cost))
+        : !obstacles.some((other) => overlaps(candidate, other)) && { x: 0, y: 0 };
+      if (!by) continue;
+      const box = { ...candidate, x: x + by.x, y: y + by.y };
+      const total = cost + Math.hypot(by.x, by.y) + (penalty?.(box) ?? 0);
+      if (total < least && allows?.(box) !== false) [best, least] = [box, total];
+    }
+    if (!best) continue;
+    taken.push(best);
+    return best;
+  }
+  return undefined;
 }

@@ -1,10 +1,10 @@
-/** Where arrows and their labels stand while the figure is paused. Lengths are in px. */
+/** Where arrows stand and trails end while the figure is paused. Lengths are in px. */
 import { clamp } from '../../ui/clamp.ts';
 import { crossing, distance, distanceToSegment, moved, type Point } from '../drawing/geometry.ts';
-import { lengthOf, type Pose, poseAt } from '../drawing/path.ts';
-import type { Size } from '../drawing/size.ts';
+import { lengthOf, type Pose, poseAt, subpath } from '../drawing/path.ts';
+import type { ArrowTrail } from './annotations.ts';
 import { type ArrowShape, SHORTEST } from './arrow-shape.ts';
-import { type Footprint, nearestFree, overlaps } from './placement.ts';
+import { type Footprint, overlaps } from './placement.ts';
 
 export interface RestingArrow extends Pose {
   /** How many messages it stands for. The others are at the same place, with a count of 0. */
@@ -12,10 +12,6 @@ export interface RestingArrow extends Pose {
   /** It is shortened if that keeps it off the others. */
   readonly length: number;
   readonly ends: readonly [tail: Point, tip: Point];
-}
-
-export interface RestingLabel extends Footprint {
-  readonly text: string;
 }
 
 /** Between the shafts of two arrows, and around an arrow for text. */
@@ -31,7 +27,7 @@ const QUEUE = 3;
 /** An arrow prefers to rest this far from the ends of its way, where links converge. */
 const MARGIN = 24;
 
-const rightOf = ({ x, y }: Point): Point => ({ x: -y, y: x });
+export const rightOf = ({ x, y }: Point): Point => ({ x: -y, y: x });
 
 /** Small boxes that cover an arrow, because one box around a diagonal would be mostly empty. */
 export function footprintsOf({ ends: [tail], heading, length }: RestingArrow): readonly Footprint[] {
@@ -130,76 +126,31 @@ export function restingArrows(
   return resting;
 }
 
-/** How far a label may be from its place beside the arrow: without a line to the arrow, and with one. */
-export const BESIDE = 10;
-const WITH_LINE = 70;
+/** The distance between the boxes that cover a trail, and their side. */
+const [PITCH, THICKNESS] = [14, 8];
 
-/** The distance from an arrow's middle, to its right, at which a box just clears it. */
-const clearanceOf = (heading: Point, { width, height }: Size): number =>
-  HALF_WIDTH + 2 + (Math.abs(heading.y) * width + Math.abs(heading.x) * height) / 2;
+export const trailFootprints = (trails: readonly ArrowTrail[]): readonly Footprint[] =>
+  trails.flatMap(({ path }) => {
+    const whole = lengthOf(path);
+    return Array.from({ length: Math.ceil(whole / PITCH) }, (_, i) => ({
+      ...poseAt(path, whole - i * PITCH).at,
+      width: THICKNESS,
+      height: THICKNESS,
+    }));
+  });
 
-/** What labels need to know about the figure. */
-export interface LabelRoom {
-  readonly frame: Size;
-  readonly taken: readonly Footprint[];
-  readonly sizeOf: (text: string) => Size;
-}
-
-/**
- * One label for each wording, shortened if it must be. With `repeats`, the other arrows of that wording get it too where
- * there is room right beside them. An arrow that stands for several messages gets their count, if there is room.
- */
-export function restingLabels(
-  wordings: readonly (readonly ArrowShape[])[],
-  resting: ReadonlyMap<number, RestingArrow>,
-  { frame, sizeOf, ...room }: LabelRoom,
-  repeats: boolean,
-): ReadonlyMap<number, RestingLabel> {
-  const taken = [...room.taken];
-  const labels = new Map<number, RestingLabel>();
-  const place = ({ id }: Pick<ArrowShape, 'id'>, text: string, reach: number): boolean => {
-    if (labels.has(id)) return false;
-    const { at, heading } = resting.get(id)!;
-    const size = sizeOf(text);
-    const [best] = [1, -1]
-      .flatMap((side) => {
-        const box = { ...size, ...moved(at, rightOf(heading), side * clearanceOf(heading, size)) };
-        const by = nearestFree(box, taken, frame, reach);
-        return by ? { ...box, x: box.x + by.x, y: box.y + by.y, text, cost: Math.hypot(by.x, by.y) } : [];
-      })
-      .sort((a, b) => a.cost - b.cost);
-    if (!best) return false;
-    taken.push(best);
-    labels.set(id, best);
-    return true;
+/** Ends a trail before any text that would hide its head or its cross, if that leaves most of it. */
+export function clearOfTexts(trail: ArrowTrail, texts: readonly Footprint[]): ArrowTrail {
+  const whole = lengthOf(trail.path);
+  const isHidden = (at: number): boolean => {
+    const box = { ...poseAt(trail.path, at).at, width: THICKNESS, height: THICKNESS };
+    return texts.some((text) => overlaps(box, text));
   };
-  // A message that differs from the rest says the most, so it gets room first.
-  const groups = wordings.toSorted((a, b) => a.length - b.length);
-  const label = (isShort: boolean): readonly (string | undefined)[] =>
-    groups.map((group) => {
-      const { label: whole, glyph, shape, isWorded } = group[0]!;
-      const texts = isShort || (shape === 'heartbeat' && !isWorded) ? [glyph] : [whole, glyph];
-      const reaches = isShort ? [BESIDE, WITH_LINE, Infinity] : [BESIDE, WITH_LINE];
-      return texts.find((text) => reaches.some((reach) => group.some((one) => place(one, text, reach))));
-    });
-  let shown = label(false);
-  // One long label must not take the room of several short ones.
-  if (shown.includes(undefined)) {
-    taken.length = room.taken.length;
-    labels.clear();
-    shown = label(true);
-  }
-  for (const [i, group] of repeats ? groups.entries() : [])
-    for (const one of group) {
-      const text = shown[i];
-      if (text !== undefined && one.shape !== 'heartbeat' && resting.get(one.id)!.count > 0)
-        place(one, text, 2 * BESIDE);
-    }
-  for (const [id, { count, at }] of resting) {
-    // If the arrow already has a label, one of the messages that it stands for carries the count.
-    const members =
-      count > 1 ? [id, ...[...resting].filter(([, other]) => other.at === at).map(([other]) => other)] : [];
-    members.some((member) => place({ id: member }, `×${count}`, BESIDE));
-  }
-  return labels;
+  for (let end = whole; end > whole / 2; end -= THICKNESS / 2)
+    if (!isHidden(end) && !isHidden(end - THICKNESS))
+      return end === whole ? trail : { ...trail, path: subpath(trail.path, 0, end) };
+  return trail;
 }
+
+export const endedFootprints = (trails: readonly ArrowTrail[]): readonly Footprint[] =>
+  trailFootprints(trails.filter(({ state }) => state !== 'in flight'));

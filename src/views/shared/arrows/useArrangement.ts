@@ -13,6 +13,8 @@ export const IsVideo = createContext(false);
 /** Computes the room that a figure's parts take, once it has a size. `time` is undefined while it plays. */
 export type PartsOf = (fonts: FontSizes, time: number | undefined) => PartFootprints | undefined;
 
+const UNARRANGED: ArrangedFigure = { moves: {} };
+
 /** `partsOf` should keep its identity while the scene does. */
 export function useArrangement(
   root: RefObject<HTMLElement | null>,
@@ -26,8 +28,8 @@ export function useArrangement(
   const fonts = useFontSizes(root);
   return useMemo(() => {
     const parts = partsOf(fonts, time);
-    return parts && annotations && time !== undefined
+    return parts && annotations && (time !== undefined || parts.movable.length > 0)
       ? arrangeFigure(parts, annotations, marks, time, fonts.smallest)
-      : { moves: {} };
+      : UNARRANGED;
   }, [partsOf, annotations, marks, time, fonts]);
 }

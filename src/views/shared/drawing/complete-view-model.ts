@@ -1,6 +1,7 @@
 /** Loads the lazy part of a protocol's view model, which only some panels need. */
 import { use } from 'react';
 import type { ViewModel } from '../../../engine/view-model.ts';
+import { preload } from './loaded.ts';
 
 const asked = new WeakMap<ViewModel, Promise<ViewModel>>();
 
@@ -8,7 +9,7 @@ const asked = new WeakMap<ViewModel, Promise<ViewModel>>();
 export function completeViewModel(viewModel: ViewModel): Promise<ViewModel> {
   const known = asked.get(viewModel);
   if (known) return known;
-  const fetched: Promise<ViewModel> = (viewModel.lazy?.load() ?? Promise.resolve({})).then((rest) => {
+  const fetched: Promise<ViewModel> = (viewModel.lazy ? preload(viewModel.lazy.load) : Promise.resolve({})).then((rest) => {
     const value = { ...viewModel, ...rest };
     // React's `use` reads these fields, and then does not suspend.
     return Object.assign(fetched, { status: 'fulfilled', value }).value;

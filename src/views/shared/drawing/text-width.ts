@@ -9,7 +9,7 @@ const MEASURED_WIDTHS = new Map(
     ' Iijl': 0.27,
     "!',.:;·": 0.33,
     '()[]t|/fr': 0.39,
-    '1{}-_': 0.46,
+    '1{}-_“”': 0.46,
     '–*?s7JLackxz': 0.57,
     '5EFehnouvy': 0.6,
     '#23689bdgpq': 0.63,
@@ -21,16 +21,19 @@ const MEASURED_WIDTHS = new Map(
 
 /**
  * `sans-wide` leaves room for bold text and digits. `sans-measured` adds up each character's own width, for text that
- * is cut to fit.
+ * is cut to fit or kept clear, and `serif-measured` does so for italics.
  */
-export type Font = keyof typeof AVERAGE_WIDTHS | 'sans-measured';
+export type Font = keyof typeof AVERAGE_WIDTHS | 'sans-measured' | 'serif-measured';
+
+/** The italic serif face, as a fraction of the measured widths. */
+const SERIF = 0.85;
 
 /** In px, for a font size in px. `spacing` is added to each character, in em, like CSS `letter-spacing`. */
 export function textWidth(text: string, font: Font, size: number, spacing = 0): number {
-  if (font !== 'sans-measured') return text.length * (AVERAGE_WIDTHS[font] + spacing) * size;
+  if (font !== 'sans-measured' && font !== 'serif-measured') return text.length * (AVERAGE_WIDTHS[font] + spacing) * size;
   let width = 0;
   for (const character of text) width += (MEASURED_WIDTHS.get(character) ?? 1) + spacing;
-  return width * size;
+  return width * size * (font === 'serif-measured' ? SERIF : 1);
 }
 
 /** The width in px and the number of lines of a text that wraps at spaces and hyphens. Once it wraps, it takes all its room. */

@@ -1,11 +1,11 @@
 /** Labels the arrows that matter, and places the author's notes. A label sits on its arrow, and a note on its lifeline. */
-import { labelOnPath } from '../../../shared/arrows/label-on-path.ts';
-import type { Footprint } from '../../../shared/arrows/placement.ts';
+import { onPaths } from '../../../shared/arrows/on-path.ts';
+import { type Attempt, type Footprint, place } from '../../../shared/arrows/placement.ts';
 import type { Point } from '../../../shared/drawing/geometry.ts';
 import type { Size } from '../../../shared/drawing/size.ts';
 import type { SequenceArrow } from './arrows.ts';
 import { clipped } from './fit-text.ts';
-import { clearPlace, labelSize, noteAfterEvents, PADDING } from './notes.ts';
+import { labelSize, noteAfterEvents, onLifeline, PADDING, type Words } from './notes.ts';
 import { hidesTip } from './rest.ts';
 import type { SequenceScene } from './scene.ts';
 
@@ -60,6 +60,8 @@ function choose(arrows: readonly SequenceArrow[], isNamed: boolean): readonly (r
 const pathOf = ({ start, end }: SequenceArrow): readonly Point[] => [start, end];
 const rowsOf = ({ fromRow, toRow }: SequenceArrow): number => Math.abs(fromRow - toRow);
 
+const drawnBox = ({ x, y, width, height }: Footprint): Pick<ArrowLabel, 'x' | 'y' | 'width'> => ({ x: x - width / 2 + 1, y: y - height / 2 + 1, width: width - 2 });
+
 /** `only` labels that one arrow instead. */
 export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly ArrowLabel[] {
   const { arrows, frame, marks, bars, lifelines, isNamed } = scene;
@@ -81,17 +83,11 @@ export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly A
     return { text, ...labelSize([text], frame) };
   };
   const labels: ArrowLabel[] = [];
-  const add = (box: Footprint, label: Pick<ArrowLabel, 'id' | 'text' | 'ink'>): boolean => {
-    const placed = {
-      ...label,
-      x: box.x - box.width / 2 + 1,
-      y: box.y - box.height / 2 + 1,
-      width: box.width - 2,
-    };
-    if (!only && hidesTip([...labels, placed], arrows, lineHeight)) return false;
-    taken.push(box);
-    labels.push(placed);
-    return true;
+  // Every message in flight must keep a place to rest.
+  const allows = (box: Footprint): boolean => only !== undefined || !hidesTip([...labels, drawnBox(box)], arrows, lineHeight);
+  const add = (...attempts: readonly Attempt<Words>[]): void => {
+    const box = place({ frame: area, taken, allows }, attempts);
+    if (box) labels.push({ id: box.id, text: box.text, ink: box.ink, ...drawnBox(box) });
   };
   const bold = arrows.filter(({ emphasis }) => emphasis !== 'earlier');
   // On a lifeline, a label would seem to describe that node.
@@ -99,12 +95,9 @@ export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly A
   for (const lifeline of lifelines) {
     const { id, y, note } = lifeline;
     if (note === undefined) continue;
-    const after = noteAfterEvents(scene, lifeline, taken);
-    if (after && add(after, { id, text: after.text, ink: undefined })) continue;
     const size = fitted(note);
     const stretch = [Math.max(0, area.width - 2 * size.width), area.width].map((x) => ({ x, y }));
-    const box = labelOnPath([stretch], size, { frame: area, taken, others: bold.map(pathOf) });
-    if (box) add(box, { id, text: size.text, ink: undefined });
+    add(...noteAfterEvents(scene, lifeline), onPaths([{ id, path: stretch, ...size }], bold.map(pathOf), area));
   }
   for (const group of only ? [[only]] : gap >= lineHeight + 2 ? choose(arrows, isNamed) : []) {
     const { label, column } = group[0]!;
@@ -114,24 +107,12 @@ export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly A
       ...lines,
       ...bold.filter((one) => one.label !== label || one.column !== column).map(pathOf),
     ];
-    // A place that leaves a message in flight no room gives way to the next best.
-    const refused: Footprint[] = [];
-    while (refused.length < CANDIDATES) {
-      const box = labelOnPath(tried.map(pathOf), size, {
-        frame: area,
-        taken: [...taken, ...refused],
-        others,
-      });
-      if (!box || add(box, { id: tried[box.on]!.id, text: size.text, ink: tried[box.on]!.ink })) break;
-      refused.push({ ...box, width: 1, height: 1 });
-    }
+    add(onPaths(tried.map((one) => ({ id: one.id, ink: one.ink, path: pathOf(one), ...size })), others, area));
   }
   // No column names a partition that began before the picture.
   for (const { kind, left: from, right: to, top: y } of isNamed ? scene.intervals : []) {
     if (kind !== 'cut off' || from > 0) continue;
-    const size = fitted('cut off');
-    const box = clearPlace(scene, { from, to, y }, size, taken);
-    if (box) add(box, { id: `cut off ${y}`, text: size.text, ink: 'var(--bad)' });
+    add(onLifeline(scene, { from, to, y }, { id: `cut off ${y}`, text: 'cut off', ink: 'var(--bad)' }));
   }
   return labels;
 }

@@ -1,6 +1,6 @@
-/** Finds room for words on a lifeline. Lengths are in px. */
-import { crosses } from '../../../shared/arrows/label-on-path.ts';
-import { type Footprint, overlaps } from '../../../shared/arrows/placement.ts';
+/** The places for words on a lifeline. Lengths are in px. */
+import { crosses } from '../../../shared/arrows/on-path.ts';
+import type { Attempt, Footprint } from '../../../shared/arrows/placement.ts';
 import type { Size } from '../../../shared/drawing/size.ts';
 import { labelWidth, twoLines } from './fit-text.ts';
 import type { SequenceFrame } from './frame.ts';
@@ -16,32 +16,35 @@ export const labelSize = (lines: readonly string[], { fontSize, lineHeight }: Se
   height: lines.length * lineHeight + 2,
 });
 
-/** The first place in a stretch of a lifeline that covers nothing but faint arrows. */
-export function clearPlace(
-  { arrows }: SequenceScene,
-  { from, to, y }: { readonly from: number; readonly to: number; readonly y: number },
-  { width, height }: Size,
-  taken: readonly Footprint[],
-): Footprint | undefined {
-  const avoided = arrows.filter(({ emphasis, state }) => emphasis !== 'earlier' || state === 'in flight');
-  for (let left = Math.ceil(Math.max(0, from)) + CLEARANCE; left + width <= to; left += PITCH) {
-    const box = { x: left + width / 2, y, width, height };
-    const around = { ...box, width: width + 2 * CLEARANCE, height: height + 2 * CLEARANCE };
-    if (
-      !taken.some((one) => overlaps(box, one)) &&
-      !avoided.some(({ start, end }) => crosses(around, [start, end]))
-    )
-      return box;
-  }
-  return undefined;
+export interface Words extends Footprint {
+  /** That of its message, or of a note's node. */
+  readonly id: number | string;
+  readonly text: string;
+  readonly ink?: string;
 }
 
-/** A note describes the present, so it follows its node's last event, on one line or two. Undefined without room. */
+/** The places in a stretch of a lifeline, from the left, that cover nothing but faint arrows. */
+export function onLifeline(
+  { arrows, frame }: SequenceScene,
+  { from, to, y }: { readonly from: number; readonly to: number; readonly y: number },
+  words: Omit<Words, keyof Footprint>,
+): Attempt<Words> {
+  const { width, height } = labelSize(words.text.split('\n'), frame);
+  const avoided = arrows.filter(({ emphasis, state }) => emphasis !== 'earlier' || state === 'in flight');
+  function* candidates(): Generator<Words> {
+    for (let x = Math.ceil(Math.max(0, from)) + CLEARANCE + width / 2; x + width / 2 <= to; x += PITCH) {
+      const around = { x, y, width: width + 2 * CLEARANCE, height: height + 2 * CLEARANCE };
+      if (!avoided.some(({ start, end }) => crosses(around, [start, end]))) yield { x, y, width, height, ...words };
+    }
+  }
+  return { candidates: candidates() };
+}
+
+/** A note describes the present, so it follows its node's last event, on one line or two. */
 export function noteAfterEvents(
   scene: SequenceScene,
-  { y, note = '', yieldsToNote }: Lifeline,
-  taken: readonly Footprint[],
-): (Footprint & { readonly text: string }) | undefined {
+  { id, y, note = '', yieldsToNote }: Lifeline,
+): readonly Attempt<Words>[] {
   const { frame, arrows, marks } = scene;
   const events = [
     ...marks,
@@ -52,10 +55,7 @@ export function noteAfterEvents(
     .map((share) => twoLines(note, share * labelWidth(note, frame.fontSize), frame.fontSize))
     .find((lines) => lines.join(' ') === note);
   const shapes = wrapped && labelSize(wrapped, frame).height <= frame.gap ? [[note], wrapped] : [[note]];
-  for (const edge of yieldsToNote ? [frame.right, frame.width] : [frame.right])
-    for (const lines of shapes) {
-      const box = clearPlace(scene, { from, to: edge - frame.left, y }, labelSize(lines, frame), taken);
-      if (box) return { ...box, text: lines.join('\n') };
-    }
-  return undefined;
+  return (yieldsToNote ? [frame.right, frame.width] : [frame.right]).flatMap((edge) =>
+    shapes.map((lines) => onLifeline(scene, { from, to: edge - frame.left, y }, { id, text: lines.join('\n') })),
+  );
 }

@@ -1,0 +1,82 @@
+/** Words and sizes the quorums' labels, their key and the heal button. Lengths are in px. */
+import type { MovablePart, PartFootprints } from '../../shared/arrows/arrangement.ts';
+import type { Footprint } from '../../shared/arrows/placement.ts';
+import type { FontSizes } from '../../shared/drawing/font-sizes.ts';
+import { textWidth, wrappedText } from '../../shared/drawing/text-width.ts';
+import { healPart } from '../../shared/partition/heal-part.ts';
+import type { NetworkLayout } from './layout.ts';
+import type { LoopShape } from './loop-shape.ts';
+import { bordersOf } from './outline-borders.ts';
+import type { NetworkScene } from './scene.ts';
+
+/** What padding and borders add to a quorum's label. */
+const FRAMES = { plain: [8, 0], tight: [16, 8], usual: [24, 12] } as const;
+/** The width of a sample of a line in the key. */
+const SAMPLE = 24;
+
+/** A plain label has no frame. */
+export const isPlain = ({ written, isPaired }: LoopShape): boolean => written !== undefined && !isPaired;
+
+export const signOf = ({ decides, tone, isPaired }: LoopShape): string => !decides || isPaired ? '' : tone === 'bad' ? '✕ ' : '✓ ';
+
+export const healText = ({ tight }: NetworkLayout): string => (tight ? 'Heal' : 'Heal the network');
+
+/** Drops a last word that all the names share: "X=1 quorum" and "X=2 quorum" become "X=1" and "X=2". */
+export function namesInKey(loops: readonly LoopShape[]): readonly string[] {
+  if (loops[0]?.isPaired) return loops.map(({ says }) => says);
+  const names = loops.map(({ says }) => says.split(':')[0]!);
+  const endings = new Set(names.map((name) => / \S+$/.exec(name)?.[0]));
+  const [ending] = endings;
+  return endings.size === 1 && ending ? names.map((name) => name.slice(0, -ending.length)) : names;
+}
+
+function labelOf(loop: LoopShape, layout: NetworkLayout, { scale, smallest }: FontSizes): MovablePart {
+  const { key, written, wordsAt, says, isPaired } = loop;
+  const fontSize = written ? 13 * scale : layout.tight ? smallest : 14 * scale;
+  const [across, down] = FRAMES[isPlain(loop) ? 'plain' : layout.tight || written ? 'tight' : 'usual'];
+  const room = written ? layout.width - 16 : Math.min(250, layout.width * 0.4);
+  const text = wrappedText(signOf(loop) + says, room - across, (line) => textWidth(line, 'sans-measured', fontSize));
+  const [width, height] = [Math.ceil(text.width + across), Math.ceil(1.25 * fontSize * text.lines + down)];
+  return {
+    ...{ key, width, height },
+    x: wordsAt.x + (written ? (written === 'start' ? width : -width) / 2 : 0),
+    y: wordsAt.y + (written ? height / 2 : 0),
+    isOptional: !isPaired,
+    style: { fontSize },
+  };
+}
+
+function keyOf(loops: readonly LoopShape[], layout: NetworkLayout, { smallest }: FontSizes): MovablePart {
+  const names = namesInKey(loops).map((name) =>
+    wrappedText(name, 0.61 * layout.width - SAMPLE, (line) => textWidth(line, 'sans-measured', smallest, -0.02)),
+  );
+  const width = Math.ceil(Math.max(...names.map((name) => name.width))) + SAMPLE;
+  const height = names.reduce((sum, { lines }) => sum + 1.05 * smallest * lines, 0);
+  return { key: 'quorums', x: layout.width - 6 - width / 2, y: 4 + height / 2, width, height, style: {} };
+}
+
+/** Cached, because a quorum stays outlined for several events. */
+const borders = new WeakMap<LoopShape, readonly Footprint[]>();
+
+/** A small figure has no room for labels, so a key names its outlines if there are several. */
+export function overlayParts(
+  { loops, nodeShapes, partitionLines, links }: NetworkScene,
+  layout: NetworkLayout,
+  fonts: FontSizes,
+  canHeal: boolean,
+): Required<Pick<PartFootprints, 'movable' | 'spared'>> {
+  const hasCuts = partitionLines.length > 0 || links.some(({ state }) => state.startsWith('cut'));
+  return {
+    movable: [
+      ...(hasCuts && canHeal ? [healPart(healText(layout), layout, fonts)] : []),
+      ...(layout.small ? [] : loops.map((loop) => labelOf(loop, layout, fonts))),
+      ...(layout.small && loops.length > 1 ? [keyOf(loops, layout, fonts)] : []),
+    ],
+    // A label there would leave open whether the node belongs to the quorum.
+    spared: loops.flatMap((loop) => {
+      if (!loop.written && !borders.has(loop))
+        borders.set(loop, bordersOf(loop.path, nodeShapes, ({ id }) => loop.members.includes(id)));
+      return borders.get(loop) ?? [];
+    }),
+  };
+}

@@ -1,0 +1,16 @@
+/** The room for the button that ends a partition. */
+import type { MovablePart } from '../arrows/arrangement.ts';
+import type { FontSizes } from '../drawing/font-sizes.ts';
+import type { Size } from '../drawing/size.ts';
+import { textWidth } from '../drawing/text-width.ts';
+
+/** In px, from the figure's edges. */
+const MARGIN = 8;
+
+/** It takes a free corner, the lower right one if it can. */
+export function healPart(text: string, frame: Size, { scale }: FontSizes): MovablePart {
+  const [width, height] = [Math.ceil(textWidth(text, 'sans-measured', 13 * scale)) + 18, 15 + 17 * scale];
+  const [left, top] = [MARGIN + width / 2, MARGIN + height / 2];
+  const [first, ...elsewhere] = [frame.width - left, left].flatMap((x) => [frame.height - top, top].map((y) => ({ x, y })));
+  return { key: 'heal', ...first!, width, height, elsewhere, style: { paddingInline: 0 } };
+}
