@@ -103,9 +103,19 @@ export function CampView(props: CampViewProps): ReactElement {
   const hasCityName = layout?.named === true && scene?.more === 0 && !hasTrails;
   const hasBound =
     scene?.bound !== undefined && !isPresented && !(scene.bound.holds && marks.hidesOtherProperties);
+  const hasHeal = world.cuts.some(Boolean) && viewpoint === undefined && props.onPartition !== undefined;
   const partsOf = useCallback<PartsOf>(
-    (_, time = 0) => layout && scene && estimatedParts(layout, scene, time, { hasCityName, hasBound }),
-    [layout, scene, hasCityName, hasBound],
+    (fonts, time) =>
+      layout &&
+      scene &&
+      estimatedParts(layout, scene, fonts, time, {
+        hasCityName,
+        hasBound,
+        hasHeal,
+        hasMenu: !isPresented,
+        compact,
+      }),
+    [layout, scene, hasCityName, hasBound, hasHeal, isPresented, compact],
   );
   const { resting, moves } = useArrangement(root, partsOf, annotations, playhead);
 
@@ -176,6 +186,7 @@ export function CampView(props: CampViewProps): ReactElement {
           <Partition
             {...props}
             {...{ root, layout }}
+            healStyle={moves.heal}
             isHidden={viewpoint !== undefined}
             onPress={pressGround}
           />

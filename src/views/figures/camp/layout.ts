@@ -61,7 +61,7 @@ const EDGE = 5;
  * From this width (px), caption and viewpoint menu use the upper corners. Narrower figures reserve the top
  * edge, unless compact, and put the menu at the lower right.
  */
-const WIDE = 560;
+export const WIDE = 560;
 const CORNER = { left: 0.3, right: 182, height: 40 } as const;
 const VIEWPOINT_WIDTH = 136;
 /** Sizes in px of the fault bound on one or two lines, and of the strip used if no corner is free. */

@@ -18,14 +18,20 @@ interface Props extends Pick<ArrangedFigure, 'moves'> {
 export function OverlayLabels({ loops, layout, moves, onHeal }: Props): ReactElement {
   return (
     <>
-      {loops.filter(({ key }) => key in moves).map((loop) => (
-        <p key={loop.key} className={`loop-words ${loopClasses(loop)}${isPlain(loop) ? ' loop-words-plain' : ''}`} style={moves[loop.key]}>
-          <span>
-            <span aria-hidden="true">{signOf(loop)}</span>
-            {loop.says}
-          </span>
-        </p>
-      ))}
+      {loops
+        .filter(({ key }) => key in moves)
+        .map((loop) => (
+          <p
+            key={loop.key}
+            className={`loop-words ${loopClasses(loop)}${isPlain(loop) ? ' loop-words-plain' : ''}`}
+            style={moves[loop.key]}
+          >
+            <span>
+              <span aria-hidden="true">{signOf(loop)}</span>
+              {loop.says}
+            </span>
+          </p>
+        ))}
       {moves.quorums && (
         <p className="loop-key" style={moves.quorums}>
           {namesInKey(loops).map((name, i) => (

@@ -69,22 +69,25 @@ function SetOutlinesView({ scene, layout, keyPlace }: Props): ReactElement {
               <span className="visually-hidden">{says}</span>
             </span>
           ))}
-          {keyPlace && <ul style={keyPlace}
-            className={layout.wide ? 'set-outline-key' : 'set-outline-key set-outline-key-narrow'}
-            aria-label="Members"
-          >
-            {outlinesInKey(scene, layout).map(({ key, kind, name, needed }) => (
-              <li key={key} className={`set-outline-key-${kind}`}>
-                <i aria-hidden="true" /> <b>{name}</b>
-                <span className="set-outline-key-more">: {needed}</span>
-              </li>
-            ))}
-            {scene.words.map((words) => (
-              <li key={words} className="set-outline-key-more">
-                {words}
-              </li>
-            ))}
-          </ul>}
+          {keyPlace && (
+            <ul
+              style={keyPlace}
+              className={layout.wide ? 'set-outline-key' : 'set-outline-key set-outline-key-narrow'}
+              aria-label="Members"
+            >
+              {outlinesInKey(scene, layout).map(({ key, kind, name, needed }) => (
+                <li key={key} className={`set-outline-key-${kind}`}>
+                  <i aria-hidden="true" /> <b>{name}</b>
+                  <span className="set-outline-key-more">: {needed}</span>
+                </li>
+              ))}
+              {scene.words.map((words) => (
+                <li key={words} className="set-outline-key-more">
+                  {words}
+                </li>
+              ))}
+            </ul>
+          )}
         </>
       )}
     </>

@@ -115,7 +115,12 @@ export function NetworkView(props: NetworkProps): ReactElement {
       const ofSets = members && sets?.setOutlineParts(members, layout, fonts);
       const movable = [...(ofSets && !props.compact ? ofSets.movable : []), ...(labels?.movable ?? [])];
       if (time === undefined && movable.length === 0) return undefined;
-      const { nodes, texts } = nodeParts(scene.nodeShapes, layout, fonts, Boolean(members?.setOutlines.length));
+      const { nodes, texts } = nodeParts(
+        scene.nodeShapes,
+        layout,
+        fonts,
+        Boolean(members?.setOutlines.length),
+      );
       return { ...labels, frame: layout, nodes, texts: [...texts, ...(ofSets?.texts ?? [])], movable };
     },
     [layout, scene, overlay, sets, members, canHeal, props.compact],
@@ -174,7 +179,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
             />
           ))}
           <OverlayLabels loops={scene.loops} moves={moves} layout={layout} onHeal={heal} />
-<Arrows
+          <Arrows
             {...{ resting, playhead, selection, pressMessage, dropMessage }}
             annotations={annotations}
             width={layout.width}

@@ -1,7 +1,13 @@
 /** Computes the outlines (loops) around quorums. */
 import type { Quorum } from '../../../engine/view-model.ts';
 import type { NodeId } from '../../../engine/world.ts';
-import { centroid, circlePoints, convexHull, pathThrough, type Point } from '../../shared/drawing/geometry.ts';
+import {
+  centroid,
+  circlePoints,
+  convexHull,
+  pathThrough,
+  type Point,
+} from '../../shared/drawing/geometry.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
 import { cutOut } from './cut-out.ts';
 import type { NetworkLayout } from './layout.ts';
@@ -125,10 +131,12 @@ export function loopsOf(quorums: readonly Quorum[], layout: NetworkLayout): read
       path: outlineOf(quorum.members, layout, isTight ? TIGHT_PADDING + i * TIGHT_STEP : PADDING + i * STEP)
         .map((boundary) => pathWithin(boundary, layout))
         .join(''),
-      wordsAt: isApart ? centroid(ownPlaces) : {
-        x: center.x,
-        y: center.y + heightOf(quorums.slice(0, i)) - (heightOf(quorums) - heightOf([quorum])) / 2,
-      },
+      wordsAt: isApart
+        ? centroid(ownPlaces)
+        : {
+            x: center.x,
+            y: center.y + heightOf(quorums.slice(0, i)) - (heightOf(quorums) - heightOf([quorum])) / 2,
+          },
       written: undefined,
     };
   });

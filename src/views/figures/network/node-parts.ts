@@ -18,12 +18,22 @@ const SMALL = 29;
 const halfWidth = ({ card, radius }: NodeShape): number => (card ? card.width / 2 : radius);
 const halfHeight = ({ card, radius }: NodeShape): number => (card ? card.height / 2 : radius);
 
-function captionOf(node: NodeShape, layout: NetworkLayout, { scale, smallest }: FontSizes, isOutlined: boolean): readonly Footprint[] {
+function captionOf(
+  node: NodeShape,
+  layout: NetworkLayout,
+  { scale, smallest }: FontSizes,
+  isOutlined: boolean,
+): readonly Footprint[] {
   const { at, caption } = node;
   if (caption === 'none') return [];
   const side = caption === 'below' ? 0 : caption === 'left' ? -1 : 1;
   const edge = at.x + side * (halfWidth(node) + GAPS[isOutlined ? 'outlined' : caption]);
-  const toFrame = { below: CAPTION, left: edge, right: layout.width - edge, 'above-right': layout.width / 2 - halfWidth(node) - 16 };
+  const toFrame = {
+    below: CAPTION,
+    left: edge,
+    right: layout.width - edge,
+    'above-right': layout.width / 2 - halfWidth(node) - 16,
+  };
   const room = node.room ?? Math.min(CAPTION, toFrame[caption]);
   const badgeWraps = node.aside || layout.rows || caption === 'left' || caption === 'right';
   const blocks = (
@@ -37,7 +47,13 @@ function captionOf(node: NodeShape, layout: NetworkLayout, { scale, smallest }: 
     return lines > 0 ? { width, height: lines * leading * size + 2 } : [];
   });
   const whole = blocks.reduce((sum, { height }) => sum + height, 0);
-  let bottom = at.y + (caption === 'below' ? halfHeight(node) + GAPS.below - 1 : caption === 'above-right' ? -whole - 7 : -whole / 2);
+  let bottom =
+    at.y +
+    (caption === 'below'
+      ? halfHeight(node) + GAPS.below - 1
+      : caption === 'above-right'
+        ? -whole - 7
+        : -whole / 2);
   return blocks.map(({ width, height }) => {
     bottom += height;
     return { x: edge + (side * width) / 2, y: bottom - height / 2, width, height };
@@ -49,9 +65,22 @@ function markOf(node: NodeShape, { low, rows, width: across }: NetworkLayout): r
   if (!up || mark === 'none' || mark === 'client') return [];
   const r = halfHeight(node);
   const isNarrow = rows ? across < 260 : across < 200 && !low;
-  const [dx, above, scale] = isNarrow ? [0, r, 0.6] : !low ? [0, r + 9, 1] : card ? [13 - card.width / 2, r - 22, 0.7] : [2 - r, 0.75 * r, 0.7];
+  const [dx, above, scale] = isNarrow
+    ? [0, r, 0.6]
+    : !low
+      ? [0, r + 9, 1]
+      : card
+        ? [13 - card.width / 2, r - 22, 0.7]
+        : [2 - r, 0.75 * r, 0.7];
   const [width, height] = mark === 'question' ? [24, 27] : [isFaultyLeader ? 52 : 35, 21];
-  return [{ x: at.x + dx, y: at.y - above - scale * (height / 2 - 3), width: scale * width, height: scale * height }];
+  return [
+    {
+      x: at.x + dx,
+      y: at.y - above - scale * (height / 2 - 3),
+      width: scale * width,
+      height: scale * height,
+    },
+  ];
 }
 
 /** What sits on a node's lower edge: a tag, the word for a crash, or a tally. */
@@ -60,15 +89,24 @@ function tagOf(node: NodeShape, { small }: NetworkLayout, { smallest }: FontSize
   const isDown = card && !up && caption === 'none';
   const text = isDown ? (card.isBrief ? 'down' : role.toUpperCase()) : (node.fault ?? node.tag);
   const pips = tally && !card && radius < SMALL ? 9 * Math.max(tally.had, tally.needed) + 2 : 0;
-  const width = text ? textWidth(text, 'sans-measured', smallest, isDown && !card.isBrief ? 0.1 : 0) + 10 : pips;
+  const width = text
+    ? textWidth(text, 'sans-measured', smallest, isDown && !card.isBrief ? 0.1 : 0) + 10
+    : pips;
   const height = smallest + 3;
-  return width > 0 ? [{ x: at.x, y: at.y + halfHeight(node) - (small || !text ? 6 : 3) + height / 2, width, height }] : [];
+  return width > 0
+    ? [{ x: at.x, y: at.y + halfHeight(node) - (small || !text ? 6 : 3) + height / 2, width, height }]
+    : [];
 }
 
 function bodyOf(node: NodeShape): Footprint {
   const { at, card, timer, tally } = node;
   const bar = card && timer ? BAR : 0;
-  return { x: at.x, y: at.y + bar / 2, width: 2 * halfWidth(node), height: 2 * halfHeight(node) + bar + (tally && card?.isBrief === false ? 8 : 0) };
+  return {
+    x: at.x,
+    y: at.y + bar / 2,
+    width: 2 * halfWidth(node),
+    height: 2 * halfHeight(node) + bar + (tally && card?.isBrief === false ? 8 : 0),
+  };
 }
 
 export const nodeParts = (
@@ -78,5 +116,9 @@ export const nodeParts = (
   isOutlined: boolean,
 ): Pick<PartFootprints, 'nodes' | 'texts'> => ({
   nodes: nodes.map(bodyOf),
-  texts: nodes.flatMap((node) => [...captionOf(node, layout, fonts, isOutlined), ...markOf(node, layout), ...tagOf(node, layout, fonts)]),
+  texts: nodes.flatMap((node) => [
+    ...captionOf(node, layout, fonts, isOutlined),
+    ...markOf(node, layout),
+    ...tagOf(node, layout, fonts),
+  ]),
 });

@@ -17,7 +17,8 @@ const SAMPLE = 24;
 /** A plain label has no frame. */
 export const isPlain = ({ written, isPaired }: LoopShape): boolean => written !== undefined && !isPaired;
 
-export const signOf = ({ decides, tone, isPaired }: LoopShape): string => !decides || isPaired ? '' : tone === 'bad' ? '✕ ' : '✓ ';
+export const signOf = ({ decides, tone, isPaired }: LoopShape): string =>
+  !decides || isPaired ? '' : tone === 'bad' ? '✕ ' : '✓ ';
 
 export const healText = ({ tight }: NetworkLayout): string => (tight ? 'Heal' : 'Heal the network');
 
@@ -35,7 +36,9 @@ function labelOf(loop: LoopShape, layout: NetworkLayout, { scale, smallest }: Fo
   const fontSize = written ? 13 * scale : layout.tight ? smallest : 14 * scale;
   const [across, down] = FRAMES[isPlain(loop) ? 'plain' : layout.tight || written ? 'tight' : 'usual'];
   const room = written ? layout.width - 16 : Math.min(250, layout.width * 0.4);
-  const text = wrappedText(signOf(loop) + says, room - across, (line) => textWidth(line, 'sans-measured', fontSize));
+  const text = wrappedText(signOf(loop) + says, room - across, (line) =>
+    textWidth(line, 'sans-measured', fontSize),
+  );
   const [width, height] = [Math.ceil(text.width + across), Math.ceil(1.25 * fontSize * text.lines + down)];
   return {
     ...{ key, width, height },
@@ -48,7 +51,9 @@ function labelOf(loop: LoopShape, layout: NetworkLayout, { scale, smallest }: Fo
 
 function keyOf(loops: readonly LoopShape[], layout: NetworkLayout, { smallest }: FontSizes): MovablePart {
   const names = namesInKey(loops).map((name) =>
-    wrappedText(name, 0.61 * layout.width - SAMPLE, (line) => textWidth(line, 'sans-measured', smallest, -0.02)),
+    wrappedText(name, 0.61 * layout.width - SAMPLE, (line) =>
+      textWidth(line, 'sans-measured', smallest, -0.02),
+    ),
   );
   const width = Math.ceil(Math.max(...names.map((name) => name.width))) + SAMPLE;
   const height = names.reduce((sum, { lines }) => sum + 1.05 * smallest * lines, 0);
@@ -75,7 +80,10 @@ export function overlayParts(
     // A label there would leave open whether the node belongs to the quorum.
     spared: loops.flatMap((loop) => {
       if (!loop.written && !borders.has(loop))
-        borders.set(loop, bordersOf(loop.path, nodeShapes, ({ id }) => loop.members.includes(id)));
+        borders.set(
+          loop,
+          bordersOf(loop.path, nodeShapes, ({ id }) => loop.members.includes(id)),
+        );
       return borders.get(loop) ?? [];
     }),
   };

@@ -199,7 +199,13 @@ describe('messages', () => {
     expect(wordings(arrowsOf(everyPair), NO_MARKS)).toEqual([]);
     const marks = { ...NO_MARKS, stop: { from: 0, to: 1 }, nodes: new Set(['S3', 'S4']) };
     const arrows = arrowsOf(everyPair);
-    const labels = labelsOf({ arrows, trails: [], notes: [] }, restingArrows(arrows, 20, []), marks, { frame: layout, taken: [] }, 12);
+    const labels = labelsOf(
+      { arrows, trails: [], notes: [] },
+      restingArrows(arrows, 20, []),
+      marks,
+      { frame: layout, taken: [] },
+      12,
+    );
     expect(labels.map(({ id }) => id)).toEqual([message('S3', 'S4').id]);
   });
   it.each([10, 20, 30])(

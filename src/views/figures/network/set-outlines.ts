@@ -85,8 +85,10 @@ export function setOutlinesScene(
       discOf(node).map((disc) => {
         const text = own.map((set) => set.join(' ')).join(' + ');
         const label = `${layout.small ? '' : 'uses '}${layout.tight && own.length > 1 ? 'joint' : shortened(text)}`;
-return {
-node, text: label, at: labelPlace(disc, label, layout),
+        return {
+          node,
+          text: label,
+          at: labelPlace(disc, label, layout),
           says: `${node} uses configuration ${text}`,
         };
       }),
@@ -95,16 +97,28 @@ node, text: label, at: labelPlace(disc, label, layout),
   };
 }
 
-export const outlinesInKey = ({ setOutlines }: SetOutlinesScene, { small }: NetworkLayout): readonly SetOutlineShape[] =>
-  setOutlines.filter(({ kind }) => !small || kind !== 'other');
+export const outlinesInKey = (
+  { setOutlines }: SetOutlinesScene,
+  { small }: NetworkLayout,
+): readonly SetOutlineShape[] => setOutlines.filter(({ kind }) => !small || kind !== 'other');
 
 /** The room that the nodes' labels and the key take. */
-export function setOutlineParts(scene: SetOutlinesScene, layout: NetworkLayout, { smallest }: FontSizes): Pick<PartFootprints, 'texts' | 'movable'> {
+export function setOutlineParts(
+  scene: SetOutlinesScene,
+  layout: NetworkLayout,
+  { smallest }: FontSizes,
+): Pick<PartFootprints, 'texts' | 'movable'> {
   const { wide, small } = layout;
   const item = (text: string, indent: number): ReturnType<typeof wrappedText> =>
-    wrappedText(text, 19.5 * smallest, (line) => textWidth(line, 'sans-measured', smallest) + (text.startsWith(line) ? indent : 0));
+    wrappedText(
+      text,
+      19.5 * smallest,
+      (line) => textWidth(line, 'sans-measured', smallest) + (text.startsWith(line) ? indent : 0),
+    );
   const items = [
-    ...outlinesInKey(scene, layout).map(({ name, needed }) => item(wide ? `${name}: ${needed}` : name, SAMPLE)),
+    ...outlinesInKey(scene, layout).map(({ name, needed }) =>
+      item(wide ? `${name}: ${needed}` : name, SAMPLE),
+    ),
     ...(wide ? scene.words : []).map((words) => item(words, 0)),
   ];
   const width = Math.ceil(Math.max(0, ...items.map((one) => one.width))) + 2;
@@ -115,6 +129,15 @@ export function setOutlineParts(scene: SetOutlinesScene, layout: NetworkLayout, 
       width: textWidth(text, 'mono', smallest, -0.03) + (small ? 6 : 14),
       height: small ? smallest + 3 : 1.25 * smallest + 7,
     })),
-    movable: [{ key: 'members', x: wide ? layout.width - 8 - width / 2 : 8 + width / 2, y: 4 + height / 2, width, height, style: {} }],
+    movable: [
+      {
+        key: 'members',
+        x: wide ? layout.width - 8 - width / 2 : 8 + width / 2,
+        y: 4 + height / 2,
+        width,
+        height,
+        style: {},
+      },
+    ],
   };
 }

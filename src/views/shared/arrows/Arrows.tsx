@@ -28,7 +28,8 @@ const PX_PER_CHARACTER = 20;
 
 /** The lines from arrows to labels that had no room beside them. */
 function leadersOf({ arrows, labels }: RestingFigure): string {
-  return labels.filter(({ fontSize }) => !fontSize)
+  return labels
+    .filter(({ fontSize }) => !fontSize)
     .map(({ id, x, y, width, height }) => {
       const { at } = arrows.get(Number(id))!;
       const edge = {

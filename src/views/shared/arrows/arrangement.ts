@@ -79,7 +79,13 @@ export function arrangeFigure(
   let arrows = restAmong(texts);
   let shafts = shaftsOf(arrows);
   for (const part of parts.movable) {
-    const candidates = [part, ...(part.elsewhere ?? [])].map(({ x, y }, i) => ({ x, y, width: part.width, height: part.height, cost: i * RELOCATION }));
+    const candidates = [part, ...(part.elsewhere ?? [])].map(({ x, y }, i) => ({
+      x,
+      y,
+      width: part.width,
+      height: part.height,
+      cost: i * RELOCATION,
+    }));
     const box =
       place({ frame, taken: [...room.taken] }, [
         { candidates, reach: part.width, avoided: [...shafts, ...spared, ...lines] },
@@ -100,5 +106,8 @@ export function arrangeFigure(
   }
   if (time === undefined) return { moves };
   room.taken.push(...shafts);
-  return { moves, resting: { arrows, trails, labels: labelsOf({ ...annotations, trails }, arrows, marks, room, em) } };
+  return {
+    moves,
+    resting: { arrows, trails, labels: labelsOf({ ...annotations, trails }, arrows, marks, room, em) },
+  };
 }

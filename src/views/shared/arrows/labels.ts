@@ -32,9 +32,16 @@ const CLEARANCE = { plain: 6, invited: 16 };
 const ROOMY = { width: 520, height: 300 };
 const GROWTH = 2;
 
-function besideArrow({ id, isInvited }: ArrowShape, { at, heading }: RestingArrow, text: string, em: number): readonly Label[] {
+function besideArrow(
+  { id, isInvited }: ArrowShape,
+  { at, heading }: RestingArrow,
+  text: string,
+  em: number,
+): readonly Label[] {
   const [width, height] = [Math.ceil(textWidth(text, 'mono', em)) + 12, Math.ceil(em) + 6];
-  const away = CLEARANCE[isInvited ? 'invited' : 'plain'] + (Math.abs(heading.y) * width + Math.abs(heading.x) * height) / 2;
+  const away =
+    CLEARANCE[isInvited ? 'invited' : 'plain'] +
+    (Math.abs(heading.y) * width + Math.abs(heading.x) * height) / 2;
   return [away, -away].map((by) => ({ id, text, width, height, ...moved(at, rightOf(heading), by) }));
 }
 
@@ -60,19 +67,31 @@ export function labelsOf(
   const repeats: Attempt<Label>[] = [];
   const [lines, endedLines] = [trailFootprints(trails), endedFootprints(trails)];
 
-  const beside = (arrow: ArrowShape, text: string, reach: number, avoided: readonly Footprint[] = []): Attempt<Label> => ({
-    candidates: besideArrow(arrow, resting.get(arrow.id)!, text, em), reach, avoided,
+  const beside = (
+    arrow: ArrowShape,
+    text: string,
+    reach: number,
+    avoided: readonly Footprint[] = [],
+  ): Attempt<Label> => ({
+    candidates: besideArrow(arrow, resting.get(arrow.id)!, text, em),
+    reach,
+    avoided,
   });
   // A message that differs from the rest says the most, so it gets room first.
   for (const group of wordings(arrows, marks).toSorted((a, b) => a.length - b.length)) {
     const { label, glyph, shape, isWorded } = group[0]!;
     // A message in flight can be pressed, so its whole label matters more than a clear view of the trails.
     const near = (text: string): readonly Attempt<Label>[] =>
-      [endedLines, []].flatMap((avoided) => [BESIDE, REACH.arrow].flatMap((reach) => group.map((one) => beside(one, text, reach, avoided))));
-    const shown = add(shape === 'heartbeat' && !isWorded ? [] : near(label)) ?? add([...near(glyph), beside(group[0]!, glyph, Infinity)]);
+      [endedLines, []].flatMap((avoided) =>
+        [BESIDE, REACH.arrow].flatMap((reach) => group.map((one) => beside(one, text, reach, avoided))),
+      );
+    const shown =
+      add(shape === 'heartbeat' && !isWorded ? [] : near(label)) ??
+      add([...near(glyph), beside(group[0]!, glyph, Infinity)]);
     if (shown && shape !== 'heartbeat' && arrows.length <= FEW && endedLines.length === 0)
       for (const one of group)
-        if (isBare(one) && resting.get(one.id)!.count === 1) repeats.push(beside(one, shown.text, 2 * BESIDE));
+        if (isBare(one) && resting.get(one.id)!.count === 1)
+          repeats.push(beside(one, shown.text, 2 * BESIDE));
   }
   for (const { count, at } of resting.values()) {
     // Any of the messages that share an arrow can carry their count.
@@ -82,13 +101,18 @@ export function labelsOf(
 
   const fontSize = em + (frame.width >= ROOMY.width && frame.height >= ROOMY.height ? GROWTH : 0);
   const sized = (text: string): Pick<Label, 'text' | 'fontSize' | 'width' | 'height'> => ({
-    text, fontSize,
+    text,
+    fontSize,
     width: Math.ceil(textWidth(text, 'sans-measured', fontSize)) + 12,
     height: Math.ceil(fontSize) + 8,
   });
   const along = (group: readonly ArrowTrail[], text: string, mayCover: boolean): Attempt<Label> => {
     const others = trails.filter((trail) => !group.includes(trail)).map(({ path }) => path);
-    const { candidates, penalty } = onPaths(group.map(({ id, hue, path }) => ({ id, hue, path, ...sized(text) })), others, frame);
+    const { candidates, penalty } = onPaths(
+      group.map(({ id, hue, path }) => ({ id, hue, path, ...sized(text) })),
+      others,
+      frame,
+    );
     return { candidates, penalty: mayCover ? penalty : (box) => (penalty(box) > 0 ? Infinity : 0) };
   };
   const aside = (group: readonly ArrowTrail[], text: string): Attempt<Label> => ({
@@ -102,7 +126,13 @@ export function labelsOf(
   const ended = trails.filter(({ state }) => state !== 'in flight');
   for (const wording of new Set(ended.map((trail) => trail.labels[0]))) {
     const group = ended.filter((trail) => trail.labels[0] === wording);
-    const shown = add(group[0]!.labels.flatMap((text) => [along(group, text, false), aside(group, text), along(group, text, true)]));
+    const shown = add(
+      group[0]!.labels.flatMap((text) => [
+        along(group, text, false),
+        aside(group, text),
+        along(group, text, true),
+      ]),
+    );
     if (shown) repeats.push(...group.filter(isBare).map((one) => along([one], shown.text, false)));
   }
 

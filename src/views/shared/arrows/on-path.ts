@@ -29,7 +29,13 @@ export function crosses({ x, y, width, height }: Footprint, path: Path): boolean
 }
 
 const POSITIONS = [0, 1, -1]
-  .flatMap((side) => STATIONS.map((station, rank) => ({ side, station, cost: rank * COSTS.station + Math.abs(side) * COSTS.beside })))
+  .flatMap((side) =>
+    STATIONS.map((station, rank) => ({
+      side,
+      station,
+      cost: rank * COSTS.station + Math.abs(side) * COSTS.beside,
+    })),
+  )
   .sort((a, b) => a.cost - b.cost);
 
 interface PathLabel extends Size {
@@ -60,12 +66,16 @@ export function onPaths<L extends PathLabel>(
   others: readonly Path[],
   frame: Size,
 ): Required<Pick<Attempt<L & Candidate>, 'candidates' | 'penalty'>> {
-  const ends = [...labels.flatMap(({ path }) => [path[0]!, path.at(-1)!]), ...others.map((path) => path.at(-1)!)].map(
-    ({ x, y }) => ({ x, y, width: END, height: END }),
-  );
+  const ends = [
+    ...labels.flatMap(({ path }) => [path[0]!, path.at(-1)!]),
+    ...others.map((path) => path.at(-1)!),
+  ].map(({ x, y }) => ({ x, y, width: END, height: END }));
   return {
     candidates: candidatesOf(labels, frame),
     penalty: (box) =>
-      others.reduce((sum, path) => (crosses(box, path) ? sum + COSTS.line : sum), ends.some((end) => overlaps(box, end)) ? COSTS.end : 0),
+      others.reduce(
+        (sum, path) => (crosses(box, path) ? sum + COSTS.line : sum),
+        ends.some((end) => overlaps(box, end)) ? COSTS.end : 0,
+      ),
   };
 }

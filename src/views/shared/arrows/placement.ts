@@ -84,7 +84,10 @@ export interface Room {
 }
 
 /** Takes the cheapest free place of the first attempt that has one. */
-export function place<C extends Candidate>({ frame, taken, allows }: Room, attempts: readonly Attempt<C>[]): C | undefined {
+export function place<C extends Candidate>(
+  { frame, taken, allows }: Room,
+  attempts: readonly Attempt<C>[],
+): C | undefined {
   for (const { candidates, reach, avoided, penalty } of attempts) {
     const obstacles = avoided ? [...taken, ...avoided] : taken;
     let best: C | undefined;

@@ -9,7 +9,9 @@ const asked = new WeakMap<ViewModel, Promise<ViewModel>>();
 export function completeViewModel(viewModel: ViewModel): Promise<ViewModel> {
   const known = asked.get(viewModel);
   if (known) return known;
-  const fetched: Promise<ViewModel> = (viewModel.lazy ? preload(viewModel.lazy.load) : Promise.resolve({})).then((rest) => {
+  const fetched: Promise<ViewModel> = (
+    viewModel.lazy ? preload(viewModel.lazy.load) : Promise.resolve({})
+  ).then((rest) => {
     const value = { ...viewModel, ...rest };
     // React's `use` reads these fields, and then does not suspend.
     return Object.assign(fetched, { status: 'fulfilled', value }).value;

@@ -30,7 +30,8 @@ const SERIF = 0.85;
 
 /** In px, for a font size in px. `spacing` is added to each character, in em, like CSS `letter-spacing`. */
 export function textWidth(text: string, font: Font, size: number, spacing = 0): number {
-  if (font !== 'sans-measured' && font !== 'serif-measured') return text.length * (AVERAGE_WIDTHS[font] + spacing) * size;
+  if (font !== 'sans-measured' && font !== 'serif-measured')
+    return text.length * (AVERAGE_WIDTHS[font] + spacing) * size;
   let width = 0;
   for (const character of text) width += (MEASURED_WIDTHS.get(character) ?? 1) + spacing;
   return width * size * (font === 'serif-measured' ? SERIF : 1);

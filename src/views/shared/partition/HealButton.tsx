@@ -1,13 +1,26 @@
 /** The button that ends a partition, in any figure. */
-import type { ReactElement } from 'react';
+import type { CSSProperties, ReactElement } from 'react';
 import { useMarks } from '../subject/marks.ts';
 import './partition.css';
 
-export function HealButton({ onHeal }: { readonly onHeal: () => void }): ReactElement {
+interface Props {
+  readonly text?: string;
+  /** Its place, in a figure that arranges its parts. */
+  readonly style?: CSSProperties | undefined;
+  readonly onHeal: () => void;
+}
+
+export function HealButton({ text = 'Heal', style, onHeal }: Props): ReactElement {
   const isInvited = useMarks().invited?.heals === true;
   return (
-    <button type="button" className="heal-button" data-invited={isInvited || undefined} onClick={onHeal}>
-      Heal
+    <button
+      type="button"
+      className="heal-button"
+      style={style}
+      data-invited={isInvited || undefined}
+      onClick={onHeal}
+    >
+      {text}
     </button>
   );
 }

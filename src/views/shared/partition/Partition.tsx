@@ -1,5 +1,12 @@
 /** Gives a scenery what the network has: a drag partitions it, a partition line shows the partition, and a button heals it. */
-import { type ReactElement, type RefObject, useLayoutEffect, useMemo, useState } from 'react';
+import {
+  type CSSProperties,
+  type ReactElement,
+  type RefObject,
+  useLayoutEffect,
+  useMemo,
+  useState,
+} from 'react';
 import type { NodeId } from '../../../engine/world.ts';
 import { centroid, type Point } from '../drawing/geometry.ts';
 import type { NetworkProps } from '../input/network-input.ts';
@@ -20,6 +27,7 @@ interface Props extends Pick<NetworkProps, 'moment' | 'onAct' | 'onPartition' | 
   readonly layout: object;
   /** The viewpoint cannot know of a partition. */
   readonly isHidden?: boolean;
+  readonly healStyle?: CSSProperties | undefined;
   readonly onPress?: (at: Point) => void;
 }
 
@@ -37,6 +45,7 @@ export function Partition({
   layout,
   moment: { world },
   isHidden,
+  healStyle,
   compact,
   onAct,
   onPartition,
@@ -71,7 +80,7 @@ export function Partition({
       {figure && invited?.groups && <CutGuide groups={invited.groups} figure={figure} />}
       <Strokes root={root} onPartition={onPartition} {...(onPress && { onPress })} />
       {isCut && onPartition && (!compact || invited?.heals) && (
-        <HealButton onHeal={() => onAct({ kind: 'heal' })} />
+        <HealButton style={healStyle} onHeal={() => onAct({ kind: 'heal' })} />
       )}
     </>
   );

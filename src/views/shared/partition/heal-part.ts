@@ -11,6 +11,8 @@ const MARGIN = 8;
 export function healPart(text: string, frame: Size, { scale }: FontSizes): MovablePart {
   const [width, height] = [Math.ceil(textWidth(text, 'sans-measured', 13 * scale)) + 18, 15 + 17 * scale];
   const [left, top] = [MARGIN + width / 2, MARGIN + height / 2];
-  const [first, ...elsewhere] = [frame.width - left, left].flatMap((x) => [frame.height - top, top].map((y) => ({ x, y })));
+  const [first, ...elsewhere] = [frame.width - left, left].flatMap((x) =>
+    [frame.height - top, top].map((y) => ({ x, y })),
+  );
   return { key: 'heal', ...first!, width, height, elsewhere, style: { paddingInline: 0 } };
 }

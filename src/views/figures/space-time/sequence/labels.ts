@@ -60,7 +60,11 @@ function choose(arrows: readonly SequenceArrow[], isNamed: boolean): readonly (r
 const pathOf = ({ start, end }: SequenceArrow): readonly Point[] => [start, end];
 const rowsOf = ({ fromRow, toRow }: SequenceArrow): number => Math.abs(fromRow - toRow);
 
-const drawnBox = ({ x, y, width, height }: Footprint): Pick<ArrowLabel, 'x' | 'y' | 'width'> => ({ x: x - width / 2 + 1, y: y - height / 2 + 1, width: width - 2 });
+const drawnBox = ({ x, y, width, height }: Footprint): Pick<ArrowLabel, 'x' | 'y' | 'width'> => ({
+  x: x - width / 2 + 1,
+  y: y - height / 2 + 1,
+  width: width - 2,
+});
 
 /** `only` labels that one arrow instead. */
 export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly ArrowLabel[] {
@@ -84,7 +88,8 @@ export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly A
   };
   const labels: ArrowLabel[] = [];
   // Every message in flight must keep a place to rest.
-  const allows = (box: Footprint): boolean => only !== undefined || !hidesTip([...labels, drawnBox(box)], arrows, lineHeight);
+  const allows = (box: Footprint): boolean =>
+    only !== undefined || !hidesTip([...labels, drawnBox(box)], arrows, lineHeight);
   const add = (...attempts: readonly Attempt<Words>[]): void => {
     const box = place({ frame: area, taken, allows }, attempts);
     if (box) labels.push({ id: box.id, text: box.text, ink: box.ink, ...drawnBox(box) });
@@ -97,7 +102,10 @@ export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly A
     if (note === undefined) continue;
     const size = fitted(note);
     const stretch = [Math.max(0, area.width - 2 * size.width), area.width].map((x) => ({ x, y }));
-    add(...noteAfterEvents(scene, lifeline), onPaths([{ id, path: stretch, ...size }], bold.map(pathOf), area));
+    add(
+      ...noteAfterEvents(scene, lifeline),
+      onPaths([{ id, path: stretch, ...size }], bold.map(pathOf), area),
+    );
   }
   for (const group of only ? [[only]] : gap >= lineHeight + 2 ? choose(arrows, isNamed) : []) {
     const { label, column } = group[0]!;
@@ -107,7 +115,13 @@ export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly A
       ...lines,
       ...bold.filter((one) => one.label !== label || one.column !== column).map(pathOf),
     ];
-    add(onPaths(tried.map((one) => ({ id: one.id, ink: one.ink, path: pathOf(one), ...size })), others, area));
+    add(
+      onPaths(
+        tried.map((one) => ({ id: one.id, ink: one.ink, path: pathOf(one), ...size })),
+        others,
+        area,
+      ),
+    );
   }
   // No column names a partition that began before the picture.
   for (const { kind, left: from, right: to, top: y } of isNamed ? scene.intervals : []) {

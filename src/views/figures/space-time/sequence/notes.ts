@@ -34,7 +34,8 @@ export function onLifeline(
   function* candidates(): Generator<Words> {
     for (let x = Math.ceil(Math.max(0, from)) + CLEARANCE + width / 2; x + width / 2 <= to; x += PITCH) {
       const around = { x, y, width: width + 2 * CLEARANCE, height: height + 2 * CLEARANCE };
-      if (!avoided.some(({ start, end }) => crosses(around, [start, end]))) yield { x, y, width, height, ...words };
+      if (!avoided.some(({ start, end }) => crosses(around, [start, end])))
+        yield { x, y, width, height, ...words };
     }
   }
   return { candidates: candidates() };
@@ -56,6 +57,8 @@ export function noteAfterEvents(
     .find((lines) => lines.join(' ') === note);
   const shapes = wrapped && labelSize(wrapped, frame).height <= frame.gap ? [[note], wrapped] : [[note]];
   return (yieldsToNote ? [frame.right, frame.width] : [frame.right]).flatMap((edge) =>
-    shapes.map((lines) => onLifeline(scene, { from, to: edge - frame.left, y }, { id, text: lines.join('\n') })),
+    shapes.map((lines) =>
+      onLifeline(scene, { from, to: edge - frame.left, y }, { id, text: lines.join('\n') }),
+    ),
   );
 }
