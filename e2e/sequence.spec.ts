@@ -94,7 +94,7 @@ test('arrows grow between events without a change to the document', async ({ ope
       return root.innerHTML === html && tip.getBoundingClientRect().x > was;
     });
   await expect.poll(growsByItself, { intervals: [30] }).toBe(true);
-  await expect(diagram(page).locator('[data-badge="crown"]')).toHaveCount(1);
+  await expect(diagram(page).locator('.mark-crown')).toHaveCount(1);
 });
 
 test('two runs look the same from a viewpoint that cannot tell them apart', async ({ open: page }) => {
@@ -104,7 +104,7 @@ test('two runs look the same from a viewpoint that cannot tell them apart', asyn
   const [left, right] = await phases(page).allTextContents();
   expect(left).toContain('L2 sends RETREAT to L1');
   expect(right).toBe(left);
-  await expect(diagram(page).locator('[data-badge="dagger"], [data-note]')).toHaveCount(0);
+  await expect(diagram(page).locator('.mark-dagger, [data-note]')).toHaveCount(0);
 });
 
 // A shared page may still show the result of another test's search.

@@ -123,10 +123,10 @@ it('draws the lifelines with their crashes, leaders and messages in flight', () 
     const leaders = world.nodes.filter(
       (node) => node.up && props.viewModel.nodeDisplay(node, world).mark === 'crown',
     );
-    agree('crashes', nodesIn('[data-down]'), crashedIn(world).sort());
+    agree('crashes', nodesIn('.node-down'), crashedIn(world).sort());
     agree(
       'leaders',
-      all('[data-badge=crown]').map((crown) => crown.parentElement!.dataset.node),
+      all('.mark-crown').map((crown) => crown.closest('button')!.dataset.node),
       leaders.map(({ id }) => id),
     );
     expect(world.inFlight.map(({ id }) => id)).toEqual(expect.arrayContaining(messagesIn('.sequence')));

@@ -19,11 +19,14 @@ import type { Branch, Moment } from '../../simulator/timeline/timeline.ts';
 import type { Pickable } from '../shared/input/network-input.ts';
 import type { Selection } from '../shared/input/selection.ts';
 import { useStableCallback } from '../shared/drawing/memo.ts';
+import { NodeToken, tokenEmphasis } from '../shared/node/NodeToken.tsx';
+import { tokenBox, tokenOf } from '../shared/node/token.ts';
+import type { PartitionInput } from '../shared/partition/RowPartition.tsx';
 import { useMarks } from '../shared/subject/marks.ts';
 import './panel.css';
 
 /** The props of every panel. Protocol-specific content comes from `viewModel`. */
-export interface PanelProps {
+export interface PanelProps extends PartitionInput {
   readonly moment: Moment;
   /** The previous moment and the event since, for animating changes. */
   readonly before: Moment | undefined;
@@ -81,12 +84,15 @@ export const selectedNode = ({ selection }: Pick<PanelProps, 'selection'>): Node
 const Names = createContext<{
   readonly selected: NodeId | undefined;
   readonly press: (id: NodeId) => void;
-  /** In the main picture a name stands for its node, so menus open beside it. */
-  readonly isMain?: boolean | undefined;
+  /** The panel's props, if it is the main picture. */
+  readonly main?: Passed | undefined;
 }>({ selected: undefined, press: () => undefined });
 
 /** The props that a panel forwards unchanged. */
-type Passed = Pick<PanelProps, 'of' | 'head' | 'selection' | 'onSelect' | 'pickable' | 'isMain'>;
+type Passed = Pick<
+  PanelProps,
+  'of' | 'head' | 'selection' | 'onSelect' | 'pickable' | 'isMain' | 'moment' | 'viewModel' | 'viewpoint'
+>;
 
 /** More rows than this use the dense layout. */
 export const MANY = 5;
@@ -107,7 +113,8 @@ export function Panel(
   const press = useStableCallback((id: NodeId) =>
     isMain && pickable ? pickable.onPick(id) : onSelect(selected === id ? undefined : { kind: 'node', id }),
   );
-  const names = useMemo(() => ({ selected, press, isMain }), [selected, press, isMain]);
+  const main = isMain ? props : undefined;
+  const names = useMemo(() => ({ selected, press, main }), [selected, press, main]);
   return (
     <section
       ref={ref}
@@ -165,26 +172,37 @@ export function NodeTable(
   );
 }
 
-/** A row header that toggles the node's selection. */
+/** The height in px of the lowest row that a table has. */
+const LOW_ROW = 25;
+
+interface NodeNameProps {
+  readonly id: NodeId;
+  /** The label in a supporting picture. Defaults to the id. */
+  readonly children?: ReactNode;
+  /** In px. */
+  readonly rowHeight?: number;
+  readonly hidesEpoch?: boolean;
+}
+
+/** A row header that toggles the node's selection. In the main picture it is the node itself, and elsewhere only its name. */
 export function NodeName({
   id,
   children = id,
-}: {
-  readonly id: NodeId;
-  /** The label. Defaults to the id. */
-  readonly children?: ReactNode;
-}): ReactElement {
-  const { selected, press, isMain } = use(Names);
-  const isInvited = useMarks().invited?.nodes.includes(id);
-  return (
-    <button
-      type="button"
-      className="panel-name"
-      data-node={isMain ? id : undefined}
-      data-invited={isMain && isInvited ? true : undefined}
-      aria-pressed={selected === id}
-      onClick={() => press(id)}
-    >
+  rowHeight = LOW_ROW,
+  hidesEpoch,
+}: NodeNameProps): ReactElement {
+  const { selected, press, main } = use(Names);
+  const marks = useMarks();
+  return main ? (
+    <NodeToken
+      token={tokenOf(id, main.moment.world, main.viewModel, main.viewpoint)}
+      box={tokenBox(id, rowHeight)}
+      hidesEpoch={hidesEpoch}
+      {...tokenEmphasis(id, marks, main)}
+      onPress={press}
+    />
+  ) : (
+    <button type="button" className="panel-name" aria-pressed={selected === id} onClick={() => press(id)}>
       {children}
     </button>
   );

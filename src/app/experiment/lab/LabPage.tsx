@@ -6,6 +6,7 @@ import { decidesOnce } from '../../../playback/lab/workload.ts';
 import { readRoute } from '../../../playback/links/route.ts';
 import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
 import { present } from '../../shell/presenting.ts';
+import { PointersOnRequest } from '../../../views/panels/logs/PointersOnRequest.tsx';
 import { type LabChange, LabScreen } from './LabScreen.tsx';
 import { type Lab, type LabRoute, openingLab } from './open-lab.ts';
 import { ReplayProgress } from './ReplayProgress.tsx';
@@ -72,5 +73,9 @@ function LabSwitcher({ first }: { readonly first: Lab }): ReactElement {
     changer.current = '.lab-setup';
     setLabs(labs.slice(0, -1));
   };
-  return <LabScreen key={keyOf(lab)} lab={lab} open={open} onUndo={labs.length > 1 ? undo : undefined} />;
+  return (
+    <PointersOnRequest>
+      <LabScreen key={keyOf(lab)} lab={lab} open={open} onUndo={labs.length > 1 ? undo : undefined} />
+    </PointersOnRequest>
+  );
 }

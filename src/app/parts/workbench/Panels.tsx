@@ -9,6 +9,7 @@ import { Segmented } from '../../../views/ui/Segmented.tsx';
 import type { Pickable } from '../../../views/shared/input/network-input.ts';
 import type { PanelKind, PanelProps } from '../../../views/panels/Panel.tsx';
 import { panels } from '../../../views/panels/panels.ts';
+import type { PartitionInput } from '../../../views/shared/partition/RowPartition.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { useSize } from '../../../views/shared/drawing/size.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
@@ -52,7 +53,9 @@ function usePanelProps(source: PanelSource): PanelProps {
 }
 
 /** Draws `fallback` if the protocol has no such panel. */
-export function MainPanel(props: PanelSource & { readonly fallback: ReactElement }): ReactElement {
+export function MainPanel(
+  props: PanelSource & PartitionInput & { readonly fallback: ReactElement },
+): ReactElement {
   const shared = usePanelProps(props);
   const panel = panels.find(({ id }) => id === props.main);
   if (!panel?.isAvailable(shared.viewModel, shared.moment.world)) return props.fallback;
@@ -60,7 +63,7 @@ export function MainPanel(props: PanelSource & { readonly fallback: ReactElement
     <div className="figure-panel" data-panel={panel.id}>
       <MotionRoot>
         <div className="panels">
-          <panel.View {...shared} isMain />
+          <panel.View {...shared} isMain onPartition={props.onPartition} onHeal={props.onHeal} />
         </div>
       </MotionRoot>
     </div>

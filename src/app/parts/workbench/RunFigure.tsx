@@ -8,6 +8,7 @@ import type { Player } from '../../../playback/player/player.ts';
 import { receivedOf } from '../../../views/panels/received/table-cache.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { MainPicture, press } from './MainPicture.tsx';
+import { Stage } from '../../../views/shared/motion/Stage.tsx';
 import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer } from './hooks.ts';
 import {
@@ -15,7 +16,6 @@ import {
   PanelMenu,
   PictureSwitch,
   PropertyStatus,
-  QuorumOverlap,
   TableFigure,
   ViewpointMenu,
 } from './lazy-figure-parts.ts';
@@ -172,7 +172,8 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
           {showProperties && <PropertyStatus player={player} compact={1} />}
         </header>
       )}
-      <div
+      <Stage
+        picture={[main, shownArgument?.kind, comparison?.kind, compact].join()}
         className="figure-main"
         data-hinted={Boolean(hint) || undefined}
         data-quiet={quiet || isPresented || undefined}
@@ -190,7 +191,7 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
         ) : shownArgument?.kind === 'table' ? (
           <TableFigure table={shownArgument} firstEpoch={player.protocol.viewModel.firstEpoch} />
         ) : shownArgument && shownArgument.kind !== 'runs' ? (
-          <QuorumOverlap argument={shownArgument} />
+          <MainPicture {...picture} overlap={shownArgument} />
         ) : quorumSystem ? (
           <QuorumSystem system={quorumSystem} />
         ) : (
@@ -204,7 +205,7 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
           waitsForPause={props.narratesWhenPaused}
         />
         {Boolean(hint) && <div className="figure-hint aside">{hint}</div>}
-      </div>
+      </Stage>
       {/* The runs of a figure need all the room, and on a projector so do the sequence diagram and the tables. */}
       {!comparison && (main === 'network' || !isPresented) && (
         <Panels

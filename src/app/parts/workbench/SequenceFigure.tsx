@@ -9,7 +9,10 @@ import { SequenceView, type SequenceViewProps } from '../../../views/figures/spa
 import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer } from './hooks.ts';
 
-export interface SequenceFigureProps extends Pick<SequenceViewProps, 'excerpt' | 'duration'> {
+export interface SequenceFigureProps extends Pick<
+  SequenceViewProps,
+  'excerpt' | 'duration' | 'onPartition' | 'onHeal'
+> {
   readonly player: Player;
   readonly selection: Selection | undefined;
   readonly onSelect: (selection: Selection | undefined) => void;

@@ -14,6 +14,5 @@ export function pressNode(player: Player): string {
 }
 
 export function dragHint({ protocol: { viewModel } }: Player): string {
-  const { scenery = 'network' } = viewModel;
-  return `Drag across the ${scenery === 'network' || scenery === 'camp' ? scenery : 'picture'} to partition it.`;
+  return `Drag across the ${viewModel.scenery === 'camp' ? 'camp' : 'picture'} to partition it.`;
 }

@@ -57,14 +57,14 @@ function Sequence({ frame, lifelines, bands, arrows, intervals }: SequenceScene)
   const width = frame.right - frame.left;
   return (
     <g transform={`translate(8 ${EDGE / 2}) scale(${ZOOM})`} fontSize={frame.fontSize}>
-      {lifelines.map(({ id, y, up, badge }) => (
+      {lifelines.map(({ id, y, token: { up, mark } }) => (
         <text
           key={id}
           x={frame.left - 10}
           y={y + 6}
           fontSize={Math.min(17, frame.gap)}
           textAnchor="end"
-          fill={up && badge !== 'dagger' ? 'var(--ink)' : 'var(--bad)'}
+          fill={up && mark !== 'mask' ? 'var(--ink)' : 'var(--bad)'}
         >
           {id}
         </text>

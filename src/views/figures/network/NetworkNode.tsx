@@ -5,9 +5,9 @@ import type { Playhead } from '../../../simulator/timeline/playhead.ts';
 import { hueStyle } from '../../shared/drawing/epoch.ts';
 import { memoByShape } from '../../shared/drawing/memo.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
-import { Dagger } from '../../shared/drawing/Dagger.tsx';
+import { appearanceClasses } from '../../shared/node/appearance.ts';
 import type { SizedLine } from './card-lines.ts';
-import { Crown, QuestionMark } from './marks.tsx';
+import { NodeMark } from '../../shared/node/NodeMark.tsx';
 import { Ring } from './Ring.tsx';
 import type { NodeShape } from './node-shape.ts';
 
@@ -36,20 +36,6 @@ const SMALL = 29;
 /** The exit animation for volatile state lost in a crash. */
 const FALL = { opacity: 0, y: 44, rotate: 14 };
 const FALLING = { duration: 0.32, ease: 'easeIn' } as const;
-
-function Marks({ mark }: { readonly mark: NodeShape['mark'] }): ReactElement | null {
-  switch (mark) {
-    case 'crown':
-      return <Crown />;
-    case 'question':
-      return <QuestionMark />;
-    case 'mask':
-      return <Dagger />;
-    case 'none':
-    case 'client':
-      return null;
-  }
-}
 
 function Tally({ had: count, needed }: { readonly had: number; readonly needed: number }): ReactElement {
   const pips = Math.max(count, needed);
@@ -119,12 +105,9 @@ function NetworkNodeView({
     ...(nodeShape.card && { '--half': `${nodeShape.card.width / 2}px` }),
     ...hueStyle(nodeShape.hue),
   } as CSSProperties;
-  const names = ['node', `node-${nodeShape.mark}`];
-  if (!nodeShape.up) names.push('node-down');
-  if (nodeShape.isPaused) names.push('node-paused');
+  const names = ['node', appearanceClasses(nodeShape)];
   if (marked) names.push('node-marked');
   if (nodeShape.aside) names.push('node-aside');
-  if (nodeShape.isPlain) names.push('node-plain');
   if (!nodeShape.card && nodeShape.radius < SMALL) names.push('node-small');
   if (nodeShape.shared) names.push('node-shared');
   if (nodeShape.card)
@@ -155,7 +138,7 @@ function NetworkNodeView({
       )}
       <button
         type="button"
-        className="node-body"
+        className="node-body node-face"
         data-node={nodeShape.id}
         data-invited={isInvited || undefined}
         aria-label={nodeShape.says}
@@ -191,8 +174,7 @@ function NetworkNodeView({
             exit={FALL}
             transition={FALLING}
           >
-            <Marks mark={nodeShape.mark} />
-            {nodeShape.isFaultyLeader && <Crown />}
+            <NodeMark {...nodeShape} />
           </Moving>
         )}
       </Presence>

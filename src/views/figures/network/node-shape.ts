@@ -1,8 +1,8 @@
 /** A node as shapes: its body, marks, ring and caption. */
 import { isPaused, timerTime } from '../../../engine/node-faults.ts';
-import type { NodeDisplay, ViewModel, Quorum } from '../../../engine/view-model.ts';
+import type { ViewModel, Quorum } from '../../../engine/view-model.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
-import { type Hue, hueOfEpoch, hueOfTone } from '../../shared/drawing/epoch.ts';
+import { appearanceOf, type NodeAppearance } from '../../shared/node/appearance.ts';
 import { faultLabels, shortFaultLabel } from '../../shared/labels/fault-labels.ts';
 import type { Point } from '../../shared/drawing/geometry.ts';
 import { clockInWords, statusLine } from '../../shared/labels/status-line.ts';
@@ -12,7 +12,7 @@ import type { CaptionSide, NetworkLayout, NodePlace } from './layout.ts';
 import { toneOf } from './loop-shape.ts';
 
 /** The view model of a node. */
-export interface NodeShape {
+export interface NodeShape extends NodeAppearance {
   readonly id: NodeId;
   readonly at: Point;
   readonly radius: number;
@@ -23,15 +23,8 @@ export interface NodeShape {
   readonly room: number | undefined;
   /** The thought bubble's text; empty if there is none or no room. */
   readonly thought: string;
-  readonly hue: Hue;
-  /** Has no epoch, and so a neutral color. */
-  readonly isPlain: boolean;
-  readonly up: boolean;
   readonly aside: boolean;
   readonly role: string;
-  readonly mark: NodeDisplay['mark'];
-  /** A Byzantine leader has a crown as well as its dagger. */
-  readonly isFaultyLeader: boolean;
   readonly clock: string;
   readonly badge: string;
   /** The badge, if the node has no caption but is large enough to hold it. */
@@ -39,7 +32,6 @@ export interface NodeShape {
   readonly tag: string | undefined;
   /** What is wrong with it, short of a crash. It takes the place of the tag. */
   readonly fault: string | undefined;
-  readonly isPaused: boolean;
   readonly tally: { readonly had: number; readonly needed: number } | undefined;
   /** The ring's timer, virtual ms; undefined when none runs. */
   readonly timer: { readonly startedAt: number; readonly dueAt: number } | undefined;
@@ -99,7 +91,8 @@ export function nodeShapeOf(
       ? `${isBrief ? '' : word}${display.epoch.shown ?? display.epoch.number}`
       : '';
   const timer = node.up && display.timer !== undefined ? node.timers[display.timer] : undefined;
-  const isLiar = node.up && world.byzantine[id] !== undefined;
+  const appearance = appearanceOf(node, display, world, viewModel);
+  const isLiar = world.byzantine[id] !== undefined;
   const role = !node.up ? 'crashed' : isLiar ? `faulty ${display.role}` : display.role;
   const badge = node.up ? (display.badge ?? '') : '';
   const length = log ? log.last : 0;
@@ -118,7 +111,6 @@ export function nodeShapeOf(
   const hasBadge = !layout.tight && place.caption !== 'none';
   const outcome =
     hasBadge || !node.up ? undefined : display.decision ? `✓ ${display.decision.text}` : display.result;
-  const tone = display.mark === 'client' ? 'gold' : display.tone;
   const ofQuorums = quorums.filter((quorum) => quorum.members.includes(id));
   return {
     id,
@@ -135,13 +127,9 @@ export function nodeShapeOf(
     },
     room: place.room,
     thought,
-    hue: tone ? hueOfTone(tone) : hueOfEpoch(display.epoch, viewModel.firstEpoch),
-    isPlain: node.up && display.epoch?.hue === 0,
-    up: node.up,
+    ...appearance,
     aside: layout.aside.includes(id),
     role,
-    mark: isLiar ? 'mask' : node.up || display.mark === 'client' ? display.mark : 'none',
-    isFaultyLeader: isLiar && display.mark === 'crown',
     innerBadge:
       layout.small &&
       !place.card &&
@@ -153,7 +141,6 @@ export function nodeShapeOf(
         : '',
     tag: display.tag,
     fault: node.up ? shortFaultLabel(node) : undefined,
-    isPaused: isPaused(node),
     clock:
       outcome !== undefined && outcome.length <= Math.max(SHORT_OUTCOME, place.radius / 5.5)
         ? outcome

@@ -4,6 +4,7 @@ import type { NodeId } from '../../../engine/world.ts';
 import { useSliding } from '../../shared/motion/entrance.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
 import { hueStyle } from '../../shared/drawing/epoch.ts';
+import { Crown } from '../../shared/node/NodeMark.tsx';
 import { NodeName } from '../Panel.tsx';
 import { memoByShape } from '../../shared/drawing/memo.ts';
 import { LogCellView, Snapshot } from './Cell.tsx';
@@ -22,28 +23,40 @@ interface LargeRow {
   readonly height: number;
   /** How far it has moved down to make room for the message. */
   readonly shift: number;
-  /** The message is between two other nodes. */
-  /** The width in px that the role and the epoch share, where both are shown. */
+  /** The width beside the node for its role and its epoch; 0 if there is none. */
   readonly statusRoom: number;
+  /** The message is between two other nodes. */
   readonly recedes: boolean;
-  readonly isMarked: boolean;
-  readonly isPickable: boolean;
 }
 
 /** From these heights in px, a row has room for two lines, and for two lines of large text. */
 const TWO_LINES = 34;
 const LARGE_TEXT = 56;
 
-function classesOf({ height, recedes, isMarked, isPickable }: LargeRow): string {
+function classesOf({ height, recedes }: LargeRow): string {
   const size = height >= LARGE_TEXT ? ' row-high' : height < TWO_LINES ? ' row-low' : '';
-  return `${size}${recedes ? ' row-recedes' : ''}${isMarked ? ' row-marked' : ''}${isPickable ? ' row-pickable' : ''}`;
+  return `${size}${recedes ? ' row-recedes' : ''}`;
 }
 
-/** Beside a long role, “view 2” becomes “v2”, as on a small node. */
-const epochBeside = (role: string, epoch: string, { height, statusRoom }: LargeRow): string =>
-  height >= TWO_LINES && textWidth(`${role}, ${epoch}`, 'sans', 13) > statusRoom
-    ? epoch.replace(/^(\w)\w* (?=\d)/, '$1')
-    : epoch;
+/** The node, with as much of its status as fits beside it. An epoch that does not fit there is written on the node. */
+function LargeName({ row, large }: { readonly row: LogRowShape; readonly large: LargeRow }): ReactElement {
+  const { id, role, epoch = '', up, isFaulty } = row;
+  const fits = (text: string): boolean =>
+    text !== '' && textWidth(text, 'sans-measured', 13) <= large.statusRoom;
+  const isHigh = large.height >= TWO_LINES;
+  const hasEpoch = fits(epoch) && (isHigh ? fits(role) : up && !isFaulty);
+  const hasRole = isHigh ? role.split(/[ -]/).every(fits) : !hasEpoch && fits(role);
+  return (
+    <span className="row-head">
+      <span className="row-node">
+        <NodeName id={id} rowHeight={large.height} hidesEpoch={hasEpoch} />
+      </span>
+      <span className="row-status" aria-hidden="true">
+        {hasRole && <span className="row-role">{role}</span>} {hasEpoch && <span>{epoch}</span>}
+      </span>
+    </span>
+  );
+}
 
 interface Props {
   readonly row: Sized<LogRowShape>;
@@ -107,17 +120,19 @@ function RowView(props: Props): ReactElement {
       }
     >
       <th scope="row">
-        <NodeName id={row.id}>
-          {row.hasCrown && <i className="row-crown" aria-hidden="true" />}
-          <b>{row.id}</b>{' '}
-          <span className="row-status">
-            <span className="row-role">{row.role}</span>
-            {large && row.epoch !== undefined && (
-              <span className="row-epoch"> {epochBeside(row.role, row.epoch, large)}</span>
+        {large ? (
+          <LargeName row={row} large={large} />
+        ) : (
+          <NodeName id={row.id}>
+            {row.hasCrown && (
+              <i className="row-crown">
+                <Crown />
+              </i>
             )}
-          </span>
-          <span className="visually-hidden">{says.length > 0 ? ` (${says.join(', ')})` : ''}</span>
-        </NodeName>
+            <b>{row.id}</b> <span className="row-role">{row.role}</span>
+          </NodeName>
+        )}
+        {says.length > 0 && <span className="visually-hidden">{` (${says.join(', ')})`}</span>}
         {row.last > 0 && row.last < first && <span className="row-ended">ends at {row.last}</span>}
         <span className="pointers" aria-hidden="true">
           {row.pointers.map((pointer) => (

@@ -7,13 +7,20 @@ import { MANY, Panel, type PanelProps } from '../Panel.tsx';
 import { useSize } from '../../shared/drawing/size.ts';
 import { useStableCallback } from '../../shared/drawing/memo.ts';
 import { DecidedLog, LogRow, NoteText } from './Row.tsx';
-import { WORDY_NAMES } from './columns.ts';
+import { groupsOfRing } from '../../shared/partition/cuts.ts';
+import { boundariesOf } from '../../shared/partition/row-cuts.ts';
+import { RowPartition } from '../../shared/partition/RowPartition.tsx';
+import { bracketRoom, bracketsOf } from './brackets.ts';
+import { nodeWidth, sum, WORDY_NAMES } from './columns.ts';
+import { Legend } from './Legend.tsx';
+import { usePointerChoice } from './PointersOnRequest.tsx';
+import { QuorumBrackets } from './QuorumBrackets.tsx';
 import { footerHeight, notedColumns } from './note-layout.ts';
 import { type RowNote, rowNotes } from './row-notes.ts';
 import { exchangeAt, type LogExchange } from './exchange.ts';
 import { Exchange } from './ExchangeView.tsx';
 import { type RowHeights, rowHeights } from './row-heights.ts';
-import { MARK_LABELS, type LogsScene, logsScene } from './scene.ts';
+import { type LogsScene, logsScene } from './scene.ts';
 import './view.css';
 import './main.css';
 
@@ -29,6 +36,8 @@ const CLASSES = {
 const SLIM = 56;
 /** In less (px), as in half a phone, the logs need the room of the message. */
 const NARROWEST = 260;
+/** In px: the space before the table and before a node's status, and the height of a legend that holds only buttons. */
+const [INSET, STATUS_GAP, BUTTONS] = [4, 8, 24];
 
 export function LogsView(props: PanelProps): ReactElement {
   return props.isMain ? <MainLogs {...props} /> : <LogTable {...props} />;
@@ -49,10 +58,12 @@ function MainLogs(props: PanelProps): ReactElement {
 
 /** The newest entries that fit, or those that the message is about; buttons go to the others. */
 function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefined }): ReactElement {
-  const { moment, event, viewModel, other, selection, onSelect, isMain, pickable, exchange } = props;
+  const { moment, event, viewModel, other, selection, onSelect, isMain, exchange } = props;
   const { facts } = props.protocol;
   const marks = useMarks();
   const root = useRef<HTMLElement>(null);
+  const frame = useRef<HTMLDivElement>(null);
+  const pointers = usePointerChoice();
   const size = useSize(root);
   // Undefined follows the newest entries.
   const [scrolled, setScrolled] = useState<number>();
@@ -62,12 +73,18 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const request = width >= NARROWEST || props.isPresented ? exchange?.request : undefined;
   const compared = request ? Math.min(request.index, request.against ?? Infinity) : marks.firstLogIndex;
   const from = scrolled ?? compared;
+  const quorums = marks.subject?.quorums ?? [];
+  const room = bracketRoom(quorums, width);
+  // The room is kept for the whole stop, and in both runs of a pair, so that the columns stay put.
+  const reserved = isMain
+    ? Math.max(room.width, bracketRoom(marks.beside?.subject?.quorums ?? [], width).width)
+    : 0;
   const { columns, inRows, below, overhang, footer } = useMemo(() => {
     const runs = [{ moment, viewModel }, ...(other ? [other] : [])];
     const sides = runs.map((run, i) => {
       const own = i === 0 ? marks : { ...marks, ...marks.beside };
       const notes = rowNotes(own, run.viewModel, run.moment.world.setup.cluster.ids, isMain === true);
-      return notedColumns(i === 0 ? runs : runs.toReversed(), notes, width, from, isMain === true);
+      return notedColumns(i === 0 ? runs : runs.toReversed(), notes, width - reserved, from, isMain === true);
     });
     return {
       ...sides[0]!,
@@ -76,13 +93,13 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
         width,
       ),
     };
-  }, [moment, viewModel, other, marks, width, from, isMain]);
+  }, [moment, viewModel, other, marks, width, reserved, from, isMain]);
   const isDue = (note: RowNote): boolean => note.from <= moment.index && moment.index <= marks.subject!.at;
   const { layout, names, first, newest, widths } = columns;
   const fit = widths.length;
   const scene = useMemo(
-    () => logsScene(moment, event, { viewModel, facts }, first, fit),
-    [moment, event, viewModel, facts, first, fit],
+    () => logsScene(moment, event, { viewModel, facts }, first, fit, pointers?.isShown),
+    [moment, event, viewModel, facts, first, fit, pointers],
   );
 
   const go = (by: number) => {
@@ -123,14 +140,23 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const stop = stopOf(scene, tabStop);
   const rowOf = (node: NodeId): number => scene.rows.findIndex(({ id }) => id === node);
   const wanted = request && ([rowOf(request.message.from), rowOf(request.message.to)] as const);
+  const ids = scene.rows.map(({ id }) => id);
+  const isCut = isMain === true && moment.world.cuts.some((bits) => bits !== 0);
+  const groups = isCut ? groupsOfRing(moment.world, ids) : [];
+  const cuts = boundariesOf(ids, groups);
+  const divided = [...new Set([...cuts, ...boundariesOf(ids, marks.invited?.groups)])];
   const heightsIn = (height: number): RowHeights =>
-    rowHeights({ width, height }, scene.rows.length, Boolean(scene.decided), wanted);
+    rowHeights({ width, height }, ids.length, Boolean(scene.decided), wanted, divided);
   const full = isMain && size ? heightsIn(size.height) : undefined;
-  const reduced = full && heightsIn(size!.height - footer);
+  const buttons = pointers && !full?.isTall && !props.isPresented ? BUTTONS : 0;
+  const reduced = full && heightsIn(size!.height - footer - buttons);
   // The rows and the message come before the notes.
   const hasFooter = !reduced || (reduced.ends === full.ends && reduced.bottom + footer <= size!.height);
   const heights = hasFooter ? reduced : full;
   const ends = heights?.ends;
+  // Brackets follow the longest log and its notes, but a message may need the empty columns too.
+  const used = widths.slice(0, ends || quorums.length === 0 ? fit : Math.max(1, scene.longest - first + 1));
+  const right = INSET + names + Math.max(sum(used), ...inRows.map((note) => note.left + note.width));
   const style = {
     '--names': `${names}px`,
     ...(heights && {
@@ -150,9 +176,9 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
     <Panel ref={root} kind={kinds.join(' ')} title="Logs" {...props} style={style}>
       {size && scene.rows.length > 0 && (
         <>
-          <div className="logs-frame">
+          <div ref={frame} className="logs-frame">
             {/* eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrow keys move between the buttons inside */}
-            <table onKeyDown={walk} style={{ marginRight: overhang }}>
+            <table onKeyDown={walk} style={{ marginRight: overhang + reserved }}>
               <caption className="visually-hidden">
                 Logs by index; each cell shows its {scene.epochWord} and its entry
               </caption>
@@ -193,10 +219,8 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
                       heights && {
                         height: heights.rows[i]!.height,
                         shift: heights.rows[i]!.shift,
-                        statusRoom: layout === 'large' ? names : Infinity,
+                        statusRoom: layout === 'large' ? names - nodeWidth(row.id) - STATUS_GAP : 0,
                         recedes: ends !== undefined && !ends.includes(i),
-                        isMarked: marks.nodes.has(row.id),
-                        isPickable: pickable?.nodes.includes(row.id) ?? false,
                       }
                     }
                     first={first}
@@ -210,6 +234,24 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
                 ))}
               </tbody>
             </table>
+            {heights && (
+              <RowPartition
+                {...{ ids, groups }}
+                root={frame}
+                edges={heights.edges}
+                span={[INSET, right]}
+                healAt={healPlace(heights, cuts[0], right, marks.invited?.heals === true)}
+                onPartition={props.onPartition}
+                onHeal={props.onHeal}
+              />
+            )}
+            {heights && marks.subject?.at === moment.index && (
+              <QuorumBrackets
+                brackets={bracketsOf(quorums, ids, heights.rows, room)}
+                room={room}
+                left={right}
+              />
+            )}
             {exchange && ends && heights && (
               <Exchange
                 {...{ exchange, ends, heights, columns, viewModel, selection, onSelect }}
@@ -228,6 +270,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
           )}
           <Legend
             scene={scene}
+            pointers={pointers}
             onLater={() => {
               go(Math.max(1, fit - 2));
             }}
@@ -236,6 +279,18 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
       )}
     </Panel>
   );
+}
+
+/** The Heal button ends the first partition line. Where it would cover entries, it appears only if the reader is asked to press it. */
+function healPlace(
+  { edges, divider }: RowHeights,
+  boundary: number | undefined,
+  right: number,
+  isInvited: boolean,
+): CSSProperties | undefined {
+  if (!isInvited && (boundary === undefined || divider < BUTTONS / 3)) return undefined;
+  const height = Math.max(16, divider + 4);
+  return { left: right, top: edges[boundary ?? 0]! - height / 2, height, translate: '-100%' };
 }
 
 /** The cell in the tab order: the last focused one, or else the first. */
@@ -268,57 +323,5 @@ function Earlier({ count, onPress }: { readonly count: number; readonly onPress:
     >
       ‹ {count} <span className="logs-scroll-word">earlier</span>
     </button>
-  );
-}
-
-function Legend({
-  scene,
-  onLater,
-}: {
-  readonly scene: LogsScene;
-  readonly onLater: () => void;
-}): ReactElement {
-  const kinds = new Set(scene.rows.flatMap((row) => row.pointers.map((pointer) => pointer.kind)));
-  const conflict = scene.rows.some((row) =>
-    row.cells.some((cell) => typeof cell === 'object' && cell.conflict),
-  );
-  const marks = conflict ? (['conflict', ...scene.marks] as const) : scene.marks;
-  const by = scene.pointing.join(', ');
-  const glyphs: Readonly<Record<string, string>> = {
-    known: 'cell-tick',
-    repliedTo: 'cell-replied',
-    checkpoint: 'cell cell-snapshot',
-  };
-  return (
-    <p className="logs-legend detail">
-      {kinds.has('commit') && (
-        <span>
-          <i className="pointer pointer-commit" aria-hidden="true" /> {scene.commitName}
-        </span>
-      )}
-      {kinds.has('next') && (
-        <span>
-          <i className="pointer" aria-hidden="true" /> {`nextIndex at ${by}`}
-        </span>
-      )}
-      {kinds.has('match') && (
-        <span>
-          <i className="pointer pointer-match" aria-hidden="true" /> matchIndex
-        </span>
-      )}
-      {marks.map((mark) => (
-        <span key={mark}>
-          <i className={glyphs[mark] ?? `cell cell-${mark}`} aria-hidden="true">
-            {mark === 'known' ? '✓' : ''}
-          </i>{' '}
-          {MARK_LABELS[mark]}
-        </span>
-      ))}
-      {scene.later > 0 && (
-        <button type="button" className="logs-scroll" onClick={onLater}>
-          {scene.later} later ›
-        </button>
-      )}
-    </p>
   );
 }

@@ -3,6 +3,7 @@ import type { LogCell, ViewModel } from '../../../engine/view-model.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { drawsLogs } from '../../../engine/view-model-parts.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
+import { tokenBox } from '../../shared/node/token.ts';
 import { floorOf, logsOf, rangeUpTo } from './scene.ts';
 
 /**
@@ -15,7 +16,7 @@ const LAYOUTS = {
   narrow: { names: 62, margins: 32, least: 42, cell: 58, most: 72, frame: 15, reserved: 8 },
   close: { names: 24, margins: 11, least: 22, cell: 38, most: 64, frame: 15, reserved: 4 },
   // In the main picture the epoch is above the text, so a cell needs no width for it.
-  large: { names: 128, margins: 40, least: 40, cell: 68, most: 104, frame: 12, reserved: 8 },
+  large: { names: 136, margins: 32, least: 40, cell: 68, most: 104, frame: 12, reserved: 8 },
   slender: { names: 52, margins: 14, least: 26, cell: 40, most: 72, frame: 4, reserved: 8 },
   tight: { names: 24, margins: 6, least: 19, cell: 38, most: 64, frame: 12, reserved: 4 },
 };
@@ -60,6 +61,9 @@ export interface Columns {
   readonly newest: number;
   readonly widths: readonly number[];
 }
+
+/** The part of the name column that a node takes in the main picture. */
+export const nodeWidth = (id: string): number => tokenBox(id, Infinity).width + 8;
 
 export const sum = (widths: readonly number[]): number => widths.reduce((a, b) => a + b, 0);
 
@@ -118,9 +122,12 @@ function columnsIn(
 ): Columns {
   const { margins, least, cell, most, frame, reserved } = LAYOUTS[layout];
   const rows = runs.flatMap(({ moment, viewModel }) => logsOf(moment.world, viewModel));
+  const isStacked = layout === 'large' || layout === 'slender';
   const names = Math.max(
     leastNames,
-    ...rows.map(({ id }) => 4 + Math.round(textWidth(id, 'sans-capitals', 14, 0.056))),
+    ...rows.map(({ id }) =>
+      isStacked ? nodeWidth(id) : 4 + Math.round(textWidth(id, 'sans-capitals', 14, 0.056)),
+    ),
   );
   const room = Math.max(least, width - names - margins);
   const logs = rows.map(({ log }) => log);
@@ -129,7 +136,6 @@ function columnsIn(
   );
   const last = Math.max(floor, ...decided.map(({ through }) => through), ...logs.map((log) => log.last));
 
-  const isStacked = layout === 'large' || layout === 'slender';
   const { size, spacing } = CELL_FONTS[layout];
   const cellWidth = (text: string, epoch = 0, kind?: LogCell['kind']): number =>
     Math.round(frame + textWidth(isStacked ? text : text + String(epoch).slice(1), 'mono', size, spacing)) +

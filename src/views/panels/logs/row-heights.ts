@@ -20,6 +20,9 @@ export interface RowHeights {
   readonly bottom: number;
   /** `shift` is the room that has opened above a row. */
   readonly rows: readonly (LogStrip & { readonly shift: number })[];
+  /** The boundary above each row and below the last, and the room that opens at one for a partition line. */
+  readonly edges: readonly number[];
+  readonly divider: number;
   /** The room for the message, on the sender's side of the receiver, and for the outcome, on its other side. */
   readonly card: LogStrip;
   readonly outcome: LogStrip;
@@ -45,26 +48,28 @@ type Part = keyof typeof PARTS;
 
 /** How much a large row can give up by putting its cells on one line. */
 const SQUEEZE = 12;
+const DIVIDER = 20;
 const LEGEND = 34;
 /** From this height, text is larger. */
 const TALL = 460;
 /** The width from which a card with its fields on one line fits beside any arrow. */
 const ONE_LINE = 440;
 
-/** `wanted` are the rows of the message's sender and receiver. */
+/** `wanted` are the rows of the message's sender and receiver, and `divided` those with a partition line above them. */
 export function rowHeights(
   { width, height }: Size,
   count: number,
   hasDecided: boolean,
   wanted?: readonly [from: number, to: number],
+  divided: readonly number[] = [],
 ): RowHeights {
   const isTall = height >= TALL + Math.max(0, count - 5) * PARTS.small.most;
-  const room = height - (isTall ? LEGEND : 4);
+  const whole = height - (isTall ? LEGEND : 4);
   const common: readonly Part[] = hasDecided ? ['header', 'decided'] : ['header'];
   const paired: readonly Part[] = ['large', 'large', 'card', 'outcome', ...repeat('small', count - 2)];
   const total = (parts: readonly Part[], of: (part: Part) => number): number =>
     parts.reduce((sum, part) => sum + of(part), 0);
-  const isFlat = width >= ONE_LINE && total([...common, ...paired], (part) => PARTS[part].least) + 56 > room;
+  const isFlat = width >= ONE_LINE && total([...common, ...paired], (part) => PARTS[part].least) + 56 > whole;
   const least = (part: Part): number => {
     const limits = PARTS[part];
     return isFlat && 'flat' in limits ? limits.flat : limits.least;
@@ -73,6 +78,10 @@ export function rowHeights(
     isFlat && 'flat' in PARTS[part] ? 12 : PARTS[part].most - least(part);
   // The heights with a message also set the header's place, so that it stays put when a message comes or goes.
   const all = [...common, ...paired];
+  // Partition lines get at most half of what the rest can spare.
+  const free = whole - total(wanted ? all : [...common, ...repeat('plain', count)], least);
+  const divider = divided.length > 0 ? clamp(Math.floor(free / 2 / divided.length), 0, DIVIDER) : 0;
+  const room = whole - divider * divided.length;
   const share = clamp((room - total(all, least)) / total(all, spare), 0, 1);
   const squeeze = Math.ceil((total(['header', ...paired], least) - height) / 2);
   const ends = squeeze <= SQUEEZE ? wanted : undefined;
@@ -94,15 +103,32 @@ export function rowHeights(
     y += sizeOf(part);
     shift += sizeOf(part);
   };
+  const edges: number[] = [];
   const rows = Array.from({ length: count }, (_, i) => {
     const isDown = ends !== undefined && ends[0] < ends[1];
+    const gap = divided.includes(i) ? divider : 0;
+    edges.push(y + gap / 2);
+    y += gap;
+    shift += gap;
     if (i === ends?.[1]) open(isDown ? 'card' : 'outcome');
     const row = { top: y, shift, height: ends ? sizeOf(ends.includes(i) ? 'large' : 'small') : plain };
     y += row.height;
     if (i === ends?.[1]) open(isDown ? 'outcome' : 'card');
     return row;
   });
-  return { top, header, decided, bottom: y, rows, ...strips, isTall, isFlat, ends };
+  return {
+    top,
+    header,
+    decided,
+    bottom: y,
+    rows,
+    edges: [...edges, y],
+    divider,
+    ...strips,
+    isTall,
+    isFlat,
+    ends,
+  };
 }
 
 const repeat = (part: Part, times: number): readonly Part[] => Array<Part>(Math.max(0, times)).fill(part);

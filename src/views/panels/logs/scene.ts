@@ -147,7 +147,7 @@ export interface LogsScene {
   readonly epochWord: string;
   /** The legend's label for each node's commit mark. */
   readonly commitName: string;
-  /** Nodes whose pointers are drawn. */
+  /** The nodes that have pointers into the logs of others. */
   readonly pointing: readonly NodeId[];
 }
 
@@ -204,6 +204,7 @@ export function logsScene(
   { viewModel, facts }: { readonly viewModel: ViewModel; readonly facts: Pick<StateFacts, 'node'> },
   first: number,
   fit: number,
+  showsPointers = true,
 ): LogsScene {
   const { world } = moment;
   const logs = logsOf(world, viewModel);
@@ -296,7 +297,10 @@ export function logsScene(
     const display = displays.get(id);
     const up = world.nodes[world.setup.cluster.index.get(id) ?? -1]?.up ?? true;
     const commit = { kind: 'commit' as const, by: id, on: id, index: log.commit };
-    const here = [...pointers, ...(viewModel.hidden?.includes('commitIndex') ? [] : [commit])].filter(
+    const here = [
+      ...(showsPointers ? pointers : []),
+      ...(viewModel.hidden?.includes('commitIndex') ? [] : [commit]),
+    ].filter(
       // The arrow is drawn at a column's left edge, so it also fits just past the last column.
       (p) => p.on === id && (indexes.includes(p.index) || (p.kind === 'next' && p.index === first + fit)),
     );

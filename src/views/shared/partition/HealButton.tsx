@@ -7,15 +7,16 @@ interface Props {
   readonly text?: string;
   /** Its place, in a figure that arranges its parts. */
   readonly style?: CSSProperties | undefined;
+  readonly isSmall?: boolean;
   readonly onHeal: () => void;
 }
 
-export function HealButton({ text = 'Heal', style, onHeal }: Props): ReactElement {
+export function HealButton({ text = 'Heal', style, isSmall, onHeal }: Props): ReactElement {
   const isInvited = useMarks().invited?.heals === true;
   return (
     <button
       type="button"
-      className="heal-button"
+      className={isSmall ? 'heal-button heal-button-small player-only' : 'heal-button'}
       style={style}
       data-invited={isInvited || undefined}
       onClick={onHeal}

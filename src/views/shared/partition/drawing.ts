@@ -28,7 +28,7 @@ export function useStroke(
     const down = (event: PointerEvent) => {
       if (event.button !== 0) return;
       from = pointOf(event);
-      isOnButton = event.target instanceof Element && event.target.closest('button') !== null;
+      isOnButton = event.target instanceof Element && event.target.closest('button, [role=slider]') !== null;
       if (!isOnButton) element.setPointerCapture(event.pointerId);
     };
     const move = (event: PointerEvent) => {

@@ -1,6 +1,7 @@
 /** Draws what stands still between events: bands, intervals, bars, arrows and marks. */
 import type { ReactElement } from 'react';
 import { between } from '../../../shared/drawing/geometry.ts';
+import { RowDivider } from '../../../shared/partition/RowDivider.tsx';
 import type { SequenceArrow } from './arrows.ts';
 import { batchesOf } from './paths.ts';
 import type { LifelineInterval, SequenceScene } from './scene.ts';
@@ -16,15 +17,8 @@ interface Props {
 
 /** Where along an arrow its first note is, and the distance to the next, in px. */
 const [NOTE_AT, NOTE_SPACING] = [0.24, 16];
-const TOOTH = 7;
 /** The distance between the marks of cut links, in px. */
 const LINK_SPACING = 10;
-
-function zigzag(x: number, top: number, bottom: number): string {
-  const teeth = Math.max(2, Math.round((bottom - top) / TOOTH));
-  const height = ((bottom - top) / teeth).toFixed(2);
-  return `M${x - 3} ${top}${Array.from({ length: teeth }, (_, i) => `l${i % 2 === 0 ? 6 : -6} ${height}`).join('')}`;
-}
 
 function Interval({
   interval,
@@ -33,12 +27,18 @@ function Interval({
   readonly interval: LifelineInterval;
   readonly gap: number;
 }): ReactElement {
-  const { kind, hue, left, right, top, bottom } = interval;
+  const { kind, hue, left, right, top, bottom, dividers = [] } = interval;
   if (kind !== 'cut off')
     return <path className={`sequence-${kind}`} d={`M${left} ${top}H${right}`} stroke={hue?.ink} />;
-  const margin = Math.min(gap * 0.42, 26);
-  const box = { x: left, y: top - margin, width: right - left, height: bottom - top + 2 * margin };
-  return <rect className="sequence-cut-off" {...box} rx="6" />;
+  const box = { x: left, y: top - gap / 2, width: right - left, height: bottom - top + gap };
+  return (
+    <>
+      <rect className="partition-side" {...box} />
+      {dividers.map((y) => (
+        <RowDivider key={y} left={left} right={right} y={y} />
+      ))}
+    </>
+  );
 }
 
 /** A lifeline, except where its node is down or paused. */
@@ -49,8 +49,8 @@ function alive(y: number, { intervals, frame }: SequenceScene): string {
 }
 
 export function Drawing({ scene, weight, pointed }: Props): ReactElement {
-  const { frame, bands, arrows, marks, intervals, partitions, unit } = scene;
-  const { top, header, bottom, ys, gap } = frame;
+  const { frame, bands, arrows, marks, intervals, unit } = scene;
+  const { top, bottom, ys, gap } = frame;
   const shown = pointed ? [...arrows, { ...pointed, emphasis: 'stop' as const, isRoutine: false }] : arrows;
   const links = intervals.filter(({ kind }) => kind === 'cut link');
   const bar = Math.max(0, Math.min(gap - 2, frame.lineHeight + 8));
@@ -97,13 +97,6 @@ export function Drawing({ scene, weight, pointed }: Props): ReactElement {
         .map((interval, i) => (
           <Interval key={i} interval={interval} gap={gap} />
         ))}
-      {partitions.map(({ x, heals }) => (
-        <path
-          key={x}
-          className={heals ? 'sequence-heal' : 'sequence-partition'}
-          d={heals ? `M${x} ${header}V${bottom}` : zigzag(x, header, bottom)}
-        />
-      ))}
       <path
         className="sequence-fold"
         d={bands

@@ -8,8 +8,8 @@ import type { LifelineMark } from './scene.ts';
 const ORIGIN = { x: 0, y: 0 };
 const round = { fill: 'none', strokeLinecap: 'round', strokeLinejoin: 'round' } as const;
 
-export const CROWN = <path d="M-7 5-8.5-4-3.5-.5 0-6.5 3.5-.5 8.5-4 7 5Z" fill="var(--gold)" />;
-export const DAGGER = (
+const CROWN = <path d="M-7 5-8.5-4-3.5-.5 0-6.5 3.5-.5 8.5-4 7 5Z" fill="var(--gold)" />;
+const DAGGER = (
   <path d={DAGGER_PATH} fill="var(--bad)" transform="rotate(115) scale(.56) translate(-18 -9)" />
 );
 

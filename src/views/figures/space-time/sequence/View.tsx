@@ -8,12 +8,17 @@ import type { Marks } from '../../../shared/subject/marks.ts';
 import { usePausedTime } from '../../../shared/motion/motion.ts';
 import { type NetworkProps, useNetworkInput } from '../../../shared/input/network-input.ts';
 import { type Size, useSize } from '../../../shared/drawing/size.ts';
+import { NodeToken, tokenEmphasis } from '../../../shared/node/NodeToken.tsx';
+import { tokenBox } from '../../../shared/node/token.ts';
+import { type PartitionInput, RowPartition } from '../../../shared/partition/RowPartition.tsx';
+import { hasCuts } from '../events.ts';
 import { describeSequence } from './description.ts';
 import { Drawing } from './Drawing.tsx';
 import { FlyingArrow } from './FlyingArrow.tsx';
 import { INDENT, NOTHING_HELD } from './holdings.ts';
 import { labelsOf } from './labels.ts';
-import { LifelineEnds } from './LifelineEnds.tsx';
+import { EDGE, NODE_GAP } from './frame.ts';
+import { HoldingView } from './HoldingView.tsx';
 import { PADDING } from './notes.ts';
 import { arrowNear, weightOf } from './paths.ts';
 import { resting } from './rest.ts';
@@ -21,10 +26,10 @@ import { type SequenceOptions, sequenceScene } from './scene.ts';
 import { useSlide } from './slide.ts';
 import './view.css';
 
-export interface SequenceViewProps extends Pick<
-  NetworkProps,
-  'moment' | 'playhead' | 'selection' | 'onSelect' | 'onAct' | 'pickable'
-> {
+export interface SequenceViewProps
+  extends
+    PartitionInput,
+    Pick<NetworkProps, 'moment' | 'playhead' | 'selection' | 'onSelect' | 'onAct' | 'pickable'> {
   readonly protocol: Protocol;
   readonly branch: Branch;
   readonly marks: Pick<Marks, 'nodes' | 'step' | 'stop' | 'subject' | 'hidesHints' | 'invited'>;
@@ -37,6 +42,7 @@ export interface SequenceViewProps extends Pick<
 
 /** How near to an arrow the pointer must be, in px. */
 const REACH = { mouse: 7, touch: 14 };
+const HEAL_HEIGHT = 24;
 const WALK: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
 /** Fills its container. */
@@ -64,8 +70,12 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
     period,
     size,
   } = props;
-  const required = pickable?.nodes;
-  const { nodes, step, stop, subject, invited, hidesHints = false } = props.marks;
+  const { step, stop, subject, invited, hidesHints = false } = props.marks;
+  const options = pickable?.nodes;
+  const required = useMemo(
+    () => [options ?? [], invited?.nodes ?? [], ...(invited?.groups ?? [])].flat(),
+    [options, invited],
+  );
   const { index } = moment;
   const root = useRef<HTMLDivElement>(null);
   const sheet = useRef<HTMLDivElement>(null);
@@ -103,15 +113,12 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
     ],
   );
   const { frame, lifelines, bands, arrows } = scene;
-  const { left, right, top, header, fontSize, lineHeight } = frame;
+  const { left, right, top, header, gap, ys, fontSize, lineHeight } = frame;
   const pausedAt = usePausedTime(playhead);
   const isPlaying = pausedAt === undefined;
   const labels = useMemo(() => labelsOf(scene), [scene]);
-  const input = useNetworkInput(
-    root,
-    lifelines.map(({ id }) => id),
-    props,
-  );
+  const ids = lifelines.map(({ id }) => id);
+  const input = useNetworkInput(root, ids, props);
   useSlide(sheet, bands, isPlaying);
 
   const [pointedId, setPointedId] = useState<number>();
@@ -141,18 +148,39 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
   return (
     <>
       <div ref={root} className="sequence-inside" style={{ fontSize, lineHeight: `${lineHeight}px` }}>
+        {lifelines.map(({ id, y, token, says }) => {
+          const box = tokenBox(id, gap);
+          const width = Math.min(box.width, left - NODE_GAP - box.indent);
+          return (
+            <NodeToken
+              key={id}
+              token={{ ...token, says }}
+              box={{ ...box, width }}
+              place={{ left: left - NODE_GAP - width, top: y - box.height / 2 }}
+              {...tokenEmphasis(id, props.marks, props)}
+              isTabStop={input.stop === id}
+              onPress={input.press}
+              onWalk={input.walk}
+            />
+          );
+        })}
+        <RowPartition
+          {...{ root, ids }}
+          edges={[ys[0]! - gap / 2, ...ys.map((y) => y + gap / 2)]}
+          span={[EDGE, right]}
+          healAt={
+            viewpoint === undefined && hasCuts(moment.world)
+              ? { left: EDGE, top, height: HEAL_HEIGHT }
+              : undefined
+          }
+          onPartition={props.onPartition}
+          onHeal={props.onHeal}
+        />
         {lifelines.map((lifeline) => (
-          <LifelineEnds
+          <HoldingView
             key={lifeline.id}
             lifeline={covered.has(lifeline.id) ? { ...lifeline, holding: NOTHING_HELD } : lifeline}
             frame={frame}
-            isSelected={selection?.kind === 'node' && selection.id === lifeline.id}
-            isMarked={nodes.has(lifeline.id)}
-            isInvited={invited?.nodes.includes(lifeline.id) === true}
-            isPickable={pickable?.nodes.includes(lifeline.id) === true}
-            isTabStop={input.stop === lifeline.id}
-            onPress={input.press}
-            onWalk={input.walk}
           />
         ))}
         <div className="sequence-window" style={{ left, width: right - left }}>

@@ -64,7 +64,13 @@ describe('PBFT', () => {
 
   it('is the figure of the paper: the client on top, and five phases of equal width', () => {
     const scene = sceneOf(played(pbft, nodes, ...commit, 'settle'));
-    expect(scene.lifelines.map(({ id, badge }) => badge ?? id)).toEqual(['C1', 'crown', 'S2', 'S3', 'S4']);
+    expect(scene.lifelines.map(({ id, token }) => (token.mark === 'none' ? id : token.mark))).toEqual([
+      'client',
+      'crown',
+      'S2',
+      'S3',
+      'S4',
+    ]);
     expect(titles(scene)).toEqual(['request', 'pre-prepare', 'prepare', 'commit', 'reply']);
     expect(new Set(scene.bands.map(({ width }) => width)).size).toBe(1);
     expect(scene.arrows).toHaveLength(29);
@@ -254,7 +260,7 @@ describe('the generals', () => {
   it('show the traitor, its lies and every order', () => {
     const scene = sceneOf(treacherous);
     expect(titles(scene)).toEqual(['round 1', 'round 2']);
-    expect(scene.lifelines.map(({ badge }) => badge)).toEqual(['dagger', undefined, undefined]);
+    expect(scene.lifelines.map(({ token }) => token.mark)).toEqual(['mask', 'none', 'none']);
     expect(scene.arrows.filter(({ notes }) => notes.includes('forged')).map(({ label }) => label)).toEqual([
       'RETREAT',
     ]);

@@ -1,6 +1,6 @@
 /** Divides the container among the names, the titles, the lifelines and what the nodes hold. Lengths are in px. */
 import type { Size } from '../../../shared/drawing/size.ts';
-import { labelWidth } from './fit-text.ts';
+import { tokenBox } from '../../../shared/node/token.ts';
 
 export interface SequenceFrame {
   readonly fontSize: number;
@@ -24,8 +24,8 @@ export const MAX_GAP = 104;
 const NARROWEST_WITH_HOLDINGS = 300;
 /** The margin at the container's sides. */
 export const EDGE = 4;
-/** The room for a crown or a dagger before a name. */
-export const BADGE = 22;
+/** The room between a node and its lifeline. */
+export const NODE_GAP = 3;
 
 const clamp = (value: number, least: number, most: number): number => Math.min(most, Math.max(least, value));
 
@@ -44,11 +44,12 @@ export function sequenceFrame(
   const gap = clamp((height - titles - 2 * lane) / rows, 1, MAX_GAP);
   const top = Math.max(0, Math.round((height - titles - 2 * lane - gap * rows) / 2));
   const header = top + titles;
-  const longest = Math.max(...names.map((name) => labelWidth(name, fontSize + 1)));
+  const boxes = names.map((name) => tokenBox(name, gap));
+  const widest = Math.max(...boxes.map((box) => box.width + Math.max(EDGE, box.indent)));
   return {
     fontSize,
     lineHeight,
-    left: Math.min(EDGE + BADGE + longest + 8, Math.round(width / 3)),
+    left: Math.min(EDGE + widest + NODE_GAP, Math.round(width / 3)),
     right:
       width -
       (!hasHoldings || width < NARROWEST_WITH_HOLDINGS ? EDGE : Math.round(clamp(width * 0.21, 90, 180))),

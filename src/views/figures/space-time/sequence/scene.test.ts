@@ -134,12 +134,12 @@ for (const { protocol, scenario } of cases)
       it('takes nothing from the future but the scale of its step', () => {
         const size = { width: 40_000, height: 700 };
         /** Everything that does not depend on the scale. */
-        const contents = ({ arrows, bands, marks, lifelines, partitions }: SequenceScene) => [
+        const contents = ({ arrows, bands, marks, lifelines, intervals }: SequenceScene) => [
           arrows.map(({ says, column, reach, end }) => [says, column, reach, end.y]),
           bands.map(({ title }) => title),
           marks.map(({ kind, node }) => [kind, node]),
           lifelines,
-          partitions.length,
+          intervals.flatMap(({ dividers = [] }) => dividers),
         ];
         for (const index of samples.filter((_, i) => i % 3 === 0)) {
           const past = { ...branch, moments: branch.moments.slice(0, index + 1) };

@@ -7,6 +7,8 @@ import type { Hue } from '../../../shared/drawing/epoch.ts';
 import type { Marks } from '../../../shared/subject/marks.ts';
 import type { Size } from '../../../shared/drawing/size.ts';
 import { nodeLabel, relabeled } from '../../../shared/subject/subject-labels.ts';
+import { type Token, tokenOf } from '../../../shared/node/token.ts';
+import { stretchesOf } from '../../../shared/partition/row-cuts.ts';
 import { arrowsOf, type SequenceArrow } from './arrows.ts';
 import { bandsOf, type SequenceBand } from './bands.ts';
 import { type SequenceFrame, sequenceFrame } from './frame.ts';
@@ -22,8 +24,7 @@ import type { Trace, TracedInterval, TracedMark } from './trace.ts';
 export interface Lifeline {
   readonly id: NodeId;
   readonly y: number;
-  readonly up: boolean;
-  readonly badge: 'crown' | 'dagger' | undefined;
+  readonly token: Token;
   readonly holding: Holding;
   /** The author's label. */
   readonly note: string | undefined;
@@ -49,6 +50,8 @@ export interface LifelineInterval {
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
+  /** The y of the partition lines above and below nodes that are cut off. */
+  readonly dividers?: readonly number[];
 }
 
 export interface SequenceScene {
@@ -63,7 +66,6 @@ export interface SequenceScene {
   readonly marks: readonly LifelineMark[];
   readonly intervals: readonly LifelineInterval[];
   readonly bars: readonly LifelineBar[];
-  readonly partitions: readonly { readonly x: number; readonly heals: boolean }[];
   /** The heading of what the nodes hold; may be empty. */
   readonly heldTitle: string;
 }
@@ -97,7 +99,7 @@ function intervalsIn(
   { ys, left, right }: SequenceFrame,
 ): readonly LifelineInterval[] {
   return trace.intervals.flatMap(
-    ({ kind, nodes, hue, from, to, since, until }): readonly LifelineInterval[] => {
+    ({ kind, nodes, hue, from, to, since, until, cuts }): readonly LifelineInterval[] => {
       if (to && to.boundary < first) return [];
       const rows = nodes
         .map((node) => rowOf[node]!)
@@ -110,12 +112,15 @@ function intervalsIn(
       };
       if (kind === 'cut link')
         return rows.length < 2 ? [] : [{ kind, hue, ...span, top: ys[rows[0]!]!, bottom: ys[rows[1]!]! }];
-      return rows
-        .filter((row) => !rows.includes(row - 1))
-        .map((top) => {
-          const bottom = rows.find((row) => row >= top && !rows.includes(row + 1))!;
-          return { kind, hue, ...span, top: ys[top]!, bottom: ys[bottom]! };
-        });
+      // A client may reach both sides, so no line separates it from its neighbor.
+      const dividerAbove = (row: number): readonly number[] =>
+        cuts && row > 0 && row < ys.length && cuts[rowOf.indexOf(row)]! & (1 << rowOf.indexOf(row - 1))
+          ? [(ys[row - 1]! + ys[row]!) / 2]
+          : [];
+      return stretchesOf(rows).map(([top, bottom]) => ({
+        ...{ kind, hue, ...span, top: ys[top]!, bottom: ys[bottom]! },
+        dividers: [top, bottom + 1].flatMap(dividerAbove),
+      }));
     },
   );
 }
@@ -186,6 +191,7 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     const { id, kind } = node;
     const y = yOf[at]!;
     const note = nodeLabel(options, index, id);
+    const token = tokenOf(id, world, viewModel, viewpoint);
     const isObserver = subject?.observer === id;
     if (viewpoint !== undefined && viewpoint !== id)
       return {
@@ -193,8 +199,7 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
         y,
         note,
         isObserver,
-        up: true,
-        badge: undefined,
+        token,
         holding: NOTHING_HELD,
         says: `${id}, unknown to ${viewpoint}`,
       };
@@ -211,8 +216,7 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
       isObserver,
       yieldsToNote:
         !hidesHints && holding.chips.length === 0 && !holding.lines.some(({ isStrong }) => isStrong),
-      up: node.up,
-      badge: isTraitor ? 'dagger' : node.up && display.mark === 'crown' ? 'crown' : undefined,
+      token,
       holding: hasRoomForHoldings(frame) ? holding : NOTHING_HELD,
       says: facts.filter(Boolean).join(', '),
     };
@@ -251,9 +255,6 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
       ? barsOf(timerSpans(protocol, branch, index, subject), trace, ids, yOf, scale, frame)
       : [],
     intervals: intervalsIn(trace, scale, rowOf, frame),
-    partitions: trace.partitions
-      .filter(({ place }) => place.boundary >= scale.first)
-      .map(({ place, time, heals }) => ({ x: scale.xOf(place, time), heals })),
     heldTitle: votes && hasRoomForHoldings(frame) ? votes.title : '',
   };
 }

@@ -62,6 +62,8 @@ export interface TracedInterval {
   readonly kind: 'leads' | 'down' | 'paused' | 'cut off' | 'cut link';
   readonly nodes: readonly number[];
   readonly hue?: Hue;
+  /** The links that are cut meanwhile, for nodes that are cut off. */
+  readonly cuts?: World['cuts'];
   readonly from: GridPlace | undefined;
   to?: GridPlace;
   /** The same in virtual ms. */
@@ -86,8 +88,6 @@ export class Trace {
   readonly messages: TracedMessage[] = [];
   readonly marks: TracedMark[] = [];
   readonly intervals: TracedInterval[] = [];
-  /** Where links were cut or restored. */
-  readonly partitions: { readonly place: GridPlace; readonly time: number; readonly heals: boolean }[] = [];
   /** The indexes of the first and the latest moment read. */
   readonly start: number;
   index: number;
@@ -192,7 +192,6 @@ export class Trace {
     if (world.cuts.every((row, i) => row === before.cuts[i]) || this.source.viewpoint !== undefined) return;
     const title = heals ? 'heal' : cutOffGroups(world).length > 0 ? 'partition' : 'link cut';
     const place = this.grid.fault([...world.nodes.keys()], title, this.index);
-    if (title !== 'link cut') this.partitions.push({ place, time: world.now, heals });
     this.readCuts(world, place);
   }
 
@@ -202,7 +201,7 @@ export class Trace {
     const groups = hasCuts(world) ? cutOffGroups(world) : [];
     const start = { from: place, since: world.now };
     this.cutOff = [
-      ...groups.map((nodes) => ({ kind: 'cut off' as const, nodes, ...start })),
+      ...groups.map((nodes) => ({ kind: 'cut off' as const, nodes, cuts: world.cuts, ...start })),
       ...cutLinks(world, groups).map((nodes) => ({ kind: 'cut link' as const, nodes, ...start })),
     ];
     this.intervals.push(...this.cutOff);

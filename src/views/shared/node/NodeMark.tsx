@@ -1,5 +1,8 @@
 /** Decorative marks that show roles without relying on color. */
 import type { ReactElement } from 'react';
+import { Dagger } from '../drawing/Dagger.tsx';
+import type { NodeAppearance } from './appearance.ts';
+import './face.css';
 
 /** Marks a leader. */
 export function Crown(): ReactElement {
@@ -18,10 +21,18 @@ export function Crown(): ReactElement {
 }
 
 /** Marks a candidate. */
-export function QuestionMark(): ReactElement {
+function QuestionMark(): ReactElement {
   return (
     <span className="mark-question" aria-hidden="true">
       ?
     </span>
   );
 }
+
+export const NodeMark = ({ mark, isFaultyLeader }: NodeAppearance): ReactElement => (
+  <>
+    {mark === 'question' && <QuestionMark />}
+    {mark === 'mask' && <Dagger />}
+    {(mark === 'crown' || isFaultyLeader) && <Crown />}
+  </>
+);

@@ -1,0 +1,136 @@
+/**
+ * Moves the `data-node` elements of a new picture from where the old one had them, while the rest fades in.
+ * The new picture is laid out and takes input from its first frame; only transforms and opacity are animated.
+ */
+import { prefersReducedMotion } from '../../ui/reduced-motion.ts';
+
+/** Where a picture had its nodes, in the window's px. */
+export interface Departure {
+  readonly nodes: ReadonlyMap<string, DOMRect>;
+  readonly frame: DOMRect;
+  /** Nodes do not glide from one page to another. */
+  readonly page: Element;
+  readonly time: number;
+}
+
+const GLIDE = { duration: 450, easing: 'cubic-bezier(0.4, 0, 0.2, 1)' };
+/** Lines and labels appear late, when their nodes are near. */
+const FADE = { delay: 150, duration: 300, easing: 'ease-in', fill: 'backwards' } as const;
+/** If a picture takes longer to load, in ms, the reader no longer has the old one in mind. */
+const MAX_WAIT = 800;
+/** These may open a menu, which must find its node at rest. */
+const INPUTS = ['click', 'keydown'];
+
+/** For stages that take the place of another, as when one run becomes two. */
+let latest: Departure | undefined;
+let isSameCommit = false;
+/** Ends a stage's glide, or its wait for one. */
+const stops = new WeakMap<Element, () => void>();
+
+/** Exports and thumbnails are inert. */
+const isStill = (stage: Element): boolean => prefersReducedMotion() || stage.closest('[inert]') !== null;
+const nodesIn = (stage: Element): readonly HTMLElement[] => [
+  ...stage.querySelectorAll<HTMLElement>('[data-node]'),
+];
+const overlap = (a: DOMRect, b: DOMRect): boolean =>
+  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+const encloses = (a: DOMRect, b: DOMRect): boolean =>
+  a.left <= b.left && b.right <= a.right && a.top <= b.top && b.bottom <= a.bottom;
+
+/** Notes where the nodes are, just before their picture goes. Of several runs, the first one counts. */
+export function depart(stage: HTMLElement | null): Departure | undefined {
+  if (!stage || isStill(stage)) return undefined;
+  const departure: Departure = {
+    nodes: new Map(
+      nodesIn(stage)
+        .toReversed()
+        .map((node) => [node.dataset.node!, node.getBoundingClientRect()]),
+    ),
+    frame: stage.getBoundingClientRect(),
+    page: stage.closest('main') ?? document.body,
+    time: performance.now(),
+  };
+  stops.get(stage)?.();
+  if (!isSameCommit && departure.nodes.size > 0) {
+    [latest, isSameCommit] = [departure, true];
+    queueMicrotask(() => (isSameCommit = false));
+    setTimeout(() => latest === departure && (latest = undefined), MAX_WAIT);
+  }
+  return departure;
+}
+
+/** Starts the glide just before the first frame in which the new picture has nodes. */
+export function arrive(stage: HTMLElement, from = latest): void {
+  if (!from?.page.contains(stage) || isStill(stage)) return;
+  const look = (): void => {
+    if (performance.now() - from.time > MAX_WAIT) return;
+    const nodes = nodesIn(stage).filter((node) => node.closest('[data-stage]') === stage);
+    if (nodes.length > 0) play(stage, nodes, from);
+    else request = requestAnimationFrame(look);
+  };
+  let request = requestAnimationFrame(look);
+  stops.set(stage, () => cancelAnimationFrame(request));
+}
+
+/** The keyframes that take a node from `old` to its place. The figure around it may be scaled. */
+function pathOf(node: HTMLElement, old: DOMRect, magnification: number): Keyframe[] {
+  const now = node.getBoundingClientRect();
+  const own = getComputedStyle(node).transform.replace('none', '');
+  const x = (old.left + old.right - now.left - now.right) / 2 / magnification;
+  const y = (old.top + old.bottom - now.top - now.bottom) / 2 / magnification;
+  const scale = Math.min(old.width / now.width, old.height / now.height);
+  return [
+    { transform: `translate(${x}px, ${y}px) scale(${scale}) ${own}` },
+    { transform: `translate(0, 0) scale(1) ${own}` },
+  ];
+}
+
+/** Lets an element's content show outside it. Returns a function that undoes this. */
+function unclip({ style }: HTMLElement, containment: string): () => void {
+  const { overflow, contain } = style;
+  style.overflow = 'visible';
+  style.contain = containment.replace('strict', 'size layout').replace(/content|(layout )?paint/, 'layout');
+  return () => Object.assign(style, { overflow, contain });
+}
+
+function play(stage: HTMLElement, nodes: readonly HTMLElement[], from: Departure): void {
+  const frame = stage.getBoundingClientRect();
+  if (!overlap(frame, from.frame)) return;
+
+  // Everything is read before anything is written, so that the page is laid out once.
+  const paths = new Map<Element, Keyframe[]>();
+  const ancestors = new Set<Element>();
+  const clipping = new Map<HTMLElement, string>();
+  for (const node of nodes) {
+    const old = from.nodes.get(node.dataset.node!);
+    if (!old?.width || !node.offsetWidth) continue;
+    paths.set(node, pathOf(node, old, frame.width / stage.offsetWidth));
+    for (let parent = node.parentElement!; parent !== stage; parent = parent.parentElement!) {
+      ancestors.add(parent);
+      const { overflow, contain } = getComputedStyle(parent);
+      if (overflow !== 'visible' && !encloses(parent.getBoundingClientRect(), old))
+        clipping.set(parent, contain);
+    }
+  }
+  if (paths.size === 0) return;
+
+  const rest = [...ancestors]
+    .flatMap(({ children }) => Array.from(children))
+    .filter((part) => !ancestors.has(part) && !paths.has(part));
+  const restores = [...clipping].map(([element, containment]) => unclip(element, containment));
+  const animations = [
+    ...[...paths].map(([node, path]) => node.animate(path, GLIDE)),
+    ...rest.map((part) => part.animate([{ opacity: 0, offset: 0 }], FADE)),
+  ];
+  const stop = (): void => {
+    stops.delete(stage);
+    for (const animation of animations) animation.cancel();
+    for (const restore of restores) restore();
+    for (const input of INPUTS) stage.removeEventListener(input, stop, true);
+    // A view that measures its nodes does so again after a transition.
+    nodes[0]!.dispatchEvent(new Event('transitionend', { bubbles: true }));
+  };
+  for (const input of INPUTS) stage.addEventListener(input, stop, true);
+  animations[0]!.addEventListener('finish', stop);
+  stops.set(stage, stop);
+}

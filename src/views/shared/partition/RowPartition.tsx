@@ -1,0 +1,86 @@
+/** Gives a picture whose nodes stand in one line its partition: the lines, the guide, the drag and the Heal button. */
+import type { CSSProperties, ReactElement, RefObject } from 'react';
+import type { NodeId } from '../../../engine/world.ts';
+import type { NetworkProps } from '../input/network-input.ts';
+import { useMarks } from '../subject/marks.ts';
+import { GuidePath } from './CutGuide.tsx';
+import type { Stroke } from './drawing.ts';
+import { HealButton } from './HealButton.tsx';
+import { boundariesOf, groupsCutAt, stretchesOf } from './row-cuts.ts';
+import { RowDivider } from './RowDivider.tsx';
+import { Strokes } from './Strokes.tsx';
+
+/** Without these, a partition is only drawn. */
+export interface PartitionInput extends Pick<NetworkProps, 'onPartition'> {
+  readonly onHeal?: (() => void) | undefined;
+}
+
+/** Lengths are in px from the corner of `root`. */
+interface Props extends PartitionInput {
+  readonly root: RefObject<HTMLElement | null>;
+  readonly ids: readonly NodeId[];
+  /** Where each node's row begins, and then where the last one ends. */
+  readonly edges: readonly number[];
+  /** The ends of a line between two rows. */
+  readonly span: readonly [from: number, to: number];
+  /** The nodes stand side by side, so the lines are upright. */
+  readonly isUpright?: boolean;
+  /** The sides to draw. */
+  readonly groups?: readonly (readonly NodeId[])[];
+  /** The place of the Heal button, if there is something to heal. */
+  readonly healAt: CSSProperties | undefined;
+}
+
+export function RowPartition(props: Props): ReactElement {
+  const { root, ids, edges, span, isUpright, groups = [], healAt, onPartition, onHeal } = props;
+  const [left, right] = span;
+  const invited = useMarks().invited?.groups;
+  const boundaries = boundariesOf(ids, groups);
+  const guide = boundariesOf(ids, invited)
+    .map((i) => (isUpright ? `M${edges[i]} ${left}V${right}` : `M${left} ${edges[i]}H${right}`))
+    .join('');
+  // Where a group is not adjacent, lines alone would suggest more sides than there are.
+  const shaded =
+    boundaries.length >= groups.length ? groups.toSorted((a, b) => b.length - a.length).slice(1) : [];
+
+  const split = ([a, b]: Stroke): ReturnType<typeof groupsCutAt> | undefined => {
+    const [along, across] = isUpright ? (['y', 'x'] as const) : (['x', 'y'] as const);
+    if (Math.abs(b[across] - a[across]) > Math.abs(b[along] - a[along])) return undefined;
+    const at = (a[across] + b[across]) / 2 + root.current!.scrollTop;
+    const distances = edges.map((edge) => Math.abs(edge - at));
+    return groupsCutAt(ids, distances.indexOf(Math.min(...distances)), invited);
+  };
+  return (
+    <>
+      {boundaries.length > 0 && (
+        <svg
+          className="partition-layer"
+          role="img"
+          aria-label={`A partition separates ${groups.map((group) => group.join(', ')).join(' from ')}`}
+        >
+          <g transform={isUpright ? 'matrix(0 1 1 0 0 0)' : undefined}>
+            {shaded.flatMap((group, side) =>
+              stretchesOf(ids.flatMap((id, i) => (group.includes(id) ? [i] : []))).map(([first, last]) => (
+                <rect
+                  key={first}
+                  className="partition-side"
+                  opacity={1 / (side + 1)}
+                  x={left}
+                  y={edges[first]}
+                  width={right - left}
+                  height={edges[last + 1]! - edges[first]!}
+                />
+              )),
+            )}
+            {boundaries.map((i) => (
+              <RowDivider key={i} left={left} right={right} y={edges[i]!} />
+            ))}
+          </g>
+        </svg>
+      )}
+      {guide !== '' && <GuidePath path={guide} />}
+      {onPartition && <Strokes root={root} onPartition={onPartition} split={split} />}
+      {healAt && onHeal && <HealButton onHeal={onHeal} style={healAt} isSmall />}
+    </>
+  );
+}
