@@ -55,6 +55,24 @@ for (const [input, drag, options] of [
 ] as const)
   test.describe(`with ${input}`, () => {
     test.use(options);
+    test('a drag between rows partitions the logs and the sequence diagram', async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await openLab(page, 'raft/five');
+      for (const [name, picture] of [
+        ['Sequence', '.sequence'],
+        ['Logs', '.logs-main'],
+      ] as const) {
+        await page.getByRole('group', { name: 'Picture' }).getByRole('button', { name }).click();
+        await expect(page.locator(`${picture} [data-tearable]`)).toHaveCSS('touch-action', /pan-y/);
+        const [above, below] = [await middleOf(page, 'S2'), await middleOf(page, 'S3')];
+        const from = { x: above.x + 60, y: (above.y + below.y) / 2 };
+        await drag(page, [from, { x: from.x + 100, y: from.y + 8 }]);
+        await expect(page.locator(`${picture} .partition-line`)).toHaveCount(1);
+        const heal = page.locator(picture).getByRole('button', { name: 'Heal' });
+        await heal.click();
+        await expect(heal).toHaveCount(0);
+      }
+    });
     for (const [name, place, one, other] of FIGURES)
       test(`a drag tears ${name}, and a button heals it`, async ({ page }) => {
         await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -15,7 +15,7 @@ import { isCut, type World } from '../../engine/world.ts';
 import { still } from '../../simulator/timeline/playhead.ts';
 import { tip } from '../../simulator/timeline/timeline.ts';
 import { CampView } from './camp/View.tsx';
-import { NO_MARKS } from '../shared/subject/marks.ts';
+import { MarksContext, NO_MARKS } from '../shared/subject/marks.ts';
 import type { NetworkProps } from '../shared/input/network-input.ts';
 import { NetworkView } from './network/View.tsx';
 import type { PanelProps } from '../panels/Panel.tsx';
@@ -27,6 +27,8 @@ import { SequenceView } from './space-time/sequence/View.tsx';
 import { strokesOf } from './space-time/strokes.ts';
 import { SpaceTimeView } from './space-time/View.tsx';
 import { TicketOfficeView } from './ticket-office/View.tsx';
+import { LogsView } from '../panels/logs/View.tsx';
+import { QuorumOverlap } from './quorum-system/Overlap.tsx';
 
 withCleanPage();
 
@@ -241,4 +243,44 @@ it('describes weighted and grid quorums', async () => {
     new Set(all('circle').map((one) => `${one.getAttribute('cx')} ${one.getAttribute('cy')}`)).size,
   ).toBe(6);
   expect(text('p')).toBe('A row of 3 and a column of 2');
+});
+
+it('gives a node the same look, partition, invitation and selection in every picture', async () => {
+  const moments = await momentsOf('start/five-servers');
+  const nodes = ['S1', 'S2', 'S3', 'S4', 'S5'];
+  const invited = { nodes: ['S2'], messages: [], groups: [nodes.slice(0, 1), nodes.slice(1)], heals: true };
+  const marks = { ...NO_MARKS, invited };
+  const lookOf = (id: string): readonly unknown[] => {
+    const node = all(`[data-node=${id}]`)[0]!.closest<HTMLElement>('.node, .token')!;
+    return [
+      node.style.getPropertyValue('--hue'),
+      node.matches('.node-down'),
+      node.querySelectorAll('.mark-crown').length,
+    ];
+  };
+  const crashed = moments.find(({ moment }) => crashedIn(moment.world).length > 0)!;
+  const cut = moments.findLast(({ moment }) => moment.world.cuts.some(Boolean))!;
+  for (const props of [crashed, cut]) {
+    const [onSelect, onHeal] = [vi.fn(), vi.fn()];
+    const run = { ...props, ...figureProps(props), onSelect, onHeal };
+    await show(<NetworkView {...run} />);
+    const looks = nodes.map(lookOf);
+    for (const picture of [
+      <LogsView key="logs" {...run} isMain />,
+      <SequenceView key="sequence" {...run} marks={marks} />,
+      <QuorumOverlap
+        key="quorums"
+        run={run}
+        argument={{ kind: 'quorums', nodes, quorums: [{ members: nodes }] }}
+      />,
+    ]) {
+      await show(<MarksContext value={marks}>{picture}</MarksContext>);
+      expect(nodes.map(lookOf)).toEqual(looks);
+      expect([nodesIn('[data-invited]'), all('.cut-guide').length]).toEqual([['S2'], 1]);
+      expect(all('.partition-line').length > 0).toBe(props === cut);
+      await click(all('[data-node=S3]')[0]!, ...all('.heal-button[data-invited]'));
+    }
+    expect(onSelect.mock.calls.flat()).toEqual(Array.from({ length: 3 }, () => ({ kind: 'node', id: 'S3' })));
+    if (props === cut) expect(onHeal).toHaveBeenCalledTimes(3);
+  }
 });

@@ -18,6 +18,8 @@ import { certificatesScene } from './certificates/scene.ts';
 import { electableScene } from './electable/scene.ts';
 import { InspectorView } from './inspector/View.tsx';
 import { ledgerScene, viewersOf } from './ledger/scene.ts';
+import { PointersOnRequest } from './logs/PointersOnRequest.tsx';
+import { LogsView } from './logs/View.tsx';
 import { logsScene } from './logs/scene.ts';
 import { machineScene } from './machine/scene.ts';
 import { MarksContext, NO_MARKS } from '../shared/subject/marks.ts';
@@ -131,6 +133,19 @@ it('draws each log with its entries, leader, crashes, conflicts and committed pr
       ),
     );
   }));
+
+it('can show commitIndex alone until the reader asks for the other pointers', async () => {
+  await show(
+    <PointersOnRequest>
+      <LogsView {...await lastOf('raft/figure-8')} />
+    </PointersOnRequest>,
+  );
+  const shown = (): string[] =>
+    ['commit', 'next', 'match'].filter((kind) => all(`tr .pointer-${kind}`).length > 0);
+  expect(shown()).toEqual(['commit']);
+  await click(all('.logs-pointer-switch')[0]!);
+  expect(shown()).toEqual(['commit', 'next', 'match']);
+});
 
 it('selects and deselects entries and nodes, and walks the logs with the arrow keys', async () => {
   const onSelect = vi.fn();

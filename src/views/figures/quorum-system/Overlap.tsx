@@ -7,7 +7,7 @@ import { useSize } from '../../shared/drawing/size.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
-import { hueOf, hueOfTone } from '../../shared/drawing/epoch.ts';
+import { hueOf } from '../../shared/drawing/epoch.ts';
 import { NodeToken, tokenEmphasis } from '../../shared/node/NodeToken.tsx';
 import { blankToken, type Token, type TokenBox, tokenBox, tokenOf } from '../../shared/node/token.ts';
 import { groupsOfRing } from '../../shared/partition/cuts.ts';
@@ -70,7 +70,7 @@ function LiveNodes({ run, root, nodes, edges, span }: LiveNodesProps): ReactElem
 const supposedToken = ({ id, part }: OverlapScene['nodes'][number]): Token => ({
   ...blankToken(id),
   ...((part === 'first' || part === 'second') && { hue: hueOf(part === 'first' ? 1 : 2), isPlain: false }),
-  ...(part === 'faulty' && { mark: 'mask', hue: hueOfTone('bad') }),
+  ...(part === 'faulty' && { mark: 'mask' }),
 });
 
 function Row({

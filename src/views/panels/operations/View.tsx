@@ -7,6 +7,8 @@ import { HistoryChart } from './Chart.tsx';
 
 /** Only the newest operations are shown. */
 const SHOWN = 8;
+/** In px, in the main picture. */
+const ROW_HEIGHT = 32;
 
 export function OperationsView(props: PanelProps): ReactElement {
   const { moment, viewModel, isMain } = props;
@@ -28,7 +30,7 @@ export function OperationsView(props: PanelProps): ReactElement {
         <HistoryChart
           {...{ clients, until }}
           bars={shown}
-          nameOf={(id) => <NodeName id={id} />}
+          nameOf={(id) => <NodeName id={id} rowHeight={ROW_HEIGHT} />}
           labelOf={(id) => (isMain ? nodeLabel(marks, moment.index, id) : undefined)}
         />
       )}
