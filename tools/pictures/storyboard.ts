@@ -22,13 +22,13 @@ export interface StoryboardOptions {
   readonly isDark: boolean;
 }
 
-/** Presses Next, and again to skip the animation if there is one. Runs in the page. */
+/** Presses Next, and again to skip each animation and to make each invited move. Runs in the page. */
 async function advance(): Promise<void> {
   const before = location.hash;
   // A lesson's address changes after the animation, and a demonstration's before it.
-  const moving = '.presentation-figure[aria-busy=true]';
+  const moving = '.presentation-figure[aria-busy=true], .presentation-move, .your-move';
   for (let presses = 0; location.hash === before || document.querySelector(moving); presses++) {
-    if (presses === 2) throw new Error(`Next does not lead on from ${before}`);
+    if (presses === 12) throw new Error(`Next does not lead on from ${before}`);
     dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
     for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame);
   }

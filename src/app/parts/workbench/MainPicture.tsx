@@ -28,6 +28,9 @@ export interface MainPictureProps extends SequenceFigureProps {
   readonly locksLinks: boolean | undefined;
 }
 
+/** While the reader has a move to make, only its target is marked. */
+const NO_QUORUMS: readonly Quorum[] = [];
+
 /** Pressing the target of an invited move makes that move. Returns what is selected otherwise. */
 export function press(player: Player, pressed: Selection | undefined): Selection | undefined {
   const invitation = player.invitation?.();
@@ -67,7 +70,9 @@ export function MainPicture({
   const quorums =
     named && (named.length > 0 || isReticent(marks) || hidesQuorums) && subject?.at === moment.index
       ? named
-      : formed;
+      : marks.invited
+        ? NO_QUORUMS
+        : formed;
   const act = (action: Action): void => {
     player.act(action);
   };

@@ -25,7 +25,7 @@ export function moveWords(player: Player, invitation: Invitation): MoveWords {
     restart: `Restart ${who}`,
     pause: `Pause ${who}`,
     resume: `Resume ${who}`,
-    fire: `Time out ${who}`,
+    fire: isCamp ? 'Start the round' : `Time out ${who}`,
     command: 'Do it',
     cut: groups?.flat().length === 2 ? 'Cut the link' : 'Cut the network',
     heal: 'Heal it',

@@ -38,7 +38,7 @@ export function openingMove(moments: readonly Moment[]): Pick<Invitation, 'to' |
     Number(moments[0]?.action?.kind === 'heal' && moments[1]?.action?.kind === 'cut'),
   );
   const kind = MOVES.find((one) => one === own[0]?.action?.kind);
-  const end = own.findIndex(({ action, by }) => by !== 'user' || action!.kind !== kind);
+  const end = own.findIndex(({ action, by }, i) => (i > 0 && by !== 'user') || action!.kind !== kind);
   const made = end < 0 ? own : own.slice(0, end);
   return made[0] && { to: made.at(-1)!.index, moves: made.map(({ action }) => action as Move) };
 }

@@ -14,5 +14,6 @@ export function runMarks(run: ComparedRun, hidesHints: boolean, isSequence: bool
     // A sequence diagram draws every message anyway.
     subject: isSequence || subject.messages.length > 0 ? subject : { ...subject, messages: usual.messages },
     hidesHints,
+    hidesQuorums: true,
   };
 }
