@@ -2,6 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { listEvents } from '../app/parts/explanation/event-list.ts';
 import { answerTo } from '../playback/explanation/answers/questions.ts';
+import { openSetup } from '../playback/lab/open-setup.ts';
+import { askAbout, NO_REPAIRS } from '../protocols/kit/states/ask.ts';
+import { stateModelOf } from '../protocols/kit/states/model.ts';
+import type { Script } from '../protocols/kit/states/witness.ts';
 import { act, advance, latest, startRun } from '../simulator/drivers/run.ts';
 import { setupOf } from '../simulator/drivers/setup.ts';
 import { KEY_EVENT_CATEGORIES } from '../engine/key-event.ts';
@@ -12,7 +16,7 @@ import { outcomeAt } from '../playback/explanation/situation.ts';
 import { promptsOf } from '../playback/lab/prompts.ts';
 import { workloadOf } from '../playback/lab/workload.ts';
 import { openScenario } from '../playback/player/scenario.ts';
-import { defineProtocol, type Node, type Protocol, rulesFor, send, set } from './index.ts';
+import { defineProtocol, type Node, type Protocol, rulesFor, send, set, type StateModel } from './index.ts';
 import { keyEventText } from '../views/narration/key-event-text.ts';
 
 interface State {
@@ -182,6 +186,48 @@ describe('a user’s protocol describes itself like a bundled one', () => {
       ],
       rule: { id: 'COUNT' },
     });
+  });
+
+  it('with a model by which the lab reaches a state and asks about it', () => {
+    const elect =
+      (node: string): Script =>
+      (recorder) => {
+        recorder.perform({ kind: 'command', node, command: 'go' });
+        recorder.exchange(() => true);
+        recorder.step(`${node} is elected.`);
+        return true;
+      };
+    const stateModel: StateModel = {
+      kind: 'server',
+      columns: [
+        {
+          label: 'Leads',
+          blank: '0',
+          problem: (cell) => (/^[01]?$/.test(cell) ? undefined : 'Write 0 or 1.'),
+        },
+      ],
+      help: 'Mark the leader with 1.',
+      example: '1',
+      clusters: (server) => [{ server }],
+      unsupported: () => undefined,
+      gridOf: ({ nodes }) => nodes.map(({ state }) => [(state as State).role === 'leader' ? '1' : '0']),
+      violation: () => undefined,
+      plan: (grid) => ({ kind: 'planned', script: elect(`S${grid.flat().indexOf('1') + 1}`) }),
+      questions: ({ witnessFor }) => [
+        {
+          asks: 'Who else can lead?',
+          answers: [{ subject: 'S1', verdict: 'can', says: '', witness: witnessFor(elect('S1'))! }],
+        },
+      ],
+    };
+    const protocol = election({}, { stateModel });
+    const open = (state: string) => openSetup(protocol, protocol.scenarios[0]!, 1, { 'lab.state': state });
+    const { world, history } = latest(open('0/1/0').run);
+    expect(stateModel.gridOf(world).flat()).toEqual(['0', '1', '0']);
+    expect(askAbout(stateModelOf(protocol)!, { protocol, world, history }, NO_REPAIRS)).toMatchObject([
+      { answers: [{ witness: { steps: [{ says: 'S1 is elected.' }] } }] },
+    ]);
+    expect(() => open('0/7/0')).toThrow(/S2.*Write 0 or 1/);
   });
 
   it('with its prompts and workload', () => {

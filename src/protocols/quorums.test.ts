@@ -82,6 +82,13 @@ describe('a Raft server', () => {
     expect(collectorsOf(raft, world).map(({ needs }) => needs[0]!.needed)).toEqual([3, 2, 3, 3]);
   });
 
+  it('is shown the same counts in its panels', async () => {
+    const world = after(4, 4, 'switch off SW-QUORUM at S2', 'timeout S1', 'timeout S2');
+    const { electable, quorumProgress } = await raft.viewModel.lazy!.load();
+    expect(electable!(world).map(({ counts }) => counts[0]!.needed)).toEqual([3, 2, 3, 3]);
+    expect(quorumProgress!(world).map(({ tallies }) => tallies[0]!.needed)).toEqual([3, 2]);
+  });
+
   it('needs both sets of a joint configuration', () => {
     const world = after(
       5,

@@ -1,7 +1,10 @@
 /** Which servers could win an election, given the election restriction and their configurations. */
+import { asSwitchedAt } from '../../engine/node-faults.ts';
+import { isMetBy } from '../../engine/quorum.ts';
 import type { PredictedVote, Electability, LogEnd } from '../../engine/view-model.ts';
 import { isCut, type NodeId, type World } from '../../engine/world.ts';
-import { quorumSize, isMember, isQuorum, mayCampaign, setsOf } from './configuration.ts';
+import { isMember, isQuorum, mayCampaign } from './configuration.ts';
+import { needsAt } from './facts.ts';
 import { type Server, serversOf } from './history.ts';
 import { isUpToDate, lastTerm, type Members, termAt } from './state.ts';
 
@@ -23,15 +26,12 @@ export function canBeOverwritten(world: World, index: number, term: number): boo
     (rival) =>
       rival.state.log.base < index &&
       termAt(rival.state.log, index) !== term &&
-      isQuorum(rival.state.members, (id) =>
-        servers.some((voter) => voter.id === id && wouldVote(rival, voter)),
+      isMetBy(
+        needsAt(world, rival.id, rival.state.members),
+        servers.filter((voter) => wouldVote(rival, voter)).map(({ id }) => id),
       ),
   );
 }
-
-/** The quorum size under the current switches. */
-export const neededOf = (world: World, size: number): number =>
-  quorumSize(size, world.off.includes('SW-QUORUM'));
 
 const endOf = ({ state: { log } }: Server): LogEnd => ({ index: log.length, epoch: lastTerm(log) });
 
@@ -41,7 +41,9 @@ function answerOf(world: World, candidate: Server, voter: Server): PredictedVote
   if (!voter.up) return 'down';
   if (voter.id === candidate.id) return 'yes';
   if (isCut(world, candidate.id, voter.id) || isCut(world, voter.id, candidate.id)) return 'cut';
-  return world.off.includes('SW-UPTODATE') || wouldVote(candidate, voter) ? 'yes' : 'log';
+  return asSwitchedAt(world, voter.id).off.includes('SW-UPTODATE') || wouldVote(candidate, voter)
+    ? 'yes'
+    : 'log';
 }
 
 /**
@@ -56,8 +58,8 @@ export function candidacyOf(world: World, candidate: Server): Electability {
     end: endOf(voter),
   }));
   const voters = votes.flatMap(({ node, answer }) => (answer === 'yes' ? [node] : []));
-  const counts = setsOf(state.members).map((set) => ({
-    needed: neededOf(world, set.length),
+  const counts = needsAt(world, id, state.members).map(({ voters: set, needed }) => ({
+    needed,
     size: set.length,
     granted: set.filter((voter) => voters.includes(voter)).length,
   }));

@@ -2,6 +2,7 @@
 import type { Declarations, CollectedQuorum, RunSettings } from '../../engine/declarations.ts';
 import { indexedLog } from '../../engine/declared-facts.ts';
 import type { KeyEventFinder } from '../../engine/facts.ts';
+import { asSwitchedAt } from '../../engine/node-faults.ts';
 import type { QuorumNeed, QuorumRule } from '../../engine/quorum.ts';
 import { type Message, type NodeId, type World, type Node, nodesOf } from '../../engine/world.ts';
 import { refusesClient } from '../kit/client-facts.ts';
@@ -37,6 +38,10 @@ function collecting(
 /** A joint configuration needs a majority of each of its two sets. */
 const needsIn = (members: Members, { off }: RunSettings): readonly QuorumNeed[] =>
   setsOf(members).map((voters) => ({ voters, needed: quorumSize(voters.length, off.includes('SW-QUORUM')) }));
+
+/** What that server's rules count, under its own switches. */
+export const needsAt = (world: World, id: NodeId, members: Members): readonly QuorumNeed[] =>
+  needsIn(members, asSwitchedAt(world, id));
 
 /** A server that has missed a committed configuration cannot win with its own, and a removed one may never hear of it. */
 export const quorum: QuorumRule = (world, node) => {

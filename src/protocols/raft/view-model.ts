@@ -1,4 +1,5 @@
 /** The view model of Raft. */
+import { isMetBy } from '../../engine/quorum.ts';
 import type { NodeDisplay, RunEvent, LogDisplay, Pointer, Quorum } from '../../engine/view-model.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
@@ -7,12 +8,12 @@ import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
 import { lastTerm, type ServerState, termAt } from './state.ts';
-import { isMember, isQuorum, setsOf } from './configuration.ts';
+import { isMember, setsOf } from './configuration.ts';
 import { canBeOverwritten } from './electable.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { countInWords, declaredLog, declaredTally } from '../kit/declared-display.ts';
 import { sessionsIn, noopsIn } from '../kit/replica-view-model.ts';
-import { committedLog, serverFacts } from './facts.ts';
+import { committedLog, serverFacts, needsAt } from './facts.ts';
 import { messageDisplay } from './message-display.ts';
 
 const facts = declaredFacts({ server: serverFacts });
@@ -174,9 +175,11 @@ function quorums(event: RunEvent, history?: unknown): readonly Quorum[] {
     );
   }
   if (is.state.role !== 'leader' || is.state.matchIndex === was.state.matchIndex) return [];
+  const needs = needsAt(event.after, is.id, is.state.members);
   for (let index = is.state.log.length; index > is.state.commitIndex; index--) {
     const term = termAt(is.state.log, index)!;
-    if (term === is.state.currentTerm || !isQuorum(is.state.members, stores(index))) continue;
+    if (term === is.state.currentTerm || !isMetBy(needs, event.after.setup.cluster.ids.filter(stores(index))))
+      continue;
     // Warn only of a real risk: an earlier leader may have committed the entry already.
     if (!canBeOverwritten(event.after, index, term)) continue;
     return quorumOutlines(

@@ -2,10 +2,8 @@
  * Tangaroa: Copeland and Zhong’s “Byzantine Fault Tolerant Raft”, a class project (Stanford, 2014). It is
  * unsafe: Cachin and Vukolić (2017) explain why, and a scene shows a violation with every rule on.
  */
-import { sizeContext } from '../../engine/quorum.ts';
 import { nextWrite } from '../../engine/workload.ts';
 import type { Node } from '../../engine/world.ts';
-import { byzantineQuorum } from '../kit/byzantine-quorum.ts';
 import { entriesOf } from '../kit/decided.ts';
 import { toleratedFaults, someCorrectServer } from '../kit/lies.ts';
 import { quorumClientOf } from '../kit/client-kinds.ts';
@@ -19,14 +17,13 @@ import { askVerb, clientClaims, machineClaim, requestsOf } from '../kit/replicas
 import { type ServiceHistory, serviceHistory, serviceProperties } from '../kit/service.ts';
 import { fieldClaims } from '../kit/field-claims.ts';
 import { adversary } from './adversary.ts';
-import { commitQuorum, quorum } from './checks.ts';
 import { withCommitment } from './commitment.ts';
 import { viewModel } from './view-model.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
 import type { ServerState } from './state.ts';
 import { switches } from './switches.ts';
-import { isRefusal, keyEvent, serverFacts } from './facts.ts';
+import { isRefusal, keyEvent, serverFacts, quorum } from './facts.ts';
 import { fields, fieldValues } from './fields.ts';
 
 const cite = 'Copeland & Zhong 2014';
@@ -102,11 +99,7 @@ export const tangaroa = defineProtocol({
   teaching: async () => (await import('./teaching.ts')).teaching,
   workload: { next: nextWrite, awaitsLeader: true },
   commitment: { log: entriesOf(committedLog) },
-  quorum(world, { kind, state }) {
-    if (kind !== 'server') return undefined;
-    const c = sizeContext(world);
-    return byzantineQuorum(c, state.role === 'leader' ? commitQuorum(c) : quorum(c));
-  },
+  quorum,
   scenarios,
   waiting,
   adversary,

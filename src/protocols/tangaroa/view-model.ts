@@ -1,4 +1,5 @@
 /** The view model of Tangaroa: like Raft's, with lazy votes and log hashes. */
+import { needsOf } from '../../engine/quorum.ts';
 import type { NodeDisplay, ViewModel, Quorum } from '../../engine/view-model.ts';
 import { listInWords } from '../../engine/words.ts';
 import { type Node, nodeOf, type World } from '../../engine/world.ts';
@@ -9,14 +10,13 @@ import { clientFields } from '../kit/client-fields.ts';
 import { committedRow } from '../kit/committed.ts';
 import { fieldsFrom, noopsIn } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
-import { quorum } from './checks.ts';
 import { entryLabel } from './words.ts';
 import { type Entry, names, type ServerState, type TangaroaBody } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { declaredLog } from '../kit/declared-display.ts';
 import { fields, fieldValues, shortHash } from './fields.ts';
-import { isRefusal, serverFacts } from './facts.ts';
+import { isRefusal, serverFacts, quorum } from './facts.ts';
 
 const facts = declaredFacts({ server: serverFacts });
 
@@ -27,13 +27,14 @@ const hasDiverged = ({ state }: Server, { disputed, tasks }: ServiceHistory): bo
   disputed.some((n) => n <= state.executed && state.log.at(n)?.command !== tasks.at(n)?.command);
 
 /** The signed votes that a candidate holds for its term. */
-function votesOf({ id, state, heard = [] }: Server, { setup }: World): Pick<NodeDisplay, 'tally' | 'badge'> {
-  const size = setup.cluster.byKind.get('server')!.length;
+function votesOf(server: Server, world: World): Pick<NodeDisplay, 'tally' | 'badge'> {
+  const { id, state, heard = [] } = server;
+  const { needed, voters } = needsOf({ quorum }, world, server)[0]!;
   const had = heard.flatMap(({ by, body }) => {
     const vote = body as TangaroaBody;
     return vote.type === 'Vote' && vote.term === state.term && vote.candidate === id ? [by] : [];
   });
-  return { tally: { had, needed: quorum({ size }) }, badge: `${had.length} of ${size} votes` };
+  return { tally: { had, needed }, badge: `${had.length} of ${voters.length} votes` };
 }
 
 function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {

@@ -1,6 +1,7 @@
 /** What the states and events of Viewstamped Replication mean. */
 import type { Declarations } from '../../engine/declarations.ts';
 import { indexedLog } from '../../engine/declared-facts.ts';
+import type { QuorumRule } from '../../engine/quorum.ts';
 import { type Node, nodesOf, type World } from '../../engine/world.ts';
 import type { CommittedTasks } from '../kit/decided.ts';
 import { commitment, firstOf, leadership } from '../kit/key-events.ts';
@@ -8,6 +9,13 @@ import { groupAskedFor } from './epochs.ts';
 import { isSameRequest, type VrHistory } from './history.ts';
 import { primaryOf, quorumOf } from './shared-steps.ts';
 import type { ReplicaState } from './state.ts';
+
+export const quorum: QuorumRule = ({ off }, { id, kind, state }) => {
+  const { status, view, members } = state as ReplicaState;
+  if (kind !== 'server' || !members.includes(id)) return undefined;
+  const actsAlone = off.includes('VSW-WAIT') && status === 'normal' && primaryOf(view, members) === id;
+  return { voters: members, needed: actsAlone ? 1 : quorumOf(members.length), noun: 'replica' };
+};
 
 export const replicaFacts: Declarations<ReplicaState> = {
   role({ status, view, members, epoch }, id) {

@@ -1,4 +1,5 @@
 /** The view model of Viewstamped Replication. */
+import { needsOf } from '../../engine/quorum.ts';
 import type { NodeDisplay, Field, LogCell, ViewModel, Quorum } from '../../engine/view-model.ts';
 import { type Node, nodeOf, type World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
@@ -11,11 +12,11 @@ import { fieldsFrom, sessionsIn, noopsIn } from '../kit/replica-view-model.ts';
 import { membersInShort } from '../kit/members.ts';
 import { messageDisplay } from './message-display.ts';
 import { groupAskedFor } from './epochs.ts';
-import { primaryOf, quorumOf } from './shared-steps.ts';
+import { primaryOf } from './shared-steps.ts';
 import type { ReplicaState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { declaredLog } from '../kit/declared-display.ts';
-import { committedLog, replicaFacts } from './facts.ts';
+import { committedLog, replicaFacts, quorum } from './facts.ts';
 import { fields, fieldValues } from './fields.ts';
 
 const facts = declaredFacts({ server: replicaFacts });
@@ -44,7 +45,7 @@ function replicaDisplay({ id, up, state, heard, timers }: Replica, world: World)
     const isNext = primaryOf(view, members) === id;
     return {
       ...ring,
-      ...(isNext && { tally: { had, needed: quorumOf(members.length) } }),
+      ...(isNext && { tally: { had, needed: needsOf({ quorum }, world, nodeOf(world, id))[0]!.needed } }),
     };
   }
   const primary = nodeOf(world, primaryOf(view, members)) as Replica;

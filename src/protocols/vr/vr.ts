@@ -24,7 +24,7 @@ import { refusesClient } from '../kit/client-facts.ts';
 import { ofKind } from '../kit/node-groups.ts';
 import { valueClaim } from '../kit/value-claim.ts';
 import { fieldClaims } from '../kit/field-claims.ts';
-import { keyEvent, replicaFacts, committedLog } from './facts.ts';
+import { keyEvent, replicaFacts, committedLog, quorum } from './facts.ts';
 import { fields, fieldValues } from './fields.ts';
 
 const isPrimary = claim<{ node: NodeId; number: number }>(
@@ -114,12 +114,7 @@ export const vr = defineProtocol({
   scenarios,
   waiting,
   rotatesLeader: true,
-  quorum({ off }, { id, kind, state }) {
-    if (kind !== 'server' || !state.members.includes(id)) return undefined;
-    const { status, view, members: group } = state;
-    const actsAlone = off.includes('VSW-WAIT') && status === 'normal' && primaryOf(view, group) === id;
-    return { voters: group, needed: actsAlone ? 1 : quorumOf(group.length), noun: 'replica' };
-  },
+  quorum,
   mainTimer: firstRunning('lease', 'patience'),
   // Recovery needs a quorum with intact state. A replaced replica that crashes before the new group starts
   // cannot recover.

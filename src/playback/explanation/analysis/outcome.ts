@@ -1,4 +1,5 @@
 /** Judges what a moment leads to: nothing new, a recovery, a stall or a violation. It has no words. */
+import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
 import { reachesIn, lacksQuorum } from '../../../simulator/checker/quorums/reach.ts';
 import { act, forkRun, latest, type Run, type Workload } from '../../../simulator/drivers/run.ts';
 import type { Action } from '../../../engine/action.ts';
@@ -21,7 +22,7 @@ import {
   TURNING_POINTS,
 } from './forecast.ts';
 import { type Repair, repairOf } from './repair.ts';
-import { type Blockage, blockageAt, lastingBlockage } from './stall.ts';
+import { blockageAt, lastingBlockage } from './stall.ts';
 
 type Verdict =
   /** `isLate`: the protocol had finished before the action. */

@@ -1,4 +1,5 @@
 /** Finds the fewest actions that end a stall, by trying them in a simulation. */
+import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
 import { reachesIn, isStranded } from '../../../simulator/checker/quorums/reach.ts';
 import { act, forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Action } from '../../../engine/action.ts';
@@ -6,7 +7,7 @@ import { clockRateOf, isPaused } from '../../../engine/node-faults.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { decidesOnce } from '../../lab/workload.ts';
 import { type Forecast, forecastOf, probed, probesOf, waitingIn } from './forecast.ts';
-import { type Blockage, lastingBlockage } from './stall.ts';
+import { lastingBlockage } from './stall.ts';
 
 /** How many combinations are simulated, and how many are considered at all. */
 const [MOST_TRIALS, MOST_CANDIDATES] = [6, 64];

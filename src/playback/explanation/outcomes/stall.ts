@@ -1,4 +1,5 @@
 /** Puts a stall into words. */
+import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
 import { absenceInWords, shortfallInWords } from '../../../simulator/checker/quorums/reach-in-words.ts';
 import { type Absentee, reachesIn } from '../../../simulator/checker/quorums/reach.ts';
 import type { Run } from '../../../simulator/drivers/run.ts';
@@ -10,7 +11,6 @@ import { listInWords, pluralOf, withVerb } from '../../../engine/words.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { decidesOnce } from '../../lab/workload.ts';
 import { hasDecided } from '../analysis/decided.ts';
-import type { Blockage } from '../analysis/stall.ts';
 import { citedRule, type Explanation } from '../explanation.ts';
 import { sentences } from '../phrases.ts';
 

@@ -1,4 +1,5 @@
 /** The lazily loaded part of Raft's view model: membership, electability and tallies. */
+import type { QuorumNeed } from '../../../engine/quorum.ts';
 import type {
   Membership,
   QuorumProgress,
@@ -9,8 +10,9 @@ import type {
 } from '../../../engine/view-model.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
 import { allMembers, isMember, setsOf } from '../configuration.ts';
+import { needsAt } from '../facts.ts';
 import { type Server, serversOf } from '../history.ts';
-import { candidacyOf, neededOf } from '../electable.ts';
+import { candidacyOf } from '../electable.ts';
 import { comparison } from './comparison.ts';
 import { fields } from './fields.ts';
 import { isUpToDate, lastTerm, type Members, termAt } from '../state.ts';
@@ -52,7 +54,8 @@ function membership(world: World): Membership | undefined {
   const add = (kind: VotingSet['kind'], set: readonly NodeId[]): void => {
     if (set.length === 0 || sets.some((known) => isSame(known.members, set))) return;
     const by = servers.filter((server) => usesVoterSet(server, set)).map(({ id }) => id);
-    sets.push({ kind, members: set, needed: neededOf(world, set.length), by });
+    const { needed } = needsAt(world, reference.id, { ...members, voters: set })[0]!;
+    sets.push({ kind, members: set, needed, by });
   };
   if (members.next) add('old', members.voters);
   add(members.next ? 'new' : 'now', members.next ?? members.voters);
@@ -90,15 +93,13 @@ const words = {
 
 /** One tally per voter set. */
 function talliesOf(
-  world: World,
-  members: Members,
+  sets: readonly QuorumNeed[],
   label: string,
   did: (id: NodeId) => string | undefined,
 ): readonly Tally[] {
-  const sets = setsOf(members);
-  return sets.map((set, i) => ({
+  return sets.map(({ voters: set, needed }, i) => ({
     label: sets.length === 1 ? label : words.of(label, i),
-    needed: neededOf(world, set.length),
+    needed,
     responses: set.flatMap((from) => {
       const text = did(from);
       return text === undefined ? [] : [{ from, text }];
@@ -120,7 +121,7 @@ function electionProgress(world: World, { id, state }: Server): QuorumProgress {
   const had = asks ? state.preVotesFrom : state.votesGranted;
   const text = asks ? 'would' : 'voted';
   const did = (voter: NodeId) => (had.includes(voter) ? (voter === id ? 'itself' : text) : undefined);
-  const tallies = talliesOf(world, state.members, asks ? 'would vote' : 'votes', did);
+  const tallies = talliesOf(needsAt(world, id, state.members), asks ? 'would vote' : 'votes', did);
   const missing = lacking(tallies);
   return {
     node: id,
@@ -168,7 +169,7 @@ function commitProgress(world: World, { id, state }: Server): QuorumProgress {
         : `entries ${run.first}–${run.last}`;
     const did = (server: NodeId) =>
       stored(server) < run.last ? undefined : server === id ? 'stored' : `matchIndex ${stored(server)}`;
-    return { run, tallies: talliesOf(world, members, label, did) };
+    return { run, tallies: talliesOf(needsAt(world, id, members), label, did) };
   });
   const vain = tallied.filter(({ run, tallies }) => run.term < currentTerm && lacking(tallies).length === 0);
   const next = tallied.find(({ tallies }) => lacking(tallies).length > 0);

@@ -3,8 +3,8 @@ import { linksInWords } from '../../../engine/links-in-words.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { listInWords, plural } from '../../../engine/words.ts';
 import type { World } from '../../../engine/world.ts';
+import { blockageIn } from '../quorums/blockage.ts';
 import { shortfallInWords } from '../quorums/reach-in-words.ts';
-import { lacksQuorum, reachesIn } from '../quorums/reach.ts';
 import type { StallReport } from '../search-types.ts';
 import type { LastingFault } from './recovery.ts';
 import { repetitionIn } from './repetition.ts';
@@ -46,8 +46,8 @@ export function explainStall(
   const bound = Math.round(last.world.now - first.world.now);
   const faults = describeLasting(lasting, last.world);
   const who = listInWords(waiting);
-  const [closest] = lacksQuorum(protocol, last.world) ? reachesIn(protocol, last.world)! : [];
-  const shortfall = closest ? `${shortfallInWords(closest)} ` : '';
+  const blockage = blockageIn(protocol, last.world, waiting);
+  const shortfall = blockage?.kind === 'no quorum' ? `${shortfallInWords(blockage)} ` : '';
   if (isIdle)
     return {
       says: `${who} will wait forever. ${faults}`,
