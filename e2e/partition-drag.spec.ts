@@ -1,11 +1,7 @@
 /** Dragging a line across any figure partitions its network, with the mouse and with a finger. */
 import { expect, type Page } from '@playwright/test';
+import { dragFinger, dragMouse, type Spot } from './drag.ts';
 import { openLab, test } from './helpers.ts';
-
-interface Spot {
-  readonly x: number;
-  readonly y: number;
-}
 
 async function middleOf(page: Page, id: string): Promise<Spot> {
   const { x, y, width, height } = (await page.locator(`.figure-main [data-node="${id}"]`).boundingBox())!;
@@ -21,23 +17,6 @@ async function lineBetween(page: Page, one: string, other: string): Promise<read
     y: (a.y + b.y) / 2 + side * (b.x - a.x) * scale,
   });
   return [end(-1), end(1)];
-}
-
-async function dragMouse(page: Page, [from, to]: readonly [Spot, Spot]): Promise<void> {
-  await page.mouse.move(from.x, from.y);
-  await page.mouse.down();
-  await page.mouse.move(to.x, to.y, { steps: 6 });
-  await page.mouse.up();
-}
-
-async function dragFinger(page: Page, [from, to]: readonly [Spot, Spot]): Promise<void> {
-  const session = await page.context().newCDPSession(page);
-  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
-  for (const part of [0.25, 0.5, 0.75, 1]) {
-    const at = { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part };
-    await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [at] });
-  }
-  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
 }
 
 const FIGURES = [

@@ -15,6 +15,8 @@ export function readStops<T>(
     const step = lessonPlayer.lesson.steps[stop.step]!;
     if (stepId !== undefined && step.id !== stepId) return [];
     lessonPlayer.go(i, false);
+    // Reads the lesson's own runs, also behind those of a figure.
+    lessonPlayer.showRun(undefined);
     return [read(lessonPlayer, step, stop)];
   });
   if (found.length === 0) throw new Error(`${path} has no stops`);

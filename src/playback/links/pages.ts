@@ -76,8 +76,8 @@ export const PAGES = {
     readonly at?: number | undefined;
     /** The id of a question about that moment; see `explanation/questions.ts`. */
     readonly why?: string | undefined;
-    /** The number of the figure's run that the what-if or the question is about. */
-    readonly run?: number | undefined;
+    /** The figure's run that the what-if or the question is about. */
+    readonly run?: string | undefined;
   }>({
     read: ({ path: [lesson, step], query, text, decoded, number }) =>
       lesson === undefined
@@ -89,7 +89,7 @@ export const PAGES = {
             stop: query.get('stop'),
             rev: query.get('rev'),
             also: query.get('also'),
-            ...(query.has('run') && { run: number('run') }),
+            ...(query.has('run') && { run: text('run') }),
             from: number('from'),
             userActions: text('do'),
             at: number('at'),

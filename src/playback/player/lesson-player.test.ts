@@ -5,6 +5,7 @@ import { stopOutlinesOf } from '../../course/lesson/stops.ts';
 import { allProtocols } from '../../protocols/index.ts';
 import { createLessonPlayer, type LessonPlayer, pickKey } from './lesson-player.ts';
 import { createPair } from './pair.ts';
+import { shownBeside } from './shown-beside.ts';
 
 const protocols = await allProtocols();
 
@@ -15,7 +16,8 @@ beforeEach(() => {
 });
 
 /** The moments that the figures show. */
-const picture = ({ player, beside }: LessonPlayer) => [player.moment().index, beside?.moment().index];
+const picture = (shown: LessonPlayer) =>
+  [shown.player.moment(), shownBeside(shown)?.moment()].map((one) => one?.index);
 
 describe.each(lessonsOnFile())('$id', ({ read }) => {
   const lesson = read();
@@ -25,7 +27,7 @@ describe.each(lessonsOnFile())('$id', ({ read }) => {
     const there: unknown[] = [];
     for (const [i, { step, asks }] of lesson.steps.flatMap((one, n) => stopOutlinesOf(one, n)).entries()) {
       if (i > 0) walk.next();
-      if (walk.store.getState().moving) walk.next();
+      while (walk.store.getState().moving) walk.next();
       expect(walk.store.getState()).toMatchObject({ stopIndex: i, moving: false });
       expect([walk.currentStop().step, walk.openQuestion()?.block]).toEqual([step, asks]);
       expect(walk.isOnScript()).toBe(true);

@@ -1,99 +1,23 @@
 /** Plays a lesson, tracking the current stop, the answers and whether the user has left the script. */
-import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Invitation } from '../../course/lesson/playback/invitation.ts';
+import { createStore } from 'zustand/vanilla';
 import type { Action } from '../../engine/action.ts';
 import type { Protocol } from '../../engine/protocol.ts';
-import { type LessonStop, picturedStop, type StopOutline } from '../../course/lesson/stops.ts';
-import {
-  type Lesson,
-  plainProse,
-  type Prediction,
-  takesMany,
-  type FigureBlock,
-} from '../../course/lesson/lesson.ts';
+import type { LessonStop, StopOutline } from '../../course/lesson/stops.ts';
+import { type Lesson, takesMany } from '../../course/lesson/lesson.ts';
 import type { Playback } from '../../course/lesson/playback/playback.ts';
 import { playbackOf } from '../../course/lesson/playback/recent-playbacks.ts';
-import type { Run } from '../../simulator/drivers/run.ts';
-import type { ComparedRun, RunComparison } from '../../simulator/timeline/subject.ts';
-import { comparisonAt, longestRun, numberedRun, scriptOf } from './figure-runs.ts';
+import { longestRun } from './figure-runs.ts';
 import { hideMarks } from './hide-marks.ts';
 import { isInvited } from './invited-move.ts';
+import type { LessonPlayer, LessonState } from './lesson-player-types.ts';
 import type { createPair } from './pair.ts';
 import { createPlayer, type Player } from './player.ts';
-import { reachedAt, type Schedule, schedule } from '../../simulator/timeline/schedule.ts';
+import { createRunLoader } from './run-loader.ts';
+import { AT_REST, createStopAnimation, wordCount } from './stop-animation.ts';
 import { isWhatIf } from './what-if.ts';
 import { withWeakeningLabels } from '../../engine/weakenings.ts';
 
-/** The state that the lesson text renders from. */
-export interface LessonState {
-  /** Index of the stop. */
-  readonly stopIndex: number;
-  /** The options picked, by `step.block`. */
-  readonly picks: Readonly<Record<string, readonly number[]>>;
-  /** True during the animation to the stop, also while that waits for the reader's move. */
-  readonly moving: boolean;
-  /** The move that the animation is heading for, and whether it has got there. */
-  readonly invitation?: Invitation | undefined;
-  readonly isWaiting?: boolean;
-  /** The number of the figure's run that the player shows instead of the lesson's own. */
-  readonly run?: number | undefined;
-  /** Whether autoplay is on. It stops at questions. */
-  readonly running: boolean;
-  /** In presentation mode, a what-if starts playing automatically, with timers running. */
-  readonly live: boolean;
-  /** The same on other screens, except that an action which only prepares the run waits for Play. */
-  readonly playsWhatIfs?: boolean;
-  /** The what-if is the run of a question's option, which the lesson's own text explains. */
-  readonly isOptionRun?: boolean;
-}
-
-export interface LessonPlayer {
-  readonly lesson: Lesson;
-  /** As it was given. The player's own leaves out the marks that the current step hides. */
-  readonly protocol: Protocol;
-  readonly playback: Playback;
-  readonly player: Player;
-  /** The player of the second run, if the lesson has one; it follows the first. */
-  readonly beside: Player | undefined;
-  readonly store: StoreApi<LessonState>;
-  currentStop(): LessonStop;
-  /** The animation that leads to a stop. */
-  scheduleOf(stop: LessonStop): Schedule;
-  /** The runs that the current stop's figure simulates, and the one that the player shows. */
-  comparison(): RunComparison | undefined;
-  figureRun(): ComparedRun | undefined;
-  /** Gives the player that run of a stop's figure or, without a number, the lesson's own. */
-  showRun(run: number | undefined, stopIndex?: number): void;
-  canReplay(): boolean;
-  /** In a what-if, the invited move that the reader has not made. Returning to the lesson offers it again. */
-  skippedMove(): Invitation | undefined;
-  /** Finishes the current animation, makes the invited move, or advances one stop. Off script, it advances one message. */
-  next(): void;
-  /** Goes back one stop. Off script, it goes back one message, returning to the lesson at the fork. */
-  back(): void;
-  /** Jumps to the next step end without animation. `previousStep` jumps to the previous step start. */
-  nextStep(): void;
-  previousStep(): void;
-  /** Goes to a stop, animating its actions if `motion` is set. */
-  go(stopIndex: number, motion?: boolean): void;
-  goToStep(step: number): void;
-  /** Picks or unpicks an option of the open question. */
-  pick(option: number): void;
-  /** The question awaiting an answer, if any. */
-  openQuestion(): { readonly block: number; readonly prediction: Prediction } | undefined;
-  /** Toggles autoplay, or normal playback when off script. */
-  toggle(): void;
-  /** Replays the current stop. */
-  replayStop(): void;
-  /** Resumes a stop's animation at virtual time `t` and moment `index`, to match another window. */
-  resume(stopIndex: number, t: number, index: number, run?: number): void;
-  /** Leaves the what-if branch and returns to the current stop. */
-  backOnScript(): void;
-  /** Whether the figure shows a scripted moment of the current stop. */
-  isOnScript(): boolean;
-}
-
-const AT_REST = { moving: false, invitation: undefined, isWaiting: false };
+export type { LessonPlayer } from './lesson-player-types.ts';
 
 /** The autoplay pause after an animation, in ms: a base and an amount per word. */
 const READ = 700;
@@ -177,26 +101,10 @@ export function playRecording(
       last: () => state().invitation?.beside!.from ?? currentStop().beside?.to,
     });
   const both = pair ? ([pair.left, pair.right] as const) : ([createPlayer(run, first.to)] as const);
-  /** The branches of the runs that the player has shown before, by their first. */
-  const branches = new Map<Run, readonly Run[]>();
-  const comparisons = new Map<FigureBlock | undefined, RunComparison | undefined>();
-  const figureOf = (at: LessonStop): FigureBlock | undefined =>
-    picturedStop(lesson.steps[at.step]!, stops, at).figure;
-  function comparisonOf(at: LessonStop): RunComparison | undefined {
-    const figure = figureOf(at);
-    if (!comparisons.has(figure))
-      comparisons.set(
-        figure,
-        comparisonAt(lesson.steps[at.step]!, stops, at, [run].concat(playback.beside ?? [])),
-      );
-    return comparisons.get(figure);
-  }
-  function figureRun(): ComparedRun | undefined {
-    const [shown] = both[0].store.getState().runs;
-    return shown === run ? undefined : (shown as ComparedRun);
-  }
-  const moveAfter = (index: number): Invitation | undefined =>
-    figureRun() ? undefined : currentStop().invitations?.find(({ from }) => from >= index);
+  const loader = createRunLoader(lesson, playback, both[0]);
+  const { comparisonOf, figureRun, loadRun } = loader;
+  const animation = createStopAnimation({ lesson, playback, store, loader }, both, advanceAfterReading);
+  const { start, playOn, makeMove, seekStop } = animation;
   const handled = (one: Player): Player => ({
     ...one,
     get protocol() {
@@ -222,7 +130,7 @@ export function playRecording(
     beside,
     store,
     currentStop,
-    scheduleOf: (stop) => scheduleBetween(stop),
+    scheduleOf: (stop) => animation.scheduleBetween(stop),
     comparison: () => comparisonOf(currentStop()),
     figureRun,
     showRun(number, stopIndex = state().stopIndex) {
@@ -233,7 +141,7 @@ export function playRecording(
     next() {
       if (state().moving) {
         if (state().isWaiting) makeMove();
-        else skip();
+        else animation.skip();
         return;
       }
       stop();
@@ -270,20 +178,19 @@ export function playRecording(
       player.pause();
       if (isOff()) player.goTo(0, figureRun()?.from ?? target.from);
       for (const { store: own } of both) if (own.getState().why) own.setState({ why: undefined });
-      const [before, figure] = [stops[to - 1], target].map((one) => one && figureOf(one));
-      const isNew = scriptOf(figure) !== '' && scriptOf(figure) !== scriptOf(before);
-      if (motion && (playsScript(target) || isNew)) start(to);
+      if (motion && animation.hasNews(to)) start(to);
       else {
         const comparison = comparisonOf(target);
         self.showRun(comparison && longestRun(comparison), to);
         if (!comparison) seekStop(target, 'to');
-        advanceAfterReading(wordsOf(target, ...target.blocks));
+        advanceAfterReading(wordCount(lesson, target, ...target.blocks));
       }
     },
     resume(to, t, index, number) {
       const target = stops[to];
       if (!target) return;
-      self.showRun(number, to);
+      player.pause();
+      store.setState({ ...AT_REST, stopIndex: to, run: loadRun(target, number), moving: true });
       if (!figureRun()) seekStop(target, 'from');
       player.seekIndex(index);
       // Several moments can have the same time, and a move may lie between them.
@@ -340,7 +247,7 @@ export function playRecording(
     },
     skippedMove() {
       const { firstFork } = player.run().branch;
-      return isOff() && !state().isOptionRun ? moveAfter(firstFork!) : undefined;
+      return isOff() && !state().isOptionRun ? animation.moveAfter(firstFork!) : undefined;
     },
     isOnScript() {
       const { index } = player.store.getState();
@@ -371,105 +278,14 @@ export function playRecording(
     return isDone;
   }
 
-  /** Moves both runs to the start or end of a stop or a move. */
-  function seekStop(stop: LessonStop | Invitation, where: 'from' | 'to'): void {
-    player.seekIndex(stop[where]);
-    if (stop.beside) pair?.right.seekIndex(stop.beside[where]);
-  }
-
-  /** Shows the end of that run of the stop's figure, or else returns to the script. Returns its number, if it exists. */
-  function loadRun(at: LessonStop, number: number | undefined): number | undefined {
-    const comparison = number === undefined ? undefined : comparisonOf(at);
-    const wanted = comparison && numberedRun(comparison, number!);
-    const { runs } = player.store.getState();
-    if (runs[0] !== (wanted ?? run)) {
-      if (isOff()) player.goTo(0);
-      branches.set(runs[0]!, runs);
-      player.load(branches.get(wanted ?? run) ?? [wanted!], (wanted ?? at).to);
-    } else if (wanted) player.goTo(0, wanted.to);
-    return wanted && number;
-  }
-
-  /** Another picture takes the place of the stop's own actions, unless they answer a question or involve the reader. */
-  function playsScript(at: LessonStop): boolean {
-    const figure = figureOf(at);
-    const isReplaced = figure?.focus === 'argument' || figure?.form === 'runs';
-    return at.to > at.from && (!isReplaced || at.answers.length > 0 || at.invitations !== undefined);
-  }
-
-  /** Plays a stop from its start: its own actions, and then the runs of its figure. */
-  function start(stopIndex: number, isScriptDone = false): void {
-    const target = stops[stopIndex]!;
-    const comparison = isScriptDone || !playsScript(target) ? comparisonOf(target) : undefined;
-    player.pause();
-    const number = loadRun(target, comparison && longestRun(comparison));
-    store.setState({ ...AT_REST, stopIndex, run: number, moving: true });
-    if (comparison) player.seekIndex(figureRun()!.from);
-    else seekStop(target, 'from');
-    playOn();
-  }
-
-  /** Plays from here to the reader's next move, or else to the end of the run on screen. */
-  function playOn(): void {
-    const [here, shown, { index }] = [currentStop(), figureRun(), player.moment()];
-    const made = here.invitations?.findLast(({ to }) => to <= index);
-    const invitation = moveAfter(index);
-    const animation = shown ? schedule(shown, 0) : scheduleBetween(here, made, invitation);
-    clearTimeout(next);
-    store.setState({ moving: true, invitation, isWaiting: false });
-    player.playOut(
-      animation,
-      (isOver) => {
-        if (!shown && here.beside) pair?.right.seekIndex(invitation?.beside!.from ?? here.beside.to);
-        if (!isOver) store.setState({ ...AT_REST, running: false });
-        else if (invitation) {
-          store.setState({ isWaiting: true });
-          advanceAfterReading(wordsOf(here, here.blocks[0], here.after));
-        } else if (!shown && comparisonOf(here)) start(state().stopIndex, true);
-        else {
-          store.setState(AT_REST);
-          // Allow time to read the text that follows the animation.
-          advanceAfterReading(wordsOf(here, here.after, here.blocks[1]));
-        }
-      },
-      index === invitation?.from ? animation.ms : reachedAt(animation, player.head.t),
-    );
-  }
-
-  /** The animation of a stop, or of its part between two of the reader's moves. */
-  function scheduleBetween(at: LessonStop, made?: Invitation, coming?: Invitation): Schedule {
-    const also = !hidesBeside(at) && at.beside;
-    return schedule(
-      { ...run, from: made?.to ?? at.from, to: coming?.from ?? at.to },
-      made ? 0 : wordsOf(at, at.blocks[0], at.after),
-      also && playback.beside
-        ? { ...playback.beside, from: made?.beside!.to ?? also.from, to: coming?.beside!.from ?? also.to }
-        : undefined,
-    );
-  }
-
-  /** Ends the animation, except that it never passes over the reader's move. */
-  function skip(): void {
-    player.finish();
-    // The runs of a figure may have followed the stop's own actions.
-    player.finish();
-  }
-
-  function makeMove(): void {
-    const invitation = state().invitation!;
-    player.finish();
-    store.setState({ invitation: undefined, isWaiting: false });
-    seekStop(invitation, 'to');
-    playOn();
-  }
-
   function advanceAfterReading(words: number): void {
+    clearTimeout(next);
     if (state().running) next = setTimeout(autoAdvance, READ + words * READ_WORD);
   }
 
   /** Advances autoplay, or ends it at a question or the last stop. */
   function autoAdvance(): void {
-    if (!state().running) return;
+    if (!state().running || player.store.getState().playing) return;
     if (state().isWaiting) makeMove();
     else if (isOff() || self.openQuestion() || state().stopIndex === stops.length - 1) stop();
     else self.go(state().stopIndex + 1, true);
@@ -480,16 +296,6 @@ export function playRecording(
     if (state().running) store.setState({ running: false });
   }
 
-  const wordsOf = ({ step }: LessonStop, from: number, to: number): number =>
-    lesson.steps[step]!.blocks.slice(from, to).flatMap((block) =>
-      block.kind === 'prose' ? plainProse(block.prose).split(/\s+/) : [],
-    ).length;
-
   self.go(0);
-  // A seek or a what-if ends the wait for the reader's move.
-  player.store.subscribe((now, before) => {
-    if (state().isWaiting && (now.index !== before.index || now.current !== before.current))
-      store.setState(AT_REST);
-  });
   return self;
 }

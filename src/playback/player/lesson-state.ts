@@ -5,7 +5,6 @@ import { forkRun, latest, tick } from '../../simulator/drivers/run.ts';
 import { userActionsOf, readUserActions, writeUserActions } from '../../simulator/timeline/user-actions.ts';
 import { lastShared, type Branch } from '../../simulator/timeline/timeline.ts';
 import type { LessonPlayer } from './lesson-player.ts';
-import { adoptWhatIf, originOf } from './stored-what-if.ts';
 import { between, readAs, short, upTo } from './validation.ts';
 import { SPEEDS } from './player.ts';
 import { isWhatIf } from './what-if.ts';
@@ -41,7 +40,7 @@ const written = new WeakMap<Branch, { upto: number; actionCount: number; text: s
 
 /** The user actions since the branch left the script. It is called often, so it scans only new moments. */
 function whatIfOn(lessonPlayer: LessonPlayer, branch: Branch): SavedLessonState['whatIf'] {
-  const from = lastShared(branch, originOf(lessonPlayer).branch);
+  const from = lastShared(branch, lessonPlayer.player.store.getState().runs[0]!.branch);
   let known = written.get(branch);
   if (!known) written.set(branch, (known = { upto: from, actionCount: 0, text: '' }));
   const before = known.actionCount;
@@ -91,6 +90,11 @@ export function restoreLessonState(lessonPlayer: LessonPlayer, state: SavedLesso
   const shown = store.getState();
   if (shown.run !== state.run || (state.run !== undefined && shown.stopIndex !== state.cue))
     lessonPlayer.showRun(state.run, state.cue);
+  if (store.getState().run !== state.run) {
+    // The figure no longer has that run.
+    lessonPlayer.go(state.cue);
+    return store.setState({ picks: state.picks });
+  }
   const now = saveLessonState(lessonPlayer);
   const stop = lessonPlayer.playback.stops[state.cue]!;
   if (JSON.stringify(now.whatIf) !== JSON.stringify(state.whatIf)) {
@@ -138,12 +142,11 @@ function seekTo({ player }: LessonPlayer, { index, t }: SavedLessonState): void 
 
 /** Replays a what-if and shows the given moment. */
 function replayWhatIf(
-  lessonPlayer: LessonPlayer,
+  { player }: LessonPlayer,
   { from, deeds }: { from: number; deeds: string },
   index: number,
 ): void {
-  const { player } = lessonPlayer;
-  const script = originOf(lessonPlayer);
+  const script = player.store.getState().runs[0]!;
   if (from >= script.branch.moments.length) return;
   const run = forkRun(script, from, player.store.getState().runs.length);
   try {
@@ -152,5 +155,5 @@ function replayWhatIf(
     return;
   }
   while (latest(run).index < index && tick(run));
-  adoptWhatIf(lessonPlayer, run, index);
+  player.adopt(run, index);
 }

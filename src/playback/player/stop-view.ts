@@ -163,7 +163,8 @@ export function stopView(
   const figure = isWhatIf || isEarly ? undefined : written;
   const isAside =
     figure?.form === 'runs' ||
-    (figure?.focus === 'argument' &&
+    (!isWhatIf &&
+      table?.focus === 'argument' &&
       !step.blocks.slice(from, to).some((block) => block.kind === 'do' && block.lines.length > 0));
   const headline = step.headlines?.[stop.stopNumber - (isMoving && stop.answers.length > 0 ? 1 : 0)];
 
@@ -189,7 +190,7 @@ export function stopView(
     hidden: {
       hints,
       violations: (hints && !isWhatIf) || isAside,
-      firedRules: isMoving || isOpen || figure?.form === 'runs',
+      firedRules: isMoving || isOpen,
     },
     figure,
     table: table?.form === 'words' && !isPrinted && !isMoving && !isWhatIf ? table : undefined,

@@ -34,8 +34,11 @@ it('speaks every stop of the first lesson, and keeps the focus on its main butto
   nextButton().focus();
   let [before, answers] = ['', 0];
   for (;;) {
+    // A question that waits for the reader's move has been spoken already.
     const shown = texts(
-      '.lesson-prose h1, :is(.narration, .lesson-key)[data-current] p, .question:not(.question-answered) :is(.question-text, button:enabled > span)',
+      all('.your-move').length > 0
+        ? '.lesson-prose h1, .narration p, .your-move :is(p, small)'
+        : '.lesson-prose h1, :is(.narration, .lesson-key)[data-current] p, .question:not(.question-answered) :is(.question-text, button:enabled > span)',
     );
     for (const words of shown) expect(spoken()).toContain(words);
     for (const result of all('[data-current] .question-why')) {

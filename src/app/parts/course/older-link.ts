@@ -8,7 +8,8 @@ import type { LessonRoute } from './open-lesson.ts';
 export { archivedLesson } from '../../../course/compat/archived-lesson.ts';
 
 /** The moments of the script that a link's branches start from. Those in `also` count from the branch on screen. */
-function forksOf({ from, userActions, also = '' }: LessonRoute): readonly number[] {
+function forksOf({ from, userActions, run, also = '' }: LessonRoute): readonly number[] {
+  if (run !== undefined) return [];
   const shown = userActions && from !== undefined ? [from] : [];
   const others = also.split(',').map((branch) => Number.parseInt(branch, 10));
   return [...shown, ...others.filter((index) => index < (shown[0] ?? Infinity))];

@@ -1,6 +1,6 @@
 /** Opens a lesson at the position in its URL. */
-import { revisionAt } from '../../../course/compat/revision.ts';
-import { adoptWhatIf, originOf } from '../../../playback/player/stored-what-if.ts';
+import { revisionAt, momentCheck } from '../../../course/compat/revision.ts';
+import { numberedRun } from '../../../playback/player/figure-runs.ts';
 import { MOST_AT_ONCE, replay } from '../../../simulator/drivers/replay.ts';
 import { advance, forkRun, latest } from '../../../simulator/drivers/run.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
@@ -33,6 +33,13 @@ export const figureCaption = (number: number, title: string): string => `Fig. ${
 /** A position in a lesson. */
 export type LessonRoute = Extract<Route, { page: 'lesson' }>;
 
+/** A figure is no part of the script that a link's revision covers, so the number of its run comes with a checksum of how that ends. */
+function runName(lessonPlayer: LessonPlayer, number: number): string | undefined {
+  const comparison = lessonPlayer.comparison();
+  const run = comparison && numberedRun(comparison, number);
+  return run && `${number}.${momentCheck(run.branch.moments[run.to]!.world)}`;
+}
+
 /** Opens a lesson or a range of its steps, with a warning if the position does not exist. */
 export function openLesson(
   whole: Lesson,
@@ -55,12 +62,14 @@ export function openLesson(
       Math.max(stopIndex >= 0 ? stopIndex : stops.findIndex((candidate) => candidate.step === step), 0),
     );
   }
+  const run = route.run === undefined ? undefined : Number.parseInt(route.run, 10);
+  if (run !== undefined && route.run !== runName(lessonPlayer, run))
+    return { lessonPlayer, warning: whatIfWarning('the figure in which it began has changed') };
   // A what-if or a question that names no run is about the lesson's own.
-  if (route.run !== undefined || route.userActions || route.why) lessonPlayer.showRun(route.run);
+  if (run !== undefined || route.userActions || route.why) lessonPlayer.showRun(run);
   if (route.userActions && route.from !== undefined) {
     try {
-      const origin = originOf(lessonPlayer);
-      const { branch } = origin;
+      const { branch } = lessonPlayer.player.run();
       const userActions = readUserActions(
         latest(lessonPlayer.player.run()).world.setup.cluster,
         route.userActions,
@@ -69,11 +78,11 @@ export function openLesson(
         throw new Error(
           `it branches at event ${route.from}, but the lesson has only ${branch.moments.length}`,
         );
-      const what = forkRun(origin, route.from, 1);
+      const what = forkRun(lessonPlayer.player.run(), route.from, 1);
       const failure = replay(what, userActions);
       if (failure) warning = `${warning ?? ''} ${whatIfWarning(failure)}`;
       else advance(what, Infinity, Math.min((route.at ?? 0) - latest(what).index, MOST_AT_ONCE));
-      adoptWhatIf(lessonPlayer, what, route.at);
+      lessonPlayer.player.adopt(what, route.at);
     } catch (error) {
       warning = whatIfWarning(messageOf(error));
     }
@@ -88,9 +97,9 @@ export function addressOf(lessonPlayer: LessonPlayer): string {
   const { step, stopNumber, to } = lessonPlayer.currentStop();
   const state = player.store.getState();
   const { branch } = player.run();
-  const origin = originOf(lessonPlayer).branch;
-  const from = isWhatIf(state) ? lastShared(branch, origin) : to;
-  const { world } = playback.branch.moments[origin === playback.branch ? from : to]!;
+  const { run } = lessonPlayer.store.getState();
+  const from = isWhatIf(state) ? lastShared(branch, state.runs[0]!.branch) : to;
+  const { world } = playback.branch.moments[run === undefined ? from : to]!;
   const { id, stops } = lesson.steps[step]!;
   return writeRoute({
     page: 'lesson',
@@ -99,7 +108,7 @@ export function addressOf(lessonPlayer: LessonPlayer): string {
     stopNumber,
     stop: stops?.[stopNumber],
     why: state.why,
-    run: isWhatIf(state) || state.why ? lessonPlayer.store.getState().run : undefined,
+    run: run !== undefined && (isWhatIf(state) || state.why) ? runName(lessonPlayer, run) : undefined,
     rev: revisionAt(lesson, world),
     ...(isWhatIf(state) && {
       from,

@@ -72,7 +72,7 @@ export function LessonColumn({
   useRevealStop(lessonPlayer, prose, isExplained);
   // On the scripted branch, show the event that the sentence describes; otherwise the latest.
   const point =
-    !isWhatIf && !hidden.firedRules && here.to > here.from
+    !isWhatIf && !moving && !lessonPlayer.figureRun() && here.to > here.from
       ? eventAt(player.run().branch, lessonPlayer.scheduleOf(here).point)
       : event;
   const hasAlgorithm = step.show.length === 0 || step.show.includes('algorithm');

@@ -4,8 +4,7 @@ import { anchorOf, middleOf } from './menu-anchor.ts';
 function figureWith(elements: Readonly<Record<string, readonly object[]>>): void {
   vi.stubGlobal('CSS', { escape: (text: string) => text });
   vi.stubGlobal('document', {
-    querySelectorAll: (selector: string) => elements[selector] ?? [],
-    querySelector: (selector: string) => elements[selector]?.[0] ?? null,
+    querySelectorAll: (selector: string) => elements[selector.replace(/:not.*/, '')] ?? [],
   });
 }
 const drawn = (state = '', textContent = '') => ({

@@ -5,8 +5,9 @@ import type { placeBeside, Rect } from '../../../views/ui/placing.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 
 /** Of a figure's runs, only one belongs to the player. */
-const findAll = (selector: string): readonly Element[] =>
-  [...document.querySelectorAll(selector)].filter((one) => !one.closest('[data-following]'));
+const findAll = (selector: string): readonly Element[] => [
+  ...document.querySelectorAll(`${selector}:not([data-following] *)`),
+];
 
 const find = (selector: string): Element | null => findAll(selector)[0] ?? null;
 

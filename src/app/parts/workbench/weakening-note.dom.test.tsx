@@ -49,7 +49,8 @@ it.each([
   ],
   ['a sequence diagram', LABELS, OFF + figure('S1', 'focus=sequence'), ['Many votes']],
   ['the logs', LABELS, OFF + figure('S1', 'focus=logs'), ['Many votes']],
-  ['a table', LABELS, OFF + figure('| a | b |\n| c | d |'), []],
+  ['supposed logs', LABELS, OFF + figure('| a | b |\n| c | [1] d |'), []],
+  ['the run beside a table of words', LABELS, OFF + figure('| a | b |\n| c | d |'), ['Many votes']],
   ['quorums', LABELS, OFF + figure('any 2 of 3'), []],
   [
     'one of two simulated runs',

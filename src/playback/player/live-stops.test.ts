@@ -1,0 +1,214 @@
+/** The reader's moves, and the runs of a figure, in a lesson player. */
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
+import { addressOf, type LessonRoute, openLesson } from '../../app/parts/course/open-lesson.ts';
+import { narratedMoves } from '../../app/parts/stop/narrated-moves.ts';
+import { type Lesson, plainProse } from '../../course/lesson/lesson.ts';
+import { printedSteps } from '../../course/lesson/printed.ts';
+import { checkLesson, readLesson } from '../../course/lesson/read.ts';
+import { linksBetween } from '../../engine/action.ts';
+import { fingerprintOf } from '../../engine/fingerprint.ts';
+import { allProtocols } from '../../protocols/index.ts';
+import { lastShared } from '../../simulator/timeline/timeline.ts';
+import { readRoute } from '../links/route.ts';
+import { numberedRun } from './figure-runs.ts';
+import { createLessonPlayer, type LessonPlayer } from './lesson-player.ts';
+import { restoreLessonState, saveLessonState } from './lesson-state.ts';
+import { createPair } from './pair.ts';
+import { currentStopView } from './stop-view.ts';
+
+const protocols = await allProtocols();
+
+// No frames are delivered, so animations end only by being skipped.
+beforeEach(() => {
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  vi.stubGlobal('cancelAnimationFrame', () => undefined);
+});
+
+const partsOf = (lesson: Lesson) =>
+  [
+    lesson,
+    protocols[lesson.protocol]!,
+    lesson.beside && { protocol: protocols[lesson.beside.protocol]!, createPair },
+  ] as const;
+const open = (lesson: Lesson) => createLessonPlayer(...partsOf(lesson));
+const read = (
+  body: string,
+  front = '',
+): Promise<{ lesson?: Lesson; problems?: readonly { message: string }[] }> =>
+  readLesson(`---\nprotocol: raft\n${front}---\n\n## Step\n\n${body}\n`, undefined, true);
+async function play(body: string, front = '') {
+  const player = open((await read(body, front)).lesson!);
+  player.replayStop();
+  return player;
+}
+function mirrored(source: LessonPlayer) {
+  const copy = open(source.lesson);
+  restoreLessonState(copy, saveLessonState(source));
+  return copy;
+}
+
+describe('an invited move', () => {
+  const CRASH = 'S1 leads.\n=> elect S1\n=> your move: Crash the cluster’s #1.\n=> crash S1\n=> elect S2';
+
+  it('is not skipped, and keeps the author’s sentence', async () => {
+    const lesson = await play(CRASH);
+    lesson.next();
+    expect(lesson.store.getState()).toMatchObject({
+      isWaiting: true,
+      invitation: { sentence: 'Crash the cluster’s #1.' },
+    });
+    expect(lesson.player.moment().world.nodes[0]!.up).toBe(true);
+  });
+
+  it('changes neither the script nor an id', async () => {
+    const [invited, told] = [await read(CRASH), await read(CRASH.replace(/=> your.*\n/, ''))];
+    expect(invited.lesson!.script).toMatch(/\w/);
+    expect(invited.lesson!.script).toBe(told.lesson!.script);
+  });
+
+  it.each(['⇒ Your move: “Crash it.”\n⇒ crash S1', '=> your move: Crash\nit. => crash S1'])(
+    'is read from %j',
+    async (lines) => {
+      expect((await play(`S1 runs. ${lines}`)).store.getState().invitation?.sentence).toBe('Crash it.');
+    },
+  );
+
+  it('is offered again after a what-if, which keeps the answer hidden', async () => {
+    const lesson = await play(
+      'Look.\n\n```predict\nIs S1 down?\n- [x] Yes := S1 is down\n- [ ] No := S1 is up\n```\n=> your move\n=> crash S1',
+    );
+    lesson.next();
+    lesson.player.act({ kind: 'crash', node: 'S2' });
+    expect(currentStopView(lesson)).toMatchObject({ isWhatIf: true, question: { state: 'pending' } });
+    lesson.backOnScript();
+    expect([lesson.isOnScript(), lesson.store.getState().isWaiting]).toEqual([true, true]);
+  });
+
+  it.each([
+    [['S3', 'S4', 'S5'], ['S2', 'S1'], true],
+    [['S1'], ['S2', 'S3', 'S4', 'S5'], false],
+  ])('takes %j | %j for its partition: %s', async (left, right, isTaken) => {
+    const lesson = await play('Five.\n=> your move\n=> partition S1 S2 | S3 S4 S5');
+    lesson.player.act({ kind: 'cut', links: linksBetween(left, right) });
+    expect(lesson.isOnScript()).toBe(isTaken);
+  });
+
+  it('holds back the second run too', async () => {
+    const lesson = await play('Two.\n=> your move\n=> both: crash S1', 'beside:\n  protocol: raft\n');
+    const areUp = () => [lesson.player, lesson.beside!].map((one) => one.moment().world.nodes[0]!.up);
+    expect(areUp()).toEqual([true, true]);
+    lesson.next();
+    expect(areUp()).toEqual([false, false]);
+  });
+
+  it.each([
+    [CRASH, ['S1 leads.', expect.stringMatching(/^S1 crashes/)]],
+    [`${CRASH}\n\nIt is gone.`, ['S1 leads.', 'It is gone.']],
+  ])('is narrated once in print (%#)', async (body, passages) => {
+    const { lesson, playback, player } = await play(body);
+    const parts = printedSteps(lesson, narratedMoves(playback.stops, player.run())).flat();
+    expect(parts.flatMap((part) => (part.kind === 'prose' ? plainProse(part.prose) : []))).toEqual(passages);
+  });
+
+  it.each([
+    ['Text.\n=> your move', 'has no action'],
+    [`Text.\n=> your move: ${'x'.repeat(101)}\n=> crash S1`, 'the limit is 100'],
+    ['Text.\n=> your move\n=> reset', 'cannot make this move'],
+    ['=> your move\n=> crash S1\n\nText.', 'before the step opens'],
+  ])('is refused in %j', async (body, message) => {
+    const { lesson, problems } = await read(body);
+    expect(
+      (problems?.[0] ?? checkLesson(lesson!, protocols.raft!, undefined).problems[0])?.message,
+    ).toContain(message);
+  });
+});
+
+it('plays the runs of a figure, and puts a table of words beside them', async () => {
+  const lesson = await play(
+    'Two runs.\n=> stop\n\n```figure\nrun crash S1 "A"\nrun elect S1 "B"\n```\n\nCompare.\n=> stop\n\n```figure\n| a | b |\n| c | d |\n```',
+  );
+  expect([lesson.figureRun()?.title, lesson.player.store.getState().playing]).toEqual(['B', true]);
+  lesson.next();
+  lesson.next();
+  expect(currentStopView(lesson)).toMatchObject({
+    isMoving: false,
+    figure: { form: 'runs' },
+    table: { form: 'words' },
+  });
+  expect(currentStopView(lesson, { isPrinted: true })).toMatchObject({ focus: 'argument', table: undefined });
+});
+
+it('refuses a what-if whose figure has changed', async () => {
+  const [before, after] = await Promise.all(
+    ['S1', 'S2'].map((id) => play(`Look.\n=> stop\n\n~~~figure\nrun crash ${id}\n~~~`)),
+  );
+  before!.next();
+  before!.player.act({ kind: 'crash', node: 'S3' });
+  const { warning, lessonPlayer } = openLesson(
+    ...partsOf(after!.lesson),
+    readRoute(addressOf(before!)) as LessonRoute,
+  );
+  expect([warning, lessonPlayer.isOnScript()]).toEqual([expect.stringContaining('has changed'), true]);
+});
+
+const withSource = (pattern: RegExp) =>
+  lessonsOnFile()
+    .map((file) => file.read())
+    .filter((lesson) => pattern.test(JSON.stringify(lesson.steps)));
+
+it.each(withSource(/"invitation":/))(
+  'the moves of $id lead where Next does, also in a second window',
+  (lesson) => {
+    const [byHand, byNext] = [open(lesson), open(lesson)];
+    for (const [index, { invitations = [] }] of byHand.playback.stops.entries()) {
+      for (const one of [byHand, byNext]) one.go(index, true);
+      for (const invitation of invitations) {
+        for (const one of [byHand, byNext]) one.player.finish();
+        expect(mirrored(byHand).store.getState()).toMatchObject({ isWaiting: true, invitation });
+        byHand.player.act(invitation.moves.at(-1)!);
+        byNext.next();
+        expect(byHand.player.moment().index).toBeGreaterThanOrEqual(invitation.to);
+        expect(byHand.store.getState()).toEqual(byNext.store.getState());
+        expect(byHand.isOnScript()).toBe(true);
+      }
+    }
+  },
+);
+
+it.each(withSource(/"form":"runs"/))(
+  'a crash in any run of a figure of $id survives a link and a saved state',
+  (lesson) => {
+    const source = open(lesson);
+    const lengths = () =>
+      [source.playback.branch, source.playback.beside?.branch].map((one) => one?.moments.length);
+    const before = lengths();
+    const seen = ({ player }: LessonPlayer) => [
+      player.protocol.id,
+      fingerprintOf(player.moment().world.nodes),
+      lastShared(player.run().branch, player.store.getState().runs[0]!.branch),
+    ];
+    for (const index of source.playback.stops.keys()) {
+      source.go(index);
+      const comparison = source.comparison();
+      if (!comparison) continue;
+      for (let run = 0; numberedRun(comparison, run); run++) {
+        source.showRun(run);
+        expect(seen(mirrored(source))).toEqual(seen(source));
+        source.player.act({
+          kind: 'crash',
+          node: source.player.moment().world.nodes.find(({ up }) => up)!.id,
+        });
+        expect(seen(source)[2]).toBe(numberedRun(comparison, run)!.to);
+        const linked = openLesson(...partsOf(lesson), readRoute(addressOf(source)) as LessonRoute);
+        expect([linked.warning, seen(linked.lessonPlayer), seen(mirrored(source))]).toEqual([
+          undefined,
+          seen(source),
+          seen(source),
+        ]);
+        source.backOnScript();
+      }
+    }
+    expect(lengths()).toEqual(before);
+  },
+);
