@@ -65,7 +65,8 @@ export function fetched<P extends object>(
   return Object.assign(Part, { fetch });
 }
 
-const loads = new Set<() => Promise<unknown>>();
+/** What `preloadLazyParts` loads. */
+export const loads = new Set<() => Promise<unknown>>();
 
 /** What a lazy part shows while it is unavailable. */
 interface LazyOptions<P> {

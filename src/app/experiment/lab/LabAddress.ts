@@ -7,6 +7,7 @@ import { workloadOf } from '../../../playback/lab/workload.ts';
 import { keepAddress } from '../../shell/address.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
+import { SETTLING_MS } from '../../../views/ui/Settled.tsx';
 import type { LabRoute } from './open-lab.ts';
 
 interface LabAddressProps {
@@ -40,13 +41,25 @@ export function LabAddress({ player, labStart, mode, goal }: LabAddressProps): n
       }),
     [player],
   );
-  const written = useRef<{ readonly actions: number; readonly store: Player['store'] }>(undefined);
+  const written = useRef<{
+    readonly actions: number;
+    readonly store: Player['store'];
+    readonly pausedAt: number | undefined;
+    readonly length: number;
+  }>(undefined);
   useEffect(() => {
     // The lab may have started since this render.
     const state = player.store.getState();
     const isFresh = state.playing && written.current?.store !== player.store;
     if (state.playing && written.current?.actions === actions && !isFresh) return undefined;
-    written.current = { actions, store: player.store };
+    const last = written.current;
+    const { length } = player.run().branch.moments;
+    const isSeek =
+      !state.playing &&
+      last?.actions === actions &&
+      last.length === length &&
+      (last.pausedAt ?? index) !== index;
+    written.current = { actions, store: player.store, length, pausedAt: state.playing ? undefined : index };
     return keepAddress(
       writeRoute({
         ...momentRoute(player, labStart),
@@ -62,6 +75,7 @@ export function LabAddress({ player, labStart, mode, goal }: LabAddressProps): n
               ? 'on'
               : 'off',
       }),
+      isSeek ? SETTLING_MS : 0,
     );
   }, [player, labStart, mode, goal, playing, index, version, moment, workload, why, actions]);
   return null;

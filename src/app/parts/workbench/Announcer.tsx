@@ -2,12 +2,17 @@
 import { type ReactElement, useEffect, useState } from 'react';
 import type { Player } from '../../../playback/player/player.ts';
 import { summary } from '../../../views/narration/narration.ts';
+import type { World } from '../../../engine/world.ts';
+import { Settled } from '../../../views/ui/Settled.tsx';
 import { usePlayer, useNarration } from './hooks.ts';
 import { useShownExplanation } from './shown-explanation.ts';
 import { isWhatIf } from '../../../playback/player/what-if.ts';
 
 /** Announcements within this many ms are batched. */
 const BATCH = 500;
+
+const Summary = ({ player, world }: { readonly player: Player; readonly world: World }): string =>
+  summary(player.protocol, world);
 
 /** A polite live region, and the state of every node as text to explore. */
 export function Announcer({
@@ -49,9 +54,13 @@ export function Announcer({
         aria-label={title === undefined ? 'State description' : `State description of ${title}`}
         data-testid="summary"
       >
-        {playing
-          ? 'The figure is playing. Pause it to read its state.'
-          : summary(player.protocol, moment.world)}
+        {playing ? (
+          'The figure is playing. Pause it to read its state.'
+        ) : (
+          <Settled>
+            <Summary player={player} world={moment.world} />
+          </Settled>
+        )}
       </section>
     </div>
   );

@@ -6,7 +6,8 @@ import type { LessonStop } from '../../../course/lesson/stops.ts';
 import { hideMarks } from '../../../playback/player/hide-marks.ts';
 import { preloadLazyParts } from '../../../views/ui/lazy.tsx';
 import { completeViewModel } from '../../../views/shared/drawing/complete-view-model.ts';
-import { loadRowsLayout } from '../../../views/figures/network/View.tsx';
+// It registers its lazy parts.
+import '../../../views/figures/network/View.tsx';
 import { withRuns } from '../../parts/course/loaded-lesson.ts';
 import type { PlayedScript } from '../../parts/stop/still-views.ts';
 import { Formula } from '../../parts/stop/RichText.tsx';
@@ -29,7 +30,6 @@ export async function playForRendering(lesson: Lesson): Promise<PlayedLesson> {
   ];
   await Promise.all([
     preloadLazyParts(),
-    loadRowsLayout(),
     Formula.fetch(),
     // A task hides nothing.
     ...runs.map((run) => completeViewModel(run.protocol.viewModel)),

@@ -5,11 +5,12 @@ import type { World } from '../../../engine/world.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
 import { distanceToSegment, type Point } from '../../shared/drawing/geometry.ts';
+import { useStableCallback } from '../../shared/drawing/memo.ts';
 import { useSize } from '../../shared/drawing/size.ts';
 import { annotationsOf } from '../../shared/arrows/annotations.ts';
 import { Arrows } from '../../shared/arrows/Arrows.tsx';
 import { type PartsOf, useArrangement } from '../../shared/arrows/useArrangement.ts';
-import { preload, useLoaded } from '../../shared/drawing/loaded.ts';
+import { lazyModule, useLoaded } from '../../shared/drawing/loaded.ts';
 import { nodeParts } from './node-parts.ts';
 import { networkFigure } from './flight-shape.ts';
 import { Background } from './Background.tsx';
@@ -31,11 +32,9 @@ const CutGuide = lazyPart(async () => (await import('../../shared/partition/CutG
   isWanted,
 });
 // A run starts without a quorum or a partition.
-const loadOverlay = () => import('./OverlayLabels.tsx');
-const OverlayLabels = lazyPart(async () => (await preload(loadOverlay)).OverlayLabels, { isWanted });
+const loadOverlay = lazyModule(() => import('./OverlayLabels.tsx'));
 // Few protocols change who belongs to the cluster.
-const loadSets = () => import('./SetOutlines.tsx');
-const SetOutlines = lazyPart(async () => (await preload(loadSets)).SetOutlines, { isWanted });
+const loadSets = lazyModule(() => import('./SetOutlines.tsx'));
 
 /** The hit distance for links, in px. */
 const LINK_REACH = 12;
@@ -58,11 +57,12 @@ const cardsAsText = (world: World, viewModel: ViewModel): string =>
     .join(' ');
 
 // Most protocols use a ring.
-const loadRows = () => import('./rows.ts');
-export const loadRowsLayout = (): Promise<unknown> => preload(loadRows);
+const loadRows = lazyModule(() => import('./rows.ts'));
 
 /** In px. A narrower figure, such as one of two on a phone, has no room for captions. */
 const NARROWEST = 300;
+/** In px. A compact figure keeps this much free below its nodes to name two quorums. */
+const KEY_HEIGHT = 32;
 
 /** Fills its container. */
 export function NetworkView(props: NetworkProps): ReactElement {
@@ -74,19 +74,23 @@ export function NetworkView(props: NetworkProps): ReactElement {
   const size = useSize(root);
   const compact = props.compact === true || (size !== undefined && size.width < NARROWEST);
 
+  const namesPair = marks.subject?.quorums.length === 2;
+  const isPaired = namesPair && quorums.length === 2 && marks.subject.at === moment.index;
+  const strip = compact && namesPair ? KEY_HEIGHT : 0;
+
   // Strings serve as stable memo keys for the layout.
   const rows = rowsAsText(world, viewModel);
   const cards = cardsAsText(world, viewModel);
   const layRows = useLoaded(rows === undefined ? undefined : loadRows)?.rowsLayout;
   const layout = useMemo(() => {
-    if (!size || size.width <= 0 || size.height <= 0) return undefined;
+    if (!size || size.width <= 0 || size.height <= strip) return undefined;
     return rows === undefined
-      ? (compact ? smallNetwork : networkLayout)(size.width, size.height, cluster, cards.split(' '))
-      : layRows?.(size.width, size.height, JSON.parse(rows) as readonly RowOfNodes[], compact);
-  }, [size, cluster, compact, rows, cards, layRows]);
+      ? (compact ? smallNetwork : networkLayout)(size.width, size.height - strip, cluster, cards.split(' '))
+      : layRows?.(size.width, size.height - strip, JSON.parse(rows) as readonly RowOfNodes[], compact);
+  }, [size, strip, cluster, compact, rows, cards, layRows]);
   const scene = useMemo(
-    () => layout && networkScene(world, viewModel, layout, quorums),
-    [world, viewModel, layout, quorums],
+    () => layout && networkScene(world, viewModel, layout, quorums, isPaired),
+    [world, viewModel, layout, quorums, isPaired],
   );
   const annotations = useMemo(
     () =>
@@ -121,9 +125,10 @@ export function NetworkView(props: NetworkProps): ReactElement {
         fonts,
         Boolean(members?.setOutlines.length),
       );
-      return { ...labels, frame: layout, nodes, texts: [...texts, ...(ofSets?.texts ?? [])], movable };
+      const frame = { width: layout.width, height: layout.height + strip };
+      return { ...labels, frame, nodes, texts: [...texts, ...(ofSets?.texts ?? [])], movable };
     },
-    [layout, scene, overlay, sets, members, canHeal, props.compact],
+    [layout, strip, scene, overlay, sets, members, canHeal, props.compact],
   );
   const { resting, moves } = useArrangement(root, partsOf, annotations, playhead);
   const changed = marks.subject?.at === moment.index ? marks.subject.changed : [];
@@ -134,10 +139,10 @@ export function NetworkView(props: NetworkProps): ReactElement {
     onAct({ kind: 'heal' });
   }, [onAct]);
 
-  const pressGround = (at: Point): void => {
+  const pressGround = useStableCallback((at: Point): void => {
     const link = scene?.links.find(({ a, b }) => distanceToSegment(at, a, b) < LINK_REACH);
     onSelect(link && { kind: 'link', from: link.from, to: link.to });
-  };
+  });
 
   const selectedLink = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   return (
@@ -162,7 +167,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
           />
           {marks.invited?.groups && <CutGuide groups={marks.invited.groups} figure={layout} />}
           <Strokes root={root} onPartition={onPartition} onPress={pressGround} />
-          {viewModel.lazy && <SetOutlines scene={members} keyPlace={moves.members} layout={layout} />}
+          {sets && <sets.SetOutlines scene={members} keyPlace={moves.members} layout={layout} />}
           {scene.nodeShapes.map((nodeShape) => (
             <NetworkNode
               key={nodeShape.id}
@@ -178,7 +183,9 @@ export function NetworkView(props: NetworkProps): ReactElement {
               onNavigate={walk}
             />
           ))}
-          <OverlayLabels loops={scene.loops} moves={moves} layout={layout} onHeal={heal} />
+          {overlay && (
+            <overlay.OverlayLabels loops={scene.loops} moves={moves} layout={layout} onHeal={heal} />
+          )}
           <Arrows
             {...{ resting, playhead, selection, pressMessage, dropMessage }}
             annotations={annotations}

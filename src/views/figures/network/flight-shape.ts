@@ -44,7 +44,9 @@ export function flightsOf(
     const display = viewModel.messageDisplay(message, world);
     const { glyph, shape, says, tone, epoch } = display;
     return arrowOf(message, world, link, message.lost === '' ? 1 : lossOf(message, link), {
-      ...{ glyph, shape, says },
+      glyph,
+      shape,
+      says,
       label: labelsOf(display)[0]!,
       hue: hueOfTone(tone, epoch, viewModel.firstEpoch),
       isForged: message.meant !== undefined,

@@ -103,10 +103,13 @@ export function outlineOf(
 }
 
 /** A loop for each quorum, the later ones a little wider. */
-export function loopsOf(quorums: readonly Quorum[], layout: NetworkLayout): readonly LoopShape[] {
+export function loopsOf(
+  quorums: readonly Quorum[],
+  layout: NetworkLayout,
+  isPaired = false,
+): readonly LoopShape[] {
   const inRows = layout.rows?.loops(quorums);
   const isTight = layout.small && quorums.length > 1;
-  const isPaired = quorums.length === 2 && quorums.every(({ tone }) => tone === 'accent');
   return quorums.map((quorum, i) => {
     const shape = {
       key: `${quorum.says} ${quorum.members.join('')}`,

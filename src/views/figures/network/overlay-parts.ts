@@ -50,14 +50,16 @@ function labelOf(loop: LoopShape, layout: NetworkLayout, { scale, smallest }: Fo
 }
 
 function keyOf(loops: readonly LoopShape[], layout: NetworkLayout, { smallest }: FontSizes): MovablePart {
+  const { isPaired } = loops[0]!;
   const names = namesInKey(loops).map((name) =>
-    wrappedText(name, 0.61 * layout.width - SAMPLE, (line) =>
+    wrappedText(name, (isPaired ? 0.96 : 0.61) * layout.width - SAMPLE, (line) =>
       textWidth(line, 'sans-measured', smallest, -0.02),
     ),
   );
   const width = Math.ceil(Math.max(...names.map((name) => name.width))) + SAMPLE;
   const height = names.reduce((sum, { lines }) => sum + 1.05 * smallest * lines, 0);
-  return { key: 'quorums', x: layout.width - 6 - width / 2, y: 4 + height / 2, width, height, style: {} };
+  const [x, top] = isPaired ? [layout.width / 2, layout.height + 2] : [layout.width - 6 - width / 2, 4];
+  return { key: 'quorums', x, y: top + height / 2, width, height, style: {} };
 }
 
 /** Cached, because a quorum stays outlined for several events. */

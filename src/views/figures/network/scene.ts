@@ -72,9 +72,13 @@ const outlined = new WeakMap<
   { readonly quorums: readonly Quorum[]; readonly loops: readonly LoopShape[] }
 >();
 
-function cachedLoops(quorums: readonly Quorum[], layout: NetworkLayout): readonly LoopShape[] {
+function cachedLoops(
+  quorums: readonly Quorum[],
+  layout: NetworkLayout,
+  isPaired: boolean,
+): readonly LoopShape[] {
   if (outlined.get(layout)?.quorums !== quorums)
-    outlined.set(layout, { quorums, loops: loopsOf(quorums, layout) });
+    outlined.set(layout, { quorums, loops: loopsOf(quorums, layout, isPaired) });
   return outlined.get(layout)!.loops;
 }
 
@@ -83,6 +87,7 @@ export function networkScene(
   viewModel: ViewModel,
   layout: NetworkLayout,
   quorums: readonly Quorum[],
+  isPaired = false,
 ): NetworkScene {
   const groups = groupsOfRing(world, layout.ring);
   const castaways = layout.aside.filter((id) =>
@@ -118,7 +123,7 @@ export function networkScene(
     flights: flightsOf(world, networkFigure(viewModel, layout, partitionLines)),
     links,
     partitionLines,
-    loops: cachedLoops(quorums, layout),
+    loops: cachedLoops(quorums, layout, isPaired),
     groups,
   };
 }

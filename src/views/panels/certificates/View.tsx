@@ -54,12 +54,7 @@ export function CertificatesView(props: PanelProps): ReactElement | null {
         </>
       }
       rows={rows.map((row) => (
-        <tr key={row.node} className={row.up ? 'panel-row' : 'panel-row panel-row-down'}>
-          <th scope="row">
-            <NodeName id={row.node} />
-          </th>
-          <Cells row={row} columns={phases.length + 1} />
-        </tr>
+        <NodeRow key={row.node} row={row} columns={phases.length + 1} />
       ))}
       says={
         <p
@@ -128,13 +123,7 @@ function Value({ value }: { readonly value: ProposedValue }): ReactElement {
   );
 }
 
-function CellsView({
-  row,
-  columns,
-}: {
-  readonly row: CertificateRow;
-  readonly columns: number;
-}): ReactElement {
+function Cells({ row, columns }: { readonly row: CertificateRow; readonly columns: number }): ReactElement {
   const { cells, executed, sentValues } = row;
   if (sentValues)
     return (
@@ -165,9 +154,19 @@ function CellsView({
   );
 }
 
-const Cells = memoByShape(CellsView, 'row');
+const NodeRow = memoByShape(
+  ({ row, columns }: Parameters<typeof Cells>[0]) => (
+    <tr className={row.up ? 'panel-row' : 'panel-row panel-row-down'}>
+      <th scope="row">
+        <NodeName id={row.node} />
+      </th>
+      <Cells row={row} columns={columns} />
+    </tr>
+  ),
+  'row',
+);
 
-function ReceivedSignatures({
+function ReceivedSignaturesView({
   cell: { isProposal, signatures },
 }: {
   readonly cell: PhaseCell;
@@ -181,6 +180,8 @@ function ReceivedSignatures({
     </span>
   );
 }
+
+const ReceivedSignatures = memoByShape(ReceivedSignaturesView, 'cell');
 
 const Seal = memo(function Seal({ id }: { readonly id: string }): ReactElement {
   return (

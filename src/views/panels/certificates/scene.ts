@@ -121,11 +121,25 @@ interface SceneOptions {
   readonly peer?: CertificateExtent | undefined;
 }
 
+/** The panel and the sequence diagram ask for the same table. */
+let last: { readonly key: readonly unknown[]; readonly scene: CertificatesScene | undefined } | undefined;
+
 /** The table; undefined if the protocol has no phases. */
 export function certificatesScene(
   protocol: Protocol,
   world: World,
-  { viewpoint, sequenceNumber: wanted, peer }: SceneOptions = {},
+  options: SceneOptions = {},
+): CertificatesScene | undefined {
+  const key = [protocol, world, options.viewpoint, options.sequenceNumber, options.peer];
+  if (!last?.key.every((part, i) => part === key[i]))
+    last = { key, scene: tableOf(protocol, world, options) };
+  return last.scene;
+}
+
+function tableOf(
+  protocol: Protocol,
+  world: World,
+  { viewpoint, sequenceNumber: wanted, peer }: SceneOptions,
 ): CertificatesScene | undefined {
   const { viewModel } = protocol;
   const phases = viewModel.phases?.filter(({ perSequenceNumber }) => perSequenceNumber);

@@ -1,5 +1,5 @@
 /** A message in flight: an arrow that moves along its link, perhaps with a label. */
-import { type CSSProperties, type ReactElement, useMemo, useRef } from 'react';
+import { type CSSProperties, type ReactElement, type Ref, useMemo, useRef } from 'react';
 import type { Playhead } from '../../../simulator/timeline/playhead.ts';
 import { hueStyle } from '../drawing/epoch.ts';
 import { direction, type Point } from '../drawing/geometry.ts';
@@ -61,6 +61,7 @@ function turnsAlong(path: readonly Point[]): readonly Keyframe[] {
 }
 
 const NOT_ANIMATED = { current: null };
+const NO_FRAMES: readonly Keyframe[] = [];
 const HEIGHT = 14;
 
 /** The arrow points to the right. Its line and its tail tell its kind without color. */
@@ -88,38 +89,30 @@ function Drawing({ length, shape, isDelayed, isForged }: ArrowShape): ReactEleme
   );
 }
 
-function ArrowView({
+interface BodyProps extends Omit<Props, 'playhead' | 'rest' | 'label' | 'pointed'> {
+  readonly body: Ref<HTMLSpanElement>;
+  readonly heading: Point;
+  readonly length: number;
+  readonly text: string | undefined;
+  /** The `translate` of a label that is placed. */
+  readonly translate: string | undefined;
+}
+
+function BodyView({
   arrow,
-  playhead,
-  rest,
-  label,
+  body,
+  heading,
+  length,
+  text,
+  translate,
   side,
   selected,
-  pointed,
   isTabStop,
   onPress,
   onPoint,
   onDrop,
-}: Props): ReactElement {
-  const { id, lost, sentAt, endsAt } = arrow;
-  const layer = useRef<HTMLDivElement>(null);
-  const body = useRef<HTMLSpanElement>(null);
-  const wayKey = JSON.stringify(arrow.path);
-  const [moves, turns] = useMemo(() => {
-    const path = JSON.parse(wayKey) as Point[];
-    return [keyframesAlong(path, lost), turnsAlong(path)];
-  }, [wayKey, lost]);
-  useVirtualAnimation(rest ? NOT_ANIMATED : layer, moves, sentAt, endsAt, playhead);
-  useVirtualAnimation(rest || turns.length === 2 ? NOT_ANIMATED : body, turns, sentAt, endsAt, playhead);
-
-  const heading = rest?.heading ?? direction(arrow.path[0]!, arrow.path.at(-1)!);
-  const names = ['flight', `flight-${arrow.shape}`];
-  if (lost) names.push('flight-lost');
-  if (selected) names.push('flight-selected');
-  if (pointed) names.push('flight-pointed');
-  if (arrow.recedes) names.push('flight-recedes');
-  if (arrow.isInvited) names.push('flight-invited');
-  if (rest) names.push('flight-resting');
+}: BodyProps): ReactElement {
+  const { id, lost } = arrow;
   // Custom properties on the layer itself would make each of its moves a full restyle.
   const style = {
     ...hueStyle(arrow.hue),
@@ -128,43 +121,77 @@ function ArrowView({
   } as CSSProperties;
   const drawing = (
     <span ref={body} className="arrow" data-line style={{ transform: rotation(heading) }}>
-      <Drawing {...arrow} length={rest?.length ?? arrow.length} />
+      <Drawing {...arrow} length={length} />
     </span>
   );
-  const place = rest &&
-    label?.at && {
-      translate: `calc(${label.at.x - rest.at.x}px - 50%) calc(${label.at.y - rest.at.y}px - 50%)`,
-    };
   const notes = [lost && 'it will be lost', arrow.isDelayed && 'delayed', arrow.isForged && 'forged']
     .filter(Boolean)
     .join(', ');
+  return arrow.label === '' ? (
+    <span style={style}>{drawing}</span>
+  ) : (
+    <button
+      type="button"
+      style={style}
+      {...messageTarget(id, onPress, onPoint)}
+      aria-label={notes === '' ? arrow.says : `${arrow.says} (${notes})`}
+      data-invited={arrow.isInvited}
+      aria-pressed={selected}
+      aria-keyshortcuts="Delete"
+      tabIndex={isTabStop ? 0 : -1}
+      onKeyDown={(event) => {
+        if (event.key === 'Delete') onDrop(id);
+      }}
+    >
+      {drawing}
+      {text !== undefined && (
+        <span className="arrow-label" data-label style={{ translate }}>
+          {text}
+        </span>
+      )}
+      {text !== arrow.label && <span className="arrow-label arrow-tip">{arrow.label}</span>}
+    </button>
+  );
+}
+
+/** A seek moves most arrows without changing them. */
+const Body = memoByShape(BodyView, 'arrow', 'heading');
+
+function ArrowView({ playhead, rest, label, pointed, ...props }: Props): ReactElement {
+  const { arrow } = props;
+  const { lost, sentAt, endsAt } = arrow;
+  const layer = useRef<HTMLDivElement>(null);
+  const body = useRef<HTMLSpanElement>(null);
+  const wayKey = rest ? undefined : JSON.stringify(arrow.path);
+  const [moves, turns] = useMemo(() => {
+    if (wayKey === undefined) return [NO_FRAMES, NO_FRAMES];
+    const path = JSON.parse(wayKey) as Point[];
+    return [keyframesAlong(path, lost), turnsAlong(path)];
+  }, [wayKey, lost]);
+  useVirtualAnimation(rest ? NOT_ANIMATED : layer, moves, sentAt, endsAt, playhead);
+  useVirtualAnimation(turns.length > 2 ? body : NOT_ANIMATED, turns, sentAt, endsAt, playhead);
+
+  const names = ['flight', `flight-${arrow.shape}`];
+  if (lost) names.push('flight-lost');
+  if (props.selected) names.push('flight-selected');
+  if (pointed) names.push('flight-pointed');
+  if (arrow.recedes) names.push('flight-recedes');
+  if (arrow.isInvited) names.push('flight-invited');
+  if (rest) names.push('flight-resting');
   return (
     <div ref={layer} className={names.join(' ')} style={rest && { transform: translation(rest.at) }}>
-      {arrow.label === '' ? (
-        <span style={style}>{drawing}</span>
-      ) : (
-        <button
-          type="button"
-          style={style}
-          {...messageTarget(id, onPress, onPoint)}
-          aria-label={notes === '' ? arrow.says : `${arrow.says} (${notes})`}
-          data-invited={arrow.isInvited}
-          aria-pressed={selected}
-          aria-keyshortcuts="Delete"
-          tabIndex={isTabStop ? 0 : -1}
-          onKeyDown={(event) => {
-            if (event.key === 'Delete') onDrop(id);
-          }}
-        >
-          {drawing}
-          {label && (
-            <span className="arrow-label" data-label style={place}>
-              {label.text}
-            </span>
-          )}
-          {label?.text !== arrow.label && <span className="arrow-label arrow-tip">{arrow.label}</span>}
-        </button>
-      )}
+      <Body
+        {...props}
+        body={body}
+        heading={rest?.heading ?? direction(arrow.path[0]!, arrow.path.at(-1)!)}
+        length={rest?.length ?? arrow.length}
+        text={label?.text}
+        translate={
+          rest &&
+          label?.at &&
+          `calc(${(label.at.x - rest.at.x).toFixed(1)}px - 50%) calc(${(label.at.y - rest.at.y).toFixed(1)}px - 50%)`
+        }
+      />
     </div>
   );
 }

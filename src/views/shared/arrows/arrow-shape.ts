@@ -64,7 +64,12 @@ export function arrowOf(
   const start = Math.min(length, whole) / 2;
   const latency = Math.max(world.network.latencyMax, world.setup.network.latencyMax);
   return {
-    ...{ id, from, to, sentAt, endsAt, length },
+    id,
+    from,
+    to,
+    sentAt,
+    endsAt,
+    length,
     ...look,
     lost: message.lost !== '',
     isDelayed: endsAt - sentAt > latency + 1,

@@ -33,7 +33,8 @@ export const rightOf = ({ x, y }: Point): Point => ({ x: -y, y: x });
 export function footprintsOf({ ends: [tail], heading, length }: RestingArrow): readonly Footprint[] {
   const count = Math.ceil(length / (2 * HALF_WIDTH));
   return Array.from({ length: count + 1 }, (_, i) => ({
-    ...moved(tail, heading, (length * i) / count),
+    x: tail.x + (heading.x * length * i) / count,
+    y: tail.y + (heading.y * length * i) / count,
     width: 2 * HALF_WIDTH,
     height: 2 * HALF_WIDTH,
   }));
@@ -65,6 +66,14 @@ function bundlesOf(arrows: readonly ArrowShape[]): readonly (readonly ArrowShape
   return [...bundles.values()];
 }
 
+/** The places on a way of length `whole`, the nearest to `gone` first. Most arrows take the first. */
+function* stationsFrom(gone: number, whole: number): Generator<number> {
+  yield gone;
+  yield* [whole, ...Array.from({ length: Math.ceil(whole / STEP) }, (_, i) => i * STEP)].sort(
+    (a, b) => Math.abs(a - gone) - Math.abs(b - gone),
+  );
+}
+
 /** Each arrow at the free place on its link that is nearest to where it is at `time`, by message id. */
 export function restingArrows(
   arrows: readonly ArrowShape[],
@@ -80,13 +89,8 @@ export function restingArrows(
     // In whole steps, so that a small seek moves few arrows.
     const steps = Math.round((whole * (time - sentAt)) / (endsAt - sentAt || 1) / STEP);
     const gone = clamp(steps * STEP, margin, whole - margin);
-    const stations = [
-      gone,
-      whole,
-      ...Array.from({ length: Math.ceil(whole / STEP) }, (_, i) => i * STEP),
-    ].sort((a, b) => Math.abs(a - gone) - Math.abs(b - gone));
     const isOffText = (one: RestingArrow): boolean => {
-      const around = { ...one.at, width: length + APART, height: length + APART };
+      const around = { x: one.at.x, y: one.at.y, width: length + APART, height: length + APART };
       const near = texts.filter((text) => overlaps(text, around));
       return near.length === 0 || !footprintsOf(one).some((box) => near.some((text) => overlaps(box, text)));
     };
@@ -104,7 +108,7 @@ export function restingArrows(
       isFree: (one: RestingArrow) => boolean,
     ): RestingArrow | undefined => {
       for (const aside of sidesteps)
-        for (const station of stations) {
+        for (const station of stationsFrom(gone, whole)) {
           const { at: onLink, heading } = poseAt(path, station);
           const at = moved(onLink, rightOf(heading), aside);
           const ends = [moved(at, heading, -size / 2), moved(at, heading, size / 2)] as const;

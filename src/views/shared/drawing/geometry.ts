@@ -13,7 +13,8 @@ export interface Disc {
 
 /** The distance between two points. */
 export function distance(a: Point, b: Point): number {
-  return Math.hypot(b.x - a.x, b.y - a.y);
+  // `Math.hypot` is slower.
+  return Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2);
 }
 
 /** The point a fraction of the way from one point to another; fractions outside [0, 1] extend the line. */

@@ -1,5 +1,6 @@
 /** Lazily loaded code that a scene is computed with. The rest of a figure is drawn without waiting for it. */
 import { useEffect, useReducer } from 'react';
+import { loads } from '../../ui/lazy.tsx';
 
 const loaded = new WeakMap<() => Promise<unknown>, unknown>();
 
@@ -8,6 +9,12 @@ export async function preload<T>(load: () => Promise<T>): Promise<T> {
   const value = await load();
   loaded.set(load, value);
   return value;
+}
+
+/** Has `preloadLazyParts` load it too. */
+export function lazyModule<T>(load: () => Promise<T>): () => Promise<T> {
+  loads.add(() => preload(load).catch(() => undefined));
+  return load;
 }
 
 /** Undefined without `load`, until it resolves, and if it fails. */

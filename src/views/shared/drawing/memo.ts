@@ -21,8 +21,13 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 export function sameShape(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true;
   if (!isObject(a) || !isObject(b)) return false;
-  const keys = Object.keys(a);
-  return keys.length === Object.keys(b).length && keys.every((key) => sameShape(a[key], b[key]));
+  if (Array.isArray(a)) return a.length === b.length && a.every((item, i) => sameShape(item, b[i]));
+  let count = 0;
+  for (const key in a) {
+    if (a[key] !== b[key] && !sameShape(a[key], b[key])) return false;
+    count++;
+  }
+  return count === Object.keys(b).length;
 }
 
 /** Memoizes a view, comparing the `shapes` props structurally and the others by identity. */

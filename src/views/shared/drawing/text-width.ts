@@ -26,7 +26,7 @@ const MEASURED_WIDTHS = new Map(
 export type Font = keyof typeof AVERAGE_WIDTHS | 'sans-measured' | 'serif-measured';
 
 /** The italic serif face, as a fraction of the measured widths. */
-const SERIF = 0.85;
+const SERIF = 0.88;
 
 /** In px, for a font size in px. `spacing` is added to each character, in em, like CSS `letter-spacing`. */
 export function textWidth(text: string, font: Font, size: number, spacing = 0): number {

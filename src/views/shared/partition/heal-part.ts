@@ -14,5 +14,12 @@ export function healPart(text: string, frame: Size, { scale }: FontSizes): Movab
   const [first, ...elsewhere] = [frame.width - left, left].flatMap((x) =>
     [frame.height - top, top].map((y) => ({ x, y })),
   );
-  return { key: 'heal', ...first!, width, height, elsewhere, style: { paddingInline: 0 } };
+  return {
+    key: 'heal',
+    ...first!,
+    width,
+    height,
+    elsewhere,
+    style: { paddingInline: 0, textAlign: 'center' },
+  };
 }

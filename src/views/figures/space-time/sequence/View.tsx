@@ -12,6 +12,7 @@ import { NodeToken, tokenEmphasis } from '../../../shared/node/NodeToken.tsx';
 import { tokenBox } from '../../../shared/node/token.ts';
 import { type PartitionInput, RowPartition } from '../../../shared/partition/RowPartition.tsx';
 import { hasCuts } from '../events.ts';
+import { Settled } from '../../../ui/Settled.tsx';
 import { describeSequence } from './description.ts';
 import { Drawing } from './Drawing.tsx';
 import { FlyingArrow } from './FlyingArrow.tsx';
@@ -22,7 +23,7 @@ import { HoldingView } from './HoldingView.tsx';
 import { PADDING } from './notes.ts';
 import { arrowNear, weightOf } from './paths.ts';
 import { resting } from './rest.ts';
-import { type SequenceOptions, sequenceScene } from './scene.ts';
+import { type SequenceOptions, type SequenceScene, sequenceScene } from './scene.ts';
 import { useSlide } from './slide.ts';
 import './view.css';
 
@@ -55,6 +56,14 @@ export function SequenceView(props: SequenceViewProps): ReactElement {
     </div>
   );
 }
+
+const Phases = ({ scene }: { readonly scene: SequenceScene }): ReactElement => (
+  <ol className="visually-hidden" aria-label="Phases">
+    {describeSequence(scene).map((sentence, i) => (
+      <li key={scene.bands[i]?.key ?? i}>{sentence}</li>
+    ))}
+  </ol>
+);
 
 function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactElement {
   const {
@@ -299,11 +308,9 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
         )}
       </div>
       {!isPlaying && (
-        <ol className="visually-hidden" aria-label="Phases">
-          {describeSequence(scene).map((sentence, i) => (
-            <li key={bands[i]?.key ?? i}>{sentence}</li>
-          ))}
-        </ol>
+        <Settled>
+          <Phases scene={scene} />
+        </Settled>
       )}
     </>
   );

@@ -23,14 +23,18 @@ const caches = new WeakMap<readonly Moment[], readonly Cached[]>();
 function traceOf(source: TraceSource, start: number, index: number, isAhead: boolean): Trace {
   const { moments } = source.branch;
   const cache = caches.get(moments) ?? [];
-  const found = cache.find(
+  const alike = cache.filter(
     (one) =>
       one.isAhead === isAhead &&
       one.source.viewModel === source.viewModel &&
       one.source.viewpoint === source.viewpoint &&
-      one.trace.start === start &&
-      one.trace.index <= index,
-  ) ?? { source, isAhead, trace: new Trace(source, start) };
+      one.trace.start === start,
+  );
+  const found = alike.find(({ trace }) => trace.index <= index) ?? {
+    source,
+    isAhead,
+    trace: new Trace(source, start, alike[0]?.trace.messages),
+  };
   caches.set(moments, [found, ...cache.filter((one) => one !== found)].slice(0, CACHE_SIZE));
   return found.trace.readTo(index);
 }

@@ -97,8 +97,11 @@ export class Trace {
   private readonly ledEpochs: (number | undefined)[] = [];
   private readonly ongoing: (TracedInterval | undefined)[] = [];
   private cutOff: readonly TracedInterval[] = [];
+  private readonly known: readonly TracedMessage[];
 
-  constructor(source: TraceSource, start: number) {
+  /** `known` are the messages of another trace from the same start, which saves wording them again after a seek back. */
+  constructor(source: TraceSource, start: number, known: readonly TracedMessage[] = []) {
+    this.known = known;
     const { world } = source.branch.moments[start]!;
     this.source = source;
     this.start = this.index = start;
@@ -327,8 +330,10 @@ export class Trace {
     if (!this.isSeen(message.from) && !this.isSeen(message.to)) return;
     const { index } = world.setup.cluster;
     const [from, to] = [index.get(message.from)!, index.get(message.to)!];
-    const display = this.source.viewModel.messageDisplay(message, world);
-    const column = original?.column ?? this.columnOf(message, display, cause);
+    const known = this.known[this.messages.length];
+    const same = known?.message === message ? known : undefined;
+    const display = same?.display ?? this.source.viewModel.messageDisplay(message, world);
+    const column = (original ?? same)?.column ?? this.columnOf(message, display, cause);
     const isCopy = original !== undefined;
     const start = original?.start ?? this.grid.send(from, place, column, this.index);
     const [sent, touched] = [this.index, this.index];
