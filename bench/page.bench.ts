@@ -20,6 +20,9 @@ const WINDOW = { width: 1280, height: 800 };
 /** The folder or URL of a RaftScope checkout with submodules, to measure for comparison. */
 const RAFTSCOPE = process.env.PARLEY_RAFTSCOPE;
 
+/** Measures only the pictures in which it also seeks. */
+const IS_QUICK = process.argv.includes('--quick');
+
 /** An application to measure. */
 interface Program {
   readonly address: string;
@@ -252,18 +255,20 @@ try {
     figure('  frames dropped', 'fps', ({ droppedPerSecond }) => droppedPerSecond);
     figure('  frames in which playback rests', 'fps', ({ restPerSecond }) => (restPerSecond * 60) / 1000);
     if (!program.seeks) return;
-    figure('  median seek', 'ms', ({ seeks }) => median(seeks));
+    figure('  median seek', 'ms', ({ seeks }) => median(seeks), 16);
     figure('  slowest seek', 'ms', ({ seeks }) => Math.max(...seeks), 16);
   };
   await measure('Raft, network', { ...raft, seeks: true }, 1, raftScope);
-  const { framesPerSecond } = await play(browser, control, 1);
-  figures.push({
-    figure: '  frames drawn if a button spins all the time',
-    ours: framesPerSecond,
-    unit: 'fps',
-  });
-  await measure('Raft, network, 4× slower', raft, 4, raftScope);
-  await measure('Raft, sequence', lab('raft/five', 'Sequence'), 1);
+  if (!IS_QUICK) {
+    const { framesPerSecond } = await play(browser, control, 1);
+    figures.push({
+      figure: '  frames drawn if a button spins all the time',
+      ours: framesPerSecond,
+      unit: 'fps',
+    });
+    await measure('Raft, network, 4× slower', raft, 4, raftScope);
+    await measure('Raft, sequence', lab('raft/five', 'Sequence'), 1);
+  }
   await measure('PBFT, network', { ...lab('pbft/seven', 'Network'), seeks: true }, 1);
   await measure('PBFT, sequence', { ...lab('pbft/seven', 'Sequence'), seeks: true }, 1);
   report(figures);

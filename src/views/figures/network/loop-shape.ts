@@ -28,8 +28,8 @@ export interface LoopShape {
   readonly isPaired: boolean;
   readonly says: string;
   readonly wordsAt: Point;
-  /** The text anchor for a plain label below the outline; undefined for a centered box. */
-  readonly written: 'start' | 'end' | undefined;
+  /** The text anchor for a label below the outline; undefined for a centered box. */
+  readonly written: 'start' | 'middle' | 'end' | undefined;
 }
 
 /** From a node's edge to its loop, in px: just outside the timer ring. */
@@ -120,8 +120,6 @@ export function loopsOf(
       isPaired,
       says: quorum.says,
     };
-    const inRow = inRows?.[i];
-    if (inRow) return { ...shape, ...inRow };
     const { center } = layout;
     // Paired and conflicting quorums are labeled at the members that tell them apart.
     const own = quorum.members.filter((id) =>
@@ -129,6 +127,12 @@ export function loopsOf(
     );
     const ownPlaces = own.flatMap((id) => layout.places.get(id)?.at ?? []);
     const isApart = ownPlaces.length > 0 && (isPaired || (quorum.tone === 'bad' && quorums.length > 1));
+    const inRow = inRows?.[i];
+    if (inRow && isPaired && isApart) {
+      const y = Math.min(...inRows.flatMap((one) => one?.wordsAt.y ?? []));
+      return { ...shape, ...inRow, written: 'middle', wordsAt: { ...centroid(ownPlaces), y } };
+    }
+    if (inRow) return { ...shape, ...inRow };
     return {
       ...shape,
       path: outlineOf(quorum.members, layout, isTight ? TIGHT_PADDING + i * TIGHT_STEP : PADDING + i * STEP)

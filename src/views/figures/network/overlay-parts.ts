@@ -12,7 +12,7 @@ import type { NetworkScene } from './scene.ts';
 /** What padding and borders add to a quorum's label. */
 const FRAMES = { plain: [8, 0], tight: [16, 8], usual: [24, 12] } as const;
 /** The width of a sample of a line in the key. */
-const SAMPLE = 24;
+const SAMPLE = 26;
 
 /** A plain label has no frame. */
 export const isPlain = ({ written, isPaired }: LoopShape): boolean => written !== undefined && !isPaired;
@@ -35,14 +35,14 @@ function labelOf(loop: LoopShape, layout: NetworkLayout, { scale, smallest }: Fo
   const { key, written, wordsAt, says, isPaired } = loop;
   const fontSize = written ? 13 * scale : layout.tight ? smallest : 14 * scale;
   const [across, down] = FRAMES[isPlain(loop) ? 'plain' : layout.tight || written ? 'tight' : 'usual'];
-  const room = written ? layout.width - 16 : Math.min(250, layout.width * 0.4);
+  const room = isPlain(loop) ? layout.width - 16 : Math.min(250, layout.width * 0.4);
   const text = wrappedText(signOf(loop) + says, room - across, (line) =>
     textWidth(line, 'sans-measured', fontSize),
   );
   const [width, height] = [Math.ceil(text.width + across), Math.ceil(1.25 * fontSize * text.lines + down)];
   return {
     ...{ key, width, height },
-    x: wordsAt.x + (written ? (written === 'start' ? width : -width) / 2 : 0),
+    x: wordsAt.x + width * { start: 0.5, middle: 0, end: -0.5 }[written ?? 'middle'],
     y: wordsAt.y + (written ? height / 2 : 0),
     isOptional: !isPaired,
     style: { fontSize },
@@ -53,7 +53,7 @@ function keyOf(loops: readonly LoopShape[], layout: NetworkLayout, { smallest }:
   const { isPaired } = loops[0]!;
   const names = namesInKey(loops).map((name) =>
     wrappedText(name, (isPaired ? 0.96 : 0.61) * layout.width - SAMPLE, (line) =>
-      textWidth(line, 'sans-measured', smallest, -0.02),
+      textWidth(line, 'sans-measured', smallest),
     ),
   );
   const width = Math.ceil(Math.max(...names.map((name) => name.width))) + SAMPLE;
@@ -65,19 +65,20 @@ function keyOf(loops: readonly LoopShape[], layout: NetworkLayout, { smallest }:
 /** Cached, because a quorum stays outlined for several events. */
 const borders = new WeakMap<LoopShape, readonly Footprint[]>();
 
-/** A small figure has no room for labels, so a key names its outlines if there are several. */
+/** A small figure has no room for labels, so a key names its outlines if there are several. A pair fits below a row. */
 export function overlayParts(
   { loops, nodeShapes, partitionLines, links }: NetworkScene,
   layout: NetworkLayout,
   fonts: FontSizes,
   canHeal: boolean,
 ): Required<Pick<PartFootprints, 'movable' | 'spared'>> {
+  const hasLabels = !layout.small || (layout.rows && loops[0]?.isPaired);
   const hasCuts = partitionLines.length > 0 || links.some(({ state }) => state.startsWith('cut'));
   return {
     movable: [
       ...(hasCuts && canHeal ? [healPart(healText(layout), layout, fonts)] : []),
-      ...(layout.small ? [] : loops.map((loop) => labelOf(loop, layout, fonts))),
-      ...(layout.small && loops.length > 1 ? [keyOf(loops, layout, fonts)] : []),
+      ...(hasLabels ? loops.map((loop) => labelOf(loop, layout, fonts)) : []),
+      ...(!hasLabels && loops.length > 1 ? [keyOf(loops, layout, fonts)] : []),
     ],
     // A label there would leave open whether the node belongs to the quorum.
     spared: loops.flatMap((loop) => {

@@ -5,6 +5,11 @@ import { distance, distanceToSegment } from '../../shared/drawing/geometry.ts';
 import { emptyWorld } from '../../../../tools/testing/empty-world.ts';
 import { keyframesAlong } from '../../shared/arrows/Arrow.tsx';
 import { wordings } from '../../shared/arrows/arrow-shape.ts';
+import { arrangeFigure } from '../../shared/arrows/arrangement.ts';
+import { lengthOf, poseAt } from '../../shared/drawing/path.ts';
+import { loopClasses, loopsOf } from './loop-shape.ts';
+import { nodeParts } from './node-parts.ts';
+import { overlayParts } from './overlay-parts.ts';
 import { labelsOf } from '../../shared/arrows/labels.ts';
 import { footprintsOf, restingArrows } from '../../shared/arrows/resting.ts';
 import { NO_MARKS } from '../../shared/subject/marks.ts';
@@ -234,6 +239,46 @@ describe('messages', () => {
     expect(distance(first!.at, second!.at)).toBeGreaterThan(distance(...first!.ends));
     expect(train(5).map(({ count }) => count)).toEqual([5, 0, 0, 0, 0]);
   });
+  it('rest alone in the middle of their link if the reader is invited to act on them', () => {
+    const inFlight = Array.from({ length: 5 }, (_, id) => ({ ...message('S1', 'S3'), id }));
+    const arrows = arrowsOf(inFlight).map((arrow) => ({ ...arrow, isInvited: arrow.id === 3 }));
+    const { path, sentAt } = arrows[3]!;
+    expect(restingArrows(arrows, sentAt, []).get(3)).toMatchObject({
+      count: 1,
+      at: poseAt(path, lengthOf(path) / 2).at,
+    });
+  });
+  it.each([1, 1.5])(
+    'never displace the labels of two compared quorums, at %f times the font size',
+    (scale) => {
+      const quorums = [
+        ['S1', 'S2', 'S3'],
+        ['S3', 'S4', 'S5'],
+      ].map((members) => ({
+        members,
+        says: `voted for ${members[1]}`,
+        decides: true,
+        tone: 'accent' as const,
+      }));
+      const scene = { ...sceneOf(world({ inFlight: everyPair })), loops: loopsOf(quorums, layout, true) };
+      const fonts = { scale, smallest: 12 * scale };
+      const parts = {
+        frame: layout,
+        ...nodeParts(scene.nodeShapes, layout, fonts, false),
+        ...overlayParts(scene, layout, fonts, false),
+      };
+      const { moves } = arrangeFigure(
+        parts,
+        { arrows: scene.flights, trails: [], notes: [] },
+        NO_MARKS,
+        20,
+        fonts.smallest,
+      );
+      expect(new Set(scene.loops.map(loopClasses)).size).toBe(2);
+      for (const { key } of scene.loops)
+        expect([moves[key]!.visibility, moves[key]!.fontSize]).toEqual([undefined, 14 * scale]);
+    },
+  );
   it('show that they are delayed or forged', () => {
     const usual = { ...message('S1', 'S2'), endsAt: 10 + world().network.latencyMax };
     const arrows = arrowsOf([usual, { ...usual, endsAt: 900 }, { ...usual, meant: { type: 'Append 7' } }]);
