@@ -15,7 +15,7 @@ export interface Departure {
 
 const GLIDE = { duration: 450, easing: 'cubic-bezier(0.4, 0, 0.2, 1)' };
 /** Lines and labels appear late, when their nodes are near. */
-const FADE = { delay: 150, duration: 300, easing: 'ease-in', fill: 'backwards' } as const;
+const FADE = { delay: 150, duration: 300, fill: 'backwards' } as const;
 /** If a picture takes longer to load, in ms, the reader no longer has the old one in mind. */
 const MAX_WAIT = 800;
 /** These may open a menu, which must find its node at rest. */
@@ -93,7 +93,8 @@ function unclip({ style }: HTMLElement, containment: string): () => void {
   return () => Object.assign(style, { overflow, contain });
 }
 
-function play(stage: HTMLElement, nodes: readonly HTMLElement[], from: Departure): void {
+/** `elapsed` is how many ms of the glide have already passed. */
+function play(stage: HTMLElement, nodes: readonly HTMLElement[], from: Departure, elapsed = 0): void {
   const frame = stage.getBoundingClientRect();
   if (!overlap(frame, from.frame)) return;
 
@@ -118,12 +119,28 @@ function play(stage: HTMLElement, nodes: readonly HTMLElement[], from: Departure
     .flatMap(({ children }) => Array.from(children))
     .filter((part) => !ancestors.has(part) && !paths.has(part));
   const restores = [...clipping].map(([element, containment]) => unclip(element, containment));
-  const animations = [
-    ...[...paths].map(([node, path]) => node.animate(path, GLIDE)),
-    ...rest.map((part) => part.animate([{ opacity: 0, offset: 0 }], FADE)),
-  ];
+  const fade = (part: Element): Animation => part.animate([{ opacity: 0, offset: 0 }], FADE);
+  const animations = [...[...paths].map(([node, path]) => node.animate(path, GLIDE)), ...rest.map(fade)];
+  for (const animation of animations) animation.currentTime = elapsed;
+  stage.toggleAttribute('data-gliding', true);
+
+  // Parts that load late join the fade. If one takes room from the picture, the nodes head for their new places.
+  const observer = new MutationObserver((changes) => {
+    const now = Number(animations[0]!.currentTime);
+    if (changes.some(({ type }) => type === 'attributes')) {
+      stop();
+      play(stage, nodes, from, now);
+    } else
+      for (const part of changes.flatMap(({ addedNodes }) => Array.from(addedNodes)))
+        if (part instanceof Element) animations.push(Object.assign(fade(part), { currentTime: now }));
+  });
+  for (const element of [...ancestors, ...paths.keys()])
+    observer.observe(element, { attributeFilter: ['style'], childList: ancestors.has(element) });
+
   const stop = (): void => {
     stops.delete(stage);
+    observer.disconnect();
+    stage.removeAttribute('data-gliding');
     for (const animation of animations) animation.cancel();
     for (const restore of restores) restore();
     for (const input of INPUTS) stage.removeEventListener(input, stop, true);
