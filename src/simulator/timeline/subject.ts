@@ -47,8 +47,6 @@ export interface RunQuorums {
   readonly kind: 'quorums';
   readonly nodes: readonly NodeId[];
   readonly quorums: readonly NamedQuorum[];
-  /** The nodes are not those of the run, even if they have the same names. */
-  readonly isSupposed?: boolean;
   readonly faulty?: readonly NodeId[];
 }
 

@@ -28,7 +28,6 @@ import { strokesOf } from './space-time/strokes.ts';
 import { SpaceTimeView } from './space-time/View.tsx';
 import { TicketOfficeView } from './ticket-office/View.tsx';
 import { LogsView } from '../panels/logs/View.tsx';
-import { QuorumOverlap } from './quorum-system/Overlap.tsx';
 
 withCleanPage();
 
@@ -268,11 +267,6 @@ it('gives a node the same look, partition, invitation and selection in every pic
     for (const picture of [
       <LogsView key="logs" {...run} isMain />,
       <SequenceView key="sequence" {...run} marks={marks} />,
-      <QuorumOverlap
-        key="quorums"
-        run={run}
-        argument={{ kind: 'quorums', nodes, quorums: [{ members: nodes }] }}
-      />,
     ]) {
       await show(<MarksContext value={marks}>{picture}</MarksContext>);
       expect(nodes.map(lookOf)).toEqual(looks);
@@ -280,7 +274,7 @@ it('gives a node the same look, partition, invitation and selection in every pic
       expect(all('.partition-line').length > 0).toBe(props === cut);
       await click(all('[data-node=S3]')[0]!, ...all('.heal-button[data-invited]'));
     }
-    expect(onSelect.mock.calls.flat()).toEqual(Array.from({ length: 3 }, () => ({ kind: 'node', id: 'S3' })));
-    if (props === cut) expect(onHeal).toHaveBeenCalledTimes(3);
+    expect(onSelect.mock.calls.flat()).toEqual(Array.from({ length: 2 }, () => ({ kind: 'node', id: 'S3' })));
+    if (props === cut) expect(onHeal).toHaveBeenCalledTimes(2);
   }
 });

@@ -16,6 +16,7 @@ import {
   PanelMenu,
   PictureSwitch,
   PropertyStatus,
+  QuorumOverlap,
   TableFigure,
   ViewpointMenu,
 } from './lazy-figure-parts.ts';
@@ -191,7 +192,7 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
         ) : shownArgument?.kind === 'table' ? (
           <TableFigure table={shownArgument} firstEpoch={player.protocol.viewModel.firstEpoch} />
         ) : shownArgument && shownArgument.kind !== 'runs' ? (
-          <MainPicture {...picture} overlap={shownArgument} />
+          <QuorumOverlap argument={shownArgument} />
         ) : quorumSystem ? (
           <QuorumSystem system={quorumSystem} />
         ) : (

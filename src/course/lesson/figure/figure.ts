@@ -29,7 +29,6 @@ function overlapOf(lines: readonly FigureLine[]): Argument | undefined {
   if (supposed.length > 0)
     return {
       kind: 'quorums',
-      isSupposed: true,
       nodes: [...new Set([...supposed, ...lines.filter(({ kind }) => kind === 'neither')].flatMap(namesIn))],
       quorums: supposed.map((line) => ({ members: namesIn(line), label: line.label })),
       faulty: lines.filter(({ kind }) => kind === 'byzantine').flatMap(namesIn),
