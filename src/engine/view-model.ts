@@ -74,7 +74,7 @@ export interface ViewModel {
   /** Queries that only some panels need: their names, and a function that loads them on demand. */
   readonly lazy?: {
     readonly queries: readonly (keyof ViewModel)[];
-    load(): Promise<Partial<ViewModel>>;
+    readonly load: () => Promise<Partial<ViewModel>>;
   };
   /** What the protocol calls a position in its log: `slot`, `op-number`. Default: `entry`. */
   readonly positionName?: string;

@@ -3,7 +3,7 @@ import { MotionGlobalConfig } from 'framer-motion';
 import type { ReactElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Player } from '../../../playback/player/player.ts';
-import { IsVideo } from '../../../views/shared/arrows/useArrangement.ts';
+import { IsVideo } from '../../../views/shared/motion/motion.ts';
 import { usePlayer, useNarration } from '../workbench/hooks.ts';
 import { Figure } from '../workbench/Figure.tsx';
 import { type FigureView, isPair } from '../workbench/figure-view.ts';

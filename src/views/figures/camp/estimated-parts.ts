@@ -144,10 +144,10 @@ interface Shown {
   readonly compact: boolean | undefined;
 }
 
-const menuOf = ({ width, height }: Size, compact = false): Box => {
+const menuOf = ({ width, height }: Size, scale: number, compact = false): Box => {
   const top = width >= WIDE && !compact ? 0 : height - MENU.height;
   return {
-    left: width - MENU[width >= WIDE ? 'wide' : 'narrow'],
+    left: width - scale * MENU[width >= WIDE ? 'wide' : 'narrow'],
     right: width,
     top,
     bottom: top + MENU.height,
@@ -166,7 +166,7 @@ export function estimatedParts(
   const boxes = [
     ...(clock && layout.clock ? [layout.clock] : []),
     ...(shown.hasBound ? [layout.bound] : []),
-    ...(shown.hasMenu ? [menuOf(layout, shown.compact)] : []),
+    ...(shown.hasMenu ? [menuOf(layout, fonts.scale, shown.compact)] : []),
   ];
   const foot = city?.at ?? (layout.clock && { x: footprintOf(layout.clock).x, y: layout.clock.bottom });
   const words = more > 0 ? COUNT : shown.hasCityName && city && CITY_NAME;

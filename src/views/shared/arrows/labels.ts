@@ -8,7 +8,7 @@ import type { Annotations, ArrowTrail } from './annotations.ts';
 import { type ArrowShape, FEW, wordings } from './arrow-shape.ts';
 import { onPaths } from './on-path.ts';
 import { type Attempt, type Footprint, place, type Room } from './placement.ts';
-import { endedFootprints, type RestingArrow, rightOf, trailFootprints } from './resting.ts';
+import { endedFootprints, footprintsOf, type RestingArrow, rightOf, trailFootprints } from './resting.ts';
 
 export interface Label extends Footprint {
   /** That of its message, or of a note's node. */
@@ -27,7 +27,9 @@ export const BESIDE = 10;
 /** The same with a line: from an arrow, from a trail, and from the center of a node. */
 const REACH = { arrow: 70, trail: 48, note: 130 };
 /** From an arrow's line to its label, without and with a halo. */
-const CLEARANCE = { plain: 6, invited: 16 };
+const CLEARANCE = { plain: 6, invited: 20 };
+/** The boxes that keep labels off an invited arrow, where they would take its clicks. */
+const HALO = { width: 28, height: 28 };
 /** From this size of the figure, the labels of trails and the notes are larger by `GROWTH`. */
 const ROOMY = { width: 520, height: 300 };
 const GROWTH = 2;
@@ -57,6 +59,8 @@ export function labelsOf(
   em: number,
 ): readonly Label[] {
   const { frame } = room;
+  for (const { id, isInvited } of arrows)
+    if (isInvited) room.taken.push(...footprintsOf(resting.get(id)!).map((box) => ({ ...box, ...HALO })));
   const labels: Label[] = [];
   const add = (attempts: readonly Attempt<Label>[]): Label | undefined => {
     const label = place(room, attempts);

@@ -1,14 +1,11 @@
 /** Arranges a figure while it renders, in the same way in a browser and on a static page. */
-import { createContext, type RefObject, use, useMemo } from 'react';
+import { type RefObject, use, useMemo } from 'react';
 import type { Playhead } from '../../../simulator/timeline/playhead.ts';
 import { type FontSizes, useFontSizes } from '../drawing/font-sizes.ts';
-import { usePausedTime } from '../motion/motion.ts';
+import { IsVideo, usePausedTime } from '../motion/motion.ts';
 import { useMarks } from '../subject/marks.ts';
 import type { Annotations } from './annotations.ts';
 import { type ArrangedFigure, arrangeFigure, type PartFootprints } from './arrangement.ts';
-
-/** A video is rendered from paused frames, in which messages must move as if it played. */
-export const IsVideo = createContext(false);
 
 /** Computes the room that a figure's parts take, once it has a size. `time` is undefined while it plays. */
 export type PartsOf = (fonts: FontSizes, time: number | undefined) => PartFootprints | undefined;
