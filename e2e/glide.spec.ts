@@ -1,6 +1,6 @@
 /** When the main picture changes, its nodes start from where they were. */
 import { expect, type Page } from '@playwright/test';
-import { openLab, test, waitForAnimations } from './helpers.ts';
+import { openLab, stayInWindow, test, waitForAnimations } from './helpers.ts';
 
 /** Chooses a picture, and returns how far any node is from its old place when its glide starts; null if none glides. */
 const jumpOnChoosing = (page: Page, name: string): Promise<number | null> =>
@@ -25,7 +25,8 @@ test('nodes glide between pictures, also when magnified, but not with reduced mo
   await openLab(page, 'raft/five');
   const pictures = ['Logs', 'Sequence', 'Network'];
   for (const name of pictures) expect(await jumpOnChoosing(page, name)).toBeNull();
-  await page.keyboard.press('h');
+  await stayInWindow(page);
+  await page.getByRole('button', { name: 'Present' }).click();
   await expect(page.locator('.lab-magnified [data-node=S1]')).toBeVisible();
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   for (const name of pictures) {
