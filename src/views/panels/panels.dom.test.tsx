@@ -18,7 +18,7 @@ import { certificatesScene } from './certificates/scene.ts';
 import { electableScene } from './electable/scene.ts';
 import { InspectorView } from './inspector/View.tsx';
 import { ledgerScene, viewersOf } from './ledger/scene.ts';
-import { PointersOnRequest } from './logs/PointersOnRequest.tsx';
+import { PointersOnRequest, usePointerChoice } from './logs/PointersOnRequest.tsx';
 import { LogsView } from './logs/View.tsx';
 import { logsScene } from './logs/scene.ts';
 import { machineScene } from './machine/scene.ts';
@@ -134,16 +134,23 @@ it('draws each log with its entries, leader, crashes, conflicts and committed pr
     );
   }));
 
+const PointerSwitch = () => (
+  <button type="button" onClick={usePointerChoice()!.toggle}>
+    Show
+  </button>
+);
+
 it('can show commitIndex alone until the reader asks for the other pointers', async () => {
   await show(
     <PointersOnRequest>
+      <PointerSwitch />
       <LogsView {...await lastOf('raft/figure-8')} />
     </PointersOnRequest>,
   );
   const shown = (): string[] =>
     ['commit', 'next', 'match'].filter((kind) => all(`tr .pointer-${kind}`).length > 0);
   expect(shown()).toEqual(['commit']);
-  await click(all('.logs-pointer-switch')[0]!);
+  await click(all('button')[0]!);
   expect(shown()).toEqual(['commit', 'next', 'match']);
 });
 

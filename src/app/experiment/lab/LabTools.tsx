@@ -5,6 +5,7 @@ import { workloadOf } from '../../../playback/lab/workload.ts';
 import { type Route, writeRoute } from '../../../playback/links/route.ts';
 import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
 import { stateModelOf } from '../../../protocols/kit/states/model.ts';
+import { usePointerChoice } from '../../../views/panels/logs/PointersOnRequest.tsx';
 import { MenuItem, MenuSeparator } from '../../../views/ui/Menu.tsx';
 import { exerciseOfProtocol } from '../../shell/exercises.ts';
 import type { LabPlayer } from './lab-player.ts';
@@ -45,6 +46,11 @@ export function LabTools({
   const { onPanel, onChecker, onAdversary } = panels;
   const workload = useStore(player.store, (state) => state.workload);
   const available = workloadOf(protocol);
+  const pointers = usePointerChoice();
+  const hasPointers = useStore(
+    player.store,
+    () => protocol.viewModel.pointers(player.moment().world).length > 0,
+  );
   return (
     <>
       <MenuItem onClick={() => onPanel('now')}>Current event and state</MenuItem>
@@ -74,6 +80,11 @@ export function LabTools({
       <MenuItem onClick={() => onDiagram(!hasDiagram)}>
         {hasDiagram ? 'Hide the space-time diagram' : 'Show the space-time diagram'}
       </MenuItem>
+      {pointers && (hasPointers || pointers.isShown) && (
+        <MenuItem onClick={pointers.toggle}>
+          {pointers.isShown ? 'Hide' : 'Show'} nextIndex and matchIndex
+        </MenuItem>
+      )}
       <MenuItem onClick={onSetup}>Change the seed ({seed})</MenuItem>
     </>
   );

@@ -1,15 +1,12 @@
 /** Explains the marks that the logs show. */
 import type { ReactElement } from 'react';
-import type { PointerChoice } from './PointersOnRequest.tsx';
 import { type LogsScene, MARK_LABELS } from './scene.ts';
 
 export function Legend({
   scene,
-  pointers,
   onLater,
 }: {
   readonly scene: LogsScene;
-  readonly pointers: PointerChoice | undefined;
   readonly onLater: () => void;
 }): ReactElement {
   const kinds = new Set(scene.rows.flatMap((row) => row.pointers.map((pointer) => pointer.kind)));
@@ -48,16 +45,6 @@ export function Legend({
           {MARK_LABELS[mark]}
         </span>
       ))}
-      {pointers && scene.pointing.length > 0 && (
-        <button
-          type="button"
-          className="logs-pointer-switch"
-          aria-label={`${pointers.isShown ? 'Hide' : 'Show'} nextIndex and matchIndex`}
-          onClick={pointers.toggle}
-        >
-          {pointers.isShown ? 'Hide' : 'Show'} nextIndex
-        </button>
-      )}
       {scene.later > 0 && (
         <button type="button" className="logs-scroll" onClick={onLater}>
           {scene.later} later ›

@@ -1,7 +1,7 @@
 /** Lets a page hide nextIndex and matchIndex in its logs until the reader asks for them. */
 import { createContext, type ReactElement, type ReactNode, use, useMemo, useState } from 'react';
 
-export interface PointerChoice {
+interface PointerChoice {
   readonly isShown: boolean;
   readonly toggle: () => void;
 }

@@ -36,8 +36,8 @@ const CLASSES = {
 const SLIM = 56;
 /** In less (px), as in half a phone, the logs need the room of the message. */
 const NARROWEST = 260;
-/** In px: the space before the table and before a node's status, and the height of a legend that holds only buttons. */
-const [INSET, STATUS_GAP, BUTTONS] = [4, 8, 24];
+/** In px: the space before the table and before a node's status, and the least between two rows that holds a button. */
+const [INSET, STATUS_GAP, HEAL_GAP] = [4, 8, 8];
 
 export function LogsView(props: PanelProps): ReactElement {
   return props.isMain ? <MainLogs {...props} /> : <LogTable {...props} />;
@@ -148,8 +148,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const heightsIn = (height: number): RowHeights =>
     rowHeights({ width, height }, ids.length, Boolean(scene.decided), wanted, divided);
   const full = isMain && size ? heightsIn(size.height) : undefined;
-  const buttons = pointers && !full?.isTall && !props.isPresented ? BUTTONS : 0;
-  const reduced = full && heightsIn(size!.height - footer - buttons);
+  const reduced = full && heightsIn(size!.height - footer);
   // The rows and the message come before the notes.
   const hasFooter = !reduced || (reduced.ends === full.ends && reduced.bottom + footer <= size!.height);
   const heights = hasFooter ? reduced : full;
@@ -270,7 +269,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
           )}
           <Legend
             scene={scene}
-            pointers={pointers}
+
             onLater={() => {
               go(Math.max(1, fit - 2));
             }}
@@ -288,7 +287,7 @@ function healPlace(
   right: number,
   isInvited: boolean,
 ): CSSProperties | undefined {
-  if (!isInvited && (boundary === undefined || divider < BUTTONS / 3)) return undefined;
+  if (!isInvited && (boundary === undefined || divider < HEAL_GAP)) return undefined;
   const height = Math.max(16, divider + 4);
   return { left: right, top: edges[boundary ?? 0]! - height / 2, height, translate: '-100%' };
 }
