@@ -162,6 +162,8 @@ export interface Protocol {
   readonly switches: Readonly<Record<string, RuleSwitch>>;
   /** Set by a lesson, on its own copy. */
   readonly weakeningLabels?: readonly WeakeningLabel[];
+  /** The scene that a lesson has chosen in place of the protocol's own picture. */
+  readonly lessonScenery?: 'valley';
   readonly history: History;
   readonly properties: Readonly<Record<string, Property>>;
   /** What its proof requires of each step. A built-in protocol gets them from `withLemmas`. */

@@ -102,6 +102,8 @@ export interface ViewModel {
   faulty?(world: World, history?: unknown): readonly NodeId[];
   /** A node that takes no part in the run. The camp does not draw it. */
   absentNode?(world: World): NodeId | undefined;
+  /** False while the servers never write to each other, so that the theater draws no line between them. */
+  isConnected?(world: World): boolean;
   /** The values that each node received, by sender. With `history`, it includes discarded messages. */
   received?(world: World, history?: unknown): Received | undefined;
   /** The history of client operations on a register. */

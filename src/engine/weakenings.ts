@@ -43,18 +43,3 @@ export function labelsFor(
   }
   return found;
 }
-
-/** Views cache by identity, so all runs of a lesson share one copy of each protocol. */
-const copies = new WeakMap<readonly WeakeningLabel[], WeakMap<Protocol, Protocol>>();
-
-/** The protocol with a lesson's words for its weakenings. */
-export function withWeakeningLabels(
-  protocol: Protocol,
-  labels: readonly WeakeningLabel[] | undefined,
-): Protocol {
-  if (!labels || protocol.weakeningLabels === labels) return protocol;
-  const known = copies.get(labels) ?? new WeakMap<Protocol, Protocol>();
-  const copy = known.get(protocol) ?? { ...protocol, weakeningLabels: labels };
-  copies.set(labels, known.set(protocol, copy));
-  return copy;
-}

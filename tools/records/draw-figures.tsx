@@ -18,7 +18,7 @@ function kindOf({ pictures }: FigurePictures, markup: string): string {
     focus === 'argument'
       ? marks?.argument?.kind
       : focus === 'network'
-        ? run.protocol.viewModel.scenery
+        ? (run.protocol.lessonScenery ?? run.protocol.viewModel.scenery)
         : focus;
   const panels = [...markup.matchAll(/ data-panel="(.+?)"/g)].map(([, panel]) => panel);
   const parts = new Set([...(marks?.argument?.kind === 'runs' ? ['runs'] : []), main ?? focus, ...panels]);

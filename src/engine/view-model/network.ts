@@ -48,6 +48,8 @@ export interface NodeDisplay {
   readonly thought?: string;
   /** The values received so far, in arrival order. */
   readonly received?: readonly ValueDisplay[];
+  /** Its input, which the valley shows as a general's plan until there is a decision. */
+  readonly proposal?: ValueDisplay;
   readonly decision?: ValueDisplay;
   /** A client's last result or a learner's value. Written on the node where there is no room for its badge. */
   readonly result?: string;

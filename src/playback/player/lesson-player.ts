@@ -15,7 +15,7 @@ import { createPlayer, type Player } from './player.ts';
 import { createRunLoader } from './run-loader.ts';
 import { AT_REST, createStopAnimation, wordCount } from './stop-animation.ts';
 import { isWhatIf } from './what-if.ts';
-import { withWeakeningLabels } from '../../engine/weakenings.ts';
+import { lessonProtocol } from '../../course/lesson/playback/lesson-protocol.ts';
 
 export type { LessonPlayer } from './lesson-player-types.ts';
 
@@ -94,7 +94,7 @@ export function playRecording(
   const isOff = (): boolean => isWhatIf(player.store.getState());
   const currentStop = (): LessonStop => stops[state().stopIndex]!;
   const hidesBeside = ({ step }: LessonStop): boolean => lesson.steps[step]!.hidesBeside === true;
-  const run = { protocol: withWeakeningLabels(protocol, lesson.weakened), branch: playback.branch };
+  const run = { protocol: lessonProtocol(protocol, lesson), branch: playback.branch };
   const pair =
     playback.beside &&
     second?.createPair(run, playback.beside, {

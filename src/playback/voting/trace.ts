@@ -8,16 +8,18 @@ import { compressJson, decompressJson, type Format } from '../../course/encoding
 import type { Action } from '../../engine/action.ts';
 import type { Protocol, WeakeningLabel } from '../../engine/protocol.ts';
 import type { NetworkSettings } from '../../engine/world.ts';
-import type { ClusterSpec } from '../../course/lesson/lesson.ts';
+import type { ClusterSpec, Lesson } from '../../course/lesson/lesson.ts';
 import { setupOfLesson } from '../../course/lesson/playback/setup.ts';
 import type { Moment } from '../../simulator/timeline/timeline.ts';
 import { MAX_TRACE_LENGTH } from './messages.ts';
-import { weakeningsIn, withWeakeningLabels } from '../../engine/weakenings.ts';
+import { weakeningsIn } from '../../engine/weakenings.ts';
+import { lessonProtocol } from '../../course/lesson/playback/lesson-protocol.ts';
 
 const MAX_EVENTS = 3000;
 const FORMAT: Format = { alphabet: 'standard', maxBytes: 1_000_000 };
 
 const labelsSchema = v.optional(v.array(v.object({ ids: v.array(v.string()), text: v.string() })));
+const scenerySchema = v.optional(v.literal('valley'));
 
 interface Trace {
   readonly protocol: string;
@@ -26,6 +28,7 @@ interface Trace {
   readonly events: readonly (readonly [Action, by: Moment['by'], at: number])[];
   /** Only those that apply now, because the others tell what the lesson will do. */
   readonly labels?: readonly WeakeningLabel[];
+  readonly scenery?: Lesson['scenery'];
 }
 
 /** Empty if the run is too long to send. */
@@ -39,6 +42,7 @@ export function writeTrace({ protocol, branch: { moments } }: Run, index: number
     network,
     events: moments.slice(1, index + 1).map(({ action, by, world }) => [action!, by, world.now]),
     labels: protocol.weakeningLabels?.filter(({ ids }) => ids.every((id) => weakened.includes(id))) ?? [],
+    scenery: protocol.lessonScenery,
   };
   const text = compressJson(trace, FORMAT);
   return text.length > MAX_TRACE_LENGTH ? '' : text;
@@ -49,13 +53,14 @@ export async function readTrace(
   text: string,
   load: (id: string) => Promise<Protocol | undefined>,
 ): Promise<Run> {
-  const { protocol: id, cluster, network, events, labels } = decompressJson(text, FORMAT) as Trace;
+  const { protocol: id, cluster, network, events, labels, scenery } = decompressJson(text, FORMAT) as Trace;
   const protocol = await load(id);
   if (!protocol || events.length > MAX_EVENTS) throw new Error('the trace cannot be played');
   const setup = setupOfLesson({ id, cluster }, protocol, (_line, _column, message) => {
     throw new Error(message);
   });
-  const run = startRun(withWeakeningLabels(protocol, v.parse(labelsSchema, labels)), { ...setup, network });
+  const choices = { weakened: v.parse(labelsSchema, labels), scenery: v.parse(scenerySchema, scenery) };
+  const run = startRun(lessonProtocol(protocol, choices), { ...setup, network });
   for (const event of events) act(run, ...event);
   return run;
 }

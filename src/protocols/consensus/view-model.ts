@@ -65,6 +65,7 @@ function nodeDisplay(node: Process, world: World): NodeDisplay {
     epoch: { word: 'round', isRound: true, number: byRounds ? state.round : 0, hue },
     card: cardOf(state, up),
     received: receivedBy(state).flatMap(({ values }) => values.map((value) => valueDisplay(value, world))),
+    ...(state.input !== null && { proposal: valueDisplay(state.input, world) }),
     ...(decided !== undefined && { decision: valueDisplay(decided, world) }),
     ...(byRounds &&
       up &&

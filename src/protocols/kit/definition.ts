@@ -34,6 +34,7 @@ export type ProtocolSpec = Pick<Protocol, RequiredKey> &
       | 'onSwitchConsulted'
       | 'onRandomChoice'
       | 'weakeningLabels'
+      | 'lessonScenery'
     >
   > & {
     readonly kinds: Readonly<Record<string, unknown>>;

@@ -54,7 +54,7 @@ const MESSAGES: MessageTable<TicketBody> = {
     const seat = `seat ${response.split(' ')[0]}`;
     return isRefusal(message)
       ? {
-          label: /^\d/.test(response) ? 'sold, sorry' : response,
+          ...(/^\d/.test(response) ? { label: 'sold, sorry' } : { label: response, shape: 'success' }),
           glyph: '–',
           tone: 'plain',
           says: `${response}.`,
@@ -79,6 +79,7 @@ const messageDisplay = messageDisplayFrom<TicketBody>(MESSAGES, { isRefusal });
 
 export const viewModel = {
   scenery: 'ticket-office',
+  isConnected: ({ off }) => !off.includes('KSW-TELL'),
   names: { Ask: 'Forward', Next: 'Order' },
   nodeDisplay: (node) => (isPerson(node) ? personDisplay(node) : machineDisplay(node as TicketMachine)),
   messageDisplay,

@@ -14,6 +14,7 @@ import { atMomentsOf, momentsOf } from '../../../tools/testing/lesson-moments.ts
 import { isCut, type World } from '../../engine/world.ts';
 import { still } from '../../simulator/timeline/playhead.ts';
 import { tip } from '../../simulator/timeline/timeline.ts';
+import { ValleyView } from './camp/valley/View.tsx';
 import { CampView } from './camp/View.tsx';
 import { MarksContext, NO_MARKS } from '../shared/subject/marks.ts';
 import type { NetworkProps } from '../shared/input/network-input.ts';
@@ -142,6 +143,7 @@ it('draws the lifelines with their crashes, leaders and messages in flight', () 
 describe.each([
   ['network', NetworkView, 'raft/terms-and-votes'],
   ['camp', CampView, 'generals/treacherous-commander'],
+  ['valley', ValleyView, 'foundations/two-generals'],
   ['theater', TicketOfficeView, 'foundations/two-machines'],
   ['sequence diagram', SequenceView, 'raft/terms-and-votes'],
 ])('the %s', (_, View, file) => {
@@ -168,6 +170,19 @@ describe.each([
     await press('a', message);
     await press('Delete', message);
     expect(props.onAct.mock.calls).toEqual([[{ kind: 'drop', message: id }]]);
+  });
+
+  it('marks the node and the message of an invited move', async () => {
+    const props = await busyProps();
+    const { id, to } = props.moment.world.inFlight[0]!;
+    const marks = { ...NO_MARKS, invited: { nodes: [to], messages: [id] } };
+    await show(
+      <MarksContext value={marks}>
+        <View {...props} marks={marks} />
+      </MarksContext>,
+    );
+    expect(attributes('[data-invited][data-node]', 'data-node')).toEqual([to]);
+    expect(attributes('[data-invited][data-message]', 'data-message')).toEqual([String(id)]);
   });
 
   it('answers a question with the pressed node', async () => {

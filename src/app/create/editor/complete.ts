@@ -19,6 +19,7 @@ const FRONT_MATTER_HELP = {
   shuffle: 'yes: shows the options of each question in a fixed random order',
   hide: 'Marks and properties that the figure leaves out until a step introduces them',
   weakened: 'What the figure calls the protocol while a rule is switched off',
+  scenery: 'valley draws two nodes as the two generals',
 };
 
 const CLUSTER_HELP = {

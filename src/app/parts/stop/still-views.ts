@@ -1,7 +1,7 @@
 /** The view of any stop of a recorded lesson, for articles and thumbnails. */
 import { longestRun, numberedRun } from '../../../playback/player/figure-runs.ts';
 import type { Run } from '../../../simulator/drivers/run.ts';
-import { withWeakeningLabels } from '../../../engine/weakenings.ts';
+import { lessonProtocol } from '../../../course/lesson/playback/lesson-protocol.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import type { LessonStop } from '../../../course/lesson/stops.ts';
 import { hideMarks } from '../../../playback/player/hide-marks.ts';
@@ -17,7 +17,7 @@ export interface PlayedScript {
 }
 
 export const labeledRuns = ({ lesson, runs }: PlayedScript): readonly Run[] =>
-  runs.map((run) => ({ ...run, protocol: withWeakeningLabels(run.protocol, lesson.weakened) }));
+  runs.map((run) => ({ ...run, protocol: lessonProtocol(run.protocol, lesson) }));
 
 /** One for each run that is drawn. `index` is that of the stop. */
 export function stillViews(

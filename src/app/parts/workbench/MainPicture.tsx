@@ -10,7 +10,7 @@ import type { Selection } from '../../../views/shared/input/selection.ts';
 import { isReticent } from '../../../views/shared/labels/weakening-note.ts';
 import { useMarks } from '../../../views/shared/subject/marks.ts';
 import { usePlayer, useQuorums } from './hooks.ts';
-import { MainPanel, SequenceFigure } from './lazy-figure-parts.ts';
+import { MainPanel, SequenceFigure, ValleyView } from './lazy-figure-parts.ts';
 import { NetworkFigure } from './NetworkFigure.tsx';
 import { partitionAction } from './partition.ts';
 import type { SequenceFigureProps } from './SequenceFigure.tsx';
@@ -49,7 +49,7 @@ export function MainPicture({
 }: MainPictureProps): ReactElement {
   const { player, selection, pickable, viewpoint, isPresented } = picture;
   const { facts, viewModel } = player.protocol;
-  const { moment, event } = usePlayer(player);
+  const { moment, event, runs, current } = usePlayer(player);
   const marks = useMarks();
   const { subject, hidesQuorums } = marks;
   const formed = useQuorums(player);
@@ -85,9 +85,15 @@ export function MainPicture({
         onHeal: isPresented && !marks.invited?.heals ? undefined : () => act({ kind: 'heal' }),
       };
   if (main === 'sequence') return <SequenceFigure {...picture} {...links} onSelect={select} />;
+  // A lesson's second run may have more nodes than its first.
+  const Scene =
+    player.protocol.lessonScenery === 'valley' && moment.world.nodes.length === 2
+      ? ValleyView
+      : NetworkFigure;
   const network = (
-    <NetworkFigure
+    <Scene
       {...{ moment, event, facts, viewModel, selection, quorums, pickable, viewpoint, isPresented }}
+      branch={runs[current]!.branch}
       playhead={player.head}
       onSelect={select}
       onAct={act}

@@ -6,10 +6,11 @@ export const pressVerb = (): string =>
 
 /** “Click a server”, in the words of the protocol and for the reader's device. */
 export function pressNode(player: Player): string {
-  const { scenery } = player.protocol.viewModel;
+  const scenery = player.protocol.lessonScenery ?? player.protocol.viewModel.scenery;
   const kinds = [...player.moment().world.setup.cluster.byKind.keys()].filter((kind) => kind !== 'client');
   const own = kinds.length === 1 ? kinds[0]! : 'node';
-  const word = scenery === 'camp' ? 'general' : scenery === 'ticket-office' ? 'machine' : own;
+  const word =
+    scenery === 'camp' || scenery === 'valley' ? 'general' : scenery === 'ticket-office' ? 'machine' : own;
   return `${pressVerb()} ${/^[aeiou]/.test(word) ? 'an' : 'a'} ${word}`;
 }
 

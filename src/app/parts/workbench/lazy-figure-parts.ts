@@ -22,3 +22,7 @@ export const ComparedRuns = lazyPart(async () => (await import('./ComparedRuns.t
 export const TableFigure = lazyPart(
   async () => (await import('../../../views/figures/table/View.tsx')).TableFigure,
 );
+
+export const ValleyView = lazyPart(
+  async () => (await import('../../../views/figures/camp/valley/View.tsx')).ValleyView,
+);

@@ -11,7 +11,7 @@ import '../../../views/figures/network/View.tsx';
 import { withRuns } from '../../parts/course/loaded-lesson.ts';
 import type { PlayedScript } from '../../parts/stop/still-views.ts';
 import { Formula } from '../../parts/stop/RichText.tsx';
-import { withWeakeningLabels } from '../../../engine/weakenings.ts';
+import { lessonProtocol } from '../../../course/lesson/playback/lesson-protocol.ts';
 
 export interface PlayedLesson extends PlayedScript {
   /** The last stop of the cover step, or else of the first step that makes a key point, or else of the lesson. */
@@ -25,7 +25,7 @@ export async function playForRendering(lesson: Lesson): Promise<PlayedLesson> {
   const { protocol, beside } = (await withRuns(lesson))!;
   const played = playLesson(lesson, protocol, beside?.protocol);
   const runs = [
-    { protocol: withWeakeningLabels(protocol, lesson.weakened), branch: played.branch },
+    { protocol: lessonProtocol(protocol, lesson), branch: played.branch },
     ...(played.beside ? [played.beside] : []),
   ];
   await Promise.all([

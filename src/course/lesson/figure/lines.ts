@@ -9,6 +9,7 @@ const PATTERNS = {
   nodes: ['{nodes}'],
   messages: ['{word} {from:nodes} -> {to:nodes}', '{word} from {from:nodes}', '{word} to {to:nodes}'],
   first: ['first {word} {from:nodes} -> {to:nodes}'],
+  numbered: ['{word} {number} from {from:nodes} to {to:nodes}'],
   entries: ['entry|entries {numbers} of {nodes}'],
   deleted: ['deleted entries of {nodes}'],
   senders: ['quorum {nodes} sent {word} to {node}'],

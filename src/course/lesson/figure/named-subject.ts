@@ -51,7 +51,7 @@ function recordsOfType(line: FigureLine, scene: Scene): readonly MessageRecord[]
   return type === undefined ? undefined : scene.records.filter(({ message }) => message.body.type === type);
 }
 
-/** On each link, the latest such message, or the first that the stop touches. */
+/** On each link, the latest such message, the first that the stop touches, or the one with that number in the run. */
 function messagesNamed(line: FigureLine, scene: Scene): readonly MessageRecord[] {
   const { args, kind, fail } = line;
   const records = recordsOfType(line, scene);
@@ -59,6 +59,7 @@ function messagesNamed(line: FigureLine, scene: Scene): readonly MessageRecord[]
   const found = nodesIn(args.from, scene.world).flatMap((from) =>
     nodesIn(args.to, scene.world).flatMap((to) => {
       const onLink = records.filter(({ message }) => message.from === from && message.to === to);
+      if (kind === 'numbered') return onLink[(args.number as number) - 1] ?? [];
       return (
         (kind === 'first' ? onLink.find(({ ended }) => !ended || ended.index > scene.from) : onLink.at(-1)) ??
         []
@@ -125,6 +126,7 @@ function withLine(subject: Subject, line: FigureLine, scene: Scene): Partial<Sub
       return { nodes: [...subject.nodes, ...nodes.map((node) => ({ node, label }))] };
     case 'messages':
     case 'first':
+    case 'numbered':
       return { messages: adding(messagesNamed(line, scene), label) };
     case 'view': {
       const node = args.node as NodeId;

@@ -36,6 +36,7 @@ const keys = [
   'shuffle',
   'hide',
   'weakened',
+  'scenery',
 ] as const;
 const levels: readonly Level[] = ['beginner', 'intermediate', 'advanced'];
 
@@ -67,8 +68,11 @@ export function readFrontMatter(
   );
   const loaded = (known.loaded ?? []).filter(({ id }) => id === protocol || id === beside?.protocol);
   const weakened = at('weakened', (value) => readWeakeningLabels(yaml, value, loaded, report), undefined);
+  const cluster = readCluster(yaml, head.get('cluster'), report);
+  const scenery = at('scenery', (value) => readScenery(yaml, value, cluster, report), undefined);
   return {
     ...(weakened && { weakened }),
+    ...(scenery && { scenery }),
     ...(/yes|true/.test(shuffle) && { shuffle: true }),
     ...(beside && { beside }),
     ...(after && { after: textsOf(yaml, after, 'after') }),
@@ -85,8 +89,25 @@ export function readFrontMatter(
     teaches: at('teaches', (value) => readTeaches(yaml, value, known.teaches, report), []),
     hide: at('hide', (value) => readNames(yaml, value), []),
     lang: at('lang', (value) => yaml.text(value, 'lang'), 'en'),
-    cluster: readCluster(yaml, head.get('cluster'), report),
+    cluster,
   };
+}
+
+function readScenery(
+  yaml: YamlReader,
+  value: YamlValue,
+  { nodes, clients }: Lesson['cluster'],
+  report: Report,
+): Lesson['scenery'] {
+  if (readOneOf(yaml, value, 'scenery', ['valley'], report) !== 'valley') return undefined;
+  if (new Set([...nodes, ...clients]).size === 2) return 'valley';
+  report(
+    value.line,
+    value.column,
+    'the valley needs exactly two nodes',
+    'list them under cluster, as in nodes: [P1, P2]',
+  );
+  return undefined;
 }
 
 function readBeside(

@@ -22,7 +22,7 @@ import { inOrder, type Problem, problemAt, type Report } from '../problem.ts';
 import { type Invitation, openingMove } from './invitation.ts';
 import { setupOfLesson } from './setup.ts';
 import { readAction, type SideAction, type Sides } from '../language/sides.ts';
-import { withWeakeningLabels } from '../../../engine/weakenings.ts';
+import { lessonProtocol } from './lesson-protocol.ts';
 
 /** What one line of a do or given block did: the moments after `from` up to `to`. */
 export interface Play {
@@ -167,7 +167,7 @@ function besideOf(lesson: Lesson, protocol: Protocol | undefined, report: Report
     return undefined;
   }
   const setup = setupOfLesson({ id: lesson.id, cluster: clusterBeside(cluster, beside) }, protocol, report);
-  const run = startRun(withWeakeningLabels(protocol, lesson.weakened), setup);
+  const run = startRun(lessonProtocol(protocol, lesson), setup);
   for (const rule of beside.off) {
     if (Object.hasOwn(protocol.switches, rule)) act(run, { kind: 'switch', rule, on: false });
     else report(1, 1, `${protocol.title} has no switch "${rule}"`);

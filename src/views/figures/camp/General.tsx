@@ -15,6 +15,7 @@ interface Props {
   readonly detail: Detail;
   readonly selected: boolean;
   readonly marked: boolean;
+  readonly isInvited: boolean;
   readonly pickable: boolean;
   /** The one general that Tab reaches; arrow keys go on from there. */
   readonly tabStop: boolean;
@@ -90,6 +91,7 @@ function GeneralView({
   detail,
   selected,
   marked,
+  isInvited,
   pickable,
   tabStop,
   onPress,
@@ -118,6 +120,7 @@ function GeneralView({
         type="button"
         className="camp-person"
         data-node={id}
+        data-invited={isInvited || undefined}
         aria-label={says}
         aria-pressed={selected}
         tabIndex={tabStop ? 0 : -1}

@@ -16,6 +16,7 @@ interface Props {
   readonly move: PartMove | undefined;
   readonly playhead: Playhead;
   readonly selected: boolean;
+  readonly isInvited: boolean;
   /** Whether Tab reaches it: only while nothing moves. */
   readonly isTabStop: boolean;
   readonly onPress: (id: number) => void;
@@ -132,6 +133,7 @@ function MessengerView({
   move,
   playhead,
   selected,
+  isInvited,
   isTabStop,
   onPress,
   onDrop,
@@ -161,6 +163,7 @@ function MessengerView({
         type="button"
         className="camp-message"
         data-message={flight.id}
+        data-invited={isInvited || undefined}
         aria-label={flight.says}
         aria-pressed={selected}
         aria-keyshortcuts="Delete"

@@ -1,7 +1,7 @@
 /** The camp: generals around a city, and messengers between them. */
 import { type CSSProperties, type ReactElement, useCallback, useMemo, useRef } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
-import { distanceToSegment, type Point } from '../../shared/drawing/geometry.ts';
+import { linkAt } from '../../shared/input/link-at.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
 import { usePlaying } from '../../shared/motion/motion.ts';
 import { useSize } from '../../shared/drawing/size.ts';
@@ -18,7 +18,7 @@ import { CampBackground } from './Background.tsx';
 import { type CampLayout, campLayout } from './layout.ts';
 import { Messenger } from './Messenger.tsx';
 import { campFigure } from './messenger-shape.ts';
-import { campScene, type RoadShape } from './scene.ts';
+import { campScene } from './scene.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
 import '../../shared/drawing/faces.css';
 import './view.css';
@@ -30,16 +30,11 @@ export interface CampViewProps extends NetworkProps {
   readonly isPresented?: boolean | undefined;
 }
 
-const ROAD_REACH = 12;
-
 /** The position of the count of undrawn messengers. */
 const restPlace = ({ city, clock }: CampLayout): CSSProperties | undefined =>
   city
     ? { left: city.at.x, top: city.at.y + 4 }
     : clock && { left: (clock.left + clock.right) / 2, top: clock.bottom };
-
-const roadAt = (roads: readonly RoadShape[], at: Point): RoadShape | undefined =>
-  roads.find(({ line }) => line.some((p, i) => i > 0 && distanceToSegment(at, line[i - 1]!, p) < ROAD_REACH));
 
 const boundPlace = ({ bound, width }: CampLayout): CSSProperties => ({
   ...boxStyle(bound),
@@ -95,10 +90,6 @@ export function CampView(props: CampViewProps): ReactElement {
   const hasTrails = asArrows || annotations?.trails.some(({ state }) => state !== 'in flight') === true;
 
   const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, ids, props);
-  const pressGround = (at: Point): void => {
-    const road = scene && roadAt(scene.roads, at);
-    onSelect(road && { kind: 'link', from: road.from, to: road.to });
-  };
 
   const hasCityName = layout?.named === true && scene?.more === 0 && !hasTrails;
   const hasBound =
@@ -152,6 +143,7 @@ export function CampView(props: CampViewProps): ReactElement {
               detail={layout.detail}
               selected={selection?.kind === 'node' && selection.id === general.id}
               marked={marks.nodes.has(general.id)}
+              isInvited={marks.invited?.nodes.includes(general.id) === true}
               pickable={pickable?.nodes.includes(general.id) ?? false}
               tabStop={general.id === stop}
               onPress={press}
@@ -165,6 +157,7 @@ export function CampView(props: CampViewProps): ReactElement {
               move={moves[flight.id]}
               playhead={playhead}
               selected={selection?.kind === 'message' && selection.id === flight.id}
+              isInvited={marks.invited?.messages.includes(flight.id) === true}
               isTabStop={!playing}
               onPress={pressMessage}
               onDrop={dropMessage}
@@ -188,7 +181,7 @@ export function CampView(props: CampViewProps): ReactElement {
             {...{ root, layout }}
             healStyle={moves.heal}
             isHidden={viewpoint !== undefined}
-            onPress={pressGround}
+            onPress={(at) => onSelect(linkAt(scene.roads, at))}
           />
           <Arrows
             {...{ resting, playhead, selection, pressMessage, dropMessage }}

@@ -202,8 +202,8 @@ describe('messengers', () => {
     const cuts = [0, 0, 1 << 3, 1 << 2];
     const flights = [{ ...messageFrom('L2', 'L3', 'EAT'), lost: 'cut' as const }];
     const scene = campScene(worldOf(4, { cuts, inFlight: flights }), viewModel, roomy, []);
-    expect(scene.roads.find(({ key }) => key === 'L2 L3')?.state).toBe('cut');
-    expect(scene.roads.filter(({ state }) => state === 'open')).toHaveLength(5);
+    expect(scene.roads.find(({ key }) => key === 'L2 L3')?.cut).toBe('both');
+    expect(scene.roads.filter(({ cut }) => cut === 'none')).toHaveLength(5);
     const whole = campScene(worldOf(4, { inFlight: [messageFrom('L2', 'L3', 'EAT')] }), viewModel, roomy, []);
     const length = (path: readonly { x: number; y: number }[]) => distance(path[0]!, path.at(-1)!);
     expect(length(scene.flights[0]!.path) / length(whole.flights[0]!.path)).toBeCloseTo(0.46, 1);

@@ -7,7 +7,6 @@ const mix = (colour: string, share: number, ground = 'bg'): string =>
 export const ink = {
   track: { stroke: mix('line', 55, 'clear'), strokeWidth: 11 },
   rut: { stroke: mix('line-strong', 55, 'clear'), strokeWidth: 1.3, strokeDasharray: '1 7' },
-  partitionLine: { stroke: 'var(--bad)', strokeWidth: 1.9 },
   cityFlag: { fill: mix('gold', 62, 'gold-tint') },
   roof: { fill: mix('gold', 62, 'gold-tint') },
   window: { fill: 'var(--gold)' },

@@ -112,7 +112,7 @@ function levelOf(inFlight: readonly Message[], layout: CampLayout): RoadLevel | 
 }
 
 /** The width and height of a scroll with these words on it. */
-function scrollSize(text: string, second: string): Size {
+export function scrollSize(text: string, second: string): Size {
   const width = Math.max(textWidth(text, 'sans-capitals', 13, 0.057), textWidth(second, 'mono', 12)) + ROLLS;
   return { width: Math.round(Math.max(52, width)), height: second === '' ? HEIGHT.one : HEIGHT.two };
 }

@@ -1,8 +1,8 @@
 /** Computes the camp's shapes from a state, view model, layout and viewpoint. */
 import type { FaultBound, ViewModel, Quorum } from '../../../engine/view-model.ts';
-import { isCut, type NodeId, type World } from '../../../engine/world.ts';
+import type { NodeId, World } from '../../../engine/world.ts';
 import type { ArrowShape } from '../../shared/arrows/arrow-shape.ts';
-import { groupsOfRing } from '../../shared/partition/cuts.ts';
+import { cutBetween, groupsOfRing } from '../../shared/partition/cuts.ts';
 import { type MessengerShape, messengersOf } from './messenger-shape.ts';
 import { generalOf, type GeneralShape } from './general-shape.ts';
 import type { CampLayout } from './layout.ts';
@@ -10,7 +10,7 @@ import type { Road } from './road.ts';
 
 /** A road, and the directions in which it is cut. */
 export interface RoadShape extends Road {
-  readonly state: 'open' | 'cut' | 'cut-there' | 'cut-back';
+  readonly cut: ReturnType<typeof cutBetween>;
 }
 
 /** The round timer's label and times, in virtual ms. */
@@ -68,12 +68,6 @@ function clockOf(world: World, viewModel: ViewModel, viewpoint: NodeId | undefin
   };
 }
 
-function stateOf(world: World, { from, to }: Road): RoadShape['state'] {
-  const [there, back] = [isCut(world, from, to), isCut(world, to, from)];
-  if (there && back) return 'cut';
-  return there ? 'cut-there' : back ? 'cut-back' : 'open';
-}
-
 /** The camp at a moment. `viewpoint`: nothing is drawn that this general does not know. */
 export function campScene(
   world: World,
@@ -112,7 +106,7 @@ export function campScene(
       .filter((road) => !isAcross(road))
       .map((road) => ({
         ...road,
-        state: viewpoint === undefined ? stateOf(world, road) : 'open',
+        cut: viewpoint === undefined ? cutBetween(world, road.from, road.to) : 'none',
       })),
     clock: clockOf(known, viewModel, viewpoint),
     bound: viewpoint === undefined ? bound : undefined,

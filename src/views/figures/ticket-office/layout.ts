@@ -1,105 +1,98 @@
-/** Lays out the theater's machines, customers and seats. A pure function of the frame. */
+/**
+ * Lays out the theater: machines at the top, customers and seats at the bottom, and free room for arrows between them.
+ * A pure function of the frame. Lengths are in px.
+ */
 import type { NodeId } from '../../../engine/world.ts';
+import type { Footprint } from '../../shared/arrows/placement.ts';
 import type { Point } from '../../shared/drawing/geometry.ts';
 import type { Size } from '../../shared/drawing/size.ts';
-import { textWidth } from '../../shared/drawing/text-width.ts';
 import { clamp } from '../../ui/clamp.ts';
 
-/** A machine and its seat list, in CSS px. */
-export interface MachinePlace extends Point, Size {
-  /** The seat list: on the machine's inner side, or below it in narrow figures. */
-  readonly seatList: Point & Size;
+export interface MachinePlace {
+  readonly cabinet: Footprint;
+  /** On the cabinet's outer side, or below it in an upright figure. */
+  readonly seatList: Footprint;
 }
 
-/** CSS px. */
 export interface TicketOfficeLayout extends Size {
+  readonly fontSize: number;
   readonly machines: ReadonlyMap<NodeId, MachinePlace>;
   /** The bottom center of each customer without a seat. */
   readonly standing: ReadonlyMap<NodeId, Point>;
   /** A person's width. */
   readonly person: number;
-  /** The bottom center of each seat, from the left. */
-  readonly seats: readonly Point[];
-  readonly seat: Size;
+  /** From the left. A small figure has none, and its customers keep standing. */
+  readonly seats: readonly Footprint[];
+  /** The top of the floor, which holds a line of text. */
+  readonly floor: number;
 }
 
-/** The width from which there is a caption, and its height, in px. */
-const CAPTIONED = 560;
-const CAPTION = 40;
-const EDGE = 12;
-/** Maximum sizes in px. */
-const LARGEST = { machine: 190, seatList: 168, height: 196 } as const;
-const GAP = 14;
-/** The seat list's minimum width, and the height needed to stack it below its machine instead. */
-const NARROWEST = 68;
-const STACKED = 120;
+const [EDGE, GAP] = [8, 6];
+/** The least width of a seat, and the least height of a figure with seats. */
+const SEATED = { width: 44, height: 250 };
+/** The height of a line of a seat list, in em. */
+export const LINE = 1.4;
 
-/** The font size of a label in a small theater, in px. */
-const LABEL_SIZE = 13;
-
-/** The line below a machine and its seat list. Undefined if the label would not fit, since customers stand below it. */
-export function labelPlace(
-  { x, y, width, height, seatList }: MachinePlace,
-  label: string,
-): (Point & Size) | undefined {
-  const left = Math.min(x, seatList.x) - EDGE / 2;
-  const room = Math.max(x + width, seatList.x + seatList.width) + EDGE / 2 - left;
-  if (textWidth(label, 'sans-measured', LABEL_SIZE) > room) return undefined;
-  return { x: left, y: Math.max(y + height, seatList.y + seatList.height), width: room, height: GAP };
+function machinePlaces({ width, height }: Size, count: number, em: number): readonly MachinePlace[] {
+  // The room above them is for notes and smoke.
+  const top = height < SEATED.height ? GAP : 2 * em + GAP;
+  const edge = Math.max(EDGE, (width - 200) * 0.06);
+  const listWidth = 5.2 * em;
+  const isBeside = count <= 2 && width > 1.3 * height && width >= 28 * em;
+  const tall = clamp(height * (isBeside ? 0.28 : 0.19), 4.2 * em, 170);
+  const wide = Math.min(
+    Math.max(5.6 * em, Math.min(tall * (isBeside ? 0.85 : 1.15), width * 0.24)),
+    (width - 2 * edge) / count - GAP,
+  );
+  const margin = edge + wide / 2 + (isBeside ? listWidth + GAP : 0);
+  const listHeight = (height >= 32 * em ? 5 : 1) * LINE * em + GAP;
+  return Array.from({ length: count }, (_, i) => {
+    const x = count === 1 ? width / 2 : margin + (i * (width - 2 * margin)) / (count - 1);
+    const cabinet = { x, y: top + tall / 2, width: wide, height: tall };
+    const seatList = isBeside
+      ? { ...cabinet, x: x + (i === 0 ? -1 : 1) * ((wide + listWidth) / 2 + GAP), width: listWidth }
+      : { x, y: top + tall + 2 + listHeight / 2, width: wide, height: listHeight };
+    return { cabinet, seatList };
+  });
 }
 
-/** Lays everything out in a frame. `seats`: how many there are. */
+/** `seatCount` seats stand between the customers, half of whom wait on either side. */
 export function ticketOfficeLayout(
-  { width, height }: Size,
+  frame: Size,
   machines: readonly NodeId[],
   people: readonly NodeId[],
-  seats: number,
+  seatCount: number,
+  smallestFont: number,
 ): TicketOfficeLayout {
-  const seatHeight = clamp(height * 0.29, 64, 178);
-  const pitch = Math.min((width - 16) / Math.max(seats, 1), seatHeight * 0.98);
-  const seat = { width: pitch * 0.86, height: seatHeight };
-  const person = Math.min(seat.width * 0.84, seatHeight * 0.7);
-  const floor = height - 6;
-  // Behind the seats, a little hidden by them.
-  const standY = floor - seatHeight * 0.99;
-  const upper = width < CAPTIONED ? EDGE : CAPTION;
-
-  const slot = (width - 2 * EDGE) / Math.max(machines.length, 1);
-  const room = standY - person - upper - GAP;
-  const tall = clamp(room, 56, LARGEST.height);
-  const wide = Math.min(LARGEST.machine, tall * 0.95, slot * 0.4);
-  const bookWidth = Math.min(LARGEST.seatList, slot - wide - GAP * 2.2);
-  const isStacked = bookWidth < NARROWEST && room >= STACKED;
-  const top = upper + Math.max(0, (room - tall) / 2);
-  const seatX = (i: number): number => width / 2 + (i - (seats - 1) / 2) * pitch;
-  const both = wide + GAP + bookWidth;
+  const { width, height } = frame;
+  const fontSize = Math.max(
+    smallestFont,
+    Math.round(Math.min(17, width / 30, height / 26, width / machines.length / 7)),
+  );
+  const floor = height - 1.6 * fontSize;
+  const perSide = Math.ceil(people.length / 2);
+  const column = (width - 2 * EDGE) / (seatCount + 2.4 * perSide);
+  const hasSeats = column >= SEATED.width && height >= SEATED.height;
+  const pitch = Math.min(column, height * 0.21);
+  const person = hasSeats
+    ? Math.max(46, pitch * 0.86)
+    : clamp(Math.min(height * 0.18, width / (4 * perSide)), 40, 72);
+  const outermost = hasSeats ? (width - pitch * (seatCount + 2.4 * perSide - 1.2)) / 2 : width * 0.18;
+  const seat = { width: pitch * 0.9, height: person * 1.25 };
+  const places = machinePlaces(frame, machines.length, fontSize);
   return {
-    width,
-    height,
-    machines: new Map(
-      machines.map((id, i) => {
-        if (isStacked) {
-          const box = { x: EDGE + slot * i + GAP, width: slot - 2 * GAP };
-          const seatList = { ...box, y: upper + room * 0.44, height: room * 0.56 };
-          return [id, { ...box, y: upper, height: room * 0.42, seatList }];
-        }
-        const left = EDGE + slot * i + (machines.length === 2 ? i * (slot - both) : (slot - both) / 2);
-        // With two machines, both lists face inward.
-        const isRight = machines.length === 2 && i === 1;
-        const x = isRight ? left + bookWidth + GAP : left;
-        const bookX = isRight ? left : left + wide + GAP;
-        const seatList = { x: bookX, y: top + tall * 0.04, width: bookWidth, height: tall * 0.94 };
-        return [id, { x, y: top, width: wide, height: tall, seatList }];
+    ...{ width, height, fontSize, person, floor },
+    machines: new Map(machines.map((id, i) => [id, places[i]!])),
+    standing: new Map(
+      people.map((id, i) => {
+        const inset = outermost + Math.min(i, people.length - 1 - i) * person * 1.15;
+        return [id, { x: i < perSide ? inset : width - inset, y: floor }];
       }),
     ),
-    standing: new Map(
-      people.map((id, i) => [
-        id,
-        { x: seatX(Math.round(((i + 0.5) / people.length) * seats - 0.5)), y: standY },
-      ]),
-    ),
-    person,
-    seats: Array.from({ length: seats }, (_, i) => ({ x: seatX(i), y: floor })),
-    seat,
+    seats: Array.from({ length: hasSeats ? seatCount : 0 }, (_, i) => ({
+      ...seat,
+      x: width / 2 + (i - (seatCount - 1) / 2) * pitch,
+      y: floor - seat.height / 2,
+    })),
   };
 }

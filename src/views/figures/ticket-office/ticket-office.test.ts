@@ -3,8 +3,12 @@ import { playLines } from '../../../../tools/testing/scenes.ts';
 import { act, latest, startRun } from '../../../simulator/drivers/run.ts';
 import { setupOf } from '../../../simulator/drivers/setup.ts';
 import { tickets } from '../../../protocols/tickets/tickets.ts';
-import { type MachinePlace, ticketOfficeLayout } from './layout.ts';
-import { seatsIn, statusPlace, ticketOfficeScene } from './scene.ts';
+import { defaultSubject } from '../../shared/subject/default-subject.ts';
+import { NO_MARKS } from '../../shared/subject/marks.ts';
+import { overlaps } from '../../shared/arrows/placement.ts';
+import { ticketOfficeLayout } from './layout.ts';
+import { linksOf, messagesOf } from './links.ts';
+import { ticketOfficeScene } from './scene.ts';
 
 const { viewModel } = tickets;
 
@@ -13,13 +17,16 @@ function play(script: readonly string[], off?: string) {
   if (off !== undefined) act(run, { kind: 'switch', rule: off, on: false });
   playLines(run, script);
   const moment = latest(run);
-  const layout = ticketOfficeLayout(
-    { width: 900, height: 600 },
-    ['M1', 'M2'],
-    ['Ana', 'Ben'],
-    seatsIn(moment.world, viewModel).length,
-  );
-  return ticketOfficeScene(moment, tickets, layout);
+  const scene = ticketOfficeScene(moment, tickets, { width: 900, height: 600 }, 12);
+  const subject = defaultSubject({ ...run, from: 0, to: moment.index });
+  return {
+    ...scene,
+    ...messagesOf(scene, moment, viewModel, { ...NO_MARKS, subject }),
+    differ: scene.unequal !== undefined,
+    links: linksOf(scene, moment.world, viewModel, moment.world.setup.cluster.ids).map(
+      ({ from, to, cut }) => `${from} ${to} ${cut}`,
+    ),
+  };
 }
 const both = ['Ana asks M1 for 12', 'Ben asks M2 for 12', 'settle'];
 
@@ -31,7 +38,7 @@ describe('the theater', () => {
       ['12', 'angry'],
       ['12', 'angry'],
     ]);
-    expect(Math.abs(ana!.at.x - ben!.at.x)).toBeLessThan(100);
+    expect(Math.abs(ana!.box.x - ben!.box.x)).toBeLessThan(100);
     expect(differ).toBe(true);
     expect(remark).toBe('Ana and Ben both have seat 12.');
   });
@@ -49,23 +56,22 @@ describe('the theater', () => {
     expect(statuses(both)).toEqual(['Ben refused']);
   });
 
-  it('puts the label above a seated customer, and beside a standing one', () => {
-    const { people } = play([
-      'Ana asks M1 for 12',
-      'settle',
-      'Ana asks M1 for price+1',
-      'Ben asks M2 for 12',
-    ]);
-    const [ana, ben] = ['Ana', 'Ben'].map((name) => people.find((person) => person.name === name)!);
-    expect([ana!.status, ben!.status]).toEqual(['waiting', 'waiting']);
-    const at = { x: 200, y: 300 };
-    expect(statusPlace({ ...ana!, at }, 100, 1)).toBe('calc(200px - 50%) calc(200px - 100% - 1em)');
-    expect(statusPlace({ ...ben!, at }, 100, 1)).toBe('calc(254px - 0%) 235px');
+  it('draws each message in flight', () => {
+    expect(play(['Ana asks M1 for 12']).arrows.map(({ label }) => label)).toEqual(['12, please!']);
   });
 
-  it('draws each message in flight', () => {
-    const { words } = play(['Ana asks M1 for 12']);
-    expect(words.map(({ text, path }) => [text, path.length])).toEqual([['12, please!', 2]]);
+  it.each([
+    ['crash M1', 'undeliverable'],
+    ['cut M1 - M2', 'lost'],
+  ])('keeps the arrow of a message that fails after %s', (fault, end) => {
+    const { trails } = play([fault, 'Ben asks M2 for 12', 'settle']);
+    expect(trails.map(({ state }) => state).sort()).toEqual(['delivered', end]);
+  });
+
+  it('draws the line between connected machines, and each cut that is no partition', () => {
+    expect(play([], 'KSW-TELL').links).toEqual([]);
+    expect(play(['cut M1 - M2', 'cut Ana -> M1']).links).toEqual(['Ana M1 there', 'M1 M2 both']);
+    expect(play(['partition Ana M1 | M2 Ben']).links).toEqual(['M1 M2 none']);
   });
 
   it.each([
@@ -75,29 +81,31 @@ describe('the theater', () => {
     [390, 355, 2],
     [390, 355, 5],
     [277, 370, 2],
+    [250, 450, 2],
+    [195, 300, 2],
+    [356, 170, 2],
   ])('fits %i × %i with %i machines without overlap', (width, height, count) => {
     const ids = Array.from({ length: count }, (_, i) => `M${i + 1}`);
-    const { machines, seats, seat, standing, person } = ticketOfficeLayout(
+    const { machines, seats, standing, person } = ticketOfficeLayout(
       { width, height },
       ids,
       ['Ana', 'Ben'],
       5,
+      12,
     );
-    const boxes = [...machines.values()].flatMap(
-      (place): readonly Pick<MachinePlace, 'x' | 'y' | 'width' | 'height'>[] => [place, place.seatList],
-    );
-    for (const [i, a] of boxes.entries()) {
-      expect(a.x).toBeGreaterThanOrEqual(0);
-      expect(a.x + a.width).toBeLessThanOrEqual(width);
-      for (const b of boxes.slice(i + 1))
-        expect(
-          a.x + a.width <= b.x || b.x + b.width <= a.x || a.y + a.height <= b.y || b.y + b.height <= a.y,
-          `${i}`,
-        ).toBe(true);
+    const upper = [...machines.values()].flatMap(({ cabinet, seatList }) => [cabinet, seatList]);
+    const people = [...standing.values()].map(({ x, y }) => ({
+      x,
+      y: y - person / 2,
+      width: person,
+      height: person,
+    }));
+    const boxes = [...upper, ...people, ...seats];
+    for (const [i, box] of boxes.entries()) {
+      expect(Math.min(box.x, width - box.x)).toBeGreaterThanOrEqual(box.width / 2);
+      expect(boxes.slice(i + 1).filter((other) => overlaps(box, other))).toEqual([]);
     }
-    const feet = Math.max(...boxes.map((box) => box.y + box.height));
-    for (const { y } of standing.values()) expect(y - person).toBeGreaterThan(feet - person * 0.1);
-    expect(seats[0]!.x - seat.width / 2).toBeGreaterThanOrEqual(0);
-    expect(seats[4]!.x + seat.width / 2).toBeLessThanOrEqual(width);
+    const feet = Math.max(...upper.map((box) => box.y + box.height / 2));
+    for (const { y } of standing.values()) expect(y - person - feet, 'room for arrows').toBeGreaterThan(50);
   });
 });

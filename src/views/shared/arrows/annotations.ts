@@ -38,6 +38,8 @@ export interface AnnotatedFigure {
   readonly centerOf: (node: NodeId) => Point | undefined;
   /** From the sender's edge to the receiver's. */
   readonly linkOf: (message: Message) => readonly Point[] | undefined;
+  /** `linkOf` already keeps the messages of a link apart. */
+  readonly hasOwnLanes?: boolean;
   /** The fraction of that link at which the message is lost, if it is. */
   readonly lossOf: (message: Message, link: readonly Point[]) => number;
   readonly labelsOf: (display: MessageDisplay) => readonly string[];
@@ -83,7 +85,7 @@ export function annotationsOf(
     const later = subject.messages.filter(
       (one) => one.message.from === from && one.message.to === to && one.message.id > id,
     );
-    const lane = offsetPath(link, LANE * (1 + 2 * later.length));
+    const lane = figure.hasOwnLanes ? link : offsetPath(link, LANE * (1 + 2 * later.length));
     const whole = lengthOf(lane);
     const isStopped = state === 'lost' || (state === 'in flight' && message.lost === 'cut');
     const reach = isStopped
@@ -98,7 +100,7 @@ export function annotationsOf(
         path: subpath(lane, 0, Math.max(1, reach)),
         missed: state === 'lost' ? subpath(lane, reach, whole) : [],
         hue: hueOfTone(display.value?.tone ?? display.tone, display.epoch, viewModel.firstEpoch),
-        recedes: subject.observer !== undefined && to !== subject.observer,
+        recedes: subject.observer !== undefined && (to !== subject.observer || state === 'lost'),
         says: `${from} to ${to}: ${labels[0]} (${ENDINGS[state]})`,
       },
     ];

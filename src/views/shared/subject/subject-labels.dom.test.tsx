@@ -7,7 +7,6 @@ import { emptySubject } from '../../../simulator/timeline/subject.ts';
 import { type Marks, MarksContext, NO_MARKS } from './marks.ts';
 import { OperationsView } from '../../panels/operations/View.tsx';
 import type { PanelProps } from '../../panels/Panel.tsx';
-import { labelPlace, ticketOfficeLayout } from '../../figures/ticket-office/layout.ts';
 import { TicketOfficeView } from '../../figures/ticket-office/View.tsx';
 
 withCleanPage();
@@ -37,15 +36,15 @@ const showTheater = (props: PanelProps, marks: Marks): Promise<void> =>
 it('labels ticket machines and customers once the picture is at rest', async () => {
   const props = (await momentsOf('foundations/same-order'))[0]!;
   await showTheater(props, naming(props.moment.index, 'M1', 'Ben'));
-  expect(texts('mark')).toEqual(['about M1', 'about Ben']);
+  expect(texts('.trail-note')).toEqual(['about M1', 'about Ben']);
   await showTheater(props, naming(props.moment.index + 1, 'M1', 'Ben'));
-  expect(texts('mark')).toEqual([]);
+  expect(texts('.trail-note')).toEqual([]);
 });
 
-it('leaves out a label that does not fit below its machine', () => {
-  const place = ticketOfficeLayout({ width: 300, height: 400 }, ['M1', 'M2'], [], 5).machines.get('M1')!;
-  expect(labelPlace(place, 'sold it')?.y).toBe(place.seatList.y + place.seatList.height);
-  expect(labelPlace(place, 'crashed with the only record')).toBeUndefined();
+it('draws a connected machine that is down, even if nothing mentions it', async () => {
+  const props = (await momentsOf('foundations/two-machines')).at(-1)!;
+  await showTheater(props, naming(props.moment.index, 'M2'));
+  expect(attributes('.ticket-office-down', 'data-node')).toEqual(['M1']);
 });
 
 it('leaves out an unused ticket machine, unless the lesson mentions it or the run goes on', async () => {
