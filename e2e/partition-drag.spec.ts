@@ -52,6 +52,14 @@ for (const [input, drag, options] of [
         await expect(heal).toHaveCount(0);
       }
     });
+    test('a drag along an upright guide makes the invited cut', async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.goto('./#/lesson/two-machines/ask');
+      await page.getByRole('button', { name: 'Next' }).click();
+      await expect(page.locator('.cut-guide')).toBeVisible();
+      await drag(page, await lineBetween(page, 'M1', 'M2'));
+      await expect(page.getByRole('button', { name: /^Ben, waits/ })).toBeVisible();
+    });
     for (const [name, place, one, other] of FIGURES)
       test(`a drag tears ${name}, and a button heals it`, async ({ page }) => {
         await page.emulateMedia({ reducedMotion: 'reduce' });
