@@ -61,7 +61,7 @@ const loadRows = lazyModule(() => import('./rows.ts'));
 
 /** In px. A narrower figure, such as one of two on a phone, has no room for captions. */
 const NARROWEST = 300;
-/** In px. This much stays free to name two quorums below a compact ring, or below the last row. */
+/** In px. A compact ring keeps this much free below its nodes to name two quorums. */
 const KEY_HEIGHT = 32;
 
 /** Fills its container. */
@@ -80,15 +80,13 @@ export function NetworkView(props: NetworkProps): ReactElement {
   // Strings serve as stable memo keys for the layout.
   const rows = rowsAsText(world, viewModel);
   const cards = cardsAsText(world, viewModel);
-  const lastRow = namesPair && viewModel.rows?.(world)?.findLast((ids) => ids.length > 0);
-  const isAtEdge = lastRow ? marks.subject?.quorums[0]!.members.some((id) => lastRow.includes(id)) : compact;
-  const strip = namesPair && isAtEdge ? KEY_HEIGHT : 0;
+  const strip = compact && namesPair && rows === undefined ? KEY_HEIGHT : 0;
   const layRows = useLoaded(rows === undefined ? undefined : loadRows)?.rowsLayout;
   const layout = useMemo(() => {
     if (!size || size.width <= 0 || size.height <= strip) return undefined;
     return rows === undefined
       ? (compact ? smallNetwork : networkLayout)(size.width, size.height - strip, cluster, cards.split(' '))
-      : layRows?.(size.width, size.height - strip, JSON.parse(rows) as readonly RowOfNodes[], compact);
+      : layRows?.(size.width, size.height, JSON.parse(rows) as readonly RowOfNodes[], compact);
   }, [size, strip, cluster, compact, rows, cards, layRows]);
   const scene = useMemo(
     () => layout && networkScene(world, viewModel, layout, quorums, isPaired),
@@ -158,7 +156,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
         <>
           <Background
             width={layout.width}
-            height={layout.height + strip}
+            height={layout.height}
             links={scene.links}
             partitionLines={scene.partitionLines}
             loops={scene.loops}

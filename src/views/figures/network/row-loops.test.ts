@@ -50,3 +50,12 @@ it('writes labels below the row from opposite ends, and on two lines if they wou
   const [upper, lower] = loops('a'.repeat(50), 'ABC', 'ABC');
   expect(lower!.wordsAt.y - upper!.wordsAt.y).toBeGreaterThanOrEqual(18);
 });
+
+it('keeps outlines apart and inside the figure above its first row', () => {
+  const quorum = { members: ['A'], says: 'a', decides: true };
+  const atTop = new Map([['A', { at: { x: 100, y: 32 }, radius: 20 } as NodePlace]]);
+  const tops = rowLoops([quorum, quorum], [['A']], { places: atTop, width: 500 }).map((loop) =>
+    Math.min(...[...loop!.path.matchAll(/,([-\d.]+)/g)].map(([, y]) => Number(y))),
+  );
+  expect(tops).toEqual([6, 3]);
+});

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../engine/world.ts';
 import { direction, distance, moved, type Point } from '../../shared/drawing/geometry.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
 import type { NetworkLayout, LoopInRow, NodePlace } from './layout.ts';
-import { PADDING, STEP } from './loop-shape.ts';
+import { EDGE, PADDING, STEP } from './loop-shape.ts';
 
 /** The loop of each quorum, the later ones a little wider; undefined where the members are not all in one row. */
 export function rowLoops(
@@ -115,7 +115,7 @@ function roundMembers(
     if (run && before && members.includes(before.id)) run.right = box.right + side;
     else runs.push({ left: box.left - side, right: box.right + side });
   });
-  const top = Math.min(...boxes.map((box) => box.top)) - pad;
+  const top = Math.max(EDGE * (count - nth), Math.min(...boxes.map((box) => box.top)) - pad);
   const rail = Math.max(...boxes.map((box) => box.bottom)) + pad - PADDING / 2;
   const bottom = rail + PADDING / 2 + 1;
   const upper = runs.flatMap(({ left, right }, i) => [
