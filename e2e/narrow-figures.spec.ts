@@ -52,7 +52,7 @@ test('the placeholder for a lost log is not a conflict', async ({ page }) => {
 
 test('the logs mark every leader, including a stale one', async ({ page }) => {
   await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
-  const rows = page.locator('.logs').last().locator('.row:has(.row-crown:visible) b');
+  const rows = page.locator('.logs').last().locator('.row:has(.mark-crown:visible) b');
   await expect(rows).toHaveText(['S2', 'S4']);
 });
 
