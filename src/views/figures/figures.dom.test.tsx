@@ -29,6 +29,7 @@ import { strokesOf } from './space-time/strokes.ts';
 import { SpaceTimeView } from './space-time/View.tsx';
 import { TicketOfficeView } from './ticket-office/View.tsx';
 import { LogsView } from '../panels/logs/View.tsx';
+import { QuorumOverlap } from './quorum-system/Overlap.tsx';
 
 withCleanPage();
 
@@ -279,17 +280,32 @@ it('gives a node the same look, partition, invitation and selection in every pic
     const run = { ...props, ...figureProps(props), onSelect, onHeal };
     await show(<NetworkView {...run} />);
     const looks = nodes.map(lookOf);
+    // A row of quorums takes the run's nodes only if all of them are up.
+    const count = props === cut ? 3 : 2;
     for (const picture of [
       <LogsView key="logs" {...run} isMain />,
       <SequenceView key="sequence" {...run} marks={marks} />,
-    ]) {
+      <QuorumOverlap
+        key="quorums"
+        run={run}
+        argument={{
+          kind: 'sizes',
+          nodes: nodes.length,
+          prefix: 'S',
+          sizes: [{ size: 2 }],
+          faulty: undefined,
+        }}
+      />,
+    ].slice(0, count)) {
       await show(<MarksContext value={marks}>{picture}</MarksContext>);
       expect(nodes.map(lookOf)).toEqual(looks);
       expect([nodesIn('[data-invited]'), all('.cut-guide').length]).toEqual([['S2'], 1]);
       expect(all('.partition-line').length > 0).toBe(props === cut);
       await click(all('[data-node=S3]')[0]!, ...all('.heal-button[data-invited]'));
     }
-    expect(onSelect.mock.calls.flat()).toEqual(Array.from({ length: 2 }, () => ({ kind: 'node', id: 'S3' })));
-    if (props === cut) expect(onHeal).toHaveBeenCalledTimes(2);
+    expect(onSelect.mock.calls.flat()).toEqual(
+      Array.from({ length: count }, () => ({ kind: 'node', id: 'S3' })),
+    );
+    if (props === cut) expect(onHeal).toHaveBeenCalledTimes(3);
   }
 });

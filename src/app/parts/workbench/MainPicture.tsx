@@ -5,18 +5,21 @@ import type { Action } from '../../../engine/action.ts';
 import type { Quorum } from '../../../engine/view-model.ts';
 import { isLie, moveOn } from '../../../playback/player/invited-move.ts';
 import type { Player } from '../../../playback/player/player.ts';
+import type { QuorumSizes, RunQuorums } from '../../../simulator/timeline/subject.ts';
 import type { PartitionInput } from '../../../views/shared/partition/RowPartition.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { isReticent } from '../../../views/shared/labels/weakening-note.ts';
 import { useMarks } from '../../../views/shared/subject/marks.ts';
 import { usePlayer, useQuorums } from './hooks.ts';
-import { MainPanel, SequenceFigure, ValleyView } from './lazy-figure-parts.ts';
+import { MainPanel, QuorumOverlap, SequenceFigure, ValleyView } from './lazy-figure-parts.ts';
 import { NetworkFigure } from './NetworkFigure.tsx';
 import { partitionAction } from './partition.ts';
 import type { SequenceFigureProps } from './SequenceFigure.tsx';
 
 export interface MainPictureProps extends SequenceFigureProps {
   readonly main: Picture;
+  /** Draws the nodes as a row of quorums instead. */
+  readonly overlap?: RunQuorums | QuorumSizes;
   /** The player of the run beside this one. */
   readonly other: Player | undefined;
   /** The figure's name. */
@@ -41,6 +44,7 @@ export function press(player: Player, pressed: Selection | undefined): Selection
 
 export function MainPicture({
   main,
+  overlap,
   other,
   of,
   compact,
@@ -84,6 +88,10 @@ export function MainPicture({
         onPartition: (groups) => act(partitionAction(moment.world, groups)),
         onHeal: isPresented && !marks.invited?.heals ? undefined : () => act({ kind: 'heal' }),
       };
+  if (overlap) {
+    const run = { ...links, moment, viewModel, selection, pickable, onSelect: select, onAct: act };
+    return <QuorumOverlap argument={overlap} run={run} />;
+  }
   if (main === 'sequence') return <SequenceFigure {...picture} {...links} onSelect={select} />;
   // A lesson's second run may have more nodes than its first.
   const Scene =

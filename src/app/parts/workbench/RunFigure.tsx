@@ -1,6 +1,7 @@
 /** One run of a `Figure`: the main picture with its narration, and the supporting picture below it. */
 import { type CSSProperties, type ReactElement, type ReactNode, useMemo, useState } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
+import { runsBeside } from '../../../playback/player/figure-runs.ts';
 import { MarksContext, NO_MARKS, useMarks } from '../../../views/shared/subject/marks.ts';
 import type { Panel } from '../../../course/lesson/lesson.ts';
 import type { Picture } from '../../../course/lesson/picture.ts';
@@ -16,7 +17,6 @@ import {
   PanelMenu,
   PictureSwitch,
   PropertyStatus,
-  QuorumOverlap,
   TableFigure,
   ViewpointMenu,
 } from './lazy-figure-parts.ts';
@@ -174,7 +174,7 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
         </header>
       )}
       <Stage
-        picture={[main, shownArgument?.kind, comparison?.kind, compact].join()}
+        picture={[main, shownArgument?.kind, comparison && runsBeside(comparison, 0).length, compact].join()}
         className="figure-main"
         data-hinted={Boolean(hint) || undefined}
         data-quiet={quiet || isPresented || undefined}
@@ -192,7 +192,7 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
         ) : shownArgument?.kind === 'table' ? (
           <TableFigure table={shownArgument} firstEpoch={player.protocol.viewModel.firstEpoch} />
         ) : shownArgument && shownArgument.kind !== 'runs' ? (
-          <QuorumOverlap argument={shownArgument} />
+          <MainPicture {...picture} overlap={shownArgument} />
         ) : quorumSystem ? (
           <QuorumSystem system={quorumSystem} />
         ) : (

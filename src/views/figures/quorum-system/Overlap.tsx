@@ -1,19 +1,70 @@
 /** Two quorums and the nodes that they share. If they are not those of a run, the reader can change their sizes. */
-import { type ReactElement, useRef, useState } from 'react';
+import { type ReactElement, type RefObject, useRef, useState } from 'react';
 import type { QuorumSizes, RunQuorums } from '../../../simulator/timeline/subject.ts';
 import { clamp } from '../../ui/clamp.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
 import { useSize } from '../../shared/drawing/size.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
+import type { NodeId } from '../../../engine/world.ts';
+import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
 import { hueOf } from '../../shared/drawing/epoch.ts';
-import { NodeToken } from '../../shared/node/NodeToken.tsx';
-import { blankToken, type Token, tokenBox } from '../../shared/node/token.ts';
+import { NodeToken, tokenEmphasis } from '../../shared/node/NodeToken.tsx';
+import { blankToken, type Token, type TokenBox, tokenBox, tokenOf } from '../../shared/node/token.ts';
+import { groupsOfRing } from '../../shared/partition/cuts.ts';
+import { type PartitionInput, RowPartition } from '../../shared/partition/RowPartition.tsx';
 import { type OverlapScene, runOverlap, worstOverlap } from './overlap-scene.ts';
 import { MAX_SERVERS } from './quorums.ts';
 import './overlap.css';
 
 /** In px: the greatest distance between nodes, and the room that the verdict and the controls are assumed to take. */
 const [WIDEST, VERDICT, CONTROLS] = [140, 50, 70];
+
+/** The run whose nodes the quorums consist of. */
+type LiveRun = PartitionInput &
+  Pick<NetworkProps, 'moment' | 'viewModel' | 'selection' | 'onSelect' | 'onAct' | 'pickable'>;
+
+interface PlacedNode {
+  readonly id: NodeId;
+  readonly box: TokenBox;
+  readonly place: { readonly left: number; readonly top: number };
+}
+
+interface LiveNodesProps {
+  readonly run: LiveRun;
+  readonly root: RefObject<HTMLElement | null>;
+  readonly nodes: readonly PlacedNode[];
+  /** The x of the boundaries between the nodes, and the top and the bottom of the row. */
+  readonly edges: readonly number[];
+  readonly span: readonly [number, number];
+}
+
+function LiveNodes({ run, root, nodes, edges, span }: LiveNodesProps): ReactElement {
+  const { moment, viewModel, onPartition, onHeal } = run;
+  const marks = useMarks();
+  const ids = nodes.map(({ id }) => id);
+  const input = useNetworkInput(root, ids, run);
+  const groups = groupsOfRing(moment.world, ids);
+  return (
+    <>
+      {nodes.map(({ id, box, place }) => (
+        <NodeToken
+          key={id}
+          token={tokenOf(id, moment.world, viewModel)}
+          {...{ box, place }}
+          {...tokenEmphasis(id, marks, run)}
+          isTabStop={input.stop === id}
+          onPress={input.press}
+          onWalk={input.walk}
+        />
+      ))}
+      <RowPartition
+        {...{ root, ids, edges, span, groups, onPartition, onHeal }}
+        isUpright
+        healAt={groups.length > 1 || marks.invited?.heals ? { top: 0, right: 8, height: 24 } : undefined}
+      />
+    </>
+  );
+}
 
 /** A supposed node has no epoch, so it takes the color of its quorum. */
 const supposedToken = ({ id, part }: OverlapScene['nodes'][number]): Token => ({
@@ -25,9 +76,11 @@ const supposedToken = ({ id, part }: OverlapScene['nodes'][number]): Token => ({
 function Row({
   scene: { nodes, outlines },
   below,
+  run,
 }: {
   readonly scene: OverlapScene;
   readonly below: number;
+  readonly run: LiveRun | undefined;
 }): ReactElement {
   const root = useRef<HTMLDivElement>(null);
   const { width = 0, height = 0 } =
@@ -36,6 +89,10 @@ function Row({
   const pitch = Math.max(1, Math.min(WIDEST, (width - 16) / nodes.length, (height - 3.4 * font) / 1.1));
   const xOf = (place: number): number => width / 2 + (place - nodes.length / 2) * pitch;
   const middle = height / 2;
+  const placed = nodes.map(({ id }, i): PlacedNode => {
+    const box = tokenBox(id, Infinity, Math.max(0.52 * pitch, Math.min(0.7 * pitch, 36)));
+    return { id, box, place: { left: xOf(i + 0.5) - box.width / 2, top: middle - box.height / 2 } };
+  });
   const [first, second] = outlines;
   const says = outlines.map(
     ({ from, to, label }) =>
@@ -89,11 +146,18 @@ function Row({
         </svg>
       )}
       {width > 0 &&
-        nodes.map((node, i) => {
-          const box = tokenBox(node.id, Infinity, clamp(36, 0.52 * pitch, 0.7 * pitch));
-          const place = { left: xOf(i + 0.5) - box.width / 2, top: middle - box.height / 2 };
-          return <NodeToken key={node.id} token={supposedToken(node)} box={box} place={place} />;
-        })}
+        (run ? (
+          <LiveNodes
+            {...{ run, root }}
+            nodes={placed}
+            edges={[xOf(0), ...nodes.map((_, i) => xOf(i + 1))]}
+            span={[middle - 0.58 * pitch, middle + 0.58 * pitch]}
+          />
+        ) : (
+          placed.map(({ id, box, place }, i) => (
+            <NodeToken key={id} token={supposedToken(nodes[i]!)} {...{ box, place }} />
+          ))
+        ))}
     </div>
   );
 }
@@ -167,18 +231,32 @@ function Controls({
   );
 }
 
-export function QuorumOverlap({ argument }: { readonly argument: RunQuorums | QuorumSizes }): ReactElement {
+interface OverlapProps {
+  readonly argument: RunQuorums | QuorumSizes;
+  /** Its nodes stand in the row, unless the argument only supposes some. */
+  readonly run?: LiveRun | undefined;
+}
+
+export function QuorumOverlap({ argument, run }: OverlapProps): ReactElement {
   const isAsked = useMarks().hidesHints === true;
   // The reader's sizes last until the lesson asks for others.
   const key = JSON.stringify([argument, isAsked]);
   const [chosen, setChosen] = useState<{ readonly key: string; readonly sizes: QuorumSizes }>();
   const shown = chosen?.key === key ? chosen.sizes : argument;
   const scene = shown.kind === 'sizes' ? worstOverlap(shown, isAsked) : runOverlap(shown);
+  // Other nodes, or faults that the run does not have, are only supposed. So is a quorum with a crashed member.
+  const isLive =
+    shown.kind === 'sizes' &&
+    !shown.faulty &&
+    run?.moment.world.nodes
+      .filter(({ id }) => id.startsWith(shown.prefix))
+      .map(({ id, up }) => up && id)
+      .join() === scene.nodes.map(({ id }) => id).join();
   return (
     <div className="overlap">
       <Row
         scene={scene}
-
+        run={isLive ? run : undefined}
         below={VERDICT + (shown.kind === 'sizes' ? CONTROLS : 0)}
       />
       <p className="overlap-verdict" data-safe={scene.isSafe} aria-live="polite">

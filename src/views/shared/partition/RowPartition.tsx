@@ -1,4 +1,4 @@
-/** Gives a picture with a row per node its partition: the lines, the guide, the drag and the Heal button. */
+/** Gives a picture whose nodes stand in one line its partition: the lines, the guide, the drag and the Heal button. */
 import type { CSSProperties, ReactElement, RefObject } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
 import type { NetworkProps } from '../input/network-input.ts';
@@ -23,6 +23,8 @@ interface Props extends PartitionInput {
   readonly edges: readonly number[];
   /** The ends of a line between two rows. */
   readonly span: readonly [from: number, to: number];
+  /** The nodes stand side by side, so the lines are upright. */
+  readonly isUpright?: boolean;
   /** The sides to draw. */
   readonly groups?: readonly (readonly NodeId[])[];
   /** The place of the Heal button, if there is something to heal. */
@@ -30,20 +32,21 @@ interface Props extends PartitionInput {
 }
 
 export function RowPartition(props: Props): ReactElement {
-  const { root, ids, edges, span, groups = [], healAt, onPartition, onHeal } = props;
+  const { root, ids, edges, span, isUpright, groups = [], healAt, onPartition, onHeal } = props;
   const [left, right] = span;
   const invited = useMarks().invited?.groups;
   const boundaries = boundariesOf(ids, groups);
   const guide = boundariesOf(ids, invited)
-    .map((i) => `M${left} ${edges[i]}H${right}`)
+    .map((i) => (isUpright ? `M${edges[i]} ${left}V${right}` : `M${left} ${edges[i]}H${right}`))
     .join('');
   // Where a group is not adjacent, lines alone would suggest more sides than there are.
   const shaded =
     boundaries.length >= groups.length ? groups.toSorted((a, b) => b.length - a.length).slice(1) : [];
 
   const split = ([a, b]: Stroke): ReturnType<typeof groupsCutAt> | undefined => {
-    if (Math.abs(b.y - a.y) > Math.abs(b.x - a.x)) return undefined;
-    const at = (a.y + b.y) / 2 + root.current!.scrollTop;
+    const [along, across] = isUpright ? (['y', 'x'] as const) : (['x', 'y'] as const);
+    if (Math.abs(b[across] - a[across]) > Math.abs(b[along] - a[along])) return undefined;
+    const at = (a[across] + b[across]) / 2 + root.current!.scrollTop;
     const distances = edges.map((edge) => Math.abs(edge - at));
     return groupsCutAt(ids, distances.indexOf(Math.min(...distances)), invited);
   };
@@ -55,22 +58,24 @@ export function RowPartition(props: Props): ReactElement {
           role="img"
           aria-label={`A partition separates ${groups.map((group) => group.join(', ')).join(' from ')}`}
         >
-          {shaded.flatMap((group, side) =>
-            stretchesOf(ids.flatMap((id, i) => (group.includes(id) ? [i] : []))).map(([first, last]) => (
-              <rect
-                key={first}
-                className="partition-side"
-                opacity={1 / (side + 1)}
-                x={left}
-                y={edges[first]}
-                width={right - left}
-                height={edges[last + 1]! - edges[first]!}
-              />
-            )),
-          )}
-          {boundaries.map((i) => (
-            <RowDivider key={i} left={left} right={right} y={edges[i]!} />
-          ))}
+          <g transform={isUpright ? 'matrix(0 1 1 0 0 0)' : undefined}>
+            {shaded.flatMap((group, side) =>
+              stretchesOf(ids.flatMap((id, i) => (group.includes(id) ? [i] : []))).map(([first, last]) => (
+                <rect
+                  key={first}
+                  className="partition-side"
+                  opacity={1 / (side + 1)}
+                  x={left}
+                  y={edges[first]}
+                  width={right - left}
+                  height={edges[last + 1]! - edges[first]!}
+                />
+              )),
+            )}
+            {boundaries.map((i) => (
+              <RowDivider key={i} left={left} right={right} y={edges[i]!} />
+            ))}
+          </g>
         </svg>
       )}
       {guide !== '' && <GuidePath path={guide} />}
