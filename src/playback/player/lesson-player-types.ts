@@ -15,7 +15,7 @@ export interface LessonState {
   readonly stopIndex: number;
   /** The options picked, by `step.block`. */
   readonly picks: Readonly<Record<string, readonly number[]>>;
-  /** True during the animation to the stop, also while that waits for the reader's move. */
+  /** True during the animation to the stop, also while that waits for the reader's move or is paused before it. */
   readonly moving: boolean;
   /** The move that the animation is heading for, and whether it has got there. */
   readonly invitation?: Invitation | undefined;
@@ -64,7 +64,7 @@ export interface LessonPlayer {
   goToStep(step: number): void;
   /** Picks or unpicks an option of the open question. */
   pick(option: number): void;
-  /** The question awaiting an answer, if any. */
+  /** The question awaiting an answer, if any. It is not asked before the stop's moves are made. */
   openQuestion(): { readonly block: number; readonly prediction: Prediction } | undefined;
   /** Toggles autoplay, or normal playback when off script. */
   toggle(): void;

@@ -215,7 +215,7 @@ export function playRecording(
     },
     openQuestion() {
       const { asks, step } = currentStop();
-      if (asks === undefined) return undefined;
+      if (asks === undefined || state().invitation || self.skippedMove()) return undefined;
       const block = lesson.steps[step]!.blocks[asks];
       return block?.kind === 'predict' ? { block: asks, prediction: block } : undefined;
     },
@@ -229,7 +229,7 @@ export function playRecording(
         store.setState({ running: true });
         const { from, to } = figureRun() ?? currentStop();
         if (state().isWaiting) makeMove();
-        else if (index >= from && index < to) playOn();
+        else if (state().invitation || (index >= from && index < to)) playOn();
         else autoAdvance();
       }
     },

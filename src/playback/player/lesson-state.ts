@@ -102,14 +102,17 @@ export function restoreLessonState(lessonPlayer: LessonPlayer, state: SavedLesso
     if (state.whatIf) replayWhatIf(lessonPlayer, state.whatIf, state.index);
   }
   if (state.speed !== now.speed) player.setSpeed(state.speed);
-  const isWaiting = state.run === undefined && stop.invitations?.some(({ from }) => from === state.index);
-  if ((state.playing || isWaiting) && state.moving && !state.whatIf) {
+  const awaitsMove =
+    !state.playing && state.run === undefined && stop.invitations?.some(({ from }) => from >= state.index);
+  if ((state.playing || awaitsMove) && state.moving && !state.whatIf) {
     const keepsUp =
-      (isWaiting ? now.index === state.index : now.playing) &&
+      now.playing === state.playing &&
+      (state.playing || now.index === state.index) &&
       now.moving &&
       now.cue === state.cue &&
       Math.abs(player.head.t - state.t) < 5;
     if (!keepsUp) lessonPlayer.resume(state.cue, state.t, state.index, state.run);
+    if (awaitsMove) seekTo(lessonPlayer, state);
   } else {
     if (now.cue !== state.cue || now.moving || now.playing !== state.playing) player.pause();
     store.setState({ stopIndex: state.cue, moving: false, invitation: undefined, isWaiting: false });

@@ -2,6 +2,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
 import { addressOf, type LessonRoute, openLesson } from '../../app/parts/course/open-lesson.ts';
+import { askAt, closeAnswer } from '../../app/parts/explanation/moves.ts';
 import { narratedMoves } from '../../app/parts/stop/narrated-moves.ts';
 import { type Lesson, plainProse } from '../../course/lesson/lesson.ts';
 import { printedSteps } from '../../course/lesson/printed.ts';
@@ -15,7 +16,7 @@ import { numberedRun } from './figure-runs.ts';
 import { createLessonPlayer, type LessonPlayer } from './lesson-player.ts';
 import { restoreLessonState, saveLessonState } from './lesson-state.ts';
 import { createPair } from './pair.ts';
-import { currentStopView } from './stop-view.ts';
+import { currentPosition, currentStopView, previewStop } from './stop-view.ts';
 
 const protocols = await allProtocols();
 
@@ -50,6 +51,7 @@ function mirrored(source: LessonPlayer) {
 
 describe('an invited move', () => {
   const CRASH = 'S1 leads.\n=> elect S1\n=> your move: Crash the cluster’s #1.\n=> crash S1\n=> elect S2';
+  const QUESTION = '```predict\nIs S1 down?\n- [x] Yes := S1 is down\n- [ ] No := S1 is up\n```';
 
   it('is not skipped, and keeps the author’s sentence', async () => {
     const lesson = await play(CRASH);
@@ -75,14 +77,54 @@ describe('an invited move', () => {
   );
 
   it('is offered again after a what-if, which keeps the answer hidden', async () => {
-    const lesson = await play(
-      'Look.\n\n```predict\nIs S1 down?\n- [x] Yes := S1 is down\n- [ ] No := S1 is up\n```\n=> your move\n=> crash S1',
-    );
+    const lesson = await play(`Look.\n\n${QUESTION}\n=> your move\n=> crash S1`);
     lesson.next();
     lesson.player.act({ kind: 'crash', node: 'S2' });
     expect(currentStopView(lesson)).toMatchObject({ isWhatIf: true, question: { state: 'pending' } });
+    expect(previewStop(lesson.lesson, lesson.playback.stops, 0, currentPosition(lesson))).toBe(0);
     lesson.backOnScript();
     expect([lesson.isOnScript(), lesson.store.getState().isWaiting]).toEqual([true, true]);
+  });
+
+  it('is still to come after a pause, also in a second window', async () => {
+    const source = await play(`${CRASH}\n\nIt is gone.`);
+    source.toggle();
+    for (const lesson of [mirrored(source), source]) {
+      expect([currentStopView(lesson).text.length, lesson.player.store.getState().playing]).toEqual([
+        1,
+        false,
+      ]);
+      lesson.next();
+      expect(lesson.store.getState().isWaiting).toBe(true);
+    }
+  });
+
+  it('outlasts a question about an earlier moment, but not a step past it', async () => {
+    const lesson = await play(CRASH);
+    lesson.next();
+    askAt(lesson.player, 2, 'event');
+    closeAnswer(lesson.player);
+    expect(lesson.store.getState().isWaiting).toBe(true);
+    lesson.player.stepEvent(1);
+    expect(lesson.store.getState()).toMatchObject({ moving: false, invitation: undefined });
+  });
+
+  it('is reached again from before its stop', async () => {
+    const lesson = await play('S1 leads.\n=> elect S1\n\nNow.\n=> your move\n=> crash S1');
+    lesson.go(1, true);
+    lesson.player.stepEvent(-1);
+    expect(mirrored(lesson).store.getState()).toEqual(lesson.store.getState());
+    lesson.next();
+    expect(lesson.player.moment().index).toBe(lesson.store.getState().invitation!.from);
+  });
+
+  it('takes no answer to the question that follows it', async () => {
+    const lesson = await play(`${CRASH}\n\n${QUESTION}`);
+    lesson.next();
+    lesson.pick(0);
+    lesson.player.act({ kind: 'crash', node: 'S3' });
+    lesson.pick(0);
+    expect(lesson.store.getState().picks).toEqual({});
   });
 
   it.each([
@@ -150,6 +192,12 @@ it('refuses a what-if whose figure has changed', async () => {
     readRoute(addressOf(before!)) as LessonRoute,
   );
   expect([warning, lessonPlayer.isOnScript()]).toEqual([expect.stringContaining('has changed'), true]);
+});
+
+it('opens the lesson’s own run for the branches of a link that names no other', async () => {
+  const source = await play('Look.\n=> stop\n\n~~~figure\nrun crash S1\n~~~');
+  const route = readRoute(`${addressOf(source)}&also=0.1!0.0.crash.S2`) as LessonRoute;
+  expect(openLesson(...partsOf(source.lesson), route).lessonPlayer.figureRun()?.to).toBeUndefined();
 });
 
 const withSource = (pattern: RegExp) =>

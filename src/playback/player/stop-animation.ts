@@ -7,6 +7,7 @@ import type { LessonPlayer, LessonState } from './lesson-player-types.ts';
 import type { Player } from './player.ts';
 import { reachedAt, type Schedule, schedule } from '../../simulator/timeline/schedule.ts';
 import type { RunLoader } from './run-loader.ts';
+import { isWhatIf } from './what-if.ts';
 
 export const AT_REST = { moving: false, invitation: undefined, isWaiting: false };
 
@@ -91,8 +92,10 @@ export function createStopAnimation(
       animation,
       (isOver) => {
         if (!shown && here.beside) right?.seekIndex(invitation?.beside!.from ?? here.beside.to);
-        if (!isOver) store.setState({ ...AT_REST, running: false });
+        if (!isOver) store.setState({ ...(invitation ? pausedBefore(invitation) : AT_REST), running: false });
         else if (invitation) {
+          // A move that opens its stop has no animation to bring the player there.
+          if (player.moment().index < invitation.from) seekStop(invitation, 'from');
           store.setState({ isWaiting: true });
           onPause(wordCount(lesson, here, here.blocks[0], here.after));
         } else if (!shown && comparisonOf(here)) start(state().stopIndex, true);
@@ -117,7 +120,15 @@ export function createStopAnimation(
     );
   }
 
+  /** A pause or a look back keeps the move on offer, and so its outcome hidden. A what-if or a seek past it does not. */
+  function pausedBefore({ from }: Invitation): Partial<LessonState> {
+    const now = player.store.getState();
+    const invitation = isWhatIf(now) || now.index > from ? undefined : moveAfter(now.index);
+    return invitation ? { invitation, isWaiting: now.index === invitation.from } : AT_REST;
+  }
+
   function skip(): void {
+    if (!player.store.getState().playing) playOn();
     player.finish();
     // The runs of a figure may have followed the stop's own actions.
     player.finish();
@@ -131,10 +142,11 @@ export function createStopAnimation(
     playOn();
   }
 
-  // A seek or a what-if ends the wait for the reader's move.
   player.store.subscribe((now, before) => {
-    if (state().isWaiting && (now.index !== before.index || now.current !== before.current))
-      store.setState(AT_REST);
+    const { invitation } = state();
+    if (!invitation || (now.index === before.index && now.current === before.current)) return;
+    if (!now.playing || isWhatIf(now) || now.index > invitation.from)
+      store.setState(pausedBefore(invitation));
   });
   return { seekStop, start, playOn, scheduleBetween, skip, makeMove, moveAfter, hasNews };
 }

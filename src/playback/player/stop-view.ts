@@ -166,7 +166,7 @@ export function stopView(
     (!isWhatIf &&
       table?.focus === 'argument' &&
       !step.blocks.slice(from, to).some((block) => block.kind === 'do' && block.lines.length > 0));
-  const headline = step.headlines?.[stop.stopNumber - (isMoving && stop.answers.length > 0 ? 1 : 0)];
+  const headline = step.headlines?.[stop.stopNumber - (isUnderWay && stop.answers.length > 0 ? 1 : 0)];
 
   return {
     step,
@@ -185,7 +185,7 @@ export function stopView(
       isLead: i >= from && i < stop.after,
       question: questionAt(i),
     })),
-    notes: isMoving || hasAnswersAhead ? [] : visible.filter(isStudyNote),
+    notes: isUnderWay || hasAnswersAhead ? [] : visible.filter(isStudyNote),
     question,
     hidden: {
       hints,
@@ -218,7 +218,7 @@ export function previewStop(
   reached: StopPosition,
 ): number | undefined {
   if (awaitsAnswer(stopView(lesson, stops, reached)) && step > stops[reached.index]!.step) return undefined;
-  const passed = stops.slice(0, reached.isMoving ? reached.index : reached.index + 1);
+  const passed = stops.slice(0, reached.isMoving || reached.isUnfinished ? reached.index : reached.index + 1);
   const isAnswered = (block: number): boolean =>
     passed.some((stop) => stop.step === step && stop.answers.includes(block));
   const asking = stops.findIndex(
@@ -227,16 +227,18 @@ export function previewStop(
   return asking >= 0 ? asking : stops.findLastIndex((stop) => stop.step === step);
 }
 
-/** What a lesson player shows now. */
-export function currentStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): StopView {
-  const { lesson, playback, store, player } = lessonPlayer;
+export function currentPosition(lessonPlayer: LessonPlayer): StopPosition {
+  const { store, player } = lessonPlayer;
   const { stopIndex, moving } = store.getState();
-  const position = {
+  return {
     index: stopIndex,
     isMoving: moving,
     isWhatIf: isWhatIf(player.store.getState()),
     isUnfinished: lessonPlayer.skippedMove() !== undefined,
     isOwnRun: !lessonPlayer.figureRun(),
   };
-  return stopView(lesson, playback.stops, position, screen);
 }
+
+/** What a lesson player shows now. */
+export const currentStopView = (lessonPlayer: LessonPlayer, screen?: StopScreen): StopView =>
+  stopView(lessonPlayer.lesson, lessonPlayer.playback.stops, currentPosition(lessonPlayer), screen);

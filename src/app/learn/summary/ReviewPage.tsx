@@ -105,7 +105,9 @@ function Question({
   const { stopIndex, moving } = useStore(lessonPlayer.store);
   const [selection, onSelect] = useState<Selection>();
   const step = lesson.steps[0]!;
-  const isOver = stopIndex >= answer && !moving;
+  const view = useStopView(lessonPlayer);
+  const hasSkippedMove = lessonPlayer.skippedMove() !== undefined;
+  const isOver = stopIndex >= answer && !moving && !hasSkippedMove;
   useEffect(() => {
     const stop = keepAnswers(lessonPlayer);
     return () => {
@@ -116,13 +118,13 @@ function Question({
   const next = (): void => {
     onSelect(undefined);
     if (isOver) onNext();
+    else if (hasSkippedMove) lessonPlayer.backOnScript();
     else lessonPlayer.next();
   };
   useShortcuts([
     { keys: ['PageDown', '→', 'Enter', 'Space', 'N'], does: 'Next', run: next },
     ...[1, 2, 3, 4, 5].map((n) => ({ keys: [String(n)], run: () => lessonPlayer.pick(n - 1) })),
   ]);
-  const view = useStopView(lessonPlayer);
   const prose = useRef<HTMLElement>(null);
   useRevealStop(lessonPlayer, prose);
   return (
@@ -143,7 +145,11 @@ function Question({
           </div>
           <nav className="lesson-nav" aria-label="Steps">
             <Button variant="primary" onClick={next}>
-              {isOver && number === count ? 'Finish' : nextLabel(lessonPlayer)}
+              {hasSkippedMove
+                ? 'End what-if'
+                : isOver && number === count
+                  ? 'Finish'
+                  : nextLabel(lessonPlayer)}
             </Button>
           </nav>
           <StopAnnouncer lessonPlayer={lessonPlayer} />

@@ -66,7 +66,7 @@ export function openLesson(
   if (run !== undefined && route.run !== runName(lessonPlayer, run))
     return { lessonPlayer, warning: whatIfWarning('the figure in which it began has changed') };
   // A what-if or a question that names no run is about the lesson's own.
-  if (run !== undefined || route.userActions || route.why) lessonPlayer.showRun(run);
+  if (run !== undefined || route.userActions || route.why || route.also) lessonPlayer.showRun(run);
   if (route.userActions && route.from !== undefined) {
     try {
       const { branch } = lessonPlayer.player.run();

@@ -58,8 +58,10 @@ export function ShareDialog({ player, beside, titles, lesson, onClose }: ShareDi
   useEffect(() => {
     if (own !== undefined) sheet.current?.querySelector('button')?.focus();
   }, [own]);
-  // A side-by-side link holds only the visible pair of branches.
-  const [others] = useState(() => (beside ? '' : writeBranches(player, lesson !== undefined)));
+  // A side-by-side link holds only the visible pair of branches, and a figure's runs are side by side too.
+  const [others] = useState(() =>
+    beside || lesson?.figureRun() ? '' : writeBranches(player, lesson !== undefined),
+  );
   const [isCodeLarge, setCodeLarge] = useState(false);
   const name = nameOf(hash);
   const view = lesson ? liveStopView(lesson) : { player, beside, titles };

@@ -2,7 +2,7 @@
 import { type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
-import { previewStop } from '../../../playback/player/stop-view.ts';
+import { currentPosition, previewStop } from '../../../playback/player/stop-view.ts';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import { stillSize } from '../workbench/Still.tsx';
 import { HiddenPicture } from './HiddenPicture.tsx';
@@ -20,11 +20,11 @@ export function Overview({
   readonly onClose: () => void;
 }): ReactElement {
   const [wanted, setWanted] = useState('');
-  const { stopIndex, moving } = useStore(lessonPlayer.store);
+  const { stopIndex } = useStore(lessonPlayer.store);
   const here = lessonPlayer.playback.stops[stopIndex]!.step;
   const { lesson, playback, protocol } = lessonPlayer;
   const pictureOf = (step: number): ReactElement => {
-    const index = previewStop(lesson, playback.stops, step, { index: stopIndex, isMoving: moving });
+    const index = previewStop(lesson, playback.stops, step, currentPosition(lessonPlayer));
     return index === undefined ? (
       <HiddenPicture {...stillSize(PICTURE)} />
     ) : (
