@@ -1,5 +1,6 @@
 /** Every kind of invited move, by mouse, touch and keyboard, leads to the same state as Next. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { faultsOf } from './checks.ts';
 import { dragFinger, dragMouse, type Spot } from './drag.ts';
 import { openLesson, settled, stayInWindow, test } from './helpers.ts';
 
@@ -95,6 +96,8 @@ for (const [input, { options, press, cut }] of Object.entries(INPUTS))
         await settled(page);
         const byNext = await stateAfter(page, () => page.keyboard.press('PageDown'));
         const byHand = await stateAfter(page, async () => {
+          if (input === 'mouse')
+            expect(await faultsOf(page, { within: '.your-move, .figure-main' })).toEqual([]);
           await (kind === 'partition' ? cut(page) : press(page.locator('.figure-main [data-invited]')));
           if (kind === 'lie') await press(page.locator('.invited-choice'));
         });

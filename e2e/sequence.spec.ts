@@ -42,6 +42,7 @@ test('a question hides what would answer it, and the answer moves nothing', asyn
 
 test('a click on a name or an arrow opens its menu', async ({ open: page }) => {
   await openLesson(page, 'paxos-four-phases/howdy');
+  await choose(page);
   const arrow = diagram(page).getByRole('button', { name: /^P1 to A3: Prepare/ });
   await arrow.click();
   await page.getByRole('dialog').getByRole('button', { name: /^Drop/ }).click();
@@ -59,6 +60,7 @@ test('a click on a name or an arrow opens its menu', async ({ open: page }) => {
 
 test('the keyboard reaches names, earlier messages and messages in flight', async ({ open: page }) => {
   await openLesson(page, 'paxos-four-phases/howdy?stop=promises');
+  await choose(page);
   await name(page, 'P1').focus();
   await page.keyboard.press('ArrowDown');
   await expect(name(page, 'A1')).toBeFocused();

@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
 import { addressOf, type LessonRoute, openLesson } from '../../app/parts/course/open-lesson.ts';
 import { askAt, closeAnswer } from '../../app/parts/explanation/moves.ts';
+import { liveStopView } from '../../app/parts/stop/live-stop-view.ts';
 import { narratedMoves } from '../../app/parts/stop/narrated-moves.ts';
 import { type Lesson, plainProse } from '../../course/lesson/lesson.ts';
 import { printedSteps } from '../../course/lesson/printed.ts';
@@ -179,6 +180,22 @@ it('plays the runs of a figure, and puts a table of words beside them', async ()
     table: { form: 'words' },
   });
   expect(currentStopView(lesson, { isPrinted: true })).toMatchObject({ focus: 'argument', table: undefined });
+});
+
+it('gives the whole figure to a table that asks for it', async () => {
+  const lesson = await play('Suppose.\n\n```figure focus=table\n| a | b |\n| c | d |\n```');
+  expect(currentStopView(lesson)).toMatchObject({ focus: 'argument', table: undefined });
+});
+
+it('counts the members of a set from the run', async () => {
+  const lines = 'count S1 S4 S5 store X=1 "new"\nquorum S1 S2 S3 store X=1';
+  const lesson = await play(
+    `Go.\n=> partition S1 S2 S3 | S4 S5\n=> elect S1\n=> write X=1 to S1\n=> settle\n\n~~~figure\n${lines}\n~~~`,
+  );
+  expect(liveStopView(lesson).marks.subject!.quorums.map(({ label }) => label)).toEqual([
+    'new: 1 of 3',
+    '3 of 5',
+  ]);
 });
 
 it('refuses a what-if whose figure has changed', async () => {

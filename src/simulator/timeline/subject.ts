@@ -7,7 +7,11 @@ import type { Stretch } from './schedule.ts';
 /** A part of a picture, with the author's words for it. */
 export type Labeled<T> = T & { readonly label?: string | undefined };
 
-export type NamedQuorum = Labeled<{ readonly members: readonly NodeId[] }>;
+export type NamedQuorum = Labeled<{
+  readonly members: readonly NodeId[];
+  /** Only some of them have done what is counted. */
+  readonly isPartial?: boolean;
+}>;
 
 export interface Subject {
   /** The moment at which the picture rests. Labels describe that moment, and appear only there. */

@@ -94,7 +94,7 @@ function OneRun({ run, onShow, ...picture }: OneRunProps): ReactElement {
           <MainPicture {...picture} {...(!isShown && following)} excerpt={lanes} of={run.title} />
         </MarksContext>
       </div>
-      <p className="compared-outcome" aria-live="polite">
+      <p className="compared-outcome" aria-live="polite" data-awaited={run.outcomes.length > 0 || undefined}>
         {isOver && !hidesHints && run.outcomes.join(', ')}
       </p>
     </div>

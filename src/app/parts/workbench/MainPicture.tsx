@@ -59,10 +59,10 @@ export function MainPicture({
   const formed = useQuorums(player);
   const named = useMemo(
     () =>
-      subject?.quorums.map(({ members, label = 'quorum' }): Quorum => ({
+      subject?.quorums.map(({ members, label = 'quorum', isPartial }): Quorum => ({
         members,
         says: label,
-        decides: true,
+        decides: !isPartial,
         tone: 'accent',
       })),
     [subject],

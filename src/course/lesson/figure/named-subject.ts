@@ -103,7 +103,11 @@ function namedSet(line: FigureLine, members: readonly NodeId[], scene: Scene): N
     const kinds = members.map((id) => nodeOf(scene.world, id).kind);
     const all = kind === 'count' ? members : scene.world.nodes.filter((node) => kinds.includes(node.kind));
     const words = kind === 'count' && label?.includes('{}') === false ? `${label}: {}` : (label ?? '{}');
-    return { members, label: words.replace('{}', `${done.length} of ${all.length}`) };
+    return {
+      members,
+      label: words.replace('{}', `${done.length} of ${all.length}`),
+      ...(outsider && { isPartial: true }),
+    };
   }
   const lack = isSent
     ? `has not sent ${args.word as string} to ${args.node as string}`

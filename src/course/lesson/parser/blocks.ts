@@ -1,5 +1,6 @@
 /** The fenced blocks: do, check, predict, given, figure, and the task of a lesson. */
 import type { Code } from 'mdast';
+import { isTableRow } from '../figure/table.ts';
 import { readAttributes } from './attributes.ts';
 import type { ParseContext } from './context.ts';
 import { idField } from './explicit-id.ts';
@@ -52,7 +53,13 @@ export function readFence(kind: FenceKind, code: Code, context: ParseContext): B
     case 'check':
       return { kind, line, claims: lines.map(cleanScript).filter(({ text }) => text !== '') };
     case 'figure':
-      return figureBlock(line, lines, focusField(named.focus, line, report).focus);
+      return figureBlock(
+        line,
+        lines,
+        named.focus?.value.toLowerCase() === 'table' && lines.some(isTableRow)
+          ? 'argument'
+          : focusField(named.focus, line, report).focus,
+      );
     case 'given':
       return {
         kind,

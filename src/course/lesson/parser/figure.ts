@@ -47,7 +47,7 @@ export function figureBlock(
       .join(' '),
   );
   const focus = named ?? pictureFor(lines);
-  const form = formOf(lines);
+  const form = named === 'argument' ? undefined : formOf(lines);
   return {
     kind: 'figure',
     line,
