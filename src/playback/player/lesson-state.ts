@@ -136,9 +136,9 @@ export function restoreLessonState(lessonPlayer: LessonPlayer, state: SavedLesso
 }
 
 /** Seeks to a moment, and then to the exact time. */
-function seekTo({ player }: LessonPlayer, { index, t }: SavedLessonState): void {
-  // The other window may have simulated further.
-  while (latest(player.run()).index < index && tick(player.run()));
+function seekTo({ player }: LessonPlayer, { index, t, run, whatIf }: SavedLessonState): void {
+  // The other window may have simulated further, but a figure's run has its end.
+  if (run === undefined || whatIf) while (latest(player.run()).index < index && tick(player.run()));
   player.seekIndex(index);
   if (player.head.t !== t) player.seek(t);
 }

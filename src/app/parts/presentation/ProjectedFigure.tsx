@@ -27,7 +27,7 @@ interface ProjectedFigureProps {
 export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
   const { lessonPlayer, view, selection, onSelect } = props;
   const { player, beside, focus = 'network' } = view;
-  const { moment } = usePlayer(player);
+  const { moment, playing } = usePlayer(player);
   const other = usePlayer(beside ?? player).moment;
   const isWide = hasWidePair(lessonPlayer);
   // There is room for one panel or for the timeline, whichever the step names first.
@@ -57,7 +57,11 @@ export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
   const titles = beside && ([withViolation(player, left), withViolation(beside, right)] as const);
   // A table of words takes half of the width. Only one network fits into the other half.
   const isTableAlone =
-    table && (beside !== undefined || focus !== 'network' || argumentOf(view) !== undefined);
+    table &&
+    (beside !== undefined ||
+      player.protocol.viewModel.scenery === 'valency' ||
+      focus !== 'network' ||
+      argumentOf(view) !== undefined);
   const halves = table
     ? isTableAlone
       ? ''
@@ -68,7 +72,7 @@ export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
   return (
     <div
       className="presentation-figure"
-      aria-busy={view.isMoving && !view.move?.isWaiting}
+      aria-busy={view.isMoving && playing}
       data-left-violated={violationsOf(player, moment).length > 0 || undefined}
       data-right-violated={violationsOf(beside ?? player, other).length > 0 || undefined}
       data-asking={view.hidden.hints || undefined}

@@ -1,4 +1,5 @@
 /** What a screen reader says at a stop. It comes from the stop's view, and so hides what the screen hides. */
+import { readTable } from '../../../course/lesson/figure/table.ts';
 import {
   isCorrectAnswer,
   isPoll,
@@ -35,7 +36,7 @@ function spokenQuestion({ prediction, state }: StopQuestion, picked: readonly nu
 
 /** The stop's lines in reading order. `caption` stands in for its text, as a headline or a slide does. */
 export function spokenStop(
-  { revealed, text }: StopView,
+  { revealed, text, table }: StopView,
   picks: Readonly<Record<string, readonly number[]>>,
   caption?: string,
 ): readonly string[] {
@@ -46,6 +47,9 @@ export function spokenStop(
   return [
     ...questionsThatAre('answered'),
     ...(caption === undefined ? text.map(({ prose }) => plainProse(prose)) : [caption]),
+    ...(table
+      ? readTable(table.lines).rows.map((row) => `${row.flatMap((cell) => cell.text || []).join(', ')}.`)
+      : []),
     ...questionsThatAre('open'),
   ].filter((line) => line !== '');
 }

@@ -114,7 +114,8 @@ export function ComparedRuns({ comparison, runChoice, ...picture }: ComparedRuns
   const runs = runsBeside(comparison, shown);
   const setting = Math.floor(shown / runs.length);
   const value = slider?.values[setting];
-  const isSequence = picture.main === 'sequence';
+  // The tree of states draws all runs at once, and no messages.
+  const isSequence = picture.main === 'sequence' || runs[0]!.protocol.viewModel.scenery === 'valency';
   const lanes = useMemo(() => [...new Set(runs.flatMap(lanesOf))], [runs]);
   const duration = Math.max(...runs.map(durationOf));
   const root = useRef<HTMLDivElement>(null);
@@ -145,6 +146,7 @@ export function ComparedRuns({ comparison, runChoice, ...picture }: ComparedRuns
               key={i}
               {...picture}
               {...{ run, duration }}
+              main={isSequence ? 'sequence' : picture.main}
               excerpt={lanes}
               compact={runs.length > 1}
               onShow={runChoice && (() => onShow(setting * runs.length + i))}

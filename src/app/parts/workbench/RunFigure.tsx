@@ -198,7 +198,7 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
         ) : (
           <MainPicture {...picture} />
         )}
-        {!canSwitch && main === 'network' && viewpointMenu}
+        {!canSwitch && !comparison && main === 'network' && viewpointMenu}
         <Sentence
           player={player}
           viewpoint={through}

@@ -16,7 +16,7 @@ export interface ScriptMatcher {
 export const DIRECTIVE = /^(montage|reveal|stop)$/i;
 
 /** Hands the next action to the reader, perhaps with a sentence. */
-export const YOUR_MOVE = /^your\s+move(?:\s*:|\s|$)/i;
+export const YOUR_MOVE = /^your\s+move\s*(?:[:.!]|(?=["“„«])|$)/i;
 
 /** Matching backtracks, so longer text is taken for prose without trying. */
 const MAX_LENGTH = 200;
