@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import type { PartMove } from '../../shared/arrows/arrangement.ts';
 import { memoByShape } from '../../shared/drawing/memo.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
-import { outlinesInKey, type SetOutlinesScene } from './set-outlines.ts';
+import { outlinesInKey, type SetOutlinesScene, hasFullKey } from './set-outlines.ts';
 import type { NetworkLayout } from './layout.ts';
 import './set-outlines.css';
 
@@ -72,7 +72,7 @@ function SetOutlinesView({ scene, layout, keyPlace }: Props): ReactElement {
           {keyPlace && (
             <ul
               style={keyPlace}
-              className={layout.wide ? 'set-outline-key' : 'set-outline-key set-outline-key-narrow'}
+              className={hasFullKey(layout) ? 'set-outline-key' : 'set-outline-key set-outline-key-narrow'}
               aria-label="Members"
             >
               {outlinesInKey(scene, layout).map(({ key, kind, name, needed }) => (

@@ -102,6 +102,9 @@ export const outlinesInKey = (
   { small }: NetworkLayout,
 ): readonly SetOutlineShape[] => setOutlines.filter(({ kind }) => !small || kind !== 'other');
 
+/** With its details, the key would take a third of a lower figure. */
+export const hasFullKey = ({ wide, height }: NetworkLayout): boolean => wide && height >= 290;
+
 /** The room that the nodes' labels and the key take. */
 export function setOutlineParts(
   scene: SetOutlinesScene,
@@ -117,9 +120,9 @@ export function setOutlineParts(
     );
   const items = [
     ...outlinesInKey(scene, layout).map(({ name, needed }) =>
-      item(wide ? `${name}: ${needed}` : name, SAMPLE),
+      item(hasFullKey(layout) ? `${name}: ${needed}` : name, SAMPLE),
     ),
-    ...(wide ? scene.words : []).map((words) => item(words, 0)),
+    ...(hasFullKey(layout) ? scene.words : []).map((words) => item(words, 0)),
   ];
   const width = Math.ceil(Math.max(0, ...items.map((one) => one.width))) + 2;
   const height = items.reduce((sum, { lines }) => sum + 1.3 * smallest * lines, 0);
