@@ -251,9 +251,9 @@ export function ticketOfficeScene(
     ),
     unequal: cabinet && {
       x: width / 2,
-      y: cabinet.y + 2.6 * fontSize,
+      y: cabinet.y + 3.6 * fontSize,
       width: 1.6 * fontSize,
-      height: 1.6 * fontSize,
+      height: 3 * fontSize,
     },
   };
 }
