@@ -108,6 +108,11 @@ it('draws the ticket machines with the seats that they have sold', () =>
     const { world } = props.moment;
     await show(<TicketOfficeView {...figureProps(props)} />);
     agree('nodes', nodesIn('.ticket-office'), world.setup.cluster.ids.toSorted());
+    agree(
+      'partition',
+      attributes('.partition-line', 'class'),
+      world.cuts.some(Boolean) ? ['partition-line'] : [],
+    );
     agree('crashes', nodesIn('.ticket-office-down'), crashedIn(world).sort());
     expect(texts('.ticket-office-machine > span').map((status) => status === 'down')).toEqual(
       all('.ticket-office-machine').map((machine) => machine.matches('.ticket-office-down')),

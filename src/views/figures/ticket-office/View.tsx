@@ -15,7 +15,7 @@ import { useMarks } from '../../shared/subject/marks.ts';
 import { Guest } from './Guest.tsx';
 import { linksOf, messagesOf } from './links.ts';
 import { Machine } from './Machine.tsx';
-import { theaterParts } from './parts.ts';
+import { placedNodes, theaterParts } from './parts.ts';
 import { ticketOfficeScene } from './scene.ts';
 import { unusedMachines } from './unused.ts';
 import '../../shared/drawing/faces.css';
@@ -43,6 +43,7 @@ export function TicketOfficeView(props: NetworkProps): ReactElement {
     () => scene && messagesOf(scene, moment, viewModel, marks),
     [scene, moment, viewModel, marks],
   );
+  const placed = useMemo(() => scene && placedNodes(scene), [scene]);
   const isCut = world.cuts.some((bits) => bits !== 0);
   const partsOf = useCallback<PartsOf>(() => scene && theaterParts(scene, isCut), [scene, isCut]);
   const { resting, moves } = useArrangement(root, partsOf, annotations, playhead);
@@ -136,6 +137,7 @@ export function TicketOfficeView(props: NetworkProps): ReactElement {
             {...props}
             root={root}
             layout={scene}
+            placed={placed}
             healStyle={moves.heal}
             onPress={(at: Point) => onSelect(linkAt(links, at))}
           />

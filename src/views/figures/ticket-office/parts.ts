@@ -1,5 +1,6 @@
 /** The room that the theater's parts take, which labels keep free. Lengths are in px. */
 import type { PartFootprints } from '../../shared/arrows/arrangement.ts';
+import type { PlacedNodes } from '../../shared/partition/Partition.tsx';
 import type { TicketOfficeScene } from './scene.ts';
 
 const HEAL = { key: 'heal', width: 64, height: 34, style: {} };
@@ -20,4 +21,16 @@ export function theaterParts({ layout, people, unequal }: TicketOfficeScene, isC
       ...(isCut ? [{ ...HEAL, x: width / 2, y: height * 0.65 }] : []),
     ],
   };
+}
+
+/** What a partition line passes between. */
+export function placedNodes({ layout, people }: TicketOfficeScene): PlacedNodes {
+  const boxes = [
+    ...[...layout.machines].map(([id, { cabinet }]) => ({ id, box: cabinet })),
+    ...people.flatMap(({ id, box }) => (id === undefined ? [] : { id, box })),
+  ];
+  const places = new Map(
+    boxes.map(({ id, box }) => [id, { at: box, radius: Math.min(box.width, box.height) / 2 }]),
+  );
+  return { width: layout.width, height: layout.height, places };
 }

@@ -20,29 +20,33 @@ import { HealButton } from './HealButton.tsx';
 import { useMarks } from '../subject/marks.ts';
 import { PartitionLines } from './PartitionLines.tsx';
 
+export type PlacedNodes = Pick<PartitionedFigure, 'width' | 'height' | 'places'>;
+
 interface Props extends Pick<NetworkProps, 'moment' | 'onAct' | 'onPartition' | 'compact'> {
   /** The figure, which must already be on the page. */
   readonly root: RefObject<HTMLElement | null>;
   /** It must change its identity when the nodes move. */
   readonly layout: object;
+  /** Without this the nodes are measured, which a static page cannot do. */
+  readonly placed?: PlacedNodes | undefined;
   /** The viewpoint cannot know of a partition. */
   readonly isHidden?: boolean;
   readonly healStyle?: CSSProperties | undefined;
   readonly onPress?: (at: Point) => void;
 }
 
-function figureIn(root: HTMLElement): PartitionedFigure {
-  const places = nodePlacesIn(root);
+function figureOf({ width, height, places }: PlacedNodes): PartitionedFigure {
   const center = centroid([...places.values()].map(({ at }) => at));
   const angle = (id: NodeId): number =>
     Math.atan2(places.get(id)!.at.y - center.y, places.get(id)!.at.x - center.x);
   const ring = [...places.keys()].sort((a, b) => angle(a) - angle(b));
-  return { width: root.offsetWidth, height: root.offsetHeight, places, ring, center };
+  return { width, height, places, ring, center };
 }
 
 export function Partition({
   root,
   layout,
+  placed,
   moment: { world },
   isHidden,
   healStyle,
@@ -56,16 +60,14 @@ export function Partition({
   const groups = isCut ? JSON.stringify(groupsOfRing(world, world.setup.cluster.ids)) : undefined;
   const { invited } = useMarks();
   const hasLines = isCut || invited?.groups !== undefined;
-  const [figure, setFigure] = useState<PartitionedFigure>();
+  const [measured, setMeasured] = useState<PlacedNodes>();
   useLayoutEffect(() => {
     const element = root.current;
-    if (!element || !layout || !hasLines) return;
-    const measure = (): void => setFigure(figureIn(element));
-    measure();
-    // In the theater, people walk to their seats.
-    element.addEventListener('transitionend', measure);
-    return () => element.removeEventListener('transitionend', measure);
-  }, [root, layout, hasLines]);
+    if (!element || !layout || !hasLines || placed) return;
+    setMeasured({ width: element.offsetWidth, height: element.offsetHeight, places: nodePlacesIn(element) });
+  }, [root, layout, hasLines, placed]);
+  const nodes = placed ?? measured;
+  const figure = useMemo(() => nodes && figureOf(nodes), [nodes]);
   const partitionLines = useMemo(
     () => (figure && groups ? straightestLines(JSON.parse(groups) as NodeId[][], figure) : []),
     [figure, groups],
