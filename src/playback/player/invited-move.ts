@@ -1,5 +1,5 @@
 /** What an invited move acts on, and whether the reader has made it. */
-import type { Invitation, Move } from '../../course/lesson/playback/invitation.ts';
+import type { Invitation, ScriptedMove } from '../../course/lesson/playback/invitation.ts';
 import type { Action, Link } from '../../engine/action.ts';
 import { sameContent } from '../../engine/fingerprint.ts';
 import { groupsOf } from '../../engine/groups.ts';
@@ -11,7 +11,8 @@ const joins = (links: readonly Link[], a: NodeId, b: NodeId): boolean =>
   a !== b && links.some((link) => link.includes(a) && link.includes(b));
 
 /** A traitor has many lies, so pressing it opens its menu instead of making the move. */
-export const isLie = ({ kind }: Move): boolean => kind === 'turn' || kind === 'tamper' || kind === 'forge';
+export const isLie = ({ kind }: ScriptedMove): boolean =>
+  kind === 'turn' || kind === 'tamper' || kind === 'forge';
 
 export function targetOf({ moves }: Invitation): MoveTarget {
   const links = moves.flatMap((move) => (move.kind === 'cut' ? move.links : []));
@@ -24,7 +25,7 @@ export function targetOf({ moves }: Invitation): MoveTarget {
 }
 
 /** The move that acts on what the reader has pressed. */
-export const moveOn = ({ moves }: Invitation, pressed: Selection): Move | undefined =>
+export const moveOn = ({ moves }: Invitation, pressed: Selection): ScriptedMove | undefined =>
   moves.find((move) =>
     pressed.kind === 'link'
       ? 'links' in move && move.links?.every((link) => joins([link], pressed.from, pressed.to))

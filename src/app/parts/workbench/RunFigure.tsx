@@ -9,7 +9,7 @@ import type { Player } from '../../../playback/player/player.ts';
 import { receivedOf } from '../../../views/panels/received/table-cache.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { MainPicture, press } from './MainPicture.tsx';
-import { Stage } from '../../../views/shared/motion/Stage.tsx';
+import { GlideStage } from '../../../views/shared/motion/GlideStage.tsx';
 import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer } from './hooks.ts';
 import {
@@ -173,7 +173,7 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
           {showProperties && <PropertyStatus player={player} compact={1} />}
         </header>
       )}
-      <Stage
+      <GlideStage
         picture={[main, shownArgument?.kind, comparison && runsBeside(comparison, 0).length, compact].join()}
         className="figure-main"
         data-hinted={Boolean(hint) || undefined}
@@ -206,7 +206,7 @@ function MarkedFigure(props: RunFigureProps): ReactElement {
           waitsForPause={props.narratesWhenPaused}
         />
         {Boolean(hint) && <div className="figure-hint aside">{hint}</div>}
-      </Stage>
+      </GlideStage>
       {/* The runs of a figure need all the room, and on a projector so do the sequence diagram and the tables. */}
       {!comparison && (main === 'network' || !isPresented) && (
         <Panels

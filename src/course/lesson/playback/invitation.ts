@@ -17,7 +17,7 @@ const MOVES = [
   'forge',
 ] as const;
 
-export type Move = Extract<Action, { readonly kind: (typeof MOVES)[number] }>;
+export type ScriptedMove = Extract<Action, { readonly kind: (typeof MOVES)[number] }>;
 
 /** The animation of a stop waits at moment `from`, and the reader's move takes it to `to`. */
 export interface Invitation {
@@ -26,7 +26,7 @@ export interface Invitation {
   /** The same in the second run. */
   readonly beside?: { readonly from: number; readonly to: number };
   /** They are of one kind, and any of them stands for all, as in `drop all`. */
-  readonly moves: readonly Move[];
+  readonly moves: readonly ScriptedMove[];
   /** The author's words; empty for the default. */
   readonly sentence: string;
 }
@@ -40,5 +40,5 @@ export function openingMove(moments: readonly Moment[]): Pick<Invitation, 'to' |
   const kind = MOVES.find((one) => one === own[0]?.action?.kind);
   const end = own.findIndex(({ action, by }, i) => (i > 0 && by !== 'user') || action!.kind !== kind);
   const made = end < 0 ? own : own.slice(0, end);
-  return made[0] && { to: made.at(-1)!.index, moves: made.map(({ action }) => action as Move) };
+  return made[0] && { to: made.at(-1)!.index, moves: made.map(({ action }) => action as ScriptedMove) };
 }

@@ -9,7 +9,7 @@ import type { NodeId } from '../../../engine/world.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
 import { hueOf } from '../../shared/drawing/epoch.ts';
 import { NodeToken, tokenEmphasis } from '../../shared/node/NodeToken.tsx';
-import { blankToken, type Token, type TokenBox, tokenBox, tokenOf } from '../../shared/node/token.ts';
+import { blankToken, type TokenLook, type TokenBox, tokenBox, tokenOf } from '../../shared/node/token.ts';
 import { groupsOfRing } from '../../shared/partition/cuts.ts';
 import { type PartitionInput, RowPartition } from '../../shared/partition/RowPartition.tsx';
 import { type OverlapScene, runOverlap, worstOverlap } from './overlap-scene.ts';
@@ -67,7 +67,7 @@ function LiveNodes({ run, root, nodes, edges, span }: LiveNodesProps): ReactElem
 }
 
 /** A supposed node has no epoch, so it takes the color of its quorum. */
-const supposedToken = ({ id, part }: OverlapScene['nodes'][number]): Token => ({
+const supposedToken = ({ id, part }: OverlapScene['nodes'][number]): TokenLook => ({
   ...blankToken(id),
   ...((part === 'first' || part === 'second') && { hue: hueOf(part === 'first' ? 1 : 2), isPlain: false }),
   ...(part === 'faulty' && { mark: 'mask' }),

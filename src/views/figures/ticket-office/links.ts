@@ -13,7 +13,7 @@ import { clamp } from '../../ui/clamp.ts';
 import type { MachinePlace } from './layout.ts';
 import type { TicketOfficeScene } from './scene.ts';
 
-export interface LinkShape {
+export interface TheaterLink {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly line: readonly Point[];
@@ -73,7 +73,7 @@ export function linksOf(
   world: World,
   viewModel: ViewModel,
   ids: readonly NodeId[],
-): readonly LinkShape[] {
+): readonly TheaterLink[] {
   const groups = groupsOfRing(world, ids);
   const isConnected = viewModel.isConnected?.(world) ?? true;
   return ids.flatMap((from, i) =>

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { hueStyle } from '../drawing/epoch.ts';
 import { pathThrough } from '../drawing/geometry.ts';
 import { lengthOf, poseAt, subpath } from '../drawing/path.ts';
-import type { Label } from './labels.ts';
+import type { PlacedLabel } from './labels.ts';
 import type { Annotations, ArrowTrail } from './annotations.ts';
 import { arrowhead, cross } from './arrow-paths.ts';
 
@@ -37,7 +37,7 @@ export function Trails({
   trails,
   notes,
   labels,
-}: Annotations & { readonly labels: readonly Label[] }): ReactElement | null {
+}: Annotations & { readonly labels: readonly PlacedLabel[] }): ReactElement | null {
   if (trails.length + notes.length === 0) return null;
   const says = [
     ...trails.filter(({ state }) => state !== 'in flight').map((trail) => trail.says),

@@ -4,7 +4,7 @@ import type { Point } from '../drawing/geometry.ts';
 import type { Size } from '../drawing/size.ts';
 import type { Marks } from '../subject/marks.ts';
 import type { Annotations, ArrowTrail } from './annotations.ts';
-import { type Label, labelsOf } from './labels.ts';
+import { type PlacedLabel, labelsOf } from './labels.ts';
 import { type Footprint, overlaps, place } from './placement.ts';
 import { clearOfTexts, endedFootprints, footprintsOf, type RestingArrow, restingArrows } from './resting.ts';
 
@@ -45,7 +45,7 @@ export interface RestingFigure {
   /** By message id. */
   readonly arrows: ReadonlyMap<number, RestingArrow>;
   readonly trails: readonly ArrowTrail[];
-  readonly labels: readonly Label[];
+  readonly labels: readonly PlacedLabel[];
 }
 
 /** A part moves this many px before it tries its next center. */

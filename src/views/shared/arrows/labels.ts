@@ -7,10 +7,10 @@ import type { Marks } from '../subject/marks.ts';
 import type { Annotations, ArrowTrail } from './annotations.ts';
 import { type ArrowShape, FEW, wordings } from './arrow-shape.ts';
 import { onPaths } from './on-path.ts';
-import { type Attempt, type Footprint, place, type Room } from './placement.ts';
+import { type PlacementAttempt, type Footprint, place, type Room } from './placement.ts';
 import { endedFootprints, footprintsOf, type RestingArrow, rightOf, trailFootprints } from './resting.ts';
 
-export interface Label extends Footprint {
+export interface PlacedLabel extends Footprint {
   /** That of its message, or of a note's node. */
   readonly id: number | string;
   readonly text: string;
@@ -39,7 +39,7 @@ function besideArrow(
   { at, heading }: RestingArrow,
   text: string,
   em: number,
-): readonly Label[] {
+): readonly PlacedLabel[] {
   const [width, height] = [Math.ceil(textWidth(text, 'mono', em)) + 12, Math.ceil(em) + 6];
   const away =
     CLEARANCE[isInvited ? 'invited' : 'plain'] +
@@ -57,18 +57,18 @@ export function labelsOf(
   marks: Marks,
   room: Room,
   em: number,
-): readonly Label[] {
+): readonly PlacedLabel[] {
   const { frame } = room;
   for (const { id, isInvited } of arrows)
     if (isInvited) room.taken.push(...footprintsOf(resting.get(id)!).map((box) => ({ ...box, ...HALO })));
-  const labels: Label[] = [];
-  const add = (attempts: readonly Attempt<Label>[]): Label | undefined => {
+  const labels: PlacedLabel[] = [];
+  const add = (attempts: readonly PlacementAttempt<PlacedLabel>[]): PlacedLabel | undefined => {
     const label = place(room, attempts);
     if (label) labels.push(label);
     return label;
   };
-  const isBare = ({ id }: Pick<Label, 'id'>): boolean => labels.every((label) => label.id !== id);
-  const repeats: Attempt<Label>[] = [];
+  const isBare = ({ id }: Pick<PlacedLabel, 'id'>): boolean => labels.every((label) => label.id !== id);
+  const repeats: PlacementAttempt<PlacedLabel>[] = [];
   const [lines, endedLines] = [trailFootprints(trails), endedFootprints(trails)];
 
   const beside = (
@@ -76,7 +76,7 @@ export function labelsOf(
     text: string,
     reach: number,
     avoided: readonly Footprint[] = [],
-  ): Attempt<Label> => ({
+  ): PlacementAttempt<PlacedLabel> => ({
     candidates: besideArrow(arrow, resting.get(arrow.id)!, text, em),
     reach,
     avoided,
@@ -85,7 +85,7 @@ export function labelsOf(
   for (const group of wordings(arrows, marks).toSorted((a, b) => a.length - b.length)) {
     const { label, glyph, shape, isWorded } = group[0]!;
     // A message in flight can be pressed, so its whole label matters more than a clear view of the trails.
-    const near = (text: string): readonly Attempt<Label>[] =>
+    const near = (text: string): readonly PlacementAttempt<PlacedLabel>[] =>
       [endedLines, []].flatMap((avoided) =>
         [BESIDE, REACH.arrow].flatMap((reach) => group.map((one) => beside(one, text, reach, avoided))),
       );
@@ -104,13 +104,17 @@ export function labelsOf(
   }
 
   const fontSize = em + (frame.width >= ROOMY.width && frame.height >= ROOMY.height ? GROWTH : 0);
-  const sized = (text: string): Pick<Label, 'text' | 'fontSize' | 'width' | 'height'> => ({
+  const sized = (text: string): Pick<PlacedLabel, 'text' | 'fontSize' | 'width' | 'height'> => ({
     text,
     fontSize,
     width: Math.ceil(textWidth(text, 'sans-measured', fontSize)) + 12,
     height: Math.ceil(fontSize) + 8,
   });
-  const along = (group: readonly ArrowTrail[], text: string, mayCover: boolean): Attempt<Label> => {
+  const along = (
+    group: readonly ArrowTrail[],
+    text: string,
+    mayCover: boolean,
+  ): PlacementAttempt<PlacedLabel> => {
     const others = trails.filter((trail) => !group.includes(trail)).map(({ path }) => path);
     const { candidates, penalty } = onPaths(
       group.map(({ id, hue, path }) => ({ id, hue, path, ...sized(text) })),
@@ -119,7 +123,7 @@ export function labelsOf(
     );
     return { candidates, penalty: mayCover ? penalty : (box) => (penalty(box) > 0 ? Infinity : 0) };
   };
-  const aside = (group: readonly ArrowTrail[], text: string): Attempt<Label> => ({
+  const aside = (group: readonly ArrowTrail[], text: string): PlacementAttempt<PlacedLabel> => ({
     candidates: group.map(({ id, hue, path }) => {
       const { at } = poseAt(path, lengthOf(path) / 2);
       return { id, hue, anchor: at, ...at, ...sized(text) };

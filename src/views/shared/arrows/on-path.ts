@@ -3,7 +3,7 @@ import { clamp } from '../../ui/clamp.ts';
 import type { Point } from '../drawing/geometry.ts';
 import { lengthOf, poseAt } from '../drawing/path.ts';
 import type { Size } from '../drawing/size.ts';
-import { type Attempt, type Candidate, type Footprint, overlaps } from './placement.ts';
+import { type PlacementAttempt, type Candidate, type Footprint, overlaps } from './placement.ts';
 
 type Path = readonly Point[];
 
@@ -65,7 +65,7 @@ export function onPaths<L extends PathLabel>(
   labels: readonly L[],
   others: readonly Path[],
   frame: Size,
-): Required<Pick<Attempt<L & Candidate>, 'candidates' | 'penalty'>> {
+): Required<Pick<PlacementAttempt<L & Candidate>, 'candidates' | 'penalty'>> {
   const ends = [
     ...labels.flatMap(({ path }) => [path[0]!, path.at(-1)!]),
     ...others.map((path) => path.at(-1)!),

@@ -64,7 +64,7 @@ export interface Candidate extends Footprint {
 }
 
 /** One way to place a label. Its candidates may carry whatever the caller needs to draw them. */
-export interface Attempt<C extends Candidate> {
+export interface PlacementAttempt<C extends Candidate> {
   /** The cheapest first. */
   readonly candidates: Iterable<C>;
   /** How far a candidate may move to a free place inside the frame. Without it, it stays as it is. */
@@ -86,7 +86,7 @@ export interface Room {
 /** Takes the cheapest free place of the first attempt that has one. */
 export function place<C extends Candidate>(
   { frame, taken, allows }: Room,
-  attempts: readonly Attempt<C>[],
+  attempts: readonly PlacementAttempt<C>[],
 ): C | undefined {
   for (const { candidates, reach, avoided, penalty } of attempts) {
     const obstacles = avoided ? [...taken, ...avoided] : taken;

@@ -8,7 +8,7 @@ import type { NetworkProps } from '../input/network-input.ts';
 import type { Marks } from '../subject/marks.ts';
 import { appearanceClasses } from './appearance.ts';
 import { NodeMark } from './NodeMark.tsx';
-import type { Token, TokenBox } from './token.ts';
+import type { TokenLook, TokenBox } from './token.ts';
 import './token.css';
 
 interface TokenEmphasis {
@@ -32,7 +32,7 @@ export const tokenEmphasis = (
 });
 
 interface Props extends Partial<TokenEmphasis> {
-  readonly token: Token;
+  readonly token: TokenLook;
   readonly box: TokenBox;
   /** Its upper left corner, unless it stands in a line of text. */
   readonly place?: { readonly left: number; readonly top: number } | undefined;

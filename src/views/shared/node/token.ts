@@ -7,7 +7,7 @@ import { faultLabels } from '../labels/fault-labels.ts';
 import { clockInWords } from '../labels/status-line.ts';
 import { appearanceOf, type NodeAppearance } from './appearance.ts';
 
-export interface Token extends NodeAppearance {
+export interface TokenLook extends NodeAppearance {
   readonly id: NodeId;
   /** Its epoch in ever fewer letters: `term 4`, `t4` and `4`. */
   readonly epochs: readonly string[];
@@ -16,13 +16,13 @@ export interface Token extends NodeAppearance {
 }
 
 /** A node of which only the name is known. */
-export const blankToken = (id: NodeId): Token => ({
+export const blankToken = (id: NodeId): TokenLook => ({
   ...{ id, says: id, epochs: [], hue: hueOfTone('plain'), mark: 'none' },
   ...{ up: true, isPlain: true, isPaused: false, isClient: false, isFaultyLeader: false },
 });
 
 /** A viewpoint knows only its own state. */
-export function tokenOf(id: NodeId, world: World, viewModel: ViewModel, viewpoint = id): Token {
+export function tokenOf(id: NodeId, world: World, viewModel: ViewModel, viewpoint = id): TokenLook {
   if (viewpoint !== id || !world.setup.cluster.index.has(id)) return blankToken(id);
   const node = nodeOf(world, id);
   const display = viewModel.nodeDisplay(node, world);

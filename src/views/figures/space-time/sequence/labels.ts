@@ -1,6 +1,6 @@
 /** Labels the arrows that matter, and places the author's notes. A label sits on its arrow, and a note on its lifeline. */
 import { onPaths } from '../../../shared/arrows/on-path.ts';
-import { type Attempt, type Footprint, place } from '../../../shared/arrows/placement.ts';
+import { type PlacementAttempt, type Footprint, place } from '../../../shared/arrows/placement.ts';
 import type { Point } from '../../../shared/drawing/geometry.ts';
 import type { Size } from '../../../shared/drawing/size.ts';
 import type { SequenceArrow } from './arrows.ts';
@@ -90,7 +90,7 @@ export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly A
   // Every message in flight must keep a place to rest.
   const allows = (box: Footprint): boolean =>
     only !== undefined || !hidesTip([...labels, drawnBox(box)], arrows, lineHeight);
-  const add = (...attempts: readonly Attempt<Words>[]): void => {
+  const add = (...attempts: readonly PlacementAttempt<Words>[]): void => {
     const box = place({ frame: area, taken, allows }, attempts);
     if (box) labels.push({ id: box.id, text: box.text, ink: box.ink, ...drawnBox(box) });
   };

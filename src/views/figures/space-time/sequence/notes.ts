@@ -1,6 +1,6 @@
 /** The places for words on a lifeline. Lengths are in px. */
 import { crosses } from '../../../shared/arrows/on-path.ts';
-import type { Attempt, Footprint } from '../../../shared/arrows/placement.ts';
+import type { PlacementAttempt, Footprint } from '../../../shared/arrows/placement.ts';
 import type { Size } from '../../../shared/drawing/size.ts';
 import { labelWidth, twoLines } from './fit-text.ts';
 import type { SequenceFrame } from './frame.ts';
@@ -28,7 +28,7 @@ export function onLifeline(
   { arrows, frame }: SequenceScene,
   { from, to, y }: { readonly from: number; readonly to: number; readonly y: number },
   words: Omit<Words, keyof Footprint>,
-): Attempt<Words> {
+): PlacementAttempt<Words> {
   const { width, height } = labelSize(words.text.split('\n'), frame);
   const avoided = arrows.filter(({ emphasis, state }) => emphasis !== 'earlier' || state === 'in flight');
   function* candidates(): Generator<Words> {
@@ -45,7 +45,7 @@ export function onLifeline(
 export function noteAfterEvents(
   scene: SequenceScene,
   { id, y, note = '', yieldsToNote }: Lifeline,
-): readonly Attempt<Words>[] {
+): readonly PlacementAttempt<Words>[] {
   const { frame, arrows, marks } = scene;
   const events = [
     ...marks,

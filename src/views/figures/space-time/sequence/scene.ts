@@ -7,7 +7,7 @@ import type { Hue } from '../../../shared/drawing/epoch.ts';
 import type { Marks } from '../../../shared/subject/marks.ts';
 import type { Size } from '../../../shared/drawing/size.ts';
 import { nodeLabel, relabeled } from '../../../shared/subject/subject-labels.ts';
-import { type Token, tokenOf } from '../../../shared/node/token.ts';
+import { type TokenLook, tokenOf } from '../../../shared/node/token.ts';
 import { stretchesOf } from '../../../shared/partition/row-cuts.ts';
 import { arrowsOf, type SequenceArrow } from './arrows.ts';
 import { bandsOf, type SequenceBand } from './bands.ts';
@@ -24,7 +24,7 @@ import type { Trace, TracedInterval, TracedMark } from './trace.ts';
 export interface Lifeline {
   readonly id: NodeId;
   readonly y: number;
-  readonly token: Token;
+  readonly token: TokenLook;
   readonly holding: Holding;
   /** The author's label. */
   readonly note: string | undefined;
