@@ -303,6 +303,7 @@
         figure: [S3 "adds S4 and S5"]
     - stride/change-members:
         headline: The change reaches only one side. Each candidate needs a majority of the members that it knows.
+        focus: table
         figure:
           - '| Side | Its list of members |'
           - '| S1, S2 | S1, S2, S3 |'
