@@ -41,7 +41,7 @@ it(
       fc.asyncProperty(fc.constantFrom(...course.keys()), fc.nat(99), moves, async (id, stop, list) => {
         const lessonPlayer = play(course.get(id)!);
         lessonPlayer.go(stop % lessonPlayer.playback.stops.length);
-        tinker(lessonPlayer.player, lessonPlayer.currentStop().to, list);
+        tinker(lessonPlayer.player, lessonPlayer.player.moment().index, list);
         const opened = await openLink(pack(addressOf(lessonPlayer)));
         expect(opened.warning).toBeUndefined();
         expect([addressOf(opened.lessonPlayer), observe(opened.lessonPlayer.player)]).toEqual([

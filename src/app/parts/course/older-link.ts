@@ -28,7 +28,9 @@ export async function translateRoute(
   );
   if (!found) return [undefined, route];
   const { lesson, step, stopNumber, notice, keepsBranches } = found;
-  const branches = keepsBranches ? {} : { userActions: '', also: '' };
+  // A what-if in a figure's run has a checksum of its own, which `openLesson` compares.
+  const branches =
+    keepsBranches || (route.run !== undefined && notice === undefined) ? {} : { userActions: '', also: '' };
   return [
     lesson,
     {
