@@ -5,6 +5,7 @@ import { type readFigure, stretchesOf } from '../../src/course/lesson/figure/fig
 import { digest } from '../../src/course/lesson/ids/digest.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import type { Playback } from '../../src/course/lesson/playback/playback.ts';
+import type { World } from '../../src/engine/world.ts';
 import type { Argument, Subject } from '../../src/simulator/timeline/subject.ts';
 
 /** A hash for each `step/stop` that has a figure. */
@@ -41,6 +42,15 @@ function contentOf(argument: Argument): unknown {
   }
 }
 
+/** The fixtures list two quorums of a run together with all nodes of their kinds. */
+function overlapIn(subject: Subject | undefined, { nodes }: World): Argument | undefined {
+  if (subject?.quorums.length !== 2) return undefined;
+  const { quorums } = subject;
+  const members = nodes.filter(({ id }) => quorums.some((quorum) => quorum.members.includes(id)));
+  const peers = nodes.filter(({ kind }) => members.some((member) => member.kind === kind));
+  return { kind: 'quorums', quorums, nodes: peers.map(({ id }) => id) };
+}
+
 export function figureHashes(
   lesson: Lesson,
   protocol: Protocol,
@@ -53,7 +63,10 @@ export function figureHashes(
     const step = lesson.steps[stop.step]!;
     const figure = step.blocks.slice(...stop.blocks).find((block) => block.kind === 'figure');
     if (!figure) continue;
-    const { subjects, argument } = read(figure, stretchesOf(stop, runs));
+    const { subjects, argument = overlapIn(subjects[0], branch.moments[0]!.world) } = read(
+      figure,
+      stretchesOf(stop, runs),
+    );
     const seen = [subjects.map((subject) => subject && partsOf(subject)), argument && contentOf(argument)];
     hashes[`${step.id}/${step.stops![stop.stopNumber]!}`] = digest(JSON.stringify(seen), 6);
   }

@@ -83,3 +83,9 @@ export async function openLink(
   if (route.also) adoptBranches(opened.lessonPlayer.player, route.also);
   return opened;
 }
+
+/** Where a figure's runs take its place, a fixture holds the moment of the lesson's own run. */
+export function onOwnRun(lessonPlayer: LessonPlayer): LessonPlayer {
+  if (lessonPlayer.figureRun() && lessonPlayer.isOnScript()) lessonPlayer.showRun(undefined);
+  return lessonPlayer;
+}

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readDemos } from '../../../tools/demos/demo-files.ts';
 import type { DemoFixture } from '../../../tools/release/demos.ts';
 import { observe } from '../../../tools/release/observe.ts';
-import { course, fixture, openLink, play, sourceOf } from '../../../tools/release/test-support.ts';
+import { course, fixture, openLink, play, sourceOf, onOwnRun } from '../../../tools/release/test-support.ts';
 import { embeddedLesson } from '../../app/teach/embed/embedded-lesson.ts';
 import { changesIn } from '../lecture/changes.ts';
 import { withItemChanged } from '../lecture/edits.ts';
@@ -79,7 +79,7 @@ describe.each(Object.entries(releasesWithLectures).filter(([, { loadDemos }]) =>
         }
         for (const [link, seen] of links) {
           const { lessonPlayer, warning } = await openLink(link, sourceOf(lesson));
-          const { player, beside } = lessonPlayer;
+          const { player, beside } = onOwnRun(lessonPlayer);
           if (warning === undefined || link.includes(`.${lesson.script!}.`))
             expect(observe(player, lessonPlayer.isOnScript() ? beside : undefined), link).toBe(seen);
         }

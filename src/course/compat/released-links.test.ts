@@ -12,6 +12,7 @@ import {
   routeOf,
   sourceOf,
   sourceWith,
+  onOwnRun,
 } from '../../../tools/release/test-support.ts';
 import type { WhyFixture } from '../../../tools/release/why-links.ts';
 import { answerTo } from '../../playback/explanation/answers/questions.ts';
@@ -34,7 +35,8 @@ function byLesson(release: string) {
   return [...groups];
 }
 
-function seenOn({ player, beside }: LessonPlayer) {
+function seenOn(lessonPlayer: LessonPlayer) {
+  const { player, beside } = onOwnRun(lessonPlayer);
   const { current, runs } = player.store.getState();
   if (current !== 0) return [observe(player)];
   const seen = [observe(player, beside)];

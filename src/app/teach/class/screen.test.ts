@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
+import { runsBeside } from '../../../playback/player/figure-runs.ts';
 import { CLASS_LIMITS } from '../../../playback/voting/limits.ts';
 import { requestSchemas } from '../../../playback/voting/messages.ts';
 import { readTrace } from '../../../playback/voting/trace.ts';
@@ -39,11 +40,14 @@ it.each(Object.keys(lessons))('phones get every stop of %s, without notes or ear
         .map(plain)
         .filter((text) => notes.includes(text)),
     ).toEqual([]);
+    const comparison = lessonPlayer.comparison();
+    const moments = comparison
+      ? runsBeside(comparison, 0).map(({ branch, to }) => branch.moments[to])
+      : [lessonPlayer.player.moment(), lessonPlayer.beside?.moment()];
     for (const [i, { trace }] of screen.figures.entries()) {
-      const [replayed, shown] = [
-        latest(await readTrace(trace, protocolCalled)),
-        [lessonPlayer.player, lessonPlayer.beside][i]!.moment(),
-      ].map(({ index, world }) => [index, world.now, fingerprint(world)]);
+      const [replayed, shown] = [latest(await readTrace(trace, protocolCalled)), moments[i]!].map(
+        ({ index, world }) => [index, world.now, fingerprint(world)],
+      );
       expect(replayed).toEqual(shown);
     }
   }
