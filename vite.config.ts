@@ -67,7 +67,10 @@ export default defineConfig(({ mode }) => ({
     sequence: { sequencer: DomLastSequencer },
     // The test runner names the files of a tier.
     include: process.env.PARLEY_UNIT_FILES?.split(',') ?? ['src/**/*.test.{ts,tsx}', 'tools/**/*.test.ts'],
-    setupFiles: process.env.PARLEY_SAMPLED ? ['tools/test/sample.setup.ts'] : [],
+    setupFiles: [
+      'tools/test/globals.setup.ts',
+      ...(process.env.PARLEY_SAMPLED ? ['tools/test/sample.setup.ts'] : []),
+    ],
     maxWorkers: availableParallelism(),
     // Sharing modules between test files is faster. Tests must not leave state in them.
     isolate: false,
