@@ -5,9 +5,8 @@ import { sameContent } from '../../engine/fingerprint.ts';
 import { groupsOf } from '../../engine/groups.ts';
 import type { NodeId } from '../../engine/world.ts';
 import type { MoveTarget } from '../../simulator/timeline/subject.ts';
-import type { Selection } from '../../views/shared/input/selection.ts';
 
-const joins = (links: readonly Link[], a: NodeId, b: NodeId): boolean =>
+export const joins = (links: readonly Link[], a: NodeId, b: NodeId): boolean =>
   a !== b && links.some((link) => link.includes(a) && link.includes(b));
 
 /** A traitor has many lies, so pressing it opens its menu instead of making the move. */
@@ -23,16 +22,6 @@ export function targetOf({ moves }: Invitation): MoveTarget {
     heals: moves[0]!.kind === 'heal',
   };
 }
-
-/** The move that acts on what the reader has pressed. */
-export const moveOn = ({ moves }: Invitation, pressed: Selection): ScriptedMove | undefined =>
-  moves.find((move) =>
-    pressed.kind === 'link'
-      ? 'links' in move && move.links?.every((link) => joins([link], pressed.from, pressed.to))
-      : pressed.kind === 'node'
-        ? 'node' in move && move.node === pressed.id
-        : pressed.kind === 'message' && 'message' in move && move.message === pressed.id,
-  );
 
 /** A dragged line puts every node on one side, so a cut is compared only among the nodes that the script names. */
 export const isInvited = ({ moves }: Invitation, action: Action): boolean =>

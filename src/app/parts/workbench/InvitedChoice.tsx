@@ -1,11 +1,12 @@
 /** In the menu of a traitor or its message, the lie that the lesson invites. */
 import type { ReactElement } from 'react';
 import type { Action } from '../../../engine/action.ts';
-import { isLie, moveOn } from '../../../playback/player/invited-move.ts';
+import { isLie } from '../../../playback/player/invited-move.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { moveWords } from './move-words.ts';
+import { moveOn } from './press.ts';
 
 interface InvitedChoiceProps {
   readonly player: Player;

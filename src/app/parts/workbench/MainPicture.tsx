@@ -3,7 +3,6 @@ import { type ReactElement, useMemo } from 'react';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import type { Action } from '../../../engine/action.ts';
 import type { Quorum } from '../../../engine/view-model.ts';
-import { isLie, moveOn } from '../../../playback/player/invited-move.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import type { QuorumSizes, RunQuorums } from '../../../simulator/timeline/subject.ts';
 import type { PartitionInput } from '../../../views/shared/partition/RowPartition.tsx';
@@ -15,6 +14,7 @@ import { MainPanel, QuorumOverlap, SequenceFigure, ValleyView } from './lazy-fig
 import { NetworkFigure } from './NetworkFigure.tsx';
 import { partitionAction } from './partition.ts';
 import type { SequenceFigureProps } from './SequenceFigure.tsx';
+import { press } from './press.ts';
 
 export interface MainPictureProps extends SequenceFigureProps {
   readonly main: Picture;
@@ -30,17 +30,6 @@ export interface MainPictureProps extends SequenceFigureProps {
 
 /** While the reader has a move to make, only its target is marked. */
 const NO_QUORUMS: readonly Quorum[] = [];
-
-/** Pressing the target of an invited move makes that move. Returns what is selected otherwise. */
-export function press(player: Player, pressed: Selection | undefined): Selection | undefined {
-  const invitation = player.invitation?.();
-  const move = pressed && invitation && moveOn(invitation, pressed);
-  if (!move) return pressed;
-  player.finish();
-  if (isLie(move)) return pressed;
-  player.act(move);
-  return undefined;
-}
 
 export function MainPicture({
   main,

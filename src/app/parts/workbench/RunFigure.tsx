@@ -8,22 +8,16 @@ import type { Picture } from '../../../course/lesson/picture.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { receivedOf } from '../../../views/panels/received/table-cache.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { MainPicture, press } from './MainPicture.tsx';
+import { MainPicture } from './MainPicture.tsx';
 import { GlideStage } from '../../../views/shared/motion/GlideStage.tsx';
 import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer } from './hooks.ts';
-import {
-  ComparedRuns,
-  PanelMenu,
-  PictureSwitch,
-  PropertyStatus,
-  TableFigure,
-  ViewpointMenu,
-} from './lazy-figure-parts.ts';
+import { PanelMenu, PictureSwitch, PropertyStatus, TableFigure, ViewpointMenu } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
 import { Sentence } from './Sentence.tsx';
 import './figure.css';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { press } from './press.ts';
 import { useShownExplanation } from './shown-explanation.ts';
 import { weakeningNote } from '../../../views/shared/labels/weakening-note.ts';
 import type { FigureView } from './figure-view.ts';
@@ -31,6 +25,8 @@ import type { FigureView } from './figure-view.ts';
 const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
   waiting: <div className="figure-panels" />,
 });
+
+const ComparedRuns = lazyPart(async () => (await import('./ComparedRuns.tsx')).ComparedRuns);
 
 const QuorumSystem = lazyPart(
   async () => (await import('../../../views/figures/quorum-system/View.tsx')).QuorumSystemView,

@@ -17,8 +17,6 @@ export const QuorumOverlap = lazyPart(
   async () => (await import('../../../views/figures/quorum-system/Overlap.tsx')).QuorumOverlap,
 );
 
-export const ComparedRuns = lazyPart(async () => (await import('./ComparedRuns.tsx')).ComparedRuns);
-
 export const TableFigure = lazyPart(
   async () => (await import('../../../views/figures/table/View.tsx')).TableFigure,
 );

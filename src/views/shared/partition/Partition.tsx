@@ -64,6 +64,7 @@ export function Partition({
   useLayoutEffect(() => {
     const element = root.current;
     if (!element || !layout || !hasLines || placed) return;
+    // oxlint-disable-next-line react/set-state-in-effect -- The nodes can be measured only after layout.
     setMeasured({ width: element.offsetWidth, height: element.offsetHeight, places: nodePlacesIn(element) });
   }, [root, layout, hasLines, placed]);
   const nodes = placed ?? measured;

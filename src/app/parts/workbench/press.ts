@@ -1,0 +1,26 @@
+/** What a press on the figure does while the reader has a move to make. */
+import type { Invitation, ScriptedMove } from '../../../course/lesson/playback/invitation.ts';
+import { isLie, joins } from '../../../playback/player/invited-move.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+
+/** The move that acts on what the reader has pressed. */
+export const moveOn = ({ moves }: Invitation, pressed: Selection): ScriptedMove | undefined =>
+  moves.find((move) =>
+    pressed.kind === 'link'
+      ? 'links' in move && move.links?.every((link) => joins([link], pressed.from, pressed.to))
+      : pressed.kind === 'node'
+        ? 'node' in move && move.node === pressed.id
+        : pressed.kind === 'message' && 'message' in move && move.message === pressed.id,
+  );
+
+/** Pressing the target of an invited move makes that move. Returns what is selected otherwise. */
+export function press(player: Player, pressed: Selection | undefined): Selection | undefined {
+  const invitation = player.invitation?.();
+  const move = pressed && invitation && moveOn(invitation, pressed);
+  if (!move) return pressed;
+  player.finish();
+  if (isLie(move)) return pressed;
+  player.act(move);
+  return undefined;
+}
