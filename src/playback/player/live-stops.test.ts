@@ -64,6 +64,11 @@ describe('an invited move', () => {
     expect(lesson.player.moment().world.nodes[0]!.up).toBe(true);
   });
 
+  it('hides hints only if a question follows it', async () => {
+    const [asking, telling] = [await play(`${CRASH}\n\n${QUESTION}`), await play(CRASH)];
+    expect([asking, telling].map((one) => liveStopView(one).marks.hidesHints)).toEqual([true, false]);
+  });
+
   it('changes neither the script nor an id', async () => {
     const [invited, told] = [await read(CRASH), await read(CRASH.replace(/=> your.*\n/, ''))];
     expect(invited.lesson!.script).toMatch(/\w/);
@@ -180,6 +185,17 @@ it('plays the runs of a figure, and puts a table of words beside them', async ()
     table: { form: 'words' },
   });
   expect(currentStopView(lesson, { isPrinted: true })).toMatchObject({ focus: 'argument', table: undefined });
+});
+
+it('draws no quorum beside a question about a table, until it is answered', async () => {
+  const lesson = await play(
+    'S1 wins.\n=> elect S1\n\n```figure\n| a | b |\n| c | d |\n```\n\n```predict\nWhy?\n- [x] A\n- [ ] B\nWhy: A.\n```',
+  );
+  const isHiddenAt = (stop: number) => {
+    lesson.go(stop);
+    return liveStopView(lesson).marks.hidesQuorums;
+  };
+  expect([0, 1].map(isHiddenAt)).toEqual([true, false]);
 });
 
 it('gives the whole figure to a table that asks for it', async () => {

@@ -47,8 +47,12 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
   const open = view.question?.state === 'open' && !view.isWhatIf ? view.question.prediction : undefined;
   const { stopIndex, invitation, isWaiting = false, run } = lessonPlayer.store.getState();
   const marks = stopMarks(view, lessonPlayer, stopIndex);
+  // The picture rests at a move, so it must not answer the question that follows.
+  const hints =
+    view.hidden.hints || (invitation !== undefined && lessonPlayer.currentStop().asks !== undefined);
   return {
     ...view,
+    hidden: { ...view.hidden, hints },
     move: invitation && { ...moveWords(lessonPlayer.player, invitation), isWaiting },
     runChoice: run === undefined ? undefined : { shown: run, onShow: (other) => lessonPlayer.showRun(other) },
     player: lessonPlayer.player,
@@ -60,7 +64,7 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
     // The caption and the highlights are about what the move brings about.
     ...(invitation && { caption: view.step.title }),
     marks: invitation
-      ? { ...marks, ...NO_MARKS, invited: isWaiting ? targetOf(invitation) : undefined }
+      ? { ...marks, ...NO_MARKS, hidesHints: hints, invited: isWaiting ? targetOf(invitation) : undefined }
       : marks,
     pickable:
       open?.pick === 'node' ? pickableOf(open.options, (option) => lessonPlayer.pick(option)) : undefined,

@@ -50,6 +50,8 @@ export function pictureMarks(
     beside: beside && { ...beside, ...second },
     argument: figure?.argument,
     hidesHints: view.hidden.hints,
+    // A question about a table must not be answered by the run beside it.
+    hidesQuorums: view.hidden.hints && view.table !== undefined,
   };
 }
 
