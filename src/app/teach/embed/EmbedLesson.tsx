@@ -165,6 +165,11 @@ function open({ lesson, protocol, beside }: LoadedLesson, route: LessonRoute) {
   const { from, to } = embedFrame();
   const part = to === undefined ? undefined : stepRange(lesson, from, to);
   const { lessonPlayer, warning } = openLesson(lesson, protocol, beside, route, part);
+  // A frame plays nothing by itself, but it offers the move with which a lesson opens.
+  if (route.step === undefined && lessonPlayer.currentStop().invitations) {
+    lessonPlayer.replayStop();
+    lessonPlayer.player.finish();
+  }
   const noPart = to === undefined || part ? undefined : unknownStepWarning(to.slice(0, 40));
   return {
     lessonPlayer,
