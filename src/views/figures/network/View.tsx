@@ -107,9 +107,14 @@ export function NetworkView(props: NetworkProps): ReactElement {
   const overlay = useLoaded(loadOverlay);
   const sets = useLoaded(viewModel.lazy && loadSets);
   const lazyModel = useLoaded(viewModel.lazy?.load);
+  // Two quorums and two configurations would be four outlines, which cannot be told apart.
+  const comparesQuorums = marks.subject?.at === moment.index && marks.subject.quorums.length > 1;
   const members = useMemo(
-    () => layout && sets?.setOutlinesScene({ ...viewModel, ...lazyModel }.membership?.(world), world, layout),
-    [sets, viewModel, lazyModel, world, layout],
+    () =>
+      comparesQuorums
+        ? undefined
+        : layout && sets?.setOutlinesScene({ ...viewModel, ...lazyModel }.membership?.(world), world, layout),
+    [sets, viewModel, lazyModel, world, layout, comparesQuorums],
   );
   const canHeal = (!props.compact || marks.invited?.heals === true) && onPartition !== undefined;
   const partsOf = useCallback<PartsOf>(

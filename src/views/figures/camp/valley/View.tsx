@@ -1,5 +1,6 @@
 /** The two generals on their hills, whose messengers must cross the enemy's valley. */
 import { type CSSProperties, type ReactElement, useCallback, useMemo, useRef } from 'react';
+import { sameContent } from '../../../../engine/fingerprint.ts';
 import type { Branch } from '../../../../simulator/timeline/timeline.ts';
 import { Arrows } from '../../../shared/arrows/Arrows.tsx';
 import { type PartsOf, useArrangement } from '../../../shared/arrows/useArrangement.ts';
@@ -69,7 +70,11 @@ export function ValleyView(props: ValleyViewProps): ReactElement {
             const { hills, scale, fontSize } = scene.layout;
             const { proposal, decision, mark } = viewModel.nodeDisplay(node, world);
             const isSelected = selection?.kind === 'node' && selection.id === id;
-            const status = up ? proposal && `plan: ${proposal.text}` : 'crashed';
+            // A plan that both share would look like the agreement that they have yet to reach.
+            const isShared = world.nodes.every((one) =>
+              sameContent(viewModel.nodeDisplay(one, world).proposal, proposal),
+            );
+            const status = up ? !isShared && proposal && `plan: ${proposal.text}` : 'crashed';
             const names = [
               'camp-general',
               !up && 'camp-down',
