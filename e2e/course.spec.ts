@@ -19,6 +19,7 @@ test('the first lesson starts afresh, summarizes mistakes, and offers a review a
   const onward = page.getByRole('navigation', { name: 'Steps' });
   const see = onward.getByRole('button', { name: 'See what happens' });
   const isThere = page.getByRole('heading', { name: 'Now you can' });
+  await page.locator('[data-node="S4"][data-invited]').click();
   await expect(node(page, 'S4')).toHaveAccessibleName(/crashed/);
   let isFirst = true;
   for (let i = 0; i < 120 && !(await isThere.isVisible()); i++) {

@@ -1,4 +1,5 @@
 /** At every stop of every lesson no label is covered or cut off: on projectors, a laptop, phones and in frames. */
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
 import { mistakesOf, openLesson, test } from './helpers.ts';
@@ -59,10 +60,11 @@ for (let from = 0; from < all.length; from += AT_ONCE)
       const picture = isPresented
         ? '.presentation-screen :is([data-node], .table-figure)'
         : '.figure-main :is([data-node], .table-figure), [data-shown=panel] .panels';
-      for (const { id } of lessons) {
+      for (const { id, file } of lessons) {
+        const moves = readFileSync(file, 'utf8').match(/^=> your move/gm)?.length ?? 0;
         // Presentation mode persists between lessons.
         await page.evaluate(switchLesson, [id, picture] as const);
-        found.push(...(await page.evaluate(walk, [...size, isPresented] as const)));
+        found.push(...(await page.evaluate(walk, [...size, isPresented, moves] as const)));
       }
       expect(found).toEqual([]);
       expect(mistakes).toEqual([]);

@@ -110,7 +110,8 @@ const walk = (
       const there: Stop[] = [];
       for (const [i, chosen] of numbers.entries()) {
         let stop = i > 0 ? await press('PageDown') : await settle();
-        if (button(/^Skip/)) stop = await press('PageDown');
+        for (let k = 0; k < 10 && (button(/^Skip/) ?? all('.your-move')[0]); k++)
+          stop = await press('PageDown');
         for (const number of chosen) stop = await press(String(number));
         there.push(stop);
       }

@@ -131,6 +131,7 @@ test('a counterexample plays on the diagram, up to its violation', async ({ open
 test('on a phone no text is smaller than 13 px or outside the picture', async ({ open: page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, 'paxos-four-phases/accepted');
+  await choose(page);
   await waitForAnimations(page);
   await frames(page, 2);
   const texts = await diagram(page).evaluate((root) => {

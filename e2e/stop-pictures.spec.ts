@@ -41,7 +41,10 @@ test('the slider reruns the lease with another clock', async ({ open: page }) =>
 
 test('an article gives each argument a figure', async ({ open: page }) => {
   await navigate(page, '#/article/paxos-four-phases');
-  await expect(page.locator('.sequence-observed')).toHaveCount(2);
-  await expect(page.locator('.overlap-shared')).toHaveCount(1);
+  await expect(page.locator('.compared-outcome:not(:empty)')).toHaveText([
+    'the cat was chosen',
+    'nothing was chosen',
+  ]);
+  await expect(page.locator('.node-shared [data-node]')).toHaveAttribute('data-node', 'A2');
   await expect(page.locator('.trail-label').first()).toBeVisible();
 });

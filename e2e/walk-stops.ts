@@ -5,11 +5,14 @@ interface Label {
   readonly says: string;
 }
 
-/** With `andFullText`, a presentation is checked both with its headlines and with its full text. */
-type Screen = readonly [width: number, height: number, andFullText?: boolean];
+/**
+ * With `andFullText`, a presentation is checked both with its headlines and with its full text. `moves` is how many times
+ * the lesson waits for the reader.
+ */
+type Screen = readonly [width: number, height: number, andFullText?: boolean, moves?: number];
 
 /** Visits every stop of the open lesson or lecture, and lists what overlaps, is cut off or is missing. Runs in the page. */
-export async function walk([width, height, andFullText]: Screen): Promise<readonly string[]> {
+export async function walk([width, height, andFullText, moves = 0]: Screen): Promise<readonly string[]> {
   /**
    * The fraction of a text box's height that may overlap or be clipped, because glyphs do not fill the line.
    */
@@ -431,6 +434,23 @@ export async function walk([width, height, andFullText]: Screen): Promise<readon
     return window.location.hash;
   };
   const first = window.location.hash;
+  for (let [seen, presses] = [0, 0]; seen < moves; presses++) {
+    if (presses > 100) throw new Error(`${first} waits for only ${seen} of its ${moves} moves`);
+    await settle();
+    const invitation = document.querySelector('.your-move p, .presentation-move');
+    // The projector already shows it on the way there.
+    if (invitation && !document.querySelector('.presentation-figure[aria-busy=true]')) {
+      seen++;
+      await lookAtStop();
+      const { left, top } = invitation.getBoundingClientRect();
+      if (!invitation.contains(document.elementFromPoint(left + 8, top + 8)))
+        all.push(`${window.location.hash} at ${width} × ${height}: the invitation is out of sight`);
+      const targets = [...document.querySelectorAll('[data-invited], .cut-guide')];
+      if (!targets.some((target) => target.checkVisibility({ visibilityProperty: true })))
+        all.push(`${window.location.hash} at ${width} × ${height}: the move has no target`);
+    }
+    await press('PageDown');
+  }
   // Backwards, because nothing is animated in that direction.
   // An embedded lesson leaves the End key to its host.
   const goToEnd = async (): Promise<string> => {
