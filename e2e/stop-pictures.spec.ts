@@ -45,6 +45,8 @@ test('an article gives each argument a figure', async ({ open: page }) => {
     'the cat was chosen',
     'nothing was chosen',
   ]);
-  await expect(page.locator('.network', { hasText: 'asked by P3' }).locator('.node-shared [data-node]')).toHaveAttribute('data-node', 'A2');
+  await expect(
+    page.locator('.network', { hasText: 'asked by P3' }).locator('.node-shared [data-node]'),
+  ).toHaveAttribute('data-node', 'A2');
   await expect(page.locator('.trail-label').first()).toBeVisible();
 });
