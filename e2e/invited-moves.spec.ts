@@ -105,6 +105,21 @@ for (const [input, { options, press, cut }] of Object.entries(INPUTS))
       });
   });
 
+test('the theater’s line is cut by a drag across it, or by a click on it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLesson(page, 'two-machines/silent');
+  await settled(page);
+  const byNext = await stateAfter(page, () => page.keyboard.press('PageDown'));
+  const line = (await page.locator('.ticket-office-link').boundingBox())!;
+  const [x, y] = [line.x + line.width / 2, line.y + line.height / 2];
+  const across = [
+    { x, y: y - 80 },
+    { x, y: y + 120 },
+  ] as const;
+  expect(await stateAfter(page, () => dragMouse(page, across))).toEqual(byNext);
+  expect(await stateAfter(page, () => page.mouse.click(x, y))).toEqual(byNext);
+});
+
 test('a node of either compared run can be crashed, and the link shows that again', async ({ page }) => {
   await openLesson(page, 'paxos-four-phases/bound?beat=1&stop=adopt');
   for (const [title, holdsCat] of [

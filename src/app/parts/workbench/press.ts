@@ -8,7 +8,7 @@ import type { Selection } from '../../../views/shared/input/selection.ts';
 export const moveOn = ({ moves }: Invitation, pressed: Selection): ScriptedMove | undefined =>
   moves.find((move) =>
     pressed.kind === 'link'
-      ? 'links' in move && move.links?.every((link) => joins([link], pressed.from, pressed.to))
+      ? 'links' in move && joins(move.links ?? [], pressed.from, pressed.to)
       : pressed.kind === 'node'
         ? 'node' in move && move.node === pressed.id
         : pressed.kind === 'message' && 'message' in move && move.message === pressed.id,
