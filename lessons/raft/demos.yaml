@@ -339,7 +339,7 @@
     after:
       - '| Candidate | S1 | S5 |'
       - '| Heard of the change | no | yes |'
-      - '| Old votes | ✓ 2 of 3 | ✗ 1 of 3 |'
-      - '| New votes | not needed | ✓ 3 of 5 |'
+      - '| Old votes | ✓ 2/3 | ✗ 1/3 |'
+      - '| New votes | not needed | ✓ 3/5 |'
       - '| Result | **wins** | loses |'
     check: [leader of term 2 is S1, S5 is candidate, votes of S5 are 3, election safety]
