@@ -11,6 +11,9 @@ const VERDICT = '.option-right, .option-wrong';
 
 const boxOf = (element: Element): DOMRect => element.getBoundingClientRect();
 
+const isOutdated = ({ target, borderBoxSize }: ResizeObserverEntry): boolean =>
+  Math.abs((target as HTMLElement).offsetHeight - borderBoxSize[0]!.blockSize) > 1;
+
 /**
  * On a phone the page scrolls between a pinned picture and the buttons. It stops at the earliest block from which the
  * text of the stop fits, preferably together with the picture that follows. `heading` is the step's, if it is new.
@@ -77,17 +80,23 @@ export function useRevealStop(
     const main = article.closest('.workbench-main');
     // Panels, fonts and the algorithm can load later.
     const hasColumn = !main || getComputedStyle(main).display === 'grid';
-    const observer = new ResizeObserver(([entry]) => {
-      if (!hasColumn) scrollPage(main, article, heading);
-      // WebKit can report the column before it has a height, and scrolling it then would resize it.
-      else if (entry!.contentRect.height > 0) scrollColumn(article, heading);
+    let frame = 0;
+    const observer = new ResizeObserver((entries) => {
+      if (hasColumn) scrollColumn(article, heading);
+      else scrollPage(main, article, heading);
+      // WebKit can report a height that the next layout corrects, which is an error unless that waits for the next frame.
+      if (!entries.some(isOutdated)) return;
+      observer.disconnect();
+      frame = requestAnimationFrame(observe);
     });
     const parts = hasColumn
       ? [article.parentElement!]
       : [main, ...main.querySelectorAll('.workbench-violations')];
-    for (const part of parts) observer.observe(part);
+    const observe = (): void => parts.forEach((part) => observer.observe(part));
+    observe();
     const listening = new AbortController();
     const stop = (): void => {
+      cancelAnimationFrame(frame);
       observer.disconnect();
       listening.abort();
     };
