@@ -97,7 +97,12 @@ export async function checkSubmissions(args: Arguments): Promise<number> {
   print(
     `\n${passed - partial} passed, ${partial > 0 ? `${partial} had tests skipped, ` : ''}${rows.length - passed} did not${partial > 0 ? ' pass' : ''}`,
   );
-  const read = sources.map(({ path, system, leftOut }) => ({ path, from: system.id, leftOut }));
+  const read = sources.map(({ path, system, leftOut, doubts }) => ({
+    path,
+    from: system.id,
+    leftOut,
+    doubts,
+  }));
   if (args.has('json'))
     console.log(printableJson({ version: VERSION, ...settings, sources: read, submissions: rows }));
   if (csv !== undefined) {

@@ -6,6 +6,7 @@ import { InputError } from '../command.ts';
 import { printable } from '../printable.ts';
 import { findCode, type FoundCode, holdsExercise, mayHoldCode } from './find-code.ts';
 import { type Item, itemOnDisk, itemsAmong, itemsInFolder } from './items.ts';
+import { canvas } from './lms/canvas.ts';
 import { type Decision, decide, divide, plain, SYSTEM_IDS } from './lms/divide.ts';
 import type { ExportSystem, Owner, StudentUploads } from './lms/system.ts';
 import {
@@ -30,6 +31,8 @@ export interface Source {
   readonly path: string | null;
   readonly system: ExportSystem;
   readonly leftOut: readonly string[];
+  /** Why the reading may merge or invent students, as clauses. */
+  readonly doubts: readonly string[];
 }
 
 interface Search {
@@ -86,23 +89,36 @@ function levelsFrom(top: Level, search: Search): readonly Level[] {
   return levels;
 }
 
+/** In a student's own folder, one name may look like a system's by chance. */
+const isOneStudent = ({ items, decision: { submissions, claimed, hasRecords } }: Level): boolean =>
+  !hasRecords &&
+  submissions.length === 1 &&
+  items.some((item) => mayHoldCode(item) && !claimed.includes(item));
+
 /** The level at which the students are. */
 function classAmong(where: string, levels: readonly Level[], isArchive: boolean, search: Search): Level {
   const [top, deepest] = [levels[0]!, levels.at(-1)!];
-  if (isExport(deepest)) return deepest;
+  if (isExport(deepest) && (deepest === top || !isOneStudent(deepest))) return deepest;
   // Someone who packs a folder of submissions gets an archive with that one folder in it.
   const level = isArchive && onlyItemOf(top)?.isFolder ? levels[1]! : top;
   const [first, second] =
     level === deepest || search.chosen
       ? []
       : deepest.items.filter((item) => holdsExercise(item, search.exercise));
-  if (second)
+  const doubting = (doubt: string | undefined): Level => ({
+    ...level,
+    decision: { ...level.decision, doubt },
+  });
+  if (!second) return doubting(level.decision.doubt ?? deepest.decision.doubt);
+  const item = onlyItemOf(level)!;
+  const doubt = `${item.name} is the only submission, but ${first!.name} and ${second.name} in it may be two students`;
+  if ('problem' in codeOf({ label: item.label, uploads: [{ item }], notes: [] }, search))
     throw refusal(
       where,
-      `${onlyItemOf(level)!.name} is the only submission, but ${first!.name} and ${second.name} in it may be two students`,
+      doubt,
       'name the folder that holds them, or add --from plain if they are one student’s',
     );
-  return level;
+  return doubting(doubt);
 }
 
 function itemsInArchive(path: string, open: ArchiveOpener): readonly Item[] {
@@ -133,8 +149,11 @@ function classAt(path: string, isOnlyPath: boolean, search: Search): Level | und
   }
 }
 
-/** Throws if the reading is in doubt, or if what counts as one student is the export of a class. */
-function ensureCertain(where: string, { items, decision }: Level, search: Search): void {
+/**
+ * Why the reading may be wrong. Throws if an export contradicts itself, or counts as one student. Names alone prove neither,
+ * and a folder that was graded correctly before there was `--from` must not need it.
+ */
+function doubtsAbout(where: string, { items, decision }: Level, search: Search): readonly string[] {
   const { chosen } = search;
   if (chosen && chosen !== decision.system)
     throw refusal(
@@ -142,22 +161,28 @@ function ensureCertain(where: string, { items, decision }: Level, search: Search
       `no file is named as in ${chosen.name}`,
       'leave out --from, or choose another system',
     );
-  if (decision.doubt)
+  if (decision.doubt && decision.hasRecords)
     throw refusal(
       where,
       decision.doubt,
       `correct the files, or say where they are from with --from ${SYSTEM_IDS}`,
     );
   const claimed = new Set(decision.claimed);
+  const doubts = decision.doubt ? [decision.doubt] : [];
   for (const item of chosen ? [] : items.filter((one) => !claimed.has(one))) {
     const inner = levelIn(item, search, ARCHIVE_LIMITS.student)?.decision;
-    if (inner && inner.submissions.length > 1)
+    if (!inner || inner.submissions.length < 2) continue;
+    // One student's `lab_1_1_raft.ts` and `lab_2_1_util.ts` look like a class in Canvas.
+    if (!inner.hasRecords && (inner.system === canvas || inner.doubt))
+      doubts.push(`${item.name} may not be one student, but an export from ${inner.system.name}`);
+    else
       throw refusal(
         where,
         `${item.name} is not one student, but an export from ${inner.system.name}`,
         `name it on the command line, or move it away, or add --from ${decision.system.id}`,
       );
   }
+  return doubts;
 }
 
 function codeOf({ label, owner, uploads, notes }: StudentUploads, { exercise, open }: Search): SubmittedCode {
@@ -187,8 +212,8 @@ export function submissionsIn(
     ...found.flatMap(({ path, level }) => (level ? [{ path, level }] : [])),
     ...(loose.length > 0 ? [{ path: null, level: levelOf(loose, search) }] : []),
   ].map(({ path, level }) => {
-    ensureCertain(path ?? 'the named files', level, search);
-    return { path, system: level.decision.system, ...divide(level.items, level.decision) };
+    const doubts = doubtsAbout(path ?? 'the named files', level, search);
+    return { path, system: level.decision.system, doubts, ...divide(level.items, level.decision) };
   });
   const count = classes.reduce((sum, { submissions }) => sum + submissions.length, 0);
   if (paths.some(isArchiveName) && count > ARCHIVE_LIMITS.submissions)
@@ -205,9 +230,10 @@ export function submissionsIn(
       }),
   );
   return {
-    sources: classes.map(({ path, system, leftOut }) => ({
+    sources: classes.map(({ path, system, leftOut, doubts }) => ({
       path,
       system,
+      doubts,
       leftOut: leftOut.map(({ label }) => label),
     })),
     submissions: rows.toSorted((a, b) => a.place - b.place).map(({ code }) => code),

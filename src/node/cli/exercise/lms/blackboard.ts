@@ -116,6 +116,7 @@ export const blackboard: ExportSystem = {
         submissionOf(own, assignment),
       ),
       claimed: [...claimed],
+      hasRecords: attempts.some((one) => one.items.length > one.uploads.length),
       doubt: foreign
         ? `${foreign.items[0]!.name} is not for the assignment "${assignment.slice(0, -1)}", so a student could get two rows`
         : stray && `no receipt from Blackboard says whose ${stray.name} is`,

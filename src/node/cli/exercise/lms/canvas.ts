@@ -2,9 +2,11 @@
  * Canvas's "Download Submissions". See its lib/content_zipper.rb. Its names have no word of their own, so other files can
  * look like them: `lab_3_1001_raft.ts` may be the work of student 1001.
  */
+import { isScript } from '../../project/sources.ts';
 import { declarationsIn, mayHoldCode } from '../find-code.ts';
 import { grouped } from '../grouped.ts';
 import type { Item } from '../items.ts';
+import { moodle } from './moodle.ts';
 import type { ExportSystem, Owner, ExportReading, Upload } from './system.ts';
 
 interface CanvasName extends Owner, Upload {
@@ -94,7 +96,10 @@ function plausibilityOf(
 ): Pick<ExportReading, 'isRuledOut' | 'doubt'> {
   const names = students.flat();
   const claimed = new Set(names.map(({ item }) => item));
-  const isMinority = items.filter((item) => !claimed.has(item) && mayHoldCode(item)).length > students.length;
+  const others = items.filter((item) => !claimed.has(item));
+  const fromMoodle = new Set(moodle.read(others).claimed);
+  const isMinority =
+    others.filter((item) => !fromMoodle.has(item) && mayHoldCode(item)).length > students.length;
   const hasOneName = countOf(names, ({ student }) => student) === 1 && names[0]!.student !== 'anon';
   const isImpossible = isContradictory(students);
   const joined = students
@@ -105,7 +110,10 @@ function plausibilityOf(
     joined.filter(({ item }) => declarationsIn(item).length > 0).length > MOST_VERSIONS;
   if (hasOneName && (isImpossible || isClass())) return { isRuledOut: true };
   if (!(isImpossible || hasOneName || isMinority)) return {};
+  const isOnlyStudent = students.length === 1 && fromMoodle.size === 0;
   return {
+    // A class of one student is rarer than a prefix that all files share.
+    isRuledOut: isOnlyStudent && joined.filter(({ item }) => item.isFolder || isScript(item.name)).length > 1,
     doubt: `${joined[0]!.item.name} and ${joined[1]!.item.name} may be two files of one student in Canvas, or the work of two students`,
   };
 }

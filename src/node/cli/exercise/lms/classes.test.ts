@@ -1,4 +1,4 @@
-/** For generated classes in every system, the rows are the students, or else the archive is refused. */
+/** For generated classes in every system, the rows are the students, or else the command asks for `--from`. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -170,7 +170,10 @@ it.each(SYSTEMS)('finds exactly the students of a class from $id', (system) => {
       writeFileSync(path, packed(files, one.wrappers));
       function found(): ReturnType<typeof submissionsIn> | undefined {
         try {
-          return submissionsIn([path], 'raft');
+          const read = submissionsIn([path], 'raft');
+          if (read.sources[0]!.doubts.length === 0) return read;
+          refused += 1;
+          return submissionsIn([path], 'raft', system);
         } catch (error) {
           if (!(error instanceof InputError && error.message.includes('--from'))) throw error;
           refused += 1;

@@ -30,37 +30,67 @@ interface Division {
   readonly leftOut: readonly Item[];
 }
 
-/** The system that the user has chosen, or else the one that accounts for all that any other does. */
+/** For each item that a reading accounts for, how much of its name the student chose. */
+const freeLengths = ({ claimed, submissions }: ExportReading): ReadonlyMap<Item, number> =>
+  new Map([
+    ...claimed.map((item) => [item, 0] as const),
+    ...submissions.flatMap(({ uploads }) =>
+      uploads.map(({ item, uploaded = '' }) => [item, uploaded.length] as const),
+    ),
+  ]);
+
+/** Reads each name by the system that it fits. Students choose its end, so if both fit, the one that ends first gave it. */
+function mixed(first: Decision, second: Decision, doubt: string): Decision {
+  const [own, other] = [freeLengths(first), freeLengths(second)];
+  const kept = new Set(first.claimed.filter((item) => own.get(item)! >= (other.get(item) ?? 0)));
+  const parts = [
+    first.system.read([...kept]),
+    second.system.read(second.claimed.filter((item) => !kept.has(item))),
+  ];
+  return {
+    system: kept.size > 0 ? first.system : second.system,
+    submissions: parts.flatMap(({ submissions }) => submissions),
+    claimed: parts.flatMap(({ claimed }) => claimed),
+    hasRecords: first.hasRecords === true || second.hasRecords === true,
+    doubt,
+  };
+}
+
+/** The system that the user has chosen, or else the one that accounts for the most. */
 export function decide(items: readonly Item[], chosen: ExportSystem | undefined): Decision {
   const readAs = (system: ExportSystem): Decision => ({ system, ...system.read(items) });
   if (chosen) {
     const decision = readAs(chosen);
     return decision.claimed.length > 0 ? { ...decision, doubt: undefined } : readAs(plain);
   }
+  const readings = SYSTEMS.map(readAs);
   // Students choose the ends of the names, so some of them may also look like those of another system. Of two readings
   // of the same files, Canvas's is the weaker, because no word in the names supports it.
-  const [best, ...others] = SYSTEMS.map(readAs)
+  const [best, ...others] = readings
     .filter(({ claimed, isRuledOut }) => claimed.length > 0 && !isRuledOut)
     .toSorted(
       (a, b) =>
         b.claimed.length - a.claimed.length || Number(a.system === canvas) - Number(b.system === canvas),
     );
-  if (!best) return readAs(plain);
+  if (!best) return { ...readAs(plain), doubt: readings.find(({ doubt }) => doubt)?.doubt };
   const covered = new Set(best.claimed);
-  for (const { system, claimed, submissions, doubt } of others) {
+  for (const rival of others) {
+    const { system, claimed, submissions, doubt } = rival;
     const other = claimed.find((item) => !covered.has(item));
     if (other)
-      return {
-        ...best,
-        doubt: `${best.claimed[0]!.name} is named as in ${best.system.name}, but ${other.name} as in ${system.name}`,
-      };
+      return mixed(
+        best,
+        rival,
+        `${best.claimed[0]!.name} is named as in ${best.system.name}, but ${other.name} as in ${system.name}`,
+      );
     // Blackboard's `lab_3_1001_attempt_…` and `lab_3_1002_attempt_…` are not two files of Canvas's user 3.
     const isFarFetched = system === canvas && doubt !== undefined && submissions.length === 1;
     if (claimed.length === covered.size && !isFarFetched)
-      return {
-        ...best,
-        doubt: `names such as ${claimed[0]!.name} fit both ${best.system.name} and ${system.name}`,
-      };
+      return mixed(
+        best,
+        rival,
+        `names such as ${claimed[0]!.name} fit both ${best.system.name} and ${system.name}`,
+      );
   }
   return best;
 }

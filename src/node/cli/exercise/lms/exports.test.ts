@@ -5,6 +5,8 @@ import { expect, it } from 'vitest';
 import { folderWith, parley } from '../../../../../tools/testing/command-line.ts';
 import { submissionsIn } from '../submissions.ts';
 import { ARCHIVE_LIMITS, archiveOpener, submittedFile } from '../submitted-files.ts';
+import { sourceInWords } from '../table.ts';
+import { canvas } from './canvas.ts';
 import { SYSTEMS } from './divide.ts';
 
 const code = (author: string): string => `export const exercise = 'raft'; // ${author}`;
@@ -211,32 +213,58 @@ submission_2:
 
 const TIME = 'attempt_2026-10-01-12-00-00';
 
+const folderOf = (names: readonly string[]): string =>
+  folderWith(Object.fromEntries(names.map((name) => [name, code(name)])));
+
+const MOODLE = ['Ada_7_assignsubmission_file_raft.ts', 'Cem_8_assignsubmission_file_raft.ts'];
+
 it.each([
-  ['may be two files of one student in Canvas', ['hw_3_1001_ada.ts', 'hw_3_1002_ben.ts'], 'plain', 2],
-  ['may be two files of one student in Canvas', ['ada_3_1001_raft.ts', 'ada_3_1002_util.ts'], 'canvas', 1],
-  [
-    'but ben_6_90_raft.ts as in Canvas',
-    ['Ada_7_assignsubmission_file_raft.ts', 'ben_6_90_raft.ts'],
-    'moodle',
-    2,
-  ],
-  ['no receipt from Blackboard says whose x.ts is', [`Lab_ada_${TIME}_raft.ts`, 'x.ts'], 'blackboard', 2],
-  ['is not for the assignment "A"', [`A_ada_${TIME}_raft.ts`, `B_ada_${TIME}_raft.ts`], 'blackboard', 2],
+  ['no receipt from Blackboard says whose x.ts is', [`Lab_ada_${TIME}.txt`, 'x.ts'], 'blackboard', 2],
+  ['is not for the assignment "A"', [`A_ada_${TIME}.txt`, `B_ada_${TIME}_raft.ts`], 'blackboard', 2],
+  ['but ben_6_90_raft.ts as in Canvas', [`Lab_ada_${TIME}.txt`, 'ben_6_90_raft.ts'], 'blackboard', 2],
   ['lists no folder such as', ['submission_1/raft.ts', 'submission_metadata.yml'], 'plain', 1],
   ['all is the only submission', ['all/ada.ts', 'all/ben.ts'], 'plain', 1],
   [
-    'a is not one student, but an export from Canvas',
-    ['a/x_1_8_raft.ts', 'a/y_2_9_raft.ts', 'b.ts'],
+    'a is not one student, but an export from Moodle',
+    [...MOODLE.map((name) => `a/${name}`), 'b.ts'],
     'plain',
     2,
   ],
 ])('refuses a folder because of "%s", until it is told the system', async (reason, names, from, rows) => {
-  const path = folderWith(Object.fromEntries(names.map((name) => [name, code(name)])));
+  const path = folderOf(names);
   const { code: exit, out, errors } = await parley('check', path, '--exercise', 'raft');
   expect([exit, out, errors]).toEqual([2, '', expect.stringContaining(reason)]);
   expect(errors).toContain('--from');
   const system = SYSTEMS.find(({ id }) => id === from);
   expect(submissionsIn([path], 'raft', system).submissions).toHaveLength(rows);
+});
+
+it.each([
+  ['may be two files of one student in Canvas', ['hw_3_1001_ada.ts', 'hw_3_1002_ben.ts'], [null, null]],
+  ['may be two files of one student in Canvas', ['ada_3_1001_raft.ts', 'ada_3_1002_old.zip'], ['3']],
+  ['but ben_6_90_raft.ts as in Canvas', [...MOODLE, 'ben_6_90_raft.ts'], ['7', '6', '8']],
+  ['but ben_6_90_raft.ts as in Canvas', [...MOODLE, 'ben_6_90_raft.ts', 'ben_6_91_old.zip'], ['7', '6', '8']],
+  ['fit both Moodle and Canvas', [`ben_6_90_${MOODLE[0]}`], ['6']],
+  ['no receipt from Blackboard says whose x.ts is', [`Lab_ada_${TIME}_raft.ts`, 'x.ts'], ['ada', null]],
+  ['ada is the only submission', ['ada/raft.ts', 'ada/old.zip'], [null]],
+  ['a may not be one student', ['a/lab_1_8_raft.ts', 'a/lab_2_9_report.pdf', 'b.ts'], [null, null]],
+])('grades as 0.10.0 did, with the remark "%s"', (reason, names, ids) => {
+  const { sources, submissions } = submissionsIn([folderOf(names)], 'raft');
+  expect(submissions.map((one) => ('source' in one ? (one.owner?.id ?? null) : one.problem))).toEqual(ids);
+  expect(sourceInWords(sources[0]!)).toMatch(new RegExp(`${reason}.* with --from`));
+});
+
+it('does not take the folder of the only student for an export', () => {
+  const path = folderOf(['ada/raft.ts', 'ada/lab_2_1_report.pdf']);
+  expect(rowsIn(path)).toEqual([['ada', undefined, code('ada/raft.ts')]]);
+});
+
+it('joins the files of a single student in Canvas on request', () => {
+  const path = folderOf(['ada_3_1001_raft.ts', 'ada_3_1002_util.ts']);
+  expect(submissionsIn([path], 'raft', canvas)).toMatchObject({
+    sources: [{ doubts: [] }],
+    submissions: [{}],
+  });
 });
 
 it('says how it read the archive, and keeps JSON alone on standard output', async () => {
@@ -246,7 +274,7 @@ it('says how it read the archive, and keeps JSON alone on standard output', asyn
   expect((await check()).out).toContain(sentence);
   const { out, errors } = await check('--json');
   expect([JSON.parse(out), errors]).toMatchObject([
-    { sources: [{ path, from: 'canvas', leftOut: ['rubric.pdf'] }] },
+    { sources: [{ path, from: 'canvas', leftOut: ['rubric.pdf'], doubts: [] }] },
     '',
   ]);
   expect((await check('--from', 'Plain')).out).toContain('\nada_7_90_raft.ts ');

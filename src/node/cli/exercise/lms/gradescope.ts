@@ -116,12 +116,13 @@ export const gradescope: ExportSystem = {
     const claimed = [metadata, ...folders];
     if (folders.length === 0) return { submissions: [], claimed, isRuledOut: true };
     try {
-      return { submissions: submissionsOf(folders, submittersIn(metadata)), claimed };
+      return { submissions: submissionsOf(folders, submittersIn(metadata)), claimed, hasRecords: true };
     } catch (error) {
       if (!(error instanceof Unusable)) throw error;
       return {
         submissions: submissionsOf(folders, new Map()),
         claimed,
+        hasRecords: true,
         doubt: error.message.replace(/\.$/, ''),
       };
     }

@@ -29,6 +29,8 @@ export interface ExportReading {
   readonly claimed: readonly Item[];
   /** The names have the system's form, but the system cannot have given them. */
   readonly isRuledOut?: boolean;
+  /** It has receipts or metadata, so it is certainly no folder that someone filled by hand. */
+  readonly hasRecords?: boolean;
   /** Why this reading may merge or invent students, as a clause. */
   readonly doubt?: string | undefined;
 }
