@@ -12,6 +12,8 @@ export const RECORDING_LIMITS = {
   entries: 10_000_000,
   /** Bounds the memory: all values in all lines, of which an object or a list counts as four. */
   values: 36_000_000,
+  /** There may be more values if each takes this much text. Real entries do, because their fields have names, but `{},` does not. */
+  charactersPerValue: 2,
   lineValues: 4_000_000,
   /** The names in a server's state, or in one type of message, and the number of such types. */
   names: 500,

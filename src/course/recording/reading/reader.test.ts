@@ -110,3 +110,8 @@ it('refuses values that would fill the memory, wherever they are', () => {
   expect(() => readRecording(example + line(1e6))).toThrow('Line 16: a line may hold 4 million values');
   expect(() => readRecording(example + line(950_000).repeat(10))).toThrow('more than 36 million values');
 });
+
+it('takes more values than that if they have as much text as real entries', () => {
+  const line = `{"kind":"crash","node":0,"unread":"${'{       '.repeat(950_000)}"}\n`;
+  expect(readRecording(example + line.repeat(10)).tests).toHaveLength(1);
+});

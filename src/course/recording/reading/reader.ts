@@ -57,6 +57,7 @@ export class RecordingReader {
   private broken: number | undefined;
   private entries = 0;
   private values = 0;
+  private characters = 0;
   private hasEnded = false;
   private began: number | undefined;
   private readonly lives = new Map<number, number | undefined>();
@@ -90,8 +91,12 @@ export class RecordingReader {
         line,
         `a line may hold ${RECORDING_LIMITS.lineValues / 1e6} million values. Write a long list of entries with "keep" and "ranges".`,
       );
-    if ((this.values += values) > RECORDING_LIMITS.values)
-      throw tooLarge(`${RECORDING_LIMITS.values / 1e6} million values`);
+    this.values += values;
+    this.characters += text.length;
+    if (
+      this.values > Math.max(RECORDING_LIMITS.values, this.characters / RECORDING_LIMITS.charactersPerValue)
+    )
+      throw tooLarge(`${RECORDING_LIMITS.values / 1e6} million values, most of them empty or tiny`);
     const value = parsed(text);
     if (!this.fields || (value && 'recording' in value && !('kind' in value))) {
       checkHeader(value ?? {}, line);
