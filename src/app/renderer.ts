@@ -6,7 +6,6 @@ import './app.css';
 import './learn/reference/reference.css';
 import './learn/reference/article/article.css';
 import { course } from 'virtual:course';
-import { lessons } from 'virtual:lessons';
 import * as api from '../api/index.ts';
 import type { Protocol } from '../engine/protocol.ts';
 import { messageOf } from '../engine/words.ts';
@@ -18,6 +17,7 @@ import { homePage, lessonListPage } from './root/prerender/list-pages.tsx';
 import { playedLesson } from './root/prerender/played-lesson.ts';
 import { glossaryPage, protocolListPage, protocolPage } from './root/prerender/reference-pages.tsx';
 import './root/prerender/static-page.css';
+import { addToCourse } from './parts/project/add-to-course.ts';
 
 /** The lessons whose runs illustrate the pages that have none of their own. */
 const ILLUSTRATIONS = { home: 'paxos-four-phases', list: 'raft-log-repair', glossary: 'generals-camp' };
@@ -62,11 +62,14 @@ export const renderer: Renderer = {
       let protocol: Promise<Protocol> | undefined;
       registerProtocol(id, { ...card, load: () => (protocol ??= create(api)) });
     }
-    for (const lesson of added.lessons)
-      Object.assign(lessons, {
-        [lesson.id]: { protocol: lesson.protocol, load: () => Promise.resolve({ lesson }) },
-      });
-    Object.assign(course, { topics: [{ ...added.topic, isAdded: true }, ...course.topics] });
+    addToCourse({
+      ...added,
+      lessons: added.lessons.map((lesson) => ({
+        id: lesson.id,
+        protocol: lesson.protocol,
+        load: () => Promise.resolve({ lesson }),
+      })),
+    });
     return pagesOf(
       jobsFor(
         added.lessons.map(({ id }) => id),

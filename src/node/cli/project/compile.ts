@@ -15,6 +15,7 @@ import { openLesson } from '../lesson-file.ts';
 import { outlineOf } from '../../../course/compat/step-outline.ts';
 import { builtInLessonIds, builtInLessons } from '../package-files.ts';
 import { emptyProject, type Project } from './project.ts';
+import { FREE_LESSON_IDS, FREE_PROTOCOL_IDS, replacementWarning } from './free-ids.ts';
 import { loadProtocols } from './load-protocols.ts';
 import { filesExceptDrafts, isLessonFile, isProtocolFile, SETTINGS_FILE } from './sources.ts';
 import { isArchiveName } from '../../../course/lecture/archive.ts';
@@ -53,6 +54,7 @@ async function addProtocols(project: Project, file: string): Promise<void> {
   for (const loaded of await loadProtocols(file)) {
     const { id, title, scenarios } = loaded.protocol;
     const card = { file, id, title, scenario: scenarios[0]!.id };
+    if (FREE_PROTOCOL_IDS.includes(id)) project.warnings.push(replacementWarning(file, id));
     if ('exercise' in loaded) {
       project.protocols.push({ ...card, inputs: [file], exercise: loaded.exercise, source: loaded.source });
       if (!project.referenceSolutions)
@@ -77,10 +79,11 @@ function* placementProblems(
   const lineOf = (key: string): number =>
     markdown.split('\n').findIndex((line) => line.startsWith(`${key}:`)) + 1 || 1;
   const known = [...builtInLessonIds(), ...project.lessons.map((other) => other.id)];
-  if (known.includes(currentLessonId(id)) || isOwn(id)) {
+  const namesake = project.lessons.find((other) => other.id === id);
+  const isBuiltIn = builtInLessonIds().includes(currentLessonId(id)) && !FREE_LESSON_IDS.includes(id);
+  if (namesake || isBuiltIn || isOwn(id)) {
     const owner =
-      project.lessons.find((other) => other.id === id)?.file ??
-      (isOwn(id) ? 'the editor, like every id that starts with own-' : 'a built-in lesson');
+      namesake?.file ?? (isOwn(id) ? 'the editor, like every id that starts with own-' : 'a built-in lesson');
     yield problemAt(
       lineOf('id'),
       1,
@@ -107,10 +110,13 @@ async function addLesson(project: Project, file: string): Promise<void> {
   project.warnings.push(...lines([...parsed.notices, ...parsed.warnings]));
   if (!parsed.ok) throw new InputError(lines(parsed.problems).join('\n'));
   // A prerequisite may be a built-in lesson that has since been merged into another.
-  const after = parsed.lesson.after && [...new Set(parsed.lesson.after.map(currentLessonId))];
+  const current = (id: string): string =>
+    project.lessons.some((own) => own.id === id) ? id : currentLessonId(id);
+  const after = parsed.lesson.after && [...new Set(parsed.lesson.after.map(current))];
   const lesson = { ...parsed.lesson, ...(after && { after }) };
   const conflicts = [...placementProblems(lesson, opened.text, project)];
   if (conflicts.length > 0) throw new InputError(lines(conflicts).join('\n'));
+  if (FREE_LESSON_IDS.includes(lesson.id)) project.warnings.push(replacementWarning(file, lesson.id));
   const beside = lesson.beside && (await protocolCalled(lesson.beside.protocol));
   const { problems } = checkLesson(lesson, (await protocolCalled(lesson.protocol))!, beside);
   if (problems.length > 0)

@@ -6,6 +6,7 @@ import { afterAll, expect, it } from 'vitest';
 import * as api from '../../../api/index.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { messageOf } from '../../../engine/words.ts';
+import { protocols, registerProtocol } from '../../../protocols/index.ts';
 import { openScenario } from '../../../playback/player/scenario.ts';
 import { eventAt } from '../../../simulator/timeline/timeline.ts';
 import { traceOf } from '../../../views/panels/pseudocode/trace.ts';
@@ -94,6 +95,15 @@ it('locates an error in an imported file', async () => {
 it('refuses the id of a built-in protocol', async () => {
   writeFileSync(file, tutorial.fixed.replace("'chain'", "'raft'"));
   await expect(loadProtocols(file)).rejects.toThrow('the id "raft" is taken by Raft');
+});
+
+it('lets one protocol have an id that 0.10.0 did not use', async ({ onTestFinished }) => {
+  const builtIn = protocols.nakamoto!;
+  onTestFinished(() => registerProtocol('nakamoto', builtIn));
+  writeFileSync(file, tutorial.fixed.replace("'chain'", "'nakamoto'"));
+  const [loaded] = await loadProtocols(file);
+  expect(await protocols.nakamoto!.load()).toBe(loaded!.protocol);
+  await expect(loadProtocols(file)).rejects.toThrow('the id "nakamoto" is taken');
 });
 
 it.each([

@@ -7,6 +7,7 @@ import { declaredBy, isExerciseFile, noSuchExercise } from '../exercise/exercise
 import type { LoadedExercise } from '../exercise/load-exercise.ts';
 import { type Bundle, bundleProtocol, describeError, evaluate, locate } from './bundle.ts';
 import { diagnose, type Diagnosis } from './diagnose.ts';
+import { FREE_PROTOCOL_IDS } from './free-ids.ts';
 
 export interface UserProtocol extends Diagnosis {
   readonly protocol: Protocol;
@@ -59,7 +60,8 @@ export async function readProtocols(file: string): Promise<readonly UserProtocol
 
 function register(protocol: Protocol, place: () => string, hint: string): void {
   const { id, title, scenarios } = protocol;
-  if (Object.hasOwn(protocols, id))
+  const isFree = FREE_PROTOCOL_IDS.includes(id) && protocols[id]?.group !== undefined;
+  if (Object.hasOwn(protocols, id) && !isFree)
     throw new InputError(`${place()}  the id "${id}" is taken by ${protocols[id]!.title}   hint: ${hint}`);
   registerProtocol(id, { title, scenario: scenarios[0]!.id, load: () => Promise.resolve(protocol) });
 }

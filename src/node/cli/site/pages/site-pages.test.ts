@@ -70,6 +70,16 @@ test('a merged lesson keeps its address, also without scripts, but has no place 
   expect(files.get('sitemap.xml')).not.toContain('pbft-silent');
 });
 
+test('a project’s lesson keeps its page if a merged lesson had its id', () => {
+  const pages = [
+    ...built.pages,
+    ...['pbft-overlap', 'pbft-two-faces'].map((id) => ({ ...page, path: `learn/${id}/` })),
+  ];
+  expect(pageFiles(site, { css: '', pages }, undefined).get('learn/pbft-two-faces/index.html')).not.toContain(
+    'content="0; url=',
+  );
+});
+
 test('a second build keeps nothing of the first one’s address', () => {
   const first = pageFiles(site, built, 'https://example.org/');
   expect(withoutHomeText(String(first.get('index.html')))).toBe(APP);

@@ -38,7 +38,9 @@ export function pageFiles(
   }
   for (const [former, current] of movedLessons) {
     const page = pages.find(({ path }) => path === lessonPath(current));
-    if (page) files.set(`${lessonPath(former)}index.html`, forwardingDocument(page, movedSections(former)));
+    const path = `${lessonPath(former)}index.html`;
+    // A project's lesson may have the former id.
+    if (page && !files.has(path)) files.set(path, forwardingDocument(page, movedSections(former)));
   }
   if (baseUrl !== undefined) files.set('sitemap.xml', sitemapOf(pages, baseUrl));
   const home = new Map([['index.html', files.get('index.html')!]]);
