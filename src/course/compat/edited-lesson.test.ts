@@ -13,7 +13,7 @@ import { type Lesson, plain } from '../lesson/lesson.ts';
 import { parseLesson } from '../lesson/parser/parse.ts';
 import { questionsOf } from '../lesson/questions.ts';
 import { pickKey } from '../../playback/player/lesson-player.ts';
-import { movedLessons } from './moved-lessons.ts';
+import { movedLessons, renamedLessons } from './moved-lessons.ts';
 import { redirects } from './redirects.ts';
 
 const original = `# Elections
@@ -162,9 +162,11 @@ it('follows the redirects of a renamed lesson', async ({ onTestFinished }) => {
   const { record } = study(before);
   const names = questionsOf(before).map(({ name }) => name);
   movedLessons.set('elections', 'voting');
+  renamedLessons.add('elections');
   for (const name of names) redirects.questions.set(name, name.replace('elections', 'voting'));
   onTestFinished(() => {
     movedLessons.delete('elections');
+    renamedLessons.delete('elections');
     for (const name of names) redirects.questions.delete(name);
   });
   expect((await returnTo(after, record)).view.state().firsts).toEqual(record.firsts);

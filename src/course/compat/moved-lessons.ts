@@ -30,5 +30,8 @@ export const movedLessons = new Map<string, string>([
   ['vr-which-log', 'vr-primary-fails'],
 ]);
 
+/** The former ids of lessons that were only renamed. The others were merged into a lesson that teaches more. */
+export const renamedLessons = new Set<string>();
+
 /** The id that a lesson has today. */
 export const currentLessonId = (id: string): string => movedLessons.get(id) ?? id;

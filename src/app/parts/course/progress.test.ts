@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest';
 import { stubLocalStorage } from '../../../../tools/testing/local-storage.ts';
 import { sampleLesson } from '../../../../tools/testing/sample-lesson.ts';
-import { allProgress, noteProgress, placeIn } from './progress.ts';
+import { allProgress, noteProgress, placeIn, storedProgress } from './progress.ts';
 
 const lesson = sampleLesson();
 
@@ -26,4 +26,19 @@ it('follows the furthest step when an earlier one is removed', () => {
   noteProgress(lesson, 1, '', false);
   noteProgress({ ...lesson, steps: lesson.steps.slice(1) }, 0, '', false);
   expect(allProgress().sample).toMatchObject({ furthest: 0, step: 'crash' });
+});
+
+it.each([
+  [true, undefined],
+  [false, 'place'],
+])('takes no credit from a merged lesson that is done: %s, and keeps its record', (done, place) => {
+  noteProgress({ ...lesson, id: 'pbft-silent', identity: 'pbft-silent' }, 2, 'place', done);
+  const { entries } = storedProgress();
+  expect(Object.entries(allProgress())).toMatchObject([['pbft-new-view', { furthest: 0, done: false }]]);
+  expect(placeIn('pbft-new-view')).toBe(place);
+  noteProgress({ ...lesson, id: 'pbft-new-view', identity: 'pbft-new-view' }, 1, '', false);
+  expect(storedProgress().entries).toMatchObject({
+    ...entries,
+    'pbft-new-view': { furthest: 1, done: false },
+  });
 });

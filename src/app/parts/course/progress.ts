@@ -1,5 +1,5 @@
 /** How far the user has come in each lesson. */
-import { movedLessons } from '../../../course/compat/moved-lessons.ts';
+import { movedLessons, renamedLessons } from '../../../course/compat/moved-lessons.ts';
 import { plainId } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { requestPersistence } from '../../shell/persistence.ts';
@@ -12,8 +12,8 @@ export interface Progress {
   readonly step?: string | undefined;
   readonly done: boolean;
   /** The address last visited, and when, in ms since 1970. */
-  readonly at?: string;
-  readonly when?: number;
+  readonly at?: string | undefined;
+  readonly when?: number | undefined;
 }
 
 /** Progress by lesson. */
@@ -24,10 +24,20 @@ export const isProgress = (value: unknown): value is Progress =>
 
 export const storedProgress = (): StoredTable<Progress> => readTable('progress', isProgress);
 
-/** Progress in all lessons. A lesson without a record inherits that of a lesson that redirects to it. */
+/**
+ * Progress in today's lessons. One without a record has that of its former name. Of a lesson that was merged into it, it
+ * has only the place at which to continue, because the user has not seen the rest.
+ */
 export function allProgress(): AllProgress {
   const all = { ...storedProgress().entries };
-  for (const [former, current] of movedLessons) if (all[former]) all[current] ??= all[former];
+  for (const [former, current] of movedLessons) {
+    const old = all[former];
+    delete all[former];
+    if (old)
+      all[current] ??= renamedLessons.has(former)
+        ? old
+        : { furthest: 0, done: false, at: old.done ? undefined : old.at, when: old.when };
+  }
   return all;
 }
 
