@@ -71,8 +71,11 @@ export function LessonPage({
   usePlayedFaults(lessonPlayer);
   // Answer storage is loaded lazily, because the first render does not need it.
   useEffect(() => {
-    const kept = import('../../parts/course/answers.ts').then(({ keepAnswers }) => keepAnswers(lessonPlayer));
-    return () => void kept.then((stop) => stop());
+    const kept = import('../../parts/course/answers.ts').then(({ resumePicks, keepAnswers }) => [
+      resumePicks(lessonPlayer),
+      keepAnswers(lessonPlayer),
+    ]);
+    return () => void kept.then((stops) => stops.map((stop) => stop()));
   }, [lessonPlayer]);
   // Play the opening animation unless the URL names a step.
   useEffect(() => {

@@ -35,11 +35,11 @@ afterEach(() => presentingStore.setState(presentingStore.getInitialState(), true
 const sample = (await withRuns(sampleLesson(SAMPLE_LESSON)))!;
 const WHY = 'S2 and S3 are a majority.';
 
-const openAt = (step: string): Promise<void> =>
+const openAt = (step: string, stopNumber = 0): Promise<void> =>
   show(
     <LessonPage
       {...sample}
-      route={{ page: 'lesson', lesson: 'sample', step, stopNumber: 0, userActions: '' }}
+      route={{ page: 'lesson', lesson: 'sample', step, stopNumber, userActions: '' }}
     />,
   );
 
@@ -91,6 +91,19 @@ describe('the lesson page', () => {
     await next();
     expect(all('.option-missed button')).toEqual([option('S3')]);
     expect(hrefOf('Finish')).toBe('#/end/sample');
+  });
+
+  it('remembers an answer after a visit to the summary, but asks an open question afresh', async () => {
+    await openAt('survivors');
+    await click(option('S1'), option('S2'));
+    await next();
+    await show(<SummaryPage {...sample} />);
+    await openAt('survivors', 1);
+    await eventually(() =>
+      expect(new Set(all('[aria-checked=true]'))).toEqual(new Set([option('S1'), option('S2')])),
+    );
+    await openAt('survivors');
+    expect(all('[aria-checked=true]')).toEqual([]);
   });
 
   it('starts a what-if run with a crash, and returns to the lesson', async () => {

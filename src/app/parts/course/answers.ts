@@ -17,6 +17,7 @@ import {
   inFileOrder,
   optionIds,
   type Question,
+  questionsOf,
 } from '../../../course/lesson/questions.ts';
 import { short, upTo } from '../../../playback/player/validation.ts';
 import { type LessonPlayer, pickKey } from '../../../playback/player/lesson-player.ts';
@@ -102,6 +103,28 @@ export function keepAnswers(lessonPlayer: LessonPlayer): () => void {
     }
   };
   return lessonPlayer.store.subscribe(listener);
+}
+
+/** Option ids by question name. Unlike the saved answers, they end with the visit, so a later one can answer afresh. */
+const recent = new Map<string, readonly string[]>();
+
+/** Restores the picks of the questions that lie behind the current stop. Returns a function to call on leaving. */
+export function resumePicks({ lesson, playback, store }: LessonPlayer): () => void {
+  const questions = questionsOf(lesson);
+  const behind = playback.stops.slice(0, store.getState().stopIndex + 1);
+  const restored = questions.flatMap(({ name, step, block, prediction }) => {
+    const options = recent.get(name);
+    return options?.length && behind.some((stop) => stop.step === step && stop.answers.includes(block))
+      ? [[pickKey({ step }, block), pickedIn(prediction, { options })] as const]
+      : [];
+  });
+  if (restored.length > 0)
+    store.setState(({ picks }) => ({ picks: { ...Object.fromEntries(restored), ...picks } }));
+  return () => {
+    const { picks } = store.getState();
+    for (const one of questions)
+      recent.set(one.name, optionIds(one.prediction, picks[pickKey(one, one.block)] ?? []));
+  };
 }
 
 /** The delay before a missed question is reviewed, in ms. */
