@@ -23,7 +23,7 @@ test('the position, votes, clock and what-if survive a detour and reloads', asyn
   const address = await importLecture(page);
   await page.goto(`${address}/present/nap/4`);
   const presenter = await openPresenter(page);
-  for (const key of 't22') await presenter.keyboard.press(key);
+  for (const key of '22') await presenter.keyboard.press(key);
   await expect(page.getByText('2 votes counted')).toBeVisible();
 
   await presenter.keyboard.press('e');
@@ -171,7 +171,6 @@ test('the plan carries over with the clock from one lesson to the next', async (
   await openLesson(page, 'raft-log-repair/algorithm');
   await page.keyboard.press('h');
   const presenter = await openPresenter(page);
-  await page.keyboard.press('t');
   await expect(clock(presenter)).toContainText(/13:00 to 15:00.*Stop/);
   await page.goto('./#/lesson/pbft-three-phases');
   await expect(clock(presenter)).toContainText(/of 30:00.*15:00 to 16:30/);

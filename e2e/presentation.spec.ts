@@ -66,7 +66,6 @@ test('the audience and presenter windows stay in sync through navigation, reload
   // Only the presenter sees the answer. The timer is based on wall-clock time.
   await expect(speaker.locator('.presenter-answer')).toContainText('A majority is enough');
   await expect(page.getByText('A majority is enough')).toHaveCount(0);
-  await speaker.keyboard.press('t');
   await expect(speaker.getByRole('button', { name: /^Stop/ })).toBeVisible();
 
   // Keep using one window: of two nearly simultaneous changes in different windows, one may be lost.

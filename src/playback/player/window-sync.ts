@@ -31,6 +31,8 @@ export interface WindowSyncOptions<State> {
   readonly onPointer: (at: readonly [x: number, y: number] | undefined) => void;
   /** Called for each hello or state message from another window. */
   readonly onOtherWindow: () => void;
+  /** This window was opened from another, so the state that it starts with must not replace that one's. */
+  readonly isSecond?: boolean | undefined;
   /** The state saved before a reload, if any. */
   readonly last?: SyncedState<State> | undefined;
   /** Saves the latest state for a reload. */
@@ -57,7 +59,7 @@ export function syncWindows<State>(options: WindowSyncOptions<State>): WindowSyn
     [MAIN]: changeKey(state),
   });
   let latest: SyncedState<State> | undefined = options.last;
-  let keys = latest ? keysOf(latest.state) : {};
+  let keys = latest ? keysOf(latest.state) : options.isSecond ? keysOf(read()) : {};
   let isPutting = false;
   const channels = options.transports.flatMap((open): readonly Channel[] => {
     const channel = open(options.session, onMessage);

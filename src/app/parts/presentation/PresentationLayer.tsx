@@ -17,7 +17,7 @@ import { Palette } from './Palette.tsx';
 import { openSpeaker } from './session.ts';
 import { currentSession, ownSession } from './session-id.ts';
 import { turnEnd } from './presentation-keys.ts';
-import { goToPrompt } from './presentation.ts';
+import { goToPrompt, startedIfNew } from './presentation.ts';
 import { usePresentation } from './usePresentation.ts';
 import { presenterAddress, SequenceContext, sequenceOf } from './sequence.ts';
 
@@ -168,8 +168,10 @@ export function PresentationLayer(props: PresentationLayerProps): ReactElement {
           step: lessonPlayer.lesson.steps[here.step]!.id,
           stopNumber: here.stopNumber,
         });
+    const isOpen = openSpeaker(own, address);
+    if (isOpen) presentation.setState(({ timer }) => ({ timer: startedIfNew(timer, Date.now()) }));
     setWarning(
-      openSpeaker(own, address)
+      isOpen
         ? ''
         : 'The browser did not allow a new window. Allow pop-ups for this page, then press S again.',
     );

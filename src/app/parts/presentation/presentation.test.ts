@@ -7,6 +7,7 @@ import {
   noVotes,
   sharedPresentation,
   toggleStopwatch,
+  startedIfNew,
 } from './presentation.ts';
 import { readAs } from '../../../playback/player/validation.ts';
 import { clockText, paceAt } from './pace.ts';
@@ -93,4 +94,16 @@ it('carries the clock into the next lesson, but starts another lecture at zero',
 it('reads a saved picture that has its earlier name', () => {
   const saved = readAs(sharedPresentation.entries.picture, { scope: 'one', id: 'stage' });
   expect(saved).toEqual({ scope: 'one', id: 'network' });
+});
+
+it('starts the timer by itself only if it has not run', () => {
+  const [running, stopped] = [
+    { startedAt: 1, spent: 0 },
+    { startedAt: null, spent: 5 },
+  ];
+  expect([{ startedAt: null, spent: 0 }, running, stopped].map((timer) => startedIfNew(timer, 9))).toEqual([
+    { startedAt: 9, spent: 0 },
+    running,
+    stopped,
+  ]);
 });

@@ -120,6 +120,10 @@ export const toggleStopwatch = (timer: Stopwatch, now: number): Stopwatch =>
     ? { ...timer, startedAt: now }
     : { ...timer, startedAt: null, spent: elapsed(timer, now) };
 
+/** Starts a timer that has not run yet. One that the presenter has stopped stays so. */
+export const startedIfNew = (timer: Stopwatch, now: number): Stopwatch =>
+  timer.startedAt === null && timer.spent === 0 ? toggleStopwatch(timer, now) : timer;
+
 /** Empty counts for this many options. */
 export const noVotes = (options: number): Votes => {
   const none = new Array<number>(options).fill(0);

@@ -111,3 +111,30 @@ it('moves the votes with their question when the lesson was edited', async () =>
     expect(presentation.getState().votes).toEqual({ '2.0': { round: 0, rounds: [counts, [0, 0, 0]] } }),
   );
 });
+
+it('a new presenter view takes over what the presentation began with, even if it changes something first', async () => {
+  vi.stubGlobal('sessionStorage', { getItem: () => null, setItem: () => undefined });
+  const [projector, presenter] = [false, true].map((isSpeaker) => {
+    const [played, presentation] = [samplePlayer(sampleLesson()), createPresentation()];
+    if (!isSpeaker) presentation.setState({ timer });
+    const [onLesson, onOtherWindow] = [vi.fn(), vi.fn()];
+    const sync = joinSession({
+      lesson: played.lesson.id,
+      played,
+      presentation,
+      session,
+      isSpeaker,
+      onLesson,
+      onOtherWindow,
+    });
+    onTestFinished(() => sync.close());
+    return presentation;
+  });
+  presenter!.setState({ scale: 2 });
+  await eventually(() =>
+    expect([projector!.getState(), presenter!.getState()]).toMatchObject([
+      { timer, scale: 2 },
+      { timer, scale: 2 },
+    ]),
+  );
+});

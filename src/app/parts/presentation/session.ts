@@ -57,6 +57,8 @@ export interface SessionProps {
   readonly session: string;
   /** Leaves behind the votes and the timer of the last time that this was presented. */
   readonly startsOver?: boolean | undefined;
+  /** This window is the presenter view. */
+  readonly isSpeaker?: boolean | undefined;
   /** Called on a message from another window. */
   readonly onOtherWindow: () => void;
   /** Called when the other window has gone to another lesson. */
@@ -144,6 +146,7 @@ export function joinSession(props: SessionProps): WindowSync {
       JSON.stringify(rest) + (standing ? lessonStateKey(standing) : ''),
     onPointer: (at) => pointerStore.setState({ at }),
     onOtherWindow,
+    isSecond: props.isSpeaker,
     last,
     keep: (synced) => keepState(key, synced),
   });

@@ -54,6 +54,7 @@ export function usePresentation(options: PresentationOptions): Presentation {
       presentation,
       session,
       startsOver,
+      isSpeaker,
       onOtherWindow,
       onLesson,
     });
@@ -62,7 +63,7 @@ export function usePresentation(options: PresentationOptions): Presentation {
       company.current = undefined;
       joined.close();
     };
-  }, [session, startsOver, lesson, played, presentation, onOtherWindow, onLesson]);
+  }, [session, startsOver, isSpeaker, lesson, played, presentation, onOtherWindow, onLesson]);
 
   // Discard a step number that is not confirmed.
   useEffect(() => {
