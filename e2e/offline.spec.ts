@@ -128,6 +128,17 @@ test.describe('with the service worker', () => {
     await expect(other.getByRole('list', { name: 'Steps' })).toBeVisible({ timeout: 200_000 });
   });
 
+  test('the course is stored again after the browser has emptied its cache', async ({ page }) => {
+    site.uncached = contentFiles();
+    await installOffline(page, address);
+    await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
+    await page.goto('about:blank');
+    await installOffline(page, address);
+    await site.setOffline(page, true);
+    await page.reload();
+    await expect(offlineStatus(page)).toContainText('Ready offline');
+  });
+
   test('a part that the server no longer has opens in the new version after a reload', async ({ page }) => {
     site.uncached = contentFiles();
     await installOffline(page, address);

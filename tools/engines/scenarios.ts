@@ -80,19 +80,6 @@ async function seeFailure(page: Page, code: string, says: string): Promise<void>
 }
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
-  // It comes first, because it needs a browser that has not visited the site.
-  'the home page stores everything for offline use': async ({ open }) => {
-    const page = await open();
-    await page.goTo('#/');
-    await page.until(
-      () => document.querySelector('.home-offline')?.textContent.includes('Ready offline') === true,
-    );
-    await page.run(() => document.querySelector<HTMLElement>('.home-offline button')?.click());
-    await page.until(
-      () => document.querySelector('.home-offline')?.textContent.includes('all of Parley') === true,
-    );
-  },
-
   'the home page runs a cluster': async ({ open }) => {
     const page = await open();
     await page.goTo('#/');
@@ -307,5 +294,19 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     const page = await open();
     for (const [statement = '', says = ''] of ENDLESS_STATEMENTS)
       await seeFailure(page, raftThatRuns(statement), says);
+  },
+
+  // It comes last, to cover a returning visitor. By then WebKit's automated session has emptied the cache.
+  'the home page stores everything for offline use': async ({ open }) => {
+    const page = await open();
+    await page.goTo('#/');
+    await page.until(
+      () => document.querySelector('.home-offline')?.textContent.includes('Ready offline') === true,
+    );
+    // Earlier scenarios may have opened every part already.
+    await page.run(() => document.querySelector<HTMLElement>('.home-offline button')?.click());
+    await page.until(
+      () => document.querySelector('.home-offline')?.textContent.includes('all of Parley') === true,
+    );
   },
 };

@@ -44,9 +44,26 @@ async function requestFiles(worker: ServiceWorker): Promise<void> {
       worker.postMessage(request, [port2]);
     });
     if (requests.get(worker) !== request) return;
-    if (worker === registered?.active) offlineStore.setState({ report });
+    if (worker === registered?.active) {
+      offlineStore.setState({ report });
+      void updateStatus(registered);
+    }
     if (report.state !== 'downloading') return;
   }
+}
+
+async function updateStatus(registration: ServiceWorkerRegistration): Promise<void> {
+  // If the site was redeployed before the worker installed, its course is complete but lacks this script.
+  const hasOtherBuild =
+    offlineStore.getState().report?.missing.includes('course') === false &&
+    (await caches.match(import.meta.url)) === undefined;
+  const { active, waiting, installing } = registration;
+  const isServed = active !== null && navigator.serviceWorker.controller !== null;
+  offlineStore.setState({
+    keeping: isServed ? 'ready' : 'unknown',
+    isDownloading: installing !== null,
+    isNewer: isServed && (waiting !== null || hasOtherBuild),
+  });
 }
 
 /**
@@ -77,18 +94,7 @@ export function keepOffline(): void {
       refuse();
       return;
     }
-    const stand = async (): Promise<void> => {
-      const { active, waiting } = registration;
-      const isServed = active !== null && navigator.serviceWorker.controller !== null;
-      // If the site was redeployed before the worker installed, it caches a different build.
-      const isOurs = isServed && (await caches.match(import.meta.url)) !== undefined;
-      offlineStore.setState({
-        keeping: isServed ? 'ready' : 'unknown',
-        isDownloading: registration.installing !== null,
-        isNewer: isServed && (waiting !== null || !isOurs),
-      });
-    };
-    const look = (): void => void stand();
+    const look = (): void => void updateStatus(registration);
     // This also completes a download that an earlier visit began.
     const resume = (): void => {
       look();

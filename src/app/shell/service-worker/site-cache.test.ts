@@ -37,7 +37,7 @@ beforeEach(() => {
 async function install(version: string, isUpgrade = false, files = filesOf(version)): Promise<SiteCache> {
   const site = new SiteCache(SCOPE, files);
   downloads = [];
-  await site.begin(isUpgrade);
+  await site.select([], isUpgrade);
   await site.download();
   await site.prune();
   return site;
@@ -82,13 +82,22 @@ it('resumes an interrupted first visit without taking it for such a copy', async
   expect(downloads).toEqual(['assets/lab-1.js']);
 });
 
+it('stores the course again after the browser has emptied the cache', async () => {
+  const site = await install('1');
+  stored.clear();
+  await site.select(['editor'], true);
+  await site.download();
+  expect(await site.missingParts()).toEqual(['build', 'export']);
+  expect(await (await install('2', true)).missingParts()).toEqual(['build', 'export']);
+});
+
 it('includes a part that is selected during a download', async () => {
   const site = new SiteCache(SCOPE, filesOf('1'));
   server = (path) => {
     if (path === 'index.html') void site.select(['export']);
     return new Response(path);
   };
-  await site.begin(false);
+  await site.select([]);
   await site.download();
   expect(await site.missingParts()).toEqual(['editor', 'build']);
 });

@@ -40,18 +40,17 @@ export class SiteCache {
     );
   }
 
-  /** Records the first selection. Versions up to 0.10.0 kept no record, because they stored everything. */
-  async begin(isUpgrade: boolean): Promise<void> {
+  /**
+   * Records that this version and all later ones keep these parts. The course is always among them, so that it is stored
+   * again after the browser has emptied the cache. Versions up to 0.10.0 kept no record, because they stored everything.
+   */
+  async select(selections: readonly OfflineSelection[], isUpgrade = false): Promise<void> {
     const keys = await this.#keys();
     const hadPage = [...keys].some((key) => key.startsWith(this.#scope + PAGE));
-    if (isUpgrade && hadPage && !keys.has(this.#note('course'))) await this.select(['everything']);
-    await this.select(['course']);
-  }
-
-  /** Records that this version and all later ones keep these parts. */
-  async select(selections: readonly OfflineSelection[]): Promise<void> {
+    const hadEverything = isUpgrade && hadPage && !keys.has(this.#note('course'));
     const cache = await this.#open();
-    for (const selection of selections) await cache.put(this.#note(selection), new Response());
+    for (const selection of [...(hadEverything ? (['everything'] as const) : selections), 'course' as const])
+      await cache.put(this.#note(selection), new Response());
     this.#hasNewSelection = true;
   }
 

@@ -63,11 +63,13 @@ async function strandedPages(): Promise<readonly WindowClient[]> {
   return areJoining || (await lacksLesson(pages)) ? pages : [];
 }
 
+const isUpgrade = (): boolean => self.registration.active !== null;
+
 let stranded: readonly WindowClient[] = [];
 
 async function install(): Promise<void> {
   stranded = await strandedPages();
-  await site.begin(self.registration.active !== null);
+  await site.select([], isUpgrade());
   await site.download();
   if (stranded.length === 0) return;
   void self.skipWaiting();
@@ -93,7 +95,7 @@ async function activate(): Promise<void> {
 
 async function store({ store: selections }: StoreRequest, page: MessagePort | undefined): Promise<void> {
   const download = site
-    .select(selections)
+    .select(selections, isUpgrade())
     .then(() => site.download())
     .then(
       () => 'done' as const,
