@@ -1,5 +1,6 @@
 /** Encodes a GIF with a shared palette, storing only the pixels that change. */
-import { applyPalette, GIFEncoder, type Palette, quantize } from 'gifenc';
+import { GIFEncoder, type Palette, quantize } from 'gifenc';
+import { CLEAR, indexChanges } from './gif-pixels.ts';
 
 /** A GIF being written. */
 export interface GifWriter {
@@ -7,9 +8,6 @@ export interface GifWriter {
   readonly add: (rgba: Uint8ClampedArray, ms: number) => void;
   readonly finish: () => Uint8Array<ArrayBuffer>;
 }
-
-/** The transparent index, used for unchanged pixels. */
-const CLEAR = 255;
 
 /** The error per channel above which a frame gets a new palette. */
 const NEAR = 14;
@@ -46,9 +44,7 @@ export function createGif(width: number, height: number): GifWriter {
       const own = !palette || needsNewPalette(rgba, palette) ? paletteOf(rgba) : undefined;
       palette = own ?? palette!;
       common ??= palette;
-      const index = applyPalette(rgba, palette.slice(0, CLEAR));
-      if (before) keepSame(index, rgba, before);
-      gif.writeFrame(index, width, height, {
+      gif.writeFrame(indexChanges(rgba, before, palette), width, height, {
         ...((isFirst || palette !== common) && { palette }),
         delay: delayOf(ms),
         ...(isFirst ? { repeat: 0 } : { transparent: true, transparentIndex: CLEAR }),
@@ -109,13 +105,6 @@ function paletteOf(rgba: Uint8ClampedArray): Palette {
   }
   const palette = [...chosen, ...quantize(rgba, CLEAR - chosen.length)].slice(0, CLEAR);
   return [...palette, ...Array.from({ length: 256 - palette.length }, () => [0, 0, 0] as const)];
-}
-
-/** Makes unchanged pixels transparent. */
-function keepSame(index: Uint8Array, rgba: Uint8ClampedArray, before: Uint8ClampedArray): void {
-  const now = new Uint32Array(rgba.buffer, rgba.byteOffset, index.length);
-  const was = new Uint32Array(before.buffer, before.byteOffset, index.length);
-  for (let i = 0; i < index.length; i++) if (now[i] === was[i]) index[i] = CLEAR;
 }
 
 /** Whether a frame has a significant color that the palette lacks. */

@@ -24,5 +24,5 @@ declare module 'gifenc' {
   }
   export const GIFEncoder: () => Encoder;
   export const quantize: (rgba: Uint8ClampedArray, most: number) => Palette;
-  export const applyPalette: (rgba: Uint8ClampedArray, palette: Palette) => Uint8Array;
+  export const nearestColorIndex: (palette: Palette, color: readonly number[]) => number;
 }
