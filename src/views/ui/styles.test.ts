@@ -36,6 +36,12 @@ test('nothing depends on CSS zoom, which engines treat differently, or on featur
   ).toEqual([]);
 });
 
+test('`text-decoration` names only the line, because Safari before 26.2 ignores it otherwise', () => {
+  expect(sheets.filter((file) => /text-decoration: [^;]+ [^;]+;/.test(readFileSync(file, 'utf8')))).toEqual(
+    [],
+  );
+});
+
 test('no rule selects any sibling of any element, which makes Chromium restyle a whole figure when one arrow goes', () => {
   expect(sheets.filter((file) => /\* [+~] \*/.test(readFileSync(file, 'utf8')))).toEqual([]);
 });
