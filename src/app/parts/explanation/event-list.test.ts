@@ -33,7 +33,7 @@ it('lists only the last of successive requests, and every action of the user', (
     expect.stringMatching(/^S\d leads term 2/),
     expect.stringMatching(/^X=\d+ is committed/),
   ]);
-  expect(announcementOf(told.slice(2))).toBe('');
+  expect(announcementOf(told)).toBe('');
   expect(announcementOf(told.slice(0, 2))).toBe(told[0]!.text);
 });
 

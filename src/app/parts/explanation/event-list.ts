@@ -187,8 +187,6 @@ export function listEvents(
 
 /** The one sentence that a screen reader hears during playback, until the user acts and the explanation takes over. */
 export function announcementOf(events: readonly ListedEvent[]): string {
-  const first = events.find(
-    ({ kind }) => kind === 'elected' || kind === 'proposed' || kind === 'user action',
-  );
-  return first && first.kind !== 'user action' ? first.text : '';
+  if (events.some(({ kind }) => kind === 'user action')) return '';
+  return events.find(({ kind }) => kind === 'elected' || kind === 'proposed')?.text ?? '';
 }
