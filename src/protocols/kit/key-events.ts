@@ -6,6 +6,7 @@ import { isSameValue, type KeyEventFinder, type CommittedLog } from '../../engin
 import type { KeyEvent } from '../../engine/key-event.ts';
 import type { NodeId, World } from '../../engine/world.ts';
 import { changedNode } from './judging.ts';
+import type { Task } from './machine.ts';
 
 /** Tries the finders in order. */
 export const firstOf =
@@ -65,18 +66,37 @@ const logGrowth: KeyEventFinder = (event, { facts }) => {
 /** For a protocol that names no key events of its own. */
 export const defaultKeyEvent = firstOf(leadership, decision, logGrowth);
 
+interface CommittedRequest extends Pick<Task, 'client' | 'seq'> {
+  readonly command: Value;
+  readonly epoch?: number;
+}
+
+/** Whether an earlier entry holds the same request of a client. */
+function isRepeated(at: CommittedLog<CommittedRequest>['at'], position: number): boolean {
+  const { client, seq } = at(position) ?? {};
+  if (client === undefined || seq === undefined) return false;
+  for (let i = position - 1; i > 0; i--) {
+    const earlier = at(i);
+    // A client sends its requests one after another, so the search can end at an older one.
+    if (earlier?.client === client && earlier.seq! <= seq) return earlier.seq === seq;
+  }
+  return false;
+}
+
 /** The committed log grew. */
 export const commitment =
-  (
-    logOf: (
-      world: World,
-      history: unknown,
-    ) => CommittedLog<{ readonly command: Value; readonly epoch?: number }>,
-  ): KeyEventFinder =>
+  (logOf: (world: World, history: unknown) => CommittedLog<CommittedRequest>): KeyEventFinder =>
   ({ before, after }, { is, was }) => {
     const { through: position, at } = logOf(after, is);
     const count = position - logOf(before, was).through;
     if (count <= 0) return undefined;
     const { command: value, epoch } = at(position) ?? {};
-    return { kind: 'committed', value, position, count, ...(epoch !== undefined && { epoch }) };
+    return {
+      kind: 'committed',
+      value,
+      position,
+      count,
+      ...(epoch !== undefined && { epoch }),
+      ...(isRepeated(at, position) && { because: 'repeated request' }),
+    };
   };

@@ -76,13 +76,17 @@ const WORDS: Readonly<Record<KeyEventKind, (key: KeyEvent, context: Context) => 
   ],
   proposed: ({ subject }, { value, epoch }) => [`${subject} proposes ${value}`, phrase('in', epoch)],
 
-  committed({ count = 1, position: at }, { protocol, event, history, value, position }) {
+  committed({ count = 1, position: at, because }, { protocol, event, history, value, position }) {
     const decided = protocol.viewModel.decided?.(event.after, history);
-    return [
-      `${decided?.at(at!)?.text ?? (value || `Position ${at ?? ''}`.trim())} is ${decided?.word ?? 'committed'}`,
+    const where =
       count > 1
         ? `, and so ${count === 2 ? 'is the entry' : `are the ${count - 1} entries`} before it`
-        : inParentheses(position),
+        : inParentheses(position) || '';
+    return [
+      `${decided?.at(at!)?.text ?? (value || `Position ${at ?? ''}`.trim())} is ${decided?.word ?? 'committed'}`,
+      because === 'repeated request'
+        ? `${where}. The log now has this request more than once, as happens when a client retries`
+        : where,
     ];
   },
   chosen: (_, { value, epoch }) => [`${value} is chosen`, phrase('in', epoch)],

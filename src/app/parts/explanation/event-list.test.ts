@@ -37,6 +37,14 @@ it('lists only the last of successive requests, and every action of the user', (
   expect(announcementOf(told.slice(0, 2))).toBe(told[0]!.text);
 });
 
+it('keeps the sentence that explains why a request is in the log twice', () => {
+  const retried = texts(after('raft', 370, { kind: 'crash', node: 'S4' }, 1500));
+  expect(retried.filter((text) => text.includes('retries'))).toEqual([
+    'X=2 is committed (entry 3). The log now has this request more than once, as happens when a client retries.',
+  ]);
+  expect(texts(after('raft', 400, { kind: 'crash', node: 'S4' }, 1500)).join()).not.toContain('retries');
+});
+
 it('names several actions in one sentence, and a repeated one once', () => {
   const protocol = protocols.paxos!;
   const { run } = openScenario(protocol, protocol.scenarios[0]!);

@@ -139,7 +139,10 @@ export function userActionsInWords(protocol: Protocol, events: readonly RunEvent
 /** Whether each request of a workload causes such an event: a client's result, or a step of a write such as `X=1`. */
 const isRoutine = (event: RunKeyEvent): boolean =>
   event.subject === undefined
-    ? isAdvance(event) && typeof event.value === 'string' && /^\w+=\d+$/.test(event.value)
+    ? isAdvance(event) &&
+      event.because === undefined &&
+      typeof event.value === 'string' &&
+      /^\w+=\d+$/.test(event.value)
     : event.kind === 'answered' || event.kind === 'completed';
 
 const texts = new WeakMap<RunKeyEvent, string>();
