@@ -192,6 +192,12 @@ it('searches the course, and keeps the query in the address', async () => {
   expect(text('.search [role=status]')).toContain('No results.');
 });
 
+it('the list of summaries leads to every specialist lesson', async () => {
+  await openPage('#/reference');
+  const titles = cards.filter(({ isSpecialist }) => isSpecialist).map(({ title }) => title);
+  expect(texts('.reference-list dd a').toSorted()).toEqual(titles.toSorted());
+});
+
 it('a specialist lesson is listed in its protocol’s summary', async () => {
   await openPage('#/reference/vr');
   const titles = cards

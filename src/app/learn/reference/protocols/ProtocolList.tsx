@@ -1,7 +1,29 @@
-/** The list of protocol summaries. */
-import type { ReactElement, ReactNode } from 'react';
+/** The list of protocol summaries, with each protocol's specialist lessons. */
+import { Fragment, type ReactElement, type ReactNode } from 'react';
+import { course } from 'virtual:course';
+import { lessons } from 'virtual:lessons';
 import { summaries } from 'virtual:summaries';
+import { lessonsOf } from '../../../../course/lesson/course/order.ts';
 import { protocols } from '../../../../protocols/index.ts';
+
+function SpecialistLessons({ protocol }: { readonly protocol: string }): ReactNode {
+  const cards = lessonsOf(course).filter(
+    ({ id, isSpecialist }) => isSpecialist && lessons[id]?.protocol === protocol,
+  );
+  return (
+    cards.length > 0 && (
+      <p>
+        For specialists:{' '}
+        {cards.map(({ id, title }, i) => (
+          <Fragment key={id}>
+            {i > 0 && ' · '}
+            <a href={`#/lesson/${id}`}>{title}</a>
+          </Fragment>
+        ))}
+      </p>
+    )
+  );
+}
 
 /** `children` stand above the list. */
 export const ProtocolList = ({ children }: { readonly children?: ReactNode }): ReactElement => (
@@ -17,7 +39,10 @@ export const ProtocolList = ({ children }: { readonly children?: ReactNode }): R
           <dt>
             <a href={`#/reference/${key}`}>{title}</a>
           </dt>
-          <dd>{summaries[key]?.notes?.purpose}</dd>
+          <dd>
+            {summaries[key]?.notes?.purpose}
+            <SpecialistLessons protocol={key} />
+          </dd>
         </div>
       ))}
     </dl>
