@@ -44,10 +44,12 @@ import { TaskExplanation } from './TaskExplanation.tsx';
 import { takeHeldFocus } from '../../shell/focus.ts';
 import './task.css';
 
-const instructionText = (canDeliver: boolean, hasMessageMoves: boolean): string =>
-  canDeliver
+function instructionText(canDeliver: boolean, hasMessageMoves: boolean, limit: number | undefined): string {
+  const how = canDeliver
     ? 'Click a message to deliver it, or a node to see its moves.'
     : `Click a node${hasMessageMoves ? ' or a message' : ''} to see its moves.`;
+  return limit === undefined ? how : `${how} You have ${plural(limit, 'move')}.`;
+}
 
 const compareWithSolution = (n: number, known: number): string =>
   n > known
@@ -215,6 +217,7 @@ function Game({ open, controller, lesson, introduction, conclusion, footer }: Ga
                     ? instructionText(
                         canDeliver,
                         canLose || allows(task, protocol, { kind: 'tamper', message: 0, text: '' }),
+                        task.moves,
                       )
                     : task.moves === undefined
                       ? `${plural(used, 'move')} so far.`
