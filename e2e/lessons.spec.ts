@@ -173,7 +173,7 @@ async function walkLesson(page: Page, lesson: Lesson, answersRightly: boolean): 
     blocks.filter((block) => block.kind === 'predict' && !isPoll(block)),
   ).length;
   await expect(page.getByRole('banner')).toContainText(
-    `${judged} questions, ${judged} answered, ${answersRightly ? judged : 0} correct`,
+    `${judged} question${judged === 1 ? '' : 's'}, ${judged} answered, ${answersRightly ? judged : 0} correct`,
   );
 }
 

@@ -60,7 +60,7 @@ describe('the home page', () => {
     await openPage(`#/lesson/${id}`);
     expect(text('.lesson-off')).toContain('Resumed where you left off.');
     await openPage('#/');
-    expect(hrefOf(`Continue: ${title}`)).toBe(`#/lesson/${id}`);
+    expect(hrefOf(`Continue with “${title}”`)).toBe(`#/lesson/${id}`);
     expect(text('.lesson-next')).toContain(`step 2 of ${steps}`);
     await click('Reset progress');
     expect(text('.hero-buttons')).toContain('Continue');

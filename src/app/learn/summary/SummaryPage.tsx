@@ -5,6 +5,7 @@ import { endsTopic, lessonsOf, nextLesson } from '../../../course/lesson/course/
 import { plainId } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { gradedQuestionsOf } from '../../../course/lesson/questions.ts';
+import { plural } from '../../../engine/words.ts';
 import { createLessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { answersIn } from '../../parts/course/answers.ts';
@@ -71,7 +72,7 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
       <Header
         section="Learn"
         crumbs={[
-          protocol.title,
+          course.topics.find(({ id }) => id === here?.topic)?.title ?? protocol.title,
           <a
             key="back"
             href={writeRoute({
@@ -84,11 +85,9 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
           </a>,
         ]}
         middle={
-          asked.length > 0 && (
-            <span className="mute">
-              {given.length === 0
-                ? `${asked.length} questions`
-                : `${asked.length} questions, ${given.length} answered, ${given.length - missed.length} correct`}
+          given.length > 0 && (
+            <span className="mute summary-score">
+              {`${plural(asked.length, 'question')}, ${given.length} answered, ${given.length - missed.length} correct`}
             </span>
           )
         }

@@ -109,7 +109,7 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
             <p className="hero-buttons flow">
               {next && (
                 <a className="button button-primary button-large" href={`#/lesson/${next.id}`}>
-                  Continue: {next.title}
+                  Continue with “{next.title}”
                 </a>
               )}
               {next?.id !== first && !progress[first]?.done && (

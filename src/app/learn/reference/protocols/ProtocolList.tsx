@@ -12,7 +12,7 @@ function SpecialistLessons({ protocol }: { readonly protocol: string }): ReactNo
   );
   return (
     cards.length > 0 && (
-      <p>
+      <p className="detail">
         For specialists:{' '}
         {cards.map(({ id, title }, i) => (
           <Fragment key={id}>
