@@ -34,7 +34,7 @@ function checkExplanation(explanation: Explanation, query: SampledWhatIf, run: R
   ]
     .filter(Boolean)
     .join(' ');
-  expect.soft(text, name).not.toMatch(/no exceeded assumption|undefined|NaN|\[object| {2}|^ | [.,]|\.\./);
+  expect.soft(text, name).not.toMatch(/the likely cause|undefined|NaN|\[object| {2}|^ | [.,]|\.\./);
   expect.soft([headline.length, reasons.length].includes(0), name).toBe(false);
   expect.soft(new Set(claims.map((claim) => claim.text)).size, `${name} repeats itself`).toBe(claims.length);
   for (const { message, sent } of subject.messages) {

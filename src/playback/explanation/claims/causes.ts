@@ -164,8 +164,10 @@ export const knownFlaw = claimKind(
   (_, { protocol }) => teachingOf(protocol).whyUnsafe ?? 'The published protocol is known to have this flaw.',
 );
 
+/** It is made only where no other cause holds. A protocol may have assumptions that it does not declare. */
 export const noRuleOff = claimKind(
   'no rule off',
   (scene, { past }: Traced) => unsafeWeakenings(scene, past).length === 0,
-  () => 'No rule that safety needs is switched off, and Parley finds no exceeded assumption.',
+  () =>
+    'As far as Parley can tell, the protocol should tolerate everything that happens in this run, so its rules are the likely cause.',
 );

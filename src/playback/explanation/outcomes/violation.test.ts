@@ -19,5 +19,5 @@ test('every violation in the course is traced to a rule or an assumption', { tag
     );
   });
   expect(causes.length).toBeGreaterThan(50);
-  expect(causes.filter((text) => text.includes('no exceeded assumption'))).toEqual([]);
+  expect(causes.filter((text) => text.includes('the likely cause'))).toEqual([]);
 });
