@@ -111,6 +111,23 @@ describe('what happens in both futures is no effect', () => {
   });
 });
 
+it('says who is elected when a crash changes the elections to come', () => {
+  // S1 is down, and only S2 has b. Without another crash, S4 would win term 3 and S2 term 4.
+  const run = stopsOf('raft-figure-8/two').at(-1)!;
+  const outcomes = ['S2', 'S3', 'S4', 'S5'].map((node) => after(run, [crash(node)]));
+  const winners = ['S4', 'S2', 'S2', 'S2'];
+  expect(outcomes.map(({ headline }) => headline)).toEqual(winners.map((id) => `${id} is elected`));
+  for (const [i, { subject, outcome, reasons }] of outcomes.entries()) {
+    const { protocol, branch } = outcome.forecast.run;
+    const { world } = branch.moments[subject.at]!;
+    expect(protocol.facts.node(nodeOf(world, winners[i]!), world).leads).toBe(true);
+    expect(reasons.join(' ')).not.toMatch(/does not send|Without/);
+  }
+  expect(wordsOf(outcomes[1]!)).toMatch(
+    /^S2 is elected\. S4 is rejected: S2’s log is more up to date\. S2 wins term 4 with/,
+  );
+});
+
 it('says that a crash stops the repair of a log', () => {
   const repairing = stopsOf('raft-log-repair').filter(
     (run) => after(run, [crash('S3')]).headline === 'The log of S3 is not repaired',

@@ -80,6 +80,14 @@ function pairUp(kind: ResultKind, ...sides: readonly [Map<string, Result>, Map<s
   const own = sides.map((side, i) =>
     [...side.values()].filter((one) => one.kind === kind && !sides[1 - i]!.has(one.id)),
   );
+  // If the action rules out one of several elections, the news is who leads now, even if that node also wins without it.
+  if (kind === 'elected' && own[0]!.length === 0 && own[1]!.length > 0) {
+    const shared = [...sides[0].values()].findLast((one) => one.kind === kind);
+    if (shared) {
+      own[0] = [shared];
+      sides[1].delete(shared.id);
+    }
+  }
   // Where both futures change their leader, they part at the first change. Otherwise the last one lasts.
   const at = kind === 'elected' && own.every(({ length }) => length > 0) ? 0 : -1;
   for (const [i, results] of own.entries()) {

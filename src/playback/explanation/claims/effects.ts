@@ -247,7 +247,8 @@ export const replaced = claimKind(
     const result = resultInWords(scene, difference.actual, moodOf(effect));
     if (mine.kind !== 'elected')
       return `${result} instead of ${mine.kind === 'installed' && mine.epoch !== theirs.epoch ? `view ${theirs.epoch} with ` : ''}${valueText(baselineOf(compared), theirs)}${stop(effect)}`;
-    if (mine.subject !== theirs.subject) return `${result} instead of ${theirs.subject}${stop(effect)}`;
+    // The other winner belongs to a run that the reader does not see.
+    if (mine.subject !== theirs.subject) return result + stop(effect);
     return `${mine.subject} leads ${epoch} ${mine.epoch} instead of ${epoch} ${theirs.epoch}${stop(effect)}`;
   },
 );

@@ -1,6 +1,6 @@
 /** What does the action do by itself, and how does that bear on the outcome? */
 import { isActive } from '../../../engine/node-faults.ts';
-import { nodeOf } from '../../../engine/world.ts';
+import { type NodeId, nodeOf } from '../../../engine/world.ts';
 import { endOf, type MessageRecord, messagesUpTo } from '../../../simulator/timeline/messages.ts';
 import { decidesOnce } from '../../lab/workload.ts';
 import { type ContactAttempt, failedAttempts } from '../analysis/attempt.ts';
@@ -22,7 +22,7 @@ import {
 } from '../claims/links.ts';
 import { forAnother, harmlessCopy, retry } from '../claims/losses.ts';
 import { idle, noResult } from '../claims/stalls.ts';
-import { step } from '../claims/steps.ts';
+import { keyEvent, step } from '../claims/steps.ts';
 import {
   back,
   margin,
@@ -148,9 +148,31 @@ const decidedBefore: Answerer = ({ end, compared, focus, query }) => {
   return claim && { claims: [claim], offer: focus ? undefined : rerunOffer(query) };
 };
 
+/** The node that is elected only in the other future, where somebody else is elected in this one. */
+function rivalOf({ focus, result }: Story): NodeId | undefined {
+  const other = result?.kind === 'elected' ? focus!.baseline[0]?.subject : undefined;
+  return other === result?.subject ? undefined : other;
+}
+
+/** With the lost nodes gone, the rival cannot make up for a vote that it is refused. */
+const refusedRival: Answerer = (story) => {
+  const { end, compared, result } = story;
+  const node = rivalOf(story);
+  if (node === undefined || compared.lost.includes(node)) return false;
+  const refusal = compared.futures.actual.forecast.events.find(
+    ({ kind, subject, index }) => kind === 'refused' && subject === node && index < result!.index,
+  );
+  const scene = refusal && sceneOf(end, refusal.index);
+  return scene && absent(scene, { node, among: compared.lost }) && keyEvent(scene, {});
+};
+
 /** The first step toward the result of the other future that the action rules out. */
-const missedStep: Answerer = ({ end, compared, focus }) => {
+const missedStep: Answerer = (story) => {
+  const { end, compared, focus } = story;
   if (!focus || (focus.change === 'none' && !end.protocol.inRounds)) return false;
+  // The reader cannot miss the messages of an election that had not begun.
+  const [rival, { world }] = [rivalOf(story), compared.futures.fork];
+  if (rival !== undefined && !end.protocol.facts.node(nodeOf(world, rival), world).isElecting) return false;
   const toward = focus.change === 'none' ? undefined : focus.baseline[0];
   return neverArrives(end, { compared, toward }) ?? (toward && neverExpires(end, { compared, toward }));
 };
@@ -193,6 +215,7 @@ export const CAUSES: readonly Answerer[] = [
   decidedBefore,
   ownStep,
   secondDelivery,
+  refusedRival,
   missedStep,
   returned,
   unneeded,
