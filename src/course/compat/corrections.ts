@@ -21,19 +21,11 @@ const engineOf = (rev: string | undefined): number => Number.parseInt(rev ?? '',
 export const isCorrected = (protocol: string, rev: string | undefined): boolean =>
   (correctedIn[protocol] ?? 1) > engineOf(rev);
 
-/** The store that several protocols share has refused lower fencing tokens since revision 5. Runs without any play as before. */
-const predatesFencing = (actions: string, rev: string | undefined): boolean =>
-  engineOf(rev) < 5 && /( |%20)token\1\d/.test(actions);
-
-/** What to tell the user about a link that replays `actions`; undefined if the protocol still behaves as it did. */
-export function correctionNotice(
-  { id, title }: Protocol,
-  rev: string | undefined,
-  actions: string,
-): string | undefined {
+/** What to tell the user about a replayed link; undefined if the protocol still behaves as it did. */
+export function correctionNotice({ id, title }: Protocol, rev: string | undefined): string | undefined {
   if (engineOf(rev) > ENGINE_REVISION)
     return 'This link was made with a newer version of Parley, so the run may differ.';
-  return isCorrected(id, rev) || predatesFencing(actions, rev)
+  return isCorrected(id, rev)
     ? `The simulation of ${title} was corrected after this link was made. This is the nearest moment, and it may differ from the original.`
     : undefined;
 }

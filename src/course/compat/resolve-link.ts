@@ -2,7 +2,6 @@
 import { fingerprintOf } from '../../engine/fingerprint.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
-import { userActionsOf } from '../../simulator/timeline/user-actions.ts';
 import type { LessonStop } from '../lesson/stops.ts';
 import { isOwn, plainId } from '../lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../lesson/lesson.ts';
@@ -28,9 +27,6 @@ export interface LessonLink {
   readonly isMoment: boolean;
   /** The moments at which its what-if branches leave the script. */
   readonly forks: readonly number[];
-  /** The actions of the branch on screen, and the other branches. */
-  readonly userActions?: string | undefined;
-  readonly also?: string | undefined;
 }
 
 export interface ResolvedLink {
@@ -74,15 +70,8 @@ const hashOf = (worlds: readonly (World | undefined)[]): number =>
     worlds.map((world) => world && { ...world, setup: { ...world.setup, cluster: world.setup.cluster.ids } }),
   );
 
-/** `script` is the actions of the lesson, if no archive can confirm that they play as they did. */
-const noticeFor = (
-  { protocols }: Played,
-  { rev, userActions, also }: LessonLink,
-  script = '',
-): string | undefined =>
-  protocols
-    .map((protocol) => correctionNotice(protocol, rev, [userActions, also, script].join()))
-    .find(Boolean);
+const noticeFor = ({ protocols }: Played, rev: string | undefined): string | undefined =>
+  protocols.map((protocol) => correctionNotice(protocol, rev)).find(Boolean);
 
 const resolved = (
   { lesson }: Played,
@@ -134,8 +123,7 @@ async function resolveUnarchived(link: LessonLink, source: LessonSource): Promis
   // The page reports a step that does not exist.
   if (!stop)
     return { lesson: current.lesson, step: link.step, stopNumber, keepsBranches: false, notice: undefined };
-  const notice = noticeFor(current, link, JSON.stringify(userActionsOf(current.branch)));
-  const corrected = forks.length > 0 ? notice : undefined;
+  const corrected = forks.length > 0 ? noticeFor(current, rev) : undefined;
   if (rev === undefined) return resolved(current, stop, true, corrected);
   const [, script, check] = rev.split('.');
   const isLinked = (index: number): boolean => {
@@ -145,7 +133,12 @@ async function resolveUnarchived(link: LessonLink, source: LessonSource): Promis
   const same = [stop, ...stops].find(({ to }) => isLinked(to));
   if (forks.length > 0 && (script === current.lesson.script || forks.every(isLinked)))
     return resolved(current, stop, true, corrected);
-  return resolved(current, same ?? stop, false, same && forks.length === 0 ? undefined : (notice ?? CHANGED));
+  return resolved(
+    current,
+    same ?? stop,
+    false,
+    same && forks.length === 0 ? undefined : (noticeFor(current, rev) ?? CHANGED),
+  );
 }
 
 async function resolveArchived(
@@ -170,7 +163,7 @@ async function resolveArchived(
 
   const old = await play(await archivedLesson(archivedId(link.lesson, released), source), source);
   const linked = old?.stops.find((stop) => stop.step === stepIndex && stop.stopNumber === stopNumber);
-  const corrected = noticeFor(old ?? current, link);
+  const corrected = noticeFor(old ?? current, link.rev);
   if (!old || !linked) return resolved(current, nearest, false, corrected ?? CHANGED);
 
   // The archive can confirm a stop of the script, but not a run that the user took part in.

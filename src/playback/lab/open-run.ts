@@ -120,7 +120,7 @@ export const originNotices = (origin: OpenRun['origin']): readonly string[] =>
 
 /** A notice if the link replays a run of a protocol that has changed since; none for a link that only names a scenario. */
 export function revisionNotices(protocol: Protocol, { userActions, at, rev }: RunParams): readonly string[] {
-  const notice = userActions || at ? correctionNotice(protocol, rev, userActions) : undefined;
+  const notice = userActions || at ? correctionNotice(protocol, rev) : undefined;
   return notice === undefined ? [] : [notice];
 }
 
