@@ -15,6 +15,7 @@ import { currentLessonId } from './moved-lessons.ts';
 import { currentQuestion, currentStop } from './redirects.ts';
 import { type ReleasedLesson, trafficHash } from './release.ts';
 import { momentCheck } from './revision.ts';
+import { withoutFencing } from './run-options.ts';
 
 /** The parts of a link that depend on the version of the lesson. */
 export interface LessonLink {
@@ -68,6 +69,15 @@ const worldsAt = ({ branch, beside }: Played, stop: LessonStop): readonly World[
 const hashOf = (worlds: readonly (World | undefined)[]): number =>
   fingerprintOf(
     worlds.map((world) => world && { ...world, setup: { ...world.setup, cluster: world.setup.cluster.ids } }),
+  );
+
+/** A what-if may write tokens, so only the script's own stops are compared without regard to fencing. */
+const stopHash = (played: Played, stop: LessonStop): number =>
+  hashOf(
+    worldsAt(played, stop).map((world) => ({
+      ...world,
+      setup: { ...world.setup, options: withoutFencing(world.setup.options) },
+    })),
   );
 
 const noticeFor = ({ protocols }: Played, rev: string | undefined): string | undefined =>
@@ -170,8 +180,8 @@ async function resolveArchived(
   const isUsersRun = link.forks.length > 0 || old.lesson.priorRun !== undefined;
   const isConfirmed = !isUsersRun && trafficHash(worldsAt(old, linked)) === stop.traffic;
   const notice = isConfirmed ? undefined : corrected;
-  const wanted = hashOf(worldsAt(old, linked));
-  const same = [nearest, ...stops].find((stop) => hashOf(worldsAt(current, stop)) === wanted);
+  const wanted = stopHash(old, linked);
+  const same = [nearest, ...stops].find((stop) => stopHash(current, stop) === wanted);
   const forksOf = ({ branch }: Played): number =>
     hashOf(link.forks.map((index) => branch.moments[index]?.world));
   if (same && forksOf(old) === forksOf(current)) return resolved(current, same, true, notice);

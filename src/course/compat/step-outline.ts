@@ -5,6 +5,7 @@ import { actionsIn } from '../lesson/ids/action-script.ts';
 import { digest } from '../lesson/ids/digest.ts';
 import { allSteps, type Block, type Lesson } from '../lesson/lesson.ts';
 import { questionsOf } from '../lesson/questions.ts';
+import { withoutFencing } from './run-options.ts';
 
 export interface StepOutline {
   readonly id: string;
@@ -24,7 +25,7 @@ const runHash = ({ protocol, cluster }: Lesson, blocks: readonly Block[]): strin
     JSON.stringify([
       protocol,
       cluster.nodes,
-      cluster.options,
+      withoutFencing(cluster.options),
       actionsIn(blocks).flatMap(([, ...lines]) => lines),
     ]),
     4,

@@ -44,22 +44,40 @@ export interface Execution {
 export const BLANK: Machine = { machine: {}, sessions: {} };
 
 /** Caches the last execution, since replicas execute the same entries in the same states. */
-let last: (Machine & { readonly entry: Task; readonly execution: Execution }) | undefined;
+let last:
+  | (Machine & { readonly entry: Task; readonly fencing: boolean; readonly execution: Execution })
+  | undefined;
 
-/** Executes one entry. With `once`, duplicate requests are skipped. */
-export function execution(entry: Task, { machine, sessions }: Machine, once: boolean): Execution {
+/** Executes one entry. With `once`, duplicate requests are skipped. With `fencing`, a write's token is checked. */
+export function execution(
+  entry: Task,
+  { machine, sessions }: Machine,
+  once: boolean,
+  fencing = false,
+): Execution {
   if (entry.noop) return { patch: {}, response: '', fresh: true };
   const session = entry.client === undefined ? undefined : sessions[entry.client];
   if (session && entry.seq! <= session.seq && once)
     return { patch: {}, response: session.response, fresh: false };
-  if (last?.entry === entry && last.machine === machine && last.sessions === sessions) return last.execution;
-  const result = executed(entry, machine, sessions);
-  last = { entry, machine, sessions, execution: result };
+  if (
+    last?.entry === entry &&
+    last.machine === machine &&
+    last.sessions === sessions &&
+    last.fencing === fencing
+  )
+    return last.execution;
+  const result = executed(entry, machine, sessions, fencing);
+  last = { entry, machine, sessions, fencing, execution: result };
   return result;
 }
 
-function executed(entry: Task, machine: Machine['machine'], sessions: Machine['sessions']): Execution {
-  const { changes, response } = outcome(entry.command, machine);
+function executed(
+  entry: Task,
+  machine: Machine['machine'],
+  sessions: Machine['sessions'],
+  fencing: boolean,
+): Execution {
+  const { changes, response } = outcome(entry.command, machine, fencing);
   const patch = changes ? { machine: { ...machine, ...changes } } : {};
   if (entry.client === undefined) return { patch, response, fresh: true };
   return {
@@ -90,17 +108,18 @@ const tokenOf = (value = ''): number => Number(/ token (\d+)$/.exec(value)?.[1])
 
 /**
  * `X=3` writes X, `X?` reads it, and any other word increments a counter of that name. The response gives the
- * resulting value. `X=a token 2` is refused while X holds a value with a higher token.
+ * resulting value. With `fencing`, `X=a token 2` is refused while X holds a value with a higher token.
  */
 function outcome(
   command: string,
   machine: Machine['machine'],
+  fencing: boolean,
 ): { readonly changes?: Machine['machine']; readonly response: string } {
   if (isQuery(command)) return { response: answerTo(command, machine) };
   const at = command.indexOf('=');
   if (at > 0) {
     const [key, value] = [command.slice(0, at), command.slice(at + 1)];
-    return tokenOf(value) < tokenOf(machine[key])
+    return fencing && tokenOf(value) < tokenOf(machine[key])
       ? { response: `${REFUSED}${key} has a higher token` }
       : { changes: { [key]: value }, response: command };
   }

@@ -62,7 +62,7 @@ export function outcomeOf(entry: Entry, index: number, c: Self): Outcome {
       return { ...nothing, status: 'session expired', what: 'expired' };
   }
   const once = c.isEnabled('SW-DEDUP') && c.isEnabled('SW-SESSION');
-  const { patch, response, fresh } = execution(entry, self, once);
+  const { patch, response, fresh } = execution(entry, self, once, c.options.fencing === true);
   const what = fresh ? 'executed' : 'repeated';
   if (most === 0 || entry.client === undefined) return { ...nothing, patch, response, what };
   const now = { ...session!, ...patch.sessions?.[entry.client], used: index };

@@ -112,6 +112,13 @@ export const raft = defineProtocol({
       says: 'New servers receive the log before they vote.',
       value: true,
     },
+    fencing: {
+      label: 'Fencing tokens',
+      says: 'Refuse a write such as X=a token 2 while X holds a higher token.',
+      value: false,
+      // No workload writes a token.
+      tries: [],
+    },
   },
   network: { latencyMin: 10, latencyMax: 24, loss: 0, duplication: 0 },
   switches,

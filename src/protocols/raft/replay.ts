@@ -23,7 +23,8 @@ let last: { readonly print: number; readonly index: number; readonly off: string
  * The state after applying entries 1…index under the given options and switches.
  */
 export function replayed(log: Log<Entry>, index: number, { setup, off }: World): Replay {
-  const switches = `${off.join()} ${String(setup.options.sessions)}`;
+  const fencing = setup.options.fencing === true;
+  const switches = `${off.join()} ${String(setup.options.sessions)} ${fencing}`;
   const goesOn = last.index <= index && last.off === switches && log.printAt(last.index) === last.print;
   let { machine, sessions, done } = goesOn ? last.result : { ...BLANK, done: {} };
   const once = !off.includes('SW-DEDUP') && !off.includes('SW-SESSION');
@@ -37,7 +38,7 @@ export function replayed(log: Log<Entry>, index: number, { setup, off }: World):
     const isExpired = known === undefined || known.id !== entry.session;
     if (most > 0 && client !== undefined && isExpired && !isRegistration) continue;
     if (!isRegistration) {
-      const { patch, fresh } = execution(entry, { machine, sessions }, once);
+      const { patch, fresh } = execution(entry, { machine, sessions }, once, fencing);
       ({ machine, sessions } = { machine, sessions, ...patch });
       if (fresh && client !== undefined) done = { ...done, [client]: Math.max(done[client] ?? 0, seq) };
     }

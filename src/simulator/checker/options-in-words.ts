@@ -21,17 +21,18 @@ function variantsOf(specs: Protocol['options'], values: OptionValues): readonly 
 
 /**
  * For example `On: Pre-vote. Off: No-op, Check quorum. Batch size: 8.` An option that is off is always named, because
- * it may be the very remedy for a failure. Numbers and choices are named unless they have their default.
+ * it may be the very remedy for a failure. Numbers, choices and options that no search tries are named unless they have their default.
  */
 export function optionsInWords({ options }: Protocol, values: OptionValues): string {
   const groups = { On: [] as string[], Off: [] as string[], Varied: [] as string[] };
   const changed: string[] = [];
-  for (const [name, { label, value: usual, counts, isImplied }] of Object.entries(options)) {
+  for (const [name, { label, value: usual, counts, isImplied, tries }] of Object.entries(options)) {
     if (counts !== undefined) continue;
     const [value = String(usual), ...others] = isImplied
       ? new Set(variantsOf(options, values).map((one) => String(one[name] === true || isImplied(one))))
       : (values[name] ?? []);
     if (others.length > 0) groups.Varied.push(label);
+    else if (tries?.length === 0 && value === String(usual)) continue;
     else if (typeof usual === 'boolean') groups[value === 'true' ? 'On' : 'Off'].push(label);
     else if (value !== String(usual)) changed.push(`${label}: ${value}.`);
   }
