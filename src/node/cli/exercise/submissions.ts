@@ -7,7 +7,7 @@ import { printable } from '../printable.ts';
 import { findCode, type FoundCode, holdsExercise, mayHoldCode } from './find-code.ts';
 import { type Item, itemOnDisk, itemsAmong, itemsInFolder } from './items.ts';
 import { canvas } from './lms/canvas.ts';
-import { type Decision, decide, divide, plain, SYSTEM_IDS } from './lms/divide.ts';
+import { type Decision, decide, divide, mayBeOnlyUpload, plain, SYSTEM_IDS } from './lms/divide.ts';
 import type { ExportSystem, Owner, StudentUploads } from './lms/system.ts';
 import {
   ARCHIVE_LIMITS,
@@ -45,6 +45,8 @@ interface Search {
 interface Level {
   readonly items: readonly Item[];
   readonly decision: Decision;
+  /** The documents beside the folders and archives that wrap it. */
+  readonly outside: readonly Item[];
 }
 
 /** Re-packing adds a folder or an archive each time. */
@@ -56,6 +58,7 @@ const refusal = (where: string, reason: string, remedy: string): InputError =>
 const levelOf = (items: readonly Item[], { chosen }: Search): Level => ({
   items,
   decision: decide(items, chosen),
+  outside: [],
 });
 
 const isExport = ({ decision }: Level): boolean => decision.system !== plain;
@@ -81,10 +84,11 @@ function onlyItemOf({ items }: Level): Item | undefined {
 function levelsFrom(top: Level, search: Search): readonly Level[] {
   const levels = [top];
   while (!isExport(levels.at(-1)!) && levels.length <= MOST_WRAPPERS) {
-    const only = onlyItemOf(levels.at(-1)!);
+    const outer = levels.at(-1)!;
+    const only = onlyItemOf(outer);
     const inner = only && levelIn(only, search, ARCHIVE_LIMITS.export);
     if (!inner) break;
-    levels.push(inner);
+    levels.push({ ...inner, outside: [...outer.outside, ...outer.items.filter((item) => item !== only)] });
   }
   return levels;
 }
@@ -100,7 +104,9 @@ function classAmong(where: string, levels: readonly Level[], isArchive: boolean,
   const [top, deepest] = [levels[0]!, levels.at(-1)!];
   if (isExport(deepest) && (deepest === top || !isOneStudent(deepest))) return deepest;
   // Someone who packs a folder of submissions gets an archive with that one folder in it.
-  const level = isArchive && onlyItemOf(top)?.isFolder ? levels[1]! : top;
+  const isWrapped =
+    isArchive && onlyItemOf(top)?.isFolder && !top.items.some((item) => mayBeOnlyUpload(item, top.items));
+  const level = isWrapped ? levels[1]! : top;
   const [first, second] =
     level === deepest || search.chosen
       ? []
@@ -213,7 +219,14 @@ export function submissionsIn(
     ...(loose.length > 0 ? [{ path: null, level: levelOf(loose, search) }] : []),
   ].map(({ path, level }) => {
     const doubts = doubtsAbout(path ?? 'the named files', level, search);
-    return { path, system: level.decision.system, doubts, ...divide(level.items, level.decision) };
+    const { submissions, leftOut } = divide(level.items, level.decision);
+    return {
+      path,
+      system: level.decision.system,
+      doubts,
+      submissions,
+      leftOut: [...level.outside, ...leftOut],
+    };
   });
   const count = classes.reduce((sum, { submissions }) => sum + submissions.length, 0);
   if (paths.some(isArchiveName) && count > ARCHIVE_LIMITS.submissions)

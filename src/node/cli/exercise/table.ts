@@ -81,8 +81,7 @@ const MOST_NAMED = 10;
 /** How a folder or an archive was read, so that the user can object. */
 export function sourceInWords({ path, system, leftOut, doubts }: Source): string {
   const how = system === plain ? 'one file or folder for each student' : `an export from ${system.name}`;
-  const more = leftOut.length > MOST_NAMED ? [`${leftOut.length - MOST_NAMED} more`] : [];
-  const names = listInWords([...leftOut.slice(0, MOST_NAMED), ...more]);
+  const names = listInWords(leftOut);
   const remark =
     doubts.length > 0
       ? ` Check the rows, because ${doubts.slice(0, MOST_NAMED).join(', and ')}. If they are wrong, correct the files or choose a system with --from.`

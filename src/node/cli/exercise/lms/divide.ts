@@ -1,4 +1,5 @@
 /** Decides which system a whole folder or archive is from, and divides it into submissions by that system's rules. */
+import { basename, extname } from 'node:path';
 import { mayHoldCode } from '../find-code.ts';
 import type { Item } from '../items.ts';
 import { blackboard } from './blackboard.ts';
@@ -95,11 +96,31 @@ export function decide(items: readonly Item[], chosen: ExportSystem | undefined)
   return best;
 }
 
-/** What the system does not account for was added by hand, and is a submission of its own unless it is a document. */
+/** Tables and metadata, and the usual names of documents that are nobody's submission. */
+const NO_STUDENT =
+  /\.(csv|tsv|xlsx?|ods|ya?ml|json|xml|log)$|^(readme|licen[cs]e|handout|assignment|instructions|rubric|notes|report)[\d _-]*\.\w+$/i;
+
+const stemOf = ({ name, isFolder }: Item): string =>
+  (isFolder ? name : basename(name, extname(name))).toLowerCase();
+
+/** Where no system names the students, `ben.pdf` may be all that Ben handed in, unless there is a `ben.ts` or `ben/`. */
+export function mayBeOnlyUpload(item: Item, items: readonly Item[]): boolean {
+  if (mayHoldCode(item) || NO_STUDENT.test(item.name)) return false;
+  const stem = stemOf(item);
+  // `ben_report.pdf` also belongs to `ben_raft.ts`.
+  const [, author, separator] = /^(.+)([ _-])(?:report|notes)$/.exec(stem) ?? [];
+  const hasSameAuthor = (other: string): boolean =>
+    other === stem || other === author || (author !== undefined && other.startsWith(author + separator!));
+  return !items.some((other) => hasSameAuthor(stemOf(other)) && mayHoldCode(other));
+}
+
+/** What the system does not account for was added by hand, and is a submission of its own unless it is nobody's document. */
 export function divide(items: readonly Item[], { system, submissions, claimed }: Decision): Division {
   const covered = new Set(claimed);
   const rest = items.filter((item) => !covered.has(item));
   const notes = system === plain ? [] : [`${system.name} did not give it this name, so check whose it is.`];
-  const own = rest.filter(mayHoldCode).map((item) => ({ label: item.label, uploads: [{ item }], notes }));
-  return { submissions: [...submissions, ...own], leftOut: rest.filter((item) => !mayHoldCode(item)) };
+  const hasRow = (item: Item): boolean =>
+    mayHoldCode(item) || (system === plain && mayBeOnlyUpload(item, rest));
+  const own = rest.filter(hasRow).map((item) => ({ label: item.label, uploads: [{ item }], notes }));
+  return { submissions: [...submissions, ...own], leftOut: rest.filter((item) => !hasRow(item)) };
 }

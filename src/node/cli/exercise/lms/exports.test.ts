@@ -259,6 +259,34 @@ it('does not take the folder of the only student for an export', () => {
   expect(rowsIn(path)).toEqual([['ada', undefined, code('ada/raft.ts')]]);
 });
 
+it('gives a row to a student who handed in only a document, and names each document without one', () => {
+  const nobodys = [
+    'ada.pdf',
+    'ada_report.pdf',
+    'handout.pdf',
+    'README.md',
+    ...Array.from({ length: 9 }, (_, i) => `${i}.csv`),
+  ];
+  const { sources, submissions } = submissionsIn([folderOf(['ada.ts', 'ben.pdf', ...nobodys])], 'raft');
+  expect(submissions).toMatchObject([
+    { name: 'ada.ts' },
+    { name: 'ben.pdf', problem: expect.stringContaining('no .ts or .js file') as string },
+  ]);
+  for (const name of nobodys) expect(sourceInWords(sources[0]!)).toContain(name);
+});
+
+it.each([
+  [['ada/raft.ts', 'ben.pdf'], ['ada', 'ben.pdf'], []],
+  [['class/ada.ts', 'README.md'], ['ada.ts'], ['README.md']],
+  [['class/ada_7_90_raft.ts', 'ben.pdf'], ['ada_7_90_raft.ts'], ['ben.pdf']],
+])('accounts for the document beside the only folder of an archive with %j', (names, rows, leftOut) => {
+  const path = saved(zip(Object.fromEntries(names.map((name) => [name, code(name)]))));
+  expect(submissionsIn([path], 'raft')).toMatchObject({
+    sources: [{ leftOut }],
+    submissions: rows.map((name) => ({ name })),
+  });
+});
+
 it('joins the files of a single student in Canvas on request', () => {
   const path = folderOf(['ada_3_1001_raft.ts', 'ada_3_1002_util.ts']);
   expect(submissionsIn([path], 'raft', canvas)).toMatchObject({
