@@ -73,7 +73,7 @@ it('prints a counterexample with its cluster, steps and link', () => {
     'Raft without A, B at S1\n',
     'found by exhaustive search, without a guide',
     'cluster: 3 servers (a:1)',
-    'after 1 step, the fewest within the bounds: It broke.',
+    'after 1 step, and by no shorter run within the bounds: It broke.',
     'S2: crashes',
     'to watch it: #/lab/raft/three',
   ])

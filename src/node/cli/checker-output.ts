@@ -121,7 +121,7 @@ function printCounterexample(protocol: Protocol, found: Counterexample, open: Op
   else if (stall) printStall(stall, says, reasonsFor(protocol, found, branch.moments.at(-1)!.world.off));
   else
     console.log(
-      `${property} is violated after ${plural(length, 'step')}${shortest ? ', the fewest within the bounds' : ''}${found.choicesFixed ? ' and with these random choices' : ''}: ${printable(says)}\n`,
+      `${property} is violated after ${plural(length, 'step')}${shortest ? ', and by no shorter run within the bounds' : ''}${found.choicesFixed ? ' and with these random choices' : ''}: ${printable(says)}\n`,
     );
   if (found.auxiliary) console.log(`${ONLY_AUXILIARY}\n`);
   if (timed) console.log('Timers are punctual, and the events between these steps are left out:');

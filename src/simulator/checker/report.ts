@@ -131,7 +131,7 @@ function timedRows(
 /** One section for each kind of search that ran. */
 export function scopeOf(
   protocol: Protocol,
-  { explored, walks, steps, states, depth }: SearchProgress,
+  { explored, walks, steps, states, depth, best }: SearchProgress,
 ): readonly ScopeSection[] {
   const { random, exhaustive, timed } = explored;
   const sections: ScopeSection[] = timed
@@ -155,9 +155,12 @@ export function scopeOf(
       : exhaustive.unconfirmed > 0
         ? 'inconclusive'
         : `stopped after depth ${depth}`;
+    // After a violation, the search lowers its bound to one step less than that run has.
+    const seeksShorter = exhaustive.model !== 'message-set' && best === exhaustive.bounds.depth + 1;
     sections.push({
       title: 'Exhaustive search',
       rows: [
+        ['Goal', seeksShorter ? `a violation in fewer than the ${plural(best, 'step')} already found` : ''],
         ['Extent', `${plural(states, 'state')}, ${extent}`],
         ...coverageRows(protocol, exhaustive),
         ...boundRows(protocol, exhaustive),

@@ -45,6 +45,17 @@ describe('exhaustive search of PBFT without its phases', () => {
     );
   });
 
+  it('explains a bound on steps that is one less than the length of the run found', () => {
+    const { progress } = check(pbft, { off, unreduced: true }, { ...bounds, depth: 2, lies: 0 });
+    const goalAfter = (best: number | undefined): string | undefined =>
+      Object.fromEntries(scopeOf(pbft, { ...progress, best })[0]!.rows).Goal;
+    expect([undefined, 2, 3].map(goalAfter)).toEqual([
+      undefined,
+      undefined,
+      'a violation in fewer than the 3 steps already found',
+    ]);
+  });
+
   it('says so when no node was Byzantine', () => {
     const { ending, progress, warnings } = check(pbft, { off }, { ...bounds, lies: 0 });
     expect([ending, warnings]).toEqual(['exhausted', ['No node was Byzantine in the exhaustive search.']]);
