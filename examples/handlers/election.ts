@@ -30,6 +30,7 @@ export const election = defineProtocol({
       title: 'Three servers',
       says: 'Select a server to start its campaign.',
       nodes: { server: 3 },
+      awaitsUser: true,
     },
   ],
   commands: () => ['campaign'],

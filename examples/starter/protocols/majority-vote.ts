@@ -92,6 +92,7 @@ export const majorityVote = defineProtocol({
       title: 'Three servers',
       says: 'Select a server to start its campaign.',
       nodes: { server: 3 },
+      awaitsUser: true,
     },
   ],
   commands: () => ['campaign'],
