@@ -1,7 +1,7 @@
 /** What every command shares: help, the version and mistakes in the command line. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { folderWith, parley } from '../../../tools/testing/command-line.ts';
 
 it('prints its version and its help', async () => {
@@ -51,4 +51,13 @@ it('creates a project, but overwrites nothing', async () => {
   expect([(await parley('init', empty)).code, (await parley('init', used)).code]).toEqual([0, 2]);
   expect(existsSync(join(empty, '.github/workflows/pages.yml'))).toBe(true);
   expect(readFileSync(join(used, 'tsconfig.json'), 'utf8')).toBe('mine');
+});
+
+it.each([
+  ['exec', 'Next: npx parley serve'],
+  ['', 'Next: parley serve'],
+])('under the npm command "%s", init suggests "%s"', async (command, next) => {
+  vi.stubEnv('npm_command', command);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect((await parley('init', folderWith())).out).toContain(next);
 });

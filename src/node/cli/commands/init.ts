@@ -32,7 +32,9 @@ Existing files are never overwritten.`,
       .set(WORKFLOW, readFileSync(packagePath('examples/pages.yml')));
     writeFiles(folder, files);
     for (const name of files.keys()) console.log(`wrote ${join(folder, name)}`);
-    console.log(`\nNext: parley serve ${/\s/.test(folder) ? `"${folder}"` : folder}`);
+    // A local installation is not on the path, and without one, npx would look the name up in the registry.
+    const program = process.env.npm_command === 'exec' ? 'npx parley' : 'parley';
+    console.log(`\nNext: ${program} serve ${/\s/.test(folder) ? `"${folder}"` : folder}`);
     console.log(`To publish it, follow the two steps at the top of ${join(folder, WORKFLOW)}.`);
     return EXIT.ok;
   },
