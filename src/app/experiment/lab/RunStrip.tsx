@@ -1,12 +1,10 @@
 /** A slim timeline of the run: who led when, where the user acted, and a slider that seeks. */
 import type { ReactElement } from 'react';
-import type { Protocol } from '../../../engine/protocol.ts';
-import { leaderIn } from '../../../playback/lab/workload.ts';
 import type { Player } from '../../../playback/player/player.ts';
-import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { hueOf, hueStyle } from '../../../views/shared/drawing/epoch.ts';
 import { useKeyEvents } from '../../parts/explanation/useKeyEvents.ts';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
+import { leadershipAt } from './leadership.ts';
 import './run-strip.css';
 import { isAdvance } from '../../../simulator/timeline/key-events.ts';
 
@@ -15,14 +13,6 @@ const FIRST_SPAN = 50;
 
 /** Only the latest marks are drawn, because more could not be told apart. */
 const MOST_MARKS = 60;
-
-const epochs = new WeakMap<Moment, number | undefined>();
-
-/** The epoch of the leader at a moment, if there is one. */
-function ledEpoch(protocol: Protocol, moment: Moment): number | undefined {
-  if (!epochs.has(moment)) epochs.set(moment, leaderIn(protocol, moment.world)?.epoch);
-  return epochs.get(moment);
-}
 
 export function RunStrip({
   player,
@@ -41,8 +31,8 @@ export function RunStrip({
   const percent = (events: number): string => `${(100 * events) / span}%`;
   const notable = events.filter((event) => !isAdvance(event));
   const bands = [Math.min(start, end), ...notable.map((turn) => turn.index)]
-    .map((from) => ({ from, epoch: ledEpoch(protocol, moments[from]!) }))
-    .filter(({ epoch }, i, all) => i === 0 || epoch !== all[i - 1]!.epoch)
+    .map((from) => ({ from, ...leadershipAt(protocol, moments[from]!) }))
+    .filter(({ label }, i, all) => i === 0 || label !== all[i - 1]!.label)
     .slice(-MOST_MARKS);
   return (
     <div className="run-strip">
@@ -52,19 +42,17 @@ export function RunStrip({
         aria-hidden="true"
       >
         {bands.map(
-          ({ from, epoch }, i) =>
-            epoch !== undefined && (
+          ({ from, epoch, label }, i) =>
+            label !== undefined && (
               <span
                 key={from}
                 style={{
-                  ...hueStyle(hueOf(epoch, protocol.viewModel.firstEpoch)),
+                  ...hueStyle(epoch === undefined ? hueOf(1) : hueOf(epoch, protocol.viewModel.firstEpoch)),
                   left: percent(from),
                   width: percent((bands[i + 1]?.from ?? end) - from),
                 }}
               >
-                <b>
-                  {protocol.epoch} {epoch}
-                </b>
+                <b>{label}</b>
               </span>
             ),
         )}
