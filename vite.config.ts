@@ -16,6 +16,7 @@ import { prebundled } from './tools/vite/prebundled.ts';
 import { quickJsForBrowsers } from './tools/vite/quickjs.ts';
 import { sharedWorkers } from './tools/vite/shared-workers.ts';
 import { singleFile } from './tools/vite/single-file.ts';
+import { watchedFiles } from './tools/vite/watched-files.ts';
 
 const isTier = process.env.PARLEY_TIER !== undefined;
 
@@ -28,6 +29,7 @@ export default defineConfig(({ mode }) => ({
     lessons(),
     notices(),
     prebundled(),
+    watchedFiles(),
     usedPartsOfPdfLib(),
     quickJsForBrowsers(),
     // The development server applies these plugins to workers too.
