@@ -214,6 +214,15 @@ it('counts the members of a set from the run', async () => {
   ]);
 });
 
+it('does not present a counted set as a quorum, even if all its members count', async () => {
+  const lines = 'count S1 S2 store X=1\nquorum S1 S2 S3 store X=1';
+  const lesson = await play(`Go.\n=> elect S1\n=> write X=1 to S1\n=> settle\n\n~~~figure\n${lines}\n~~~`);
+  expect(liveStopView(lesson).marks.subject!.quorums.map(({ isPartial }) => isPartial)).toEqual([
+    true,
+    undefined,
+  ]);
+});
+
 it('refuses a what-if whose figure has changed', async () => {
   const [before, after] = await Promise.all(
     ['S1', 'S2'].map((id) => play(`Look.\n=> stop\n\n~~~figure\nrun crash ${id}\n~~~`)),

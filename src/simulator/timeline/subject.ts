@@ -9,7 +9,7 @@ export type Labeled<T> = T & { readonly label?: string | undefined };
 
 export type NamedQuorum = Labeled<{
   readonly members: readonly NodeId[];
-  /** Only some of them have done what is counted. */
+  /** It is a counted set, which need not make a quorum even if all its members have done what is counted. */
   readonly isPartial?: boolean;
 }>;
 

@@ -106,7 +106,7 @@ function namedSet(line: FigureLine, members: readonly NodeId[], scene: Scene): N
     return {
       members,
       label: words.replace('{}', `${done.length} of ${all.length}`),
-      ...(outsider && { isPartial: true }),
+      ...(kind === 'count' && { isPartial: true }),
     };
   }
   const lack = isSent
