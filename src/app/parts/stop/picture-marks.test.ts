@@ -51,6 +51,12 @@ describe('by default', () => {
     expect(pictureAt(figureLesson(actions)).rows).toMatchObject([{ node: 'S1', deleted: ['X=1'] }]);
   });
 
+  it('shows that more entries were deleted than it has room for', () => {
+    const writes = ['a', 'b', 'c', 'd'].map((command) => `write ${command} to S1`);
+    const actions = [...writes, 'drop all', 'elect S2', 'write Y=2 to S2', 'settle'];
+    expect(pictureAt(figureLesson(actions)).rows).toMatchObject([{ node: 'S1', deleted: ['a', 'b', '…'] }]);
+  });
+
   it('shows a node only what it knows', () => {
     expect(pictureAt(figureLesson(LOSS), undefined, 'S3').words).toEqual([]);
   });
