@@ -6,6 +6,7 @@ import { between } from '../../shared/drawing/geometry.ts';
 import { textWidth, wrappedText } from '../../shared/drawing/text-width.ts';
 import type { FontSizes } from '../../shared/drawing/font-sizes.ts';
 import type { Size } from '../../shared/drawing/size.ts';
+import { oneWayCutFootprints } from '../../shared/partition/cut-footprints.ts';
 import { healPart } from '../../shared/partition/heal-part.ts';
 import type { Detail } from './general-place.ts';
 import type { Box } from './box.ts';
@@ -157,7 +158,7 @@ const menuOf = ({ width, height }: Size, scale: number, compact = false): Box =>
 /** Messengers step aside only while the figure is paused, which is when there is a `time`. */
 export function estimatedParts(
   layout: CampLayout,
-  { generals, flights, clock, more }: CampScene,
+  { generals, flights, clock, more, roads }: CampScene,
   fonts: FontSizes,
   time: number | undefined,
   shown: Shown,
@@ -173,6 +174,7 @@ export function estimatedParts(
   return {
     frame: layout,
     nodes: layout.plots.map(({ figure }) => footprintOf(figure)),
+    cuts: roads.flatMap(({ line, cut }) => oneWayCutFootprints(line, cut)),
     texts: [
       ...generals.flatMap((general) => [
         ...nameOf(general, detail, fonts),

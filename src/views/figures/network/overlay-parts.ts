@@ -3,6 +3,7 @@ import type { MovablePart, PartFootprints } from '../../shared/arrows/arrangemen
 import type { Footprint } from '../../shared/arrows/placement.ts';
 import type { FontSizes } from '../../shared/drawing/font-sizes.ts';
 import { textWidth, wrappedText } from '../../shared/drawing/text-width.ts';
+import { oneWayCutFootprints } from '../../shared/partition/cut-footprints.ts';
 import { healPart } from '../../shared/partition/heal-part.ts';
 import type { NetworkLayout } from './layout.ts';
 import type { LoopShape } from './loop-shape.ts';
@@ -71,7 +72,7 @@ export function overlayParts(
   layout: NetworkLayout,
   fonts: FontSizes,
   canHeal: boolean,
-): Required<Pick<PartFootprints, 'movable' | 'spared'>> {
+): Required<Pick<PartFootprints, 'movable' | 'spared' | 'cuts'>> {
   const hasLabels = !layout.small || (layout.rows && loops[0]?.isPaired);
   const hasCuts = partitionLines.length > 0 || links.some(({ state }) => state.startsWith('cut'));
   return {
@@ -80,6 +81,9 @@ export function overlayParts(
       ...(hasLabels ? loops.map((loop) => labelOf(loop, layout, fonts)) : []),
       ...(!hasLabels && loops.length > 1 ? [keyOf(loops, layout, fonts)] : []),
     ],
+    cuts: links.flatMap(({ path, state }) =>
+      oneWayCutFootprints(path, state === 'cut-there' ? 'there' : state === 'cut-back' ? 'back' : 'none'),
+    ),
     // A label there would leave open whether the node belongs to the quorum.
     spared: loops.flatMap((loop) => {
       if (!loop.written && !borders.has(loop))

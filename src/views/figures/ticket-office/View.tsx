@@ -49,11 +49,17 @@ export function TicketOfficeView(props: NetworkProps): ReactElement {
   );
   const placed = useMemo(() => scene && placedNodes(scene), [scene]);
   const isCut = world.cuts.some((bits) => bits !== 0);
-  const partsOf = useCallback<PartsOf>(() => scene && theaterParts(scene, isCut), [scene, isCut]);
+  const drawn = useMemo(() => world.setup.cluster.ids.filter((id) => !unused.includes(id)), [world, unused]);
+  const links = useMemo(
+    () => (scene ? linksOf(scene, world, viewModel, drawn) : []),
+    [scene, world, viewModel, drawn],
+  );
+  const partsOf = useCallback<PartsOf>(
+    () => scene && theaterParts(scene, isCut, links),
+    [scene, isCut, links],
+  );
   const { resting, moves } = useArrangement(root, partsOf, annotations, playhead);
 
-  const drawn = world.setup.cluster.ids.filter((id) => !unused.includes(id));
-  const links = scene ? linksOf(scene, world, viewModel, drawn) : [];
   const selectedEnds = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   const { stop, press, walk, pressMessage, dropMessage } = useNetworkInput(root, drawn, props);
   const buttonOf = (

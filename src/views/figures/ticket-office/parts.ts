@@ -1,11 +1,17 @@
 /** The room that the theater's parts take, which labels keep free. Lengths are in px. */
 import type { PartFootprints } from '../../shared/arrows/arrangement.ts';
 import type { PlacedNodes } from '../../shared/partition/Partition.tsx';
+import { oneWayCutFootprints } from '../../shared/partition/cut-footprints.ts';
+import type { TheaterLink } from './links.ts';
 import type { TicketOfficeScene } from './scene.ts';
 
 const HEAL = { key: 'heal', width: 64, height: 34, style: {} };
 
-export function theaterParts({ layout, people, unequal }: TicketOfficeScene, isCut: boolean): PartFootprints {
+export function theaterParts(
+  { layout, people, unequal }: TicketOfficeScene,
+  isCut: boolean,
+  links: readonly TheaterLink[],
+): PartFootprints {
   const { width, height, floor } = layout;
   return {
     frame: layout,
@@ -15,6 +21,7 @@ export function theaterParts({ layout, people, unequal }: TicketOfficeScene, isC
       ...layout.seats,
       { x: width / 2, y: (floor + height) / 2, width, height: height - floor },
     ],
+    cuts: links.flatMap(({ line, cut }) => oneWayCutFootprints(line, cut)),
     texts: [],
     movable: [
       ...(unequal ? [{ ...unequal, key: 'unequal' }] : []),

@@ -1,4 +1,4 @@
-/** A lost message and its replacement can both be read, also where several pairs leave one node. */
+/** Lost messages can be read: beside their replacements, also where several pairs leave one node, and at a one-way cut. */
 import { expect, it } from 'vitest';
 import { playLines } from '../../../../tools/testing/scenes.ts';
 import { raft } from '../../../protocols/raft/raft.ts';
@@ -10,6 +10,9 @@ import { campLayout } from '../../figures/camp/layout.ts';
 import { campFigure } from '../../figures/camp/messenger-shape.ts';
 import { networkFigure } from '../../figures/network/flight-shape.ts';
 import { networkLayout } from '../../figures/network/layout.ts';
+import { overlayParts } from '../../figures/network/overlay-parts.ts';
+import { networkScene } from '../../figures/network/scene.ts';
+import { between, direction, moved } from '../drawing/geometry.ts';
 import { NO_MARKS } from '../subject/marks.ts';
 import { annotationsOf } from './annotations.ts';
 import { arrangeFigure } from './arrangement.ts';
@@ -55,4 +58,37 @@ it.each(
     const others = trails.filter((trail) => trail.labels[0] !== label.text);
     expect(others.filter(({ path, missed }) => crosses(label, path) || crosses(label, missed))).toEqual([]);
   }
+});
+
+it.each([
+  ['S1', 'S2'],
+  ['S2', 'S1'],
+])('leaves the mark of a cut from %s to %s uncovered', (from, to) => {
+  const cut = startRun(raft, setupOf(raft, { nodes: { server: 3, client: 0 } }));
+  playLines(cut, [`elect ${to}`, 'settle', `cut ${from} -> ${to}`, `write X=1 to ${to}`, 'settle']);
+  const now = latest(cut);
+  const layout = networkLayout(frame.width, frame.height, now.world.setup.cluster);
+  const scene = networkScene(now.world, raft.viewModel, layout, []);
+  const messages = [from, to].map((sender) => ({
+    ...messagesUpTo(cut.branch, now.index).findLast(
+      ({ message }) => message.from === sender && [from, to].includes(message.to),
+    )!,
+    label: sender,
+  }));
+  const marks = { ...NO_MARKS, subject: { ...emptySubject(now.index), isNamed: true, messages } };
+  const { labels } = arrangeFigure(
+    { frame, nodes: [], texts: [], ...overlayParts(scene, layout, { scale: 1, smallest: 13 }, false) },
+    annotationsOf(marks, now.index, [], networkFigure(raft.viewModel, layout, [])),
+    marks,
+    now.world.now,
+    13,
+  ).resting!;
+  const [a, b] = [layout.places.get(from)!.at, layout.places.get(to)!.at];
+  const mark = [0, -12].map((by) => ({
+    ...moved(between(a, b, 0.5), direction(a, b), by),
+    width: 18,
+    height: 18,
+  }));
+  expect(labels).toHaveLength(2);
+  expect(labels.filter((label) => mark.some((part) => overlaps(label, part)))).toEqual([]);
 });

@@ -23,6 +23,8 @@ export interface PartFootprints {
   readonly frame: Size;
   /** An arrow's link already ends at the nodes, so only labels avoid them. */
   readonly nodes: readonly Footprint[];
+  /** The marks of one-way cuts. Arrows run through them, so only labels avoid them. */
+  readonly cuts?: readonly Footprint[];
   /** What else must stay uncovered. */
   readonly texts: readonly Footprint[];
   /** What is moved out of the way, in this order. */
@@ -68,9 +70,9 @@ export function arrangeFigure(
   time: number | undefined,
   em: number,
 ): ArrangedFigure {
-  const { frame, spared = [] } = parts;
+  const { frame, spared = [], cuts = [] } = parts;
   const texts = [...parts.texts];
-  const room = { frame, taken: [...texts, ...parts.nodes] };
+  const room = { frame, taken: [...texts, ...parts.nodes, ...cuts] };
   const trails = annotations.trails.map((trail) => clearOfTexts(trail, texts));
   const lines = endedFootprints(trails);
   const restAmong = (boxes: readonly Footprint[]): RestingFigure['arrows'] =>
