@@ -1,7 +1,7 @@
 /** A log cell: empty, an animated entry or a snapshot. */
 import { AnimatePresence, type MotionStyle, PresenceContext } from 'framer-motion';
 import * as m from 'framer-motion/m';
-import { type ReactElement, use, useRef } from 'react';
+import { type CSSProperties, type ReactElement, use, useRef } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
 import { type Entrance, useEntrance } from '../../shared/motion/entrance.ts';
 import { hueStyle } from '../../shared/drawing/epoch.ts';
@@ -31,6 +31,12 @@ const ARRIVAL: Entrance = {
 };
 const IN_PLACE = { opacity: 1, y: 0, rotate: 0 };
 const DEPARTURE = { opacity: 0, y: 30, rotate: 5 };
+
+/** The text's padding clears one digit of the epoch, and this adds the others. `columnsOf` has made room for them. */
+const overhangOf = ({ hasEpoch, epoch }: LogCellShape): CSSProperties | undefined =>
+  hasEpoch && epoch > 9
+    ? ({ '--epoch-overhang': `${String(epoch).length - 1}ch` } as CSSProperties)
+    : undefined;
 
 function Entry({
   node,
@@ -75,7 +81,9 @@ function Entry({
       }}
     >
       <span className="cell-epoch">{entry.finder ?? (entry.hasEpoch && entry.epoch)}</span>
-      <span className="cell-text">{entry.text}</span>
+      <span className="cell-text" style={overhangOf(entry)}>
+        {entry.text}
+      </span>
       {entry.ticked && <span className="cell-tick">✓</span>}
     </m.button>
   );
