@@ -60,6 +60,9 @@ test('a failure shows each step with its handler, changes and output, and is tri
   await expect(page.getByRole('group', { name: 'Sequence diagram' })).toBeVisible();
   await page.locator('.build-picture').getByText('Logs', { exact: true }).click();
   await expect(page.locator('.build-figure [data-entry]').first()).toBeVisible();
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await expect(page.locator('.build-figure .figure-panels .logs-legend')).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 1280, height: 720 });
 
   const step = page.locator('.build-steps [data-current]');
   await expect(step).toContainText(/commitIndex\s*0 → 1/);

@@ -8,8 +8,8 @@ import { Figure } from '../../../parts/workbench/Figure.tsx';
 import { NETWORK_ALONE } from '../../../parts/workbench/figure-view.ts';
 import { useMarks } from '../../../../views/shared/subject/marks.ts';
 
-/** In px: what a picture needs besides its rows, the heights of a row, and what the steps need. */
-const MARGIN = 52;
+/** In px: what the pictures and the choice between them need besides rows, the heights of a row, and what the steps need. */
+const MARGIN = { sequence: 52, logs: 63, choice: 52 };
 const ROW = { least: 24, middle: 30, most: 36 };
 const STEPS = 175;
 
@@ -38,14 +38,18 @@ export function RunPicture({
   const [picture, setPicture] = useState<(typeof PICTURES)[number]['value']>('sequence');
   const logRows = useMemo(() => logRowsOf(player.run()), [player]);
   const lifelines = player.moment().world.nodes.length * LIFELINE;
-  const rowWith = (rows: number, pictures: number): number =>
-    (room - STEPS - pictures * MARGIN) / (lifelines + rows);
-  const showsBoth = logRows > 0 && rowWith(logRows, 2) >= ROW.least;
+  const rowWith = (rows: number): number =>
+    (room - STEPS - MARGIN.sequence - (rows > 0 ? MARGIN.logs : MARGIN.choice)) / (lifelines + rows);
+  const showsBoth = logRows > 0 && rowWith(logRows) >= ROW.least;
   const row = Math.floor(
-    showsBoth ? Math.min(rowWith(logRows, 2), ROW.middle) : clamp(rowWith(0, 2), ROW.middle, ROW.most),
+    showsBoth ? Math.min(rowWith(logRows), ROW.middle) : clamp(rowWith(0), ROW.middle, ROW.most),
   );
-  const logs = showsBoth ? logRows * row + MARGIN : 0;
-  const style = { height: lifelines * row + MARGIN + logs, '--log-row': `${row}px`, '--logs': `${logs}px` };
+  const logs = showsBoth ? logRows * row + MARGIN.logs : 0;
+  const style = {
+    height: lifelines * row + MARGIN.sequence + logs,
+    '--log-row': `${row}px`,
+    '--logs': `${logs}px`,
+  };
   return (
     <div className="build-picture">
       {logRows > 0 && !showsBoth && (
