@@ -158,3 +158,13 @@ test('a disabled rule appears in the rule card and the URL', async ({ open: page
   await chooseTool(page, 'Rules');
   await expect(rule.locator('summary')).toContainText('Switched off');
 });
+
+test('the mark of a crash stands clear of the term on the run strip', async ({ open: page }) => {
+  await openLab(page, withLeader);
+  await leader(page).click();
+  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await pause(page);
+  const mark = (await page.locator('.run-strip [data-kind="crash"]').boundingBox())!;
+  const term = (await page.locator('.run-strip-track span').first().boundingBox())!;
+  expect(mark.y + mark.height).toBeLessThanOrEqual(term.y);
+});
