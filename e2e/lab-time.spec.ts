@@ -162,7 +162,10 @@ test('a disabled rule appears in the rule card and the URL', async ({ open: page
 test('the mark of a crash stands clear of the term on the run strip', async ({ open: page }) => {
   await openLab(page, withLeader);
   await node(page, (await leader(page))!.id).click();
-  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await page
+    .getByRole('button', { name: /^Crash/ })
+    .first()
+    .click();
   await pause(page);
   const mark = (await page.locator('.run-strip [data-kind="crash"]').boundingBox())!;
   const term = (await page.locator('.run-strip-track span').first().boundingBox())!;
