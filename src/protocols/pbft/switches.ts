@@ -20,7 +20,7 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
       'A faulty primary could use up the sequence numbers by assigning a very large one, and nothing is executed across the gap.',
   },
   'BSW-PREPARED': {
-    says: 'A replica is prepared with f PREPAREs instead of 2f.',
+    says: 'A replica is prepared with f PREPAREs instead of the rest of a quorum.',
     rules: ['PR.2'],
     breaks: ['AGREE', 'RESULT'],
   },
@@ -30,7 +30,7 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     breaks: ['AGREE', 'RESULT', 'TOLD'],
   },
   'BSW-COMMITTED': {
-    says: 'A replica executes with f + 1 COMMITs instead of 2f + 1.',
+    says: 'A replica executes with f + 1 COMMITs instead of a quorum.',
     rules: ['CM.3'],
     breaks: ['AGREE', 'RESULT', 'TOLD'],
   },
@@ -59,7 +59,7 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     rules: ['VC.2'],
     breaks: [],
     stalls:
-      'A replica that waits for no request has no timer running. Unless it follows f + 1 others, they may never collect the 2f + 1 VIEW-CHANGE messages that the next view needs.',
+      'A replica that waits for no request has no timer running. Unless it follows f + 1 others, they may never collect the quorum of VIEW-CHANGE messages that the next view needs.',
   },
   'BSW-DOUBLE': {
     says: 'The view-change timeout never doubles.',
@@ -74,7 +74,7 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     breaks: ['AGREE', 'RESULT'],
   },
   'BSW-VIEW': {
-    says: 'A new view starts with f + 1 VIEW-CHANGE messages instead of 2f + 1.',
+    says: 'A new view starts with f + 1 VIEW-CHANGE messages instead of a quorum.',
     rules: ['NV.1', 'NV.2'],
     breaks: ['AGREE', 'RESULT'],
   },
@@ -101,7 +101,7 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     breaks: ['AGREE', 'RESULT'],
   },
   'BSW-EARLY': {
-    says: 'A client accepts f + 1 tentative or read-only replies instead of 2f + 1.',
+    says: 'A client accepts f + 1 tentative or read-only replies instead of a quorum.',
     rules: ['CL.2e'],
     breaks: ['TOLD', 'READ'],
   },

@@ -5,7 +5,7 @@ import { type catchUpRules, hasEntered } from '../catch-up.ts';
 
 export const catchUpText: RuleText<typeof catchUpRules> = {
   'CU.1': {
-    says: 'A replica is behind if it holds 2f + 1 COMMITs from a view that it has not entered, or beyond a gap. It waits briefly for messages that are merely late.',
+    says: 'A replica is behind if it holds a quorum of COMMITs from a view that it has not entered, or beyond a gap. It waits briefly for messages that are merely late.',
     narrate: ({ id, after, fired: { proof } }) =>
       hasEntered(after, proof[0]!.body.view)
         ? ''

@@ -24,12 +24,12 @@ export const normalCaseText: RuleText<typeof normalCaseRules> = {
       `${t.id} accepts the PRE-PREPARE for ${orderInWords(t.fired.proof[0]!.body)}${andMulticasts(t, 'PREPARE')}.`,
   },
   'PR.2': {
-    says: 'With the PRE-PREPARE and 2f matching PREPAREs from different backups, a request is prepared: no other can be at this sequence number in this view. The replica multicasts a COMMIT.',
+    says: 'With the PRE-PREPARE and matching PREPAREs from the rest of a quorum (2f backups if n = 3f + 1), a request is prepared: no other can be at this sequence number in this view. The replica multicasts a COMMIT.',
     narrate: (t) =>
       `${t.id} has prepared ${orderInWords(t.fired.proof[0]!.body)}${andMulticasts(t, 'COMMIT')}.`,
   },
   'CM.3': {
-    says: 'A prepared replica commits locally with 2f + 1 matching COMMITs. They prove that the request is committed: f + 1 correct replicas have prepared it.',
+    says: 'A prepared replica commits locally with matching COMMITs from a quorum (2f + 1 if n = 3f + 1). They prove that the request is committed: f + 1 correct replicas have prepared it.',
     narrate: (t) => `${t.id} locally commits ${orderInWords(t.fired.proof[0]!.body)}.`,
   },
   'EX.1': {

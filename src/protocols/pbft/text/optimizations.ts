@@ -27,7 +27,7 @@ export const earlyReplyText: RuleText<typeof earlyReplyRules> = {
 
 export const earlyClientText: RuleText<typeof earlyClientRules> = {
   'CL.2e': {
-    says: 'A client accepts a tentative or read-only result once 2f + 1 replicas have sent it in the same view.',
+    says: 'A client accepts a tentative or read-only result once a quorum has sent it in the same view.',
     narrate: (t) => {
       const outcome = outcomeOf(t.before.pending?.command, t.fired.proof[0]!.body.response);
       return `${t.id} accepts the matching replies of ${senders(t)}: ${outcome}.`;

@@ -40,16 +40,16 @@ export const viewChangeText: RuleText<typeof viewChangeRules> = {
     narrate: (t) => `${t.id} follows ${senders(t)} and starts a view change to view ${noted(t, 'left')!.at}.`,
   },
   'VC.3': {
-    says: 'A replica rejects a VIEW-CHANGE unless its checkpoint has 2f + 1 different signers and each prepared certificate has 2f different backups of an earlier view.',
+    says: 'A replica rejects a VIEW-CHANGE unless a quorum has signed its checkpoint, and each prepared certificate has enough different backups of an earlier view to form a quorum with the primary.',
     narrate: (t) => `${t.id} rejects the VIEW-CHANGE from ${senders(t)}: ${reasonOf(noted(t, 'refused')!)}.`,
   },
   'NV.1': {
-    says: 'With 2f + 1 valid VIEW-CHANGE messages, the new primary multicasts a NEW-VIEW. Prepared requests keep their sequence numbers, and null requests fill the gaps.',
+    says: 'With valid VIEW-CHANGE messages from a quorum, the new primary multicasts a NEW-VIEW. Prepared requests keep their sequence numbers, and null requests fill the gaps.',
     narrate: (t) =>
       `${t.id} starts view ${noted(t, 'entered')!.at} with the VIEW-CHANGE messages of ${senders(t)}.`,
   },
   'NV.2': {
-    says: 'A backup accepts a NEW-VIEW from the new primary if it holds valid VIEW-CHANGE messages for that view from 2f + 1 different replicas, and its PRE-PREPAREs follow from them.',
+    says: 'A backup accepts a NEW-VIEW from the new primary if it holds valid VIEW-CHANGE messages for that view from a quorum of different replicas, and its PRE-PREPAREs follow from them.',
     narrate: (t) => `${t.id} enters view ${noted(t, 'entered')!.at}.`,
   },
   'NV.3': {
@@ -57,7 +57,7 @@ export const viewChangeText: RuleText<typeof viewChangeRules> = {
     narrate: (t) => `${t.id} rejects the NEW-VIEW from ${senders(t)}: ${reasonOf(noted(t, 'refused')!)}.`,
   },
   'VC.4': {
-    says: 'Once 2f + 1 replicas have moved to this view or a later one, a replica starts its timer. The timeout doubles with each view that makes no progress.',
+    says: 'Once a quorum has moved to this view or a later one, a replica starts its timer. The timeout doubles with each view that makes no progress.',
     narrate: (t) => `${t.id} starts its timer and waits for view ${noted(t, 'awaited')!.at} to begin.`,
   },
 };
