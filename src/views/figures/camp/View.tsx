@@ -1,5 +1,6 @@
 /** The camp: generals around a city, and messengers between them. */
 import { type CSSProperties, type ReactElement, useCallback, useMemo, useRef } from 'react';
+import { plural } from '../../../engine/words.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import { linkAt } from '../../shared/input/link-at.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
@@ -119,7 +120,7 @@ export function CampView(props: CampViewProps): ReactElement {
     <div
       ref={root}
       role="group"
-      aria-label={`Camp of ${ids.join(', ')}${viewpoint === undefined ? '' : `, as ${viewpoint} sees it`}; ${world.inFlight.length} messages in flight`}
+      aria-label={`Camp of ${ids.join(', ')}${viewpoint === undefined ? '' : `, as ${viewpoint} sees it`}; ${plural(world.inFlight.length, 'message')} in flight`}
       className={names.join(' ')}
     >
       {scene && layout && annotations && (

@@ -1,5 +1,6 @@
 /** The network figure: nodes in a ring or rows, with links and messages. */
 import { type ReactElement, useCallback, useMemo, useRef } from 'react';
+import { plural } from '../../../engine/words.ts';
 import type { ViewModel } from '../../../engine/view-model.ts';
 import type { World } from '../../../engine/world.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
@@ -154,7 +155,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
     <div
       ref={root}
       role="group"
-      aria-label={`Network of ${cluster.ids.join(', ')}; ${world.inFlight.length} messages in flight`}
+      aria-label={`Network of ${cluster.ids.join(', ')}; ${plural(world.inFlight.length, 'message')} in flight`}
       className={`network${compact ? ' network-compact' : ''}${rows === undefined ? '' : ' network-rows'}${layout?.low ? ' network-low' : ''}${compact && quorums.length > 1 ? ' network-loops' : ''}`}
     >
       {scene && layout && annotations && (

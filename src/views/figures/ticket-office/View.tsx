@@ -1,5 +1,6 @@
 /** The theater view: ticket machines, customers and seats. */
 import { type KeyboardEvent, type ReactElement, useCallback, useMemo, useRef } from 'react';
+import { plural } from '../../../engine/words.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import { Arrows } from '../../shared/arrows/Arrows.tsx';
 import { type PartsOf, useArrangement } from '../../shared/arrows/useArrangement.ts';
@@ -91,7 +92,7 @@ export function TicketOfficeView(props: NetworkProps): ReactElement {
     <div
       ref={root}
       role="group"
-      aria-label={`A theater: ${drawn.join(', ')}; ${world.inFlight.length} messages in flight`}
+      aria-label={`A theater: ${drawn.join(', ')}; ${plural(world.inFlight.length, 'message')} in flight`}
       className={`ticket-office faces${layout && layout.person < SMALL ? ' ticket-office-small' : ''}`}
       style={{ fontSize: layout?.fontSize }}
     >

@@ -3,6 +3,7 @@
  * reachable decisions, which the protocol computes exhaustively.
  */
 import { type CSSProperties, type ReactElement, useMemo, useRef, useState } from 'react';
+import { plural } from '../../../engine/words.ts';
 import { isPaused } from '../../../engine/node-faults.ts';
 import { findInFlight } from '../../../engine/world.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -97,7 +98,7 @@ export function ValencyView(props: NetworkProps): ReactElement {
     <div
       ref={root}
       role="group"
-      aria-label={`The network between ${ids.join(', ')}; ${world.inFlight.length} messages in flight`}
+      aria-label={`The network between ${ids.join(', ')}; ${plural(world.inFlight.length, 'message')} in flight`}
       className={`valency${layout?.isRoomy ? '' : ' valency-small'}${size && !isSideBySide(size) ? ' valency-upright' : ''}`}
     >
       {layout && valency && (

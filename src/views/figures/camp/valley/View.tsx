@@ -1,5 +1,6 @@
 /** The two generals on their hills, whose messengers must cross the enemy's valley. */
 import { type CSSProperties, type ReactElement, useCallback, useMemo, useRef } from 'react';
+import { plural } from '../../../../engine/words.ts';
 import { sameContent } from '../../../../engine/fingerprint.ts';
 import type { Branch } from '../../../../simulator/timeline/timeline.ts';
 import { Arrows } from '../../../shared/arrows/Arrows.tsx';
@@ -59,7 +60,7 @@ export function ValleyView(props: ValleyViewProps): ReactElement {
     <div
       ref={root}
       role="group"
-      aria-label={`The generals ${ids.join(' and ')}, with the enemy’s valley between them; ${world.inFlight.length} messages in flight`}
+      aria-label={`The generals ${ids.join(' and ')}, with the enemy’s valley between them; ${plural(world.inFlight.length, 'message')} in flight`}
       className={`camp valley faces${playing ? ' camp-playing' : ''}`}
     >
       {scene && size && (
