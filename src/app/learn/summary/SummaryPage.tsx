@@ -72,7 +72,7 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
       <Header
         section="Learn"
         crumbs={[
-          course.topics.find(({ id }) => id === here?.topic)?.title ?? protocol.title,
+          protocol.title,
           <a
             key="back"
             href={writeRoute({
