@@ -13,7 +13,7 @@ it('prints the shortest counterexample, with a link that replays it', async () =
     '--nodes 3 --off SW-VOTE1 --seek I1 --epoch 1 --requests 0 --crashes 0',
   );
   expect(code).toBe(3);
-  expect(out).toMatch(/without SW-VOTE1[^]*I1 is violated after 6 steps, the fewest/);
+  expect(out).toMatch(/without SW-VOTE1[^]*I1 is violated after 6 steps, and by no shorter run/);
   const { run } = await openLabMoment(/to watch it: (.*)/.exec(out)![1]!, protocolCalled);
   expect(latest(run).broken.map(({ property }) => property)).toContain('I1');
 });
