@@ -14,18 +14,21 @@ const filesOf = (version: string): readonly SiteFile[] => [
 ];
 
 let stored: Map<string, Response>;
+/** As in WebKit, these keys accept no entry until they are deleted. */
+let lost: Set<string>;
 let downloads: string[];
 let server: (path: string) => Response;
 
 beforeEach(() => {
   stored = new Map();
+  lost = new Set();
   downloads = [];
   server = (path) => new Response(path);
   const cache = {
     keys: () => Promise.resolve([...stored.keys()].map((url) => ({ url }))),
     match: (url: string) => Promise.resolve(stored.get(url)?.clone()),
-    put: (url: string, response: Response) => Promise.resolve(stored.set(url, response)),
-    delete: ({ url }: Request) => Promise.resolve(stored.delete(url)),
+    put: (url: string, response: Response) => Promise.resolve(lost.has(url) || stored.set(url, response)),
+    delete: (url: string) => Promise.resolve(lost.delete(url) || stored.delete(url)),
   };
   vi.stubGlobal('caches', { open: () => Promise.resolve(cache) });
   vi.stubGlobal('fetch', ({ url }: Request) => {
@@ -84,6 +87,7 @@ it('resumes an interrupted first visit without taking it for such a copy', async
 
 it('stores the course again after the browser has emptied the cache', async () => {
   const site = await install('1');
+  lost = new Set(stored.keys());
   stored.clear();
   await site.select(['editor'], true);
   await site.download();

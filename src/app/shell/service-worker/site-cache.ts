@@ -48,9 +48,8 @@ export class SiteCache {
     const keys = await this.#keys();
     const hadPage = [...keys].some((key) => key.startsWith(this.#scope + PAGE));
     const hadEverything = isUpgrade && hadPage && !keys.has(this.#note('course'));
-    const cache = await this.#open();
     for (const selection of [...(hadEverything ? (['everything'] as const) : selections), 'course' as const])
-      await cache.put(this.#note(selection), new Response());
+      if (!keys.has(this.#note(selection))) await this.#add(this.#note(selection), new Response());
     this.#hasNewSelection = true;
   }
 
@@ -72,7 +71,7 @@ export class SiteCache {
     ]);
     const cache = await this.#open();
     const others = (await cache.keys()).filter(({ url }) => !kept.has(url));
-    await Promise.all(others.map((request) => cache.delete(request)));
+    await Promise.all(others.map(({ url }) => cache.delete(url)));
   }
 
   async #downloadAll(): Promise<void> {
@@ -97,7 +96,14 @@ export class SiteCache {
     if (!response.ok || isGone(file, response)) throw new Error(`${file.url} could not be downloaded`);
     // A browser refuses to navigate to a stored response that followed a redirect.
     const plain = response.redirected ? new Response(await response.blob(), response) : response;
-    await (await this.#open()).put(this.#keyOf(file), plain);
+    await this.#add(this.#keyOf(file), plain);
+  }
+
+  /** After WebKit has lost an entry, it no longer lists it, but ignores a new one with that key until the old one is deleted. */
+  async #add(key: string, response: Response): Promise<void> {
+    const cache = await this.#open();
+    await cache.delete(key);
+    await cache.put(key, response);
   }
 
   /**
@@ -106,7 +112,7 @@ export class SiteCache {
    */
   async #fetch(file: SiteFile, request: Request): Promise<Response> {
     const response = await fetch(request);
-    if (isGone(file, response)) await (await this.#open()).put(this.#note('outdated'), new Response());
+    if (isGone(file, response)) await this.#add(this.#note('outdated'), new Response());
     return response;
   }
 
