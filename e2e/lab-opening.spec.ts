@@ -282,9 +282,10 @@ test('a screen reader hears the first leader and a fault, but not the workload',
   await expect(entriesOf(page, 'S1')).toContainText(['X=4']);
   expect(await heard()).toEqual([]);
   await page.locator('body').press('c');
+  // The first announcement is emptied, because it is no longer true. That is not spoken.
   await expect
     .poll(heard)
-    .toEqual([expect.stringMatching(/^You crashed S4\. S\d takes over from S4\..* wins term 2 /)]);
+    .toEqual(['', expect.stringMatching(/^You crashed S4\. S\d takes over from S4\..* wins term 2 /)]);
 });
 
 for (const [width, height] of [
