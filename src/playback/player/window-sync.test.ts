@@ -154,6 +154,46 @@ describe('window synchronization', () => {
     expect(pictureOf(two)).toBe(pictureOf(one));
   });
 
+  it.each([
+    ['a', 'b'],
+    ['b', 'a'],
+  ])('keeps what window %s opened with, and what window %s changed before it heard of that', (...ids) => {
+    const states = [
+      { timer: 5, scale: 1 },
+      { timer: 0, scale: 1 },
+    ];
+    const ears: ((message: unknown) => void)[] = [];
+    const post: (() => void)[] = [];
+    const [first, second] = ids.map((me, i) =>
+      syncWindows<(typeof states)[number]>({
+        session: 's',
+        me,
+        isSecond: i === 1,
+        transports: [
+          (_session, onMessage) => {
+            ears.push(onMessage);
+            return { send: (message) => void post.push(() => ears[1 - i]!(message)), close: () => undefined };
+          },
+        ],
+        read: () => states[i]!,
+        put: (state) => void (states[i] = state),
+        check: (state) => state as (typeof states)[number],
+        changeKey: () => '',
+        settings: { of: (state) => state, into: (state, settings) => ({ ...state, ...settings }) },
+        onPointer: () => undefined,
+        onOtherWindow: () => undefined,
+      }),
+    );
+    first!.changed();
+    states[1] = { timer: 0, scale: 2 };
+    second!.changed();
+    for (const deliver of post) deliver();
+    expect(states).toEqual([
+      { timer: 5, scale: 2 },
+      { timer: 5, scale: 2 },
+    ]);
+  });
+
   it('an older state never replaces a newer one', () => {
     expect(isNewer({ rev: 3, by: 'a' }, { rev: 2, by: 'z' })).toBe(true);
     expect(isNewer({ rev: 2, by: 'z' }, { rev: 3, by: 'a' })).toBe(false);

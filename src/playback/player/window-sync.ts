@@ -6,6 +6,8 @@ type Settings = Readonly<Record<string, unknown>>;
 
 /** The name of the part that `changeKey` covers. */
 const MAIN = '';
+/** The revision of the state that the first window starts with. */
+const OPENING = 1;
 
 export interface WindowSyncOptions<State> {
   readonly session: string;
@@ -133,7 +135,8 @@ export function syncWindows<State>(options: WindowSyncOptions<State>): WindowSyn
       keys = keysOf(state);
       const names = Object.keys(keys);
       if (names.every((part) => keys[part] === was[part])) return;
-      const rev = (latest?.rev ?? 0) + 1;
+      // A second window counts on from the first one's opening state. With the same revision, their ids would decide.
+      const rev = (latest?.rev ?? (options.isSecond ? OPENING : 0)) + 1;
       const parts = names.map(
         (part) => [part, keys[part] === was[part] ? revisionOf(latest, part) : rev] as const,
       );
