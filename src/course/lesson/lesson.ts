@@ -163,6 +163,7 @@ export type Block =
       readonly id?: string;
       readonly line: number;
       readonly lines: readonly ScriptLine[];
+      /** The author's remark that no run reaches this state. It has no effect. */
       readonly impossible: boolean;
     }
   | Prediction
