@@ -31,7 +31,7 @@ it.each([
   ['raft-log-repair/short', 1, 'S4', 'if log[prevLogIndex].term ≠ prevLogTerm: no entry 6'],
   ['paxos-four-phases/bound', 1, 'P2', 'else: v ← the va with the highest na cat'],
   ['paxos-four-phases/highest', 2, 'P3', 'send Accept(n, v) Accept(3, dog)'],
-  ['pbft-three-phases/good', 1, 'S3', 'if 2f + 1 replicas sent matching COMMITs: has 3, needs 3'],
+  ['pbft-three-phases/good', 1, 'S3', 'if a quorum sent matching COMMITs: has 3, needs 3'],
   ['generals-om-zero/silence', 1, 'L3', 'use RETREAT for each missing value 1 missing'],
 ])('%s, stop %i, highlights what its text is about', (path, stopNumber, node, line) => {
   const trace = readStops(path, traceAt)[stopNumber]!;

@@ -23,7 +23,7 @@ export const fields = {
 export const logFields = {
   prePrepared: 'The PRE-PREPAREs it has accepted in this view.',
   prepared: 'Requests for which it holds a prepared certificate.',
-  committed: 'Requests for which it also holds 2f + 1 COMMITs (committed-local).',
+  committed: 'Requests for which it also holds a quorum of COMMITs (committed-local).',
   tentative: 'A request that it has executed tentatively and may roll back.',
 };
 

@@ -67,13 +67,13 @@ export const pbft = defineProtocol({
     clientRetry,
     answers: {
       label: 'Reply after',
-      says: 'Replying after prepare is tentative execution. It saves one message delay, but the client needs 2f + 1 matching replies.',
+      says: 'Replying after prepare is tentative execution. It saves one message delay, but the client needs matching replies from a quorum.',
       value: 'commit',
       oneOf: ['commit', 'prepare'],
     },
     reads: {
       label: 'Reads',
-      says: 'Whether X? is ordered like a write or answered at once. For the latter, the client needs 2f + 1 matching replies.',
+      says: 'Whether X? is ordered like a write or answered at once. For the latter, the client needs matching replies from a quorum.',
       value: 'in order',
       oneOf: ['in order', 'at once'],
     },

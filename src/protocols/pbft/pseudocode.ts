@@ -105,7 +105,7 @@ export const pseudocode: readonly Procedure[] = [
     },
     lines: [
       {
-        text: 'if 2f backups sent matching PREPAREs:',
+        text: 'if matching PREPAREs complete a quorum:',
         rule: 'PR.2',
         switch: 'BSW-PREPARED',
         condition: (input) => votesFor(input, 'Prepare', quorumIn(input.world) - 1),
@@ -127,7 +127,7 @@ export const pseudocode: readonly Procedure[] = [
     },
     lines: [
       {
-        text: 'if 2f + 1 replicas sent matching COMMITs:',
+        text: 'if a quorum sent matching COMMITs:',
         rule: 'CM.3',
         switch: 'BSW-COMMITTED',
         condition: (input) => votesFor(input, 'Commit', quorumIn(input.world)),
@@ -155,7 +155,7 @@ export const pseudocode: readonly Procedure[] = [
   }),
   procedure({
     role: 'Checkpoints',
-    header: 'with 2f + 1 matching CHECKPOINTs for n:',
+    header: 'with a quorum of matching CHECKPOINTs for n:',
     switch: 'BSW-STABLE',
     lines: [
       { text: 'the checkpoint is stable', rule: 'CK.2', values: ({ after }) => `n = ${after.stable}` },
@@ -181,7 +181,7 @@ export const pseudocode: readonly Procedure[] = [
   }),
   procedure({
     role: CHANGE,
-    header: 'with 2f + 1 VIEW-CHANGEs, at the new primary:',
+    header: 'with a quorum of VIEW-CHANGEs, at the new primary:',
     switch: 'BSW-VIEW',
     lines: [
       {

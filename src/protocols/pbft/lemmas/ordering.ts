@@ -72,8 +72,8 @@ export const orderingLemmas: PbftLemmas = {
   },
 
   'prepared-has-quorum': {
-    name: 'Prepared means 2f PREPAREs',
-    says: 'A replica prepares a request only in its current view, with the PRE-PREPARE and matching PREPAREs from 2f backups.',
+    name: 'A prepared request has a quorum',
+    says: 'A replica prepares a request only in its current view, with the PRE-PREPARE and matching PREPAREs from the rest of a quorum.',
     cite: 'Castro & Liskov 1999 §4.2, prepared',
     violation(step) {
       const { node, before, after } = step;
@@ -133,8 +133,8 @@ export const orderingLemmas: PbftLemmas = {
   },
 
   'commit-has-quorum': {
-    name: 'A commit has 2f + 1 COMMITs',
-    says: 'A replica commits a request only with 2f + 1 COMMITs for the same view, sequence number and request.',
+    name: 'A commit has a quorum',
+    says: 'A replica commits a request only with a quorum of COMMITs for the same view, sequence number and request.',
     cite: 'Castro & Liskov 1999 §4.2, committed-local',
     violation: (step) =>
       firstBreach(addedTo(step.before.committed, step.after.committed), (order) => {

@@ -29,7 +29,7 @@ function whyTooEarly(
 export const serviceLemmas: PbftLemmas = {
   'stable-has-proof': {
     name: 'A stable checkpoint has a proof',
-    says: 'The low water mark only rises, and only to a checkpoint for which 2f + 1 replicas have signed the same state.',
+    says: 'The low water mark only rises, and only to a checkpoint for which a quorum has signed the same state.',
     cite: 'Castro & Liskov 1999 §4.3',
     violation(step) {
       const {

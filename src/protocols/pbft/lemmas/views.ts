@@ -157,7 +157,7 @@ export const viewLemmas: PbftLemmas = {
 
   'new-view-has-quorum': {
     name: 'A new view has a quorum',
-    says: 'A replica enters a view only on its primary’s NEW-VIEW, with 2f + 1 valid VIEW-CHANGE messages for that view.',
+    says: 'A replica enters a view only on its primary’s NEW-VIEW, with valid VIEW-CHANGE messages for that view from a quorum.',
     cite: 'Castro & Liskov 1999 §4.4, §4.5.1',
     violation: (step) => (entersView(step) ? wrongEntry(step, newViewsFor(step), whyUnproven) : undefined),
   },
