@@ -1,6 +1,7 @@
 /** Keyboard shortcuts. One list drives both the listener and the help dialog. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useStableCallback } from '../../views/shared/drawing/memo.ts';
+import { wasPointedAt } from '../../views/shared/input/pointed-element.ts';
 import { isBlackedOut, endBlackout } from './presenting.ts';
 import { recall, remember } from './local-storage.ts';
 
@@ -76,7 +77,7 @@ function keepsOut(event: KeyboardEvent, shortcut: Shortcut): boolean {
     return true;
   if (shortcut.always) return false;
   if (event.key === ' ' && target.matches('input[type=checkbox]')) return true;
-  if (/^Arrow|^Home$|^End$/.test(event.key) && target.closest(OWN_ARROWS)) return true;
+  if (/^Arrow|^Home$|^End$/.test(event.key) && target.closest(OWN_ARROWS)) return !wasPointedAt(target);
   return (
     (event.key === ' ' || event.key === 'Enter' || event.key === 'Backspace') &&
     target.closest(PRESSABLE) !== null

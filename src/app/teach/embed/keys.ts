@@ -2,6 +2,7 @@
  * Forwards unhandled keys to the host, so that a clicker can move through the demo and deck shortcuts still
  * work.
  */
+import { wasPointedAt } from '../../../views/shared/input/pointed-element.ts';
 import type { HostKind } from './address.ts';
 import { VERSION } from './host-commands.ts';
 
@@ -71,6 +72,6 @@ export function isWanted({ key, target }: KeyboardEvent): boolean {
   if (document.querySelector('dialog[open]')) return true;
   if (!(target instanceof Element)) return false;
   if (target.closest(TEXT)) return true;
-  if (/^Arrow|^Home$|^End$/.test(key) && target.closest(OWN_ARROWS)) return true;
+  if (/^Arrow|^Home$|^End$/.test(key) && target.closest(OWN_ARROWS)) return !wasPointedAt(target);
   return (key === ' ' || key === 'Enter') && target.closest('button, a, summary, [role=button]') !== null;
 }

@@ -3,6 +3,7 @@ import { type CSSProperties, type KeyboardEvent, type ReactElement, useMemo, use
 import type { NodeId } from '../../../engine/world.ts';
 import { useCompleteViewModel } from '../../shared/drawing/complete-view-model.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
+import { wasPointedAt } from '../../shared/input/pointed-element.ts';
 import { MANY, Panel, type PanelProps } from '../Panel.tsx';
 import { useSize } from '../../shared/drawing/size.ts';
 import { useStableCallback } from '../../shared/drawing/memo.ts';
@@ -123,7 +124,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
       ArrowDown: [1, 0],
     };
     const step = steps[event.key];
-    if (!step) return;
+    if (!step || wasPointedAt(event.target as Element)) return;
     event.preventDefault();
     event.stopPropagation();
     const there = scene.rows[row + step[0]] ?? scene.rows[row]!;

@@ -9,7 +9,7 @@ import { findInFlight, type NodeId } from '../../../engine/world.ts';
 import type { Playhead } from '../../../simulator/timeline/playhead.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import type { Selection } from './selection.ts';
-import { wasPointedAt } from './pointed-node.ts';
+import { wasPointedAt } from './pointed-element.ts';
 import { useStableCallback } from '../drawing/memo.ts';
 
 /** The nodes that are options of the open question, and the handler that answers it. */

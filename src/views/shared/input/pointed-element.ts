@@ -1,13 +1,15 @@
-/** The node that has the focus only because it was clicked. Its arrow keys still belong to the page. */
+/** The node, log entry or answer that has the focus only because it was clicked. Its arrow keys still belong to the page. */
 let pointed: Element | undefined;
+
+const POINTABLE = '[data-node], [data-entry], [role=radio], [role=checkbox]';
 
 if (typeof window !== 'undefined') {
   window.addEventListener(
     'pointerdown',
     ({ target }) => {
-      // The focus returns to the node from its menu.
+      // The focus returns from its menu.
       if (target instanceof Element && !target.closest('.popover'))
-        pointed = target.closest('[data-node]') ?? undefined;
+        pointed = target.closest(POINTABLE) ?? undefined;
     },
     true,
   );
