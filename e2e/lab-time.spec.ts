@@ -171,3 +171,11 @@ test('the mark of a crash stands clear of the term on the run strip', async ({ o
   const term = (await page.locator('.run-strip-track span').first().boundingBox())!;
   expect(mark.y + mark.height).toBeLessThanOrEqual(term.y);
 });
+
+test('a short term keeps its number on the run strip of a phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('#/lab/raft/five?seed=42&do=15.228%2E8843509417586.crash.S4&at=110&rev=5');
+  const bands = page.locator('.run-strip-track span');
+  await expect(bands.first()).toBeAttached();
+  await expect(bands.locator('small:visible').first()).toHaveText(/^\d$/);
+});

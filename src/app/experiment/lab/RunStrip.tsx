@@ -53,6 +53,7 @@ export function RunStrip({
                 }}
               >
                 <b>{label}</b>
+                <small>{epoch}</small>
               </span>
             ),
         )}
