@@ -105,7 +105,7 @@ export const pseudocode: readonly Procedure[] = [
     },
     lines: [
       {
-        text: 'if matching PREPAREs complete a quorum:',
+        text: 'if a quorum minus the primary sent matching PREPAREs:',
         rule: 'PR.2',
         switch: 'BSW-PREPARED',
         condition: (input) => votesFor(input, 'Prepare', quorumIn(input.world) - 1),
@@ -138,7 +138,7 @@ export const pseudocode: readonly Procedure[] = [
   procedure({
     role: NORMAL,
     header: 'when n and all before it are committed:',
-    switch: 'BSW-TURN',
+    switch: ['BSW-TURN', 'BSW-COMMIT'],
     lines: [
       {
         text: 'execute it; reply to the client',
