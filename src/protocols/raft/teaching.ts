@@ -76,7 +76,7 @@ export const teaching: Teaching = {
     ],
     'SRV.L4': [
       'raft-replication/enough',
-      'A majority stored an entry in that entry’s own term and will elect nobody who lacks it, so every later leader has it and all before it.',
+      'Once a majority stores an entry in that entry’s own term, no candidate without it can win, so every later leader has it and all before it.',
     ],
     'SRV.L6': [
       'raft-partial-partition/check-quorum',
