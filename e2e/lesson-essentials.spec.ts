@@ -131,7 +131,10 @@ test('the algorithm does not answer the question about conflicting entries in ad
 
 test('a rule that is switched off is struck out', async ({ page }) => {
   await openLesson(page, 'pbft-three-phases/third?stop=s4-hears');
-  await expect(algorithm(page).locator('s')).toHaveText(['multicast COMMIT(v, n, digest)']);
+  await expect(algorithm(page).locator('s')).toHaveText([
+    'multicast COMMIT(v, n, digest)',
+    'when n and all before it are committed:',
+  ]);
   await expect(algorithm(page)).toContainText('A replica executes as soon as it is prepared.');
 });
 
