@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { SiteFile } from './parts.ts';
 import { SiteCache } from './site-cache.ts';
@@ -18,17 +19,21 @@ let stored: Map<string, Response>;
 let lost: Set<string>;
 let downloads: string[];
 let server: (path: string) => Response;
+/** Precedes every operation on the cache. */
+let delay: () => Promise<void>;
 
 beforeEach(() => {
   stored = new Map();
   lost = new Set();
   downloads = [];
   server = (path) => new Response(path);
+  delay = () => Promise.resolve();
   const cache = {
-    keys: () => Promise.resolve([...stored.keys()].map((url) => ({ url }))),
-    match: (url: string) => Promise.resolve(stored.get(url)?.clone()),
-    put: (url: string, response: Response) => Promise.resolve(lost.has(url) || stored.set(url, response)),
-    delete: (url: string) => Promise.resolve(lost.delete(url) || stored.delete(url)),
+    keys: (only?: string) =>
+      delay().then(() => [...stored.keys()].filter((url) => url === (only ?? url)).map((url) => ({ url }))),
+    match: (url: string) => delay().then(() => stored.get(url)?.clone()),
+    put: (url: string, response: Response) => delay().then(() => lost.has(url) || stored.set(url, response)),
+    delete: (url: string) => delay().then(() => lost.delete(url) || stored.delete(url)),
   };
   vi.stubGlobal('caches', { open: () => Promise.resolve(cache) });
   vi.stubGlobal('fetch', ({ url }: Request) => {
@@ -104,6 +109,27 @@ it('includes a part that is selected during a download', async () => {
   await site.select([]);
   await site.download();
   expect(await site.missingParts()).toEqual(['editor', 'build']);
+});
+
+// A page sends its request to every version, also to one that is being installed.
+it.each([
+  ['one version', ['1', '1', '1']],
+  ['two versions', ['1', '2', '2']],
+])('has stored the course at the end of each of several simultaneous requests to %s', async (_, versions) => {
+  const holds = fc.asyncProperty(fc.scheduler(), async (scheduler) => {
+    delay = () => scheduler.schedule(Promise.resolve());
+    stored.clear();
+    const sites = new Map(versions.map((version) => [version, new SiteCache(SCOPE, filesOf(version))]));
+    const request = async (version: string) => {
+      const site = sites.get(version)!;
+      await site.select([]);
+      await site.download();
+      return site.missingParts();
+    };
+    for (const missing of await scheduler.waitFor(Promise.all(versions.map(request))))
+      expect(missing).toEqual(['editor', 'build', 'export']);
+  });
+  await fc.assert(holds, { seed: 1, numRuns: 200 });
 });
 
 it.each([

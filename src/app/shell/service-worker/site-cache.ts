@@ -99,9 +99,12 @@ export class SiteCache {
     await this.#add(this.#keyOf(file), plain);
   }
 
-  /** After WebKit has lost an entry, it no longer lists it, but ignores a new one with that key until the old one is deleted. */
+  /** Never removes an entry that exists, because a simultaneous request, even to another version, may depend on it. */
   async #add(key: string, response: Response): Promise<void> {
     const cache = await this.#open();
+    await cache.put(key, response.clone());
+    if ((await cache.keys(key)).length > 0) return;
+    // After WebKit has lost an entry, it no longer lists it, but ignores a new one with that key until the old one is deleted.
     await cache.delete(key);
     await cache.put(key, response);
   }
