@@ -135,7 +135,7 @@ test('a rule that is switched off is struck out', async ({ page }) => {
     'multicast COMMIT(v, n, digest)',
     'when n and all before it are committed:',
   ]);
-  await expect(algorithm(page)).toContainText('A replica executes as soon as it is prepared.');
+  await expect(algorithm(page).getByText('A replica executes as soon as it is prepared.')).toHaveCount(1);
 });
 
 test('a lesson continues in the lab, from any stop and from its summary', async ({ page }) => {

@@ -20,13 +20,19 @@ function Code({ text, disabled }: Pick<TracedLine, 'text' | 'disabled'>): ReactE
 const Instead = ({ text }: { readonly text: string }): ReactElement | null =>
   text === '' ? null : <span className="code-instead">Switched off. {text}</span>;
 
-function ProcedureView({ header, disabled, hasRun, lines }: TracedProcedure): ReactElement {
-  const isNew = (i: number): boolean => lines.findIndex((line) => line.disabled === lines[i]!.disabled) === i;
+interface ProcedureProps extends TracedProcedure {
+  /** The lines of the procedure above, whose notes are not repeated. */
+  readonly above: readonly TracedLine[];
+}
+
+function ProcedureView({ header, disabled, hasRun, lines, above }: ProcedureProps): ReactElement {
+  const isNew = (line: TracedLine): boolean =>
+    [...above, ...lines].find((one) => one.disabled === line.disabled) === line;
   return (
     <ul className="code-procedure" data-running={hasRun || undefined}>
       <li className="code-line code-header">
         <Code text={header} disabled={disabled} />
-        <Instead text={disabled} />
+        {!above.some((line) => line.disabled === disabled) && <Instead text={disabled} />}
       </li>
       {lines.map((line, i) => (
         <li key={i} className="code-line" data-state={line.state} data-depth={Math.min(line.depth + 1, 3)}>
@@ -35,7 +41,7 @@ function ProcedureView({ header, disabled, hasRun, lines }: TracedProcedure): Re
           )}
           <Code {...line} />
           {line.values !== '' && <span className="code-values">{line.values}</span>}
-          {isNew(i) && <Instead text={line.disabled} />}
+          {isNew(line) && <Instead text={line.disabled} />}
         </li>
       ))}
     </ul>
@@ -49,8 +55,12 @@ interface PseudocodeProps {
 export function PseudocodeView({ procedures }: PseudocodeProps): ReactElement {
   return (
     <div className="code" lang="en">
-      {procedures.map((procedure) => (
-        <ProcedureView key={`${procedure.role} ${procedure.header}`} {...procedure} />
+      {procedures.map((procedure, i) => (
+        <ProcedureView
+          key={`${procedure.role} ${procedure.header}`}
+          {...procedure}
+          above={procedures[i - 1]?.lines ?? []}
+        />
       ))}
     </div>
   );
