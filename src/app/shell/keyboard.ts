@@ -1,7 +1,7 @@
 /** Keyboard shortcuts. One list drives both the listener and the help dialog. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useStableCallback } from '../../views/shared/drawing/memo.ts';
-import { wasPointedAt } from '../../views/shared/input/pointed-element.ts';
+import { movesWithin } from '../../views/shared/input/pointed-element.ts';
 import { isBlackedOut, endBlackout } from './presenting.ts';
 import { recall, remember } from './local-storage.ts';
 
@@ -57,9 +57,6 @@ function namesOf({ key, code, shiftKey, ctrlKey, metaKey }: KeyboardEvent): read
 
 const TEXT =
   'input:not([type=range]):not([type=radio]):not([type=checkbox]), textarea, select, [contenteditable]';
-/** Controls that handle arrows, Space or Enter themselves. */
-const OWN_ARROWS =
-  '[role=slider], [role=radiogroup], [role=radio], [role=menu], [role=grid], [data-own-arrows], input[type=range], input[type=radio]';
 const PRESSABLE = 'button, a, summary, [role=button]';
 
 function keepsOut(event: KeyboardEvent, shortcut: Shortcut): boolean {
@@ -77,7 +74,7 @@ function keepsOut(event: KeyboardEvent, shortcut: Shortcut): boolean {
     return true;
   if (shortcut.always) return false;
   if (event.key === ' ' && target.matches('input[type=checkbox]')) return true;
-  if (/^Arrow|^Home$|^End$/.test(event.key) && target.closest(OWN_ARROWS)) return !wasPointedAt(target);
+  if (movesWithin(target, event.key)) return true;
   return (
     (event.key === ' ' || event.key === 'Enter' || event.key === 'Backspace') &&
     target.closest(PRESSABLE) !== null

@@ -1,32 +1,32 @@
-import { expect, it, onTestFinished, vi } from 'vitest';
+// @vitest-environment dom
+import { afterEach, expect, it } from 'vitest';
 import { isWanted } from './keys.ts';
 
-class FocusedElement {
-  selector = '';
-  closest(selectors: string): object | null {
-    return selectors.split(', ').includes(this.selector) ? this : null;
-  }
+afterEach(() => document.body.replaceChildren());
+
+function focused(html: string): Element {
+  document.body.innerHTML = html;
+  return document.body.firstElementChild!;
 }
+const keeps = (target: Element, key: string) => isWanted({ key, target } as unknown as KeyboardEvent);
+
 it.each([
-  ['input', 'n', false, true],
-  ['[role=slider]', 'ArrowLeft', false, true],
-  ['[role=slider]', 'PageDown', false, false],
-  ['button', ' ', false, true],
-  ['button', 'Enter', false, true],
-  ['button', 'ArrowRight', false, false],
-  ['div', 'Enter', false, false],
-  ['div', 'n', true, true],
-])(
-  'with the focus on %s, the key “%s” and a dialog open (%s), the frame keeps the key: %s',
-  (selector, key, hasDialog, expected) => {
-    onTestFinished(() => void vi.unstubAllGlobals());
-    vi.stubGlobal('Element', FocusedElement);
-    vi.stubGlobal('document', { querySelector: () => (hasDialog ? {} : null) });
-    expect(
-      isWanted({
-        key,
-        target: Object.assign(new FocusedElement(), { selector }),
-      } as unknown as KeyboardEvent),
-    ).toBe(expected);
-  },
-);
+  ['<input>', 'n', true],
+  ['<div role="slider"></div>', 'ArrowLeft', true],
+  ['<div role="slider"></div>', 'PageDown', false],
+  ['<button></button>', ' ', true],
+  ['<button></button>', 'Enter', true],
+  ['<button></button>', 'ArrowRight', false],
+  ['<div></div>', 'Enter', false],
+  ['<div></div><dialog open></dialog>', 'n', true],
+])('with the focus on the start of %s, the frame keeps the key “%s”: %s', (html, key, expected) => {
+  expect(keeps(focused(html), key)).toBe(expected);
+});
+
+it('leaves the arrows to the host after a click on an answer, and keeps them after Tab', () => {
+  const answer = focused('<button role="radio"></button>');
+  answer.dispatchEvent(new Event('pointerdown'));
+  expect(keeps(answer, 'ArrowRight')).toBe(false);
+  answer.dispatchEvent(new KeyboardEvent('keydown', { key: 'Tab' }));
+  expect(keeps(answer, 'ArrowRight')).toBe(true);
+});

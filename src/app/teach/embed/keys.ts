@@ -2,7 +2,7 @@
  * Forwards unhandled keys to the host, so that a clicker can move through the demo and deck shortcuts still
  * work.
  */
-import { wasPointedAt } from '../../../views/shared/input/pointed-element.ts';
+import { movesWithin } from '../../../views/shared/input/pointed-element.ts';
 import type { HostKind } from './address.ts';
 import { VERSION } from './host-commands.ts';
 
@@ -65,13 +65,11 @@ export function keyMessage(host: HostKind, press: Press): unknown {
 }
 
 const TEXT = 'input, textarea, select, [contenteditable]';
-const OWN_ARROWS = '[role=slider], [role=menu], [role=grid], [data-own-arrows]';
 
 /** Whether an open dialog or the focused control handles the key natively. */
 export function isWanted({ key, target }: KeyboardEvent): boolean {
   if (document.querySelector('dialog[open]')) return true;
   if (!(target instanceof Element)) return false;
-  if (target.closest(TEXT)) return true;
-  if (/^Arrow|^Home$|^End$/.test(key) && target.closest(OWN_ARROWS)) return !wasPointedAt(target);
+  if (target.closest(TEXT) || movesWithin(target, key)) return true;
   return (key === ' ' || key === 'Enter') && target.closest('button, a, summary, [role=button]') !== null;
 }

@@ -17,3 +17,10 @@ if (typeof window !== 'undefined') {
 }
 
 export const wasPointedAt = (element: Element): boolean => element === pointed;
+
+const OWN_ARROWS =
+  '[role=slider], [role=radiogroup], [role=radio], [role=menu], [role=grid], [data-own-arrows], input[type=range], input[type=radio]';
+
+/** Whether the key moves within the focused control, and so is not for the page. */
+export const movesWithin = (control: Element, key: string): boolean =>
+  /^Arrow|^Home$|^End$/.test(key) && control.closest(OWN_ARROWS) !== null && !wasPointedAt(control);
