@@ -365,6 +365,12 @@ describe('“Why?”', () => {
   });
 });
 
+// Otherwise an answer would cite whichever rule ran first in the step that commits.
+it('knows the commit rule of every protocol that commits entries', () => {
+  const committing = Object.values(protocols).filter(({ commitment }) => commitment);
+  expect(committing.filter((one) => !teachingOf(one).commitRule).map(({ id }) => id)).toEqual([]);
+});
+
 it.each(Object.values(protocols).filter((one) => teachingOf(one).rules))(
   'the guide to $id names rules and steps that exist',
   (protocol) => {
@@ -405,6 +411,33 @@ it.each([
 ])('says how an entry of an earlier term was committed: %s', (script, says) => {
   const run = played('raft/three', `elect S1; settle; write X=1 to S1; ${script}`);
   expect(answerTo(run, latest(run).index, 'entry.1.S2')!.reasons).toContain(says);
+});
+
+it('does not say that an entry was committed in its own term if a later leader counted its copies', () => {
+  const run = played(
+    'raft/three',
+    'switch off SW-COMMIT-TERM; elect S1; settle; write X=1 to S1; drop all; crash S1; restart S1; elect S1; settle; fire heartbeat of S1; settle',
+  );
+  const { headline, reasons } = answerTo(run, latest(run).index, 'entry.1.S2')!;
+  expect([headline, reasons[1]]).toEqual(['X=1 is committed', expect.stringMatching(/^This run uses/)]);
+});
+
+it('does not state the condition for a commit in a run that has switched it off', () => {
+  const run = played('raft/three', 'switch off SW-COMMIT-TERM; elect S1; settle; write X=1 to S1; drop all');
+  const { headline, reasons } = answerTo(run, latest(run).index, 'entry.1.S1')!;
+  expect([headline, reasons[1]]).toEqual(['X=1 is not committed', expect.stringMatching(/^This run uses/)]);
+});
+
+it('says that nobody knows of a commit that came after the leader’s crash', () => {
+  const run = played(
+    'raft/three',
+    'elect S1; settle; write X=1 to S1; crash S1; S2 receives AppendEntries from S1',
+  );
+  const { index } = latest(run);
+  for (const question of ['entry.1.S1', 'entry.1.S2', `event.${index}`])
+    expect(answerTo(run, index, question)!.reasons, question).toContain(
+      'No node knows at this point that it is committed.',
+    );
 });
 
 it('says what a task’s moves would lead to, and draws nothing of that', () => {

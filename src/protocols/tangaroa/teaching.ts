@@ -4,6 +4,7 @@ import type { Teaching } from '../../engine/teaching.ts';
 export const teaching: Teaching = {
   mustWait:
     'Two smaller quorums might share only Byzantine servers, which could then back two leaders in one term or two entries at one index.',
+  commitRule: 'CM.1',
   rules: {
     'SRV.B': [
       'tangaroa-broken/forgery',

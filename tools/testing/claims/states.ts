@@ -120,13 +120,20 @@ export const STATES: readonly Definition[] = [
     (terms, scene) =>
       isCommitted(scene, terms) &&
       terms.through >= terms.position &&
-      committedAt(scene, terms.through)!.epoch === terms.epoch,
+      committedAt(scene, terms.through)!.epoch === terms.epoch &&
+      pastOf(scene).some(
+        ({ world, history, fired }) =>
+          fired.some(({ node }) => factsAt(scene, world, node).epoch === terms.epoch) &&
+          scene.protocol.commitment!.log(world, history).through >= terms.through,
+      ),
   ),
   define(
     entries.unaware,
     (terms, scene) =>
       isCommitted(scene, terms) &&
-      scene.protocol.facts.log(nodeOf(scene.world, terms.node))!.committed < terms.position,
+      (terms.isNews ? scene.world.nodes : [nodeOf(scene.world, terms.node)]).every(
+        (node) => (scene.protocol.facts.log(node)?.committed ?? 0) < terms.position,
+      ),
   ),
   define(entries.disputed, ({ overwriters, node, position }, scene) => {
     const value = valueAt(scene, scene.world, node, position);

@@ -12,7 +12,7 @@ import { eventAt, indexAt } from '../../../simulator/timeline/timeline.ts';
 import { nodesIn } from '../../../views/shared/subject/marks.ts';
 import { failedAttempts } from '../analysis/attempt.ts';
 import { type Claim, type Scene, sceneOf } from '../claims/claim.ts';
-import { storedByQuorum } from '../claims/entries.ts';
+import { storedByQuorum, unaware } from '../claims/entries.ts';
 import {
   commanded,
   exemptFromRule,
@@ -91,8 +91,11 @@ function explainCommit(run: Run, headline: Outline['headline'], key: ExplainedEv
   const { holders } = stored.terms;
   const rule = teachingOf(protocol).commitRule ?? key.rule;
   const why = reasonFor(scene, node, rule);
+  // The cited rule is how a node finds out, which comes later or never.
+  const unknown =
+    position !== undefined && protocol.commitment && unaware(scene, { node: holders[0]!, position });
   return {
-    ...{ kind: 'answer', headline, how: [stored], why, reasons: [stored, why] },
+    ...{ kind: 'answer', headline, how: [stored], why, reasons: [stored, unknown, why] },
     rule: citedRule(protocol, rule),
     subject: pictureOf(scene.index, {
       messages: messagesAt(branch, evidence),

@@ -131,8 +131,11 @@ export const committedWith = claimKind(
       else low = middle + 1;
     }
     const { through, at } = decidedAt(low);
-    const isSeen = branch.moments[low]!.fired.length > 0 && decidedAt(low - 1).through < cell.position;
-    return isSeen && { own: entry.epoch, through, epoch: at(through)?.epoch ?? entry.epoch };
+    const { world: then, fired } = branch.moments[low]!;
+    const epoch = at(through)?.epoch ?? entry.epoch;
+    // A weakened leader also commits entries of an earlier epoch by their number of copies.
+    const isInEpoch = fired.some(({ node }) => protocol.facts.node(nodeOf(then, node), then).epoch === epoch);
+    return isInEpoch && decidedAt(low - 1).through < cell.position && { own: entry.epoch, through, epoch };
   },
   ({ own, through, epoch }, { protocol }) =>
     epoch === own
@@ -148,8 +151,8 @@ export const unaware = claimKind(
       const log = scene.protocol.facts.log(node)!;
       return cell.position <= log.committed || entryAt(log, cell.position)?.isKnown === true;
     };
-    const own = nodeOf(scene.world, cell.node);
-    return isCommitted && own.up && !knows(own) && { isNews: !peers.some(knows) };
+    const [own, isNews] = [nodeOf(scene.world, cell.node), !peers.some(knows)];
+    return isCommitted && (isNews || (own.up && !knows(own))) && { isNews };
   },
   ({ node, isNews }, scene) =>
     `${isNews ? 'No node knows' : `${node} does not know`} at this point that it is ${wordIn(scene)}.`,

@@ -130,7 +130,7 @@ export const neverExpires = claimKind(
   },
   ({ node }, { protocol, world }) =>
     protocol.inRounds
-      ? `${node} is down, so it does not finish the round.`
+      ? `${node} is ${nodeOf(world, node).up ? 'paused' : 'down'}, so it does not finish the round.`
       : nodeOf(world, node).up
         ? `${node} is paused, so its timer stands still until it resumes.`
         : `${node} is down, so its timer never expires.`,
