@@ -31,6 +31,8 @@ const stateSchema = v.object({
   ),
   picks,
   why: v.optional(short(80)),
+  /** The same for the second run. */
+  besideWhy: v.optional(short(80)),
   /** The number of the figure's run that is shown, if one is. */
   run: v.optional(upTo(100)),
 });
@@ -58,6 +60,7 @@ function whatIfOn(lessonPlayer: LessonPlayer, branch: Branch): SavedLessonState[
 export function saveLessonState(lessonPlayer: LessonPlayer): SavedLessonState {
   const { player } = lessonPlayer;
   const { current, index, playing, speed, why } = player.store.getState();
+  const besideWhy = lessonPlayer.beside?.store.getState().why;
   const { stopIndex, moving, picks, run } = lessonPlayer.store.getState();
   return {
     cue: stopIndex,
@@ -69,6 +72,7 @@ export function saveLessonState(lessonPlayer: LessonPlayer): SavedLessonState {
     speed,
     picks,
     ...(why !== undefined && { why }),
+    ...(besideWhy !== undefined && { besideWhy }),
     ...(run !== undefined && { run }),
   };
 }
@@ -86,7 +90,7 @@ export function readLessonState(data: unknown, stopCount: number): SavedLessonSt
 
 /** Restores a state. If its what-if cannot be replayed, the player stays on script. */
 export function restoreLessonState(lessonPlayer: LessonPlayer, state: SavedLessonState): void {
-  const { player, store } = lessonPlayer;
+  const { player, beside, store } = lessonPlayer;
   const shown = store.getState();
   if (shown.run !== state.run || (state.run !== undefined && shown.stopIndex !== state.cue))
     lessonPlayer.showRun(state.run, state.cue);
@@ -133,6 +137,8 @@ export function restoreLessonState(lessonPlayer: LessonPlayer, state: SavedLesso
   }
   store.setState({ picks: state.picks });
   if (state.why !== player.store.getState().why) player.store.setState({ why: state.why });
+  if (beside && state.besideWhy !== beside.store.getState().why)
+    beside.store.setState({ why: state.besideWhy });
 }
 
 /** Seeks to a moment, and then to the exact time. */

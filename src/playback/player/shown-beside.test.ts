@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { readLesson } from '../../course/lesson/read.ts';
 import { generals } from '../../protocols/generals/generals.ts';
 import { createLessonPlayer } from './lesson-player.ts';
+import { readLessonState, restoreLessonState, saveLessonState } from './lesson-state.ts';
 import { createPair } from './pair.ts';
 import { shownBeside } from './shown-beside.ts';
 
@@ -57,4 +58,14 @@ it('reports another value', async () => {
   expect(await readLesson(text('off'))).toMatchObject({
     problems: [{ line: 7, message: '"off" is neither yes nor no' }],
   });
+});
+
+it('opens and closes a question about the second run in another window too', async () => {
+  const [own, other] = [await open(), await open()];
+  own.goToStep(1);
+  for (const why of ['role.L1', undefined]) {
+    own.beside!.store.setState({ why });
+    restoreLessonState(other, readLessonState(JSON.parse(JSON.stringify(saveLessonState(own))), 2)!);
+    expect([other.player, other.beside!].map(({ store }) => store.getState().why)).toEqual([undefined, why]);
+  }
 });

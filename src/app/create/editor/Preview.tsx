@@ -29,7 +29,6 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
   const at = useRef(line);
   const [dialog, setDialog] = useState<'algorithm' | 'rules' | 'overview'>();
   const [selection, setSelection] = useState<Selection>();
-  const [besideSelection, setBesideSelection] = useState<Selection>();
   const view = useStopView(lessonPlayer);
   const { player } = lessonPlayer;
   usePlayedFaults(lessonPlayer);
@@ -53,7 +52,6 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
           view={{ ...view, show }}
           selection={selection}
           onSelect={setSelection}
-          right={{ selection: besideSelection, onSelect: setBesideSelection }}
           caption={figureCaption(lessonPlayer.currentStop().step + 1, view.caption)}
           compact
           isDivided

@@ -89,6 +89,7 @@ export const nextOffer = (lessonPlayer: LessonPlayer): string | undefined =>
 /** Plays on to the outcome, or else takes the offer. Returns whether either was left to do. */
 export function proceed(lessonPlayer: LessonPlayer): boolean {
   closeAnswer(lessonPlayer.player);
+  if (lessonPlayer.beside) closeAnswer(lessonPlayer.beside);
   if (playToOutcome(lessonPlayer)) return true;
   const side = offeringSide(lessonPlayer);
   if (!side) return false;

@@ -139,6 +139,7 @@ export function PresentationScreen(props: PresentationScreenProps): ReactElement
           canAsk={!hidden.hints}
           withState
           player={player}
+          beside={view.beside}
           selection={selection}
           onClose={() => onSelect(undefined)}
         />

@@ -11,6 +11,7 @@ import { Figure } from '../workbench/Figure.tsx';
 import { isPair, NETWORK_ALONE, titlesOf, argumentOf } from '../workbench/figure-view.ts';
 import { usePlayer } from '../workbench/hooks.ts';
 import { TableFigure } from '../workbench/lazy-figure-parts.ts';
+import { sharedSelection } from '../workbench/shared-selection.ts';
 import { ProjectedDiagrams } from './ProjectedDiagrams.tsx';
 
 /** Two camps of generals are wide and low, and leave no room for a panel. */
@@ -86,9 +87,8 @@ export function ProjectedFigure(props: ProjectedFigureProps): ReactElement {
             titles,
             ...(isTableAlone && { focus: 'argument', marks: { ...view.marks, argument: table } }),
           }}
-          {...{ selection, onSelect }}
-          // Actions on the left run are mirrored, so one menu serves both.
-          right={{ onSelect: (next) => onSelect(next?.kind === 'node' ? next : undefined) }}
+          selection={selection}
+          onSelect={(next) => onSelect(sharedSelection(next))}
           isPresented
         />
         {table && !isTableAlone && <TableFigure table={table} firstEpoch={undefined} />}

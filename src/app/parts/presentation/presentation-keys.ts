@@ -234,7 +234,7 @@ export function presentationShortcuts(handlers: PresentationActions): readonly S
       always: true,
       when: () =>
         !isOpen() &&
-        lessonPlayer.player.store.getState().why === undefined &&
+        [lessonPlayer.player, lessonPlayer.beside].every((one) => one?.store.getState().why === undefined) &&
         (typed.read() !== '' ||
           isClose() ||
           presentation.getState().tool !== 'none' ||

@@ -151,9 +151,14 @@ export function joinSession(props: SessionProps): WindowSync {
     keep: (synced) => keepState(key, synced),
   });
   const watch = (): readonly (() => void)[] =>
-    [lessonPlayer().store, lessonPlayer().player.store, presentation, presentingStore, themeStore].map(
-      (store) => store.subscribe(() => sync.changed()),
-    );
+    [
+      lessonPlayer().store,
+      lessonPlayer().player.store,
+      lessonPlayer().beside?.store,
+      presentation,
+      presentingStore,
+      themeStore,
+    ].flatMap((store) => store?.subscribe(() => sync.changed()) ?? []);
   let stops = watch();
   const stopFollowing = sequence?.subscribe(() => {
     for (const stop of stops) stop();

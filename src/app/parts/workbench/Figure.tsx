@@ -6,8 +6,6 @@ import { besideMarks, type FigureView, isPair, noteOn, titlesOf } from './figure
 import { RunFigure, type RunFigureProps } from './RunFigure.tsx';
 
 interface FigureProps extends RunFigureProps {
-  /** The selection in the second run. By default nothing can be selected there. */
-  readonly right?: Pick<RunFigureProps, 'selection' | 'onSelect'>;
   /** Draws a rule between two runs. */
   readonly isDivided?: boolean;
 }
@@ -15,8 +13,8 @@ interface FigureProps extends RunFigureProps {
 const useNote = (view: FigureView): string | undefined =>
   useStore(view.player.store, () => view.beside && noteOn(view));
 
-export function Figure({ right, isDivided, ...props }: FigureProps): ReactElement {
-  const { view } = props;
+export function Figure({ isDivided, ...props }: FigureProps): ReactElement {
+  const { view, selection, onSelect } = props;
   const { player, beside, marks = NO_MARKS } = view;
   const secondMarks = useMemo(() => besideMarks(marks), [marks]);
   const secondView = beside ? { ...view, player: beside, beside: player, marks: secondMarks } : view;
@@ -30,20 +28,20 @@ export function Figure({ right, isDivided, ...props }: FigureProps): ReactElemen
       view={secondView}
       title={titles[1]}
       besideNote={notes[0]}
-      selection={right?.selection}
-      onSelect={right?.onSelect}
+      side="right"
+      selection={selection?.isBeside ? selection : undefined}
+      onSelect={(next) => onSelect?.(next && { ...next, isBeside: true })}
     />
   );
   return (
     <>
-      <RunFigure {...half} title={titles[0]} besideNote={notes[1]} />
-      {isDivided ? (
-        <div className="figures-beside" data-side="right">
-          {second}
-        </div>
-      ) : (
-        second
-      )}
+      <RunFigure
+        {...half}
+        title={titles[0]}
+        besideNote={notes[1]}
+        selection={selection?.isBeside ? undefined : selection}
+      />
+      {isDivided ? <div className="figures-beside">{second}</div> : second}
     </>
   );
 }

@@ -39,6 +39,8 @@ export interface RunFigureProps {
   readonly view: FigureView;
   /** The other run's note on a weakened protocol. This figure leaves as much room, so that both are laid out alike. */
   readonly besideNote?: string | undefined;
+  /** Marks the second run, so that a menu finds its anchor there. */
+  readonly side?: 'right';
   readonly selection?: Selection | undefined;
   readonly onSelect?: ((selection: Selection | undefined) => void) | undefined;
   readonly caption?: string;
@@ -165,6 +167,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
       className={names.join(' ')}
       aria-label={name ?? 'The figure'}
       data-main={main}
+      data-side={props.side}
       style={{ '--title': JSON.stringify(title) } as CSSProperties}
     >
       {hasBar && (

@@ -27,6 +27,8 @@ const TamperMenu = lazyPart(async () => (await import('./ByzantineMenu.tsx')).Ta
 
 export interface SelectionMenuProps {
   readonly player: Player;
+  /** The figure's second run. */
+  readonly beside?: Player | undefined;
   readonly selection: Selection | undefined;
   readonly onClose: () => void;
   /** Also shows a selected log entry, for pages without an inspector. */
@@ -40,18 +42,14 @@ export interface SelectionMenuProps {
 }
 
 /** A popover beside what was selected. */
-export function SelectionMenu({
-  player,
-  selection,
-  onClose,
-  withState,
-  within = '',
-  allows,
-  canAsk,
-}: SelectionMenuProps): ReactElement | null {
+export function SelectionMenu(props: SelectionMenuProps): ReactElement | null {
+  const { beside, selection, onClose, withState, allows, canAsk } = props;
+  const { player, within = '' } =
+    beside && selection?.isBeside ? { player: beside, within: '[data-side="right"]' } : props;
   const { moment, event } = usePlayer(player, TEXT_THROTTLE_MS);
   const pressed = useMemo(() => selection && anchorOf(selection, within), [selection, within]);
-  if (!selection || (selection.kind === 'entry' && !withState)) return null;
+  if (!selection || (selection.kind === 'entry' && !withState) || (selection.isBeside && !beside))
+    return null;
   const anchor = (pressed?.isConnected ? pressed : anchorOf(selection, within))?.getBoundingClientRect();
   if (!anchor) return null;
   const act = (action: Action): void => {

@@ -1,7 +1,7 @@
 /**
  * A lesson's layout: the figure and a side column, and on request the timeline and the playback controls.
  */
-import { type ReactElement, type ReactNode, useState } from 'react';
+import { type ReactElement, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
@@ -77,7 +77,6 @@ export function Workbench(props: WorkbenchProps): ReactElement {
       invitesFaults={hasNodes && !marks.invited && !view.isProp}
     />
   );
-  const [besideSelection, setBesideSelection] = useState<Selection>();
   const figures = (
     <Figure
       {...{ selection, onSelect }}
@@ -85,7 +84,6 @@ export function Workbench(props: WorkbenchProps): ReactElement {
       {...(beside
         ? { view: { ...view, focus: pairChoice.main } }
         : { view, caption, hint, switchScope, suggested })}
-      right={{ selection: besideSelection, onSelect: setBesideSelection }}
       quiet={narrated}
       showProperties
       isDivided
@@ -140,19 +138,10 @@ export function Workbench(props: WorkbenchProps): ReactElement {
         withState={kind === 'lesson'}
         canAsk={canAsk}
         player={player}
+        beside={beside}
         selection={selection}
         onClose={() => onSelect(undefined)}
       />
-      {beside && (
-        <SelectionMenu
-          withState
-          canAsk={canAsk}
-          within='[data-side="right"]'
-          player={beside}
-          selection={besideSelection}
-          onClose={() => setBesideSelection(undefined)}
-        />
-      )}
       <Announcer player={player} />
       {beside && <Announcer player={beside} title={titlesOf(view, { player: beside })[1]} />}
     </div>

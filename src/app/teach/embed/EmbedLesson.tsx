@@ -26,6 +26,7 @@ import {
 import { isDeck } from './host-connection.ts';
 import { Figure } from '../../parts/workbench/Figure.tsx';
 import { isPair } from '../../parts/workbench/figure-view.ts';
+import { sharedSelection } from '../../parts/workbench/shared-selection.ts';
 import { usePicture } from './picture.ts';
 import { GradeNotice } from './GradeNotice.tsx';
 import { FrameNav } from './FrameNav.tsx';
@@ -115,7 +116,12 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
             className={`embed-figure scaled${isPair(view) ? ' figures-both' : ''}`}
             data-shown={picture.shown}
           >
-            <Figure view={{ ...view, show: picture.show }} selection={selection} onSelect={onSelect} quiet />
+            <Figure
+              view={{ ...view, show: picture.show }}
+              selection={selection}
+              onSelect={(next) => onSelect(sharedSelection(next))}
+              quiet
+            />
           </div>
           <StepText key={here.step} lessonPlayer={lessonPlayer} warning={warning} inside={inside} />
         </main>
@@ -149,6 +155,7 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
             withState
             canAsk={!hidden.hints}
             player={player}
+            beside={beside}
             selection={selection}
             onClose={() => onSelect(undefined)}
           />

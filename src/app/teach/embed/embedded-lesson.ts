@@ -172,10 +172,11 @@ export function embeddedLesson(
       const stops = [
         lessonPlayer.store.subscribe(onUpdate),
         player.store.subscribe(onUpdate),
+        lessonPlayer.beside?.store.subscribe(onChange),
         grade.subscribe(onChange),
       ];
       return () => {
-        for (const stop of stops) stop();
+        for (const stop of stops) stop?.();
       };
     },
   };
