@@ -26,6 +26,8 @@ export interface CitedRule {
 export interface Explanation {
   readonly kind: 'unchanged' | 'recovers' | 'stuck' | 'violated' | 'open' | 'answer';
   readonly headline: string;
+  /** A headline that holds too, but says less. */
+  readonly broader?: string | undefined;
   /** The first can stand alone. */
   readonly reasons: readonly string[];
   /** Whether anything was lost. */
@@ -38,29 +40,34 @@ export interface Explanation {
   readonly since?: number | undefined;
   /** The evidence, for the figure. */
   readonly subject: Subject;
-  /** What the headline, the reasons, the safety and the advice assert. */
+  /** What the headlines, the reasons, the safety and the advice assert. */
   readonly claims: readonly Claim[];
 }
 
 /** An explanation as claims. Those that the run does not bear out are undefined. */
-export interface Outline extends Omit<Explanation, 'headline' | 'reasons' | 'safety' | 'advice' | 'claims'> {
+export interface Outline extends Omit<
+  Explanation,
+  'headline' | 'broader' | 'reasons' | 'safety' | 'advice' | 'claims'
+> {
   /** Several claims form one sentence. A question asserts nothing. */
   readonly headline: readonly (Claim | false | undefined)[] | { readonly asks: string };
+  readonly broader?: Claim | undefined;
   readonly reasons: readonly (Claim | false | undefined)[];
   readonly safety?: Claim<{ readonly isSafe: boolean }> | undefined;
   readonly advice?: Claim | undefined;
 }
 
 /** The only way to an explanation's text, so that every sentence is a claim that has been checked. */
-export function worded({ headline, reasons, safety, advice, ...rest }: Outline): Explanation {
+export function worded({ headline, broader, reasons, safety, advice, ...rest }: Outline): Explanation {
   const [title, sentences] = ['asks' in headline ? [] : present(...headline), present(...reasons)];
   return {
     ...rest,
     headline: 'asks' in headline ? headline.asks : title.map(({ text }) => text).join(', '),
+    broader: broader?.text,
     reasons: sentences.map(({ text }) => text),
     safety: safety && { holds: safety.terms.isSafe, says: safety.text },
     advice: advice?.text,
-    claims: present<Claim>(...title, ...sentences, safety, advice),
+    claims: present<Claim>(...title, ...sentences, safety, advice, broader),
   };
 }
 

@@ -4,40 +4,11 @@ import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { shownBeside } from '../../../playback/player/shown-beside.ts';
-import { type CurrentExplanation, headlineSentence } from './useExplanation.ts';
+import { linesOf } from './projected-lines.ts';
+import type { CurrentExplanation } from './useExplanation.ts';
 import { usePlayToOutcome, useWhatIf } from './useWhatIf.ts';
 import { nextOffer, proceed } from './what-if-course.ts';
 import './explanation.css';
-
-interface Line {
-  readonly side?: string;
-  readonly headline?: string;
-  readonly rest?: string | undefined;
-  readonly isViolation?: boolean;
-}
-
-/** Two runs leave room for their reasons only if they have the same outcome. */
-function linesOf(sides: readonly (CurrentExplanation | undefined)[]): readonly Line[] {
-  const ahead = sides.find((one) => one?.isAhead);
-  // The class may predict the outcome while the run plays.
-  if (ahead) return [{ rest: `${ahead.action ?? ''} What will happen?`.trim() }];
-  const answer = sides.findLast((one) => one?.isAnswer);
-  const lines = sides.flatMap((one, i) => {
-    if (!one || (answer && one !== answer)) return [];
-    const isViolation = one.explanation.kind === 'violated';
-    return {
-      ...(sides.length > 1 && { side: i === 0 ? 'Left' : 'Right' }),
-      headline: headlineSentence(one.explanation),
-      rest: one.explanation.reasons[isViolation ? 1 : 0],
-      isViolation,
-    };
-  });
-  const [left, right] = lines;
-  if (!left || !right) return lines;
-  return left.headline === right.headline
-    ? [{ ...left, side: 'Both runs', rest: left.rest === right.rest ? left.rest : undefined }]
-    : lines.map((line) => ({ ...line, rest: undefined }));
-}
 
 interface LinesProps {
   readonly lessonPlayer: LessonPlayer;

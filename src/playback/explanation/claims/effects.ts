@@ -33,6 +33,8 @@ export interface EffectTerms {
   readonly difference: Difference;
   /** It stands among the reasons, and is not the headline. */
   readonly isSentence?: true;
+  /** It names what is stored, even by a node that was behind. */
+  readonly isPlain?: true;
   /** The moment that the figure shows. What comes after it is told in the future tense. */
   readonly shownAt?: number | undefined;
 }
@@ -132,7 +134,7 @@ export const broughtAbout = claimKind(
     const { compared, difference } = effect;
     const [first] = difference.actual as [Result];
     const owners = ownersOf(difference);
-    if (!wasBehind(scene, compared, first))
+    if (effect.isPlain || !wasBehind(scene, compared, first))
       return resultInWords(scene, difference.actual, moodOf(effect)) + stop(effect);
     if (!effect.isSentence) return withVerb(owners, 'catches up', 'catch up');
     const isOld = compared.futures.fork.world.nodes.some(

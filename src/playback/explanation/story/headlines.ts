@@ -5,7 +5,7 @@ import { awaitsOrders } from '../analysis/decided.ts';
 import { happensAnyway, isRepair } from '../analysis/futures.ts';
 import { explainKeyEvent } from '../answers/step.ts';
 import { type Claim, sceneOf } from '../claims/claim.ts';
-import { effectClaim } from '../claims/effects.ts';
+import { broughtAbout, effectClaim } from '../claims/effects.ts';
 import { allTheSame, anyway, nothingChanges, sameResults, suspicions } from '../claims/sameness.ts';
 import { higherEpoch, missesLeader, remainsLeader, takesOver } from '../claims/leadership.ts';
 import { noResult } from '../claims/stalls.ts';
@@ -94,8 +94,8 @@ const late: Answerer = ({ end, compared, query }) => {
   return claim && { claims: [claim], offer: rerunOffer(query) };
 };
 
-const carriesOn: Answerer = ({ end, compared }) =>
-  !decidesOnce(end.protocol) && worksWithout(end, { compared });
+const carriesOn = ({ end, compared }: Story): Claim | undefined =>
+  decidesOnce(end.protocol) ? undefined : worksWithout(end, { compared });
 
 const lastClient: Answerer = ({ end, compared }) => {
   const claim =
@@ -108,7 +108,7 @@ const lastClient: Answerer = ({ end, compared }) => {
 const nextRequest: Answerer = (story) => {
   const claim = served(story, true);
   if (!claim || !decidesOnce(story.end.protocol))
-    return claim?.terms.times && !(story.end.protocol.quorum && carriesOn(story, [])) && claim;
+    return claim?.terms.times && !(story.end.protocol.quorum && carriesOn(story)) && claim;
   return { claims: [claim], offer: offerOf([claim.terms.trial.probe!]) };
 };
 
@@ -136,3 +136,15 @@ export const HEADLINES: readonly Answerer[] = [
   (story) => served(story, true),
   ({ end, compared }) => noResult(end, { forecast: compared.futures.actual.forecast }),
 ];
+
+/** A headline for the same story that does not depend on whether a node was behind. */
+export function broaderHeadline(story: Story, headline: Claim): Claim | undefined {
+  const { end, compared, focus: difference } = story;
+  if (!difference) return undefined;
+  if (compared.costs.includes(difference)) return carriesOn(story);
+  const plain =
+    headline.kind === broughtAbout.kind
+      ? broughtAbout(end, { compared, difference, isPlain: true })
+      : undefined;
+  return plain?.text === headline.text ? undefined : plain;
+}

@@ -14,7 +14,7 @@ import { offerOf } from '../outcomes/repair.ts';
 import { present } from '../phrases.ts';
 import { AFTERMATH, SUPPLEMENTS } from './aftermath.ts';
 import { CAUSES } from './causes.ts';
-import { HEADLINES } from './headlines.ts';
+import { broaderHeadline, HEADLINES } from './headlines.ts';
 import { evidenceFor } from './picture.ts';
 import { REASONS } from './reasons.ts';
 import type { Answerer, StoryPart, Story } from './story.ts';
@@ -95,6 +95,7 @@ export function tell(story: Story): Outline {
   return {
     kind: headline[0]!.kind === noResult.kind ? 'open' : isChanged ? 'recovers' : 'unchanged',
     headline,
+    broader: broaderHeadline(story, headline[0]!),
     reasons,
     subject: { ...subject, nodes: [...subject.nodes, ...parts.flatMap(({ labels = [] }) => labels)] },
     since: headline[0]!.kind === rejoins.kind ? subject.at : Math.min(since, subject.at),

@@ -1,0 +1,53 @@
+/** The lines in which the projector tells the outcome of one run or of two. */
+import type { Explanation } from '../../../playback/explanation/explanation.ts';
+import { type CurrentExplanation, headlineSentence } from './useExplanation.ts';
+
+interface Line {
+  readonly side?: string;
+  readonly headline?: string;
+  readonly rest?: string | undefined;
+  readonly isViolation?: boolean;
+}
+
+function lineOf(explanation: Explanation): Line {
+  const isViolation = explanation.kind === 'violated';
+  return {
+    headline: headlineSentence(explanation),
+    rest: explanation.reasons[isViolation ? 1 : 0],
+    isViolation,
+  };
+}
+
+/** Two headlines suggest a difference, so one that is true of both runs takes their place. */
+function commonLine(left: Explanation, right: Explanation): Line | undefined {
+  if (left.headline === right.headline) {
+    const line = lineOf(left);
+    return line.rest === lineOf(right).rest ? line : { ...line, rest: undefined };
+  }
+  const headline = left.broader ?? left.headline;
+  const rest = [left.reasons[0], right.reasons[0]].find((first) =>
+    [left, right].every(({ reasons }) => reasons.includes(first!)),
+  );
+  return headline === (right.broader ?? right.headline) ? { headline: `${headline}.`, rest } : undefined;
+}
+
+/** Two runs leave room for their reasons only if they have the same outcome. */
+export function linesOf(sides: readonly (CurrentExplanation | undefined)[]): readonly Line[] {
+  const ahead = sides.find((one) => one?.isAhead);
+  // The class may predict the outcome while the run plays.
+  if (ahead) return [{ rest: `${ahead.action ?? ''} What will happen?`.trim() }];
+  const answer = sides.findLast((one) => one?.isAnswer);
+  const shown = sides.map((one) => (answer && one !== answer ? undefined : one?.explanation));
+  const [left, right] = shown;
+  const common = left && right && commonLine(left, right);
+  if (common) return [{ ...common, side: 'Both runs' }];
+  return shown.flatMap((one, i) =>
+    one
+      ? {
+          ...lineOf(one),
+          ...(sides.length > 1 && { side: i === 0 ? 'Left' : 'Right' }),
+          ...(left && right && { rest: undefined }),
+        }
+      : [],
+  );
+}

@@ -1,0 +1,46 @@
+// @vitest-environment dom
+/** Answers and what-ifs at a stop that shows two runs. */
+import { afterEach, expect, it } from 'vitest';
+import { all, click, eventually, press, text, withCleanPage } from '../../../../tools/testing/dom.ts';
+import { openPage } from '../../../../tools/testing/pages.tsx';
+import { presentingStore } from '../../shell/presenting.ts';
+
+withCleanPage();
+afterEach(() => presentingStore.setState(presentingStore.getInitialState(), true));
+
+const entry = (side: number): HTMLElement => all('[data-entry="S2 2"]')[side]!;
+
+async function present(hash: string): Promise<void> {
+  await openPage(hash);
+  await click('Present');
+  await eventually(() => expect(all('.presentation-two [data-entry]')).not.toEqual([]));
+}
+
+it('explains an entry of either run on the projector, which Esc leaves on', async () => {
+  await present('#/lesson/raft-figure-8/past');
+  for (const [side, answer] of [
+    /^Left: b is on a majority, but not committed/,
+    /^Right: b is committed/,
+  ].entries()) {
+    await click(entry(side), 'Explain this entry');
+    await eventually(() => expect(text('.what-if')).toMatch(answer));
+    await press('Escape');
+    expect([all('.what-if'), presentingStore.getState().presenting]).toEqual([[], true]);
+  }
+});
+
+it('explains an entry of the right run in the lesson', async () => {
+  await openPage('#/lesson/raft-figure-8/past');
+  await click(entry(1), 'Explain this entry');
+  await eventually(() => expect(text('.what-if h2')).toBe('b is committed'));
+});
+
+it('does not contrast two runs in which a server misses the same entry, and then gets it', async () => {
+  await present('#/lesson/raft-figure-8/copies?stop=doubt');
+  await click(all('[data-side=right] [data-node=S4]')[0]!, /^Pause/);
+  await eventually(() =>
+    expect(text('.what-if')).toMatch(/^Both runs: S1 carries on without S4\. S1 needs 3/),
+  );
+  await press('PageDown');
+  await eventually(() => expect(text('.what-if')).toMatch(/^Both runs: S4 stores entry 2 \(b\)\./));
+});
