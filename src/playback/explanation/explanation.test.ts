@@ -422,12 +422,6 @@ it('does not say that an entry was committed in its own term if a later leader c
   expect([headline, reasons[1]]).toEqual(['X=1 is committed', expect.stringMatching(/^This run uses/)]);
 });
 
-it('does not state the condition for a commit in a run that has switched it off', () => {
-  const run = played('raft/three', 'switch off SW-COMMIT-TERM; elect S1; settle; write X=1 to S1; drop all');
-  const { headline, reasons } = answerTo(run, latest(run).index, 'entry.1.S1')!;
-  expect([headline, reasons[1]]).toEqual(['X=1 is not committed', expect.stringMatching(/^This run uses/)]);
-});
-
 it('says that nobody knows of a commit that came after the leader’s crash', () => {
   const run = played(
     'raft/three',

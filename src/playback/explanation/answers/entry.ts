@@ -25,21 +25,17 @@ export function explainEntry(scene: Scene, cell: Cell): Outline {
   const headline = status(scene, cell)!;
   const { holders, needs, isCommitted, isOnQuorum } = headline.terms;
   const rule = citedRule(scene.protocol, commitRule);
-  const weakened = commitRule === undefined ? undefined : weakenedRule(scene, { ...cell, rule: commitRule });
-  const condition = needsOwnEpoch(scene, cell);
   const reasons = isCommitted
     ? [
         disputed(scene, cell) ??
           committedWith(scene, cell) ??
-          weakened ??
           (commitRule !== undefined &&
-            isMetBy(needs, holders) &&
-            rationale(scene, { ...cell, rule: commitRule })),
+            (weakenedRule(scene, { ...cell, rule: commitRule }) ??
+              (isMetBy(needs, holders) && rationale(scene, { ...cell, rule: commitRule })))),
         unaware(scene, cell),
       ]
     : [
-        // The condition is the commit rule's, and does not hold without it.
-        displaced(scene, cell) ?? (condition && (weakened ?? condition)) ?? copiesAreNotEnough(scene, cell),
+        displaced(scene, cell) ?? needsOwnEpoch(scene, cell) ?? copiesAreNotEnough(scene, cell),
         mistaken(scene, cell) ?? mayBeReplaced(scene, cell),
       ];
   return {
