@@ -142,9 +142,11 @@ it.each(releasesWith('why-links'))(
           : (await openLink(link)).lessonPlayer;
       const { index, why = '' } = player.store.getState();
       const answer = answerTo(player.run(), index, why);
+      // Up to 0.10.0, the answer about an entry of Tangaroa cited no rule.
+      const added = player.protocol.id === 'tangaroa' && why.startsWith('entry.') ? 'CM.1' : undefined;
       expect
         .soft([observe(player), answer !== undefined, answer?.rule?.id], link)
-        .toEqual([seen, true, rule]);
+        .toEqual([seen, true, rule ?? added]);
     }
   },
 );
