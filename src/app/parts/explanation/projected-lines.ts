@@ -36,8 +36,8 @@ export function linesOf(sides: readonly (CurrentExplanation | undefined)[]): rea
   const ahead = sides.find((one) => one?.isAhead);
   // The class may predict the outcome while the run plays.
   if (ahead) return [{ rest: `${ahead.action ?? ''} What will happen?`.trim() }];
-  const answer = sides.findLast((one) => one?.isAnswer);
-  const shown = sides.map((one) => (answer && one !== answer ? undefined : one?.explanation));
+  const isAsked = sides.some((one) => one?.isAnswer);
+  const shown = sides.map((one) => (isAsked && !one?.isAnswer ? undefined : one?.explanation));
   const [left, right] = shown;
   const common = left && right && commonLine(left, right);
   if (common) return [{ ...common, side: 'Both runs' }];

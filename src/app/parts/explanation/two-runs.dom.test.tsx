@@ -1,7 +1,7 @@
 // @vitest-environment dom
 /** Answers and what-ifs at a stop that shows two runs. */
 import { afterEach, expect, it } from 'vitest';
-import { all, click, eventually, press, text, withCleanPage } from '../../../../tools/testing/dom.ts';
+import { all, click, eventually, press, text, texts, withCleanPage } from '../../../../tools/testing/dom.ts';
 import { openPage } from '../../../../tools/testing/pages.tsx';
 import { presentingStore } from '../../shell/presenting.ts';
 
@@ -27,6 +27,16 @@ it('explains an entry of either run on the projector, which Esc leaves on', asyn
     await press('Escape');
     expect([all('.what-if'), presentingStore.getState().presenting]).toEqual([[], true]);
   }
+});
+
+it('projects both answers if an entry of each run is asked about', async () => {
+  await present('#/lesson/raft-figure-8/past');
+  await click(entry(1), 'Explain this entry');
+  await click(entry(0), 'Explain this entry');
+  expect(texts('.what-if p')).toEqual([
+    'Left: b is on a majority, but not committed.',
+    'Right: b is committed.',
+  ]);
 });
 
 it('explains an entry of the right run in the lesson', async () => {
