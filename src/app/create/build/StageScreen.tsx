@@ -37,12 +37,12 @@ interface Props {
   readonly linked: string | undefined;
 }
 
-const announcementOf = ({ status, report, mistake }: TestRun): string =>
+const announcementOf = ({ status, report, mistake, interruption = 'Stopped.' }: TestRun): string =>
   status === 'failed'
     ? `Failed. ${(mistake ?? report?.failure)?.says}`
     : status === 'partial'
       ? `Nothing failed, but ${skippedInWords(report!.skipped.length)}.`
-      : { running: 'Running the tests.', stopped: 'Stopped.', passed: 'All tests passed.' }[status];
+      : { running: 'Running the tests.', stopped: interruption, passed: 'All tests passed.' }[status];
 
 export function StageScreen({ exercise, stage, linked }: Props): ReactElement {
   const { id, name, stages } = exercise;

@@ -80,7 +80,7 @@ export function TestsPanel(props: Props): ReactElement {
           />
         )}
         {run?.status === 'stopped' && (
-          <p className="aside">You stopped the tests before they had finished.</p>
+          <p className="aside">{run.interruption ?? 'You stopped the tests before they had finished.'}</p>
         )}
       </div>
     );

@@ -11,4 +11,6 @@ export interface TestRequest {
 
 export type TestResponse =
   | { readonly report: TestReport; readonly isDone: boolean }
-  | { readonly mistake: CodeMistake };
+  | { readonly mistake: CodeMistake }
+  /** An error that is not the code's fault, such as a failed download. */
+  | { readonly error: string };

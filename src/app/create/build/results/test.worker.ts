@@ -5,6 +5,7 @@ import { exerciseCalled } from '../../../../course/exercise/index.ts';
 import { containedProgram } from '../../../../course/exercise/sandbox/contained-program.ts';
 import { wasmEngine } from '../../../../course/exercise/sandbox/wasm-engine.ts';
 import { testing } from '../../../../course/exercise/testing/run-tests.ts';
+import { withHeartbeat } from '../../../shell/workers/heartbeat.ts';
 import type { TestRequest, TestResponse } from './test-messages.ts';
 
 const REPORT_INTERVAL_MS = 100;
@@ -24,12 +25,11 @@ async function test({ exercise, stage, code, options }: TestRequest): Promise<vo
 }
 
 addEventListener('message', ({ data }: MessageEvent<TestRequest>) => {
-  test(data).catch((error: unknown) =>
-    respond({
-      mistake:
-        error instanceof CodeError
-          ? { says: error.message, line: error.line }
-          : { says: `The tests could not finish: ${messageOf(error)}` },
-    }),
+  withHeartbeat(() => test(data)).catch((error: unknown) =>
+    respond(
+      error instanceof CodeError
+        ? { mistake: { says: error.message, line: error.line } }
+        : { error: messageOf(error) },
+    ),
   );
 });

@@ -70,3 +70,18 @@ it('gives up on a silent worker, but not on a slow one', () => {
   time.pass(60_000);
   expect(verdicts).toEqual(['code failed']);
 });
+
+it.each([
+  ['never answers', () => time.pass(600_000)],
+  ['cannot be loaded', () => workers[0]!.dispatchEvent(new Event('error'))],
+  [
+    'cannot load the interpreter',
+    () => workers[0]!.dispatchEvent(new MessageEvent('message', { data: { error: 'Load failed' } })),
+  ],
+])('gives no verdict on the code if the worker %s', (_, fail) => {
+  const { start, verdicts } = page();
+  start('code');
+  fail();
+  time.pass(600_000);
+  expect([verdicts, workers[0]!.terminate.mock.calls.length]).toEqual([[], 1]);
+});

@@ -5,11 +5,16 @@ import type { BuildExercise } from '../../../../course/exercise/exercise.ts';
 import type { Failure } from '../../../../course/exercise/testing/failure.ts';
 import type { TestReport } from '../../../../course/exercise/testing/run-tests.ts';
 import { useStableCallback } from '../../../../views/shared/drawing/memo.ts';
+import { watchWorker } from '../../../shell/workers/watch-worker.ts';
 import type { TestRequest, TestResponse } from './test-messages.ts';
 import TestWorker from './test.worker.ts?worker';
 
 /** A worker that has been silent for this long is stuck in something that the interpreter cannot interrupt. */
 const SILENCE_MS = 45_000;
+
+const STUCK: CodeMistake = {
+  says: `One step took more than ${SILENCE_MS / 1000} s, so the tests were stopped. Look for a very large array or string.`,
+};
 
 /** How many times as long a longer search is. */
 const LONGER = 8;
@@ -22,6 +27,8 @@ export interface TestRun {
   readonly report?: TestReport | undefined;
   /** Why the code could not be tested at all. */
   readonly mistake?: CodeMistake;
+  /** Why the tests stopped without a verdict, unless the student stopped them. */
+  readonly interruption?: string;
 }
 
 export interface Tests {
@@ -50,36 +57,26 @@ export function useTests(exercise: BuildExercise, stage: number, onEnd: (run: Te
       setRun({ code, ...result });
       ended({ code, ...result });
     };
-    const giveUp = (says: string): void => end({ status: 'failed', mistake: { says } });
-    const watch = () =>
-      setTimeout(
-        () =>
-          giveUp(
-            `One step took more than ${SILENCE_MS / 1000} s, so the tests were stopped. Look for a very large array or string.`,
-          ),
-        SILENCE_MS,
-      );
-    let timer = watch();
-    const listening = new AbortController();
+    const interrupt = (what: string): void => {
+      cancel.current();
+      const interruption = `${what}. Check your connection, and reload the page to try again. Your code is saved.`;
+      setRun({ code, status: 'stopped', interruption });
+    };
+    const stopWatching = watchWorker<TestResponse>(worker, {
+      silenceMs: SILENCE_MS,
+      onMessage(data) {
+        if ('error' in data) interrupt(`The tests could not finish (${data.error})`);
+        else if ('mistake' in data) end({ status: 'failed', mistake: data.mistake });
+        else if (data.isDone) end({ status: statusOf(data.report), report: data.report });
+        else setRun({ code, status: 'running', report: data.report });
+      },
+      onStuck: () => end({ status: 'failed', mistake: STUCK }),
+      onUnavailable: () => interrupt('The tests could not be started'),
+    });
     cancel.current = () => {
-      clearTimeout(timer);
-      listening.abort();
+      stopWatching();
       worker.terminate();
     };
-    const onMessage = ({ data }: MessageEvent<TestResponse>): void => {
-      clearTimeout(timer);
-      timer = watch();
-      if ('mistake' in data) end({ status: 'failed', mistake: data.mistake });
-      else if (data.isDone) end({ status: statusOf(data.report), report: data.report });
-      else setRun({ code, status: 'running', report: data.report });
-    };
-    const { signal } = listening;
-    worker.addEventListener('message', onMessage, { signal });
-    worker.addEventListener(
-      'error',
-      () => giveUp('The tests could not be started. Reload the page to try again. Your code is saved.'),
-      { signal },
-    );
     const options = {
       previous: previous.current,
       ...(isLonger && { seed: 1 + ++longerRuns.current, effort: LONGER }),
