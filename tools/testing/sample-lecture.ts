@@ -33,9 +33,9 @@ Is two a majority of three?
 
 /** Checks lessons in this thread. */
 class CheckWorker extends EventTarget {
-  postMessage({ id, text }: { readonly id: number; readonly text: string }): void {
+  postMessage(text: string): void {
     void checkText(text, () => 0).then((outcome) =>
-      this.dispatchEvent(new MessageEvent('message', { data: { id, outcome } })),
+      this.dispatchEvent(new MessageEvent('message', { data: outcome })),
     );
   }
   terminate(): void {}

@@ -14,7 +14,14 @@ export interface OwnLessonPageProps {
 type Found =
   | { readonly is: 'here'; readonly loaded: LoadedLesson }
   | { readonly is: 'broken'; readonly outcome: CheckOutcome }
+  | { readonly is: 'unavailable' }
   | { readonly is: 'none' };
+
+const HEADINGS = {
+  broken: 'This lesson has errors',
+  unavailable: 'This lesson could not be opened',
+  none: 'Page not found',
+};
 
 /** The editor lists the rest. */
 const MAX_SHOWN = 8;
@@ -38,8 +45,11 @@ export function OwnLessonPage({ id, page }: OwnLessonPageProps): ReactElement {
   const problems = found.is === 'broken' ? found.outcome.problems : [];
   return (
     <main className="error-page" id="main">
-      <h1>{found.is === 'none' ? 'Page not found' : 'This lesson has errors'}</h1>
+      <h1>{HEADINGS[found.is]}</h1>
       {found.is === 'none' && <p role="alert">{LESSON_NOT_FOUND}</p>}
+      {found.is === 'unavailable' && (
+        <p role="alert">A part of Parley did not load. Check your connection, and reload the page.</p>
+      )}
       {problems.length > 0 && (
         <ul className="points" role="alert">
           {problems.slice(0, MAX_SHOWN).map(({ line, message, hint }, i) => (
@@ -67,9 +77,10 @@ async function open(
   if (!own) return { is: 'none' };
   const outcome = await check(own.markdown);
   if (!outcome) return undefined;
-  const { lesson, problems } = outcome;
+  const { lesson, problems, isUnchecked } = outcome;
+  if (isUnchecked) return { is: 'unavailable' };
   if (!lesson || problems.length > 0) return { is: 'broken', outcome };
   // The address names this browser's copy. Answers and grades use the id in the text, which every copy shares.
   const loaded = await withRuns({ ...lesson, id, identity: `own-${lesson.id}` }).catch(() => undefined);
-  return loaded ? { is: 'here', loaded } : { is: 'none' };
+  return loaded ? { is: 'here', loaded } : { is: 'unavailable' };
 }

@@ -23,6 +23,8 @@ export interface CheckOutcome {
   readonly hints: readonly Problem[];
   /** The number of claims checked, including those of options. */
   readonly claims: number;
+  /** The checker itself failed, for example in a download, so the lesson may have no error. */
+  readonly isUnchecked?: boolean;
 }
 
 /** The time limit for playing a lesson, in ms. Any longer and its page would seem to hang. */

@@ -1,5 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { type FakeTime, fakeTime } from '../../../../tools/testing/fake-time.ts';
+import { HEARTBEAT } from '../../shell/workers/heartbeat.ts';
 import { createLessonChecker } from './lesson-checker.ts';
 
 let time: FakeTime;
@@ -7,15 +8,13 @@ let workers: FakeWorker[];
 
 class FakeWorker extends EventTarget {
   readonly terminate = vi.fn();
-  readonly postMessage = vi.fn<(request: { id: number }) => void>();
+  readonly postMessage = vi.fn();
   constructor() {
     super();
     workers.push(this);
   }
-  reply(outcome: string) {
-    this.dispatchEvent(
-      new MessageEvent('message', { data: { id: this.postMessage.mock.lastCall![0].id, outcome } }),
-    );
+  reply(data: string) {
+    this.dispatchEvent(new MessageEvent('message', { data }));
   }
 }
 
@@ -40,9 +39,20 @@ it('reuses its worker, and gives each check the whole time limit', async () => {
   time.pass(900);
   workers[0]!.reply('done');
   const endless = check('endless');
+  workers[0]!.reply(HEARTBEAT);
   time.pass(900);
   expect([workers.length, workers[0]!.terminate.mock.calls.length]).toEqual([1, 0]);
   time.pass(100);
   expect((await endless)!.problems[0]!.message).toContain('takes too long');
   expect(workers[0]!.terminate).toHaveBeenCalledOnce();
+});
+
+it('does not blame the lesson if its worker cannot start, and tries a new one next time', async () => {
+  const { check } = createLessonChecker(1000);
+  const first = check('good');
+  time.pass(600_000);
+  expect(await first).toMatchObject({ lesson: undefined, isUnchecked: true });
+  const second = check('good');
+  workers[1]!.reply('checked');
+  expect(await second).toBe('checked');
 });

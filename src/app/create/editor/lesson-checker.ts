@@ -1,11 +1,11 @@
 /** Checks lessons in a worker, and terminates it if a check takes too long. */
 import { problemAt } from '../../../course/lesson/problem.ts';
-import type { CheckRequest, CheckResponse } from './check-messages.ts';
 import CheckWorker from './check.worker.ts?worker';
 import type { CheckOutcome } from './check-text.ts';
 import { projectUrl } from '../../parts/project/project.ts';
+import { watchWorker } from '../../shell/workers/watch-worker.ts';
 
-/** The timeout for one check, in ms. */
+/** How long one check may compute without a pause, in ms. Downloads do not count. */
 const TIMEOUT_MS = 8_000;
 
 /** Checks one text at a time. */
@@ -15,21 +15,19 @@ export interface LessonChecker {
   readonly close: () => void;
 }
 
-interface Loading {
-  readonly id: number;
+interface PendingCheck {
   readonly done: (outcome: CheckOutcome | undefined) => void;
-  readonly timer: ReturnType<typeof setTimeout>;
+  readonly stopWatching: () => void;
 }
 
 /** The worker starts with the first request. */
 export function createLessonChecker(timeoutMs = TIMEOUT_MS): LessonChecker {
   let worker: Worker | undefined;
-  let waiting: Loading | undefined;
-  let count = 0;
+  let waiting: PendingCheck | undefined;
 
   const settle = (outcome: CheckOutcome | undefined): void => {
     if (!waiting) return;
-    clearTimeout(waiting.timer);
+    waiting.stopWatching();
     const { done } = waiting;
     waiting = undefined;
     done(outcome);
@@ -39,19 +37,9 @@ export function createLessonChecker(timeoutMs = TIMEOUT_MS): LessonChecker {
     worker = undefined;
   };
   /** Terminates the worker and reports the message as a problem. */
-  const giveUp = (message: string): void => {
+  const giveUp = (message: string, isUnchecked: boolean): void => {
     end();
-    settle({ lesson: undefined, problems: [problemAt(1, 1, message)], hints: [], claims: 0 });
-  };
-  const begin = (): Worker => {
-    const begun = new CheckWorker({ name: projectUrl() });
-    begun.addEventListener('message', ({ data }: MessageEvent<CheckResponse>) => {
-      if (waiting?.id === data.id) settle(data.outcome);
-    });
-    begun.addEventListener('error', () =>
-      giveUp('The lesson checker could not be started. Reload the page to try again.'),
-    );
-    return begun;
+    settle({ lesson: undefined, problems: [problemAt(1, 1, message)], hints: [], claims: 0, isUnchecked });
   };
 
   return {
@@ -59,19 +47,24 @@ export function createLessonChecker(timeoutMs = TIMEOUT_MS): LessonChecker {
       // Abort the superseded check.
       if (waiting) end();
       settle(undefined);
-      count++;
-      const id = count;
       return new Promise((done) => {
-        const timer = setTimeout(
-          () =>
+        worker ??= new CheckWorker({ name: projectUrl() });
+        const stopWatching = watchWorker(worker, {
+          silenceMs: timeoutMs,
+          onMessage: settle,
+          onStuck: () =>
             giveUp(
               `this lesson was stopped after ${timeoutMs / 1000} seconds: it takes too long to read or to play`,
+              false,
             ),
-          timeoutMs,
-        );
-        waiting = { id, done, timer };
-        worker ??= begin();
-        worker.postMessage({ id, text } satisfies CheckRequest);
+          onUnavailable: () =>
+            giveUp(
+              'The lesson checker could not be started. Check your connection, and reload the page.',
+              true,
+            ),
+        });
+        waiting = { done, stopWatching };
+        worker.postMessage(text);
       });
     },
     close() {

@@ -21,9 +21,11 @@ async function check(id: string, markdown: string): Promise<Lesson> {
   const {
     lesson,
     problems: [problem],
+    isUnchecked,
   } = (await checker.check(markdown))!;
   checker.close();
   if (lesson && !problem) return { ...lesson, id, identity: isOwn(id) ? `own-${lesson.id}` : id };
+  if (isUnchecked) throw new Error('its lesson could not be checked, so reload the page to try again');
   throw new Error(`its lesson has an error in line ${problem?.line}: ${problem?.message}`);
 }
 
