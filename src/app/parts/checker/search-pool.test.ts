@@ -6,6 +6,7 @@ import type {
   SearchProgress,
 } from '../../../simulator/checker/search.ts';
 import { DEFAULT_BOUNDS } from '../../../simulator/checker/exhaustive/bounds.ts';
+import { HEARTBEAT } from '../../shell/workers/heartbeat.ts';
 import type { SearchWorkerMessage } from './search.worker.ts';
 import {
   combineProgress,
@@ -57,11 +58,13 @@ const request: SharedSearch = {
   states: 1000,
 };
 
+type Message = SearchWorkerMessage | typeof HEARTBEAT;
+
 /** A fake worker whose messages the test controls. */
 class FakeWorker implements SearchWorker {
   asked: Search | undefined;
   isEnded = false;
-  private hears: (event: { readonly data: SearchWorkerMessage }) => void = () => undefined;
+  private hears: (event: { readonly data: Message }) => void = () => undefined;
   private fails: () => void = () => undefined;
   postMessage(asked: Search): void {
     this.asked = asked;
@@ -69,14 +72,14 @@ class FakeWorker implements SearchWorker {
   terminate(): void {
     this.isEnded = true;
   }
-  addEventListener(type: string, listener: (event: { readonly data: SearchWorkerMessage }) => void): void {
+  addEventListener(type: string, listener: (event: { readonly data: Message }) => void): void {
     if (type === 'message') this.hears = listener;
     else
       this.fails = () => {
         listener({ data: { kind: 'failed', why: '' } });
       };
   }
-  say(data: SearchWorkerMessage): void {
+  say(data: Message): void {
     this.hears({ data });
   }
   ends(part: Partial<SearchOutcome> = {}): void {
@@ -212,7 +215,17 @@ describe('a pool', () => {
     const { made, running } = fakePool(1);
     made[0]!.say({ kind: 'progress', progress: progress({ walks: 3 }) });
     vi.advanceTimersByTime(60_000);
-    expect((await running.done).found).toBeUndefined();
+    expect(await running.done).toMatchObject({ found: undefined, ending: 'lost', total: { lost: 1 } });
+  });
+
+  it('does not count a download toward the time limit', async () => {
+    const { made, running } = fakePool(1);
+    for (let seconds = 0; seconds < 100; seconds++) {
+      made[0]!.say(HEARTBEAT);
+      vi.advanceTimersByTime(1000);
+    }
+    made[0]!.ends({ found: found(8) });
+    expect(await running.done).toMatchObject({ found: { length: 8 }, total: { lost: 0 } });
   });
 
   it('reports a condition as unreached only if no worker reached it', async () => {

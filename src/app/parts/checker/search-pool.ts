@@ -12,6 +12,7 @@ import type {
 } from '../../../simulator/checker/search.ts';
 import { mergeUnexercised } from '../../../simulator/checker/unexercised.ts';
 import { isSuspect } from '../../../simulator/checker/wrong-step.ts';
+import { HEARTBEAT } from '../../shell/workers/heartbeat.ts';
 import type { SearchWorkerMessage } from './search.worker.ts';
 
 /** A search before it is divided among workers. */
@@ -52,7 +53,10 @@ export interface RunningSearch {
 export interface SearchWorker {
   postMessage(request: Search): void;
   terminate(): void;
-  addEventListener(type: 'message', listener: (event: { readonly data: SearchWorkerMessage }) => void): void;
+  addEventListener(
+    type: 'message',
+    listener: (event: { readonly data: SearchWorkerMessage | typeof HEARTBEAT }) => void,
+  ): void;
   addEventListener(type: 'error', listener: () => void): void;
 }
 
@@ -192,9 +196,9 @@ export function searchInPool(
     });
   };
   const isAllIn = (): boolean => ended().length + lost.size >= workers;
-  const setTimer = (ms: number): void => {
+  const setTimer = (onTime: () => void, ms: number): void => {
     clearTimeout(timer);
-    timer = setTimeout(() => end(), ms);
+    timer = setTimeout(onTime, ms);
   };
 
   const lose = (index: number): void => {
@@ -203,8 +207,15 @@ export function searchInPool(
     hunters[index]?.terminate();
     if (isAllIn()) end();
   };
-  const listener = (index: number, said: SearchWorkerMessage): void => {
+  const setDeadline = (): void =>
+    setTimer(() => hunters.forEach((_, index) => lose(index)), request.seconds * 1000 + TIMEOUT_MS);
+  const listener = (index: number, said: SearchWorkerMessage | typeof HEARTBEAT): void => {
     if (isOver) return;
+    if (said === HEARTBEAT) {
+      // The time limit begins once the protocol has been downloaded.
+      if (ended().length === 0) setDeadline();
+      return;
+    }
     if (said.kind === 'failed') {
       error ??= said.why;
       return lose(index);
@@ -217,10 +228,10 @@ export function searchInPool(
     outcomes[index] = said.outcome;
     standings[index] = said.outcome.progress;
     if (isAllIn() || said.outcome.found?.shortest) end();
-    else if (said.outcome.found && !said.outcome.found.auxiliary && !hadFind) setTimer(GRACE_MS);
+    else if (said.outcome.found && !said.outcome.found.auxiliary && !hadFind) setTimer(() => end(), GRACE_MS);
   };
 
-  setTimer(request.seconds * 1000 + TIMEOUT_MS);
+  setDeadline();
   for (let index = 0; index < workers; index++) {
     try {
       const hunter = make();

@@ -12,6 +12,7 @@ import { protocolCalled } from '../../../protocols/index.ts';
 import { openRun } from '../../../playback/lab/open-run.ts';
 import { withGoals } from './goal.ts';
 import { loadProject } from '../project/project.ts';
+import { withHeartbeat } from '../../shell/workers/heartbeat.ts';
 
 /** Periodic progress reports, followed by the outcome. */
 export type SearchWorkerMessage =
@@ -47,5 +48,5 @@ async function search(request: Search): Promise<void> {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<Search>) => {
-  search(data).catch((error: unknown) => say({ kind: 'failed', why: messageOf(error) }));
+  withHeartbeat(() => search(data)).catch((error: unknown) => say({ kind: 'failed', why: messageOf(error) }));
 });
