@@ -63,8 +63,10 @@ const play = (
     } catch (error) {
       fail(`${title}: ${messageOf(error)}`);
       mkdirSync('test-results', { recursive: true });
-      for (const [i, { window }] of pages.entries()) {
-        const png = await window.screenshot().catch(() => undefined);
+      for (const [i, page] of pages.entries()) {
+        // A log is often all that remains of a failure on another machine.
+        console.log(`  The page shows: ${await page.summary().catch(messageOf)}`);
+        const png = await page.window.screenshot().catch(() => undefined);
         if (png) writeFileSync(`test-results/${name}-${title.replace(/\W+/g, '-')}-${i}.png`, png, 'base64');
       }
     }

@@ -86,6 +86,14 @@ export class Page {
     return [...this.earlierProblems, ...(await this.run(() => (globalThis as Watched).problems ?? []))];
   }
 
+  /** The address, the start of the visible text and the problems, in one line. */
+  async summary(): Promise<string> {
+    const shown = await this.run(
+      () => `${location.hash.slice(0, 80)} ${document.body.innerText.slice(0, 1000)}`,
+    );
+    return [shown, ...(await this.problems())].join(' | ').replace(/\s+/g, ' ');
+  }
+
   /** Loads an address, which may be relative to the site, in a fresh document. */
   async goTo(address: string): Promise<void> {
     this.earlierProblems.splice(0, Infinity, ...(await this.problems()));
