@@ -54,3 +54,11 @@ it('does not contrast two runs in which a server misses the same entry, and then
   await press('PageDown');
   await eventually(() => expect(text('.what-if')).toMatch(/^Both runs: S4 stores entry 2 \(b\)\./));
 });
+
+it('keeps two headlines if a replica fails to recover in only one run', async () => {
+  await present('#/lesson/vr-back-from-nothing/disk?stop=crash-s3');
+  await click(all('[data-side=right] [data-node=S3]')[0]!, /^Pause/);
+  await eventually(() =>
+    expect(texts('.what-if p')).toEqual(['Left: S3 does not recover.', 'Right: S3 does not catch up.']),
+  );
+});

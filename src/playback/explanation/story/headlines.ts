@@ -141,7 +141,8 @@ export const HEADLINES: readonly Answerer[] = [
 export function broaderHeadline(story: Story, headline: Claim): Claim | undefined {
   const { end, compared, focus: difference } = story;
   if (!difference) return undefined;
-  if (compared.costs.includes(difference)) return carriesOn(story);
+  if (compared.costs.includes(difference))
+    return difference.baseline[0]!.kind === 'stored' ? carriesOn(story) : undefined;
   const plain =
     headline.kind === broughtAbout.kind
       ? broughtAbout(end, { compared, difference, isPlain: true })
