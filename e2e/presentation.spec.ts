@@ -284,7 +284,7 @@ test('the presenter plays the run in which a wrong answer comes true, and the au
   await speaker.getByRole('button', { name: 'Count hands' }).click();
   const desk = speaker.getByRole('region', { name: 'Show of hands' });
   await desk.getByRole('button', { name: 'Could it come true?' }).click();
-  await expect(desk).toContainText('Yes, if S1 and S2 crash too.');
+  await expect(desk).toContainText('Yes: if S1 and S2 crash too.');
   const server = page.locator('.presentation-screen [data-node="S2"]');
   await expect(server).toHaveAccessibleName(/crashed/, { timeout: 60_000 });
   await speaker.keyboard.press('r');

@@ -39,7 +39,7 @@ const FURTHER_LICENSES: Readonly<Record<string, readonly string[]>> = {
 function noticeOf(folder: string): string {
   const about = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Package;
   const texts = readdirSync(folder)
-    .filter((file) => /^(licen[cs]e|copying|notice)/i.test(file))
+    .filter((file) => /^(licen[cs]e|copying|copyright|notice)/i.test(file))
     .concat(FURTHER_LICENSES[about.name] ?? [])
     .map((file) => readFileSync(join(folder, file), 'utf8').trim());
   if (about.license === undefined && texts.length === 0) throw new Error(`${folder} has no license`);

@@ -32,6 +32,8 @@ import { PUZZLE_FILE, readPuzzles } from '../course/puzzle-file.ts';
 import { summaryFiles } from '../course/summary-files.ts';
 import { SYNONYMS } from '../course/synonyms.ts';
 import { readDemos } from '../demos/demo-files.ts';
+import { mistakableWords } from '../../src/app/learn/search/spelling.ts';
+import { englishWords } from '../course/english-words.ts';
 
 // Loaded up front, because Vite's module runner allows no imports once this module has run.
 const protocols = { ...(await allProtocols()) };
@@ -87,7 +89,7 @@ function searchIndex(
       terms: [title, ...title.split(' ', 1), ...keywords.split(' ')],
     })),
   ]);
-  return saveIndex(index);
+  return saveIndex({ ...index, ordinaryWords: mistakableWords(index, englishWords()) });
 }
 
 /** The lessons' runs reach the variables of optional features. */

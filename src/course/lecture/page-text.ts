@@ -1,5 +1,6 @@
 /** Joins the pieces of text on a PDF page into lines, and finds the page's title. */
 import type { DeckPage } from './pages.ts';
+import { firstWords } from '../../engine/segments.ts';
 
 export interface TextPiece {
   readonly text: string;
@@ -58,7 +59,7 @@ export function pageText(pieces: readonly TextPiece[]): Pick<DeckPage, 'title' |
     .map(({ text }) => text)
     .join(' ');
   return {
-    title: title.length > MAX_TITLE ? `${title.slice(0, MAX_TITLE).replace(/\s\S*$/, '')} …` : title,
+    title: title.length > MAX_TITLE ? `${firstWords(title, MAX_TITLE - 1)} …` : title,
     text: lines
       .map(({ text }) => text)
       .join('\n')

@@ -120,7 +120,7 @@ function escaped(text: string): string {
 }
 
 /** The start of a line that would be read as an option, a keyword, a heading or a fence. */
-const SYNTAX = /^(?:[-*•\uf0b7]\s|[-+–—]\s*\[.?\]|(?:why|source)\s?:|=>|⇒|## |[\W\d]*(?:```|~~~))/i;
+const SYNTAX = /^(?:[-*•\uf0b7]\s|[-+–—]\s*\[.?\]|(?:why|source)\s?[:：]|=>|⇒|## |[\W\d]*(?:```|~~~))/i;
 
 /** Lines within the length that a block allows. */
 const wrapped = (text: string): readonly string[] =>

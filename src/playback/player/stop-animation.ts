@@ -8,13 +8,16 @@ import type { Player } from './player.ts';
 import { reachedAt, type Schedule, schedule } from '../../simulator/timeline/schedule.ts';
 import type { RunLoader } from './run-loader.ts';
 import { isWhatIf } from './what-if.ts';
+import { countWords } from '../../engine/segments.ts';
 
 export const AT_REST = { moving: false, invitation: undefined, isWaiting: false };
 
 export const wordCount = ({ steps }: Lesson, { step }: LessonStop, from: number, to: number): number =>
-  steps[step]!.blocks.slice(from, to).flatMap((block) =>
-    block.kind === 'prose' ? plainProse(block.prose).split(/\s+/) : [],
-  ).length;
+  countWords(
+    plainProse(
+      steps[step]!.blocks.slice(from, to).flatMap((block) => (block.kind === 'prose' ? block.prose : [])),
+    ),
+  );
 
 interface StopAnimation {
   /** Moves both runs to the start or end of a stop or a move. */

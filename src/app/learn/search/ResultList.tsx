@@ -4,16 +4,18 @@ import { Button } from '../../../views/ui/Button.tsx';
 import type { ResultGroup } from './groups.ts';
 import type { Hit } from './query.ts';
 import { stemsOf, wordsOf } from './tokens.ts';
+import { segmentsOf } from '../../../engine/segments.ts';
 
 const highlighted = (text: string, tokens: ReadonlySet<string>): ReactNode =>
-  text.split(/([\p{L}\p{N}]+)/u).reduce<ReactNode[]>((nodes, part, i) => {
-    const last = nodes.at(-1);
-    if (i % 2 === 1 && stemsOf(wordsOf(part)).some((stem) => tokens.has(stem)))
-      nodes.push(<mark key={i}>{part}</mark>);
-    else if (typeof last === 'string') nodes[nodes.length - 1] = last + part;
-    else nodes.push(part);
-    return nodes;
-  }, []);
+  segmentsOf(text)
+    .flatMap((segment) => segment.split(/([\p{L}\p{M}\p{N}]+)/u))
+    .reduce<ReactNode[]>((nodes, part, i) => {
+      const last = nodes.at(-1);
+      if (stemsOf(wordsOf(part)).some((stem) => tokens.has(stem))) nodes.push(<mark key={i}>{part}</mark>);
+      else if (typeof last === 'string') nodes[nodes.length - 1] = last + part;
+      else nodes.push(part);
+      return nodes;
+    }, []);
 
 export function ResultList({
   group: { title, hits, first },

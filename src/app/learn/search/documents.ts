@@ -16,6 +16,7 @@ import { entryHref, type GlossaryEntry, namesOf } from '../../parts/glossary/glo
 import { groupTitle, rulesOf } from '../reference/protocols/summary.ts';
 import { stepHref } from '../reference/step-link.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
+import { firstWords } from '../../../engine/segments.ts';
 
 /** Something that search can find. */
 export interface SearchItem {
@@ -87,7 +88,7 @@ const openingOf = ({ blocks }: Step): string =>
 
 const EXCERPT_LENGTH = 170;
 const shortened = (text: string): string =>
-  text.length <= EXCERPT_LENGTH ? text : `${text.slice(0, EXCERPT_LENGTH).replace(/\s+\S*$/, '')} …`;
+  text.length <= EXCERPT_LENGTH ? text : `${firstWords(text, EXCERPT_LENGTH - 1)} …`;
 
 function stepDocuments(lesson: Lesson, step: Step, context: string): readonly SearchDocument[] {
   const place = { context, lesson: lesson.id, step: step.id };

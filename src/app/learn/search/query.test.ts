@@ -96,6 +96,34 @@ it.each([
   expect(firstLessons(query)).toContain(lesson);
 });
 
+it.each(['How does Raft deal with delayed replies', 'a leaner protocol', 'can a link snap?', 'raft ballet'])(
+  'leaves the ordinary words in %j alone',
+  (query) => expect(search(index, query).corrected).toBeUndefined(),
+);
+
+it('completes an ordinary word while it is being typed', () => {
+  expect(search(index, 'raft snap').corrected).toBe('raft snapshot');
+});
+
+it('finds the words of other languages', () => {
+  const own = restoreIndex(savedIndex);
+  const lessons = [
+    ['Raft的领导者选举', '选举', '领导', '如何选举领导者？'],
+    ['计算机保存日志', '计算', '日志'],
+    ['リーダーを選ぶ', 'リーダー', 'ﾘｰﾀﾞｰ'],
+    ['การเลือกตั้งผู้นำ', 'ผู้นำ'],
+    ['Größe der Führungswahl', 'GRÖSSE', 'fuhrungswahl'],
+  ] as const;
+  addDocuments(
+    own,
+    lessons.map(([title]) => ({
+      item: { kind: 'lesson', lesson: title, title, context: '', excerpt: '', href: '' },
+    })),
+  );
+  for (const [title, ...queries] of lessons)
+    for (const query of queries) expect(search(own, query).lessons[0]?.title, query).toBe(title);
+});
+
 it('reports a correction, and leaves known words alone', () => {
   expect(search(index, 'Quorom intersection').corrected).toBe('quorum intersection');
   expect(search(index, 'lease').corrected).toBeUndefined();

@@ -89,7 +89,7 @@ const byScore = (a: Hit, b: Hit): number => b.score - a.score;
 /** Ranks by BM25, scaled by the share of the query's words that an item accounts for, rare words counting more. */
 export function search(index: SearchIndex, query: string): SearchResults {
   const typed = wordsOf(query.slice(0, MAX_QUERY_LENGTH));
-  const words = correctSpelling(index, typed);
+  const words = correctSpelling(index, typed, /\p{L}$/u.test(query));
   const wanted = expand(index, words);
   const whole = exactToken(words);
   const scope = scopeOf(index, words);

@@ -23,12 +23,14 @@ export interface SearchIndex {
   readonly items: SearchItem[];
   /** How often each word occurs, for completion and spelling correction. */
   readonly words: Map<string, number>;
+  /** English words that no document has, and that would otherwise be taken for typos. */
+  readonly ordinaryWords: readonly string[];
   readonly synonyms: readonly (readonly [from: string, to: string])[];
 }
 
 export function createIndex(synonyms: SearchIndex['synonyms']): SearchIndex {
   const words = new Map(synonyms.flatMap(([from]) => wordsOf(from).map((word) => [word, 1] as const)));
-  return { engine: new MiniSearch(OPTIONS), items: [], words, synonyms };
+  return { engine: new MiniSearch(OPTIONS), items: [], words, ordinaryWords: [], synonyms };
 }
 
 const phraseTokens = (words: readonly string[]): readonly string[] => [...stemsOf(words), ...pairsOf(words)];
@@ -72,7 +74,7 @@ export const saveIndex = (index: SearchIndex): string =>
   compressJson({ ...index, words: [...index.words] }, FORMAT);
 
 export function restoreIndex(text: string): SearchIndex {
-  const saved = decompressJson(text, FORMAT) as Pick<SearchIndex, 'items' | 'synonyms'> & {
+  const saved = decompressJson(text, FORMAT) as Pick<SearchIndex, 'items' | 'ordinaryWords' | 'synonyms'> & {
     engine: AsPlainObject;
     words: [string, number][];
   };

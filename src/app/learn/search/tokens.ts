@@ -1,5 +1,6 @@
 /** Splits text into the tokens that search matches. Documents and queries go through the same code. */
 import { stemmer } from 'stemmer';
+import { spacedOut } from '../../../engine/segments.ts';
 
 const STOP_WORDS = new Set(
   `a about actually after also am an and any are arent as at be been being between but by can cannot cant could define definition did do does doesnt dont
@@ -13,12 +14,14 @@ export const isStopWord = (word: string): boolean => STOP_WORDS.has(word);
 
 /** Lowercase words without accents. `3f + 1` is one word, and so is `nextIndex`. */
 export const wordsOf = (text: string): readonly string[] =>
-  text
+  spacedOut(text.normalize('NFKC'))
     .normalize('NFKD')
     .toLowerCase()
-    .replace(/['’]s\b|['’\p{M}\p{Cf}]/gu, '')
+    .replaceAll('ß', 'ss')
+    .replace(/['’]s\b|['’\p{Cf}]|(?<=[\p{LC}\p{sc=Arabic}\p{sc=Hebrew}])\p{M}+/gu, '')
+    .normalize('NFC')
     .replace(/\b(\d?[fmn])\s*\+\s*1\b/g, '$1+1')
-    .match(/[\p{L}\p{N}]+(?:\+1)?/gu) ?? [];
+    .match(/[\p{L}\p{N}][\p{L}\p{M}\p{N}]*(?:\+1)?/gu) ?? [];
 
 const stems = new Map<string, string>();
 
@@ -28,8 +31,12 @@ export function stemOf(word: string): string {
   return stem;
 }
 
+/** The pairs of characters in a Chinese compound, so that 多数 (most) finds 多数派 (majority). */
+const partsOf = (word: string): readonly string[] =>
+  /^\p{sc=Han}{3,}$/u.test(word) ? Array.from(word.matchAll(/(?=(..))/gu), ([, pair]) => pair!) : [];
+
 export const stemsOf = (words: readonly string[]): readonly string[] =>
-  words.filter((word) => !isStopWord(word)).map(stemOf);
+  words.filter((word) => !isStopWord(word)).flatMap((word) => [stemOf(word), ...partsOf(word)]);
 
 /** Adjacent words joined, so that phrases rank first, and `pre vote`, `pre-vote` and `PreVote` match each other. */
 export const pairsOf = (words: readonly string[]): readonly string[] =>

@@ -2,7 +2,7 @@
 import { type ReactElement, useMemo, useRef } from 'react';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { optionRun } from '../../../course/lesson/playback/option-run.ts';
-import { type Inline, type Option, plain, quotedIn, type Step } from '../../../course/lesson/lesson.ts';
+import { type Option, plain, quotedIn, type Step } from '../../../course/lesson/lesson.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { marksOf } from '../../../views/shared/subject/marks.ts';
 import { useSize } from '../../../views/shared/drawing/size.ts';
@@ -10,18 +10,14 @@ import type { Question } from '../../../course/lesson/questions.ts';
 import { InlineText } from '../../parts/stop/ProseView.tsx';
 import { Still } from '../../parts/workbench/Still.tsx';
 import { Explanation } from '../../parts/stop/Question.tsx';
-import { listInWords } from '../../../engine/words.ts';
 import { NETWORK_ALONE, type StillView } from '../../parts/workbench/figure-view.ts';
+import { Feedback } from '../../parts/stop/Feedback.tsx';
 
 /** The height at which figures are laid out, in CSS px. */
 const DRAWN_HEIGHT = 266;
 
 /** The padding in CSS px. Must match summary.css. */
 const PADDING = 8;
-
-/** Joins the texts of options. */
-const saying = (options: readonly Option[]): string =>
-  listInWords(options.map(({ text }) => plain(text).replace(/\.$/, '')));
 
 export function MissedQuestion({
   lessonPlayer,
@@ -69,9 +65,11 @@ export function MissedQuestion({
             step={step}
             picture={world}
             because={
-              world && wrong?.possible
-                ? [{ kind: 'text', text: 'This would happen ' }, ...wrong.possible.condition]
-                : wrong?.because
+              world && wrong?.possible ? (
+                <Feedback label="Possible" text={wrong.possible.condition} lang={lesson.lang} />
+              ) : (
+                wrong?.because && <Feedback label="Incorrect" text={wrong.because} lang={lesson.lang} />
+              )
             }
           />
         )}
@@ -97,7 +95,7 @@ function Side({
   readonly options: readonly Option[];
   readonly step: Step;
   readonly picture: StillView | undefined;
-  readonly because?: readonly Inline[] | undefined;
+  readonly because?: ReactElement | undefined;
 }): ReactElement {
   const text = options.flatMap((option) => option.text);
   const side = useRef<HTMLElement>(null);
@@ -107,7 +105,8 @@ function Side({
   return (
     <figure className={`missed-side missed-${kind}`} ref={side}>
       <figcaption>
-        {says}: <b>{saying(options)}</b>
+        <span lang="en">{`${says}: `}</span>
+        <b>{options.map((option) => plain(option.text)).join(' · ')}</b>
       </figcaption>
       {picture && width !== undefined && (
         <Still
@@ -116,11 +115,7 @@ function Side({
           drawn={{ height: DRAWN_HEIGHT }}
         />
       )}
-      {because && (
-        <p className="missed-because">
-          <InlineText text={because} />
-        </p>
-      )}
+      {because && <p className="missed-because">{because}</p>}
     </figure>
   );
 }

@@ -187,12 +187,12 @@ function Game({ open, controller, lesson, introduction, conclusion, footer }: Ga
             {introduction?.label ?? 'Your turn'}
             {best !== undefined && ` · solved in ${plural(best, 'move')}`}
           </p>
-          <h1 id={heading} ref={takeHeldFocus}>
+          <h1 id={heading} lang={lesson.lang} ref={takeHeldFocus}>
             {introduction?.title ?? <InlineText text={task.text} />}
           </h1>
           {introduction?.text ??
             (task.more.length > 0 && (
-              <p className="prose-text">
+              <p className="prose-text" lang={lesson.lang}>
                 <InlineText text={task.more} />
               </p>
             ))}
@@ -206,7 +206,7 @@ function Game({ open, controller, lesson, introduction, conclusion, footer }: Ga
                   <b className="ok">✓ {`Solved in ${plural(used, 'move')}.`}</b>{' '}
                   {compareWithSolution(used, fewestMoves(open))}
                 </p>
-                <p>
+                <p lang={lesson.lang}>
                   <InlineText text={task.why} />
                 </p>
               </>
@@ -225,7 +225,9 @@ function Game({ open, controller, lesson, introduction, conclusion, footer }: Ga
                 {missing.map(({ line: key, text, feedback }) => (
                   <Fragment key={key}>
                     {feedback ? (
-                      <InlineText text={feedback} />
+                      <span lang={lesson.lang}>
+                        <InlineText text={feedback} />
+                      </span>
                     ) : rule ? (
                       `Not allowed: ${text}.`
                     ) : (
@@ -237,7 +239,7 @@ function Game({ open, controller, lesson, introduction, conclusion, footer }: Ga
               </p>
             )}
             {done === undefined && hints > 0 && hintedAt !== here && (
-              <p className="aside task-hint">
+              <p className="aside task-hint" lang={lesson.lang}>
                 <InlineText text={task.hints[hints - 1]!} />
               </p>
             )}

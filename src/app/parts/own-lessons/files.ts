@@ -1,6 +1,6 @@
 /** Saves a lesson to a file. */
 import { titleIn } from '../../../course/lesson/files/title.ts';
-import { idFrom } from '../../../course/lesson/ids/id.ts';
+import { fileStemFrom } from '../../../course/lesson/ids/id.ts';
 import { save } from '../../shell/download.ts';
 
 /** Bytes as whole kB, at least 1. */
@@ -9,7 +9,7 @@ export const kilobytes = (bytes: number): number => Math.max(1, Math.round(bytes
 /** A file name based on the lesson's id or title. */
 export function fileName(markdown: string, ending: string): string {
   const said = /^id:\s*([\w-]+)\s*$/m.exec(markdown.slice(0, 2000))?.[1];
-  const id = said ?? (idFrom(titleIn(markdown) ?? '') || 'lesson');
+  const id = said ?? (fileStemFrom(titleIn(markdown) ?? '') || 'lesson');
   return `${id.slice(0, 60)}.${ending}`;
 }
 

@@ -34,7 +34,9 @@ export function PresentationQuestion({
     <section className="presentation-question" data-state={state} aria-label={questionLabel(prediction)}>
       <h2>
         <InlineText text={prediction.question} />
-        {many && !isAnswered && !/\bselect\b/i.test(plain(prediction.question)) && ' Select all that apply.'}
+        {many && !isAnswered && !/\bselect\b/i.test(plain(prediction.question)) && (
+          <span lang="en"> Select all that apply.</span>
+        )}
       </h2>
       <p className="presentation-hands" role="status">
         {count > 0 && describeVoteCount(count, hands!.round + 1)}

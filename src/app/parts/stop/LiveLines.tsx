@@ -4,10 +4,23 @@ import { type ReactElement, useEffect, useState } from 'react';
 /** A screen reader ignores the text that a region has when it first notices the region. */
 const NOTICED_MS = 300;
 
+/** The author's text, alone or after words of the interface, which a screen reader speaks in its English voice. */
+export type SpokenLine = string | { readonly english: string; readonly authored?: string };
+
+function Line({ line }: { readonly line: SpokenLine }): ReactElement {
+  if (typeof line === 'string') return <div>{`${line} `}</div>;
+  return (
+    <div>
+      <span lang="en">{`${line.english} `}</span>
+      {line.authored !== undefined && <span>{`${line.authored} `}</span>}
+    </div>
+  );
+}
+
 export interface LiveLinesProps {
   /** Spoken only when it changes. */
   readonly title: string;
-  readonly lines: readonly string[];
+  readonly lines: readonly SpokenLine[];
   /** When it changes, lines that stay the same are spoken again. */
   readonly scope?: string;
   readonly lang: string;
@@ -27,10 +40,11 @@ export function LiveLines({
     const timer = setTimeout(() => setFilled(true), NOTICED_MS);
     return () => clearTimeout(timer);
   }, []);
+  const distinct = new Map(lines.map((line) => [JSON.stringify([scope, line]), line]));
   return (
     <div className="visually-hidden" aria-live="polite" lang={lang} data-testid="spoken">
       {isFilled && <div key={title}>{`${title} `}</div>}
-      {isFilled && [...new Set(lines)].map((line) => <div key={`${scope} ${line}`}>{`${line} `}</div>)}
+      {isFilled && [...distinct].map(([key, line]) => <Line key={key} line={line} />)}
     </div>
   );
 }

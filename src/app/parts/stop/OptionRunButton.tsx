@@ -6,7 +6,7 @@ import { branchActionsOf, optionRun } from '../../../course/lesson/playback/opti
 import { uniformSchedule } from '../../../playback/player/uniform-schedule.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
-import { InlineText } from './ProseView.tsx';
+import { Feedback } from './Feedback.tsx';
 
 /** A run with more events than this plays as a montage. */
 const MAX_EVENTS = 9;
@@ -40,15 +40,13 @@ export function OptionRunButton({ lessonPlayer, block, option }: OptionRunProps)
     setPlayed(true);
   };
   return (
-    <p className="option-run">
+    <p className="option-run" lang="en">
       <Button size="small" onClick={play}>
         {option.right ? 'Show this run' : 'Could it come true?'}
       </Button>{' '}
       <span aria-live="polite">
         {isPlayed && option.possible && (
-          <>
-            Yes, <InlineText text={option.possible.condition} />.
-          </>
+          <Feedback label="Yes" text={option.possible.condition} lang={lessonPlayer.lesson.lang} />
         )}
       </span>
     </p>

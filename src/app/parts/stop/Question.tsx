@@ -1,7 +1,7 @@
 /** A question on the lesson page: its options and, once it is answered, the verdict and the explanation. */
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
-import { isPoll, isReasoned, plain, type Prediction, takesMany } from '../../../course/lesson/lesson.ts';
+import { isPoll, isReasoned, type Prediction, takesMany } from '../../../course/lesson/lesson.ts';
 import { type LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { optionListOf, type OptionState, questionLabel } from './option-mark.ts';
@@ -9,6 +9,7 @@ import { InlineText } from './ProseView.tsx';
 import { QuestionOptions } from './QuestionOptions.tsx';
 import type { StopQuestion } from '../../../playback/player/stop-view.ts';
 import { verdictOn } from './spoken-stop.ts';
+import { Feedback } from './Feedback.tsx';
 
 const OptionRunButton = lazyPart(async () => (await import('./OptionRunButton.tsx')).OptionRunButton);
 
@@ -51,15 +52,16 @@ export function Question({
   const poll = isPoll(prediction);
   const feedbackOn = ({ index, isPicked }: OptionState): ReactElement => {
     const option = prediction.options[index]!;
+    const verdict = option.right ? (isPicked ? 'Correct' : 'You should select this') : 'Incorrect';
     return (
       <>
         {option.because && (isPicked || option.right) && (
           <p className="option-because aside">
-            {poll
-              ? ''
-              : `${option.right ? (isPicked ? 'Correct' : 'You should select this') : 'Incorrect'}, because `}
-            <InlineText text={option.because} />
-            {/[.!?]$/.test(plain(option.because)) ? '' : '.'}
+            <Feedback
+              label={poll ? undefined : verdict}
+              text={option.because}
+              lang={lessonPlayer.lesson.lang}
+            />
           </p>
         )}
         {(option.right || option.possible) && (
@@ -74,7 +76,9 @@ export function Question({
       data-current={isNow || undefined}
       aria-label={questionLabel(prediction)}
     >
-      <h2 className="label">{headingOf(prediction)}</h2>
+      <h2 className="label" lang="en">
+        {headingOf(prediction)}
+      </h2>
       <p className="question-text">
         <InlineText text={prediction.question} />
       </p>
@@ -87,7 +91,7 @@ export function Question({
       />
       {isAnswered && (prediction.why.length > 0 || (picked.length > 0 && !poll)) && (
         <p className="question-why">
-          {picked.length > 0 && !poll && <strong>{verdictOn(prediction, picked)} </strong>}
+          {picked.length > 0 && !poll && <strong lang="en">{verdictOn(prediction, picked)} </strong>}
           <Explanation {...prediction} />
         </p>
       )}

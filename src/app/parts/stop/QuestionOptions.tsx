@@ -31,9 +31,13 @@ function Mark({ option: { mark, isPicked, verdict } }: Pick<OptionProps, 'option
   return (
     mark && (
       <>
-        <b className="option-mark">{mark}</b>
+        <b className="option-mark" lang="en">
+          {mark}
+        </b>
         {isPicked && (
-          <span className="visually-hidden">{verdict === 'right' ? ', correct' : ', incorrect'}</span>
+          <span className="visually-hidden" lang="en">
+            {verdict === 'right' ? ', correct' : ', incorrect'}
+          </span>
         )}
       </>
     )
@@ -73,7 +77,11 @@ function ProjectorOption(props: OptionProps): ReactElement {
           {isCorrect ? '✓' : index + 1}
         </span>
         <span className="presentation-option-text">
-          {verdict && <span className="visually-hidden">{isCorrect ? 'Correct' : 'Incorrect'}: </span>}
+          {verdict && (
+            <span className="visually-hidden" lang="en">
+              {isCorrect ? 'Correct' : 'Incorrect'}:{' '}
+            </span>
+          )}
           <InlineText text={text} />
         </span>
         {props.children}

@@ -20,7 +20,10 @@ export function StopAnnouncer({ lessonPlayer, caption, startsSilent }: StopAnnou
   const stop = playback.stops[stopIndex]!;
   const { move } = view;
   const invitation = move?.isWaiting
-    ? [`Your move: ${move.sentence} ${move.how} Or continue, to have it done for you.`]
+    ? [
+        { english: 'Your move:', authored: move.sentence },
+        { english: `${move.how} Or continue, to have it done for you.` },
+      ]
     : [];
   const lines = [...spokenStop(view, picks, move && caption ? '' : caption), ...invitation];
   const described = lessonPlayer.player.invitation?.()?.from ?? (lessonPlayer.figureRun() ?? stop).to;

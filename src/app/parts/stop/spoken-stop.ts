@@ -9,27 +9,35 @@ import {
   takesMany,
 } from '../../../course/lesson/lesson.ts';
 import type { StopQuestion, StopView } from '../../../playback/player/stop-view.ts';
+import type { SpokenLine } from './LiveLines.tsx';
 
 export const verdictOn = (prediction: Prediction, picked: readonly number[]): string =>
   isCorrectAnswer(prediction, picked) ? 'Correct.' : 'Not quite.';
 
-function spokenQuestion({ prediction, state }: StopQuestion, picked: readonly number[]): readonly string[] {
+function spokenQuestion(
+  { prediction, state }: StopQuestion,
+  picked: readonly number[],
+): readonly SpokenLine[] {
   const { question, options, why } = prediction;
   const chosen = options.filter((_, i) => picked.includes(i));
   if (state === 'open')
     return [
-      `Question: ${plain(question)}`,
-      takesMany(prediction) ? 'Select all that apply.' : '',
-      ...options.map(({ text }, i) => `Option ${i + 1}: ${plain(text)}`),
-      chosen.length > 0 ? `Selected: ${chosen.map(({ text }) => plain(text)).join('; ')}` : '',
+      { english: 'Question:', authored: plain(question) },
+      takesMany(prediction) ? { english: 'Select all that apply.' } : '',
+      ...options.map(({ text }, i) => ({ english: `Option ${i + 1}:`, authored: plain(text) })),
+      chosen.length > 0
+        ? { english: 'Selected:', authored: chosen.map(({ text }) => plain(text)).join('; ') }
+        : '',
     ];
   if (isPoll(prediction)) return [plain(why)];
   return [
-    chosen.length > 0 ? verdictOn(prediction, picked) : '',
-    ...chosen.map(({ text, right, because }) =>
-      !right && because ? `“${plain(text)}” is incorrect, because ${plain(because)}` : '',
+    chosen.length > 0 ? { english: verdictOn(prediction, picked) } : '',
+    ...options.map(({ right, because }, i) =>
+      picked.includes(i) && !right && because
+        ? { english: `Option ${i + 1} is incorrect:`, authored: plain(because) }
+        : '',
     ),
-    ...options.map(({ text, right }) => (right ? `Answer: ${plain(text)}` : '')),
+    ...options.map(({ text, right }) => (right ? { english: 'Answer:', authored: plain(text) } : '')),
     plain(why),
   ];
 }
@@ -39,8 +47,8 @@ export function spokenStop(
   { revealed, text, table }: StopView,
   picks: Readonly<Record<string, readonly number[]>>,
   caption?: string,
-): readonly string[] {
-  const questionsThatAre = (state: StopQuestion['state']): readonly string[] =>
+): readonly SpokenLine[] {
+  const questionsThatAre = (state: StopQuestion['state']): readonly SpokenLine[] =>
     revealed.flatMap(({ question, isCurrent }) =>
       isCurrent && question?.state === state ? spokenQuestion(question, picks[question.key] ?? []) : [],
     );

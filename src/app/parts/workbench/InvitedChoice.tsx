@@ -19,7 +19,7 @@ export function InvitedChoice({ player, selection, act }: InvitedChoiceProps): R
   const move = invitation && moveOn(invitation, selection);
   return move && isLie(move) ? (
     <Button className="invited-choice" onClick={() => act(move)}>
-      {moveWords(player, invitation).sentence.replace(/\.$/, '')}
+      {invitation.sentence || moveWords(player, invitation).sentence.replace(/\.$/, '')}
     </Button>
   ) : null;
 }

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { lessons } from 'virtual:lessons';
 import { rootOf } from '../../../playback/links/static-page.ts';
+import { firstWords } from '../../../engine/segments.ts';
 
 const SECTIONS = { Lessons: 'learn/', Protocols: 'protocols/', Glossary: 'glossary/' };
 
@@ -57,8 +58,5 @@ const DESCRIPTION_LENGTH = 160;
 export function descriptionOf(text: string): string {
   const whole = text.replace(/\s+/g, ' ').trim();
   if (whole.length <= DESCRIPTION_LENGTH) return whole;
-  return `${[...whole]
-    .slice(0, DESCRIPTION_LENGTH - 1)
-    .join('')
-    .replace(/[\s,;:.]+\S*$/, '')}…`;
+  return `${firstWords(whole, DESCRIPTION_LENGTH - 2).replace(/[,;:.，、；：。]+$/, '')}…`;
 }

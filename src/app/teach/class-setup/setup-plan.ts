@@ -1,5 +1,5 @@
 /** Works out what `parley class` needs in order to show what is being presented. */
-import { isOwn, idFrom } from '../../../course/lesson/ids/id.ts';
+import { isOwn, fileStemFrom } from '../../../course/lesson/ids/id.ts';
 import { DEFAULT_CLASS_PORT } from '../../../playback/links/class-addresses.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { lessonAsLecture } from '../assign/export/sources.ts';
@@ -31,7 +31,7 @@ export async function setupPlan(presented: string): Promise<SetupPlan> {
   }
   const lecture = await (isLecture ? findLecture(id) : lessonAsLecture(id));
   const copy = await lectureCopy(lecture, 'all');
-  const stem = `${idFrom(lecture.title) || 'lecture'}-with-notes`;
+  const stem = `${fileStemFrom(lecture.title) || 'lecture'}-with-notes`;
   return {
     file: await lectureFile(copy, stem),
     missingDecks: copy.missing,

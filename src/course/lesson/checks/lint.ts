@@ -6,6 +6,7 @@ import { inOrder, type Problem, problemAt, type Report } from '../problem.ts';
 import type { Playback } from '../playback/playback.ts';
 import { missingPanels } from './missing-panels.ts';
 import { overdueTimers } from './overdue-timers.ts';
+import { countWords } from '../../../engine/segments.ts';
 
 /** Thresholds above which a hint is given. */
 export const bounds = {
@@ -42,8 +43,6 @@ export function lint(lesson: Lesson, protocol: Protocol, playback?: Playback): r
   return inOrder(hints);
 }
 
-const wordsOf = (text: string): number => (text.trim() === '' ? 0 : text.trim().split(/\s+/).length);
-
 const isQuestion = (block: Block): block is Prediction => block.kind === 'predict';
 
 function lintStep(step: Step, report: Report): void {
@@ -56,7 +55,7 @@ function lintStep(step: Step, report: Report): void {
     );
   for (const { options } of step.blocks.filter(isQuestion)) {
     for (const { text, line } of options) {
-      const long = wordsOf(plain(text));
+      const long = countWords(plain(text));
       if (long > bounds.optionWords)
         report(line, 1, `this option has ${long} words`, `keep options to about ${bounds.optionWords} words`);
     }

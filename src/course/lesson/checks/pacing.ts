@@ -9,6 +9,7 @@ import { isPoll, type Lesson, plain, plainProse, type Prediction, type Step } fr
 import { asDigits } from '../number-words.ts';
 import { inOrder, type Problem, problemAt } from '../problem.ts';
 import type { CheckedPlayback } from './check-claims.ts';
+import { countWords, spacedOut } from '../../../engine/segments.ts';
 
 /** A stop with its text and animation schedule. */
 export interface PacedStop {
@@ -37,7 +38,7 @@ export function pacedStopsOf(
       words,
       timing: schedule(
         { protocol, branch, from: stop.from, to: stop.to },
-        words.split(/\s+/).length,
+        countWords(words),
         stop.beside && beside && { ...beside, ...stop.beside },
       ),
       isMontage: said.some((block) => block.kind === 'do' && block.montage === true),
@@ -138,7 +139,7 @@ const COMMON = new Set(
 
 /** Stemmed keywords, without stop words and with numbers as digits. */
 const wordsOf = (text: string): readonly string[] =>
-  text
+  spacedOut(text)
     .toLowerCase()
     .split(/[^\p{L}\d=]+/u)
     .map(asDigits)

@@ -17,6 +17,15 @@ export const idFrom = (title: string): string =>
     .trim()
     .replaceAll(' ', '-');
 
+/** Whether a title has words that its id leaves out, so that different titles may get the same id. */
+export const hasOtherScript = (title: string): boolean => /(?:(?!\p{sc=Latin})\p{L}\p{M}*){2}/u.test(title);
+
+/** A file name for a title, without an extension. Unlike an id, it keeps the letters of every script. */
+export const fileStemFrom = (title: string): string =>
+  hasOtherScript(title)
+    ? [...(title.toLowerCase().match(/[\p{L}\p{M}\d]+/gu) ?? []).join('-')].slice(0, MAX_LENGTH).join('')
+    : idFrom(title);
+
 /** A lesson's id without the archived script (after `.`) or the user's run (after `~`) that an address may add. */
 export const plainId = (id: string): string => id.split(/[.~]/, 1)[0]!;
 

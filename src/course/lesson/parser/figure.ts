@@ -3,6 +3,7 @@ import type { FigureBlock, ScriptLine } from '../lesson.ts';
 import { isDrawn, isTableRow } from '../figure/table.ts';
 import type { Picture } from '../picture.ts';
 import { plainScript, plainSpaces } from './typography.ts';
+import { joinLines } from './line-breaks.ts';
 
 /** `article` is a caption too, and puts the picture into the article and the handout. */
 const CAPTION = /^(caption|article):?\s+"?(.*?)"?$/i;
@@ -38,12 +39,12 @@ export function figureBlock(
   const all = written.map(cleaned).filter(({ text }) => text !== '');
   const lines = all.filter(({ text }) => !CAPTION.test(text));
   const [caption, article] = ['caption', 'article'].map((key) =>
-    all
-      .flatMap(({ text }) => {
+    joinLines(
+      all.flatMap(({ text }) => {
         const [, name, words] = CAPTION.exec(text) ?? [];
         return name?.toLowerCase() === key ? words! : [];
-      })
-      .join(' '),
+      }),
+    ),
   );
   const focus = named ?? pictureFor(lines);
   const form = named === 'argument' ? undefined : formOf(lines);

@@ -7,6 +7,7 @@ import { isRelativePath } from '../files/image-data.ts';
 import { imageFromUrl } from '../files/image.ts';
 import { parseMarkdown } from './markdown.ts';
 import { type Inline, plain } from '../rich-text.ts';
+import { joinLines } from './line-breaks.ts';
 
 /** The line and column at which a node starts. */
 export const startOf = ({ position }: Nodes): readonly [line: number, column: number] => [
@@ -28,10 +29,15 @@ export function textOf(nodes: readonly PhrasingContent[], context: ParseContext)
     : text;
 }
 
+function textIn(node: PhrasingContent | undefined): string {
+  if (node && 'children' in node) return node.children.map(textIn).join('');
+  return node && 'value' in node ? node.value : '';
+}
+
 function inlinesOf(nodes: readonly PhrasingContent[], context: ParseContext): readonly Inline[] {
   const urlOf = (node: { readonly url: string } | { readonly identifier: string }): string =>
     'url' in node ? node.url : (context.definitions.get(node.identifier) ?? '');
-  return nodes.flatMap((node): readonly Inline[] => {
+  return nodes.flatMap((node, i): readonly Inline[] => {
     switch (node.type) {
       case 'text':
       case 'html':
@@ -41,11 +47,11 @@ function inlinesOf(nodes: readonly PhrasingContent[], context: ParseContext): re
             'this image is shown as text',
             'write a path that contains spaces as ![…](<my image.png>), and check that a [label] is defined',
           );
-        return splitText(node.value.replace(/\s*\n\s*/g, ' '));
+        return splitText(joinLines(node.value.split(/\s*\n\s*/), textIn(nodes[i - 1]), textIn(nodes[i + 1])));
       case 'inlineCode':
         return [{ kind: 'code', text: context.restoreImages(node.value) }];
       case 'break':
-        return [{ kind: 'text', text: ' ' }];
+        return splitText(joinLines(['', ''], textIn(nodes[i - 1]), textIn(nodes[i + 1])));
       case 'emphasis':
       case 'strong':
       case 'delete':

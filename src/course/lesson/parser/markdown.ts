@@ -5,8 +5,9 @@ import { gfmAutolinkLiteralFromMarkdown } from 'mdast-util-gfm-autolink-literal'
 import { gfmStrikethroughFromMarkdown } from 'mdast-util-gfm-strikethrough';
 import { gfmTableFromMarkdown } from 'mdast-util-gfm-table';
 import { mathFromMarkdown } from 'mdast-util-math';
+import { cjkFriendlyExtension } from 'micromark-extension-cjk-friendly';
+import { gfmStrikethroughCjkFriendly } from 'micromark-extension-cjk-friendly-gfm-strikethrough';
 import { gfmAutolinkLiteral } from 'micromark-extension-gfm-autolink-literal';
-import { gfmStrikethrough } from 'micromark-extension-gfm-strikethrough';
 import { gfmTable } from 'micromark-extension-gfm-table';
 import { math } from 'micromark-extension-math';
 
@@ -35,7 +36,9 @@ const options: Options = {
   extensions: [
     { disable: { null: ['htmlFlow', 'htmlText'] } },
     gfmTable(),
-    gfmStrikethrough({ singleTilde: false }),
+    // CommonMark ends emphasis after punctuation only if a space follows, which Chinese and Japanese do not write.
+    cjkFriendlyExtension(),
+    gfmStrikethroughCjkFriendly({ singleTilde: false }),
     gfmAutolinkLiteral(),
     mathWithoutPrices(),
   ],

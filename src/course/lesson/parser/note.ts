@@ -72,7 +72,7 @@ export function readNote(quote: Blockquote, context: ParseContext): ParsedNote |
       questions: textsIn(prose).flatMap((text) =>
         plain(text)
           .trim()
-          .split(/(?<=\?)\s+/),
+          .split(/(?<=[?؟])\s+|(?<=？)\s*/),
       ),
     };
   return { kind: 'note', line, note: note ?? 'speaker', prose };

@@ -4,7 +4,7 @@ import type { ScanContext } from './context.ts';
 import { splitFrontMatter } from './frontmatter-text.ts';
 import { type FrontMatter, type ParseOptions, readFrontMatter } from './frontmatter.ts';
 import { withHiddenMarks } from './hidden-marks.ts';
-import { idFrom } from '../ids/id.ts';
+import { hasOtherScript, idFrom } from '../ids/id.ts';
 import { identify } from '../ids/assign-ids.ts';
 import { extractImages } from '../files/image-data.ts';
 import type { Lesson, Step } from '../lesson.ts';
@@ -19,6 +19,7 @@ import { normalizeText } from './typography.ts';
 import { stopOutlinesOf } from '../stops.ts';
 import { shuffled } from './shuffle.ts';
 import { withDefaultPictures } from '../default-pictures.ts';
+import { countWords } from '../../../engine/segments.ts';
 
 /** A lesson, or the errors in its text. */
 export type Parsed = {
@@ -115,10 +116,18 @@ function read(
   for (const step of steps) warnOfLength(step, warn);
   if (head.minutes > 0) warnOfTime(head.minutes, steps, warn);
   const called = head.title || title;
+  const id = head.id || idFrom(called) || 'lesson';
+  if (!head.id && hasOtherScript(called))
+    warn(
+      1,
+      1,
+      `this lesson gets the id "${id}", because an id keeps only the Latin letters of a title`,
+      'write an id in the front matter, so that no other lesson shares it',
+    );
   return {
     ...head,
     title: called,
-    id: head.id || idFrom(called) || 'lesson',
+    id,
     minutes: head.minutes || minutesOf(steps),
     steps: withHiddenMarks(steps, hide, protocols, report),
     ...(task && { task }),
@@ -133,7 +142,7 @@ const minutesOf = (steps: readonly Step[]): number =>
 function warnOfLength(step: Step, warn: Report): void {
   for (const { blocks } of stopOutlinesOf(step, 0)) {
     const prose = step.blocks.slice(...blocks).filter((block) => block.kind === 'prose');
-    const words = prose.flatMap((block) => plainProse(block.prose).split(/\s+/)).length;
+    const words = countWords(plainProse(prose.flatMap((block) => block.prose)));
     if (words > MAX_WORDS)
       warn(
         prose[0]!.line,

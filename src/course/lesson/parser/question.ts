@@ -8,6 +8,7 @@ import type { ParseContext } from './context.ts';
 import { lineOfProse } from './inline.ts';
 import { maskLiterals } from './markdown.ts';
 import { plainScript } from './typography.ts';
+import { joinLines } from './line-breaks.ts';
 
 const picks = ['one', 'many', 'node', 'log'] as const;
 
@@ -38,9 +39,9 @@ export function readPrediction(
   let part: 'question' | 'options' | 'why' = 'question';
   for (const said of lines) {
     const option = /^(?:[-*•\uf0b7]\s+|[-+–—]\s*(?=\[.?\]))(?:\[(.?)\]\s*)?(.*)$/.exec(said.text);
-    const reason = /^why\s?:\s*(.*)$/i.exec(said.text);
-    const because = /^;?\s*because\s+(.+)$/i.exec(said.text);
-    const cited = /^source\s?:\s*(.+)$/i.exec(said.text);
+    const reason = /^why\s?[:：]\s*(.*)$/i.exec(said.text);
+    const because = /^;?\s*because(?:\s*[:：]\s*|\s+)(.+)$/i.exec(said.text);
+    const cited = /^source\s?[:：]\s*(.+)$/i.exec(said.text);
     const last = options.at(-1);
     if (/^(=>|⇒)/.test(said.text) && context.matcher.isAction(said.text.replace(/^(=>|⇒)/, ''))) {
       report(
@@ -80,9 +81,9 @@ export function readPrediction(
     kind: 'predict',
     line,
     pick: pick ?? 'one',
-    question: lineOfProse(question.join(' '), line, context),
+    question: lineOfProse(joinLines(question), line, context),
     options,
-    why: lineOfProse(why.join(' '), line, context),
+    why: lineOfProse(joinLines(why), line, context),
     ...(source && { source }),
   };
   if (lines.length > 0) reportMissing(whole, report);
@@ -97,15 +98,12 @@ function readOption(said: ScriptLine, mark: string, written: string, context: Pa
     report(said.line, said.column, `"[${mark}]" is not a checkbox`, 'write [ ] or [x]');
   const split = maskLiterals(rest).indexOf(':=');
   const text = (split < 0 ? rest : rest.slice(0, split)).trim();
-  const [claim = '', ...reasons] = (split < 0 ? '' : rest.slice(split + 2)).split(';');
+  const [claim = '', reason = ''] = (split < 0 ? '' : rest.slice(split + 2)).split(/[;；](.*)/);
   if (text === '') report(said.line, column, 'this option has no text', 'write it after the checkbox');
   if (split >= 0 && claim.trim() === '')
     report(said.line, column, 'the claim after := is missing', 'add one, or remove :=');
   const claimAt = column + split + 2 + (claim.length - claim.trimStart().length);
-  const because = reasons
-    .join(';')
-    .trim()
-    .replace(/^because\s+/i, '');
+  const because = reason.trim().replace(/^because(?:\s*[:：]\s*|\s+)/i, '');
   return {
     line: said.line,
     ...idField(id, said.line, report),
@@ -118,7 +116,7 @@ function readOption(said: ScriptLine, mark: string, written: string, context: Pa
 
 /** Reads `possible if CONDITION := ACTION then ACTION`. */
 function readPossible({ line, column, text }: ScriptLine, option: Draft, context: ParseContext): void {
-  const [, condition, actions = ''] = /^possible\s+(.+?)\.?\s*(?::=|≔)\s*(.+)$/i.exec(text) ?? [];
+  const [, condition, actions = ''] = /^possible\s+(.+?)\s*(?::=|≔)\s*(.+)$/i.exec(text) ?? [];
   if (condition === undefined)
     context.report(
       line,

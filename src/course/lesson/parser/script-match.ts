@@ -16,7 +16,7 @@ export interface ScriptMatcher {
 export const DIRECTIVE = /^(montage|reveal|stop)$/i;
 
 /** Hands the next action to the reader, perhaps with a sentence. */
-export const YOUR_MOVE = /^your\s+move\s*(?:[:.!]|(?=["“„«])|$)/i;
+export const YOUR_MOVE = /^your\s+move\s*(?:[:：.!]|(?=["“„«])|$)/i;
 
 /** Matching backtracks, so longer text is taken for prose without trying. */
 const MAX_LENGTH = 200;
@@ -24,7 +24,7 @@ const NODE_NAME = /\b(?:[A-Z][a-z]*\d+|[A-Z])\b/g;
 
 /** Whether text ends like a sentence, which an action does not. A read command such as `X?` does not count. */
 export const endsSentence = (text: string): boolean =>
-  /([.!:;…。؟]|\p{Ll}{2}\?)[*_"'”’)]*$/u.test(text.trimEnd());
+  /([.!:;…。！？：；؟।]|\p{Ll}{2}\?)[*_"'”’)]*$/u.test(text.trimEnd());
 
 /** A matcher for these protocols. `nodes` are the names that the lesson declares, if any. */
 export function scriptMatcher(protocols: readonly Protocol[], nodes: readonly string[]): ScriptMatcher {

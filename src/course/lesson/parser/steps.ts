@@ -137,7 +137,7 @@ function endsWithIntroduction(prose: Prose): boolean {
     before?.kind === 'paragraph' &&
     before.id === undefined &&
     last?.kind !== 'paragraph' &&
-    plain(before.text).endsWith(':')
+    /[:：]$/.test(plain(before.text))
   );
 }
 

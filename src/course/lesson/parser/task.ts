@@ -7,6 +7,7 @@ import type { Report } from '../problem.ts';
 import type { ParseContext } from './context.ts';
 import { lineOfProse } from './inline.ts';
 import { moveSpellings } from './spellings.ts';
+import { joinLines } from './line-breaks.ts';
 
 /** The largest allowed move limit. */
 const MAX_MOVES = 60;
@@ -34,8 +35,8 @@ export function readTask(
   const hints: (readonly Inline[])[] = [];
   let why: readonly Inline[] = [];
   for (const said of lines) {
-    const [, part, words = ''] = /^(hint|why)\s?:\s*(.*)$/i.exec(said.text) ?? [];
-    const [label = ''] = /^(never|accepts|rejects)\s?:/i.exec(said.text) ?? [];
+    const [, part, words = ''] = /^(hint|why)\s?[:：]\s*(.*)$/i.exec(said.text) ?? [];
+    const [label = ''] = /^(never|accepts|rejects)\s?[:：]/i.exec(said.text) ?? [];
     if (said.text.startsWith('=>')) {
       const move = afterPrefix(said, '=>');
       if (move.text !== '') (claims.length === 0 ? begin : (cases.at(-1)?.moves ?? solution)).push(move);
@@ -78,7 +79,7 @@ export function readTask(
     kind: 'task',
     line,
     text: first ? lineOfProse(first.text, first.line, context) : [],
-    more: rest[0] ? lineOfProse(rest.map((said) => said.text).join(' '), rest[0].line, context) : [],
+    more: rest[0] ? lineOfProse(joinLines(rest.map((said) => said.text)), rest[0].line, context) : [],
     begin,
     claims,
     ...(never.length > 0 && { never }),
@@ -94,7 +95,7 @@ export function readTask(
 
 /** Reads `CLAIM ; feedback`. */
 function withFeedback(written: ScriptLine, context: ParseContext): TaskClaim {
-  const [, text, feedback] = /^(.*?)\s*;\s*(.+)$/.exec(written.text) ?? [];
+  const [, text, feedback] = /^(.*?)\s*[;；]\s*(.+)$/.exec(written.text) ?? [];
   return text && feedback
     ? { ...written, text, feedback: lineOfProse(feedback, written.line, context) }
     : written;

@@ -2,6 +2,7 @@
 import type { FigureTable, TableCell } from '../../../simulator/timeline/subject.ts';
 import type { Size } from '../../shared/drawing/size.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
+import { wrapPieces } from '../../../engine/segments.ts';
 
 /** In px. */
 const [LARGEST, SMALLEST] = [24, 11];
@@ -15,9 +16,10 @@ const paddingOf = ({ epoch }: TableCell): number => CELL.across + (epoch === und
 
 function linesOf(cell: TableCell, room: number): number {
   let [lines, used] = [1, 0];
-  for (const word of cell.text.split(' ')) {
-    if (used > 0 && used + widthOf(word) > room - paddingOf(cell) + 0.01) [lines, used] = [lines + 1, 0];
-    used += widthOf(`${word} `);
+  for (const word of wrapPieces(cell.text)) {
+    if (used > 0 && used + widthOf(word.trimEnd()) > room - paddingOf(cell) + 0.01)
+      [lines, used] = [lines + 1, 0];
+    used += widthOf(word);
   }
   return lines;
 }
@@ -34,11 +36,11 @@ export function fitTable({ rows }: FigureTable, { width, height }: Size): TableF
     (rows[0] ?? []).map((_, column) =>
       Math.max(
         ...rows.flatMap((row) =>
-          parts(row[column]!.text).map((part) => widthOf(part) + paddingOf(row[column]!)),
+          parts(row[column]!.text).map((part) => widthOf(part.trimEnd()) + paddingOf(row[column]!)),
         ),
       ),
     );
-  const [least, most] = [widest((text) => text.split(' ')), widest((text) => [text])];
+  const [least, most] = [widest(wrapPieces), widest((text) => [text])];
   const sum = (all: readonly number[]): number => all.reduce((a, b) => a + b, 0);
   for (let font = LARGEST; ; font--) {
     const spare = width / font - sum(least);

@@ -5,6 +5,7 @@ import { textWidth } from '../../shared/drawing/text-width.ts';
 import { stretchesOf } from '../../shared/partition/row-cuts.ts';
 import { clamp } from '../../ui/clamp.ts';
 import type { LogStrip } from './row-heights.ts';
+import { wrapPieces } from '../../../engine/segments.ts';
 
 /** The width that each bracket takes, and the space before the labels. */
 export const [LANE, LABEL_GAP] = [14, 8];
@@ -22,7 +23,7 @@ export function bracketRoom(quorums: readonly NamedQuorum[], pictureWidth: numbe
   const labels = quorums.map(({ label = UNNAMED }) => label);
   const widest = (texts: readonly string[]): number =>
     Math.max(0, ...texts.map((text) => textWidth(text, 'sans-measured', fontSize) + 4));
-  const words = labels.flatMap((label) => label.split(' '));
+  const words = labels.flatMap(wrapPieces).map((word) => word.trimEnd());
   const labelWidth = Math.ceil(clamp(pictureWidth / 5, widest(words), widest(labels)));
   return {
     width: quorums.length > 0 ? quorums.length * LANE + LABEL_GAP + labelWidth : 0,
@@ -42,9 +43,9 @@ export interface Bracket extends Pick<NamedQuorum, 'members'> {
 
 function heightOf(label: string, { labelWidth, fontSize }: BracketRoom): number {
   let [lines, line] = [1, ''];
-  for (const word of label.split(' ')) {
-    line = `${line} ${word}`.trim();
-    if (textWidth(line, 'sans-measured', fontSize) > labelWidth) [lines, line] = [lines + 1, word];
+  for (const word of wrapPieces(label)) {
+    line += word;
+    if (textWidth(line.trim(), 'sans-measured', fontSize) > labelWidth) [lines, line] = [lines + 1, word];
   }
   return (1.2 * lines + 0.4) * fontSize;
 }

@@ -65,9 +65,9 @@ export const NO_MARKS: Marks = { nodes: new Set(), texts: new Set() };
 export const MarksContext = createContext<Marks>(NO_MARKS);
 export const useMarks = (): Marks => useContext(MarksContext);
 
-/** The nodes that a text names, in that order. */
+/** The nodes that a text names, in that order. Scripts without capitals, such as Chinese, write no space after a name. */
 export const nodesIn = (text: string, ids: readonly NodeId[]): readonly NodeId[] =>
-  [...new Set(text.split(/[^\p{L}\d]+/u))].filter((word) => ids.includes(word));
+  [...new Set(text.split(/[^\p{LC}\d]+/u))].filter((word) => ids.includes(word));
 
 /** The nodes and entries that a text mentions. If it names more than half the nodes, none is highlighted. */
 export function marksOf(text: string, quoted: readonly string[], ids: readonly NodeId[]): Marks {

@@ -1,19 +1,22 @@
 /** The text, notes and questions of an article. */
 import type { ReactElement } from 'react';
-import { isPoll, plain, type Prediction, takesMany } from '../../../../course/lesson/lesson.ts';
+import { isPoll, type Prediction, takesMany } from '../../../../course/lesson/lesson.ts';
 import type { PrintedFigure, PrintedPart } from '../../../../course/lesson/printed.ts';
 import { InlineText, ProseView } from '../../../parts/stop/ProseView.tsx';
 import { Explanation } from '../../../parts/stop/Question.tsx';
 import { NOTE_LABELS } from '../../../parts/stop/StepNotes.tsx';
 import { QuestionOptions } from '../../../parts/stop/QuestionOptions.tsx';
 import { optionLetter, optionListOf } from '../../../parts/stop/option-mark.ts';
+import { Feedback } from '../../../parts/stop/Feedback.tsx';
 
 export function ArticleBlock({
   block,
   withAnswers,
+  lang,
 }: {
   readonly block: Exclude<PrintedPart, PrintedFigure>;
   readonly withAnswers: boolean;
+  readonly lang: string;
 }): ReactElement | null {
   if (block.kind === 'note' && block.note === 'speaker') return null;
   return (
@@ -22,7 +25,7 @@ export function ArticleBlock({
         <ProseView prose={block.prose} />
       ) : block.kind === 'predict' ? (
         <>
-          <ArticleQuestion prediction={block} isOpen={withAnswers} />
+          <ArticleQuestion prediction={block} isOpen={withAnswers} lang={lang} />
           {/* The text below builds on the explanation, so it is not hidden with the answer. */}
           {block.why.length > 0 && (
             <p>
@@ -45,9 +48,11 @@ export function ArticleBlock({
 function ArticleQuestion({
   prediction,
   isOpen,
+  lang,
 }: {
   readonly prediction: Prediction;
   readonly isOpen: boolean;
+  readonly lang: string;
 }): ReactElement {
   const { question, options } = prediction;
   const poll = isPoll(prediction);
@@ -75,10 +80,13 @@ function ArticleQuestion({
             ({ because, right }, i) =>
               because && (
                 <p key={i} className="mute">
-                  {optionLetter(i)}
-                  {poll ? ': ' : ` is ${right ? 'correct' : 'incorrect'}, because `}
-                  <InlineText text={because} />
-                  {/[.!?]$/.test(plain(because)) ? '' : '.'}
+                  <Feedback
+                    label={
+                      poll ? optionLetter(i) : `${optionLetter(i)} is ${right ? 'correct' : 'incorrect'}`
+                    }
+                    text={because}
+                    lang={lang}
+                  />
                 </p>
               ),
           )}

@@ -36,7 +36,7 @@ export function ArticleSections({
                   {part.kind === 'printed' ? (
                     <Figure played={played} figure={part} />
                   ) : (
-                    <ArticleBlock block={part} withAnswers={withAnswers} />
+                    <ArticleBlock block={part} lang={played.lesson.lang} withAnswers={withAnswers} />
                   )}
                 </Fragment>
               ))}

@@ -48,7 +48,7 @@ export const objectivesOf = ({ objectives }: Handout): readonly HandoutPart[] =>
         {
           node: (
             <section className="paper-objectives">
-              <h2>Learning objectives</h2>
+              <h2 lang="en">Learning objectives</h2>
               <ul className="points">
                 {objectives.map((objective) => (
                   <li key={objective}>{objective}</li>

@@ -15,7 +15,7 @@ export function questionParts(
 ): readonly HandoutPart[] {
   const asked = (
     <section className="paper-question">
-      <h3>
+      <h3 lang="en">
         {`Question ${number}`} <small>{takesMany(question) ? 'Select all that apply.' : 'Select one.'}</small>
       </h3>
       <p>
@@ -50,7 +50,7 @@ export const Answer = ({ question, number, withReason }: AnswerProps): ReactElem
           ({ right, text }, i) =>
             right && (
               <span key={i} className="paper-chosen">
-                <b>Option {i + 1}:</b> <InlineText text={text} />
+                <b lang="en">Option {i + 1}:</b> <InlineText text={text} />
               </span>
             ),
         )}

@@ -1,7 +1,7 @@
 /** Checks that a lecture can be assigned, and exports it. */
 import { plural } from '../../../../engine/words.ts';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
-import { idFrom } from '../../../../course/lesson/ids/id.ts';
+import { fileStemFrom } from '../../../../course/lesson/ids/id.ts';
 import type { AssignmentFormat } from '../../../../playback/links/embedded-source.ts';
 import { changesInLecture } from '../../lectures/content/lesson-library.ts';
 import { createItemLoader } from '../../lectures/content/load-items.ts';
@@ -45,7 +45,7 @@ export async function exportAssignment(
   const page = await lecturePage(await lectureCopy(lecture, withPdfNotes ? 'pdf' : 'none'), format);
   const [file, ending] =
     format === 'scorm' ? [await scormPackage(lecture, page), 'scorm.zip'] : [page, 'assignment.html'];
-  const name = `${idFrom(lecture.title) || 'parley'}-${ending}`;
+  const name = `${fileStemFrom(lecture.title) || 'parley'}-${ending}`;
   save(file, name);
   return savedMessage(name);
 }

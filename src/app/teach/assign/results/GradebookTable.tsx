@@ -1,7 +1,7 @@
 /** The results of one assignment, by student and by question. */
 import type { ReactElement } from 'react';
 import { plural } from '../../../../engine/words.ts';
-import { idFrom } from '../../../../course/lesson/ids/id.ts';
+import { fileStemFrom } from '../../../../course/lesson/ids/id.ts';
 import { csvFile } from '../../../../course/lesson/files/csv.ts';
 import { CsvExport } from '../../../parts/share/CsvExport.tsx';
 import { save } from '../../../shell/download.ts';
@@ -60,7 +60,7 @@ export function GradebookTable({
         <CsvExport
           variant="primary"
           onExport={(separator) =>
-            save(csvFile(csvRows(book), separator), `${idFrom(title) || 'results'}.csv`)
+            save(csvFile(csvRows(book), separator), `${fileStemFrom(title) || 'results'}.csv`)
           }
         />
         {plural(rows.length, 'student')}, mean{' '}

@@ -2,7 +2,7 @@
 import { type ReactElement, type ReactNode, useCallback, useState } from 'react';
 import { messageOf } from '../../../../engine/words.ts';
 import { decksUsedBy } from '../../../../course/lecture/pages.ts';
-import { idFrom } from '../../../../course/lesson/ids/id.ts';
+import { fileStemFrom } from '../../../../course/lesson/ids/id.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { Dialog } from '../../../../views/ui/Dialog.tsx';
 import { Notice } from '../../../../views/ui/Notice.tsx';
@@ -51,7 +51,7 @@ export function ExportDialog({ of: { key, lecture }, onClose, children }: Export
   async function download(form: 'file' | 'page'): Promise<string> {
     setStatus('Exporting…');
     const exported = await lectureCopy(lecture, withNotes ? 'all' : withPdfNotes ? 'pdf' : 'none');
-    const stem = `${idFrom(lecture.title) || lecture.id}${withNotes ? '-with-notes' : ''}`;
+    const stem = `${fileStemFrom(lecture.title) || lecture.id}${withNotes ? '-with-notes' : ''}`;
     const file =
       form === 'file'
         ? await lectureFile(exported, stem)
