@@ -27,6 +27,12 @@ const noViewModel = { property: 'viewModel', message: 'Logic reads protocol.fact
 const noRandom = { object: 'Math', property: 'random', message: 'Use roll() from src/engine/random.ts.' };
 const noClock = { object: 'globalThis', property: 'Date', message: 'Time is virtual here.' };
 
+const nativePaths = [
+  { name: 'node:path' },
+  { name: 'path' },
+  { name: 'node:url', importNames: ['fileURLToPath'] },
+].map((source) => ({ ...source, message: 'On Windows it gives backslashes. Use src/node/files/paths.ts.' }));
+
 /** The only modules that may read a view model. */
 const presenters = [
   'src/{views,app}/**',
@@ -123,6 +129,11 @@ export default defineConfig({
     'typescript/require-array-sort-compare': 'off',
   },
   overrides: [
+    {
+      files: ['**/*.{ts,tsx}'],
+      excludeFiles: ['src/node/files/*'],
+      rules: { 'no-restricted-imports': ['error', { paths: nativePaths }] },
+    },
     {
       files: ['src/**'],
       excludeFiles: ['**/*.test.{ts,tsx}', ...presenters],

@@ -1,8 +1,8 @@
 /** Configures the site build, the single-file build and the unit tests. */
 import { availableParallelism } from 'node:os';
-import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
+import { pathOfUrl } from './src/node/files/paths.ts';
 import { STRIP_TYPES, V8_FLAGS } from './tools/programs.mjs';
 import { INTEGRATION_TESTS } from './tools/test/integration-tests.ts';
 import { SIMULATOR_MODULES } from './tools/test/native-modules.ts';
@@ -40,7 +40,7 @@ export default defineConfig(({ mode }) => ({
   resolve: {
     alias: {
       // Its browser build needs `document`, but lessons are parsed in a worker.
-      'decode-named-character-reference': fileURLToPath(
+      'decode-named-character-reference': pathOfUrl(
         new URL('node_modules/decode-named-character-reference/index.js', import.meta.url),
       ),
     },
@@ -64,7 +64,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     environment: 'node',
     alias: {
-      'vitest-environment-dom': fileURLToPath(new URL('tools/testing/dom-environment.ts', import.meta.url)),
+      'vitest-environment-dom': pathOfUrl(new URL('tools/testing/dom-environment.ts', import.meta.url)),
     },
     sequence: { sequencer: DomLastSequencer },
     projects: [

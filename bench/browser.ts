@@ -1,9 +1,9 @@
 /** Builds the search worker, runs it in Chromium, and measures its CPU time and memory. */
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { build } from 'vite';
+import { pathOfUrl } from '../src/node/files/paths.ts';
 import { findChromium } from '../tools/browser/chromium.mjs';
 import type { SearchStats, SpaceName } from './spaces.ts';
 
@@ -64,7 +64,7 @@ async function workerMemory(page: Page): Promise<number> {
 
 /** The worker as one script. */
 async function workerScript(): Promise<string> {
-  const entry = fileURLToPath(new URL('./search.worker.ts', import.meta.url));
+  const entry = pathOfUrl(new URL('./search.worker.ts', import.meta.url));
   const built = await build({
     configFile: false,
     logLevel: 'error',

@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { join } from '../src/node/files/paths.ts';
 import { type Phone, type PhoneState, voteKey } from '../src/playback/voting/phone.ts';
 import { writeTrace } from '../src/playback/voting/trace.ts';
 import { openTestRoom, samplePoll, simulatedPhone } from '../tools/testing/class-clients.ts';

@@ -39,7 +39,7 @@ try {
   await page.goto(`${server.resolvedUrls!.local[0]}#/papers`);
   await page.locator('h1').waitFor();
   const opening = await measure(async () => {
-    await page.keyboard.press('Control+k');
+    await page.keyboard.press('ControlOrMeta+k');
     await page.locator('.search input').fill('quorum');
     await page.locator('.search-result-link').first().waitFor();
   });

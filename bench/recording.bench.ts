@@ -2,10 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 import { preview } from 'vite';
+import { join } from '../src/node/files/paths.ts';
 import { findChromium } from '../tools/browser/chromium.mjs';
 import { exported } from '../tools/recordings/export.ts';
 import { randomRun } from '../tools/recordings/runs.ts';

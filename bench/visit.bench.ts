@@ -2,13 +2,13 @@
  * A first visit to a lesson from a slow phone: when the lesson can be used, and what is downloaded until the site works
  * offline. `PARLEY_SITE` names another built site to measure instead of `dist`.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { loadavg } from 'node:os';
-import { extname, join, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { chromium, type Page } from '@playwright/test';
+import { extname, filesBelow, join } from '../src/node/files/paths.ts';
 import { findChromium } from '../tools/browser/chromium.mjs';
 import { median, report } from './measure.ts';
 
@@ -31,12 +31,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-const files = new Map(
-  readdirSync(SITE, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name))
-    .map((file) => [`/${relative(SITE, file).replaceAll(sep, '/')}`, gzipSync(readFileSync(file))]),
-);
+const files = new Map(filesBelow(SITE).map((name) => [`/${name}`, gzipSync(readFileSync(join(SITE, name)))]));
 
 const wait = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 

@@ -1,8 +1,8 @@
 /** The two ways from a published site to a vote: a department's server, and `parley class LECTURE`. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { basename } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Browser, expect, type Page } from '@playwright/test';
+import { basename } from '../src/node/files/paths.ts';
 import { type Files, prebuiltSite } from '../src/node/cli/package-files.ts';
 import { startServer } from '../src/node/cli/site/server.ts';
 import { withVoting } from '../src/node/cli/site/voting.ts';

@@ -1,8 +1,9 @@
 /** Editing, saving, presenting and exporting lessons, and handling untrusted files. */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { resolve } from '../src/node/files/paths.ts';
 import { program } from '../tools/programs.mjs';
 import { arrive, mistakesOf, node, pressUntil, test } from './helpers.ts';
 
@@ -62,7 +63,7 @@ test('a lesson can be edited, corrected, saved and presented @ci', async ({ page
   await expect(page.getByText('The preview shows the last version')).toBeVisible();
   await expect(node(page, 'S3')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Present' })).toBeDisabled();
-  await page.keyboard.press('Control+Home');
+  await page.keyboard.press('ControlOrMeta+Home');
   await mistake.click();
   await expect(page.locator('.cm-activeLine')).toHaveText('crsh S2');
   await expect(page.locator('.cm-lintRange-error')).toBeVisible();
@@ -89,9 +90,9 @@ test('a lesson can be edited, corrected, saved and presented @ci', async ({ page
   await page.reload();
   await expect(verdict(page)).toHaveText('3 steps, 7 claims, all true');
   await text(page).focus();
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(verdict(page)).not.toHaveText('3 steps, 7 claims, all true');
-  await page.keyboard.press('Control+y');
+  await page.keyboard.press('ControlOrMeta+Shift+Z');
   await expect(verdict(page)).toHaveText('3 steps, 7 claims, all true');
 
   // The editor does not trap the keyboard.
@@ -170,24 +171,24 @@ test('an exported HTML file plays and can be edited offline', async ({ page, bro
   const mistakes = mistakesOf(disk);
   const requests: string[] = [];
   disk.on('request', (request) => requests.push(request.url()));
-  await disk.goto(`file://${file}`);
+  await disk.goto(pathToFileURL(file).href);
   await expect(disk.getByRole('heading', { name: 'Three equal logs' })).toBeVisible();
-  await disk.goto(`file://${file}#/lesson/own-in-this-file/alone`);
+  await disk.goto(`${pathToFileURL(file).href}#/lesson/own-in-this-file/alone`);
   await disk.reload();
   await disk.getByRole('radio', { name: /Neither/ }).click();
   await disk.locator('.lesson-nav .button-primary').click();
   await expect(disk.locator('.question-why')).toContainText('Correct.');
-  await disk.goto(`file://${file}#/write/own-in-this-file`);
+  await disk.goto(`${pathToFileURL(file).href}#/write/own-in-this-file`);
   await expect(verdict(disk)).toHaveText(allTrue);
   const again = disk.waitForEvent('download');
   await disk.getByRole('button', { name: 'Export HTML' }).click();
   const second = testInfo.outputPath('again.html');
   await (await again).saveAs(second);
-  await disk.goto(`file://${second}`);
+  await disk.goto(pathToFileURL(second).href);
   await expect(disk.getByRole('heading', { name: 'Three equal logs' })).toBeVisible();
 
   // The plain single-file build plays bundled lessons.
-  await disk.goto(`file://${single}#/lesson/raft-one-leader`);
+  await disk.goto(`${pathToFileURL(single).href}#/lesson/raft-one-leader`);
   await expect(node(disk, 'S1')).toBeVisible();
   await disk.locator('.lesson-nav .button-primary').click();
   expect(requests.filter((url) => !/^(file|blob|data):/.test(url))).toEqual([]);

@@ -64,7 +64,7 @@ test('a lecture with four protocols is built, given in two windows, and opened o
   for (const _ of STEPS) await page.keyboard.press('Alt+ArrowDown');
   await page.keyboard.press('Delete');
   await expect(itemTitles(page)).toHaveCount(5);
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await saved(page);
   await page.reload();
   await expect(itemTitles(page)).toHaveText(TITLES);

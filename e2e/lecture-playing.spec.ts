@@ -78,7 +78,7 @@ test('Enter opens the best match of a detour, and the palette finds the export',
   await expect(field(page, 'Search steps')).toBeFocused();
   await page.keyboard.type('counting acceptances\n');
   await expect(screenTitle(page)).toHaveText('Counting acceptances');
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await field(page, 'Search commands').fill('png export');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog').getByRole('button', { name: /PNG/ }).first()).toBeVisible();

@@ -84,7 +84,7 @@ test('images are picked, pasted and dropped, and are saved in the file', async (
     );
     await expect(page.getByRole('img', { name: type, exact: true })).toHaveJSProperty('naturalWidth', 480);
   }
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press('ControlOrMeta+End');
   await expect(page.locator('.cm-image-data')).toHaveCount(3);
   // A test cannot operate the system's dialog. Without the picker, the file is downloaded, as in Firefox.
   await page.evaluate(() => void Object.assign(window, { showSaveFilePicker: undefined }));
@@ -95,7 +95,7 @@ test('Add ids writes ids into the text and can be undone', async ({ page }) => {
   await importFiles(page, 'reference.md');
   await page.getByRole('button', { name: 'Add ids' }).click();
   await expect(page.locator('.cm-content')).toContainText('{#the-leader-falls}');
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(page.locator('.cm-content')).not.toContainText('{#the-leader-falls}');
 });
 

@@ -12,9 +12,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { parse } from 'yaml';
+import { dirname, filesBelow, join } from '../src/node/files/paths.ts';
 import { SITE_MANIFEST } from '../src/node/cli/project/sources.ts';
 import { startServer } from '../src/node/cli/site/server.ts';
 import { paxos } from '../src/course/exercise/paxos/paxos.ts';
@@ -103,9 +103,7 @@ test('installs in under 60 MB, with its command linked and no dead links in its 
   expect(runNpm('exec', '--prefix', root, '--no', '--', 'parley', '--version')).toBe(
     parley('--version').trim(),
   );
-  const files = readdirSync(join(root, 'node_modules'), { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name));
+  const files = filesBelow(join(root, 'node_modules')).map((name) => join(root, 'node_modules', name));
   // esbuild's program is installed under two names, as a hard link.
   const sizes = new Map(files.map((file) => statSync(file)).map(({ ino, size }) => [ino, size]));
   expect([...sizes.values()].reduce((sum, size) => sum + size, 0)).toBeLessThan(60e6);
@@ -173,7 +171,7 @@ test('the tutorial works as written', async ({ page }) => {
   await chooseMore(page, 'Read as article');
   await page.getByRole('link', { name: 'Protocol summary' }).click();
   await eventually(page.locator('.reference-rules').first()).toBeVisible();
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('searchbox').fill('chain ordering');
   await eventually(page.locator('.search-result-link[data-kind=lesson]').first()).toContainText(
     'Ordering in a chain',

@@ -372,7 +372,7 @@ test('supports step numbers, the palette and the spotlight, and Escape closes th
   await page.keyboard.press('Enter');
   await page.clock.resume();
   await expect(heading(page)).toHaveText('A new leader');
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('textbox', { name: 'Search commands' }).fill('spot');
   await page.keyboard.press('Enter');
   // The spotlight follows the mouse once the palette has closed.

@@ -1,8 +1,8 @@
 /** The `parley` command checks, packs and serves a lecture with the PDF beside it. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
+import { filesBelow, join, resolve } from '../src/node/files/paths.ts';
 import { startServer } from '../src/node/cli/site/server.ts';
 import { script } from '../tools/programs.mjs';
 import { BLUE, expectDrawn, LECTURE_TEXT, NOTE, SLIDES } from './decks/travel-helpers.ts';
@@ -38,10 +38,7 @@ test('a built site serves the PDF without the notes, and a copy keeps the PDF', 
   writeFileSync(path('course/slides.pdf'), SLIDES.buffer);
   expect(parley('build course')).toContain('slides.pdf is served whole, with 1 page');
   const site = new Map(
-    readdirSync(path('site'), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map(({ parentPath, name }) => join(parentPath, name))
-      .map((file) => [file.slice(path('site').length + 1).replaceAll('\\', '/'), readFileSync(file)]),
+    filesBelow(path('site')).map((name) => [name, readFileSync(join(path('site'), name))]),
   );
   expect([...site].filter(([, content]) => content.includes(NOTE)).map(([name]) => name)).toEqual([]);
   const { url, server } = await startServer(0, () => site);

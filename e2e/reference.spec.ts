@@ -19,7 +19,7 @@ test('Ctrl+K opens search on every kind of page, and Escape returns to it', asyn
   ]) {
     await arrive(page, hash);
     await expect(page.locator('#main')).toBeVisible();
-    await page.keyboard.press('Control+k');
+    await page.keyboard.press('ControlOrMeta+k');
     await expect(field(page)).toBeFocused();
     await page.keyboard.type('quorom');
     await expect(page.getByRole('dialog').getByRole('status')).toContainText('for “quorum”');
@@ -56,7 +56,7 @@ test('Enter opens the step that answers a question, and a link opens an exam ans
 
 test('a question about a state leads to the lab’s Setup', async ({ page }) => {
   await arrive(page, '#/');
-  await page.keyboard.press('Control+k');
+  await page.keyboard.press('ControlOrMeta+k');
   await field(page).fill('is this paxos acceptor state valid');
   await page.locator('.search-result-link[data-kind=tool]').first().click();
   await expect(page.getByRole('dialog', { name: 'Setup' })).toContainText('acceptor');

@@ -1,9 +1,9 @@
 /** The pages that a build writes as plain HTML, for readers without JavaScript, search engines and link previews. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { imageMeta } from 'image-meta';
+import { filesBelow, join, resolve } from '../src/node/files/paths.ts';
 import { startServer } from '../src/node/cli/site/server.ts';
 import { plain, textsIn } from '../src/course/lesson/lesson.ts';
 import { figuresIn, printedSteps } from '../src/course/lesson/printed.ts';
@@ -20,10 +20,8 @@ const test = base.extend<{ readonly publish: (folder: string, below: string) => 
     const files = new Map<string, Buffer>();
     const { url, server } = await startServer(0, () => files);
     await provide((folder, below) => {
-      for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
-        if (!entry.isFile()) continue;
-        const file = join(entry.parentPath, entry.name);
-        const name = below + relative(folder, file).replaceAll('\\', '/');
+      for (const path of filesBelow(folder)) {
+        const [file, name] = [join(folder, path), below + path];
         files.set(name, readFileSync(file));
       }
       return Promise.resolve(url + below);

@@ -1,6 +1,7 @@
 /** The linter keeps logic away from the view model. This looks for the comparisons that it has no rule for. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { filesBelow } from './node/files/paths.ts';
 import { protocols } from './protocols/index.ts';
 
 const IDS = Object.keys(protocols).join('|');
@@ -32,8 +33,8 @@ const EXCEPTIONS = [
   'summary/SummaryPage.tsx',
 ];
 
-const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
-  .map((file) => `src/${file.replaceAll('\\', '/')}`)
+const sources = filesBelow('src')
+  .map((file) => `src/${file}`)
   .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && !EXCEPTIONS.some((name) => file.endsWith(name)))
   .map((file) => [file, readFileSync(file, 'utf8')] as const);
 

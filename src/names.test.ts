@@ -1,14 +1,14 @@
 /** Keeps exported type names unique, so that a name has one meaning throughout the codebase. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { filesBelow, pathOfUrl } from './node/files/paths.ts';
 
-const root = fileURLToPath(new URL('.', import.meta.url));
+const root = pathOfUrl(new URL('.', import.meta.url));
 const DECLARATION = /^export (?:interface|type|class) (\w+)/gm;
 
 it('exported type names are unique outside the individual protocols', () => {
-  const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => /\.tsx?$/.test(file) && !/^protocols\/(?!kit)[^/]+\//.test(file.replaceAll('\\', '/')),
+  const files = filesBelow(root).filter(
+    (file) => /\.tsx?$/.test(file) && !/^protocols\/(?!kit)[^/]+\//.test(file),
   );
   const places = new Map<string, string[]>();
   for (const file of files)

@@ -11,8 +11,8 @@ const ALIASES = { 'bench/checker.bench.ts': 'bench/explore.bench.ts' };
 
 const isListing = process.argv.includes('--list');
 const wanted = process.argv.slice(2).filter((word) => word !== '--list');
-const files = (existsSync('bench') ? readdirSync('bench', { recursive: true }) : [])
-  .map((name) => `bench/${String(name)}`)
+const files = (existsSync('bench') ? readdirSync('bench') : [])
+  .map((name) => `bench/${name}`)
   .filter((name) => name.endsWith('.bench.ts'))
   .filter(
     (name) =>

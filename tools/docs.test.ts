@@ -1,13 +1,10 @@
 /** The docs name only files, headings and npm scripts that exist. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path/posix';
 import { describe, expect, it } from 'vitest';
+import { dirname, filesBelow, join, relative } from '../src/node/files/paths.ts';
 import { screenshots } from './manual/screenshots.ts';
 
-const filesIn = (folder: string) =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(
-    (name) => `${folder}/${name.replaceAll('\\', '/')}`,
-  );
+const filesIn = (folder: string) => filesBelow(folder).map((name) => `${folder}/${name}`);
 const sources = filesIn('src');
 const pages = [
   ...readdirSync('.'),

@@ -36,7 +36,7 @@ module.exports = {
       'views/narration',
       'views/panels/pseudocode',
     ],
-    parts: ['class-server', 'cli'],
+    parts: ['files', 'class-server', 'cli'],
     packages: [
       ...['socket.io', '@socket.io/redis-streams-adapter', 'ioredis', 'rate-limiter-flexible', 'valibot'],
       ...['@resvg/resvg-wasm', 'esbuild', 'fflate', 'image-meta', 'pdfjs-dist', 'yaml'],

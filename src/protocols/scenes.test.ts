@@ -1,7 +1,7 @@
 /** Plays every scene, checking its claims and its recorded narration. `-u` updates the narration. */
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
+import { resolve } from '../node/files/paths.ts';
 import { playScene, readScene, sceneFiles } from '../../tools/testing/scenes.ts';
 import { allProtocols } from './index.ts';
 

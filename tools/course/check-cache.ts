@@ -3,13 +3,12 @@
  * not parse or check it again. An entry is valid until the lesson or the simulator changes.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { deserialize, serialize } from 'node:v8';
+import { filesBelow, join, pathOfUrl } from '../../src/node/files/paths.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 
-const root = join(fileURLToPath(import.meta.url), '../../..');
+const root = join(pathOfUrl(import.meta.url), '../../..');
 const cache = join(root, 'node_modules/.cache/parley-lessons');
 
 const hashOf = (texts: readonly string[]): string => {
@@ -37,7 +36,7 @@ const codeHash = hashOf(
 );
 
 function sourcesIn(layer: string): readonly string[] {
-  return readdirSync(join(root, 'src', layer), { recursive: true, encoding: 'utf8' })
+  return filesBelow(join(root, 'src', layer))
     .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
     .map((name) => join('src', layer, name));
 }

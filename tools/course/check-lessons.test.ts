@@ -3,8 +3,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { join } from '../../src/node/files/paths.ts';
 import { readLesson } from '../../src/course/lesson/read.ts';
 import { openLesson } from '../../src/node/cli/lesson-file.ts';
 

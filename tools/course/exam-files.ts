@@ -1,8 +1,8 @@
 /** Reads `lessons/TOPIC/exam.yaml`. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import * as v from 'valibot';
 import { parse } from 'yaml';
+import { join } from '../../src/node/files/paths.ts';
 import type { ExamQuestion, Exams } from '../../src/app/learn/exam/exam.ts';
 import { stepHref } from '../../src/app/learn/reference/step-link.ts';
 import { currentStop } from '../../src/course/compat/redirects.ts';

@@ -1,5 +1,5 @@
 /** Lists the bundled lessons on disk. */
-import { readdirSync } from 'node:fs';
+import { filesBelow } from '../../src/node/files/paths.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
 import { lessonText } from '../../src/node/cli/lesson-file.ts';
@@ -14,9 +14,8 @@ export interface LessonOnFile {
   readonly read: () => Lesson;
 }
 
-const sources = readdirSync('lessons', { recursive: true, encoding: 'utf8' })
+const sources = filesBelow('lessons')
   .filter((name) => /^[^/]+\/[^/.]+\.md$/.test(name) && !name.endsWith('README.md'))
-  .sort()
   .map((name) => {
     const text = lessonText(`lessons/${name}`);
     return { file: `lessons/${name}`, text, checked: checkedLesson(text) };

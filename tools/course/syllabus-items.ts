@@ -1,6 +1,6 @@
 /** Reads `lessons/syllabus.txt`, the list of what the course covers. */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { pathOfUrl } from '../../src/node/files/paths.ts';
 
 export interface SyllabusItem {
   readonly id: string;
@@ -12,7 +12,7 @@ export interface SyllabusItem {
   readonly quotation: string;
 }
 
-const file = fileURLToPath(new URL('../../lessons/syllabus.txt', import.meta.url));
+const file = pathOfUrl(new URL('../../lessons/syllabus.txt', import.meta.url));
 
 export const syllabus: readonly SyllabusItem[] = readFileSync(file, 'utf8')
   .trim()

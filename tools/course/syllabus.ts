@@ -1,6 +1,6 @@
 /** `npm run syllabus`: which items of the syllabus have a lesson, topic by topic, and which have none. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { filesBelow, join } from '../../src/node/files/paths.ts';
 import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
 import { lessonText } from '../../src/node/cli/lesson-file.ts';
 import { syllabus } from './syllabus-items.ts';
@@ -13,7 +13,7 @@ const complain = (file: string) => (line: number, column: number, message: strin
 
 const topics = readTopics(readFileSync('lessons/topics.yaml', 'utf8'), complain('lessons/topics.yaml'));
 const lessonsOf = new Map<string, string[]>();
-for (const name of readdirSync('lessons', { recursive: true, encoding: 'utf8' })) {
+for (const name of filesBelow('lessons')) {
   if (!name.endsWith('.md') || name.endsWith('README.md')) continue;
   const file = join('lessons', name);
   const parsed = parseLesson(lessonText(file), { teaches: syllabus.map(({ id }) => id) });

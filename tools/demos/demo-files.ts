@@ -1,8 +1,8 @@
 /** Reads `lessons/TOPIC/demos.yaml`, and derives each demonstration's lesson. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import * as v from 'valibot';
 import { parse } from 'yaml';
+import { join } from '../../src/node/files/paths.ts';
 import { messageOf } from '../../src/engine/words.ts';
 import { DEMO_PREFIX } from '../../src/course/lesson/ids/id.ts';
 import type { Demo } from '../../src/course/lesson/course/demo.ts';

@@ -1,6 +1,6 @@
 /** What the scenarios need from a browser. `firefox.ts` and `webkit.ts` provide it, each over its own protocol. */
 import { accessSync, constants } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { delimiter, join } from '../../src/node/files/paths.ts';
 
 export interface Size {
   readonly width: number;

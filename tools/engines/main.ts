@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 import { messageOf } from '../../src/engine/words.ts';
 import { serve } from '../browser/serve.mjs';
 import type { Browser, BrowserWindow, Defer, Engine } from './driver.ts';

@@ -1,8 +1,8 @@
 /** The main paths, which must work in every engine. */
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { join } from '../../src/node/files/paths.ts';
 import { makePdf } from '../../e2e/decks/make-pdf.ts';
 import { raft } from '../../src/course/exercise/raft/raft.ts';
 import { escapingCode, mockServer, raftThatRuns, ENDLESS_STATEMENTS } from '../browser/escaping-code.mjs';

@@ -1,5 +1,5 @@
-import { basename } from 'node:path';
 import { expect, it } from 'vitest';
+import { basename } from '../../src/node/files/paths.ts';
 import { folderWith } from '../testing/command-line.ts';
 import { importedFiles } from './imports.ts';
 
@@ -12,7 +12,7 @@ it('follows every kind of import that runs, also around a cycle', () => {
     'starter.txt': '',
     'types.ts': '',
   });
-  const files = importedFiles(`${folder.replaceAll('\\', '/')}/entry.ts`);
+  const files = importedFiles(`${folder}/entry.ts`);
   expect(
     files
       .map((file) => basename(file))

@@ -1,7 +1,7 @@
 /** Finds the code that a module runs, by following its imports. */
 import { existsSync, readFileSync } from 'node:fs';
-import { posix } from 'node:path';
 import { parseSync } from 'vite';
+import { dirname, join } from '../../src/node/files/paths.ts';
 
 /** Types do not affect what runs, and an import whose path is computed cannot be followed. */
 function specifiersIn(file: string): readonly string[] {
@@ -26,7 +26,6 @@ export function importedFiles(entry: string): readonly string[] {
   const files = new Set(['package-lock.json', entry]);
   for (const file of files)
     for (const specifier of specifiersIn(file))
-      if (specifier.startsWith('.'))
-        files.add(posix.join(posix.dirname(file), specifier.replace(/\?.*/, '')));
+      if (specifier.startsWith('.')) files.add(join(dirname(file), specifier.replace(/\?.*/, '')));
   return [...files].sort();
 }

@@ -1,16 +1,16 @@
 /** Builds a mutated protocol in memory. Only the protocol's folder is compiled again; all else is shared with the caller. */
 import { readFileSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { build, type Plugin } from 'esbuild';
+import { dirname, join, pathOfUrl, resolve, withSlashes } from '../../src/node/files/paths.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { protocolCalled } from '../../src/protocols/index.ts';
 import type { Mutation } from './mutation.ts';
 
 type Edit = Pick<Mutation, 'id' | 'protocol' | 'replacements'>;
 
-const PROTOCOLS = fileURLToPath(new URL('../../src/protocols', import.meta.url));
+const PROTOCOLS = pathOfUrl(new URL('../../src/protocols', import.meta.url));
 
 /** Any white space matches any other, so that a mutation survives when a line is wrapped. */
 const patternOf = (text: string): RegExp =>
@@ -41,14 +41,14 @@ export async function mutantOf(mutation: Edit): Promise<Protocol> {
     name: 'mutation',
     setup(bundler) {
       bundler.onResolve({ filter: /^\./ }, ({ path, importer, kind }) => {
-        if (kind === 'dynamic-import' && importer === entry) return { path, external: true };
+        if (kind === 'dynamic-import' && withSlashes(importer) === entry) return { path, external: true };
         const target = resolve(dirname(importer), path);
-        if (target.startsWith(folder + sep)) return { path: target };
+        if (target.startsWith(`${folder}/`)) return undefined;
         shared.set(target, undefined);
         return { path: target, external: true };
       });
       bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => {
-        const contents = sources.get(path);
+        const contents = sources.get(withSlashes(path));
         return contents === undefined ? undefined : { contents, loader: 'ts' };
       });
     },
@@ -62,7 +62,7 @@ export async function mutantOf(mutation: Edit): Promise<Protocol> {
     plugins: [plugin],
   });
   // Importing them here gives the mutant the caller's instances, under any module loader.
-  for (const path of shared.keys()) shared.set(path, await import(path));
+  for (const path of shared.keys()) shared.set(path, await import(pathToFileURL(path).href));
   const module = { exports: {} as Record<string, Protocol> };
   const evaluate = compileFunction(outputFiles[0]!.text, ['module', 'require'], {
     filename: `${mutation.id}.js`,

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { join } from '../../src/node/files/paths.ts';
 import { type BuildTarget, isUpToDate, startRecord } from './build-record.ts';
 
 let root: string;

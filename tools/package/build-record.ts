@@ -1,6 +1,6 @@
 /** Remembers what a build read and wrote. */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname } from '../../src/node/files/paths.ts';
 import { hashOf } from '../inputs/hash.ts';
 
 export interface BuildTarget {

@@ -1,8 +1,8 @@
 /** `npm run build:cli`: builds lib/, which holds the executable, the public API and its type declarations. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
 import { build, type Plugin } from 'esbuild';
+import { join } from '../../src/node/files/paths.ts';
 import { SINGLE_FILE } from '../../src/node/cli/package-files.ts';
 import { lessonsOnFile } from '../course/lessons-on-file.ts';
 import { bundledOutlines } from '../demos/demos-on-file.ts';

@@ -1,7 +1,7 @@
 /** Writes the package's type declarations. */
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 import { program } from '../programs.mjs';
 
 const OLD_NAMES = 'engine/old-name-types.d.ts';

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { join, resolve } from '../../src/node/files/paths.ts';
 import { act, latest } from '../../src/simulator/drivers/run.ts';
 import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
 import { checkLesson } from '../../src/course/lesson/read.ts';

@@ -1,7 +1,7 @@
 /** Variants of a user's protocol, one height of Tendermint, for tests. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 import { bundleProtocol, evaluate } from '../../src/node/cli/project/bundle.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 

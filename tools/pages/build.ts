@@ -2,7 +2,7 @@
 import { fork } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join } from '../../src/node/files/paths.ts';
 import { PAGE_FILES } from '../../src/node/cli/package-files.ts';
 import type { FinishedPage } from '../../src/node/cli/site/pages/render.ts';
 import { pageFiles } from '../../src/node/cli/site/pages/site-pages.ts';

@@ -1,7 +1,7 @@
 /** Compares screenshots of two builds. No baselines are committed, because font rendering varies between machines. */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
+import { join } from '../../src/node/files/paths.ts';
 import { newAppPage, settle } from './app-page.ts';
 import { pixelDifference } from './pixel-difference.ts';
 import { PICTURES_FOLDER, pngUrl } from './sheet.ts';

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join, resolve } from '../../src/node/files/paths.ts';
 
 export const git = (...args: readonly string[]): string =>
   execFileSync('git', args, { encoding: 'utf8', stdio: 'pipe' }).trim();

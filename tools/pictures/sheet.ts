@@ -1,8 +1,8 @@
 /** Lays out captioned pictures in a grid: as one HTML file, and as PNG pages that need no browser. */
 import { rmSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser } from '@playwright/test';
+import { resolve } from '../../src/node/files/paths.ts';
 
 /** Git ignores it. */
 export const PICTURES_FOLDER = resolve('.pictures');

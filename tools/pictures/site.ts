@@ -1,8 +1,8 @@
 /** Builds the app for pictures, without the single file and the static pages, and serves it. */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { join } from '../../src/node/files/paths.ts';
 import { serve } from '../browser/serve.mjs';
 import { isUpToDate, SITE, startRecord } from '../package/build-record.ts';
 import { program } from '../programs.mjs';

@@ -1,7 +1,7 @@
 /** Goes through a lesson or demonstration in the app, and lays out a picture of each stop. */
 import { mkdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
+import { join } from '../../src/node/files/paths.ts';
 import { stepHref } from '../../src/app/learn/reference/step-link.ts';
 import { DEMO_PREFIX } from '../../src/course/lesson/ids/id.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';

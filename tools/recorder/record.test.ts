@@ -2,10 +2,10 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { buildSync } from 'esbuild';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { filesBelow, join, resolve } from '../../src/node/files/paths.ts';
 import { writeFiles } from '../../src/node/cli/site/write.ts';
 import type { RecordingLine } from '../../src/course/recording/format.ts';
 import { STAND_IN } from './stand-in.ts';
@@ -148,10 +148,7 @@ describe('parley record', { tags: 'slow' }, () => {
     expectRestartRun(recorded(`${raft}/recording-1.jsonl.gz`));
     for (const [path, text] of Object.entries(files))
       expect(readFileSync(join(lab, path), 'utf8')).toBe(text);
-    const present = readdirSync(lab, { recursive: true, withFileTypes: true }).filter((file) =>
-      file.isFile(),
-    );
-    expect(present).toHaveLength(Object.keys(files).length + 1);
+    expect(filesBelow(lab)).toHaveLength(Object.keys(files).length + 1);
   });
 
   test('follows a script that builds the server, which afterwards still works alone', async () => {

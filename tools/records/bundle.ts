@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
+import { dirname, resolve } from '../../src/node/files/paths.ts';
 import { bundleRenderer, type RendererBundle } from '../pages/bundle.ts';
 import { inCheckout } from '../pictures/git.ts';
 import { script } from '../programs.mjs';

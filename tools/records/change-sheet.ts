@@ -1,6 +1,6 @@
 /** Shows each figure that differs from a commit's record, before and after. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join } from '../../src/node/files/paths.ts';
 import { plural } from '../../src/engine/words.ts';
 import type { RendererBundle } from '../pages/bundle.ts';
 import { withBrowser } from '../pictures/browser.ts';

@@ -1,5 +1,5 @@
 /** Reads the figure records of a commit, and draws the figures that they describe. */
-import { basename } from 'node:path';
+import { basename } from '../../src/node/files/paths.ts';
 import { messageOf } from '../../src/engine/words.ts';
 import { git } from '../pictures/git.ts';
 import { bundleRecorderAt, loadRecorder } from './bundle.ts';

@@ -1,6 +1,6 @@
 /** Lists, checks and updates the files in `records`. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname } from 'node:path';
+import { basename, dirname } from '../../src/node/files/paths.ts';
 import { messageOf } from '../../src/engine/words.ts';
 import { mismatchOf } from './differences.ts';
 

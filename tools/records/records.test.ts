@@ -1,8 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { createElement, Suspense, useId } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
+import { join } from '../../src/node/files/paths.ts';
 import { resolveId } from '../course/resolve-id.ts';
 import { abridged, differingLines } from './differences.ts';
 import { figureChanges, writeFigures } from './figure-record.ts';

@@ -1,7 +1,7 @@
 /** Loads the code and lessons of another checkout of Parley, so that fixtures come from the release itself. */
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { resolve } from '../../src/node/files/paths.ts';
 import type { embeddedLesson } from '../../src/app/teach/embed/embedded-lesson.ts';
 import type { openingPlayer, openRun } from '../../src/playback/lab/open-run.ts';
 import type { writeRecordedRun } from '../../src/playback/lab/recorded-run.ts';

@@ -1,11 +1,11 @@
 /** A release's lesson files, which show that the lesson language stays compatible. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { filesBelow, join } from '../../src/node/files/paths.ts';
 
 /** The paths of the lessons in a checkout, from `lessons/` on. */
 export const lessonPaths = (folder: string): readonly string[] =>
-  readdirSync(join(folder, 'lessons'), { recursive: true, encoding: 'utf8' })
-    .map((name) => `lessons/${name.replaceAll('\\', '/')}`)
+  filesBelow(join(folder, 'lessons'))
+    .map((name) => `lessons/${name}`)
     .filter((path) => /^lessons\/[^./]+\/[^./]+\.md$/.test(path))
     .sort();
 

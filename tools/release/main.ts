@@ -1,7 +1,7 @@
 /** `npm run release`: builds the files of a release. See docs/developing/releasing.md. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 import { EXIT, InputError, runCommand, UsageError } from '../../src/node/cli/command.ts';
 import { readPackageFolder } from '../../src/node/cli/package-files.ts';
 import { npm, script } from '../programs.mjs';

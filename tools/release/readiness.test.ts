@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { join } from '../../src/node/files/paths.ts';
 import { type Candidate, readCandidate, releaseProblems } from './readiness.ts';
 
 const changelogOf = (heading: string, text = '- A change.'): string =>

@@ -1,7 +1,7 @@
 /** Whether a checkout can be released: its version, tag and changelog must agree. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 
 export interface Candidate {
   /** From package.json. */

@@ -1,6 +1,6 @@
 /** Recordings as a release writes them, with its verdicts. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 import type { RecordingVerdict } from '../../src/course/recording/verdict.ts';
 import type { Checkout } from './checkout.ts';
 

@@ -1,7 +1,7 @@
 /** `npm run snapshot -- NAME FOLDER`: records a release's archive and fixtures. See docs/developing/releasing.md. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
+import { join } from '../../src/node/files/paths.ts';
 import { demoOutline } from '../../src/course/compat/step-outline.ts';
 import { archived, outlinedSteps } from './archive.ts';
 import { browserStorage } from './browser-storage.ts';

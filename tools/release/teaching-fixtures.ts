@@ -1,7 +1,7 @@
 /** Lectures, practice problems, lab setups and a class journal, as a release's own code writes and reads them. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 import type { Lecture } from '../../src/course/lecture/lecture.ts';
 import { digest } from '../../src/course/lesson/ids/digest.ts';
 import type { KindId } from '../../src/course/practice/catalog.ts';

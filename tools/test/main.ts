@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 import { messageOf } from '../../src/engine/words.ts';
 import { stopAll } from './process.ts';
 import { minutesAndSeconds, runStages, type Stage } from './run-stages.ts';

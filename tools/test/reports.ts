@@ -1,6 +1,6 @@
 /** Reads how many tests a tool ran, and where the time went. */
 import { existsSync, readFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { relative } from '../../src/node/files/paths.ts';
 
 export interface Report {
   readonly passed: number;
@@ -33,7 +33,7 @@ const hasFailed = ({ status }: { readonly status: string }): boolean => status =
 export function vitestReport(file: string): Report {
   const { numPassedTests = 0, numFailedTests = 0, testResults = [] } = readJson<VitestJson>(file);
   const files = testResults.map(({ name, status, assertionResults: tests }) => ({
-    path: relative('.', name).replaceAll('\\', '/'),
+    path: relative('.', name),
     status,
     tests,
   }));

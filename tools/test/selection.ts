@@ -1,6 +1,6 @@
 /** Turns the paths after `npm run test:slow --` into the tests to run. */
 import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
+import { relative } from '../../src/node/files/paths.ts';
 import { filesAt } from '../inputs/hash.ts';
 
 export interface Selection {
@@ -22,7 +22,7 @@ const hasTests = (path: string): boolean =>
 export function selectByPath(args: readonly string[]): Selection {
   if (args.some((arg) => arg.startsWith('-')))
     throw new Error('Usage: npm run test:slow -- [--sample | --searches | PATH…]');
-  const paths = args.map((arg) => relative('.', arg).replaceAll('\\', '/'));
+  const paths = args.map((arg) => relative('.', arg));
   const unknown = paths.find((path) => !existsSync(path) || !(isLesson(path) || hasTests(path)));
   if (unknown !== undefined)
     throw new Error(

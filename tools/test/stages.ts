@@ -1,5 +1,5 @@
 /** The stages of `npm test`, `npm run test:slow` and `npm run check`. */
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 import { program, script, STRIP_TYPES, V8_FLAGS } from '../programs.mjs';
 import { playwrightReport, printedReport, vitestReport } from './reports.ts';
 import type { Stage } from './run-stages.ts';

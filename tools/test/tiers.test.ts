@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { posix } from 'node:path';
 import { expect, it, vi } from 'vitest';
+import { dirname, join } from '../../src/node/files/paths.ts';
 import { filesAt } from '../inputs/hash.ts';
 import { program } from '../programs.mjs';
 import { folderWith } from '../testing/command-line.ts';
@@ -68,7 +68,7 @@ it.each([...Object.values(RUNS), { all: 3, quick: 10 }, { all: 11, quick: 10 }])
 /** The modules whose code a test file imports. */
 const importsOf = (file: string) =>
   [...readFileSync(file, 'utf8').matchAll(/^import (?!type )[^;]*?'(\.[^']+)';$/gm)].map(([, path]) =>
-    posix.join(posix.dirname(file), path!),
+    join(dirname(file), path!),
   );
 
 it('has a test in CI for every module that a slow-only file in its folder tests', () => {
@@ -77,7 +77,7 @@ it('has a test in CI for every module that a slow-only file in its folder tests'
   const inQuickTests = new Set(tests.filter((file) => !slow.includes(file)).flatMap(importsOf));
   const untested = slow
     .filter((file) => file.startsWith('src/'))
-    .flatMap((file) => importsOf(file).filter((module) => posix.dirname(module) === posix.dirname(file)))
+    .flatMap((file) => importsOf(file).filter((module) => dirname(module) === dirname(file)))
     .filter((module) => !inQuickTests.has(module));
   expect(untested, 'Add a quick test, or tag only the expensive tests as slow.').toEqual([]);
 });

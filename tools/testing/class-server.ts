@@ -1,8 +1,8 @@
 /** Runs a class server in the test's own process. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { join } from '../../src/node/files/paths.ts';
 import { openMemoryStore } from '../../src/node/class-server/memory-store.ts';
 import { serveRooms, type SocketOptions } from '../../src/node/class-server/sockets.ts';
 import { listen } from '../../src/node/cli/site/server.ts';

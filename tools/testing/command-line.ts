@@ -1,8 +1,8 @@
 /** Runs the `parley` command in the test's own process, on files that the test writes. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
+import { dirname, join } from '../../src/node/files/paths.ts';
 import { main } from '../../src/node/cli/main.ts';
 
 export interface CommandOutput {

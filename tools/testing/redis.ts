@@ -1,7 +1,6 @@
 /** Starts a real Redis or Valkey, installing one into node_modules if it can. As a program, it only installs. */
 import { spawnSync } from 'node:child_process';
-import { resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { pathOfUrl, resolve } from '../../src/node/files/paths.ts';
 import { type ServerProcess, startProcess } from './processes.ts';
 
 const PREFIX = resolve('node_modules/.cache/valkey');
@@ -51,7 +50,7 @@ export const startRedis = (port: number, folder: string): Promise<ServerProcess>
     /Ready to accept/,
   );
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (resolve(process.argv[1] ?? '') === pathOfUrl(import.meta.url)) {
   try {
     console.log(`Using ${findRedis()}`);
   } catch (error) {

@@ -2,7 +2,8 @@
  * Reads and plays the scene tests in `src/protocols/X/scenes`. A scene has a cluster, actions (`>`) and
  * claims (`?`). `npx vitest run scenes -u` regenerates the transcript below each action.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { filesBelow } from '../../src/node/files/paths.ts';
 import { act, latest, type Run, startRun } from '../../src/simulator/drivers/run.ts';
 import type { PhraseProblem } from '../../src/engine/phrase.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
@@ -63,8 +64,8 @@ const isTranscript = (text: string): boolean => /^t=\d+ ms {2}/.test(text);
 
 /** All scenes, by their paths from the root of the project. */
 export const sceneFiles = (): readonly string[] =>
-  readdirSync('src/protocols', { recursive: true, encoding: 'utf8' })
-    .map((name) => `src/protocols/${name.replaceAll('\\', '/')}`)
+  filesBelow('src/protocols')
+    .map((name) => `src/protocols/${name}`)
     .filter((name) => /\/scenes\/[^/]+\.txt$/.test(name))
     .sort();
 

@@ -1,6 +1,6 @@
 /** Describes which of a build's files lead to which others. */
-import { basename, relative } from 'node:path';
-import { normalizePath, type Rolldown } from 'vite';
+import type { Rolldown } from 'vite';
+import { basename, relative } from '../../src/node/files/paths.ts';
 
 export interface BuiltFile {
   readonly name: string;
@@ -40,9 +40,7 @@ export function builtFiles(bundle: Rolldown.OutputBundle, root: string): readonl
     if (file.type === 'asset') return { name, modules: [], needs: namedIn(file), mayLoad: [] };
     return {
       name,
-      modules: [...file.moduleIds, file.facadeModuleId ?? []]
-        .flat()
-        .map((id) => normalizePath(relative(root, id))),
+      modules: [...file.moduleIds, file.facadeModuleId ?? []].flat().map((id) => relative(root, id)),
       needs: [...file.imports, ...(file.viteMetadata?.importedCss ?? []), ...namedIn(file)],
       mayLoad: file.dynamicImports,
     };

@@ -1,6 +1,6 @@
 /** Finds the packages that a build ships. It reads the sources, because the bundle's graph omits fonts and workers. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { filesBelow, join } from '../../src/node/files/paths.ts';
 
 interface LockedPackage {
   readonly dependencies?: Readonly<Record<string, string>>;
@@ -15,7 +15,7 @@ const isShipped = (file: string): boolean => /\.(tsx?|css)$/.test(file) && !file
 
 /** The text of the shipped files. `isWanted` gets their paths inside `src`. */
 export const shippedSource = (root: string, isWanted = (_file: string): boolean => true): string =>
-  readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+  filesBelow(join(root, 'src'))
     .filter((file) => isShipped(file) && isWanted(file))
     .map((file) => readFileSync(join(root, 'src', file), 'utf8'))
     .join('\n');

@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { join } from '../../src/node/files/paths.ts';
 import { courseIndex } from './course-index.ts';
 import type { Generated } from './generated.ts';
 

@@ -2,8 +2,8 @@
  * Generates the two indexes of the course from the lessons' front matter and headings. The home page needs nothing else, so it
  * does not wait for the protocols to load or for a lesson to be parsed.
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { basename, dirname, filesBelow, join, relative } from '../../src/node/files/paths.ts';
 import type { CourseTopic, LessonCard } from '../../src/course/lesson/course/catalog.ts';
 import { orderProblemsOf } from '../../src/course/lesson/course/order.ts';
 import { inTopicOrder, readPaths, readTopics, type Topic } from '../../src/course/lesson/course/topics.ts';
@@ -27,7 +27,7 @@ interface Outline extends FrontMatter {
 export const topicOf = (file: string): string => basename(dirname(file));
 
 export const lessonFiles = (root: string): readonly string[] =>
-  readdirSync(root, { recursive: true, encoding: 'utf8' })
+  filesBelow(root)
     .filter((name) => name.endsWith('.md') && dirname(name) !== '.')
     .map((name) => join(root, name))
     .sort();

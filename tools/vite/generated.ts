@@ -1,5 +1,5 @@
 /** The result of generating a module of the course. */
-import { relative } from 'node:path';
+import { relative } from '../../src/node/files/paths.ts';
 import { type Problem, problemLine } from '../../src/course/lesson/problem.ts';
 
 /** A module's code, or the problems in its source file. */

@@ -1,9 +1,9 @@
 /** Loads a module with its imports as one bundle, which takes a fifth of the time of Vite's module runner. */
 import { randomUUID } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
+import { resolve } from '../../src/node/files/paths.ts';
 
 /** Each call reads the sources again. */
 export async function importBundled<Module>(entry: string): Promise<Module> {

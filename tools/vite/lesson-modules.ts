@@ -1,7 +1,7 @@
 /** Generates the modules that lessons.ts serves: each lesson as JSON, and the reference. */
 import { readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { basename, join } from '../../src/node/files/paths.ts';
 import { releasedLessons } from '../../src/course/compat/archives.ts';
 import { isCorrected } from '../../src/course/compat/corrections.ts';
 import { courseRuleProblems } from '../../src/course/lesson/checks/course-rules.ts';

@@ -3,9 +3,8 @@
  * parser. A syntax error or false claim fails the build, or appears in the development overlay with file and
  * line.
  */
-import { relative, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Plugin, ViteDevServer } from 'vite';
+import { pathOfUrl, relative, resolve } from '../../src/node/files/paths.ts';
 import { summaryFiles } from '../course/summary-files.ts';
 import { filesAt } from '../inputs/hash.ts';
 import { importedFiles } from '../inputs/imports.ts';
@@ -31,7 +30,7 @@ const resolved = (list: string): string => `\0${list}`;
 const SIMULATOR =
   /\/src\/(engine|simulator|protocols|course\/lesson|app\/learn\/(search|reference))\/.*\.(ts|yaml)$/;
 
-const GENERATOR = fileURLToPath(new URL('lesson-modules.ts', import.meta.url));
+const GENERATOR = pathOfUrl(new URL('lesson-modules.ts', import.meta.url));
 
 let generator: Promise<typeof LessonModules> | undefined;
 
@@ -43,14 +42,14 @@ const cacheFor = (root: string): ModuleCache =>
   openModuleCache('node_modules/.cache/parley/course', [
     root,
     ...summaryFiles(),
-    ...importedFiles(relative('.', GENERATOR).replaceAll('\\', '/')),
+    ...importedFiles(relative('.', GENERATOR)),
   ]);
 
 /** `folder` is relative to the project root. */
 export function lessons(folder = 'lessons'): Plugin {
   let root = resolve(folder);
   let cache: ModuleCache | undefined;
-  const isLesson = (file: string): boolean => file.startsWith(root) && /\.(md|yaml)$/.test(file);
+  const isLesson = (file: string): boolean => file.startsWith(`${root}/`) && /\.(md|yaml)$/.test(file);
 
   return {
     name: 'parley-lessons',
@@ -83,10 +82,11 @@ export function lessons(folder = 'lessons'): Plugin {
       },
     },
     configureServer(server) {
-      const refresh = (file: string): void => {
+      const refresh = (changed: string): void => {
+        const file = resolve(changed);
         const isSimulator = SIMULATOR.test(file) && !file.endsWith('.test.ts');
         if (isSimulator) generator = undefined;
-        if (isSimulator || isLesson(resolve(file))) reload(server, file);
+        if (isSimulator || isLesson(file)) reload(server, file);
       };
       server.watcher.add(root);
       for (const event of ['add', 'change', 'unlink'] as const) server.watcher.on(event, refresh);
@@ -96,7 +96,7 @@ export function lessons(folder = 'lessons'): Plugin {
 
 /** Invalidates a file's module and the generated ones, and reloads the page. */
 function reload(server: ViteDevServer, file: string): void {
-  for (const id of [...MODULES.map(resolved), resolve(file)]) {
+  for (const id of [...MODULES.map(resolved), file]) {
     const module = server.moduleGraph.getModuleById(id);
     if (module) server.moduleGraph.invalidateModule(module);
   }

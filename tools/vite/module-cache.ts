@@ -1,7 +1,7 @@
 /** Keeps the compiled course on disk, so that the site, the single file, the static pages and the tests share it. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from '../../src/node/files/paths.ts';
 import { hashOf } from '../inputs/hash.ts';
 
 /** Returns the stored code of a module, or else generates it. A failure is never stored. */

@@ -1,7 +1,7 @@
 /** Provides the license notices that must ship with every build. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import type { Plugin } from 'vite';
+import { join, resolve } from '../../src/node/files/paths.ts';
 import { bundledPackages } from './bundled-packages.ts';
 
 const NAME = 'virtual:notices';

@@ -1,7 +1,7 @@
 /** Builds the service worker, with the list of files that it stores. */
-import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
+import { filesBelow, join, resolve } from '../../src/node/files/paths.ts';
 import type { OfflinePart, SiteFile } from '../../src/app/shell/service-worker/parts.ts';
 import { revisionOf, SERVICE_WORKER, withPrecached } from '../../src/node/cli/site/precache.ts';
 import { builtFiles, contentOf } from './built-files.ts';
@@ -32,12 +32,11 @@ export function offline(): Plugin {
           if (file.type === 'chunk' && file.moduleIds.some((id) => CLASS_CODE.test(id))) return [];
           return { url, content: contentOf(file), parts: neededBy.includes('course') ? undefined : neededBy };
         });
-        const publicFiles = readdirSync(publicDir, { recursive: true, encoding: 'utf8', withFileTypes: true })
-          .filter((entry) => entry.isFile() && !entry.parentPath.includes('samples'))
-          .map((entry) => {
-            const file = join(entry.parentPath, entry.name);
-            return { url: file.slice(publicDir.length + 1), content: readFileSync(file), parts: undefined };
-          });
+        const publicFiles = filesBelow(publicDir).map((url) => ({
+          url,
+          content: readFileSync(join(publicDir, url)),
+          parts: undefined,
+        }));
         const all = [...built, ...publicFiles].sort((a, b) => (a.url < b.url ? -1 : 1));
 
         const files = JSON.stringify(

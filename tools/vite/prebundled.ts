@@ -13,7 +13,7 @@ const PACKAGE_IMPORT =
 
 /** The packages, with their subpaths, that the code for browsers imports. */
 function packagesToBundle(root: string): readonly string[] {
-  const source = shippedSource(root, (file) => !/^node[/\\]|prerender|renderer\.ts$|\.css$/.test(file));
+  const source = shippedSource(root, (file) => !/^node\/|prerender|renderer\.ts$|\.css$/.test(file));
   const names = [...source.matchAll(PACKAGE_IMPORT)].map(([, name, lazyName]) => name ?? lazyName!);
   return [...new Set(names)].filter((name) => !UNBUNDLED.test(name)).sort();
 }

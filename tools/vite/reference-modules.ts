@@ -1,7 +1,7 @@
 /** Generates the glossary, the protocol summaries, the exam questions, the demonstrations, the puzzles and the search index. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { parse } from 'yaml';
+import { join } from '../../src/node/files/paths.ts';
 import type { Exams } from '../../src/app/learn/exam/exam.ts';
 import type { GlossaryEntry } from '../../src/app/parts/glossary/glossary.ts';
 import {

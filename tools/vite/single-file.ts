@@ -3,8 +3,8 @@
  * editor inserts a lesson at `<!--lesson-->`.
  */
 import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { Plugin, UserConfig } from 'vite';
+import { resolve } from '../../src/node/files/paths.ts';
 import { PDF_READER } from '../../src/playback/links/embedded-source.ts';
 import { policyOfSingleFile } from './csp.ts';
 import { addToPrecache } from './offline.ts';

@@ -1,6 +1,6 @@
 /** Keeps the development server from watching what no page loads. Its first scan competes with the first page. */
-import { relative } from 'node:path';
 import type { Plugin } from 'vite';
+import { relative } from '../../src/node/files/paths.ts';
 
 const UNUSED_FOLDERS = /^(bench|compat|docs|e2e|lib|records|dist(-\w+)?)(\/|$)/;
 const TEST_FILES = /\.test\.tsx?$|\/(scenes|__snapshots__)$/;
@@ -13,7 +13,7 @@ export const watchedFiles = (): Plugin => ({
   apply: ({ server }, { command, mode }) => command === 'serve' && mode !== 'test' && server?.watch !== null,
   config: ({ root = '.' }) => ({
     server: {
-      watch: { ignored: (path: string) => isUnusedByPages(relative(root, path).replaceAll('\\', '/')) },
+      watch: { ignored: (path: string) => isUnusedByPages(relative(root, path)) },
     },
   }),
 });

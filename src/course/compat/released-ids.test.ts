@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { filesBelow } from '../../node/files/paths.ts';
 import { course, protocols, releases, fixture, routeOf } from '../../../tools/release/test-support.ts';
 import type { LinkFixture } from '../../../tools/release/fixtures.ts';
 import { missingIds } from '../lesson/ids/add-ids.ts';
@@ -73,9 +74,7 @@ it('does not reuse a redirected id', () => {
 });
 
 it('has every id of a released lesson written in its file', () => {
-  const files = readdirSync('lessons', { recursive: true, encoding: 'utf8' }).filter((name) =>
-    name.endsWith('.md'),
-  );
+  const files = filesBelow('lessons').filter((name) => name.endsWith('.md'));
   const missing = files.flatMap((file) => {
     const text = readFileSync(`lessons/${file}`, 'utf8');
     const id = /^id: (.+)$/m.exec(text)![1]!;

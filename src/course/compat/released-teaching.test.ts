@@ -1,8 +1,8 @@
 /** Lectures, assignments, practice problems and class journals of the releases that have them. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { join } from '../../node/files/paths.ts';
 import { openMemoryStore } from '../../node/class-server/memory-store.ts';
 import { Rooms } from '../../node/class-server/rooms.ts';
 import {

@@ -1,7 +1,7 @@
 /** An append-only file of JSON lines. Records that arrive during a write share the next flush to disk. */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { open, rename } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname } from '../files/paths.ts';
 import { StartupError } from './startup-error.ts';
 
 const HEADER = '{"parley":"class","v":1}';

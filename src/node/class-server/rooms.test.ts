@@ -1,8 +1,8 @@
 /** The rules of a room, without sockets. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { join } from '../files/paths.ts';
 import { samplePoll } from '../../../tools/testing/class-clients.ts';
 import { CLASS_LIMITS } from '../../playback/voting/limits.ts';
 import { EMPTY_SCREEN, type Poll } from '../../playback/voting/messages.ts';

@@ -1,8 +1,8 @@
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { io } from 'socket.io-client';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { join } from '../files/paths.ts';
 import { connect, request } from '../../playback/voting/connection.ts';
 import { CLASS_LIMITS } from '../../playback/voting/limits.ts';
 import { EMPTY_SCREEN, MAX_PICTURE_LENGTH } from '../../playback/voting/messages.ts';

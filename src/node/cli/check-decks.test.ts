@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
 import { zipSync } from 'fflate';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { dirname, join } from '../files/paths.ts';
 import { makePdf } from '../../../e2e/decks/make-pdf.ts';
 import { deckName } from '../../course/lecture/deck-name.ts';
 import { DECK_LIMITS } from '../../course/lecture/pages.ts';

@@ -1,6 +1,6 @@
 /** Validates protocols, then the lessons that may use them, and then lectures. */
 import { statSync } from 'node:fs';
-import { dirname, relative } from 'node:path';
+import { dirname, relative } from '../files/paths.ts';
 import { checkLessonFile, type Course, type Totals } from './check-lesson.ts';
 import { type Arguments, EXIT, InputError, UsageError } from './command.ts';
 import { checkExerciseFile } from './exercise/check-file.ts';

@@ -1,7 +1,7 @@
 /** Opens the PDFs and images that a lecture shows, on disk or in its archive. */
 import { readdirSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import { imageMeta } from 'image-meta';
+import { dirname, join } from '../files/paths.ts';
 import {
   baseName,
   candidatesFor,

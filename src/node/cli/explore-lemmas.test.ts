@@ -1,7 +1,7 @@
 /** The example in docs/authoring/lemmas.md, through `parley explore`. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { join } from '../files/paths.ts';
 import { folderWith, parley } from '../../../tools/testing/command-line.ts';
 import { protocols } from '../../protocols/index.ts';
 

@@ -1,5 +1,5 @@
 /** Checks a lecture on disk for `parley check`, and prints the result. */
-import { dirname } from 'node:path';
+import { dirname } from '../files/paths.ts';
 import { messageOf } from '../../engine/words.ts';
 import {
   isArchiveName,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from '../files/paths.ts';
 import { folderWith } from '../../../tools/testing/command-line.ts';
 import { SAMPLE_LESSON } from '../../../tools/testing/sample-lesson.ts';
 import { addIdsToFile, embedImages, lessonText } from './lesson-file.ts';

@@ -2,7 +2,7 @@
 // The long searches give it only bundled lessons.
 import { readFileSync, statSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
-import { dirname, join, relative, sep } from 'node:path';
+import { dirname, join, relative } from '../files/paths.ts';
 import { textEnclosed } from '../../playback/links/embedded-source.ts';
 import { type Decoded, decodeText } from '../../course/lesson/files/decode.ts';
 import { type LessonFile, readLessonFile, startsLikeLesson } from '../../course/lesson/files/file.ts';
@@ -50,13 +50,12 @@ export async function addIdsToFile(file: string): Promise<string | undefined> {
 }
 
 export const fileOnDisk = (file: string): LessonFile => ({
-  name: relative('.', file).replaceAll(sep, '/'),
+  name: relative('.', file),
   size: statSync(file, { throwIfNoEntry: false })?.size ?? 0,
   arrayBuffer: async () => new Uint8Array(await readFile(file)).buffer,
 });
 
-const readText = (file: string): Promise<Decoded> =>
-  readLessonFile({ ...fileOnDisk(file), name: relative('.', file) }, textEnclosed);
+const readText = (file: string): Promise<Decoded> => readLessonFile(fileOnDisk(file), textEnclosed);
 
 /** Reads a lesson of the course synchronously, for the build. Throws if the file cannot be used. */
 export function lessonText(file: string): string {

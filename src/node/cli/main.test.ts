@@ -1,7 +1,7 @@
 /** What every command shares: help, the version and mistakes in the command line. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { join } from '../files/paths.ts';
 import { folderWith, parley } from '../../../tools/testing/command-line.ts';
 
 it('prints its version and its help', async () => {

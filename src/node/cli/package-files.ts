@@ -1,8 +1,8 @@
 /** Locates the files of the Parley package, from the sources and from the bundle in lib/. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join, relative, sep } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
+import { dirname, filesBelow, join } from '../files/paths.ts';
 import type { LessonOutline } from '../../course/compat/step-outline.ts';
 import { withoutClassServer } from './site/class-page.ts';
 import { withoutHomeText } from './site/pages/documents.ts';
@@ -32,11 +32,9 @@ export const builtInLessons = (): ReadonlyMap<string, () => LessonOutline> =>
 export function readPackageFolder(path: string, except: readonly string[] = []): Files {
   const root = packagePath(path);
   return new Map(
-    readdirSync(root, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map(({ parentPath, name }) => relative(root, join(parentPath, name)))
-      .filter((name) => !name.startsWith('.') && !except.includes(name.split(sep)[0]!))
-      .map((name) => [name.replaceAll(sep, '/'), readFileSync(join(root, name))]),
+    filesBelow(root)
+      .filter((name) => !name.startsWith('.') && !except.includes(name.split('/')[0]!))
+      .map((name) => [name, readFileSync(join(root, name))]),
   );
 }
 

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { filesBelow } from '../../node/files/paths.ts';
 
-const sheets = readdirSync('src', { recursive: true, encoding: 'utf8' })
+const sheets = filesBelow('src')
   .filter((file) => file.endsWith('.css') && !/(tokens|fonts)\.css$/.test(file))
   .map((file) => `src/${file}`);
 
@@ -22,7 +23,7 @@ test('spacing uses tokens', () => {
 });
 
 test('nothing depends on CSS zoom, which engines treat differently, or on features that Safari 16 lacks', () => {
-  const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  const sources = filesBelow('src')
     .filter((file) => /(?<!\.test)\.tsx?$/.test(file) && !file.endsWith('TopLayer.tsx'))
     .map((file) => `src/${file}`);
   const matching = (files: readonly string[], pattern: RegExp): readonly string[] =>

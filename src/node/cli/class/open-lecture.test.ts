@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { join } from '../../files/paths.ts';
 import { folderWith } from '../../../../tools/testing/command-line.ts';
 import { enclosed } from '../../../playback/links/embedded-source.ts';
 import { openLecture } from './open-lecture.ts';

@@ -1,6 +1,6 @@
 /** Reads the lecture of `parley class LECTURE`. */
 import { existsSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { dirname, resolve } from '../../files/paths.ts';
 import { writeArchive } from '../../../course/lecture/archive.ts';
 import { writeLecture } from '../../../course/lecture/write.ts';
 import { readLessonFile } from '../../../course/lesson/files/file.ts';

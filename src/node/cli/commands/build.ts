@@ -1,5 +1,5 @@
 /** `parley build`: writes the course and a project as a static site. */
-import { resolve, sep } from 'node:path';
+import { resolve } from '../../files/paths.ts';
 import { readClassServer, serverReminder } from '../class/address-options.ts';
 import { type Command, EXIT, InputError, onlyPositional, UsageError } from '../command.ts';
 import { prebuiltSite } from '../package-files.ts';
@@ -40,7 +40,7 @@ Writes the course as a static site. Only unmodified files of an earlier build ar
       }
       // Built sites are not searched for sources, so the next build would silently lose this file.
       const source = [...project.lessons, ...project.protocols].find(({ file }) =>
-        resolve(file).startsWith(resolve(out) + sep),
+        resolve(file).startsWith(`${resolve(out)}/`),
       );
       if (source) throw new InputError(`${out} contains ${source.file}; choose a separate folder with --out`);
       site = siteWith(site, project);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { join } from '../../files/paths.ts';
 import { folderWith, parley } from '../../../../tools/testing/command-line.ts';
 import { SAMPLE_LESSON } from '../../../../tools/testing/sample-lesson.ts';
 

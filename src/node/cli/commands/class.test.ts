@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { join } from 'node:path';
+import { join } from '../../files/paths.ts';
 import { MAX_SECRET_LENGTH } from '../../../playback/voting/messages.ts';
 import { folderWith, parley } from '../../../../tools/testing/command-line.ts';
 

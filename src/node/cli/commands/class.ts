@@ -1,7 +1,7 @@
 /** `parley class`: serves the course to the network, with rooms in which students vote. */
 import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { join } from '../../files/paths.ts';
 import { messageOf } from '../../../engine/words.ts';
 import { CLASS_LIMITS } from '../../../playback/voting/limits.ts';
 import { MAX_SECRET_LENGTH } from '../../../playback/voting/messages.ts';

@@ -1,6 +1,6 @@
 /** `parley init`: copies the starter project, and a workflow that publishes it. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from '../../files/paths.ts';
 import { type Command, EXIT, onlyPositional, UsageError } from '../command.ts';
 import { packagePath, readPackageFolder } from '../package-files.ts';
 import { writeFiles } from '../site/write.ts';

@@ -1,6 +1,6 @@
 import { chmodSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { join } from '../../files/paths.ts';
 import { folderWith, parley } from '../../../../tools/testing/command-line.ts';
 
 const LAB = { 'src/raft/raft.go': 'package raft', 'src/labrpc/rpc.go': 'package labrpc' };

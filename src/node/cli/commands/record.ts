@@ -1,7 +1,7 @@
 /** `parley record`: records the tests of a Raft in Go, and checks the recording. */
 import { accessSync, constants as access, existsSync } from 'node:fs';
 import { constants } from 'node:os';
-import { dirname } from 'node:path';
+import { dirname } from '../../files/paths.ts';
 import { type Command, EXIT, UsageError } from '../command.ts';
 import { recordTests } from '../record/record-tests.ts';
 import { RECORDING_SUFFIX } from '../record/writer.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from '../../files/paths.ts';
 import { folderWith, parley } from '../../../../tools/testing/command-line.ts';
 import { EXIT } from '../command.ts';
 

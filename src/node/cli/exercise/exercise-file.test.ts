@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { join } from 'node:path';
+import { join } from '../../files/paths.ts';
 import { LIMITS } from '../../../course/exercise/sandbox/limits.ts';
 import { folderWith } from '../../../../tools/testing/command-line.ts';
 import { declaredBy, isExercise, noSuchExercise, readSource } from './exercise-file.ts';

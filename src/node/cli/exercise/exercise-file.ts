@@ -1,6 +1,6 @@
 /** Recognizes and reads the file that a student writes for an exercise, without running it. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename } from '../../files/paths.ts';
 import { didYouMean } from '../../../engine/spelling.ts';
 import { exercises } from '../../../course/exercise/index.ts';
 import { LIMITS } from '../../../course/exercise/sandbox/limits.ts';

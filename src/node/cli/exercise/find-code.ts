@@ -1,5 +1,5 @@
 /** Finds the one file to test among all that a student handed in. */
-import { basename } from 'node:path';
+import { basename } from '../../files/paths.ts';
 import { isArchiveName } from '../../../course/lecture/archive.ts';
 import { isScript } from '../project/sources.ts';
 import { declaredIn, MOST_BYTES, sourceIn } from './exercise-file.ts';

@@ -1,6 +1,6 @@
 /** The files and folders at one level of a class's folder or archive. */
 import { lstatSync, readdirSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { basename, join, relative } from '../../files/paths.ts';
 import { filesIn } from '../project/sources.ts';
 import { grouped } from './grouped.ts';
 import { type SubmittedFile, submittedFile, Unusable } from './submitted-files.ts';

@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { join } from '../../files/paths.ts';
 import { withOwnLengths, withPassiveServer } from '../../../../tools/exercises/variations.ts';
 import { raft } from '../../../course/exercise/raft/raft.ts';
 import type { Job } from './result.ts';

@@ -8,8 +8,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { dirname, join } from '../../files/paths.ts';
 import { runCommand } from '../command.ts';
 import { checkCommand } from '../commands/check.ts';
 import { submissionsIn } from './submissions.ts';

@@ -1,6 +1,6 @@
 /** Finds the classes at the paths that the command was given, and the code of each student in them. */
 import { realpathSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join } from '../../files/paths.ts';
 import { isArchiveName } from '../../../course/lecture/archive.ts';
 import { InputError } from '../command.ts';
 import { printable } from '../printable.ts';

@@ -1,6 +1,6 @@
 /** Lists the files that were handed in, on disk or in archives. Archives are unpacked in memory, and only on demand. */
 import { lstatSync, readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename } from '../../files/paths.ts';
 import { MOST_ENTRIES, zipEntries } from '../../../course/lecture/zip.ts';
 import { InputError } from '../command.ts';
 

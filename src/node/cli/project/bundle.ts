@@ -1,9 +1,9 @@
 /** Bundles a protocol file with its imports, runs it, and maps errors back to its source. */
 import { existsSync, readFileSync } from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
-import { relative, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import type { BuildFailure } from 'esbuild';
+import { relative, resolve } from '../../files/paths.ts';
 import * as api from '../../../api/index.ts';
 import { DefinitionError } from '../../../api/validate.ts';
 import { didYouMean } from '../../../engine/spelling.ts';

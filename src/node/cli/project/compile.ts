@@ -1,7 +1,7 @@
 /** Checks every lesson and protocol in a folder, and returns them as plain data. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
 import * as v from 'valibot';
+import { join, relative } from '../../files/paths.ts';
 import { didYouMean } from '../../../engine/spelling.ts';
 import { messageOf, plural } from '../../../engine/words.ts';
 import { currentLessonId } from '../../../course/compat/moved-lessons.ts';

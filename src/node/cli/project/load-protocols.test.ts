@@ -1,8 +1,8 @@
 /** Mistakes in a protocol file are reported with their line. Each case edits the tutorial's protocol. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { join } from '../../files/paths.ts';
 import * as api from '../../../api/index.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { messageOf } from '../../../engine/words.ts';

@@ -1,5 +1,5 @@
-import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
+import { join, relative } from '../../files/paths.ts';
 import { folderWith } from '../../../../tools/testing/command-line.ts';
 import { emptyProject, type Project, withLastWorking } from './project.ts';
 import { filesExceptDrafts, isProtocolFile, projectRootOf, SETTINGS_FILE, SITE_MANIFEST } from './sources.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { join, relative } from 'node:path';
+import { join, relative } from '../../files/paths.ts';
 import { folderWith } from '../../../../tools/testing/command-line.ts';
 import { filesIn, isLessonFile, protocolFilesAround, requireFolder, SITE_MANIFEST } from './sources.ts';
 

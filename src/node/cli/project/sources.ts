@@ -1,6 +1,6 @@
 /** Finds the lessons and protocols in a folder. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from '../../files/paths.ts';
 import { InputError } from '../command.ts';
 import { isExerciseFile } from '../exercise/exercise-file.ts';
 
@@ -23,7 +23,7 @@ export function filesIn(folder: string): readonly string[] {
 
 /** A draft is a file or folder whose name starts with `_`. */
 export const filesExceptDrafts = (folder: string): readonly string[] =>
-  filesIn(folder).filter((file) => !/(^|[\\/])_/.test(relative(folder, file)));
+  filesIn(folder).filter((file) => !/(^|\/)_/.test(relative(folder, file)));
 
 export const isLessonFile = (file: string): boolean =>
   file.endsWith('.md') && !/(README|^readme|^CHANGELOG|^CONTRIBUTING|^LICENSE)\.md$/.test(basename(file));

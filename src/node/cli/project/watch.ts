@@ -1,6 +1,6 @@
 /** Recompiles a project when its files change. */
 import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { resolve } from '../../files/paths.ts';
 import { messageOf } from '../../../engine/words.ts';
 import { compileInWorker } from './compile-in-worker.ts';
 import { emptyProject, type Project, withLastWorking } from './project.ts';

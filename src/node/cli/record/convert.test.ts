@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { join } from '../../files/paths.ts';
 import { folderWith } from '../../../../tools/testing/command-line.ts';
 import { RECORDING_LIMITS, type RecordingLine } from '../../../course/recording/format.ts';
 import { RawConverter } from './convert.ts';

@@ -1,7 +1,7 @@
 /** Runs the user's `go` command. */
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { basename, delimiter, join } from 'node:path';
+import { basename, delimiter, join } from '../../files/paths.ts';
 import { InputError } from '../command.ts';
 
 /** The hooks need TryLock. */

@@ -1,6 +1,6 @@
 /** Finds the packages of the lab that a command tests. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, join, resolve } from '../../files/paths.ts';
 import { InputError } from '../command.ts';
 
 export interface GoLab {

@@ -1,6 +1,6 @@
 /** Writes a Go overlay, which makes the compiler read copies of the lab's files that have hooks in them. */
 import { writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join } from '../../files/paths.ts';
 import { InputError } from '../command.ts';
 import { packagePath } from '../package-files.ts';
 import type { GoTool } from './go-tool.ts';

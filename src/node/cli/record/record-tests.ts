@@ -1,8 +1,8 @@
 /** Runs a test command with the hooks, and saves what they wrote as recordings. */
 import { createReadStream, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { basename, join } from '../../files/paths.ts';
 import { InputError } from '../command.ts';
 import { RawConverter } from './convert.ts';
 import { CrashReports } from './crash-reports.ts';

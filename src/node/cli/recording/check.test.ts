@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
+import { join } from '../../files/paths.ts';
 import { folderWith, parley } from '../../../../tools/testing/command-line.ts';
 
 const SAMPLE = 'src/app/create/recording/sample.jsonl';

@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { extname } from '../../files/paths.ts';
 import { InputError } from '../command.ts';
 import type { Files } from '../package-files.ts';
 

@@ -9,8 +9,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { join } from '../../files/paths.ts';
 import { revisionOf } from './precache.ts';
 import { SITE_MANIFEST } from '../project/sources.ts';
 import { writeSite } from './write.ts';

@@ -1,7 +1,7 @@
 /** Writes files into a folder without replacing or deleting anything that Parley did not write. */
 import { lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import * as v from 'valibot';
+import { dirname, join } from '../../files/paths.ts';
 import { revisionOf } from './precache.ts';
 import { InputError } from '../command.ts';
 import type { Files } from '../package-files.ts';

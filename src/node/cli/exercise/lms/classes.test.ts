@@ -1,10 +1,10 @@
 /** For generated classes in every system, the rows are the students, or else the command asks for `--from`. */
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import { join } from '../../../files/paths.ts';
 import { folderWith } from '../../../../../tools/testing/command-line.ts';
 import { InputError } from '../../command.ts';
 import { submissionsIn } from '../submissions.ts';

@@ -1,5 +1,5 @@
 /** Decides which system a whole folder or archive is from, and divides it into submissions by that system's rules. */
-import { basename, extname } from 'node:path';
+import { basename, extname } from '../../../files/paths.ts';
 import { mayHoldCode } from '../find-code.ts';
 import type { Item } from '../items.ts';
 import { blackboard } from './blackboard.ts';

@@ -1,7 +1,7 @@
 import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { join } from '../../../files/paths.ts';
 import { folderWith, parley } from '../../../../../tools/testing/command-line.ts';
 import { submissionsIn } from '../submissions.ts';
 import { ARCHIVE_LIMITS, archiveOpener, submittedFile } from '../submitted-files.ts';
