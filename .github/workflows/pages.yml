@@ -1,4 +1,4 @@
-# Tests each push to main, and then publishes the site. First set Settings > Pages > Source to "GitHub Actions".
+# Publishes each push to main that passes the quick tier. First set Settings > Pages > Source to "GitHub Actions".
 name: Pages
 
 on:
@@ -10,25 +10,27 @@ permissions:
   contents: read
   pages: read
 
-jobs:
-  test:
-    uses: ./.github/workflows/test.yml
-    with:
-      sample: true
+# One run at a time, so that an earlier push cannot replace a later one. A run that has begun is allowed to finish.
+concurrency:
+  group: pages
+  cancel-in-progress: false
 
+jobs:
   build:
-    needs: test
-    runs-on: ubuntu-latest
-    timeout-minutes: 20
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: '26'
           cache: npm
+      # Before the tests, so that a missing setting is reported at once.
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: npm ci
+      - run: npx playwright install --with-deps --no-shell chromium
+      - run: npm test
       - run: npm run build -- --base-url "$BASE_URL"
         env:
           BASE_URL: ${{ steps.pages.outputs.base_url }}
@@ -38,14 +40,10 @@ jobs:
 
   deploy:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     permissions:
       pages: write
       id-token: write
-    # A deployment that has begun is allowed to finish.
-    concurrency:
-      group: pages
-      cancel-in-progress: false
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}

@@ -1,29 +1,26 @@
 # A pull request or a push to main gets the same tests as .ci/run. A release and the weekly run get every test.
-# The Pages workflow calls this one for each push to main, and the Release workflow for each tag.
+# The Release workflow calls this one for each tag.
 name: Test
 
 on:
+  push:
+    branches: [main]
   pull_request:
   schedule:
     - cron: '17 3 * * 1'
   workflow_dispatch:
   workflow_call:
-    inputs:
-      sample:
-        description: Run only CI's fixed selection from the slow tier
-        type: boolean
-        default: false
 
 permissions:
   contents: read
 
 concurrency:
-  group: test-${{ github.workflow }}-${{ github.ref }}
+  group: test-${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   quick:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
       fail-fast: false
@@ -41,10 +38,10 @@ jobs:
       - run: npm test
 
   slow:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     env:
-      SAMPLE: ${{ (inputs.sample || github.event_name == 'pull_request') && '--sample' || '' }}
+      SAMPLE: ${{ (github.event_name == 'pull_request' || (github.event_name == 'push' && github.ref_type == 'branch')) && '--sample' || '' }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -53,7 +50,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npx playwright install --with-deps --no-shell chromium
-      # The runner's image already has Firefox and Go.
+      # The runner's image already has Firefox and Go. From Ubuntu 26.04, the driver's package is webkitgtk-webdriver.
       - if: env.SAMPLE == ''
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends redis-server webkit2gtk-driver xvfb
       - run: npm run test:slow -- ${{ env.SAMPLE }}
