@@ -1,5 +1,6 @@
 /** Command lines for npm and for the project's tools. They need no shell, and none of the `.cmd` shims of Windows. */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** @typedef {[command: string, args: string[]]} CommandLine */
@@ -49,10 +50,12 @@ export const script = (file, ...args) => [
 ];
 
 /**
- * Runs the npm that started this process, or else the one on the PATH.
+ * Runs the npm that started this process, or else the one on the PATH. On Windows that is a shim for the one beside Node.js.
  * @param {readonly string[]} args @returns {CommandLine}
  */
 export function npm(...args) {
   const path = process.env.npm_execpath;
-  return path?.endsWith('npm-cli.js') ? [process.execPath, [path, ...args]] : ['npm', [...args]];
+  if (path?.endsWith('npm-cli.js')) return [process.execPath, [path, ...args]];
+  if (process.platform !== 'win32') return ['npm', [...args]];
+  return [process.execPath, [join(process.execPath, '../node_modules/npm/bin/npm-cli.js'), ...args]];
 }

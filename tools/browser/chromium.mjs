@@ -17,11 +17,14 @@ const macPaths = [
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
   '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
 ];
+const windowsPaths = [process.env.PROGRAMFILES, process.env.LOCALAPPDATA].flatMap((folder) =>
+  folder ? join(folder, 'Google/Chrome/Application/chrome.exe') : [],
+);
 
 const advice = `No Chromium was found, and none could be installed. Do one of these, then run the tests again:
   - npx playwright install chromium
   - sudo apt-get install chromium        (Debian, Ubuntu)
-  - PARLEY_CHROMIUM=/path/to/chromium npm test`;
+  - set the environment variable PARLEY_CHROMIUM to the path of a Chromium`;
 
 /** @param {string} path */
 function isProgram(path) {
@@ -50,7 +53,7 @@ function installed() {
   return (
     pathsOf(HEADLESS_SHELL).find(isProgram) ??
     ofPlaywright() ??
-    [...names.flatMap(pathsOf), ...macPaths].find(isProgram)
+    [...names.flatMap(pathsOf), ...macPaths, ...windowsPaths].find(isProgram)
   );
 }
 

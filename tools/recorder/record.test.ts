@@ -27,7 +27,7 @@ beforeAll(() => {
     platform: 'node',
     packages: 'external',
   });
-  symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
+  symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');
   const { files } = JSON.parse(readFileSync('package.json', 'utf8')) as { files: string[] };
   for (const path of ['package.json', ...files.filter((name) => name.startsWith('src/node/cli/'))])
     cpSync(path, join(root, path), { recursive: true });
@@ -123,7 +123,7 @@ function expectRestartRun(lines: readonly RecordingLine[]): void {
 describe('parley record', () => {
   test('finds the bug in a passing test, again without the cache, and through a symbolic link', async () => {
     install(STAND_IN.onePackage);
-    symlinkSync(lab, join(root, 'link'));
+    symlinkSync(lab, join(root, 'link'), 'junction');
     for (const cwd of [lab, join(root, 'link')])
       await expectExit(
         1,
@@ -218,7 +218,7 @@ describe('parley record', { tags: 'slow' }, () => {
 
   test('takes variables before the command, follows a script through a link, and keeps JSON apart', async () => {
     install({ ...STAND_IN.onePackage, 'test.sh': 'cd ../other/raft && go test "$@" -run Restart' });
-    symlinkSync(lab, join(root, 'other'));
+    symlinkSync(lab, join(root, 'other'), 'junction');
     const { code, output, out } = await record('FORGET_VOTE=1 sh test.sh -json');
     expect([code, output]).toEqual([1, expect.stringContaining('does not save its vote')]);
     expect(

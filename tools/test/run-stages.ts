@@ -48,9 +48,9 @@ async function runStage(stage: Stage, done: Map<string, number>): Promise<StageR
   const failed = counted.failed || Number(code !== 0 || passed === 0);
   const time = minutesAndSeconds(performance.now() - started).padStart(5);
   const tally = report ? `  ${passed} passed${failed ? `, ${failed} failed` : ''}` : '';
-  console.log(
-    `${failed ? '✕' : '✓'} ${name.padEnd(14)} ${time} ${cpuSeconds.toFixed(0).padStart(5)} CPU s${tally}`,
-  );
+  // Processor time is measured only on Linux.
+  const cpu = process.platform === 'linux' ? ` ${cpuSeconds.toFixed(0).padStart(5)} CPU s` : '';
+  console.log(`${failed ? '✕' : '✓'} ${name.padEnd(14)} ${time}${cpu}${tally}`);
   if ((failed || flaky.length > 0) && !stage.isSetup)
     console.log(`\n$ ${command.flat().join(' ')}\n${output.trim()}\n`);
   const whole = files.reduce((sum, [, ms]) => sum + ms, 0) || 1;

@@ -3,21 +3,32 @@
  * else, so a path from here can be compared and matched as text. A lint rule keeps `node:path` out of all other modules.
  */
 import { readdirSync } from 'node:fs';
-import path from 'node:path';
+import path, { type PlatformPath } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // These add no separator.
 export { basename, delimiter, dirname, extname } from 'node:path';
 
-/** For a path from the user, a watcher or a bundler. Except on Windows, a backslash is part of a name, and stays. */
-export const withSlashes = (native: string): string => native.replaceAll(path.sep, '/');
+interface SlashedPaths {
+  /** For a path from the user, a watcher or a bundler. Except on Windows, a backslash is part of a name, and stays. */
+  readonly withSlashes: (native: string) => string;
+  readonly join: (...parts: readonly string[]) => string;
+  readonly resolve: (...parts: readonly string[]) => string;
+  /** The result is absolute if the two are on different drives. */
+  readonly relative: (from: string, to: string) => string;
+}
 
-export const join = (...parts: readonly string[]): string => withSlashes(path.join(...parts));
+export function slashedPaths(system: PlatformPath): SlashedPaths {
+  const withSlashes = (native: string): string => native.replaceAll(system.sep, '/');
+  return {
+    withSlashes,
+    join: (...parts) => withSlashes(system.join(...parts)),
+    resolve: (...parts) => withSlashes(system.resolve(...parts)),
+    relative: (from, to) => withSlashes(system.relative(from, to)),
+  };
+}
 
-export const resolve = (...parts: readonly string[]): string => withSlashes(path.resolve(...parts));
-
-/** The result is absolute if the two are on different drives. */
-export const relative = (from: string, to: string): string => withSlashes(path.relative(from, to));
+export const { withSlashes, join, resolve, relative } = slashedPaths(path);
 
 export const pathOfUrl = (url: string | URL): string => withSlashes(fileURLToPath(url));
 

@@ -1,5 +1,5 @@
-import { chmodSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { copyFileSync, writeFileSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { join } from '../../files/paths.ts';
 import { folderWith, parley } from '../../../../tools/testing/command-line.ts';
 
@@ -31,9 +31,20 @@ test('explains an unknown layout, and leaves -h after -- to the command', async 
   await expectRefusal(/found no Raft lab.*--raft FOLDER/s, '--raft', folder, '--', './test.sh', '-h');
 });
 
+/** A program that prints this version. Windows starts no scripts, so there it is a copy of Node.js. */
+function fakeGo(version: string): string {
+  const folder = folderWith({ 'go.cjs': `require('fs').writeSync(1, '${version}'); process.exit();` });
+  const go = join(folder, 'go');
+  if (process.platform === 'win32') {
+    copyFileSync(process.execPath, `${go}.exe`);
+    vi.stubEnv('NODE_OPTIONS', `--require "${go}.cjs"`);
+    onTestFinished(() => void vi.unstubAllEnvs());
+  } else writeFileSync(go, `#!/bin/sh\necho ${version}`, { mode: 0o755 });
+  return go;
+}
+
 test('explains a Go that is missing or too old', async () => {
-  const folder = folderWith({ ...LAB, 'old/go': '#!/bin/sh\necho go1.17.6' });
-  chmodSync(join(folder, 'old/go'), 0o755);
+  const folder = folderWith(LAB);
   await expectRefusal(/found no go command\nInstall Go 1\.18/, '--', join(folder, 'go'), 'test', folder);
-  await expectRefusal(/go1\.17\.6 is too old/, '--', join(folder, 'old/go'), 'test', folder);
+  await expectRefusal(/go1\.17\.6 is too old/, '--', fakeGo('go1.17.6'), 'test', folder);
 });

@@ -63,7 +63,7 @@ it('finds one file per student, and says what is wrong with the others', () => {
     '__MACOSX/ada.ts': '',
   });
   mkdirSync(join(folder, 'late'));
-  symlinkSync(join(folder, 'ada.ts'), join(folder, 'link.ts'));
+  symlinkSync(join(folder, 'ada.ts'), join(folder, 'link.ts'), 'junction');
   const found = submissionsIn([folder], 'raft').submissions.map((one) => [
     one.name,
     'source' in one ? one.source : one.problem,
