@@ -1,5 +1,6 @@
 /** The steps from a presentation without a class server to one with a room. */
 import { type ReactElement, useCallback, useState } from 'react';
+import { VERSION } from '../../../course/compat/version.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Notice } from '../../../views/ui/Notice.tsx';
 import { deckList } from '../lectures/decks/deck-list.ts';
@@ -8,6 +9,12 @@ import { save, savedMessage } from '../../shell/download.ts';
 import { whilePresenting } from '../../shell/presenting.ts';
 import { setupPlan } from './setup-plan.ts';
 import './class-setup.css';
+
+const PACKAGE = `parley-${VERSION}.tgz`;
+
+// In any other folder, npx would otherwise offer to install an unrelated package of that name.
+const classCommand = (paths: readonly string[]): string =>
+  ['npx --no-install parley class', ...paths].join(' ');
 
 export function SetupSteps({ presented }: { readonly presented: string }): ReactElement {
   const { value: plan, error } = useAsync(useCallback(() => setupPlan(presented), [presented]));
@@ -22,9 +29,10 @@ export function SetupSteps({ presented }: { readonly presented: string }): React
       {plan &&
         ('address' in plan ? (
           <ol className="points">
+            <InstallStep />
             <li>
-              In the folder where Parley is installed, run:
-              <Command paths={[]} />
+              Start the server in the same folder:
+              <Command command={classCommand([])} />
             </li>
             <li>
               Present from <a href={plan.address}>the same page on that server</a>, and press U.
@@ -32,6 +40,7 @@ export function SetupSteps({ presented }: { readonly presented: string }): React
           </ol>
         ) : (
           <ol className="points">
+            <InstallStep />
             <li>
               Save the file. It includes your notes, which students will not get.
               {plan.missingDecks.length > 0 && (
@@ -42,9 +51,11 @@ export function SetupSteps({ presented }: { readonly presented: string }): React
               <SaveButton file={plan.file} />
             </li>
             <li>
-              Move it to the folder where Parley is installed, and run there:
+              Move the file to the same folder, and start the server:
               <Command
-                paths={plan.addedProtocol === undefined ? [plan.file.name] : [plan.file.name, 'DIR']}
+                command={classCommand(
+                  plan.addedProtocol === undefined ? [plan.file.name] : [plan.file.name, 'DIR'],
+                )}
               />
               {plan.addedProtocol !== undefined &&
                 `Replace DIR with this site’s project folder, because ${plan.addedProtocol} is not built in.`}
@@ -58,6 +69,17 @@ export function SetupSteps({ presented }: { readonly presented: string }): React
         will find the steps in Parley’s <code>docs/teaching/reference/class-server.md</code>.
       </p>
     </div>
+  );
+}
+
+function InstallStep(): ReactElement {
+  return (
+    <li>
+      The first time, install Node.js, put <code>{PACKAGE}</code> from Parley’s release in a new folder, and
+      run there:
+      {/* Without a prefix, npm would install into any enclosing folder that has packages. */}
+      <Command command={`npm install --prefix . ./${PACKAGE}`} />
+    </li>
   );
 }
 
@@ -78,9 +100,7 @@ function SaveButton({ file }: { readonly file: File }): ReactElement {
   );
 }
 
-function Command({ paths }: { readonly paths: readonly string[] }): ReactElement {
-  // In any other folder, npx would otherwise offer to install an unrelated package of that name.
-  const command = ['npx --no-install parley class', ...paths].join(' ');
+function Command({ command }: { readonly command: string }): ReactElement {
   const [status, setStatus] = useState('');
   async function copy(): Promise<void> {
     try {
@@ -94,13 +114,11 @@ function Command({ paths }: { readonly paths: readonly string[] }): ReactElement
     <>
       <div className="class-setup-command">
         <code>{command}</code>
-        <Button onClick={() => void copy()}>Copy</Button>
+        <Button aria-label={`Copy ${command}`} onClick={() => void copy()}>
+          Copy
+        </Button>
       </div>
       <p role="status">{status}</p>
-      <p className="mute">
-        If Parley is not installed, get Node.js and a copy of Parley’s source. In that folder, run{' '}
-        <code>npm ci</code> and then: <code>{['npm run class', ...paths].join(' ')}</code>
-      </p>
     </>
   );
 }

@@ -1,7 +1,17 @@
 // @vitest-environment dom
 import { expect, it, vi } from 'vitest';
-import { all, click, eventually, hrefOf, press, text, withCleanPage } from '../../../../tools/testing/dom.ts';
+import {
+  all,
+  click,
+  eventually,
+  hrefOf,
+  press,
+  text,
+  texts,
+  withCleanPage,
+} from '../../../../tools/testing/dom.ts';
 import { openPage } from '../../../../tools/testing/pages.tsx';
+import { VERSION } from '../../../course/compat/version.ts';
 import { writeArchive } from '../../../course/lecture/archive.ts';
 import { parseLecture } from '../../../course/lecture/parse.ts';
 import { addLecture, savedLectures } from '../lectures/storage/saved-lectures.ts';
@@ -12,7 +22,12 @@ withCleanPage();
 const TEXT =
   '---\nlecture: 2\ntitle: "Week 3; $HOME"\n---\n\n## Quorums\n\n> [!speaker]\n> A private remark.\n';
 const expectCommand = (end: string) =>
-  eventually(() => expect(text('.class-setup-command code')).toBe(`npx --no-install parley ${end}`));
+  eventually(() =>
+    expect(texts('.class-setup-command code')).toEqual([
+      `npm install --prefix . ./parley-${VERSION}.tgz`,
+      `npx --no-install parley ${end}`,
+    ]),
+  );
 
 it('offers a lecture of this browser as a file, from the key, the toolbar and the palette', async () => {
   const key = await addLecture(parseLecture(TEXT).lecture!);
