@@ -7,6 +7,7 @@ import { STRIP_TYPES, V8_FLAGS } from './tools/programs.mjs';
 import { INTEGRATION_TESTS } from './tools/test/integration-tests.ts';
 import { SIMULATOR_MODULES } from './tools/test/native-modules.ts';
 import { DomLastSequencer } from './tools/test/sequencer.ts';
+import { characterMaps } from './tools/vite/character-maps.ts';
 import { chunks } from './tools/vite/chunks.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
 import { lessons } from './tools/vite/lessons.ts';
@@ -29,6 +30,7 @@ export default defineConfig(({ mode }) => ({
     mode === 'single' ? [...singleFile()] : [contentSecurityPolicy(), sharedWorkers(), chunks(), offline()],
     lessons(),
     notices(),
+    characterMaps(),
     prebundled(),
     watchedFiles(),
     usedPartsOfPdfLib(),

@@ -19,8 +19,8 @@ function madeOf(sources: RegExp): RegExp {
 
 /** What neither the home page nor an error page loads. */
 const contentFiles = (): readonly RegExp[] => [
-  /^parley\.html$|worker|\.(bcmap|pfb|ttf)$/,
-  madeOf(/^(lessons|lectures|node_modules\/pdfjs-dist)\//),
+  /^parley\.html$|worker|cmaps-|\.(pfb|ttf)$/,
+  madeOf(/^\/?(lessons|lectures|node_modules\/pdfjs-dist)[/.]/),
 ];
 
 let site: Site;
@@ -78,7 +78,7 @@ test.describe('with the service worker', () => {
     await expect(offlineStatus(page)).toHaveText(
       'Ready offline: the course and the lab. Not stored yet: the teaching pages, the lesson editor, Build and HTML export.',
     );
-    expect(site.requested.filter((path) => /parley\.html|(pdf|test)\.worker|bcmap/.test(path))).toEqual([]);
+    expect(site.requested.filter((path) => /parley\.html|(pdf|test)\.worker|cmaps-/.test(path))).toEqual([]);
 
     await site.setOffline(page, true);
     const mistakes = mistakesOf(page);

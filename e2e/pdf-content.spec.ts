@@ -65,12 +65,12 @@ async function withoutArial(page: Page): Promise<void> {
 
 test('Chinese Beamer slides keep their text, also in an offline page', async ({ page }) => {
   const maps: string[] = [];
-  page.on('request', (request) => request.url().endsWith('.bcmap') && maps.push(request.url()));
-  await page.route('**/*.bcmap', (route) => route.abort());
+  page.on('request', (request) => request.url().includes('/cmaps-') && maps.push(request.url()));
+  await page.route('**/cmaps-*', (route) => route.abort());
   await page.goto('./#/lectures');
   await page.getByLabel('Import').setInputFiles(deck('chinese-beamer'));
   await expect(page.getByText('A character map for its text could not be downloaded')).toBeVisible();
-  await page.unroute('**/*.bcmap');
+  await page.unroute('**/cmaps-*');
   await importLecture(page, deck('chinese-beamer'));
   await expect(itemTitles(page)).toHaveText(['Raft 的领导者选举']);
   // The title reaches this far only with its Chinese.

@@ -20,10 +20,7 @@ const test = base.extend<{ readonly publish: (folder: string, below: string) => 
     const files = new Map<string, Buffer>();
     const { url, server } = await startServer(0, () => files);
     await provide((folder, below) => {
-      for (const path of filesBelow(folder)) {
-        const [file, name] = [join(folder, path), below + path];
-        files.set(name, readFileSync(file));
-      }
+      for (const name of filesBelow(folder)) files.set(below + name, readFileSync(join(folder, name)));
       return Promise.resolve(url + below);
     });
     server.closeAllConnections();

@@ -33,3 +33,8 @@ declare module 'virtual:puzzles' {
 declare module 'virtual:search-index' {
   export const savedIndex: string;
 }
+
+/** See tools/vite/character-maps.ts. */
+declare module 'virtual:character-maps' {
+  export const archives: readonly { readonly maps: readonly string[]; readonly url: string }[];
+}

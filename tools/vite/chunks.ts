@@ -29,6 +29,9 @@ const WORKBENCH = new RegExp(
   ].join('|'),
 );
 
+/** Markdown that is loaded as text. Each folder becomes one chunk, because some hosts limit the number of a site's files. */
+const MARKDOWN_SOURCE = /\/(lessons\/[^/]+|lectures)\/[^/]+\.md\?raw$/;
+
 export function chunks(): Plugin {
   /** The part of the workbench that workers load too. */
   let simulator: ReadonlySet<string> = new Set();
@@ -57,6 +60,7 @@ export function chunks(): Plugin {
               groups: [
                 { name: 'simulator', test: (id) => simulator.has(id), priority: 1 },
                 { name: 'workbench', test: WORKBENCH },
+                { name: (id) => MARKDOWN_SOURCE.exec(id)?.[1], test: MARKDOWN_SOURCE },
               ],
             },
           },

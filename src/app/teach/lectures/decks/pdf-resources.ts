@@ -2,6 +2,7 @@
  * The files that pdf.js asks for when a PDF needs them: character maps for Chinese, Japanese and Korean, and fonts with the widths of
  * Arial, Times and Courier. The site downloads each on demand. An exported page holds those that its PDFs need.
  */
+import { unzipSync } from 'fflate';
 import { fromBase64, toBase64 } from '../../../../course/encoding/base64.ts';
 import { PDF_RESOURCES } from '../../../../playback/links/embedded-source.ts';
 
@@ -25,11 +26,13 @@ function enclosed(name: string): Promise<Uint8Array> {
 
 async function downloaded(name: string): Promise<Uint8Array | undefined> {
   try {
-    const url = (await import('./pdf-resource-urls.ts')).RESOURCE_URLS.get(name);
+    const { ARCHIVE_URLS, FONT_URLS } = await import('./pdf-resource-urls.ts');
+    const url = FONT_URLS.get(name) ?? ARCHIVE_URLS.get(name);
     if (url === undefined) return undefined;
     const answer = await fetch(url);
     if (!answer.ok) throw new Error(answer.statusText);
-    return new Uint8Array(await answer.arrayBuffer());
+    const bytes = new Uint8Array(await answer.arrayBuffer());
+    return FONT_URLS.has(name) ? bytes : unzipSync(bytes, { filter: (file) => file.name === name })[name];
   } catch (cause) {
     throw new MissingResource(
       'A character map for its text could not be downloaded. Connect to the network and reload.',
