@@ -92,7 +92,7 @@ test('a lesson can be edited, corrected, saved and presented @ci', async ({ page
   await text(page).focus();
   await page.keyboard.press('ControlOrMeta+z');
   await expect(verdict(page)).not.toHaveText('3 steps, 7 claims, all true');
-  await page.keyboard.press('ControlOrMeta+Shift+Z');
+  await page.keyboard.press(process.platform === 'darwin' ? 'ControlOrMeta+Shift+z' : 'ControlOrMeta+y');
   await expect(verdict(page)).toHaveText('3 steps, 7 claims, all true');
 
   // The editor does not trap the keyboard.
