@@ -63,7 +63,6 @@ it('finds one file per student, and says what is wrong with the others', () => {
     '__MACOSX/ada.ts': '',
   });
   mkdirSync(join(folder, 'late'));
-  symlinkSync(join(folder, 'ada.ts'), join(folder, 'link.ts'), 'junction');
   const found = submissionsIn([folder], 'raft').submissions.map((one) => [
     one.name,
     'source' in one ? one.source : one.problem,
@@ -84,7 +83,6 @@ it('finds one file per student, and says what is wrong with the others', () => {
       'raft.zip is not a complete ZIP archive, or has more than 100,000 entries. Unpack it into a folder, or get a new copy.',
     'raft.py': 'raft.py is not a .ts or .js file.',
     late: 'The submission has no .ts or .js file.',
-    'link.ts': 'link.ts is a link or a device, not a file.',
   });
 });
 
@@ -159,4 +157,13 @@ it.each([
 ])('explains %s', async (flags, says) => {
   expect(await check(folder, ...flags.split(' '))).toBe(2);
   expect(output.join()).toContain(says);
+});
+
+it('does not follow a link', () => {
+  save({ 'ada.ts': SOURCE });
+  symlinkSync(join(folder, 'ada.ts'), join(folder, 'link.ts'), 'junction');
+  expect(submissionsIn([folder], 'raft').submissions).toMatchObject([
+    { name: 'ada.ts', source: SOURCE },
+    { name: 'link.ts', problem: 'link.ts is a link or a device, not a file.' },
+  ]);
 });

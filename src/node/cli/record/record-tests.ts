@@ -1,5 +1,6 @@
 /** Runs a test command with the hooks, and saves what they wrote as recordings. */
-import { createReadStream, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { createReadStream, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 import { basename, join } from '../../files/paths.ts';
@@ -130,7 +131,8 @@ export async function recordTests({ command, variables, raft, out }: RecordReque
     if (paths.length === 0 && !signal) explainEmptyRecording(setup, readdirSync(rawFolder).length > 0);
     return { paths, passed, signal };
   } finally {
-    rmSync(scratch, { recursive: true, force: true });
+    // Windows may still have a file or a program open.
+    await rm(scratch, { recursive: true, force: true, maxRetries: 5 });
     tests.release();
   }
 }

@@ -1,5 +1,5 @@
 /** Reads a recording from disk, within the memory that Node has. */
-import { createReadStream } from 'node:fs';
+import { createReadStream, type ReadStream } from 'node:fs';
 import { pipeline } from 'node:stream';
 import { getHeapStatistics } from 'node:v8';
 import { createGunzip } from 'node:zlib';
@@ -31,15 +31,29 @@ async function read(chunks: AsyncIterable<Buffer>, piece: number): Promise<OwnRe
   return reader.end();
 }
 
+/** Settles only once the file is closed, because Windows cannot remove the folder of an open file. */
+async function withStream<T>(file: string, consume: (stream: ReadStream) => Promise<T>): Promise<T> {
+  const stream = createReadStream(file);
+  const closed = new Promise<void>((resolve) => stream.once('close', resolve));
+  try {
+    return await consume(stream);
+  } finally {
+    stream.destroy();
+    await closed;
+  }
+}
+
 /** Node inflates much faster. What it refuses is plain text or damaged, and the reader has the words for that. */
 export async function readRecordingFile(file: string): Promise<OwnRecording> {
   try {
-    return await read(
-      pipeline(createReadStream(file), createGunzip({ chunkSize: 1 << 18 }), () => undefined),
-      Infinity,
+    return await withStream(file, (stream) =>
+      read(
+        pipeline(stream, createGunzip({ chunkSize: 1 << 18 }), () => undefined),
+        Infinity,
+      ),
     );
   } catch (error) {
     if (!(error as NodeJS.ErrnoException).code?.startsWith('Z_')) throw error;
-    return read(createReadStream(file), PIECE);
+    return withStream(file, (stream) => read(stream, PIECE));
   }
 }
