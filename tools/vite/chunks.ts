@@ -60,7 +60,7 @@ export function chunks(): Plugin {
               groups: [
                 { name: 'simulator', test: (id) => simulator.has(id), priority: 1 },
                 { name: 'workbench', test: WORKBENCH },
-                { name: (id) => MARKDOWN_SOURCE.exec(id)?.[1], test: MARKDOWN_SOURCE },
+                { debugName: 'markdown', name: (id) => MARKDOWN_SOURCE.exec(id)?.[1], test: MARKDOWN_SOURCE },
               ],
             },
           },
