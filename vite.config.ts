@@ -16,6 +16,7 @@ import { offline } from './tools/vite/offline.ts';
 import { jpeg2000Decoder, usedPartsOfPdfLib } from './tools/vite/pdf-js.ts';
 import { prebundled } from './tools/vite/prebundled.ts';
 import { quickJsForBrowsers } from './tools/vite/quickjs.ts';
+import { reactWrites } from './tools/vite/react-writes.ts';
 import { sharedWorkers } from './tools/vite/shared-workers.ts';
 import { singleFile } from './tools/vite/single-file.ts';
 import { watchedFiles } from './tools/vite/watched-files.ts';
@@ -27,6 +28,7 @@ export default defineConfig(({ mode }) => ({
   base: './',
   plugins: [
     react(),
+    reactWrites(),
     mode === 'single' ? [...singleFile()] : [contentSecurityPolicy(), sharedWorkers(), chunks(), offline()],
     lessons(),
     notices(),

@@ -11,6 +11,7 @@ import { onSearchKey } from './shell/search-store.ts';
 import { startTheme } from './shell/theme.ts';
 import { isJoinPage } from '../playback/links/class-addresses.ts';
 import { keepFocus } from './shell/focus.ts';
+import { handleReactWrites } from './shell/translation/react-writes.ts';
 
 /** Set in an exported assignment. Its links into the course open the same file with a route. */
 function assignmentFormat(): string | undefined {
@@ -18,6 +19,7 @@ function assignmentFormat(): string | undefined {
   return document.querySelector('script#lesson')?.textContent.match(/^\{"assignment":"(\w+)"/)?.[1];
 }
 
+handleReactWrites();
 startTheme();
 keepFocus();
 document.querySelector('.static-page')?.remove();

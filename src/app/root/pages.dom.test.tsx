@@ -186,8 +186,8 @@ it('searches the course, and keeps the query in the address', async () => {
   await click('split vote');
   await eventually(() => expect(text('.search [role=status]')).toMatch(/^\d+ results\.$/));
   expect([field('Search the course').value, location.hash]).toEqual(['split vote', '#/search?q=split+vote']);
-  expect(texts('mark').length).toBeGreaterThan(0);
-  for (const word of texts('mark')) expect(word).toMatch(/^(split|vot)/i);
+  expect(texts('.marked-text').length).toBeGreaterThan(0);
+  for (const word of texts('.marked-text')) expect(word).toMatch(/^(split|vot)/i);
   await fill(all('input[type=search]')[0]!, 'qqqqqq');
   expect(text('.search [role=status]')).toContain('No results.');
 });

@@ -1,9 +1,9 @@
 /** Keeps the keyboard's place when the focused control is removed or disabled. */
 
 /** From the controls of a stop, the reader goes on with the main button. */
-const STOP = '.lesson-column, .embed-words, .question, nav[aria-label=Steps]';
+const STOP = '.lesson-column, .embed-words, .question, [data-step-controls]';
 /** Not the summary's link to the next lesson, with which one more key press would skip the task. */
-const MAIN_BUTTON = 'nav[aria-label=Steps] :is(button.button-primary, .lesson-end)';
+const MAIN_BUTTON = '[data-step-controls] :is(button.button-primary, .lesson-end)';
 
 const REGION = 'dialog, [role=dialog], form, section, nav, aside, main';
 

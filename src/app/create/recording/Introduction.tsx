@@ -28,9 +28,9 @@ export function Introduction({ onOpen }: { readonly onOpen: () => void }): React
         If you write Raft in Go on MIT’s lab framework, put <code>parley record --</code> before your test
         command. It changes none of your files.
       </p>
-      <pre>parley record -- go test -run Unreliable</pre>
+      <pre translate="no">parley record -- go test -run Unreliable</pre>
       <p>To install the command, run this in a checkout of Parley, with Node.js 20.19 or later:</p>
-      <pre>npm ci && npm pack && npm install --global ./parley-*.tgz</pre>
+      <pre translate="no">npm ci && npm pack && npm install --global ./parley-*.tgz</pre>
       <p>
         A Raft in another language can write the file itself. That checkout describes the format in{' '}
         <code>docs/learning/reference/recording-format.md</code>.

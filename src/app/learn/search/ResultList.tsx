@@ -11,7 +11,12 @@ const highlighted = (text: string, tokens: ReadonlySet<string>): ReactNode =>
     .flatMap((segment) => segment.split(/([\p{L}\p{M}\p{N}]+)/u))
     .reduce<ReactNode[]>((nodes, part, i) => {
       const last = nodes.at(-1);
-      if (stemsOf(wordsOf(part)).some((stem) => tokens.has(stem))) nodes.push(<mark key={i}>{part}</mark>);
+      if (stemsOf(wordsOf(part)).some((stem) => tokens.has(stem)))
+        nodes.push(
+          <span key={i} className="marked-text">
+            {part}
+          </span>,
+        );
       else if (typeof last === 'string') nodes[nodes.length - 1] = last + part;
       else nodes.push(part);
       return nodes;

@@ -143,7 +143,7 @@ function Question({
               <StepBlocks lessonPlayer={lessonPlayer} />
             </article>
           </div>
-          <nav className="lesson-nav" aria-label="Steps">
+          <nav className="lesson-nav" aria-label="Steps" data-step-controls>
             <Button variant="primary" onClick={next}>
               {hasSkippedMove
                 ? 'End what-if'

@@ -153,7 +153,7 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
         </div>
         <UpNext course={course} here={here} next={next} />
       </main>
-      <nav className="lesson-nav" aria-label="Steps">
+      <nav className="lesson-nav" aria-label="Steps" data-step-controls>
         <ButtonLink
           href={writeRoute({
             page: 'lesson',

@@ -62,7 +62,8 @@ export function WhatHappened({
                 disabled={isFixed}
                 onClick={() => player.seekIndex(index)}
               >
-                {isNumbered && <b>{number}</b>}
+                {first + i > current && 'Later: '}
+{isNumbered && <b>{number}</b>}
                 {text}
               </button>
               {hasReason && (

@@ -87,6 +87,8 @@ function itself(): string {
   page.lang = 'en';
   page.querySelector('#root')?.replaceChildren();
   for (const id of [ELEMENT, DECKS_ELEMENT, PDF_RESOURCES]) page.querySelector(`script#${id}`)?.remove();
+  // Chrome's translator adds a style sheet from its own server.
+  for (const link of page.querySelectorAll('link[href^="https:"]')) link.remove();
   // Remove dialogs and tooltips.
   for (const child of [...(page.querySelector('body')?.children ?? [])])
     if (child.id !== 'root' && !/^(NOSCRIPT|SCRIPT)$/.test(child.tagName)) child.remove();

@@ -63,6 +63,8 @@ export function openOffscreen(width: number, height: number): Offscreen {
   const element = document.createElement('div');
   element.className = 'offscreen figure-printed';
   element.inert = true;
+  // A translation would arrive in time for only some of the pictures.
+  element.translate = false;
   element.setAttribute('aria-hidden', 'true');
   element.style.width = `${width}px`;
   element.style.height = `${height}px`;

@@ -136,7 +136,7 @@ export function LessonColumn({
           <Button onClick={onRestart}>Restart lesson</Button>
         </p>
       )}
-      <nav className="lesson-nav" aria-label="Steps">
+      <nav className="lesson-nav" aria-label="Steps" data-step-controls>
         <Button onClick={() => lessonPlayer.back()} disabled={stopIndex + here.step === 0 && !isWhatIf}>
           Back
         </Button>

@@ -66,7 +66,7 @@ export function RichText({ node, Text, Blocks }: RichTextProps): ReactNode {
     case 'code':
       return (
         <div className="rich-block rich-code" {...scrollable('Code')}>
-          <pre dir="ltr">{node.code}</pre>
+          <pre translate="no" dir="ltr">{node.code}</pre>
         </div>
       );
     case 'table': {

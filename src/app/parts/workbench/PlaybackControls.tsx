@@ -32,7 +32,7 @@ export function nextSpeed(speed: number, direction: 1 | -1): number {
 function Now({ player }: { readonly player: Player }): ReactElement {
   const { index, moment } = usePlayer(player, TEXT_THROTTLE_MS);
   return (
-    <span className="playback-time" data-testid="time">
+    <span translate="no" className="playback-time" data-testid="time">
       {`${Math.round(moment.world.now).toLocaleString('en').replaceAll(',', ' ')} ms · event ${index}`}
     </span>
   );

@@ -7,8 +7,7 @@ function figureWith(elements: Readonly<Record<string, readonly object[]>>): void
     querySelectorAll: (selector: string) => elements[selector.replace(/:not.*/, '')] ?? [],
   });
 }
-const drawn = (state = '', textContent = '') => ({
-  textContent,
+const drawn = (state = '') => ({
   matches: (selector: string) => selector === state,
 });
 
@@ -19,16 +18,16 @@ it('anchors a node’s menu at the drawing in focus, under the pointer, or first
     drawn(),
     drawn(':hover'),
     drawn(':focus'),
-    drawn('', 'S1 (leader)'),
+    drawn(),
     drawn(),
   ];
   const anchorAmong = (nodes: readonly object[], names: readonly object[] = []) => {
-    figureWith({ '#a [data-node="S1"]': nodes, '#a .panel-name': names, '#a .picture-switch': [fallback] });
+    figureWith({ '#a [data-node="S1"]': nodes, '#a .panel-name[data-name="S1"]': names, '#a .picture-switch': [fallback] });
     return anchorOf({ kind: 'node', id: 'S1' }, '#a');
   };
   expect(anchorAmong([plain, hovered, focused])).toBe(focused);
   expect(anchorAmong([plain, hovered])).toBe(hovered);
-  expect(anchorAmong([], [drawn('', 'S10'), name])).toBe(name);
+  expect(anchorAmong([], [name])).toBe(name);
   expect(anchorAmong([])).toBe(fallback);
 });
 

@@ -14,9 +14,7 @@ const find = (selector: string): Element | null => findAll(selector)[0] ?? null;
 /** A node can be drawn several times: in the network, on a lifeline and as a name in a table. */
 function nodeAnchor(id: NodeId, within: string): Element | undefined {
   const drawn = findAll(`${within} [data-node="${CSS.escape(id)}"]`);
-  const named = findAll(`${within} .panel-name`).filter(
-    ({ textContent }) => textContent.split(/[^\w]/)[0] === id,
-  );
+  const named = findAll(`${within} .panel-name[data-name="${CSS.escape(id)}"]`);
   const all = [...drawn, ...named];
   // Safari does not focus a button that is clicked.
   return all.find((one) => one.matches(':focus')) ?? all.find((one) => one.matches(':hover')) ?? all[0];

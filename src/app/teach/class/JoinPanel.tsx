@@ -56,7 +56,7 @@ export function JoinPanel({ code }: { readonly code: string }): ReactElement {
             Scan the QR code, or open <b>{breakable(address.typed)}</b> and enter
           </p>
         )}
-        <p className="class-code">{code}</p>
+        <p translate="no" className="class-code">{code}</p>
         {outage === undefined && !help && (
           <p>
             {plural(connected, 'phone')} connected{locked && '. The room is locked: press U to unlock it.'}

@@ -15,7 +15,7 @@ export interface FrameNavProps {
 
 export function FrameNav({ title, place, onBack, children }: FrameNavProps): ReactElement {
   return (
-    <nav className="embed-nav" aria-label="Steps">
+    <nav className="embed-nav" aria-label="Steps" data-step-controls>
       <IconButton icon="step-back" name="Back" variant="default" onClick={onBack} disabled={!onBack} />
       {title === undefined ? (
         <small className="embed-title">{place}</small>

@@ -25,7 +25,7 @@ interface Props {
 
 function ChipMark({ chip }: { readonly chip: ReceivedChip }): ReactElement {
   return (
-    <span className="chip camp-chip" style={hueStyle(chip.hue)}>
+    <span translate="no" className="chip camp-chip" style={hueStyle(chip.hue)}>
       {chip.count > 1 && (
         <b>
           {chip.count}
@@ -53,7 +53,7 @@ function Head({ general }: { readonly general: GeneralShape }): ReactElement {
   const thinks = chips.length > 0 || thought !== '';
   const names = ['camp-mind', `camp-${plot.words}`, plot.facing > 0 ? 'camp-rightward' : 'camp-leftward'];
   return (
-    <div className={names.join(' ')} style={boxStyle(plot.head)} aria-hidden="true">
+    <div translate="no" className={names.join(' ')} style={boxStyle(plot.head)} aria-hidden="true">
       <Presence initial={false}>
         {decision && (
           <Moving
@@ -109,7 +109,7 @@ function GeneralView({
   const style = { '--coat': coatOf(plot.index), '--scale': plot.scale } as CSSProperties;
   const hasHead = detail !== 'least' && detail !== 'initials';
   const decided = decision && !traitor && !isFaulty && up && (
-    <span className="chip camp-chip camp-decided" style={hueStyle(decision.hue)}>
+    <span translate="no" className="chip camp-chip camp-decided" style={hueStyle(decision.hue)}>
       {decision.text}
     </span>
   );
@@ -135,7 +135,7 @@ function GeneralView({
         <Person index={plot.index} scale={plot.scale} facing={plot.facing} up={up} traitor={traitor} />
       </button>
       <div className={nameNames.join(' ')} style={boxStyle(plot.name)} aria-hidden="true">
-        <b>
+        <b translate="no">
           {id}
           {detail === 'initials' && decided}
         </b>

@@ -116,7 +116,7 @@ function Scroll({ flight }: { readonly flight: MessengerShape }): ReactElement {
         <path d={paper} />
         <path className="camp-rolls" d={rolls} />
       </svg>
-      <span className="camp-word">{text}</span>
+      <span translate="no" className="camp-word">{text}</span>
       {(route !== '' || original !== '') && (
         <span className="camp-small detail">
           {route}

@@ -53,7 +53,7 @@ function Lines({ lines }: { readonly lines: readonly SizedLine[] }): ReactElemen
   return (
     <>
       {lines.map(({ text, strong, size }, i) => (
-        <span
+        <span translate="no"
           key={i}
           className={`card-line${strong ? ' card-strong' : ''}${size ? ' card-large' : ''}`}
           style={{ fontSize: size }}
@@ -151,7 +151,7 @@ function NetworkNodeView({
           onNavigate(nodeShape.id, event);
         }}
       >
-        <span className={nodeShape.id.length > 2 ? 'node-name node-name-long' : 'node-name'}>
+        <span translate="no" className={nodeShape.id.length > 2 ? 'node-name node-name-long' : 'node-name'}>
           {nodeShape.id}
         </span>
         {nodeShape.card ? (

@@ -30,7 +30,7 @@ export function Guest({ person, button }: Props): ReactElement {
     <>
       <button type="button" {...button} style={walkingTo(box)}>
         {art}
-        <b>{name}</b>
+        <b translate="no">{name}</b>
       </button>
       {status && (
         <span className="ticket-office-status" style={{ left: box.x }} aria-hidden="true">

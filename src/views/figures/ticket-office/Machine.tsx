@@ -37,7 +37,7 @@ export function Machine({ machine, place, button }: Props): ReactElement {
           <path className="ticket-office-line" d={FACES[state]} />
           {state === 'up' && <path className="ticket-office-eyes" d="M-18-5v.1M18-5v.1" />}
         </svg>
-        <b>
+        <b translate="no">
           {id}
           {leads && <small> leader</small>}
         </b>

@@ -189,7 +189,7 @@ export function ValencyView(props: NetworkProps): ReactElement {
                 onClick={() => press(id)}
                 onKeyDown={(event) => walk(id, event)}
               >
-                <b>{id}</b>
+                <b translate="no">{id}</b>
                 <span>{fault ?? (display.decision ? lines[1] : lines[0])}</span>
               </button>
             );

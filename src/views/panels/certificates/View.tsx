@@ -117,7 +117,7 @@ function Chooser({
 
 function Value({ value }: { readonly value: ProposedValue }): ReactElement {
   return (
-    <span className="chip" style={hueStyle(value.hue)}>
+    <span translate="no" className="chip" style={hueStyle(value.hue)}>
       {value.text}
     </span>
   );

@@ -21,7 +21,7 @@ export function ElectableView(props: PanelProps): ReactElement {
       <th scope="col">candidate</th>
       {scene.voters.map(({ node, end }) => (
         <th key={node} scope="col" className="electable-voter">
-          <b>{node}</b> <span aria-hidden="true">{end.text}</span>
+          <b translate="no">{node}</b> <span aria-hidden="true">{end.text}</span>
           <span className="visually-hidden">{end.says}</span>
         </th>
       ))}

@@ -41,7 +41,7 @@ function FieldRow({ field }: { readonly field: FieldLine }): ReactElement {
   return (
     <div className={field.was === undefined ? 'field' : 'field field-changed'}>
       <dt>
-        <button
+        <button translate="no"
           type="button"
           className="field-name"
           aria-expanded={open}
@@ -80,7 +80,7 @@ export function NodeDetails({
   return (
     <>
       <header className="inspector-head hstack" style={hueStyle(details.hue)}>
-        <span className={details.up ? 'inspector-node' : 'inspector-node inspector-node-down'}>
+        <span translate="no" className={details.up ? 'inspector-node' : 'inspector-node inspector-node-down'}>
           {details.id}
         </span>
         <span className="inspector-role">{details.about}</span>
@@ -145,8 +145,8 @@ export function MessageDetails({
       <dl className="fields fields-plain">
         {details.facts.map(([name, value]) => (
           <div key={name} className="field">
-            <dt>{name}</dt>
-            <dd className="value">{value}</dd>
+            <dt translate="no">{name}</dt>
+            <dd translate="no" className="value">{value}</dd>
           </div>
         ))}
       </dl>

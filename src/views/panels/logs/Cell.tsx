@@ -81,7 +81,7 @@ function Entry({
       }}
     >
       <span className="cell-epoch">{entry.finder ?? (entry.hasEpoch && entry.epoch)}</span>
-      <span className="cell-text" style={overhangOf(entry)}>
+      <span translate="no" className="cell-text" style={overhangOf(entry)}>
         {entry.text}
       </span>
       {entry.ticked && <span className="cell-tick">✓</span>}
@@ -136,7 +136,7 @@ function SnapshotView({ node, fold, width, selected, tabStop, onPress }: Snapsho
         }}
       >
         {label === undefined && fold.mark === 'snapshot' && <span className="cell-epoch">{fold.epoch}</span>}
-        <span className="cell-text">{label ?? fold.text}</span>
+        <span translate="no" className="cell-text">{label ?? fold.text}</span>
       </m.button>
     </td>
   );

@@ -99,7 +99,7 @@ function Mark({
 export const NoteText = ({ note: { deleted, label } }: { readonly note: RowNote }): ReactElement => (
   <>
     {deleted.map((text, i) => (
-      <del key={i}>{text}</del>
+      <del translate="no" key={i}>{text}</del>
     ))}
     <mark>{label}</mark>
   </>
@@ -129,7 +129,7 @@ function RowView(props: Props): ReactElement {
                 <Crown />
               </i>
             )}
-            <b>{row.id}</b> <span className="row-role">{row.role}</span>
+            <b translate="no">{row.id}</b> <span className="row-role">{row.role}</span>
           </NodeName>
         )}
         {says.length > 0 && <span className="visually-hidden">{` (${says.join(', ')})`}</span>}
@@ -207,7 +207,7 @@ function DecidedLogRow({ row, first, longest }: CommonProps): ReactElement {
               <span className="cell-epoch" aria-hidden="true">
                 {cell.epoch}
               </span>
-              <span className="cell-text" aria-hidden="true">
+              <span translate="no" className="cell-text" aria-hidden="true">
                 {cell.text}
               </span>
               {cell.repliedTo && <i className="cell-replied" />}

@@ -91,7 +91,7 @@ function Answer({ answer }: { readonly answer: ResponseShape }): ReactElement {
       animate={{ opacity: 1, x: 0 }}
       transition={{ duration: 0.22, ease: 'easeOut' }}
     >
-      <b>{answer.from}</b> <span>{answer.text}</span>
+      <b translate="no">{answer.from}</b> <span>{answer.text}</span>
       {answer.decisive && (
         <>
           <i aria-hidden="true">◂</i>

@@ -18,7 +18,7 @@ function Shortening({ text }: { readonly text: string }): ReactElement {
 /** A value in its color. */
 export function ChipMark({ chip }: { readonly chip: Chip }): ReactElement {
   return (
-    <span className="chip" style={hueStyle(chip.hue)}>
+    <span translate="no" className="chip" style={hueStyle(chip.hue)}>
       <Shortening text={chip.text} />
     </span>
   );
@@ -73,7 +73,7 @@ export function ReceivedValue({ cell }: { readonly cell: ReceivedCellShape }): R
         <SignatureRow signatures={signatures} />
         {discarded.map((one, i) => (
           <Fragment key={i}>
-            <span className="chip received-discarded">
+            <span translate="no" className="chip received-discarded">
               {DISCARDED} <Shortening text={one.text} />
             </span>
             <SignatureRow signatures={one.signatures} />

@@ -174,7 +174,7 @@ function Row({ row }: { readonly row: SignalRow }): ReactElement {
       ))}
       <td className="signal-state">
         {row.state !== '' && (
-          <span className="chip" style={hueStyle(row.hue)} title={row.says}>
+          <span translate="no" className="chip" style={hueStyle(row.hue)} title={row.says}>
             {row.state}
           </span>
         )}

@@ -145,11 +145,11 @@ function BodyView({
     >
       {drawing}
       {text !== undefined && (
-        <span className="arrow-label" data-label style={{ translate }}>
+        <span translate="no" className="arrow-label" data-label style={{ translate }}>
           {text}
         </span>
       )}
-      {text !== arrow.label && <span className="arrow-label arrow-tip">{arrow.label}</span>}
+      {text !== arrow.label && <span translate="no" className="arrow-label arrow-tip">{arrow.label}</span>}
     </button>
   );
 }

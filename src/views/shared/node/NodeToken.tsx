@@ -75,7 +75,7 @@ function NodeTokenView(props: Props): ReactElement {
   const drawing = (
     <>
       <span className="node-face">
-        <b>{id}</b> {epoch && <small>{epoch}</small>}
+        <b translate="no">{id}</b> {epoch && <small>{epoch}</small>}
       </span>
       <span className="token-mark" aria-hidden="true">
         <NodeMark {...token} />

@@ -9,7 +9,7 @@ export const CodeListing = ({
   readonly code: string;
 }): ReactElement => (
   // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, so the keyboard must reach it
-  <pre className="build-listing" role="group" aria-label={label} tabIndex={0}>
+  <pre translate="no" className="build-listing" role="group" aria-label={label} tabIndex={0}>
     {code}
   </pre>
 );

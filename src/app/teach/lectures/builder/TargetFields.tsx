@@ -42,7 +42,7 @@ export function TargetFields({
       <label>
         Topic
         <select value={topic} onChange={(event) => onChange(`${event.target.value}/${number}`)}>
-          {!isKindId(topic) && <option>{topic}</option>}
+          {!isKindId(topic) && <option value={topic}>{topic}</option>}
           {kindIds.map((id) => (
             <option key={id} value={id}>
               {problemKinds[id].title}

@@ -17,7 +17,7 @@ export function ItemNavigation({ player, onNext, atEnd }: ItemNavigationProps): 
   const { stopIndex } = useStore(lessonPlayer.store);
   const label = useStore(lessonPlayer.store, () => nextLabel(lessonPlayer));
   return (
-    <nav className="flow" aria-label="Steps">
+    <nav className="flow" aria-label="Steps" data-step-controls>
       <Button disabled={index + stopIndex === 0} onClick={() => lessonPlayer.back()}>
         Back
       </Button>

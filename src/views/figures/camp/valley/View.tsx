@@ -110,9 +110,9 @@ export function ValleyView(props: ValleyViewProps): ReactElement {
                   style={{ ...footprintStyle(hills[index]!.words), fontSize }}
                   aria-hidden="true"
                 >
-                  <b>{id}</b>
+                  <b translate="no">{id}</b>
                   {up && decision ? (
-                    <span className="valley-decision" style={hueStyle(hueOfTone(decision.tone))}>
+                    <span translate="no" className="valley-decision" style={hueStyle(hueOfTone(decision.tone))}>
                       {decision.text}
                     </span>
                   ) : (

@@ -20,7 +20,7 @@ function HoldingAtEnd({ lifeline: { id, y, holding }, frame: { right, width, gap
       aria-hidden="true"
     >
       {holding.chips.map(({ text, hue, isSolid }, i) => (
-        <span
+        <span translate="no"
           key={i}
           className={
             hue
@@ -37,7 +37,7 @@ function HoldingAtEnd({ lifeline: { id, y, holding }, frame: { right, width, gap
         </span>
       ))}
       {holding.lines.map(({ text, isStrong }) => (
-        <span key={text} className={isStrong ? 'sequence-line sequence-line-strong' : 'sequence-line'}>
+        <span translate="no" key={text} className={isStrong ? 'sequence-line sequence-line-strong' : 'sequence-line'}>
           {text}
         </span>
       ))}

@@ -1,0 +1,74 @@
+/** Reads a page that may be translated. */
+import type { InventedLanguage } from './language.ts';
+
+declare global {
+  var translator: { readonly language: InventedLanguage; readonly isBusy: () => boolean } | undefined;
+}
+
+export interface PageReading {
+  /** The text in English, with a line for each run of inline content. */
+  readonly lines: readonly string[];
+  /** What was not translated, was translated in fragments, or should have been left alone. */
+  readonly faults: readonly string[];
+}
+
+/** Plays to the next rest, waits for the translator, and reads the text. Runs in the page. */
+export async function readPage(): Promise<PageReading> {
+  let quiet = 0;
+  const observer = new MutationObserver(() => (quiet = 0));
+  observer.observe(document.body, { subtree: true, childList: true, characterData: true });
+  const isPlaying = (): boolean =>
+    document.querySelector('.presentation-figure[aria-busy=true]') !== null ||
+    [...document.querySelectorAll('.playback-play, .button-primary')].some(({ textContent }) =>
+      /^\W*(Pause|Skip)/.test(textContent),
+    );
+  // The page's clock gains a second in every frame, so that playback is short.
+  const clock = performance.now.bind(performance);
+  let gained = 0;
+  performance.now = () => clock() + gained;
+  for (let frames = 0; quiet++ < 3 && frames < 600; frames++) {
+    await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+    gained += 1000;
+    if (isPlaying() || globalThis.translator?.isBusy()) quiet = 0;
+  }
+  observer.disconnect();
+
+  const runs: Text[][] = [[]];
+  const collect = (parent: Element): void => {
+    for (const node of parent.childNodes)
+      if (node instanceof Text) runs.at(-1)!.push(node);
+      else if (node instanceof Element && !node.matches('script, style, noscript, textarea')) {
+        const isInline =
+          node.matches('font') || (node instanceof HTMLElement && getComputedStyle(node).display === 'inline');
+        if (!isInline) runs.push([]);
+        collect(node);
+        if (!isInline) runs.push([]);
+      }
+  };
+  collect(document.body);
+  const textOf = (run: readonly Text[]): string => run.map(({ data }) => data).join('');
+  const language = globalThis.translator?.language;
+  const whole = runs.map(textOf).join('\n');
+  const lines = (language?.toEnglish(whole) ?? whole).split('\n').filter((line) => line.trim());
+  if (!language) return { lines, faults: [] };
+
+  const KEPT = 'code, kbd, samp, var, math, svg, [translate=no], body [lang]:not([lang|=en])';
+  const VALUES = 'pre, .chip, .cell-text, .class-code';
+  const names = [...document.querySelectorAll<HTMLElement>('[data-node]')].map(({ dataset }) => dataset.node);
+  const faults = runs.flatMap((run) => {
+    const prose = run.filter(({ parentElement }) => !parentElement!.closest(KEPT));
+    const english = language.toEnglish(textOf(run)).trim();
+    const pieces = textOf(prose).split(language.start).length - 1;
+    const element = prose[0]?.parentElement;
+    if (!element?.checkVisibility()) return [];
+    const place = `in .${element.closest('[class]')?.classList[0]}: ${english}`;
+    if (pieces === 0) return /[a-z]{3}/.test(textOf(prose)) ? [`not translated ${place}`] : [];
+    if (element.closest(VALUES) || (names.includes(english) && element.closest('.figure')))
+      return [`a name or value is translated ${place}`];
+    const fragments = textOf(prose).split(language.start).filter((piece) => /\w/.test(piece));
+    const isSentence = /\S+ \S+ \S+[.?!](\s|$)/.test(english);
+    const isBroken = fragments.slice(0, -1).some((piece) => !/[.?!:]\W*$/.test(piece));
+    return isSentence && isBroken ? [`translated in fragments ${place}`] : [];
+  });
+  return { lines, faults };
+}
