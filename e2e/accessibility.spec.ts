@@ -17,16 +17,7 @@ import {
   spaceOut,
   tabRound,
 } from './checks.ts';
-import {
-  arrive,
-  mistakesOf,
-  node,
-  openLesson,
-  placeOf,
-  pressUntil,
-  settled,
-  test,
-} from './helpers.ts';
+import { arrive, mistakesOf, node, openLesson, placeOf, pressUntil, settled, test } from './helpers.ts';
 import { openScreen, screens } from './screens.ts';
 
 /** A phone; and, for pages with their own controls, the narrowest screen and 200% zoom. */
@@ -45,7 +36,7 @@ for (const [what, screen] of Object.entries(screens)) {
     async ({ open: page }) => {
       const mistakes = mistakesOf(page);
       await page.emulateMedia({ reducedMotion: 'reduce' });
-await openScreen(page, screen);
+      await openScreen(page, screen);
       expect(await faultsOf(page, { within, without })).toEqual([]);
       expect(await awkwardControls(page, within)).toEqual([]);
 

@@ -259,11 +259,11 @@ export const screens: Readonly<Record<string, ScreenSpec>> = {
 };
 
 export async function openScreen(page: Page, { at, enter, sign }: ScreenSpec): Promise<void> {
-      await navigate(page, at);
-      if (enter) {
-        await expect(page.locator('[data-node], .write-gallery, .build-task').first()).toBeVisible();
-        await enter(page);
-      }
-      await expect(page.locator(sign).first()).toBeVisible({ timeout: 60_000 });
-      await expect(page.locator('.figure-panels:empty')).toHaveCount(0);
+  await navigate(page, at);
+  if (enter) {
+    await expect(page.locator('[data-node], .write-gallery, .build-task').first()).toBeVisible();
+    await enter(page);
+  }
+  await expect(page.locator(sign).first()).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('.figure-panels:empty')).toHaveCount(0);
 }

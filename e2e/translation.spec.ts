@@ -17,12 +17,15 @@ const test = base.extend<{ readonly newReaders: (options?: BrowserContextOptions
   },
 });
 
-const [core] = parse(readFileSync('lessons/learning-paths.yaml', 'utf8')) as { meetings: { lessons: string[] }[] }[];
+const [core] = parse(readFileSync('lessons/learning-paths.yaml', 'utf8')) as {
+  meetings: { lessons: string[] }[];
+}[];
 
 /** Goes forward until `end` appears, and picks the first option of each question. */
 async function walkTo(end: string, readers: Readers, alsoCheck?: Readers): Promise<void> {
   const english = readers.pages[0]!;
-  const option = (page: Page) => page.locator('.question [role=radio]:enabled:not([aria-disabled=true])').first();
+  const option = (page: Page) =>
+    page.locator('.question [role=radio]:enabled:not([aria-disabled=true])').first();
   const texts = new Set<string>();
   for (let presses = 0; !(await english.locator(end).first().isVisible()); presses++) {
     expect(presses).toBeLessThan(120);
@@ -33,11 +36,18 @@ async function walkTo(end: string, readers: Readers, alsoCheck?: Readers): Promi
   expect(texts.size).toBeGreaterThan(4);
 }
 
-for (const [i, id] of core!.meetings.flatMap(({ lessons }) => lessons).entries())
-  test(`the lesson ${id}${i === 0 ? ' @ci' : ''}`, async ({ newReaders }) => {
+const [first, ...others] = core!.meetings.flatMap(({ lessons }) => lessons);
+/** The lessons of a test share their pages, because a new one is slow to warm up. */
+const batches = [[first!], ...[0, 1, 2, 3, 4].map((batch) => others.filter((_, i) => i % 5 === batch))];
+
+for (const ids of batches)
+  test(`every stop of ${ids.join(', ')}${ids === batches[0] ? ' @ci' : ''}`, async ({ newReaders }) => {
+    test.slow();
     const readers = await newReaders();
-    await readers.do((page) => openLesson(page, id));
-    await walkTo('.summary-main, .task-page', readers);
+    for (const id of ids) {
+      await readers.do((page) => openLesson(page, id));
+      await walkTo('.summary-main, .task-page', readers);
+    }
   });
 
 test('a lab, with animations', async ({ newReaders }) => {
@@ -69,8 +79,8 @@ test('a lab, with animations', async ({ newReaders }) => {
 test('a puzzle', async ({ newReaders }) => {
   const readers = await newReaders();
   await readers.do((page) => navigate(page, '#/puzzles/sell-a-seat-twice'));
-  for (const name of ['List available moves', 'Submit 12 at M1 to Ben', 'Undo', 'Submit 12 at M1 to Ben'])
-    await readers.click(name);
+  await readers.do((page) => page.getByText('List available moves').click());
+  for (const name of ['Submit 12 at M1 to Ben', 'Undo', 'Submit 12 at M1 to Ben']) await readers.click(name);
   await readers.click('Deliver Ben’s ClientRequest to M1');
   expect(await readers.click('Deliver M1’s ClientReply to Ben')).toContain('Solved in 3 moves');
 });

@@ -3,7 +3,8 @@ import type { InventedLanguage } from './language.ts';
 
 /** Starts translating, and returns a function that tells whether work is pending. Runs in the page. */
 export function translateLikeChrome(language: InventedLanguage): () => boolean {
-  const INLINE = 'a, abbr, b, bdo, cite, dfn, em, font, i, label, q, s, small, span, strong, sub, sup, u, var';
+  const INLINE =
+    'a, abbr, b, bdo, cite, dfn, em, font, i, label, q, s, small, span, strong, sub, sup, u, var';
   /** These are left out without ending the sentence. */
   const OMITTED = 'br, code, img, kbd, script, style, wbr, svg';
   const ATTRIBUTES = ['title', 'alt', 'placeholder', 'aria-label', 'aria-roledescription', 'aria-valuetext'];
@@ -32,7 +33,8 @@ export function translateLikeChrome(language: InventedLanguage): () => boolean {
           if (value?.trim() && !value.includes(language.start))
             node.setAttribute(name, language.translate([value])[0]!);
         }
-        const isInline = node.matches(INLINE) && node.firstChild && getComputedStyle(node).display === 'inline';
+        const isInline =
+          node.matches(INLINE) && node.firstChild && getComputedStyle(node).display === 'inline';
         if (!isInline) yield null;
         if (!node.matches('textarea')) yield* newTexts(node);
         if (!isInline) yield null;
@@ -54,7 +56,10 @@ export function translateLikeChrome(language: InventedLanguage): () => boolean {
         ending[0]!.appendChild(font(word));
       }
       for (const [i, node] of nodes.entries()) {
-        node.parentNode?.insertBefore(font(font(pieces[i]!), ...(i === nodes.length - 1 ? ending : [])), node);
+        node.parentNode?.insertBefore(
+          font(font(pieces[i]!), ...(i === nodes.length - 1 ? ending : [])),
+          node,
+        );
         node.parentNode?.removeChild(node);
       }
     };

@@ -5,7 +5,15 @@ import type { InventedLanguage } from './language.ts';
 export function translateLikeFirefox(language: InventedLanguage): () => boolean {
   const EXCLUDED = `code, kbd, samp, var, math, noscript, style, script, textarea, [translate=no], .notranslate,
     [contenteditable=true], [lang]:not([lang|=en])`;
-  const ATTRIBUTES = ['title', 'alt', 'placeholder', 'label', 'aria-label', 'aria-description', 'aria-valuetext'];
+  const ATTRIBUTES = [
+    'title',
+    'alt',
+    'placeholder',
+    'label',
+    'aria-label',
+    'aria-description',
+    'aria-valuetext',
+  ];
   const done = new WeakSet<Node>();
   const added = new Set<Node>([document.body]);
   const answers = new Map<Node, () => void>();
@@ -16,10 +24,16 @@ export function translateLikeFirefox(language: InventedLanguage): () => boolean 
   const hasBlocks = (element: Element): boolean =>
     [...element.children].some(
       (child) =>
-        child instanceof SVGElement || !/^(inline|none)$/.test(getComputedStyle(child).display) || hasBlocks(child),
+        child instanceof SVGElement ||
+        !/^(inline|none)$/.test(getComputedStyle(child).display) ||
+        hasBlocks(child),
     );
   const textsIn = (node: Node): Text[] =>
-    node instanceof Text ? [node] : (node as Element).matches(EXCLUDED) ? [] : [...node.childNodes].flatMap(textsIn);
+    node instanceof Text
+      ? [node]
+      : (node as Element).matches(EXCLUDED)
+        ? []
+        : [...node.childNodes].flatMap(textsIn);
 
   /** The elements and text nodes that are each translated in one piece. */
   function unitsIn(node: Node): readonly Node[] {
@@ -28,7 +42,9 @@ export function translateLikeFirefox(language: InventedLanguage): () => boolean 
     if (node.matches(EXCLUDED)) return [];
     const children = [...node.childNodes];
     const hasOwnWords = children.some((child) => child instanceof Text && hasWords(child));
-    return hasBlocks(node) || (!hasOwnWords && node.querySelector(EXCLUDED)) ? children.flatMap(unitsIn) : [node];
+    return hasBlocks(node) || (!hasOwnWords && node.querySelector(EXCLUDED))
+      ? children.flatMap(unitsIn)
+      : [node];
   }
 
   function translationOf(unit: Node): Node {
@@ -63,7 +79,9 @@ export function translateLikeFirefox(language: InventedLanguage): () => boolean 
     for (const part of translation.childNodes) {
       const original = originals.get(part);
       if (original && !old.includes(original)) continue;
-      const node = original?.parentNode ? original.cloneNode(true) : (original ?? spare.shift() ?? new Text());
+      const node = original?.parentNode
+        ? original.cloneNode(true)
+        : (original ?? spare.shift() ?? new Text());
       if (!original || hasWords(original)) refill(node, part);
       live.appendChild(node);
     }
@@ -80,7 +98,9 @@ export function translateLikeFirefox(language: InventedLanguage): () => boolean 
     for (const { type, target, addedNodes } of records) {
       // New children cancel a pending translation. A text node that changes inside its element does not.
       const nodes =
-        type === 'childList' ? [...addedNodes, ...[...answers.keys()].filter((unit) => unit.contains(target))] : [target];
+        type === 'childList'
+          ? [...addedNodes, ...[...answers.keys()].filter((unit) => unit.contains(target))]
+          : [target];
       for (const node of nodes) {
         answers.delete(node);
         done.delete(node);

@@ -25,6 +25,7 @@ export class Readers {
   readonly pages: readonly Page[];
   readonly #mistakes: readonly (readonly string[])[];
   readonly #faults = new Set<string>();
+  #hasBegun = false;
 
   static async open(browser: Browser, options: BrowserContextOptions = {}): Promise<Readers> {
     return new Readers(await Promise.all(READERS.map(() => newDevice(browser, options))));
@@ -40,16 +41,21 @@ export class Readers {
     await Promise.all(
       this.pages.map(async (page, i) => {
         await act(page, i);
+        if (this.#hasBegun) return;
+        // A transparent page is laid out but not painted, which is faster.
+        await page.evaluate(() => (document.documentElement.style.opacity = '0'));
         if (READERS[i]) await translate(page, READERS[i]);
       }),
     );
+    this.#hasBegun = true;
     let text = '';
     await expect(async () => {
       const readings = await Promise.all(this.pages.map((page) => page.evaluate(readPage)));
       if (this.#mistakes.flat().length > 0) return;
       const texts = readings.map(({ lines }) => lines.map((line) => line.replace(BY_CHANCE, '…')));
       for (const i of [1, 2]) expect(texts[i], `${READERS[i]} at ${this.pages[i]!.url()}`).toEqual(texts[0]);
-      for (const i of [1, 2]) for (const fault of readings[i]!.faults) this.#faults.add(`${READERS[i]}: ${fault}`);
+      for (const i of [1, 2])
+        for (const fault of readings[i]!.faults) this.#faults.add(`${READERS[i]}: ${fault}`);
       text = texts[0]!.join('\n');
     }).toPass({ intervals: [50, 250], timeout: 20_000 });
     expect(this.#mistakes).toEqual([[], [], []]);

@@ -23,13 +23,18 @@ export async function readPage(): Promise<PageReading> {
       /^\W*(Pause|Skip)/.test(textContent),
     );
   // The page's clock gains a second in every frame, so that playback is short.
-  const clock = performance.now.bind(performance);
-  let gained = 0;
+  const clock = Performance.prototype.now.bind(performance);
+  let gained = performance.now() - clock();
   performance.now = () => clock() + gained;
-  for (let frames = 0; quiet++ < 3 && frames < 600; frames++) {
+  for (let frames = 0; quiet++ < 2 && frames < 600; frames++) {
     await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
     gained += 1000;
+    for (const animation of document.getAnimations())
+      if (animation.playState === 'running' && animation.effect?.getTiming().iterations !== Infinity)
+        animation.finish();
     if (isPlaying() || globalThis.translator?.isBusy()) quiet = 0;
+    // A lab never ends by itself.
+    if (frames === 10 && isPlaying()) document.querySelector<HTMLElement>('.lab .playback-play')?.click();
   }
   observer.disconnect();
 
@@ -39,7 +44,8 @@ export async function readPage(): Promise<PageReading> {
       if (node instanceof Text) runs.at(-1)!.push(node);
       else if (node instanceof Element && !node.matches('script, style, noscript, textarea')) {
         const isInline =
-          node.matches('font') || (node instanceof HTMLElement && getComputedStyle(node).display === 'inline');
+          node.matches('font, kbd') ||
+          (node instanceof HTMLElement && getComputedStyle(node).display === 'inline');
         if (!isInline) runs.push([]);
         collect(node);
         if (!isInline) runs.push([]);
@@ -65,7 +71,9 @@ export async function readPage(): Promise<PageReading> {
     if (pieces === 0) return /[a-z]{3}/.test(textOf(prose)) ? [`not translated ${place}`] : [];
     if (element.closest(VALUES) || (names.includes(english) && element.closest('.figure')))
       return [`a name or value is translated ${place}`];
-    const fragments = textOf(prose).split(language.start).filter((piece) => /\w/.test(piece));
+    const fragments = textOf(prose)
+      .split(language.start)
+      .filter((piece) => /\w/.test(piece));
     const isSentence = /\S+ \S+ \S+[.?!](\s|$)/.test(english);
     const isBroken = fragments.slice(0, -1).some((piece) => !/[.?!:]\W*$/.test(piece));
     return isSentence && isBroken ? [`translated in fragments ${place}`] : [];

@@ -202,7 +202,14 @@ export function NodeName({
       onPress={press}
     />
   ) : (
-    <button type="button" className="panel-name" data-name={id} translate={children === id ? 'no' : undefined} aria-pressed={selected === id} onClick={() => press(id)}>
+    <button
+      type="button"
+      className="panel-name"
+      data-name={id}
+      translate={children === id ? 'no' : undefined}
+      aria-pressed={selected === id}
+      onClick={() => press(id)}
+    >
       {children}
     </button>
   );

@@ -69,6 +69,7 @@ export function Moving({
   readonly className: string;
   readonly style?: CSSProperties;
   readonly d?: string;
+  readonly translate?: 'no';
   readonly children?: ReactNode;
 }): ReactElement {
   const arrived = useParts();

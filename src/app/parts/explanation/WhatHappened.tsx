@@ -63,7 +63,7 @@ export function WhatHappened({
                 onClick={() => player.seekIndex(index)}
               >
                 {first + i > current && 'Later: '}
-{isNumbered && <b>{number}</b>}
+                {isNumbered && <b>{number}</b>}
                 {text}
               </button>
               {hasReason && (

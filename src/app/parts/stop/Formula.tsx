@@ -17,5 +17,5 @@ export function Formula({ tex, display }: { readonly tex: string; readonly displ
     temml.render(tex, host.current!, optionsFor(display));
   }, [tex, display]);
   const markup = import.meta.env.SSR ? { __html: temml.renderToString(tex, optionsFor(display)) } : undefined;
-  return <span dangerouslySetInnerHTML={markup} ref={host} className="formula" dir="ltr" />;
+  return <span dangerouslySetInnerHTML={markup} ref={host} className="formula" dir="ltr" translate="no" />;
 }

@@ -25,9 +25,15 @@ export function InlineText({ text }: { readonly text: readonly Inline[] }): Reac
 /** Highlights the node names that are also highlighted in the figure. Chrome’s translator would end the sentence at a `mark`. */
 function marked(text: string, { nodes }: Marks): ReactNode {
   if (nodes.size === 0) return text;
-  return text
-    .split(new RegExp(`\\b(${[...nodes].join('|')})\\b`))
-    .map((part, i) => (i % 2 === 1 ? <span key={i} className="marked-text">{part}</span> : part));
+  return text.split(new RegExp(`\\b(${[...nodes].join('|')})\\b`)).map((part, i) =>
+    i % 2 === 1 ? (
+      <span key={i} className="marked-text">
+        {part}
+      </span>
+    ) : (
+      part
+    ),
+  );
 }
 
 /** Short code and formulas stay on one line. Longer ones may wrap, so that they fit on a phone. */

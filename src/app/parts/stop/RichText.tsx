@@ -66,7 +66,9 @@ export function RichText({ node, Text, Blocks }: RichTextProps): ReactNode {
     case 'code':
       return (
         <div className="rich-block rich-code" {...scrollable('Code')}>
-          <pre translate="no" dir="ltr">{node.code}</pre>
+          <pre translate="no" dir="ltr">
+            {node.code}
+          </pre>
         </div>
       );
     case 'table': {

@@ -22,7 +22,11 @@ it('anchors a node’s menu at the drawing in focus, under the pointer, or first
     drawn(),
   ];
   const anchorAmong = (nodes: readonly object[], names: readonly object[] = []) => {
-    figureWith({ '#a [data-node="S1"]': nodes, '#a .panel-name[data-name="S1"]': names, '#a .picture-switch': [fallback] });
+    figureWith({
+      '#a [data-node="S1"]': nodes,
+      '#a .panel-name[data-name="S1"]': names,
+      '#a .picture-switch': [fallback],
+    });
     return anchorOf({ kind: 'node', id: 'S1' }, '#a');
   };
   expect(anchorAmong([plain, hovered, focused])).toBe(focused);

@@ -16,7 +16,9 @@ export function NoticesPage(): ReactElement {
           Parley is free software, built with free software. This page lists each component’s license and
           source.
         </p>
-        <pre translate="no" lang="en">{notices}</pre>
+        <pre translate="no" lang="en">
+          {notices}
+        </pre>
       </main>
     </>
   );

@@ -30,12 +30,15 @@ function altersRenderedText({ type, target, removedNodes }: MutationRecord): boo
 }
 
 const hasSplitText = (parent: Node): boolean =>
-  renderedChildren(parent).some((child, i, all) => typeof child === 'string' && typeof all[i + 1] === 'string');
+  renderedChildren(parent).some(
+    (child, i, all) => typeof child === 'string' && typeof all[i + 1] === 'string',
+  );
 
 function detectTranslator(records: readonly MutationRecord[]): void {
   if (!records.some(altersRenderedText)) return;
   isTranslated = true;
   observer.disconnect();
+  document.documentElement.toggleAttribute('data-translated', true);
   document.addEventListener('click', forwardClick, true);
   for (const element of document.body.querySelectorAll('*'))
     if (changedEarlier.has(element) || hasSplitText(element)) restoreAfterCommit(element);

@@ -27,7 +27,8 @@ export function restoreChildren(parent: Node): void {
 
 /** Firefox counts hidden elements as inline, and may drop an inline element from the document. */
 const isInline = (node: Node): boolean =>
-  node instanceof HTMLElement && (!node.isConnected || /^(inline|none)$/.test(getComputedStyle(node).display));
+  node instanceof HTMLElement &&
+  (!node.isConnected || /^(inline|none)$/.test(getComputedStyle(node).display));
 
 /** The elements among which a translator may have moved this node's words: the nearest block and its inline content. */
 export function passageAround(node: Node): readonly Node[] {

@@ -53,10 +53,12 @@ export function JoinPanel({ code }: { readonly code: string }): ReactElement {
         <h1>Join on your phone</h1>
         {address && (
           <p>
-            Scan the QR code, or open <b>{breakable(address.typed)}</b> and enter
+            Scan the QR code, or open <b translate="no">{breakable(address.typed)}</b> and enter
           </p>
         )}
-        <p translate="no" className="class-code">{code}</p>
+        <p translate="no" className="class-code">
+          {code}
+        </p>
         {outage === undefined && !help && (
           <p>
             {plural(connected, 'phone')} connected{locked && '. The room is locked: press U to unlock it.'}

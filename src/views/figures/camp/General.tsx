@@ -53,10 +53,11 @@ function Head({ general }: { readonly general: GeneralShape }): ReactElement {
   const thinks = chips.length > 0 || thought !== '';
   const names = ['camp-mind', `camp-${plot.words}`, plot.facing > 0 ? 'camp-rightward' : 'camp-leftward'];
   return (
-    <div translate="no" className={names.join(' ')} style={boxStyle(plot.head)} aria-hidden="true">
+    <div className={names.join(' ')} style={boxStyle(plot.head)} aria-hidden="true">
       <Presence initial={false}>
         {decision && (
           <Moving
+            translate="no"
             as="span"
             key={`decision ${decision.text}`}
             className="camp-banner"

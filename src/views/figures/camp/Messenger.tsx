@@ -116,7 +116,9 @@ function Scroll({ flight }: { readonly flight: MessengerShape }): ReactElement {
         <path d={paper} />
         <path className="camp-rolls" d={rolls} />
       </svg>
-      <span translate="no" className="camp-word">{text}</span>
+      <span translate="no" className="camp-word">
+        {text}
+      </span>
       {(route !== '' || original !== '') && (
         <span className="camp-small detail">
           {route}

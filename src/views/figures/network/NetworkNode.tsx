@@ -53,7 +53,8 @@ function Lines({ lines }: { readonly lines: readonly SizedLine[] }): ReactElemen
   return (
     <>
       {lines.map(({ text, strong, size }, i) => (
-        <span translate="no"
+        <span
+          translate="no"
           key={i}
           className={`card-line${strong ? ' card-strong' : ''}${size ? ' card-large' : ''}`}
           style={{ fontSize: size }}

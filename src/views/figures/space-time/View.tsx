@@ -210,7 +210,7 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
       role="group"
       aria-label="Space-time diagram"
     >
-      <svg className="space-time-names" height={height} aria-hidden="true">
+      <svg className="space-time-names notranslate" height={height} aria-hidden="true">
         {frame.rows.map(
           ({ id, y, named }) =>
             named && (

@@ -46,7 +46,11 @@ export function Machine({ machine, place, button }: Props): ReactElement {
       </button>
       <ul className="ticket-office-book" style={footprintStyle(place.seatList)} aria-hidden="true">
         {lines.map(({ seat, owner, isClientSeat }) => (
-          <li key={seat} className={isClientSeat ? 'ticket-office-sold' : undefined}>
+          <li
+            key={seat}
+            translate={owner ? 'no' : undefined}
+            className={isClientSeat ? 'ticket-office-sold' : undefined}
+          >
             <b>{seat}</b>
             {owner || <span>free</span>}
           </li>

@@ -16,7 +16,7 @@ function Disk(): ReactElement {
 /** A value. Changed parts show both the old and the new text. */
 function Value({ line }: { readonly line: InspectorLine }): ReactElement {
   return (
-    <span className="value">
+    <span translate="no" className="value">
       {parts(line.was, line.value).map(({ is, was }, i) => (
         <span key={i} className="value-part">
           {was === undefined ? (
@@ -41,7 +41,8 @@ function FieldRow({ field }: { readonly field: FieldLine }): ReactElement {
   return (
     <div className={field.was === undefined ? 'field' : 'field field-changed'}>
       <dt>
-        <button translate="no"
+        <button
+          translate="no"
           type="button"
           className="field-name"
           aria-expanded={open}
@@ -146,7 +147,9 @@ export function MessageDetails({
         {details.facts.map(([name, value]) => (
           <div key={name} className="field">
             <dt translate="no">{name}</dt>
-            <dd translate="no" className="value">{value}</dd>
+            <dd translate="no" className="value">
+              {value}
+            </dd>
           </div>
         ))}
       </dl>
@@ -155,7 +158,7 @@ export function MessageDetails({
         {details.body.map(({ name, lines }) => (
           <div key={name} className="field">
             <dt>{name}</dt>
-            <dd className="value">
+            <dd translate="no" className="value">
               {lines.map((line, i) => (
                 <span key={i} className="value-line">
                   {line}

@@ -236,7 +236,7 @@ function Row({
         <b>{row.number}</b>{' '}
         <span className="ledger-by">
           <span className="ledger-by-word">by </span>
-          {row.by}
+          <span translate="no">{row.by}</span>
         </span>
         {row.violates && <span className="visually-hidden">, violates a property</span>}
       </th>

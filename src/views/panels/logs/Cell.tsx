@@ -136,7 +136,9 @@ function SnapshotView({ node, fold, width, selected, tabStop, onPress }: Snapsho
         }}
       >
         {label === undefined && fold.mark === 'snapshot' && <span className="cell-epoch">{fold.epoch}</span>}
-        <span translate="no" className="cell-text">{label ?? fold.text}</span>
+        <span translate="no" className="cell-text">
+          {label ?? fold.text}
+        </span>
       </m.button>
     </td>
   );

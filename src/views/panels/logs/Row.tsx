@@ -99,7 +99,9 @@ function Mark({
 export const NoteText = ({ note: { deleted, label } }: { readonly note: RowNote }): ReactElement => (
   <>
     {deleted.map((text, i) => (
-      <del translate="no" key={i}>{text}</del>
+      <del translate="no" key={i}>
+        {text}
+      </del>
     ))}
     <mark>{label}</mark>
   </>

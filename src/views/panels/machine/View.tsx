@@ -85,7 +85,9 @@ function Cell({ cell, isFirst }: { readonly cell: MachineCell; readonly isFirst?
   return (
     <td className={names.join(' ')}>
       <span aria-hidden="true">
-        <span translate="no" className="machine-text">{cell.text === '' ? '–' : cell.text}</span>
+        <span translate="no" className="machine-text">
+          {cell.text === '' ? '–' : cell.text}
+        </span>
         {cell.comparison === 'differs' && ' ≠'}
       </span>
       <span className="visually-hidden">{cell.says}</span>

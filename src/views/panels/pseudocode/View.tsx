@@ -14,7 +14,7 @@ function Code({ text, disabled }: Pick<TracedLine, 'text' | 'disabled'>): ReactE
       {text.slice(keyword.length)}
     </>
   );
-  return disabled === '' ? <span>{code}</span> : <s>{code}</s>;
+  return disabled === '' ? <span translate="no">{code}</span> : <s translate="no">{code}</s>;
 }
 
 const Instead = ({ text }: { readonly text: string }): ReactElement | null =>
@@ -40,7 +40,11 @@ function ProcedureView({ header, disabled, hasRun, lines, above }: ProcedureProp
             <span className="visually-hidden">{line.state === 'ran' ? 'Ran: ' : 'Not taken: '}</span>
           )}
           <Code {...line} />
-          {line.values !== '' && <span className="code-values">{line.values}</span>}
+          {line.values !== '' && (
+            <span translate="no" className="code-values">
+              {line.values}
+            </span>
+          )}
           {isNew(line) && <Instead text={line.disabled} />}
         </li>
       ))}

@@ -47,7 +47,9 @@ export function RuleRow(props: {
     <li className={names.join(' ')} data-rule={rule.id}>
       <details>
         <summary>
-          <span translate="no" className="rule-id">{rule.id}</span>
+          <span translate="no" className="rule-id">
+            {rule.id}
+          </span>
           <span className="rule-words">
             <span className="rule-says prose-text">{rule.says}</span>
             {lit && <span className="rule-fired">fired on {rule.fired.join(', ')}</span>}
@@ -82,7 +84,11 @@ export function RuleRow(props: {
               <Switch
                 key={id}
                 on={on}
-                label={<span translate="no" className="rule-switch">{id}</span>}
+                label={
+                  <span translate="no" className="rule-switch">
+                    {id}
+                  </span>
+                }
                 says={
                   <>
                     {`Off: ${says}`}{' '}

@@ -45,7 +45,9 @@ function FiredRules({ protocol, event, off }: RulesViewProps): ReactElement {
               data-rule={rule.id}
             >
               <div className="rule-line">
-                <span translate="no" className="rule-id">{rule.id}</span>
+                <span translate="no" className="rule-id">
+                  {rule.id}
+                </span>
                 <span className="rule-words">
                   <span className="rule-says prose-text">
                     {rule.says}

@@ -149,7 +149,11 @@ function BodyView({
           {text}
         </span>
       )}
-      {text !== arrow.label && <span translate="no" className="arrow-label arrow-tip">{arrow.label}</span>}
+      {text !== arrow.label && (
+        <span translate="no" className="arrow-label arrow-tip">
+          {arrow.label}
+        </span>
+      )}
     </button>
   );
 }

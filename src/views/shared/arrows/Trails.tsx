@@ -61,7 +61,8 @@ export function Trails({
         />
       </svg>
       {labels.map(({ id, text, x, y, fontSize, hue }) => (
-        <span translate="no"
+        <span
+          translate="no"
           key={`${typeof id} ${id}`}
           className={hue ? 'trail-label' : 'trail-label trail-note'}
           style={{ left: x, top: y, fontSize, ...(hue && hueStyle(hue)) }}

@@ -112,7 +112,11 @@ export function ValleyView(props: ValleyViewProps): ReactElement {
                 >
                   <b translate="no">{id}</b>
                   {up && decision ? (
-                    <span translate="no" className="valley-decision" style={hueStyle(hueOfTone(decision.tone))}>
+                    <span
+                      translate="no"
+                      className="valley-decision"
+                      style={hueStyle(hueOfTone(decision.tone))}
+                    >
                       {decision.text}
                     </span>
                   ) : (

@@ -20,7 +20,8 @@ function HoldingAtEnd({ lifeline: { id, y, holding }, frame: { right, width, gap
       aria-hidden="true"
     >
       {holding.chips.map(({ text, hue, isSolid }, i) => (
-        <span translate="no"
+        <span
+          translate="no"
           key={i}
           className={
             hue
@@ -37,7 +38,11 @@ function HoldingAtEnd({ lifeline: { id, y, holding }, frame: { right, width, gap
         </span>
       ))}
       {holding.lines.map(({ text, isStrong }) => (
-        <span translate="no" key={text} className={isStrong ? 'sequence-line sequence-line-strong' : 'sequence-line'}>
+        <span
+          translate="no"
+          key={text}
+          className={isStrong ? 'sequence-line sequence-line-strong' : 'sequence-line'}
+        >
           {text}
         </span>
       ))}

@@ -284,6 +284,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
               .filter(({ ink }) => ink)
               .map(({ id, text, ink, x, y, width }) => (
                 <span
+                  translate="no"
                   key={id}
                   className="sequence-label"
                   style={{ left: x, top: y, width, color: ink }}
