@@ -8,6 +8,12 @@ import { readPage } from './translation/reading.ts';
 
 /** Their own specs check their accessibility. */
 const otherScreens: Readonly<Record<string, ScreenSpec>> = {
+  'presented question': {
+    ...screens.presentation!,
+    at: '#/lesson/raft-one-leader/majority',
+    sign: '.presentation-question',
+    moves: '1',
+  },
   teaching: { at: '#/teach', sign: 'main h1' },
   review: { at: '#/again', sign: 'main h1' },
   notices: { at: '#/notices', sign: 'main pre' },
@@ -31,10 +37,13 @@ const PHONE = { width: 390, height: 844 };
 /** The lab shortens a long scenario's name with an ellipsis, and its menu has the whole name. */
 const isShortened = (fault: string): boolean => fault.startsWith('cut off by button-words');
 
-async function expectUsable(page: Page, what: string, { within, moves }: ScreenSpec): Promise<void> {
+async function expectUsable(page: Page, what: string, { within, moves, isBrief }: ScreenSpec): Promise<void> {
   if (moves) await page.keyboard.press(moves);
   await frames(page, 3);
-  const faults = [...(await page.evaluate(readPage)).faults, ...(await hiddenContent(page, within))];
+  const faults = [
+    ...(await page.evaluate(readPage)).faults,
+    ...(await hiddenContent(page, isBrief ? '.popover' : within)),
+  ];
   expect
     .soft(
       faults.filter((fault) => !isShortened(fault)),

@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs';
 import { test as base, type BrowserContextOptions, expect, type Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { SHOWN_URL, startClass, unusedPort } from '../tools/testing/processes.ts';
+import { hiddenContent } from './checks.ts';
 import { navigate, node, openLab, openLesson, stayInWindow } from './helpers.ts';
-import { Readers } from './translation/readers.ts';
+import { Readers, translate } from './translation/readers.ts';
+import { readPage } from './translation/reading.ts';
 
 const test = base.extend<{ readonly newReaders: (options?: BrowserContextOptions) => Promise<Readers> }>({
   async newReaders({ browser }, give) {
@@ -133,6 +135,15 @@ test('a vote in two rounds', async ({ newReaders }) => {
     }
     await expect.poll(() => phones.do()).toContain('0 votes in round 1, 1 in round 2');
     await projectors.do();
+
+    await presenters.pages[0]!.getByRole('button', { name: 'Room and faults' }).click();
+    await presenters.pages[0]!.getByRole('button', { name: 'Vote to crash' }).click();
+    const phone = phones.pages[0]!;
+    await phone.reload();
+    await phone.getByRole('radio', { name: /^S3$/ }).check();
+    await translate(phone, 'Chrome', 0.4);
+    await phone.evaluate(readPage);
+    expect(await hiddenContent(phone), 'with longer words').toEqual([]);
     await presenters.close();
   } finally {
     await server.kill();

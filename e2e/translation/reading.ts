@@ -45,7 +45,7 @@ export async function readPage(): Promise<PageReading> {
       else if (node instanceof Element && !node.matches('script, style, noscript, textarea')) {
         const isInline =
           node.matches('font, kbd') ||
-          (node instanceof HTMLElement && getComputedStyle(node).display === 'inline');
+          (node instanceof HTMLElement && /^(inline|none)$/.test(getComputedStyle(node).display));
         if (!isInline) runs.push([]);
         collect(node);
         if (!isInline) runs.push([]);
@@ -71,11 +71,13 @@ export async function readPage(): Promise<PageReading> {
     if (pieces === 0) return /[a-z]{3}/.test(textOf(prose)) ? [`not translated ${place}`] : [];
     if (element.closest(VALUES) || (names.includes(english) && element.closest('.figure')))
       return [`a name or value is translated ${place}`];
-    const fragments = textOf(prose)
+    const fragments = textOf(prose.filter(({ parentElement }) => parentElement!.checkVisibility()))
       .split(language.start)
       .filter((piece) => /\w/.test(piece));
     const isSentence = /\S+ \S+ \S+[.?!](\s|$)/.test(english);
-    const isBroken = fragments.slice(0, -1).some((piece) => !/[.?!:]\W*$/.test(piece));
+    const isBroken = fragments
+      .slice(0, -1)
+      .some((piece, i) => !/[.?!:]\W*$/.test(piece) && !fragments[i + 1]!.startsWith('.'));
     return isSentence && isBroken ? [`translated in fragments ${place}`] : [];
   });
   return { lines, faults };

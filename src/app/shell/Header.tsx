@@ -29,7 +29,7 @@ export function Header({ crumbs = [], middle, actions, more, section, onHelp }: 
       <a className="skip" href="#main" onClick={skipToMain}>
         Skip to the figure
       </a>
-      <a className="header-name" href="#/">
+      <a translate="no" className="header-name" href="#/">
         Parley
       </a>
       <nav aria-label="Breadcrumb" className="header-crumbs">

@@ -111,7 +111,7 @@ export function CostPage(): ReactElement {
         <div className="cost-words">
           <h1>Protocol costs</h1>
           <p className="cost-lead">
-            {INTRODUCTION[0]} <mark>{INTRODUCTION[1]}</mark>
+            {INTRODUCTION[0]} <span className="marked-text">{INTRODUCTION[1]}</span>
           </p>
           <p className="hstack cost-sizes" role="group" aria-label="Cluster size">
             <Button onClick={() => setN(n - 1)} disabled={n === LEAST} aria-label="One fewer">

@@ -110,8 +110,8 @@ function setText(this: Node, text: string): void {
   apply(this, () => (this.textContent = text));
 }
 
-/** Must run before React renders anything. */
-export function handleReactWrites(): void {
+/** Must run before React renders anything. Returns a function that ends this. */
+export function handleReactWrites(): () => void {
   Object.defineProperties(Node.prototype, {
     reactInsert: { value: insert },
     reactRemove: { value: remove },
@@ -119,4 +119,10 @@ export function handleReactWrites(): void {
     reactText: { set: setText },
   });
   observer.observe(document.body, { subtree: true, childList: true, characterData: true });
+  return () => {
+    isTranslated = false;
+    observer.disconnect();
+    document.documentElement.removeAttribute('data-translated');
+    document.removeEventListener('click', forwardClick, true);
+  };
 }

@@ -132,7 +132,7 @@ function Table(
           <tr>
             <th scope="col">{isShort ? 'to ↓' : 'node'}</th>
             {scene.columns.map(({ node, label }) => (
-              <th key={node} scope="col">
+              <th key={node} scope="col" translate={isShort || label === node ? 'no' : undefined}>
                 {isShort ? node : label}
               </th>
             ))}

@@ -226,6 +226,7 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
             )}
             {bands.map(({ key, kind, lines, x, width, shift, isCurrent }) => (
               <div
+                translate="no"
                 key={key}
                 className="sequence-title"
                 style={{ left: x + shift.x, top: top + shift.y, width, height: header - top }}
