@@ -73,7 +73,7 @@ test('the lab lists key events and navigates between them', async ({ open: page 
   await expect(listedEvents(page).first()).toHaveAttribute('aria-current', 'step');
   // The same numbers appear on the space-time diagram.
   await chooseTool(page, 'Show the space-time diagram');
-  await expect(listedEvents(page).nth(2)).toHaveText(/^3S/);
+  await expect(listedEvents(page).nth(2)).toHaveText(/^Later: 3S/);
   const third = page.locator('.space-time-key-events b', { hasText: '3' });
   await expect(third).toBeVisible();
   const { x, y, width, height } = (await third.boundingBox())!;
