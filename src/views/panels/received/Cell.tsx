@@ -41,6 +41,7 @@ function SignatureRow({ signatures }: Pick<ReceivedCellShape, 'signatures'>): Re
     <span>
       {signatures.map(({ signer, isValid }, i) => (
         <span
+          translate="no"
           key={i}
           className={isValid ? 'received-signature' : 'received-signature received-signature-bad'}
         >
