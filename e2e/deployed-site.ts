@@ -1,8 +1,10 @@
 /** The built site on a server that tests can redeploy, damage and disconnect. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
+import { checksOf } from '../src/node/cli/site/precache.ts';
+import type { SiteFile } from '../src/app/shell/service-worker/parts.ts';
 
 const types: Readonly<Record<string, string>> = {
   html: 'text/html',
@@ -12,13 +14,24 @@ const types: Readonly<Record<string, string>> = {
   webmanifest: 'application/manifest+json',
 };
 
-/** The service worker's script, with these files removed from its list. */
-const withoutFiles = (script: string, files: readonly RegExp[]): string =>
-  script.replace(/(?<=^self\.parleyFiles=).*(?=;$)/m, (list) =>
-    JSON.stringify(
-      (JSON.parse(list) as { url: string }[]).filter(({ url }) => !files.some((file) => file.test(url))),
-    ),
+/** Matches the build outputs of these sources. */
+export function madeOf(sources: RegExp): RegExp {
+  const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8')) as Record<
+    string,
+    { readonly file: string; readonly name?: string }
+  >;
+  const made = Object.entries(manifest).flatMap(([source, { file, name }]) =>
+    // A chunk that is also imported statically has a name, but no source.
+    sources.test(source.startsWith('_') ? `/${name}.js` : source) ? [file.replace('assets/', '')] : [],
   );
+  return new RegExp(`(^|/)(${made.join('|')})$`);
+}
+
+/** What neither the home page nor an error page loads. */
+export const contentFiles = (): readonly RegExp[] => [
+  /^parley\.html$|worker|cmaps-|\.(pfb|ttf)$/,
+  madeOf(/^\/?(lessons|lectures|node_modules\/pdfjs-dist)[/.]/),
+];
 
 /** A server that can simulate a deployment, which renames the assets and removes the old ones. */
 export class Site {
@@ -43,44 +56,74 @@ export class Site {
   /** Files that the service worker is not told to cache, which shortens its installation. */
   uncached: readonly RegExp[] = [];
 
+  /** What the host does before it serves a file. It has answered if it has sent headers. */
+  gate: ((request: IncomingMessage, response: ServerResponse) => unknown) | undefined;
+  /** How the host changes a text file, unknown to the build. */
+  rewrite = (_path: string, text: string): string => text;
+  cacheControl = 'no-cache';
+  readonly #newNames = new Map(
+    readdirSync('dist/assets')
+      .filter((name) => /\.(js|css)$/.test(name))
+      .map((name) => [name, name.replace(/.(\.\w+)$/, '~$1')]),
+  );
+  readonly #oldNames = new Map([...this.#newNames].map(([old, name]) => [name, old]));
+  readonly #workers = new Map<boolean, string>();
+
   constructor() {
-    const made = readdirSync('dist/assets').filter((name) => /\.(js|css)$/.test(name));
-    const newName = (name: string): string => name.replace(/.(\.\w+)$/, '~$1');
-    const oldNames = new Map(made.map((name) => [newName(name), name]));
-    // Without the lookbehind, the search is quadratic in the single file's long runs of Base64.
-    const renamed = (text: string): string =>
-      text
-        .replace(/(?<![\w.-])[\w.-]+\.(js|css)/g, (name) => (made.includes(name) ? newName(name) : name))
-        .replace('"index.html","revision":"', '$&new');
     this.#server = createServer((request, response) => {
+      if (this.#isDown) return void request.destroy();
+      this.gate?.(request, response);
+      if (response.headersSent) return;
       const path = decodeURIComponent(request.url!.split('?')[0]!).slice(1) || 'index.html';
       const asked = path.replace('assets/', '');
-      const name = this.isNew ? oldNames.get(asked) : asked;
-      const ending = path.split('.').pop()!;
-      if (this.#isDown) return void request.destroy();
       this.requested.push(path);
       if (this.endless.test(asked)) return;
       try {
-        if (this.withheld.test(asked) || (this.isNew && made.includes(asked))) throw new Error('gone');
-        const folder = this.isNew ? 'dist' : this.folder;
-        const built = readFileSync(
-          `${folder}/${name && path.startsWith('assets/') ? `assets/${name}` : path}`,
-        );
-        const standIn = this.isNew ? undefined : this.firstWorker;
-        const file =
-          path === 'offline.js' ? (standIn ?? withoutFiles(built.toString(), this.uncached)) : built;
-        const isText = /^(html|js|css)$/.test(ending);
+        if (this.withheld.test(asked) || (this.isNew && this.#newNames.has(asked))) throw new Error('gone');
+        const file = path === 'offline.js' ? this.#worker() : this.#built(path);
         response.writeHead(200, {
-          'content-type': types[ending] ?? 'application/octet-stream',
-          'cache-control': 'no-cache',
+          'content-type': types[path.split('.').pop()!] ?? 'application/octet-stream',
+          'cache-control': this.cacheControl,
         });
-        if (isText && this.isNew) response.end(renamed(file.toString()));
-        else response.end(isText && this.hidden ? file.toString().replace(this.hidden, 'hidden') : file);
+        response.end(typeof file === 'string' ? this.rewrite(path, file) : file);
       } catch {
         this.missing.push(path);
         response.writeHead(404).end();
       }
     });
+  }
+
+  /** A file of the build that is deployed. */
+  #built(path: string): string | Buffer {
+    const file = readFileSync(this.isNew ? `dist/${this.#oldPath(path)}` : `${this.folder}/${path}`);
+    if (!/\.(html|js|css)$/.test(path)) return file;
+    if (!this.isNew) return this.hidden ? String(file).replace(this.hidden, 'hidden') : String(file);
+    // Without the lookbehind, the search is quadratic in the single file's long runs of Base64.
+    return String(file)
+      .replace(/(?<![\w.-])[\w.-]+\.(js|css)/g, (name) => this.#newNames.get(name) ?? name)
+      .replace('"index.html","revision":"', '$&new');
+  }
+
+  /** The service worker, with a list that matches the simulated build. A real build keeps its own hashes. */
+  #worker(): string {
+    if (!this.isNew && this.firstWorker !== undefined) return this.firstWorker;
+    const script =
+      this.#workers.get(this.isNew) ??
+      String(this.#built('offline.js')).replace(/(?<=^self\.parleyFiles=).*(?=;$)/m, (list) =>
+        JSON.stringify(
+          (JSON.parse(list) as SiteFile[])
+            .filter(({ url }) => !this.uncached.some((file) => file.test(this.#oldPath(url))))
+            .map((file) =>
+              this.isNew || this.hidden ? { ...file, ...checksOf(file.url, this.#built(file.url)) } : file,
+            ),
+        ),
+      );
+    this.#workers.set(this.isNew, script);
+    return script;
+  }
+
+  #oldPath(path: string): string {
+    return path.replace(/[^/]+$/, (name) => this.#oldNames.get(name) ?? name);
   }
 
   /** Starts the server and returns its URL. */

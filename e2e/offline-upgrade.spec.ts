@@ -1,18 +1,22 @@
 /**
  * A copy of 0.10.0 had every file stored, and still has after its upgrade. `PARLEY_RELEASED_SITE` names the built site of that
- * release. Without it, the present site plays its part, with a service worker that leaves the same entry for the page.
+ * release. Without it, the present site plays its part, with a service worker that leaves the same entries for the page.
  */
+import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { BLUE, expectDrawn, SLIDES } from './decks/travel-helpers.ts';
 import { Site } from './deployed-site.ts';
 import { offlineStatus, test } from './helpers.ts';
 import { saved } from './lecture-helpers.ts';
+import { assetsOfPage } from '../src/playback/links/page-marks.ts';
 
 const RELEASED_SITE = process.env.PARLEY_RELEASED_SITE;
 
-const STAND_IN = `
+const standIn = (): string => `
   self.oninstall = (event) => event.waitUntil(
-    caches.open('workbox-precache-v2-' + registration.scope).then((cache) => cache.add('index.html?__WB_REVISION__=0')),
+    caches.open('workbox-precache-v2-' + registration.scope).then((cache) => cache.addAll(
+      ${JSON.stringify(['index.html?__WB_REVISION__=0', ...assetsOfPage(readFileSync('dist/index.html', 'utf8'))])},
+    )),
   );
   self.onactivate = (event) => event.waitUntil(clients.claim());`;
 
@@ -27,7 +31,7 @@ test.afterEach(() => site.close());
 test('after an upgrade from 0.10.0, a lesson and a saved lecture with a PDF open offline', async ({
   page,
 }) => {
-  if (RELEASED_SITE === undefined) site.firstWorker = STAND_IN;
+  if (RELEASED_SITE === undefined) site.firstWorker = standIn();
   else site.folder = RELEASED_SITE;
   const address = await site.open();
   await page.goto(address);

@@ -1,27 +1,7 @@
 /** An open page keeps working when the network fails or the site is redeployed. */
-import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { Site } from './deployed-site.ts';
+import { contentFiles, madeOf, Site } from './deployed-site.ts';
 import { installOffline, mistakesOf, offlineStatus, pressUntil, test } from './helpers.ts';
-
-/** Matches the build outputs of these sources. */
-function madeOf(sources: RegExp): RegExp {
-  const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8')) as Record<
-    string,
-    { readonly file: string; readonly name?: string }
-  >;
-  const made = Object.entries(manifest).flatMap(([source, { file, name }]) =>
-    // A chunk that is also imported statically has a name, but no source.
-    sources.test(source.startsWith('_') ? `/${name}.js` : source) ? [file.replace('assets/', '')] : [],
-  );
-  return new RegExp(`(^|/)(${made.join('|')})$`);
-}
-
-/** What neither the home page nor an error page loads. */
-const contentFiles = (): readonly RegExp[] => [
-  /^parley\.html$|worker|cmaps-|\.(pfb|ttf)$/,
-  madeOf(/^\/?(lessons|lectures|node_modules\/pdfjs-dist)[/.]/),
-];
 
 let site: Site;
 let address = '';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
 import { filesBelow, join, resolve } from '../../src/node/files/paths.ts';
 import type { OfflinePart, SiteFile } from '../../src/app/shell/service-worker/parts.ts';
-import { revisionOf, SERVICE_WORKER, withPrecached } from '../../src/node/cli/site/precache.ts';
+import { checksOf, revisionOf, SERVICE_WORKER, withPrecached } from '../../src/node/cli/site/precache.ts';
 import { builtFiles, contentOf } from './built-files.ts';
 import { partsOfFiles } from './offline-parts.ts';
 
@@ -44,6 +44,7 @@ export function offline(): Plugin {
             url,
             // Asset names already contain a content hash.
             revision: url.startsWith('assets/') ? null : revisionOf(content),
+            ...checksOf(url, content),
             ...(neededBy && { parts: neededBy }),
           })),
         );

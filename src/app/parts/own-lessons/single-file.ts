@@ -11,6 +11,7 @@ import {
 } from '../../../playback/links/embedded-source.ts';
 import { fileName, kilobytes } from './files.ts';
 import { loadProject } from '../project/project.ts';
+import { isParleyPage } from '../../../playback/links/page-marks.ts';
 
 const TEMPLATE_MISSING =
   'This copy of Parley was built without parley.html, which the export needs. Run “npm run build” to create it.';
@@ -72,12 +73,15 @@ export async function singleFileWith(
 /** Fetches the template that is served next to the page. */
 async function fetched(): Promise<string> {
   const answer = await fetch('./parley.html').catch(() => undefined);
-  if (!answer)
-    throw new Error(
-      'The export needs a file that has not been downloaded yet. Connect to the network and try again, or save the lesson as .md.',
-    );
-  if (!answer.ok) throw new Error(TEMPLATE_MISSING);
-  return answer.text();
+  if (answer?.status === 404) throw new Error(TEMPLATE_MISSING);
+  const template = answer?.ok ? await answer.text() : '';
+  if (template.includes(PLACE)) return template;
+  // Some hosts answer for a missing file with the home page.
+  throw new Error(
+    isParleyPage(template)
+      ? TEMPLATE_MISSING
+      : 'The export needs a file that has not been downloaded yet. Connect to the network, reload in case your login has expired, and try again, or save the lesson as .md.',
+  );
 }
 
 /** Rebuilds the template from this document by removing runtime changes. */

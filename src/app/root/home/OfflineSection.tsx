@@ -23,7 +23,7 @@ function statusOf({ state, missing }: StoreReport): string {
   if (state === 'done') return rest;
   return state === 'downloading'
     ? `${rest} Downloading…`
-    : `${rest} The download failed. Check your connection and this device’s free space, and try again.`;
+    : `${rest} The download failed. Check your connection and this device’s free space, and reload.`;
 }
 
 /** Empty where the site cannot be stored. */

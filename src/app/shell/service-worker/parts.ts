@@ -13,6 +13,10 @@ export interface SiteFile {
   readonly url: string;
   /** Null if the name holds a hash of the content. */
   readonly revision: string | null;
+  /** The start of its SHA-256, in hexadecimal. */
+  readonly hash?: string;
+  /** For an HTML page, the pieces of text that identify it. */
+  readonly marks?: readonly string[];
   /** The parts that need it. Absent for a file of the course. */
   readonly parts?: readonly OfflinePart[];
 }

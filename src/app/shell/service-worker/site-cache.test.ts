@@ -3,7 +3,19 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import type { SiteFile } from './parts.ts';
 import { SiteCache } from './site-cache.ts';
 
-const SCOPE = 'https://example.test/course/';
+// Workbox reads a service worker's globals when it is imported.
+const { SCOPE, stubWorker } = vi.hoisted(() => {
+  const scope = 'https://example.test/course/';
+  const globals = {
+    self: globalThis,
+    location: new URL(scope),
+    registration: { scope },
+    __WB_DISABLE_DEV_LOGS: true,
+  };
+  const stub = (): void => Object.entries(globals).forEach(([name, value]) => vi.stubGlobal(name, value));
+  stub();
+  return { SCOPE: scope, stubWorker: stub };
+});
 
 const filesOf = (version: string): readonly SiteFile[] => [
   { url: 'index.html', revision: version },
@@ -23,6 +35,7 @@ let server: (path: string) => Response;
 let delay: () => Promise<void>;
 
 beforeEach(() => {
+  stubWorker();
   stored = new Map();
   lost = new Set();
   downloads = [];
@@ -33,7 +46,11 @@ beforeEach(() => {
       delay().then(() => [...stored.keys()].filter((url) => url === (only ?? url)).map((url) => ({ url }))),
     match: (url: string) => delay().then(() => stored.get(url)?.clone()),
     put: (url: string, response: Response) => delay().then(() => lost.has(url) || stored.set(url, response)),
-    delete: (url: string) => delay().then(() => lost.delete(url) || stored.delete(url)),
+    delete: (key: string | Request) =>
+      delay().then(() => {
+        const url = typeof key === 'string' ? key : key.url;
+        return lost.delete(url) || stored.delete(url);
+      }),
   };
   vi.stubGlobal('caches', { open: () => Promise.resolve(cache) });
   vi.stubGlobal('fetch', ({ url }: Request) => {
@@ -46,8 +63,9 @@ async function install(version: string, isUpgrade = false, files = filesOf(versi
   const site = new SiteCache(SCOPE, files);
   downloads = [];
   await site.select([], isUpgrade);
+  await site.repair();
   await site.download();
-  await site.prune();
+  await site.prune({ waitUntil: () => undefined });
   return site;
 }
 
@@ -84,7 +102,7 @@ it('keeps everything for a copy that has no record of its parts, also when a lat
 
 it('resumes an interrupted first visit without taking it for such a copy', async () => {
   server = (path) => (path.includes('lab') ? unreachable() : new Response(path));
-  await expect(install('1')).rejects.toThrow('Failed to fetch');
+  await expect(install('1')).rejects.toThrow('lab-1.js could not be downloaded');
   server = (path) => new Response(path);
   expect(await (await install('1')).missingParts()).toEqual(['editor', 'build', 'export']);
   expect(downloads).toEqual(['assets/lab-1.js']);
@@ -151,3 +169,49 @@ it.each([
   server = () => new Response('newest');
   expect(await open(next, '')).toBe('index.html');
 });
+
+it('keeps the cache and the keys of earlier releases', async () => {
+  const opened = vi.spyOn(caches, 'open');
+  await install('1');
+  expect(opened).toHaveBeenCalledWith(`workbox-precache-v2-${SCOPE}`);
+  expect([...stored.keys()]).toContain(`${SCOPE}index.html?__WB_REVISION__=1`);
+});
+
+it('stores no file with another hash, and replaces one that an earlier version stored', async () => {
+  // The start of the SHA-256 of "abc", from FIPS 180.
+  const files = [{ url: 'assets/font.woff2', revision: null, hash: 'ba7816bf8f01cfea' }];
+  await expect(install('1', false, files)).rejects.toThrow('could not be downloaded');
+  expect(stored.has(`${SCOPE}assets/font.woff2`)).toBe(false);
+  await install('1');
+  server = () => new Response('abc');
+  const site = await install('2', true, files);
+  server = unreachable;
+  expect(await open(site, 'assets/font.woff2')).toBe('abc');
+});
+
+it.each([200, 401, 403])(
+  'shows a login with status %i once after a failure, and lets its ticket through',
+  async (status) => {
+    const site = await install('1');
+    server = () => new Response('login', { status, headers: { 'content-type': 'text/html' } });
+    expect(await open(site, '?ticket=1')).toBe('index.html');
+    await open(site, 'parley.html');
+    expect([await open(site, ''), await open(site, '')]).toEqual(['login', 'index.html']);
+    server = () => new Response('welcome');
+    expect([await open(site, '?ticket=1'), await open(site, '?ticket=1')]).toEqual(['welcome', 'index.html']);
+  },
+);
+
+it.each([
+  ['<script src="./assets/lab-1.js">', false],
+  ['<script src="./assets/lab-0.js">', true],
+  ['<h1>Log in</h1>', true],
+])(
+  'judges whether the stored page %s is broken, whatever an interrupted upgrade left',
+  async (page, isBroken) => {
+    server = () => new Response(page);
+    await install('1');
+    stored.set(`${SCOPE}index.html?__WB_REVISION__=2`, new Response('<script src="./assets/lab-2.js">'));
+    expect(await new SiteCache(SCOPE, filesOf('3')).hasBrokenPage()).toBe(isBroken);
+  },
+);

@@ -2,18 +2,30 @@
  * The stored files of one version of the site, and the record of which parts this browser keeps. All versions share one
  * cache, so an upgrade downloads only the files that changed.
  */
+import { PrecacheController, PrecacheRoute } from 'workbox-precaching';
+import { assetsOfPage, isParleyPage } from '../../../playback/links/page-marks.ts';
 import { type OfflinePart, PARTS, type OfflineSelection, type SiteFile } from './parts.ts';
+import { serverPage } from './server-page.ts';
+import { isIntact, isPlausible } from './verify.ts';
 
 /** Over HTTP/1.1 a browser opens six connections to a host. This leaves two for the page. */
 const PARALLEL_DOWNLOADS = 4;
 
-/** How long an outdated copy waits for the server's page before it shows its own, in ms. */
-const PAGE_TIMEOUT_MS = 5000;
+export const PAGE = 'index.html';
 
-const PAGE = 'index.html';
+/**
+ * - `outdated`: a file failed to load, so the next visit asks the server, which may have a newer version or want a login.
+ *   The worker of 1.0.0 obeys this note too.
+ * - `login`: that visit led to a login, which may return with a ticket in the query.
+ */
+type CacheNote = OfflineSelection | 'outdated' | 'login';
 
 export class SiteCache {
   readonly #scope: string;
+  /** Workbox maps addresses to keys and deletes old entries. Its installer knows neither parts nor changed HTML. */
+  readonly #precache: PrecacheController;
+  readonly #route: PrecacheRoute;
+  /** By their keys in the cache. */
   readonly #files: ReadonlyMap<string, SiteFile>;
   #download: Promise<void> | undefined;
   #hasNewSelection = false;
@@ -21,23 +33,74 @@ export class SiteCache {
   /** `scope` is the address of the site's folder. */
   constructor(scope: string, files: readonly SiteFile[]) {
     this.#scope = scope;
-    this.#files = new Map(files.map((file) => [this.#urlOf(file), file]));
+    this.#precache = new PrecacheController();
+    this.#precache.addToCacheList([
+      ...files.map((file) => ({ url: this.#urlOf(file), revision: file.revision })),
+      // Listed so that pruning keeps them.
+      ...([...PARTS, 'everything', 'login'] as const).map((note) => ({
+        url: this.#note(note),
+        revision: null,
+      })),
+    ]);
+    // The query is read by the page and never selects a file.
+    this.#route = new PrecacheRoute(this.#precache, { ignoreURLParametersMatching: [/^/] });
+    this.#files = new Map(files.map((file) => [this.#keyOf(file), file]));
   }
 
-  /** The file that an address names. The query is read by the page and never selects a file. */
+  /** The file that an address names. */
   fileAt(address: string): SiteFile | undefined {
-    const path = address.replace(/[?#].*/, '');
-    return this.#files.get(path) ?? this.#files.get(path + (path.endsWith('/') ? PAGE : '.html'));
+    const asked = { request: { url: address } } as Parameters<PrecacheRoute['match']>[0];
+    const found = this.#route.match(asked) as { readonly cacheKey: string } | undefined;
+    return found && this.#files.get(found.cacheKey);
   }
 
   /** Answers from the cache, or else from the network. */
   async respond(file: SiteFile, request: Request): Promise<Response> {
-    const current = file.url === PAGE && (await this.#isOutdated()) && (await currentPage(request));
-    if (current) return current;
+    if (file.url !== PAGE) return (await this.#match(this.#keyOf(file))) ?? this.load(file.url, request);
     return (
-      (await (await this.#open()).match(this.#keyOf(file), { ignoreVary: true })) ??
-      this.#fetch(file, request)
+      (await this.#pageAfterFailure(file, request)) ??
+      (await this.#match(this.#keyOf(file))) ??
+      fetch(request)
     );
+  }
+
+  /** Fetches a file that is not stored, and notes a failure. A redirect to a login elsewhere fails just as a missing network does. */
+  async load(name: string, request: Request): Promise<Response> {
+    let isLoaded = false;
+    try {
+      let response = await fetch(request);
+      // The browser's own cache may still hold a login page under this address.
+      if (!(await isPlausible(name, response))) response = await fetch(request, { cache: 'reload' });
+      isLoaded = await isPlausible(name, response);
+      // Chromium would keep a login page in memory as this file, and use it again after the login.
+      return response.ok && !isLoaded ? Response.error() : response;
+    } finally {
+      if (!isLoaded) await this.#setNote('outdated', true);
+    }
+  }
+
+  /** Whether the version in use has stored a page that cannot start, as those up to 1.0.0 could. */
+  async hasBrokenPage(): Promise<boolean> {
+    const keys = await this.#keys();
+    // Keys are in the order of storing, so any later page belongs to a version that has not taken over.
+    const key = [...keys].find((one) => one.startsWith(this.#scope + PAGE));
+    const page = key === undefined ? undefined : await this.#match(key);
+    if (!page) return false;
+    const stored = new Set([...keys].map((one) => one.slice(this.#scope.length).split('?')[0]));
+    const assets = assetsOfPage(await page.text());
+    return assets.length === 0 || assets.some((asset) => !stored.has(asset));
+  }
+
+  /** Verifies what earlier versions stored. A file that they may still need stays until a good one replaces it. */
+  async repair(): Promise<void> {
+    for (const key of await this.#keys()) {
+      const file = this.#files.get(key);
+      const stored = (file || key.startsWith(`${this.#scope}parley.html`)) && (await this.#match(key));
+      if (!stored) continue;
+      if (file && !(await isIntact(file, stored).catch(() => false))) await this.#store(file);
+      else if (!file && !isParleyPage(await stored.text().catch(() => '')))
+        await (await this.#open()).delete(key);
+    }
   }
 
   /**
@@ -64,14 +127,8 @@ export class SiteCache {
   }
 
   /** Deletes the files of other versions. */
-  async prune(): Promise<void> {
-    const kept = new Set([
-      ...[...this.#files.values()].map((file) => this.#keyOf(file)),
-      ...[...PARTS, 'everything' as const].map((selection) => this.#note(selection)),
-    ]);
-    const cache = await this.#open();
-    const others = (await cache.keys()).filter(({ url }) => !kept.has(url));
-    await Promise.all(others.map(({ url }) => cache.delete(url)));
+  async prune(event: { readonly waitUntil: (done: Promise<void>) => void }): Promise<void> {
+    await this.#precache.activate(event);
   }
 
   async #downloadAll(): Promise<void> {
@@ -91,9 +148,14 @@ export class SiteCache {
   }
 
   async #store(file: SiteFile): Promise<void> {
-    const cache = file.revision === null ? 'default' : 'reload';
-    const response = await this.#fetch(file, new Request(this.#urlOf(file), { cache, priority: 'low' }));
-    if (!response.ok || isGone(file, response)) throw new Error(`${file.url} could not be downloaded`);
+    // A name with a hash may come from the browser's own cache, unless that holds something else.
+    const response =
+      (file.revision === null && (await this.#fetchIntact(file, 'default'))) ||
+      (await this.#fetchIntact(file, 'reload'));
+    if (!response) {
+      await this.#setNote('outdated', true);
+      throw new Error(`${file.url} could not be downloaded`);
+    }
     // A browser refuses to navigate to a stored response that followed a redirect.
     const plain = response.redirected ? new Response(await response.blob(), response) : response;
     await this.#add(this.#keyOf(file), plain);
@@ -109,18 +171,41 @@ export class SiteCache {
     await cache.put(key, response);
   }
 
+  #fetchIntact(file: SiteFile, cache: RequestCache): Promise<Response | undefined> {
+    return fetch(new Request(this.#urlOf(file), { cache, priority: 'low' }))
+      .then(async (response) => ((await isIntact(file, response)) ? response : undefined))
+      .catch(() => undefined);
+  }
+
   /**
-   * A server that has lost one of this version's files has a newer version. This one can then never be completed, so from
-   * now on a reload shows the server's page, until the newer version takes over and prunes the note.
+   * The server's answer, if a note calls for it. A newer page is shown until its version takes over. A login is shown once
+   * for each failure, so that a reader who cannot log in keeps the stored course.
    */
-  async #fetch(file: SiteFile, request: Request): Promise<Response> {
-    const response = await fetch(request);
-    if (isGone(file, response)) await this.#add(this.#note('outdated'), new Response());
+  async #pageAfterFailure(page: SiteFile, request: Request): Promise<Response | undefined> {
+    const mayHaveTicket = [...new URL(request.url).searchParams.keys()].some(
+      (name) => !/^(embed|updated)$/.test(name),
+    );
+    const hasFailed = (await this.#match(this.#note('outdated'))) !== undefined;
+    if (!hasFailed && !(mayHaveTicket && (await this.#match(this.#note('login'))))) return undefined;
+    const response = await serverPage(request);
+    const html = await response
+      ?.clone()
+      .text()
+      .catch(() => undefined);
+    if (!response || html === undefined) return undefined;
+    await this.#setNote('outdated', isParleyPage(html) && !(await isIntact(page, response)));
+    await this.#setNote('login', response.type === 'opaqueredirect' || (hasFailed && !isParleyPage(html)));
     return response;
   }
 
-  async #isOutdated(): Promise<boolean> {
-    return (await (await this.#open()).match(this.#note('outdated'))) !== undefined;
+  /** A full disk must not fail the request that is being answered. */
+  async #setNote(note: CacheNote, holds: boolean): Promise<void> {
+    if (holds) await this.#add(this.#note(note), new Response()).catch(() => undefined);
+    else await (await this.#open()).delete(this.#note(note));
+  }
+
+  async #match(key: string): Promise<Response | undefined> {
+    return (await this.#open()).match(key, { ignoreVary: true });
   }
 
   #missingFiles(keys: ReadonlySet<string>): SiteFile[] {
@@ -131,13 +216,12 @@ export class SiteCache {
     return new Set((await (await this.#open()).keys()).map(({ url }) => url));
   }
 
-  /** The cache's name and its keys are those of Workbox, with which versions up to 0.10.0 stored their files. */
   #open(): Promise<Cache> {
-    return caches.open(`workbox-precache-v2-${this.#scope}`);
+    return caches.open(this.#precache.strategy.cacheName);
   }
 
   #keyOf(file: SiteFile): string {
-    return this.#urlOf(file) + (file.revision === null ? '' : `?__WB_REVISION__=${file.revision}`);
+    return this.#precache.getCacheKeyForURL(this.#urlOf(file))!;
   }
 
   #urlOf({ url }: SiteFile): string {
@@ -145,23 +229,9 @@ export class SiteCache {
   }
 
   /** The key of an empty entry, whose presence records a fact. */
-  #note(fact: OfflineSelection | 'outdated'): string {
+  #note(fact: CacheNote): string {
     return `${this.#scope}offline.js?${fact}`;
   }
 }
 
 const partsOf = ({ parts = ['course'] }: SiteFile): readonly OfflinePart[] => parts;
-
-/** Some hosts answer for a missing file with 403, and some with their home page. */
-const isGone = ({ url }: SiteFile, { status, ok, headers }: Response): boolean =>
-  [403, 404, 410].includes(status) ||
-  (ok && !url.endsWith('.html') && (headers.get('content-type') ?? '').startsWith('text/html'));
-
-/** Undefined if the server does not provide it in time. */
-async function currentPage(request: Request): Promise<Response | undefined> {
-  const response = await Promise.race([
-    fetch(request, { cache: 'no-cache' }).catch(() => undefined),
-    new Promise<undefined>((resolve) => setTimeout(resolve, PAGE_TIMEOUT_MS)),
-  ]);
-  return response?.ok || response?.type === 'opaqueredirect' ? response : undefined;
-}

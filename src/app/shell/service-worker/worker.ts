@@ -3,7 +3,7 @@
  * closes every page of the old one, because activating it deletes files that those pages may still need.
  */
 import type { SiteFile, StoreReport, StoreRequest } from './parts.ts';
-import { SiteCache } from './site-cache.ts';
+import { PAGE, SiteCache } from './site-cache.ts';
 
 /** How long a page waits for a report while files are downloading, in ms. */
 const REPORT_MS = 2000;
@@ -11,6 +11,10 @@ const REPORT_MS = 2000;
 interface WindowClient {
   readonly url: string;
   readonly navigate: (url: string) => Promise<unknown>;
+}
+
+interface LastingEvent {
+  readonly waitUntil: (done: Promise<void>) => void;
 }
 
 interface WorkerEvents {
@@ -32,7 +36,7 @@ declare const self: {
   readonly skipWaiting: () => Promise<void>;
   readonly addEventListener: <Type extends keyof WorkerEvents>(
     type: Type,
-    listener: (event: WorkerEvents[Type] & { readonly waitUntil: (done: Promise<void>) => void }) => void,
+    listener: (event: WorkerEvents[Type] & LastingEvent) => void,
   ) => void;
 };
 
@@ -54,10 +58,13 @@ async function lacksLesson([page, other]: readonly WindowClient[]): Promise<bool
   return !(await cachedText(entry)).includes(lesson);
 }
 
+const openPages = (): Promise<readonly WindowClient[]> =>
+  self.clients.matchAll({ includeUncontrolled: true });
+
 /** The open pages, if all of them need this version and can be reloaded without asking. */
 async function strandedPages(): Promise<readonly WindowClient[]> {
   if (!self.registration.active) return [];
-  const pages = await self.clients.matchAll({ includeUncontrolled: true });
+  const pages = await openPages();
   // Builds up to 0.10.0 do not leave the cache to join a class. A phone keeps its votes across a reload.
   const areJoining = pages.every(({ url }) => /\/(index\.html)?(\?[^#]*)?#\/join/.test(url));
   return areJoining || (await lacksLesson(pages)) ? pages : [];
@@ -68,10 +75,14 @@ const isUpgrade = (): boolean => self.registration.active !== null;
 let stranded: readonly WindowClient[] = [];
 
 async function install(): Promise<void> {
+  // A page that runs no script cannot offer the update. The browser still looks for one at each visit.
+  const isBroken = isUpgrade() && (await site.hasBrokenPage());
   stranded = await strandedPages();
   await site.select([], isUpgrade());
+  await site.repair();
   await site.download();
-  if (stranded.length === 0) return;
+  if (isBroken) stranded = (await openPages()).filter(({ url }) => site.fileAt(url)?.url === PAGE);
+  else if (stranded.length === 0) return;
   void self.skipWaiting();
   // Chromium postpones the activation if the old worker is busy when the installation ends, so ask once more.
   self.registration.installing?.addEventListener(
@@ -81,8 +92,8 @@ async function install(): Promise<void> {
   );
 }
 
-async function activate(): Promise<void> {
-  await site.prune();
+async function activate(event: LastingEvent): Promise<void> {
+  await site.prune(event);
   await self.clients.claim();
   for (const page of stranded) {
     // Navigating to the same address would only scroll to its fragment.
@@ -111,11 +122,16 @@ async function store({ store: selections }: StoreRequest, page: MessagePort | un
 }
 
 self.addEventListener('install', (event) => event.waitUntil(install()));
-self.addEventListener('activate', (event) => event.waitUntil(activate()));
+self.addEventListener('activate', (event) => event.waitUntil(activate(event)));
 self.addEventListener('message', (event) =>
   event.waitUntil(event.data === 'update' ? self.skipWaiting() : store(event.data, event.ports[0])),
 );
 self.addEventListener('fetch', (event) => {
-  const file = event.request.method === 'GET' && site.fileAt(event.request.url);
-  if (file) event.respondWith(site.respond(file, event.request));
+  const { request } = event;
+  if (request.method !== 'GET') return;
+  const file = site.fileAt(request.url);
+  if (file) event.respondWith(site.respond(file, request));
+  // A project's slides are not listed, but they too fail when a login has expired.
+  else if (request.url.startsWith(`${self.registration.scope}decks/`))
+    event.respondWith(site.load(request.url, request));
 });

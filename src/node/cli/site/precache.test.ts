@@ -3,8 +3,8 @@ import { withModulesOf } from './live.ts';
 import { revisionOf, withPrecached } from './precache.ts';
 
 it('adds and updates files in the service worker’s list, and leaves the rest alone', () => {
-  const scriptWith = (...files: [string, string][]) =>
-    `self.parleyFiles=${JSON.stringify(files.map(([url, revision]) => ({ url, revision })))};\nrun();`;
+  const scriptWith = (...files: [string, string, string?][]) =>
+    `self.parleyFiles=${JSON.stringify(files.map(([url, revision, hash]) => ({ url, revision, hash })))};\nrun();`;
   expect(
     withPrecached(
       scriptWith(['a', '1'], ['b', '2']),
@@ -13,7 +13,13 @@ it('adds and updates files in the service worker’s list, and leaves the rest a
         ['$&', 'added'],
       ]),
     ),
-  ).toBe(scriptWith(['b', '2'], ['a', revisionOf('new')], ['$&', revisionOf('added')]));
+  ).toBe(
+    scriptWith(
+      ['b', '2'],
+      ['a', revisionOf('new'), revisionOf('new')],
+      ['$&', revisionOf('added'), revisionOf('added')],
+    ),
+  );
   expect(revisionOf('new')).not.toBe(revisionOf('added'));
   expect(() => withPrecached('run();', new Map())).toThrow('no precache list');
 });

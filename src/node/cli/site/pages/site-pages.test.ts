@@ -5,6 +5,7 @@ import { readBaseUrl } from './base-url.ts';
 import { withoutHomeText } from './documents.ts';
 import { indexedPng } from './png.ts';
 import { pageFiles } from './site-pages.ts';
+import { marksOfPage } from '../../../../playback/links/page-marks.ts';
 
 const APP = '<html><head></head><body><div id="root"></div></body></html>';
 const site = new Map([
@@ -59,7 +60,7 @@ test('the offline cache gets the new home page and nothing else', () => {
   const home = String(files.get('index.html'));
   expect(home).toContain('<p>$&</p>');
   expect(files.get(SERVICE_WORKER)).toBe(
-    `self.parleyFiles=[{"url":"index.html","revision":"${revisionOf(home)}"}];\n`,
+    `self.parleyFiles=[{"url":"index.html","revision":"${revisionOf(home)}","marks":${JSON.stringify(marksOfPage(home))}}];\n`,
   );
 });
 
