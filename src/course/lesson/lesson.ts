@@ -230,6 +230,8 @@ export interface Prediction {
   /** One option, several, a node in the figure, or a log. */
   readonly pick: 'one' | 'many' | 'node' | 'log';
   readonly question: readonly Inline[];
+  /** What its id is derived from, where that may differ from the text shown. */
+  readonly idText?: string;
   readonly options: readonly Option[];
   /** The explanation of the correct answer. */
   readonly why: readonly Inline[];
@@ -248,6 +250,8 @@ export interface Option {
   readonly claim?: ScriptLine;
   /** Feedback for students who choose it. */
   readonly because?: readonly Inline[];
+  /** What its id is derived from, where that may differ from the text shown. */
+  readonly idText?: string;
   /** For an incorrect option: the condition under which it comes true, and the actions that show it. */
   readonly possible?: { readonly condition: readonly Inline[]; readonly actions: ScriptLine };
 }

@@ -87,3 +87,11 @@ it('names a file after the whole title, and says that an id cannot hold it', () 
     'only the Latin letters',
   );
 });
+
+it('keeps the ids that 1.0.0 gave to a question whose emphasis it could not read', () => {
+  const lesson = sampleLesson(
+    '## Q\n\n~~~predict\n**多数派（majority）**同意\n吗？\n- [ ] **能。**对\n- [x] 不~~（能）~~对\nWhy:对\n~~~',
+  );
+  const { id, options } = questionsOf(lesson)[0]!.prediction;
+  expect([id, ...options.map((option) => option.id)]).toEqual(['2lk22', '56xm9', 'j2bg1']);
+});

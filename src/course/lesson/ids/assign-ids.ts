@@ -60,10 +60,10 @@ function withOptionIds(question: Prediction, id: string, report: Report): Predic
   const byClaim = new Set(claims).size === claims.length;
   const ids = distinctIds(
     'options',
-    question.options.map(({ id: explicit, line, text, claim }) => ({
+    question.options.map(({ id: explicit, line, text, idText, claim }) => ({
       line,
       explicit,
-      derived: textId(byClaim && claim ? claim.text : plain(text)),
+      derived: textId(byClaim && claim ? claim.text : (idText ?? plain(text))),
     })),
     report,
   );
@@ -74,7 +74,11 @@ function withOptionIds(question: Prediction, id: string, report: Report): Predic
 export function withQuestionIds(questions: readonly Prediction[], report: Report): readonly Prediction[] {
   const ids = distinctIds(
     'questions',
-    questions.map(({ id, line, question }) => ({ line, explicit: id, derived: textId(plain(question)) })),
+    questions.map(({ id, line, question, idText }) => ({
+      line,
+      explicit: id,
+      derived: textId(idText ?? plain(question)),
+    })),
     report,
   );
   return questions.map((question, i) => withOptionIds(question, ids[i]!, report));

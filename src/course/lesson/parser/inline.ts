@@ -156,14 +156,19 @@ function splitText(text: string): readonly Inline[] {
 }
 
 /** Parses one line of Markdown inside a fenced block, such as a question or an option. */
-export function lineOfProse(text: string, line: number, context: ParseContext): readonly Inline[] {
+export function lineOfProse(
+  text: string,
+  line: number,
+  context: ParseContext,
+  parse = parseMarkdown,
+): readonly Inline[] {
   if (text.trim() === '') return [];
   if (context.keepsMarkup) return [{ kind: 'text', text }];
   // A reference is only recognized if its label is defined in the same document.
   const labels = [...text.matchAll(/\[([^[\]]+)\]/g)].filter(([, label]) =>
     context.definitions.has(label!.toLowerCase()),
   );
-  const [first] = parseMarkdown([text, ...labels.map(([label]) => `${label}: #`)].join('\n\n')).children;
+  const [first] = parse([text, ...labels.map(([label]) => `${label}: #`)].join('\n\n')).children;
   // "1. S1" and "> 3" are text here, not a list or a quote.
   if (first?.type !== 'paragraph') return [{ kind: 'text', text }];
   return textOf(first.children, {

@@ -8,6 +8,7 @@ import { mathFromMarkdown } from 'mdast-util-math';
 import { cjkFriendlyExtension } from 'micromark-extension-cjk-friendly';
 import { gfmStrikethroughCjkFriendly } from 'micromark-extension-cjk-friendly-gfm-strikethrough';
 import { gfmAutolinkLiteral } from 'micromark-extension-gfm-autolink-literal';
+import { gfmStrikethrough } from 'micromark-extension-gfm-strikethrough';
 import { gfmTable } from 'micromark-extension-gfm-table';
 import { math } from 'micromark-extension-math';
 
@@ -32,13 +33,11 @@ function mathWithoutPrices(): ReturnType<typeof math> {
   return { ...extension, text: { [DOLLAR]: guarded } };
 }
 
-const options: Options = {
+const optionsWith = (...emphasis: NonNullable<Options['extensions']>): Options => ({
   extensions: [
     { disable: { null: ['htmlFlow', 'htmlText'] } },
     gfmTable(),
-    // CommonMark ends emphasis after punctuation only if a space follows, which Chinese and Japanese do not write.
-    cjkFriendlyExtension(),
-    gfmStrikethroughCjkFriendly({ singleTilde: false }),
+    ...emphasis,
     gfmAutolinkLiteral(),
     mathWithoutPrices(),
   ],
@@ -48,7 +47,14 @@ const options: Options = {
     gfmAutolinkLiteralFromMarkdown(),
     mathFromMarkdown(),
   ],
-};
+});
+
+// CommonMark ends emphasis after punctuation only if a space follows, which Chinese and Japanese do not write.
+const options = optionsWith(cjkFriendlyExtension(), gfmStrikethroughCjkFriendly({ singleTilde: false }));
+const strictOptions = optionsWith(gfmStrikethrough({ singleTilde: false }));
+
+/** Parses Markdown with CommonMark's own rules for emphasis, as versions up to 1.0.0 did. */
+export const parseStrictMarkdown = (text: string): Root => fromMarkdown(text, strictOptions);
 
 /** Parses Markdown. */
 export const parseMarkdown = (text: string): Root => fromMarkdown(text, options);

@@ -6,9 +6,10 @@ import type { Option, Prediction, ScriptLine } from '../lesson.ts';
 import type { Report } from '../problem.ts';
 import type { ParseContext } from './context.ts';
 import { lineOfProse } from './inline.ts';
-import { maskLiterals } from './markdown.ts';
+import { maskLiterals, parseStrictMarkdown } from './markdown.ts';
 import { plainScript } from './typography.ts';
 import { joinLines } from './line-breaks.ts';
+import { plain } from '../rich-text.ts';
 
 const picks = ['one', 'many', 'node', 'log'] as const;
 
@@ -82,12 +83,21 @@ export function readPrediction(
     line,
     pick: pick ?? 'one',
     question: lineOfProse(joinLines(question), line, context),
+    ...idTextOf(question, context),
     options,
     why: lineOfProse(joinLines(why), line, context),
     ...(source && { source }),
   };
   if (lines.length > 0) reportMissing(whole, report);
   return whole;
+}
+
+/** Versions up to 1.0.0 showed the asterisks of some Chinese emphasis, and saved answers have ids that include them. */
+function idTextOf(lines: readonly string[], context: ParseContext): Pick<Option, 'idText'> {
+  const text = lines.join(' ');
+  if (!/[*_~]/.test(text) || !/[\u2e80-\uffef]/.test(text)) return {};
+  const silent = { ...context, report: () => undefined, notice: () => undefined };
+  return { idText: plain(lineOfProse(text, 1, silent, parseStrictMarkdown)) };
 }
 
 function readOption(said: ScriptLine, mark: string, written: string, context: ParseContext): Draft {
@@ -108,6 +118,7 @@ function readOption(said: ScriptLine, mark: string, written: string, context: Pa
     line: said.line,
     ...idField(id, said.line, report),
     text: lineOfProse(text, said.line, context),
+    ...idTextOf([text], context),
     right: mark.toLowerCase() === 'x',
     ...(split >= 0 && { claim: { line: said.line, column: claimAt, text: plainScript(claim).trim() } }),
     ...(because !== '' && { because: lineOfProse(because, said.line, context) }),
