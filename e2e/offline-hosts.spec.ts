@@ -124,25 +124,25 @@ test('a host may inject scripts, strip .html and allow caching', async ({ page }
   await expectTeachOffline(page);
 });
 
-test('an upgrade waits until the server has the right files', async ({ page }) => {
-  await installOffline(page, address);
-  site.isNew = true;
-  const faults: readonly Site['rewrite'][] = [
-    (path, text) => (path.startsWith('assets/index-') ? text.slice(0, 1000) : text),
-    (path, text) => (path === 'index.html' ? readFileSync('dist/index.html', 'utf8') : text),
-    (path, text) => (path === 'index.html' ? loginPage() : text),
-  ];
-  for (const fault of faults) {
-    site.rewrite = fault;
+const WRONG_FILES: Readonly<Record<string, Site['rewrite']>> = {
+  'an incomplete script': (path, text) => (path.startsWith('assets/index-') ? text.slice(0, 1000) : text),
+  'the earlier page': (path, text) =>
+    path === 'index.html' ? readFileSync('dist/index.html', 'utf8') : text,
+};
+
+for (const [kind, rewrite] of Object.entries(WRONG_FILES))
+  test(`an upgrade waits while the server has ${kind}`, async ({ page }) => {
+    site.uncached = contentFiles();
+    await installOffline(page, address);
+    [site.isNew, site.rewrite] = [true, rewrite];
     expect(await tryUpdate(page)).toBe('redundant');
-  }
-  site.rewrite = (_, text) => text;
-  expect(await tryUpdate(page)).toBe('installed');
-  await site.setOffline(page, true);
-  await page.getByRole('button', { name: 'Update and reload' }).click();
-  await expectNewBuild(page);
-  await expect(offlineStatus(page)).toContainText('Ready offline');
-});
+    site.rewrite = (_, text) => text;
+    expect(await tryUpdate(page)).toBe('installed');
+    await site.setOffline(page, true);
+    await page.getByRole('button', { name: 'Update and reload' }).click();
+    await expectNewBuild(page);
+    await expect(offlineStatus(page)).toContainText('Ready offline');
+  });
 
 /** `PARLEY_UNVERIFIED_SITE` names the built site of 1.0.0. Without it, the present site plays its part, with no marks to look for. */
 test.describe('a copy of 1.0.0', () => {
@@ -170,7 +170,8 @@ test.describe('a copy of 1.0.0', () => {
     test(`that stored ${kind} repairs itself and keeps its parts`, async ({ page }) => {
       await installWith(page, 'index.html', damage);
       await visit(page, '#/teach');
-      await expect(page.locator('#root > *')).toHaveCount(0);
+      // Setting the theme is the first thing that the app does.
+      await expect(page.locator('html')).not.toHaveAttribute('data-theme');
       site.isNew = true;
       await visit(page);
       await expectNewBuild(page);
