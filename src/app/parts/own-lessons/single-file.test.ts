@@ -27,5 +27,6 @@ it('lets only a SCORM package connect to its site', async () => {
 
 it('refuses a template that is missing or has no place for the lesson', async () => {
   await expect(exported({}, new Response(TEMPLATE, { status: 404 }))).rejects.toThrow('built without');
-  await expect(exported({}, new Response('<html>'))).rejects.toThrow('built without');
+  await expect(exported({}, new Response('<meta data-offers-updates>'))).rejects.toThrow('built without');
+  await expect(exported({}, new Response('<html>Log in'))).rejects.toThrow('your login has expired');
 });

@@ -95,7 +95,8 @@ export class SiteCache {
   async repair(): Promise<void> {
     for (const key of await this.#keys()) {
       const file = this.#files.get(key);
-      const stored = (file || key.startsWith(`${this.#scope}parley.html`)) && (await this.#match(key));
+      const stored =
+        (file !== undefined || key.startsWith(`${this.#scope}parley.html`)) && (await this.#match(key));
       if (!stored) continue;
       if (file && !(await isIntact(file, stored).catch(() => false))) await this.#store(file);
       else if (!file && !isParleyPage(await stored.text().catch(() => '')))
