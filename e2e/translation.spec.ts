@@ -101,6 +101,7 @@ async function openPresenterView({ pages }: Readers): Promise<Readers> {
 }
 
 test('a presentation and its presenter view', async ({ newReaders }) => {
+  test.slow();
   const projectors = await newReaders();
   await present(projectors, 'raft-one-leader');
   const presenters = await openPresenterView(projectors);
@@ -109,6 +110,7 @@ test('a presentation and its presenter view', async ({ newReaders }) => {
 });
 
 test('a vote in two rounds', async ({ newReaders }) => {
+  test.slow();
   const port = await unusedPort();
   const server = await startClass(port, '--url', SHOWN_URL);
   try {

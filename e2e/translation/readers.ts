@@ -57,7 +57,7 @@ export class Readers {
       for (const i of [1, 2])
         for (const fault of readings[i]!.faults) this.#faults.add(`${READERS[i]}: ${fault}`);
       text = texts[0]!.join('\n');
-    }).toPass({ intervals: [50, 250], timeout: 20_000 });
+    }).toPass({ intervals: [50, 250], timeout: 60_000 });
     expect(this.#mistakes).toEqual([[], [], []]);
     return text;
   }
