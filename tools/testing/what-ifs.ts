@@ -70,5 +70,6 @@ export function linkedWhatIf(link: string): SampledWhatIf {
   if (warnings.length > 0) throw new Error(warnings.join(' '));
   const cause = lastAction(run.branch, start, latest(run).index)!;
   const workload = route.workload === 'on' ? workloadOf(run.protocol) : undefined;
-  return { name: link, run, start, from: cause.index, cause, workload };
+  const { index: from } = run.branch.moments.findLast(({ by }) => by === 'user')!;
+  return { name: link, run, start, from, cause, workload };
 }

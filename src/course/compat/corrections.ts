@@ -24,14 +24,26 @@ const engineOf = (rev: string | undefined): number => Number.parseInt(rev ?? '',
 export const isCorrected = (protocol: string, rev: string | undefined): boolean =>
   (correctedIn[protocol] ?? 1) > engineOf(rev);
 
-/** Before this revision, a write without a token could replace a value with one. Other runs of Raft are unchanged. */
-const FENCING_CORRECTED_IN = 6;
-
+/** A write without a token could replace a value with one. */
 const holdsToken = ({ setup, nodes }: World): boolean =>
   setup.options.fencing === true &&
   nodes.some(({ state }) =>
     Object.values((state as Partial<Machine>).machine ?? {}).some((value) => tokenOf(value) > 0),
   );
+
+/** FloodSet never ended if its last round was switched off after it had begun. */
+const isBeyondLastRound = ({ setup, nodes, off }: World): boolean =>
+  nodes.some(
+    ({ state, faults }) =>
+      [...off, ...(faults?.off ?? [])].includes('CSW-ROUNDS') &&
+      (state as { readonly round: number }).round > Number(setup.options.f),
+  );
+
+/** Corrections that change only a few runs of a protocol, each with its engine revision. */
+const NARROW_CORRECTIONS: readonly (readonly [revision: number, applies: (world: World) => boolean])[] = [
+  [6, holdsToken],
+  [6, isBeyondLastRound],
+];
 
 /** What to tell the user about a link that was replayed up to `world`; undefined if the protocol still behaves as it did. */
 export function correctionNotice(
@@ -41,7 +53,8 @@ export function correctionNotice(
 ): string | undefined {
   if (engineOf(rev) > ENGINE_REVISION)
     return 'This link was made with a newer version of Parley, so the run may differ.';
-  return isCorrected(id, rev) || (engineOf(rev) < FENCING_CORRECTED_IN && world && holdsToken(world))
+  return isCorrected(id, rev) ||
+    (world && NARROW_CORRECTIONS.some(([revision, applies]) => engineOf(rev) < revision && applies(world)))
     ? `The simulation of ${title} was corrected after this link was made. This is the nearest moment, and it may differ from the original.`
     : undefined;
 }

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
 import { linkedWhatIf } from '../../../tools/testing/what-ifs.ts';
+import { correctionNotice } from '../../course/compat/corrections.ts';
 import { raft } from '../../protocols/raft/raft.ts';
 import { monitored, withLemmas } from '../../simulator/drivers/monitor.ts';
 import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';
@@ -22,22 +23,22 @@ it.each([
   [
     'a miner that equivocates',
     'nakamoto/four?do=1.0.turn.M4.equivocates%20to%20M1%20M3',
-    /^(The chain keeps growing|Common prefix is violated.*An honest miner follows the longest chain[^.]*\.$)/,
+    /^The chain keeps growing\. In the [^.]* gains \d+ blocks[^.]*\.$/,
   ],
   [
     'a miner that equivocates beside an attacker',
     'nakamoto/double-spend?seed=8&workload=off&do=110.20901%2E063379083604.cut.M4>M3~144.29042%2E215683331477.turn.M3.equivocates%20to%20M1%20M4',
-    /^(The chain keeps growing|Common prefix is violated.*An honest miner follows the longest chain[^.]*\.$)/,
+    /^The chain keeps growing\. In the [^.]* gains \d+ blocks[^.]*\.$/,
   ],
   [
     'one cut between miners',
     'nakamoto/four?workload=off&do=29.2320%2E152.cut.M2>M4.M4>M2',
-    /^(The chain keeps growing|Common prefix is violated.*An honest miner follows the longest chain[^.]*\.$)/,
+    /^The chain keeps growing\. In the [^.]* gains \d+ blocks[^.]*\.$/,
   ],
   [
     'one cut between the remaining miners',
     'nakamoto/four?workload=off&do=170.22676%2E873126911807.crash.M4~230.34425%2E936.cut.M2>M3.M3>M2',
-    /^(The chain keeps growing|Common prefix is violated.*An honest miner follows the longest chain[^.]*\.$)/,
+    /^The chain keeps growing\. In the [^.]* gains \d+ blocks[^.]*\.$/,
   ],
   [
     'a liar and a crashed leader',
@@ -57,7 +58,7 @@ it.each([
   [
     'a crash after that cut',
     'pbft/four?workload=on&do=1.0.cut.S1>S2~2.0.crash.S3',
-    /cannot complete.*S2 is cut off from S1 in one direction, and S3 is down/,
+    /cannot complete.*S2 is unable to hear from S1, and S3 is down/,
   ],
   [
     'a one-way cut from a leader',
@@ -137,7 +138,7 @@ it.each([
   [
     'a client whose retry is not yet due',
     'tangaroa/seven?seed=9232&o=clientRetry:5000&workload=on&do=0.0.crash.S7',
-    /^(?!.*(cannot complete|S7 is down))/,
+    /^Not everything has succeeded so far, with or without S7’s crash\. In the [^.]*\.$/,
   ],
   [
     'a crash beside two faults that each suffice',
@@ -152,7 +153,7 @@ it.each([
   [
     'a liar that has no part in a stall',
     'groups/five?seed=4911&o=member%3A6&workload=on&do=0.0.auto.P1.m1~12.60.turn.P3.stays%20silent~50.130%2E38697906769812.delay.P5>P4%231.50~67.142%2E26159402634948.cut.P6>P1',
-    /P1 is cut off from P6(?!.*Byzantine)/,
+    /P1 is unable to hear from P6\.$/,
   ],
   [
     'a cut between two clients',
@@ -192,7 +193,7 @@ it.each([
   [
     'a rejected command beside an earlier request',
     'raft/figure-7?seed=3430&o=server%3A6%2Cclient%3A6%2Cbatch%3A1&workload=on&do=260.1070%2E069270179607.auto.C1.X%3D1~263.1430%2E069270179607.auto.C2.X%3D2~266.1790%2E069270179607.auto.C3.X%3D3~269.2150%2E069270179607.auto.C4.X%3D4~272.2510%2E069270179607.auto.C5.X%3D5~275.2870%2E069270179607.auto.C6.X%3D6~278.2906%2E4282442936674.cut.S3>S2~279.2906%2E4282442936674.hold.no~281.3080%2E6938456632197.heal~283.3086%2E4282442936674.command.S4.X%3D7',
-    /^(?!X=1 is committed\.).*S4 rejects the command/,
+    /^S1 is elected, with or without the command\. S4 rejects the command/,
   ],
   [
     'a cut that no message crosses',
@@ -227,7 +228,7 @@ it.each([
   [
     'one more cut in a bare quorum',
     'leaderless/seven?seed=9338&o=round%3A10&workload=off&do=8.20.cut.S1>S3.S3>S1.S4>S3.S3>S4.S5>S3.S3>S5.S6>S3.S3>S6.S7>S3.S3>S7.S1>S2.S2>S1.S4>S2.S2>S4.S5>S2.S2>S5.S6>S2.S2>S6.S7>S2.S2>S7.S3>S2.S2>S3~18.20%2E11967775877565.cut.S5>S6',
-    /S5[^.]* cut off from S6|S6[^.]* cut off from S5/,
+    /S6 is unable to hear from S5/,
   ],
   [
     'the timeouts of a silent replica',
@@ -237,12 +238,12 @@ it.each([
   [
     'a repair that saves an election',
     'raft/stale-read?seed=1020&o=server%3A8%2Cbatch%3A1%2Creads%3Alog&workload=off&do=105.362%2E7892719877418.heal~106.362%2E7892719877418.hold.no',
-    /^(?!.*no-op is not)/,
+    /^x\? is committed, \d+ ms sooner/,
   ],
   [
     'a request at the limit of the forecast',
     'multi-paxos/three?seed=6596&o=server%3A8%2Cclient%3A6%2Cheartbeat%3A5%2Cgaps%3Await&workload=on&do=26.188%2E66940617235377.auto.C1.X%3D1~71.226%2E664284940809.pause.S2',
-    /^(?!.*does not get all)/,
+    /^S5 carries on without S2/,
   ],
   [
     'a client that reaches no machine',
@@ -252,7 +253,7 @@ it.each([
   [
     'a one-way cut that becomes complete',
     'detector/one?seed=7391&o=every%3A500&workload=off&do=14.2070.cut.P>W1~24.4500.cut.P>W1.W1>P',
-    /P is cut off(?!.*one direction)/,
+    /P is cut off from W1\./,
   ],
   [
     'a replica that only has to learn the decision',
@@ -267,7 +268,7 @@ it.each([
   [
     'a group that is split in half',
     'groups/five?seed=9833&o=member%3A4&workload=on&do=0.0.auto.P1.m1~22.120.cut.P2>P1.P1>P2.P2>P4.P4>P2.P3>P1.P1>P3.P3>P4.P4>P3~41.180.auto.P2.m2~81.300.clock.P2.2',
-    /^(?!.*model is simplified)/,
+    /^No new view can be installed.*only itself and P4\.$/,
   ],
   [
     'a crash during a view change',
@@ -284,9 +285,170 @@ it.each([
     'tickets/three?seed=4784&o=believe%3A1&workload=on&do=0.0.auto.Ana.15~3.53%2E4502218849957.duplicate.M1>Ana%230~4.53%2E4502218849957.duplicate.M1>Ana%230',
     /gets the ClientReply again/,
   ],
+  [
+    'a traitor who needs one of two other faults',
+    'generals/hurts?seed=27&o=lieutenants%3A4&workload=off&do=15.130.crash.L1~20.207%2E5876010581851.drop.L2>L1%230~38.298%2E60719976364635.drop.L4>L2%231',
+    /The cause is the traitor L3, the crash of L1 and message loss/,
+  ],
+  [
+    'a crash beside a short timeout',
+    'two-phases/three?seed=6647&o=client%3A4%2Cpatience%3A20&workload=on&do=11.240.auto.C2.X%3D8~22.480.auto.C3.X%3D9~33.720.auto.C4.X%3D10~44.960.auto.C1.X%3D11~55.1200.auto.C2.X%3D12~62.1252%2E7208914561197.crash.S3',
+    /^(?!.*S3 is down).*That run works if “Client timeout” is 150/,
+  ],
+  [
+    'a cut beside a liar',
+    'groups/five?seed=4359&o=member%3A6%2Corder%3Atotal&workload=on&do=0.0.auto.P1.m1~16.71%2E31241145543754.deliver.P3>P5%230~36.85%2E49458659719676.turn.P1.equivocates%20to%20P2%20P4%20P6~85.180.auto.P2.m2~119.208%2E71887186076492.cut.P1>P5.P5>P1.P2>P5.P5>P2.P4>P5.P5>P4.P6>P5.P5>P6.P1>P3.P3>P1.P2>P3.P3>P2.P4>P3.P3>P4.P6>P3.P3>P6.P5>P3.P3>P5',
+    /^Not everything has succeeded so far, with or without the cut\. P1 is Byzantine/,
+  ],
+  [
+    'a lost Yes beside a No',
+    'two-phase-commit/no-vote?seed=6062&workload=off&do=5.98%2E00533341709524.drop.P1>C%230',
+    /P2 voted no, so C aborts/,
+  ],
+  [
+    'a lost vote of an earlier ballot',
+    'leaderless/seven?seed=4660&o=round%3A10&workload=off&do=19.22%2E96268651727587.drop.S7>S2%231~44.30%2E263058356940746.drop.S4>S5%233',
+    /decide C, with or without the loss/,
+  ],
+  [
+    'a healed one-way link',
+    'tickets/three?seed=7581&o=believe%3A1%2CclientRetry%3A20&workload=on&do=0.0.auto.Ana.15~30.240.auto.Ben.16~31.240.cut.Ben>M1~44.313%2E32893673796207.drop.Ben>M2%232~64.364%2E4634491112083.heal',
+    /^M1 is connected to Ben again/,
+  ],
+  [
+    'an election that does not last',
+    'tangaroa/seven?seed=4748&o=server%3A4%2CelectionMin%3A20%2Cheartbeat%3A1000&workload=on&do=13.53%2E10773875610903.cut.S2>S1.S1>S2.S2>S3.S3>S2.S2>S4.S4>S2.S2>C1.C1>S2',
+    /^Not everything has succeeded so far, with or without the cut.*That run works if/,
+  ],
+  [
+    'a crash on a slow network',
+    'pbft/seven?seed=2840&o=server%3A9%2Cclient%3A2%2Cenough%3A3f%2Canswers%3Aprepare&workload=on&do=27.39%2E107480817940086.network.200.200.0.0~51.45%2E14457982033491.crash.S7',
+    /is deposed, with or without S7’s crash/,
+  ],
+  [
+    'a cut beside a missing input',
+    'leader/three?seed=9974&o=process%3A5%2Cinputs%3A10%200%205%20%3F%203%2Cneed%3Aall&workload=off&do=1.32%2E549908817745745.cut.P4>P1.P1>P4.P4>P2.P2>P4.P4>P3.P3>P4.P4>P5.P5>P4~28.600.slow.400.P2>P4.P4>P2',
+    /^(?!.*cut off).*That run works if “Quorum” is majority/,
+  ],
+  [
+    'what a group needs its quorum for',
+    'groups/five?seed=8595&o=order%3Acausal&workload=on&do=0.0.auto.P1.m1~13.71%2E34161435533315.cut.P5>P2',
+    /needs 3 of the 5 members for a new view/,
+  ],
+  [
+    'a client that regains its quorum',
+    'two-phases/three?seed=8389&o=server%3A8%2Cwrites%3A4&workload=on&do=4.21%2E45042735617608.cut.S1>S8.S8>S1.S1>C2.C2>S1.S2>S8.S8>S2.S2>C2.C2>S2.S3>S8.S8>S3.S3>C2.C2>S3.S4>S8.S8>S4.S4>C2.C2>S4.S5>S8.S8>S5.S5>C2.C2>S5.S6>S8.S8>S6.S6>C2.C2>S6.S7>S8.S8>S7.S7>C2.C2>S7.C1>S8.S8>C1.C1>C2.C2>C1~17.70%2E1496407436207.command.C1.X%3D8~39.162%2E62167708482593.heal',
+    /^C1 is connected to S8 and C2 again/,
+  ],
+  [
+    'a crash of the last computer',
+    'shuttle/launch?seed=4271&o=computer%3A2&workload=off&do=0.0.crash.GPC2~1.0.hold.no~21.472%2E5902527482249.crash.GPC1',
+    /^GPC1’s crash affects no other node/,
+  ],
+  [
+    'a suspicion at the limit of the forecast',
+    'detector/three?seed=2751&o=every%3A500%2Cmore%3A1&workload=off&do=32.2017%2E895066785859.pause.W1~117.10024%2E48908509803.disk.W3.nosync~189.16011%2E23678828124.drop.P>W1%2332',
+    /^The loss affects no result/,
+  ],
+  [
+    'a missing proposal',
+    'leaderless/four?seed=5424&o=round%3A10&workload=off&do=27.35%2E9755503712222.crash.S3',
+    /decide D instead of C\. S3 is down\./,
+  ],
+  [
+    'a network that is both slow and lossy',
+    'two-phases/five?seed=1583&o=server%3A7%2Cwrites%3A3&workload=off&do=4.25%2E95003102440387.network.20.40.0%2E3.0~21.89%2E55529307946563.network.100.100.0%2E3.0~23.91%2E18179384153336.duplicate.S2>C1%231',
+    /takes up to 100 ms each way and loses 30%/,
+  ],
+  [
+    'a timeout beyond the limit of the forecast',
+    'detector/three?seed=7969&o=every%3A5%2Cpatience%3A2000%2Cmore%3A500&workload=off&do=52.75%2E64666228252463.cut.P>W2.W2>P.W1>W2.W2>W1.W3>W2.W2>W3~63.86%2E56534418114461.heal~136.179%2E0234285511542.cut.P>W1.W1>P.P>W2.W2>P.P>W3.W3>P.W1>W3.W3>W1.W2>W3.W3>W2',
+    /affects only P and W3 within [\d,]+ ms/,
+  ],
+  [
+    'a view that a replica only passes through',
+    'vr/seven?seed=8861&o=client%3A4&workload=on&do=0.0.auto.C1.X%3D1~29.144%2E59812186658382.clock.S3.10~72.204.auto.C2.X%3D2~143.252%2E22039774162695.clock.S3.0%2E1',
+    /^S3 learns that X=2 is committed, but/,
+  ],
+  [
+    'a lost vote in a fast ballot',
+    'paxos/servers?seed=304&o=phase2%3A29%2Clearn%3Aall%2Cfast%3Atrue&workload=off&do=26.70%2E26438348321244.crash.S5~30.71%2E00710400007665.drop.S5>S2%230',
+    /^S4’s Accepted makes up for the loss(?!.*needs 3)/,
+  ],
+  [
+    'a restart after the last sample',
+    'shuttle/sound?seed=1964&o=diode%3Acracked&workload=off&do=85.489%2E8841169234365.switch.RM-TIE.off~95.504%2E8255154802464.crash.MDM~97.505%2E1749739884399.restart.MDM',
+    /MDM has no samples left/,
+  ],
+  [
+    'a liar on a lossy network',
+    'vr/seven?seed=2605&o=client%3A3%2Cpatience%3A5000&workload=on&do=0.0.auto.C1.X%3D1~31.149%2E13449371885508.crash.C1~40.204.auto.C2.X%3D2~83.408.auto.C3.X%3D3~119.531%2E8015866968781.pause.S2~128.586%2E3241746667773.turn.S1.equivocates%20to%20S2%20S4%20S6%20C1%20C3',
+    /^Not everything has succeeded so far\. S1 is Byzantine/,
+  ],
+  [
+    'a command with a short timeout',
+    'two-phases/three?seed=2270&o=server%3A9%2Cwrites%3A4%2Cpatience%3A20&workload=on&do=13.41%2E953074620105326.crash.S3~30.240.auto.C2.X%3D8~58.480.auto.C1.X%3D9~59.480.command.C1.X%3D10',
+    /^(?!.*S3 is down).*“Client timeout” is 150/,
+  ],
+  [
+    'a stale leader without a quorum',
+    'tangaroa/four?seed=7321&o=client%3A1&workload=off&do=67.390%2E03060308191925.crash.S2~115.791%2E6881872345693.cut.S3>S1.S1>S3.S3>S2.S2>S3.S3>S4.S4>S3.S3>C1.C1>S3~119.794%2E099774573464.cut.S1>S2.S2>S1.S3>S2.S2>S3.S4>S2.S2>S4.S1>C1.C1>S1.S3>C1.C1>S3.S4>C1.C1>S4.S2>C1.C1>S2',
+    /it can reach only itself and S1\.$/,
+  ],
+  [
+    'a change after which requests first succeed',
+    'two-phases/five?seed=8004&o=server%3A4%2Cpatience%3A20&workload=on&do=7.47%2E61177944485098.crash.C2~15.240.auto.C3.X%3D8~29.480.auto.C1.X%3D9~43.720.auto.C3.X%3D10~57.960.auto.C1.X%3D11~71.1200.auto.C3.X%3D12~78.1240%2E367603590712.switch.QSW-ABORT.off.C1',
+    /^Requests are served after/,
+  ],
+  [
+    'a crash of a miner with a private chain',
+    'nakamoto/double-spend?seed=7858&o=confirmations%3A3&workload=off&do=16.2540%2E88.crash.M1~25.5039%2E317556183942.crash.M4',
+    /chain of the others gains 7 blocks/,
+  ],
+  [
+    'a copy that the network loses',
+    'raft/seven?seed=9967&o=voters%3A3&workload=on&do=5.195%2E65762678114697.auto.C1.X%3D1~25.321%2E97288154019043.duplicate.S2>S3%232',
+    /^Nothing changes\. What was under way/,
+  ],
+  [
+    'a cut before a later round',
+    'shuttle/tie?seed=7194&workload=off&do=112.152%2E9602108541876.cut.GPC2>MDM.MDM>GPC2.GPC2>GPC1.GPC1>GPC2.GPC2>GPC3.GPC3>GPC2.GPC2>GPC4.GPC4>GPC2~113.152%2E9602108541876.hold.no',
+    /do not get its next Reading/,
+  ],
+  [
+    'a quorum that includes a liar',
+    'pbft/two-faces?seed=8167&workload=on&do=4.16%2E651562582701445.forge.S1.S3.ViewChange%201%20with%20(Prepare%20X%3D2%20at%201%20in%20view%200%20from%20S1)~59.282%2E2638285406865.auto.C1.X%3D3~73.481%2E0278508751653.cut.S1>S4.S4>S1.S1>C2.C2>S1.S2>S4.S4>S2.S2>C2.C2>S2.S3>S4.S4>S3.S3>C2.C2>S3.C1>S4.S4>C1.C1>C2.C2>C1',
+    /still a quorum, counting the Byzantine S1/,
+  ],
+  [
+    'a watcher that suspects and trusts in turn',
+    'detector/three?seed=9035&o=watcher%3A6%2Cevery%3A500%2Cmore%3A1&workload=off&do=46.1536%2E2957676099613.cut.W1>P.P>W1.W2>P.P>W2.W3>P.P>W3.W4>P.P>W4.W5>P.P>W5.W6>P.P>W6~85.4010%2E3602619905723.network.5.30.0.0%2E3~92.4509%2E075842725579.cut.P>W4.W4>P.W1>W4.W4>W1.W2>W4.W4>W2.W3>W4.W4>W3.W6>W4.W4>W6.P>W5.W5>P.W1>W5.W5>W1.W2>W5.W5>W2.W3>W5.W5>W3.W6>W5.W5>W6.W4>W5.W5>W4',
+    /that they wait for\.$/,
+  ],
+  [
+    'a liar that splits a view',
+    'groups/five?seed=1440&o=order%3Atotal&workload=off&do=33.131%2E83649450540543.turn.P2.equivocates%20to%20P1%20P4~101.265%2E5901906359941.cut.P1>P5',
+    /P2 is Byzantine/,
+  ],
+  [
+    'a lost vote that a quorum does without',
+    'byzantine-paxos/seven?seed=6917&o=round%3A10&workload=off&do=45.32%2E061252146959305.drop.S5>S2%231',
+    /^S2 has a quorum without/,
+  ],
+  [
+    'a reply to a phase that has ended',
+    'register/three?seed=6807&o=server%3A4%2Cpatience%3A20&workload=on&do=53.240.auto.C2.X%3D8~57.262%2E21145351883024.drop.C2>S3%231~70.308%2E47518988884985.fire.C2.again~80.331%2E16136578377336.drop.S2>C2%232',
+    /C2 would have done nothing/,
+  ],
+  [
+    'computers that no longer compare',
+    'shuttle/tie?seed=3075&o=computer%3A6&workload=off&do=238.156%2E7699919929728.cut.MDM>GPC1.GPC1>MDM.MDM>GPC2.GPC2>MDM.MDM>GPC4.GPC4>MDM.MDM>GPC6.GPC6>MDM.GPC3>GPC1.GPC1>GPC3.GPC3>GPC2.GPC2>GPC3.GPC3>GPC4.GPC4>GPC3.GPC3>GPC6.GPC6>GPC3.GPC5>GPC1.GPC1>GPC5.GPC5>GPC2.GPC2>GPC5.GPC5>GPC4.GPC4>GPC5.GPC5>GPC6.GPC6>GPC5~239.156%2E7699919929728.hold.no',
+    /^GPC3 and GPC5 find no majority/,
+  ],
 ])('explains %s', (_, link, words) => {
-  const { headline, reasons } = explainOutcome(linkedWhatIf(link));
-  expect([`${headline}.`, ...reasons].join(' ')).toMatch(words);
+  const { headline, reasons, claims } = explainOutcome(linkedWhatIf(link));
+  const setup = claims.flatMap(({ kind, text }) => (kind === 'stalling setup' ? text : []));
+  expect([`${headline}.`, ...reasons, ...setup].join(' ')).toMatch(words);
 });
 
 it('does not count a message that misses an early round as a fault of its link', () => {
@@ -312,4 +474,15 @@ it('does not promise that a crashed storage server would serve a request', () =>
   const from = act(run, { kind: 'hold', held: false }).index;
   const { headline, reasons } = explainOutcome({ run, start, from, cause });
   expect([headline, ...reasons].join(' ')).toContain('to the lock service would be served');
+});
+
+it('ends FloodSet when its last round is switched off too late, and warns about an older link', () => {
+  const { run } = linkedWhatIf('consensus/five?o=rule:flood,f:1&do=0.0.disk.P1.nosync');
+  const states = () => latest(run).world.nodes.map(({ state }) => state as { round: number });
+  while (states().some(({ round }) => round < 2)) advance(run, Infinity, 1);
+  expect(correctionNotice(run.protocol, '5', latest(run).world)).toBeUndefined();
+  act(run, { kind: 'switch', rule: 'CSW-ROUNDS', on: false });
+  advance(run, Infinity, 1000);
+  for (const state of states()) expect(state).toMatchObject({ round: 2, hasHalted: true });
+  expect(correctionNotice(run.protocol, '5', latest(run).world)).toContain('was corrected');
 });

@@ -32,7 +32,8 @@ export const roundsOf = (options: Options, isEnabled: (rule: string) => boolean)
 
 const rounds = (c: Self): number => roundsOf(c.options, (rule) => c.isEnabled(rule));
 
-const isLast = (c: Self): boolean => c.self.round === rounds(c);
+/** Switching CSW-ROUNDS off in round f + 1 leaves a process beyond the last round. */
+const isLast = (c: Self): boolean => c.self.round >= rounds(c);
 
 /** Without timeouts, round 1 ends only when every peer's message has arrived. */
 const waits = (c: Self): boolean =>

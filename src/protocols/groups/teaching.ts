@@ -3,6 +3,7 @@ import type { Teaching } from '../../engine/teaching.ts';
 import { limitation } from './limitation.ts';
 
 export const teaching: Teaching = {
+  quorumFor: ' for a new view',
   halted: 'No new view can be installed',
   tolerance:
     'The members exclude a process whose heartbeats stop, and admit one that asks to join. Each change is a new view, and multicasts are blocked while the members agree on it.',

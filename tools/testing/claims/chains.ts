@@ -13,8 +13,10 @@ function blocksOf({ protocol }: Run, world: World, id: NodeId): readonly string[
 const lacksSome = (chain: readonly string[], of: readonly string[]): boolean =>
   of.some((block, i) => chain[i] !== block);
 
-const longestIn = (run: Run, world: World): number =>
-  Math.max(...world.nodes.map(({ id }) => blocksOf(run, world, id).length));
+const longestIn = (run: Run, world: World, except: readonly string[] = []): number =>
+  Math.max(
+    ...world.nodes.filter(({ id }) => !except.includes(id)).map(({ id }) => blocksOf(run, world, id).length),
+  );
 
 const worldAt = ({ branch }: Run, index: number): World => branch.moments[index]!.world;
 
@@ -51,11 +53,17 @@ export const CHAINS: readonly Definition[] = [
         lacksSome(blocksOf(scene, scene.world, witness), blocksOf(scene, scene.world, id)),
     ),
   ),
-  define(chains.growth, ({ span, count, usual }, scene, { fork, withAction, without }) => {
-    const start = worldAt(scene, fork);
-    const gainIn = (run: Run): number =>
-      longestIn(run, run.branch.moments.findLast(({ world }) => world.now <= start.now + span)!.world) -
-      longestIn(run, start);
-    return gainIn(withAction()) === count && gainIn(without()) === usual;
-  }),
+  define(
+    chains.growth,
+    ({ span, count, usual, compared: { lost } }, scene, { fork, withAction, without }) => {
+      const start = worldAt(scene, fork);
+      const gainIn = (run: Run): number =>
+        longestIn(
+          run,
+          run.branch.moments.findLast(({ world }) => world.now <= start.now + span)!.world,
+          lost,
+        ) - longestIn(run, start, lost);
+      return gainIn(withAction()) === count && gainIn(without()) === usual;
+    },
+  ),
 ];

@@ -447,15 +447,6 @@ export const EFFECTS: readonly Definition[] = [
             )),
       ),
   ),
-  define(losses.heardFromOthers, ({ messages, dropped: { message } }, scene) =>
-    messages.every(
-      (one) =>
-        deliveryOf(scene, one) &&
-        one.message.to === message.to &&
-        one.message.from !== message.from &&
-        one.message.body.type === message.body.type,
-    ),
-  ),
   define(losses.harmlessCopy, (_, scene) => {
     const { to, body } = scene.moment.message!;
     return (

@@ -4,7 +4,8 @@ import { isActive } from '../../../src/engine/node-faults.ts';
 import { type Collector, collectorsOf, needsOf } from '../../../src/engine/quorum.ts';
 import { waitsOf } from '../../../src/engine/waits.ts';
 import { isCut, type NodeId, nodeOf, nodesOf } from '../../../src/engine/world.ts';
-import { probesOf } from '../../../src/playback/explanation/analysis/forecast.ts';
+import { hasDecided } from '../../../src/playback/explanation/analysis/decided.ts';
+import { probesOf, RESTLESS } from '../../../src/playback/explanation/analysis/forecast.ts';
 import { claimOf, type Scene, sceneOf } from '../../../src/playback/explanation/claims/claim.ts';
 import { anyway } from '../../../src/playback/explanation/claims/sameness.ts';
 import { absent as absence, waitEnds, waits } from '../../../src/playback/explanation/claims/waits.ts';
@@ -14,7 +15,15 @@ import * as tolerance from '../../../src/playback/explanation/claims/tolerance.t
 import * as requests from '../../../src/playback/explanation/claims/requests.ts';
 import * as decisions from '../../../src/playback/explanation/claims/decisions.ts';
 import { decidesOnce } from '../../../src/playback/lab/workload.ts';
-import { act, advance, forkRun, latest, type Run, tick } from '../../../src/simulator/drivers/run.ts';
+import {
+  act,
+  advance,
+  forkRun,
+  latest,
+  type Run,
+  startRun,
+  tick,
+} from '../../../src/simulator/drivers/run.ts';
 import { endOf } from '../../../src/simulator/timeline/messages.ts';
 import type { Moment } from '../../../src/simulator/timeline/timeline.ts';
 import {
@@ -401,7 +410,21 @@ export const PROGRESS: readonly Definition[] = [
           needs.some((need) => reached(scene, node, need).length < need.needed),
       ),
   ),
-  define(stalls.lossy, (_, { world }) => world.network.loss > 0),
+  define(stalls.stallingSetup, ({ options }, { protocol, world: { setup } }) => {
+    const defaults = Object.fromEntries(options.map((id) => [id, protocol.options[id]!.value]));
+    const [asIs, reset] = [{}, defaults].map((changes) => {
+      const run = startRun(protocol, { ...setup, held: false, options: { ...setup.options, ...changes } });
+      const isServed = makesProgress(run) || (decidesOnce(protocol) && hasDecided(run));
+      advance(run, Infinity, LONG);
+      return isServed && eventsAfter(run, 0).filter(({ kind }) => kind === 'elected').length < RESTLESS;
+    });
+    return !asIs && reset!;
+  }),
+  define(
+    stalls.poorNetwork,
+    ({ loss, delay }, { world: { network } }) =>
+      loss === network.loss && (delay === false ? loss > 0 : delay === network.latencyMax),
+  ),
   define(stalls.repairs, ({ repair }, scene) => {
     const after = (actions: readonly Parameters<typeof act>[1][]): Run => {
       const run = copyOf(scene, scene.index);

@@ -68,7 +68,8 @@ function causesAmong(run: Run, index: number, property: string, all: readonly De
     const fewer = kept.filter((one) => one.kind !== kind);
     return averts(fewer) ? fewer : kept;
   };
-  const causes = needed.length > 0 || !averts(rest) ? needed : rest.reduce(jointly, rest);
+  const others = rest.filter((one) => !needed.includes(one));
+  const causes = [...needed, ...(averts(others) ? others.reduce(jointly, others) : [])];
   // Of two that produce the very same run, neither is more to blame.
   const twins = idle.filter((twin) =>
     causes.some((cause) => without(...idle.filter((one) => one !== twin), cause) === 'same'),

@@ -56,6 +56,8 @@ export interface Forecast {
   readonly isLive: boolean;
   /** No message is under way, and no timer will fire. */
   readonly isIdle: boolean;
+  /** It ends at the limit on events, perhaps before a timeout that matters. */
+  readonly isCutShort: boolean;
   /** Some wait ended, or some result was reached. */
   readonly isFruitful: boolean;
   /** A request was both made and served in the continuation. */
@@ -185,6 +187,7 @@ function continued(run: Run, { step, calm, beyond, isProbe, alsoWaiting }: Conti
     unserved: unserved(),
     isLive,
     isIdle: !moment,
+    isCutShort: moment !== undefined && moment.index >= limit,
     isFruitful,
     isTested: served.size > 0,
   };

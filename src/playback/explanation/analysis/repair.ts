@@ -3,7 +3,7 @@ import type { Blockage } from '../../../simulator/checker/quorums/blockage.ts';
 import { reachesIn, isStranded } from '../../../simulator/checker/quorums/reach.ts';
 import { act, forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Action } from '../../../engine/action.ts';
-import { clockRateOf, isPaused } from '../../../engine/node-faults.ts';
+import { clockRateOf, isActive, isPaused } from '../../../engine/node-faults.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { decidesOnce } from '../../lab/workload.ts';
 import { isUnused } from '../display-text.ts';
@@ -55,7 +55,13 @@ function remediesIn(
       clockRateOf(one) !== 1 && { kind: 'clock', node, rate: 1 },
     );
   }
-  for (const node of Object.keys(byzantine)) remedies.push({ kind: 'turn', node, way: '' });
+  for (const liar of nodes.filter(({ id }) => id in byzantine)) {
+    const remedy: Action = { kind: 'turn', node: liar.id, way: '' };
+    // Any change may get past a liar by luck. A silent node is only one voter less.
+    if (liar.id === recent && isActive(liar) && byzantine[recent] !== 'stays silent')
+      remedies.unshift(remedy);
+    else remedies.push(remedy);
+  }
   for (const rule of new Set([...off, ...nodes.flatMap(({ faults }) => faults?.off ?? [])]))
     remedies.push({ kind: 'switch', rule, on: true });
   return remedies.filter((remedy) => remedy !== false);
@@ -109,7 +115,11 @@ export function repairOf(
       (id) => nodeOf(world, id).kind === 'client',
     );
     const forecast = forecastOf(run, latest(run).index, undefined, isAwaited ? { calm: 0 } : {});
-    const result = probed(forecast) ?? forecast;
+    // Serving another client proves nothing about one that has yet to ask.
+    const unasked = unserved.find(
+      (id) => nodeOf(world, id).kind === 'client' && !waitingIn(run.protocol, world).includes(id),
+    );
+    const result = probed(forecast, forecast.isLive ? unasked : undefined) ?? forecast;
     if (isRestored(result)) isUnsafe = broken.length === 0 && latest(result.run).broken.length > 0;
     spent += latest(result.run).index - index;
     return result;

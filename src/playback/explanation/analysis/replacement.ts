@@ -87,8 +87,8 @@ export function replacementOf(
     gains.length > 0 &&
     later.find(({ ended }) => isGained(ended!) && !isGained(run.branch.moments[ended!.index - 1]!));
   // In a later epoch, another kind of message belongs to another story.
-  const epochAt = ({ world }: Moment): number | undefined =>
-    run.protocol.facts.node(nodeOf(world, to), world).epoch;
+  const epochAt = ({ world }: Moment, id = to): number | undefined =>
+    run.protocol.facts.node(nodeOf(world, id), world).epoch;
   if (giver && (giver.message.body.type === body.type || epochAt(giver.ended!) === epochAt(arrival)))
     return giver;
   const nextRequest =
@@ -101,9 +101,15 @@ export function replacementOf(
     const timer = timerBehind(one);
     // A timeout that comes anyway is no answer to the loss, unless it is the same periodic one.
     const comesAnyway = baseline.branch.moments
-      .slice(arrival.index)
+      .slice(dropped.sent.index)
       .some(({ action, world }) => world.now === sent.world.now && isSameValue(action, sent.action));
-    if (comesAnyway) return gains.length === 0 && timer !== undefined && timer === timerBehind(dropped);
+    if (comesAnyway)
+      return (
+        gains.length === 0 &&
+        timer !== undefined &&
+        timer === timerBehind(dropped) &&
+        epochAt(one.sent, from) === epochAt(dropped.sent, from)
+      );
     return (
       isSameValue(one.message.body, body) ||
       (timer !== undefined && sent.index > since && sent.index <= nextRequest.index)

@@ -1,4 +1,5 @@
 /** What a future achieves, in terms that do not depend on its timing. */
+import { longestTimer } from '../../../simulator/checker/timed/stall.ts';
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Value } from '../../../engine/declarations.ts';
 import { entryAt, isSameValue } from '../../../engine/facts.ts';
@@ -239,16 +240,21 @@ function votesOf({ run: { protocol, branch } }: Forecast, fork: Moment, horizon:
   });
 }
 
-/** A watcher may suspect and trust in turn, so the suspicion with which it ends is a result of its own. */
-const lastingSuspicions = ({ events }: Forecast): readonly Result[] =>
-  events.flatMap((event) => {
+/** A watcher may suspect and trust in turn, so a suspicion that outlasts every timer is a result of its own. */
+function lastingSuspicions({ events, run, isIdle }: Forecast): readonly Result[] {
+  const { world } = latest(run);
+  return events.flatMap((event) => {
     const { kind, index, subject, by } = event;
-    const isLast =
-      kind === 'suspected' && events.findLast((one) => one.by === by && one.subject === subject) === event;
-    return isLast
+    const isLasting =
+      kind === 'suspected' &&
+      events.findLast((one) => one.by === by && one.subject === subject) === event &&
+      (isIdle ||
+        world.now - run.branch.moments[index]!.world.now > longestTimer(world) + world.network.latencyMax);
+    return isLasting
       ? { kind, id: `suspects ${subject} for good: ${by}`, index, owner: by, subject, value: 'for good' }
       : [];
   });
+}
 
 /** By id, in the order of time for each kind. Of a result that is repeated, the first counts. */
 export function resultsOf(forecast: Forecast, fork: Moment): ReadonlyMap<string, Result> {

@@ -16,8 +16,8 @@ export interface Chained {
 const heightOf = ({ protocol }: Run, world: World, id: NodeId): number =>
   protocol.facts.log(nodeOf(world, id))?.last ?? 0;
 
-const longestIn = (run: Run, world: World): number =>
-  Math.max(...world.nodes.map(({ id }) => heightOf(run, world, id)));
+const longestIn = (run: Run, world: World, except: readonly NodeId[] = []): number =>
+  Math.max(...world.nodes.map(({ id }) => (except.includes(id) ? 0 : heightOf(run, world, id))));
 
 /** Whether the chain of `id` in `world` has the last block that `owner` has in `then`. */
 function hasTip(run: Run, world: World, id: NodeId, then: World, owner = id): boolean {
@@ -106,21 +106,21 @@ export const growsApart = claimKind(
     `Out of ${compared.witness}’s reach, ${withVerb(nodes, 'keeps', 'keep')} adding blocks that ${compared.witness} does not have.`,
 );
 
-/** How far the longest chain grows in the time that both forecasts cover. */
+/** How far the longest chain grows in the time that both forecasts cover. That of a lost node may be one that it has withheld. */
 export const growth = claimKind(
   'growth',
-  (scene, { compared: { futures } }: Chained) => {
+  (scene, { compared: { futures, lost } }: Chained) => {
     const other = futures.baseline()?.forecast.run;
     if (!other) return false;
     const { world } = futures.fork;
     const span = Math.floor((Math.min(scene.world.now, latest(other).world.now) - world.now) / 100) * 100;
     const [count, usual] = [scene, other].map(
       (run) =>
-        longestIn(run, run.branch.moments[indexAt(run.branch, world.now + span)]!.world) -
-        longestIn(run, world),
+        longestIn(run, run.branch.moments[indexAt(run.branch, world.now + span)]!.world, lost) -
+        longestIn(run, world, lost),
     );
     return span > 0 && { span, count: count!, usual: usual! };
   },
-  ({ span, count, usual }) =>
-    `In the ${span.toLocaleString('en')} ms after your change, the longest chain gains ${plural(count, 'block')}, ${count === usual ? 'as it would' : `against ${usual}`} without it.`,
+  ({ span, count, usual, compared: { lost } }) =>
+    `In the ${span.toLocaleString('en')} ms after your change, the longest chain ${lost.length > 0 ? 'of the others ' : ''}gains ${plural(count, 'block')}, ${count === usual ? 'as it would' : `against ${usual}`} without it.`,
 );

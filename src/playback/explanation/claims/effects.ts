@@ -1,6 +1,7 @@
 /** Claims about what an action changes. Their scene is the end of the run with the action. */
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import { entryAt, isSameValue } from '../../../engine/facts.ts';
+import { isActive } from '../../../engine/node-faults.ts';
 import { entryText } from '../display-text.ts';
 import { listInWords, plural, withVerb } from '../../../engine/words.ts';
 import { type Node, type NodeId, nodeOf } from '../../../engine/world.ts';
@@ -115,7 +116,9 @@ function passesThrough(
   if (kind !== 'joined' && (kind !== 'stored' || positions)) return false;
   return branch.moments.slice(fork.index + 1).some(({ world }) => {
     const facts = protocol.facts.node(nodeOf(world, owner!), world);
-    return kind === 'joined' ? (facts.epoch ?? 0) > epoch! : isSameValue(facts.vote, value);
+    return kind === 'joined'
+      ? (facts.epoch ?? 0) + Number(!facts.isElecting) > epoch!
+      : isSameValue(facts.vote, value);
   });
 }
 
@@ -172,8 +175,7 @@ export const prevented = claimKind(
     const [first] = difference.baseline;
     const owners = ownersOf(difference);
     if (difference.change !== 'prevented' || hasSomeOf(scene, owners, first!)) return false;
-    if (first!.kind !== 'joined' && difference.baseline.some((one) => passesThrough(scene, compared, one)))
-      return false;
+    if (difference.baseline.some((one) => passesThrough(scene, compared, one))) return false;
     // That a working watcher does not trust again is told as a suspicion for good, and no suspicion at all as just that.
     if (first!.kind === 'trusted' && !compared.lost.includes(owners[0]!)) return false;
     if (
@@ -185,8 +187,13 @@ export const prevented = claimKind(
         .some((one) => one !== difference && one.baseline[0]?.kind === 'suspected')
     )
       return false;
-    // A leader that crashes loses its role without stepping down.
-    if (first!.kind === 'deposed' && !nodeOf(scene.world, owners[0]!).up) return false;
+    // A leader that stops has not kept its role, and a node that no longer compares has not kept its majority.
+    if (first!.kind === 'deposed' && !isActive(nodeOf(scene.world, owners[0]!))) return false;
+    if (
+      first!.kind === 'lost majority' &&
+      compared.futures.actions.some(({ action }) => action!.kind !== 'switch')
+    )
+      return false;
     const absent = absentFrom(scene, scene.world, compared.witness);
     if (forecast.isIdle || (owners.length > 0 && owners.every((id) => absent.includes(id))))
       return { within: undefined };

@@ -189,16 +189,17 @@ export const goesUnanswered = claimKind(
 /** Some of the last messages in the `evidence` of a result, or those that they answer, come from a lost node. */
 export const sentInTime = claimKind(
   'sent in time',
-  (
-    _,
-    { compared: { lost, futures }, evidence }: Linked & { readonly evidence: readonly MessageRecord[] },
-  ) => {
+  (scene, { compared, evidence }: Linked & { readonly evidence: readonly MessageRecord[] }) => {
+    const { lost, futures } = compared;
+    // In rounds, the messages of a later round count as much as those that were sent.
+    if (scene.protocol.inRounds && neverArrives(scene, { compared })) return false;
     const last = evidence.filter((one) => one.message.body.type === evidence.at(-1)!.message.body.type);
     const areAnswers = new Set(last.map(({ message: { from } }) => from)).size > 1;
     const message = [...last, ...(areAnswers ? last.flatMap(({ cause }) => cause ?? []) : [])].find(
       (one) =>
         lost.includes(one.message.from) &&
         !lost.includes(one.message.to) &&
+        isDelivered(one) &&
         one.sent.index <= futures.fork.index,
     );
     return message && { message };
@@ -240,7 +241,7 @@ export const alreadyOut = claimKind(
     }: Linked,
   ) => {
     const before = absentees(scene.protocol, fork.world, witness, fork.world.setup.cluster.ids).flatMap(
-      ({ node, isOneWay }) => (isOneWay ? [] : node),
+      ({ node, oneWay }) => (oneWay ? [] : node),
     );
     const targets = actions.flatMap(({ action }): readonly NodeId[] => {
       if (action!.kind === 'cut')
@@ -255,6 +256,8 @@ export const alreadyOut = claimKind(
     const obstacles = [...new Set(nodes.map((id) => obstacleAt(scene.protocol, fork.world, id)))];
     return (
       regained.length === 0 &&
+      // In rounds, no one node's reach stands for that of the others.
+      !(scene.protocol.inRounds && obstacles.includes(undefined)) &&
       lost.every((id) => nodes.includes(id)) &&
       nodes.length > 0 && { nodes, witness, obstacle: obstacles.length === 1 ? obstacles[0] : undefined }
     );

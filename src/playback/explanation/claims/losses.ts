@@ -12,6 +12,7 @@ import { roundTripIn } from '../analysis/differences.ts';
 import { listInWords, pluralOf, withVerb } from '../../../engine/words.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { type MessageRecord, sentBetween } from '../../../simulator/timeline/messages.ts';
+import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { arrivalOf, isDelivered, rootOf, timerBehind } from '../analysis/replacement.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { isHeartbeat, messageText } from '../display-text.ts';
@@ -164,8 +165,16 @@ const answersOf = (
   ).values(),
 ];
 
+function hasNoEffect({ branch }: Run, arrival: Moment): boolean {
+  const [was, is] = [branch.moments[arrival.index - 1]!, arrival].map(({ world }) => {
+    const { state, heard, sent, timers } = nodeOf(world, arrival.message!.to);
+    return [state, heard, sent, timers];
+  });
+  return isSameValue(was, is);
+}
+
 function quorumAt(
-  { protocol }: Scene,
+  { protocol, branch }: Scene,
   { ended }: MessageRecord,
   node: NodeId,
   missing: NodeId,
@@ -185,13 +194,21 @@ function quorumAt(
         }))
       : declared;
   if (!need || joint || !need.voters.includes(missing) || messages.length === 0) return undefined;
+  // One phase or ballot may need more than the usual quorum.
+  const isUnusual = world.nodes
+    .flatMap((one) => protocol.facts.quorums(one, world))
+    .some(({ awaits, needed }) => awaits === messages[0]!.message.body.type && needed > need.needed);
+  if (isUnusual) return undefined;
   // Those that come after the quorum is complete play no part.
   const first = messages
     .filter(({ message }) => need.voters.includes(message.from))
     .toSorted((a, b) => a.ended!.index - b.ended!.index)
     .slice(0, Math.max(1, need.needed - Number(need.voters.includes(node))));
   const members = need.voters.filter((id) => id === node || first.some(({ message }) => message.from === id));
-  return members.length < need.needed || first.length === 0
+  // A client that has gone on to its next phase no longer counts these replies.
+  const isIgnored = (one: MessageRecord): boolean =>
+    isClient && hasNoEffect({ protocol, branch }, one.ended!);
+  return members.length < need.needed || first.length === 0 || first.some(isIgnored)
     ? undefined
     : { node, need, members, messages: first, noun: need.noun ?? nodeOf(world, missing).kind };
 }
@@ -223,21 +240,6 @@ export const anotherQuorum = claimKind(
   },
 );
 
-export const heardFromOthers = claimKind(
-  'heard from others',
-  (scene, terms: Dropped) => {
-    const messages = twinsOf(scene, terms);
-    return (
-      messages.length > 0 &&
-      !scene.protocol.inRounds &&
-      // Each client asks for itself.
-      nodeOf(scene.world, terms.dropped.message.from).kind !== 'client' && { messages }
-    );
-  },
-  ({ dropped, messages }, { protocol }) =>
-    `${dropped.message.to} still gets ${messageText(protocol, dropped)} from ${listInWords(messages.map(({ message }) => message.from).sort())}.`,
-);
-
 /** The result is that of `node`, and the dropped messages were for others. */
 export const forAnother = claimKind(
   'for another',
@@ -265,14 +267,7 @@ export const redundant = claimKind(
   'redundant',
   ({ protocol }, { dropped, baseline }: { readonly dropped: MessageRecord; readonly baseline: Run }) => {
     const arrival = arrivalOf(baseline, dropped);
-    if (!arrival || isHeartbeat(protocol, dropped)) return false;
-    const [was, is] = [baseline.branch.moments[arrival.index - 1]!, arrival].map(({ world }) =>
-      nodeOf(world, dropped.message.to),
-    );
-    return isSameValue(
-      [was!.state, was!.heard, was!.sent, was!.timers],
-      [is!.state, is!.heard, is!.sent, is!.timers],
-    );
+    return arrival && !isHeartbeat(protocol, dropped) && hasNoEffect(baseline, arrival);
   },
   ({ dropped }) => `${dropped.message.to} would have done nothing with that message.`,
 );

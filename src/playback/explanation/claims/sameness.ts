@@ -132,20 +132,27 @@ export const sameResults = claimKind(
   ({ compared, except, hasCosts, hasRequests, headline, isSentence }, scene) => {
     const { world } = scene;
     const action = actionsInWords(compared.futures.actions);
+    const { actual, baseline, fork } = compared.futures;
+    const within = actual.forecast.isCutShort
+      ? ` within ${Math.floor(world.now - fork.world.now).toLocaleString('en')} ms`
+      : '';
     // Later requests differ by their timing, so they are not compared.
     if (isSentence && hasRequests)
       return `What was under way ends as it would without ${action}${hasCosts ? `, except for ${listInWords(compared.lost)}` : ''}.`;
     if (isSentence)
-      return `${except.length > 0 ? 'Every other' : 'Every'} node reaches the same results as without ${action}.`;
+      return `${except.length > 0 ? 'Every other' : 'Every'} node reaches the same results${within} as without ${action}.`;
     const affects = `${capitalized(action)} ${compared.futures.actions.length > 1 ? 'affect' : 'affects'}`;
-    if (hasRequests && compared.futures.actual.forecast.isTested)
-      return `Requests are still served after ${action}`;
+    if (hasRequests && actual.forecast.isTested)
+      return `Requests are ${baseline()!.forecast.isLive ? 'still ' : ''}served after ${action}`;
     if (hasRequests && !hasCosts) return `${affects} nothing that was under way`;
     const mayDiffer = !compared.futures.actual.forecast.isIdle && !unusedLinks(scene, { compared });
     // A cut does not say by itself which nodes it is about.
     if (compared.lost.some((id) => isActive(nodeOf(world, id))))
-      return `${affects} ${hasCosts || mayDiffer ? `only ${listInWords(except)}` : 'no result so far'}`;
-    return headline ?? `${affects} no ${except.length > 0 ? 'other node' : 'result'}`;
+      return `${affects} ${hasCosts || mayDiffer ? `only ${listInWords(except)}${within}` : 'no result so far'}`;
+    return (
+      (within ? undefined : headline) ??
+      `${affects} no ${except.length > 0 ? 'other node' : 'result'}${within}`
+    );
   },
 );
 

@@ -16,12 +16,13 @@ import { listInWords, pluralOf, withVerb } from '../../../engine/words.ts';
 import { isCut, indexOf, type Node, type NodeId, nodeOf } from '../../../engine/world.ts';
 
 import { decidesOnce } from '../../lab/workload.ts';
+import { stallingOptions } from '../analysis/control-run.ts';
 import { awaitsOrders, hasDecided, undecidedIn } from '../analysis/decided.ts';
 import type { Forecast } from '../analysis/forecast.ts';
 import { isGuaranteed, pastOf, targetsOf } from '../analysis/guarantees.ts';
 import type { Repair } from '../analysis/repair.ts';
 import { isDrawn, isUnused } from '../display-text.ts';
-import { actionsInWords, capitalized, repliesInWords } from '../phrases.ts';
+import { actionsInWords, capitalized, present, repliesInWords } from '../phrases.ts';
 import { claimKind, type Scene } from './claim.ts';
 import type { Futures } from '../analysis/futures.ts';
 
@@ -92,7 +93,7 @@ export const unserved = claimKind(
   (scene, stalled: Stalled & { readonly follows?: boolean }) =>
     stalled.unserved.length > 0 && { isDecided: hasDecided(scene, scene.index) },
   ({ unserved: nodes, isSupposed, hasCompleted, isDecided, follows }, scene) => {
-    const list = `${follows ? 'but ' : ''}${listInWords(nodes)}`;
+    const list = `${follows ? 'but ' : ''}${listInWords(nodes.toSorted())}`;
     const { stalled } = teachingOf(scene.protocol);
     if (stalled && !follows) return stalled;
     if (nodes.every((id) => isClient(scene, id)))
@@ -172,8 +173,10 @@ export const stranded = claimKind(
     const nodes = waiting.filter((id) => isStranded(protocol, world, id));
     return blockage.kind === 'unreachable' && blockage.isStranded && quorum && { nodes, quorum };
   },
-  ({ nodes, quorum }) =>
-    `${withVerb(quorum, 'is', 'are')} still a quorum, but ${withVerb(nodes, 'is', 'are')} cut off from ${quorum.length > 1 ? 'them' : 'it'}.`,
+  ({ nodes, quorum }, { world }) => {
+    const liars = quorum.filter((id) => id in world.byzantine);
+    return `${withVerb(quorum, 'is', 'are')} still a quorum${liars.length > 0 ? `, counting the Byzantine ${listInWords(liars)}` : ''}, but ${withVerb(nodes, 'is', 'are')} cut off from ${quorum.length > 1 ? 'them' : 'it'}.`;
+  },
 );
 
 export const unreachable = claimKind(
@@ -250,21 +253,23 @@ export const idle = claimKind(
 /** A Byzantine replica is reachable, but no quorum can rely on it. */
 export const unreliable = claimKind(
   'unreliable',
-  (scene, { blockage, toleratesLiars }: Stalled) => {
-    const missing = 'absent' in blockage ? blockage.absent.map(({ node }) => node) : [];
+  (scene, { blockage, toleratesLiars }: Partial<Stalled>) => {
+    const missing = blockage && 'absent' in blockage ? blockage.absent.map(({ node }) => node) : [];
     const liars = Object.keys(scene.world.byzantine).filter(
       (id) => !isClient(scene, id) && !missing.includes(id),
     );
     const reach = reachesIn(scene.protocol, scene.world)?.find(
-      ({ node, present }) =>
-        !isClient(scene, node) && !liars.includes(node) && liars.every((id) => present.includes(id)),
+      (one) =>
+        !isClient(scene, one.node) &&
+        !liars.includes(one.node) &&
+        liars.every((id) => one.present.includes(id)),
     );
     const correct = reach?.present.filter((id) => !liars.includes(id)) ?? [];
     const isShort = reach?.suffices === true && correct.length < reach.need.needed;
     return (
       liars.length > 0 &&
       scene.protocol.quorum !== undefined &&
-      (isShort || (!toleratesLiars && !('isStranded' in blockage))) && {
+      (isShort || (!toleratesLiars && !(blockage && 'isStranded' in blockage))) && {
         liars,
         count: isShort ? { correct, need: reach.need } : undefined,
       }
@@ -325,9 +330,12 @@ export const noResult = claimKind(
         : [];
     return { undecided };
   },
-  ({ undecided, forecast }) => {
+  ({ undecided, forecast }, scene) => {
     if (undecided.length > 0) return `${withVerb(undecided, 'has', 'have')} not decided yet`;
-    const hasSome = forecast?.isFruitful === true || forecast?.events.some(({ kind }) => kind === 'elected');
+    const hasSome =
+      (forecast !== undefined && hasDecided(scene, scene.index)) ||
+      forecast?.isFruitful === true ||
+      forecast?.events.some(({ kind }) => kind === 'elected');
     return !hasSome
       ? 'No result so far'
       : forecast!.isLive
@@ -385,10 +393,30 @@ export const notAsked = claimKind(
   ({ node }) => `${node} could reach a quorum, but nobody has asked it to propose a value.`,
 );
 
-export const lossy = claimKind(
-  'lossy',
-  ({ world }) => world.network.loss > 0,
-  (_, { world }) => `The network loses ${Math.round(100 * world.network.loss)}% of the messages.`,
+/** One repair ends both the loss and the delay, so neither is named without the other. */
+export const poorNetwork = claimKind(
+  'poor network',
+  ({ world: { network, setup } }) => {
+    const delay = network.latencyMax > setup.network.latencyMax && network.latencyMax;
+    return (network.loss > 0 || delay !== false) && { loss: network.loss, delay };
+  },
+  ({ loss, delay }) =>
+    `The network ${listInWords(present(delay !== false && `takes up to ${delay} ms each way`, loss > 0 && `loses ${Math.round(100 * loss)}% of the messages`))}.`,
+);
+
+export const stallingSetup = claimKind(
+  'stalling setup',
+  ({ protocol, world }) => {
+    const options = stallingOptions(protocol, world.setup);
+    return options.length > 0 && { options };
+  },
+  ({ options }, { protocol }) => {
+    const defaults = options.map((id) => {
+      const { label, value } = protocol.options[id]!;
+      return `“${label}” is ${value === true ? 'on' : value === false ? 'off' : value === '' ? 'empty' : value}`;
+    });
+    return `A new run with this setup fails to settle even without faults. That run works if ${listInWords(defaults)}.`;
+  },
 );
 
 /** What the simulated repairs have shown, beyond the one on the button. */

@@ -50,7 +50,7 @@ export const worksWithout = claimKind(
       is?.id === witness &&
       was.epoch === is.epoch;
     // Where only some links of a node fail, the others may go on using it.
-    const isPartial = absentees(protocol, world, witness, lost).some((one) => one.onlyFrom ?? one.isOneWay);
+    const isPartial = absentees(protocol, world, witness, lost).some((one) => one.onlyFrom ?? one.oneWay);
     const hasFinished = last.events.some(({ kind, subject }) => kind === 'completed' && subject === witness);
     return (
       lost.length > 0 &&
@@ -99,7 +99,7 @@ export const back = claimKind(
     );
   },
   ({ nodes, wasCut, compared, isHeadline }) =>
-    `${wasCut ? `${compared.witness} reaches ${nodes.length > 2 ? 'the other side' : listInWords(nodes)} again` : withVerb(nodes, 'is back', 'are back')}${isHeadline ? '' : '.'}`,
+    `${wasCut ? `${compared.witness} is connected to ${nodes.length > 2 ? 'the other side' : listInWords(nodes)} again` : withVerb(nodes, 'is back', 'are back')}${isHeadline ? '' : '.'}`,
 );
 
 /** `itself, S2 and S3`. */

@@ -3,6 +3,7 @@ import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import type { Labeled } from '../../../simulator/timeline/subject.ts';
 
 import { type MessageRecord, messagesUpTo } from '../../../simulator/timeline/messages.ts';
+import { decidesOnce } from '../../lab/workload.ts';
 import { roundTripIn, timeOf } from '../analysis/differences.ts';
 import { isReplicaResult } from '../analysis/results.ts';
 import { replacementOf } from '../analysis/replacement.ts';
@@ -16,7 +17,6 @@ import {
   anotherQuorum,
   arrivesLater,
   doomed,
-  heardFromOthers,
   isResent,
   type Loss,
   madeUpFor,
@@ -112,11 +112,12 @@ export function lossOutcome(end: Scene, compared: Compared): Outline | undefined
       ? undefined
       : replacementOf(end, records, dropped, baseline);
     const quorum = anotherQuorum(end, { dropped, records })?.terms.messages;
-    // Where a quorum has done without the message, another node's later one is beside the point.
+    // Where a quorum has done without the message, another node's or another ballot's is beside the point.
     const isAside =
       replacement &&
       quorum &&
-      replacement.message.from !== dropped.message.from &&
+      (replacement.message.from !== dropped.message.from ||
+        (decidesOnce(end.protocol) && !isResent(end.protocol, { dropped, replacement }))) &&
       !quorum.includes(replacement);
     return replacement && !isAside ? { dropped, replacement } : [];
   });
@@ -132,13 +133,12 @@ export function lossOutcome(end: Scene, compared: Compared): Outline | undefined
       : [];
   const harmless = lost ?? unused;
   const quorum = lost ? undefined : anotherQuorum(end, { dropped, records });
-  const heard = lost || quorum ? undefined : heardFromOthers(end, { dropped, records });
   const headline =
     (quorum && anotherQuorum(end, { dropped, records, isHeadline: true })) ??
     nothingChanges(end, { compared }) ??
     sameResults(end, { compared });
-  if (!(harmless ?? quorum ?? heard) || !headline) return undefined;
-  const others = (quorum ?? heard)?.terms.messages ?? [];
+  if (!(harmless ?? quorum) || !headline) return undefined;
+  const others = quorum?.terms.messages ?? [];
   const shownAt = Math.max(futures.actual.forecast.from, ...others.map(({ ended }) => ended!.index));
   // A result of a later attempt has nothing to do with this quorum.
   const soon = dropped.ended!.world.now + 2 * roundTripIn(end.world);
@@ -148,7 +148,7 @@ export function lossOutcome(end: Scene, compared: Compared): Outline | undefined
     kind: 'unchanged',
     headline: [headline],
     reasons: [
-      quorum ?? heard,
+      quorum,
       !quorum && harmless,
       sentenceAbout(end, compared, effects, shownAt) ?? (!harmless && common),
     ],

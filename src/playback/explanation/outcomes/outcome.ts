@@ -5,6 +5,8 @@ import { compare } from '../analysis/differences.ts';
 import type { Forecast } from '../analysis/forecast.ts';
 import { type Futures, futuresOf, lastOf, once, type OutcomeQuery } from '../analysis/futures.ts';
 import { isGuaranteed } from '../analysis/guarantees.ts';
+import { stallingOptions } from '../analysis/control-run.ts';
+import { isStalled, isStalledAnyway } from '../analysis/stall-cause.ts';
 import { claimOf, sceneOf } from '../claims/claim.ts';
 import type { Compared } from '../claims/effects.ts';
 import { alsoViolated, averted, kept } from '../claims/safety.ts';
@@ -22,7 +24,8 @@ import { sentInTime } from '../claims/links.ts';
 import { withLimitation } from './limitation.ts';
 import { longestChainOutcome } from './longest-chain.ts';
 import { droppedBy, lossOutcome } from './loss.ts';
-import { isStalled, isStalledAnyway, lastingEffects, restlessOutcome, stuckOutcome } from './stuck.ts';
+import { restlessOutcome } from './restless.ts';
+import { lastingEffects, stuckOutcome } from './stuck.ts';
 
 import { violationOutcome } from './violation.ts';
 
@@ -44,7 +47,10 @@ function progressOf(futures: Futures, query: OutcomeQuery): Outline {
     return lossOutcome(end, compared()) ?? tell(storyOf(end, compared(), query));
   // Where some nodes wait with or without the action, its effect is on the others.
   const isBystander =
-    futures.actions.length > 0 && !lacksQuorum(end.protocol, end.world) && isStalledAnyway(futures);
+    futures.actions.length > 0 &&
+    !lacksQuorum(end.protocol, end.world) &&
+    isStalledAnyway(futures) &&
+    stallingOptions(end.protocol, end.world.setup).length === 0;
   const effect = isBystander && firstEffect(end, compared(), lastingEffects(end, compared()));
   return effect ? tell(storyAbout(end, compared(), query, effect)) : stuckOutcome(futures, compared);
 }

@@ -109,7 +109,7 @@ export function explainPresent(
     return supposedOutcome(run, index, start, hidden);
   return worded({
     kind: 'open',
-    headline: [noResult(scene, {})],
+    headline: scene.moment.message ? { asks: 'What happened to the last message?' } : [noResult(scene, {})],
     reasons: [step(scene, {})],
     subject: pictureOf(index, {}),
   });

@@ -24,7 +24,7 @@ export function rerunOffer({ run, start, from, cause }: OutcomeQuery): OfferedMo
     .slice(Math.max(start + 1, first.index))
     .flatMap(({ action }) => (isFaultIn(past[from]!.world, action!) ? action! : []));
   const actions = [...new Map(faults.map((action) => [JSON.stringify(action), action])).values()];
-  const noun = actions.some(({ kind }) => kind === 'switch') ? 'change' : 'fault';
+  const noun = actions.some(({ kind }) => kind === 'switch' || kind === 'network') ? 'change' : 'fault';
   const [one, many] = cause && isRepair(cause) ? ['the remaining', 'the remaining'] : ['this', 'these'];
   const label = `Run again with ${actions.length > 1 ? `${many} ${noun}s` : `${one} ${noun}`}`;
   return actions.length > 0 ? { label, actions, from: first.index - 1 } : undefined;

@@ -10,17 +10,18 @@ import { teachingOf } from '../../../engine/teaching.ts';
 import type { Difference } from '../analysis/differences.ts';
 import { decidesOnce, leaderIn } from '../../lab/workload.ts';
 import { hasDecided } from '../analysis/decided.ts';
-import { type Forecast, isAbort } from '../analysis/forecast.ts';
-import { type Futures, isRepair, lastOf } from '../analysis/futures.ts';
+import { isAbort } from '../analysis/forecast.ts';
+import { type Futures, lastOf } from '../analysis/futures.ts';
 import { pastOf } from '../analysis/guarantees.ts';
 import type { Result } from '../analysis/results.ts';
+import { isStalledAnyway, testedBlockage } from '../analysis/stall-cause.ts';
 import { stalledOf, stallOf } from '../analysis/stall.ts';
 import { explainKeyEvent } from '../answers/step.ts';
 import { type Claim, type Scene, sceneOf } from '../claims/claim.ts';
 
 import { type Compared, effectClaim, otherwise } from '../claims/effects.ts';
 import { allTheSame, anyway } from '../claims/sameness.ts';
-import { higherEpoch, neverWins, restless, staleLeader, takesOver } from '../claims/leadership.ts';
+import { staleLeader, takesOver } from '../claims/leadership.ts';
 import { goesUnanswered, sentInTime } from '../claims/links.ts';
 import { supposing } from '../claims/safety.ts';
 import { absent, waits } from '../claims/waits.ts';
@@ -35,27 +36,6 @@ import { citedRule, type Outline } from '../explanation.ts';
 import { droppedBy } from './loss.ts';
 import { offerOf } from './repair.ts';
 import { present } from '../phrases.ts';
-
-export function isStalled(forecast: Forecast): boolean {
-  const { run, isLive } = forecast;
-  return (
-    !isLive || (decidesOnce(run.protocol) && !hasDecided(run) && lacksQuorum(run.protocol, latest(run).world))
-  );
-}
-
-/** Whether the same nodes get no result without the action. A quorum that it takes away needs no simulation. */
-export function isStalledAnyway({ actual, baseline, fork }: Futures): boolean {
-  const { run, unserved } = lastOf(actual);
-  const isGeneral = !hasDecided(run) && lacksQuorum(run.protocol, latest(run).world);
-  const hasLiars = Object.keys(fork.world.byzantine).length > 0;
-  if (isGeneral && !hasLiars && !lacksQuorum(run.protocol, fork.world)) return false;
-  const other = baseline() && (actual.trial() ? lastOf(baseline()!) : baseline()!.forecast);
-  if (!other || !isStalled(other) || hasDecided(other.run) !== hasDecided(run)) return false;
-  if (isGeneral) return lacksQuorum(run.protocol, latest(other.run).world) || (hasLiars && !other.isFruitful);
-  return unserved.length > 0
-    ? unserved.every((id) => other.unserved.includes(id))
-    : other.unserved.length === 0 || decidesOnce(run.protocol);
-}
 
 /** In a stall, a leader that is soon replaced again is no news. */
 export const lastingEffects = ({ protocol, world }: Scene, { effects }: Compared): readonly Difference[] =>
@@ -168,9 +148,9 @@ function mostIsolated({ protocol, world }: Scene, nodes: readonly NodeId[]): Nod
 export function stuckOutcome(futures: Futures, compared: () => Compared): Outline {
   const { actions, actual, fork } = futures;
   const last = stalledOf(futures);
-  const { at, judgedAt, attempt, blockage, repair } = stallOf(futures);
+  const { at, judgedAt, attempt, blockage: found, repair } = stallOf(futures);
   const [scene, shown] = [
-    sceneOf(last.run, blockage?.kind === 'abandoned' ? undefined : judgedAt),
+    sceneOf(last.run, found?.kind === 'abandoned' ? undefined : judgedAt),
     sceneOf(actual.forecast.run, at),
   ];
   // A command is itself the request that fares so.
@@ -178,9 +158,10 @@ export function stuckOutcome(futures: Futures, compared: () => Compared): Outlin
     ({ action }) => action!.kind === 'command' && last.unserved.includes(action.node),
   );
   const also = anyway(scene, { futures, holds: () => !isRequest && isStalledAnyway(futures) });
+  const setup = repair.kind === 'found' && !also ? undefined : stalls.stallingSetup(scene, {});
   const help = {
     offer: repair.kind === 'found' ? offerOf(repair.actions) : undefined,
-    advice: stalls.repairs(shown, { repair }),
+    advice: setup ?? stalls.repairs(shown, { repair }),
   };
   const missed = (): Claim | undefined => {
     const difference = compared().effects.find(
@@ -189,33 +170,30 @@ export function stuckOutcome(futures: Futures, compared: () => Compared): Outlin
     );
     return difference && otherwise(scene, { compared: compared(), difference });
   };
-  // Nodes that were absent before do not explain a stall that only a new fault brings about.
-  const isBeside =
-    blockage?.kind === 'unreachable' &&
-    blockage.needed === undefined &&
-    !blockage.isStranded &&
-    !also &&
-    actions.some(
-      ({ action }) => action!.kind === 'slow' || action!.kind === 'network' || action!.kind === 'clock',
-    ) &&
-    compared().lost.length === 0;
+  const blockage = found && testedBlockage(found, futures, also !== undefined);
   const failure = last.events.find(
     ({ kind, subject, index }) =>
       kind === 'completed' && last.unserved.includes(subject!) && isAbort(last.run.branch.moments[index]!),
   );
+  const hasSilent = Object.values(scene.world.byzantine).includes('stays silent');
   // A fault is a reason only if the run gets on without the action, or with a repair that ends that fault.
   const matters = (...kinds: readonly string[]): boolean =>
-    repair.kind === 'found' ? repair.actions.some(({ kind }) => kinds.includes(kind)) : !also;
-  if (!blockage || isBeside || (blockage.kind === 'abandoned' && (failure ?? !last.isIdle)))
+    repair.kind === 'found' ? repair.actions.some(({ kind }) => kinds.includes(kind)) : !also && !setup;
+  if (
+    !blockage ||
+    (setup && (also ?? isRequest) && blockage.kind !== 'no quorum') ||
+    (blockage.kind === 'abandoned' && (failure ?? !last.isIdle))
+  )
     return {
       ...help,
       kind: 'open',
       headline: [stalls.noResult(scene, { forecast: last }), also],
       reasons: present<Claim>(
         supposing(scene, { trial: actual.trial() }),
-        (matters('network') && stalls.lossy(scene, {})) ||
-          (!isBeside &&
-            matters('heal', 'restart', 'resume', 'turn') &&
+        (!hasSilent && matters('turn') && stalls.unreliable(scene, {})) ||
+          (matters('network') && stalls.poorNetwork(scene, {})) ||
+          ((blockage ?? !found) &&
+            matters('heal', 'restart', 'resume', ...(hasSilent ? ['turn'] : [])) &&
             absent(scene, {
               node: mostIsolated(scene, last.unserved) ?? compared().witness,
               among: scene.world.setup.cluster.ids.filter((id) => !also || !compared().lost.includes(id)),
@@ -230,23 +208,8 @@ export function stuckOutcome(futures: Futures, compared: () => Compared): Outlin
       ).slice(0, 3),
       subject: pictureOf(at, {}),
     };
-  // A node that the action has stopped may have been out of reach already, and that is then the reason.
-  const earlier =
-    also && blockage.kind === 'unreachable' && blockage.needed === undefined && !actions.some(isRepair)
-      ? absentees(
-          scene.protocol,
-          fork.world,
-          blockage.node,
-          blockage.absent.map(({ node }) => node),
-        ).map(
-          // A cut is described as it is now, since the action may have widened it.
-          (then) =>
-            blockage.absent.find(({ node, obstacle }) => node === then.node && obstacle === then.obstacle) ??
-            then,
-        )
-      : [];
   const stalled = {
-    blockage: earlier.length > 0 ? { ...blockage, absent: earlier } : blockage,
+    blockage,
     unserved: last.unserved,
     isSupposed: last.probe !== undefined,
     hasCompleted: last.events.some(
@@ -256,7 +219,9 @@ export function stuckOutcome(futures: Futures, compared: () => Compared): Outlin
         !isAbort(last.run.branch.moments[index]!),
     ),
     toleratesLiars: repair.kind === 'found' && !matters('turn'),
-    isCommitting: last.events.some(({ kind, index }) => kind === 'committed' && index > at),
+    isCommitting: last.events.some(
+      ({ kind, index }) => (kind === 'committed' || kind === 'executed') && index > at,
+    ),
     hasElected:
       [actual, also && futures.baseline()].some((one) =>
         one?.forecast.events.some(({ kind }) => kind === 'elected'),
@@ -323,38 +288,5 @@ export function stuckOutcome(futures: Futures, compared: () => Compared): Outlin
       difference && otherwise(scene, { compared: compared(), difference }),
     ],
     subject: pictureOf(at, { nodes: outline.subject.nodes, messages: attempt?.messages ?? [] }),
-  };
-}
-
-/** Undefined unless one leader after another is deposed. */
-export function restlessOutcome(futures: Futures): Outline | undefined {
-  const { forecast } = futures.actual;
-  const { run, events } = forecast;
-  const end = sceneOf(run);
-  const headline = !decidesOnce(run.protocol) && restless(end, { forecast });
-  const second = events.filter(({ kind }) => kind === 'elected')[1];
-  const deposal = headline && events.find(({ kind, index }) => kind === 'deposed' && index > second!.index);
-  if (!deposal) return undefined;
-  const how = explainKeyEvent(run, deposal.index)!;
-  // The reader last saw the leader of the moment of the action.
-  const first = events.find(({ kind }) => kind === 'deposed')!;
-  const isAnother = first.because !== deposal.because;
-  const loser = neverWins(end, { forecast });
-  const overruled = higherEpoch(sceneOf(run, deposal.index), loser ? { isShort: true } : {});
-  return {
-    ...how,
-    kind: 'open',
-    headline: [
-      headline,
-      anyway(end, {
-        futures,
-        holds: () => restless(end, { forecast: futures.baseline()!.forecast }) !== undefined,
-      }),
-    ],
-    reasons: [
-      isAnother && overruled && keyEvent(sceneOf(run, first.index), {}),
-      loser ?? repetition.keepsRising(end, { forecast }),
-      overruled ?? keyEvent(sceneOf(run, deposal.index), {}),
-    ],
   };
 }

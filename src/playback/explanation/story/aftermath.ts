@@ -7,7 +7,8 @@ import { type Difference, ownersOf, resultsIn } from '../analysis/differences.ts
 import { pastOf } from '../analysis/guarantees.ts';
 import { isReplicaResult } from '../analysis/results.ts';
 import { reasonFor } from '../answers/step.ts';
-import { sceneOf } from '../claims/claim.ts';
+import { claimOf, sceneOf } from '../claims/claim.ts';
+import { sentInTime } from '../claims/links.ts';
 import { notOtherwise, otherwise, sentenceAbout } from '../claims/effects.ts';
 import { allTheSame, sameResults, suspicions } from '../claims/sameness.ts';
 import {
@@ -183,8 +184,9 @@ export const SUPPLEMENTS: readonly Answerer[] = [
   (story, said) => story.focus && resultsIn(story.focus)[0]!.kind !== 'elected' && enoughLeft(story, said),
   ({ end, compared, focus: difference }, said) =>
     difference && said.length < 3 && notOtherwise(end, { compared, difference }),
-  ({ end, compared, focus }, [headline]) =>
-    (headline!.kind === suspicions.kind ||
+  ({ end, compared, focus }, said) =>
+    !claimOf(sentInTime, said) &&
+    (said[0]!.kind === suspicions.kind ||
       (focus && focus.change !== 'prevented' && compared.lost.length > 0)) &&
     whyTolerated(end, {}),
   (story, said) => !story.focus && !noClient(story.end, {}) && !isCounted(said) && served(story),

@@ -118,6 +118,8 @@ const secondDelivery: Answerer = ({ end, compared }) => {
     .filter(
       (one) =>
         endOf(one) === 'delivered' &&
+        last.world.inFlight.some(({ id }) => id === one.message!.id) &&
+        one.message!.from === last.message!.from &&
         one.message!.body === last.message!.body &&
         one.message!.to === last.message!.to,
     );
@@ -173,9 +175,10 @@ const refusedRival: Answerer = (story) => {
 const missedStep: Answerer = (story) => {
   const { end, compared, focus } = story;
   if (!focus || (focus.change === 'none' && !end.protocol.inRounds)) return false;
-  // A group excludes a member for its silence, and not for one missing message.
-  if (['brought about', 'replaced'].includes(focus.change) && focus.actual[0]!.kind === 'installed')
-    return false;
+  // A member is excluded, or another value wins, for a node's silence, and not for its last missing message.
+  const { kind } = focus.actual[0] ?? {};
+  const isOtherValue = focus.change === 'replaced' && kind === 'decided' && end.protocol.quorum !== undefined;
+  if (isOtherValue || (kind === 'installed' && focus.change !== 'shifted')) return false;
   // The reader cannot miss the messages of an election that had not begun.
   const [rival, { world }] = [rivalOf(story), compared.futures.fork];
   if (rival !== undefined && !end.protocol.facts.node(nodeOf(world, rival), world).isElecting) return false;

@@ -116,7 +116,10 @@ const nextRequest: Answerer = (story) => {
 const noDifference = ({ end, compared }: Story): Claim | false | undefined =>
   !(decidesOnce(end.protocol) && awaitsOrders(end, end.index)) &&
   ((compared.lost.length === 0 ? suspicions(end, { compared }) : undefined) ??
-    rejoins(end, { compared }) ??
+    // A client that is back regains a quorum of its own, which the witness's count would hide.
+    (compared.regained.some((id) => nodeOf(end.world, id).kind === 'client')
+      ? undefined
+      : rejoins(end, { compared })) ??
     back(end, { compared, isHeadline: true }) ??
     nothingChanges(end, { compared }) ??
     sameResults(end, { compared }));

@@ -6,7 +6,10 @@ import { levelInWords, samplesOf } from '../signal.ts';
 export const mdmText: RuleText<typeof mdmRules> = {
   'BX.1': {
     says: 'The MDM takes a sample at regular intervals.',
-    narrate: ({ id }) => `${id} resumes sampling.`,
+    narrate: ({ id, before, world }) =>
+      before.next < samplesOf(world.setup.options).length
+        ? `${id} resumes sampling.`
+        : `${id} has no samples left to send.`,
   },
   'BX.2': {
     says: 'Broadcast each sample on the bus.',

@@ -16,8 +16,11 @@ export function absenceInWords(
     paused: 'paused',
     silent: 'silent',
   };
-  const stateOf = ({ obstacle, isOneWay }: Absentee): string =>
-    states[obstacle] + (isOneWay ? ' in one direction' : '');
+  const stateOf = ({ node, obstacle, oneWay }: Absentee): string => {
+    if (!oneWay) return states[obstacle];
+    const [sender, receiver] = oneWay;
+    return sender === node ? `unable to send to ${receiver}` : `unable to hear from ${sender}`;
+  };
   const clauses = [...new Set(absent.map(stateOf))].map(
     (state) =>
       `${withVerb(

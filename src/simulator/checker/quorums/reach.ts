@@ -1,4 +1,5 @@
 /** Which nodes a node can hear from, and whether they are a quorum. Explanations and the model checker both ask this. */
+import type { Link } from '../../../engine/action.ts';
 import { isPaused } from '../../../engine/node-faults.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { type Collector, collectorsOf, type QuorumNeed } from '../../../engine/quorum.ts';
@@ -12,7 +13,8 @@ export interface Absentee {
   readonly obstacle: Obstacle;
   /** The node from which it is cut off, if a third one is still linked to both. */
   readonly onlyFrom?: NodeId;
-  readonly isOneWay?: true;
+  /** The link that is cut, if its opposite works. */
+  readonly oneWay?: Link;
 }
 
 /** Why a node answers nobody. */
@@ -43,7 +45,7 @@ export function absentees(
       node,
       obstacle: 'cut off',
       ...(isBridged && { onlyFrom: asker }),
-      ...(isLinked(node, asker) && { isOneWay: true }),
+      ...(isLinked(node, asker) && { oneWay: isCut(world, node, asker) ? [node, asker] : [asker, node] }),
     };
   });
 }

@@ -1,0 +1,46 @@
+/** Explains a run in which no leader lasts. */
+import { decidesOnce } from '../../lab/workload.ts';
+import type { Futures } from '../analysis/futures.ts';
+import { RESTLESS } from '../analysis/forecast.ts';
+import { explainKeyEvent } from '../answers/step.ts';
+import { sceneOf } from '../claims/claim.ts';
+import { higherEpoch, neverWins, restless } from '../claims/leadership.ts';
+import { keepsRising } from '../claims/repetition.ts';
+import { anyway } from '../claims/sameness.ts';
+import { stallingSetup } from '../claims/stalls.ts';
+import { keyEvent } from '../claims/steps.ts';
+import type { Outline } from '../explanation.ts';
+
+/** Undefined unless one leader after another is deposed. */
+export function restlessOutcome(futures: Futures): Outline | undefined {
+  const { forecast } = futures.actual;
+  const { run, events } = forecast;
+  const end = sceneOf(run);
+  const headline = !decidesOnce(run.protocol) && restless(end, { forecast });
+  const second = events.filter(({ kind }) => kind === 'elected')[1];
+  const deposal = headline && events.find(({ kind, index }) => kind === 'deposed' && index > second!.index);
+  if (!deposal) return undefined;
+  const also = anyway(end, {
+    futures,
+    // With more messages, the other forecast may reach its limit one election earlier.
+    holds: () =>
+      futures.baseline()!.forecast.events.filter(({ kind }) => kind === 'elected').length >= RESTLESS - 1,
+  });
+  const how = explainKeyEvent(run, deposal.index)!;
+  // The reader last saw the leader of the moment of the action.
+  const first = events.find(({ kind }) => kind === 'deposed')!;
+  const isAnother = first.because !== deposal.because;
+  const loser = neverWins(end, { forecast });
+  const overruled = higherEpoch(sceneOf(run, deposal.index), loser ? { isShort: true } : {});
+  return {
+    ...how,
+    kind: 'open',
+    headline: [headline, also],
+    advice: stallingSetup(end, {}),
+    reasons: [
+      isAnother && overruled && keyEvent(sceneOf(run, first.index), {}),
+      loser ?? keepsRising(end, { forecast }),
+      overruled ?? keyEvent(sceneOf(run, deposal.index), {}),
+    ],
+  };
+}
