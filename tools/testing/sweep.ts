@@ -27,12 +27,14 @@ const MORE_VALUES: Readonly<Record<string, readonly number[]>> = {
   lease: [0, 80],
 };
 
-/** Every supported number of servers or acceptors, with two nodes of each other kind. */
+/** Every supported number of servers or acceptors, with up to two nodes of each other kind. */
 const clustersOf = ({ sizes }: Protocol): readonly SweptModel['nodes'][] =>
   sizes.flatMap((size) => {
     const main = 'acceptor' in size ? 'acceptor' : 'server';
     const [least, most] = size[main]!;
-    const others = Object.fromEntries(Object.keys(size).map((kind) => [kind, 2]));
+    const others = Object.fromEntries(
+      Object.entries(size).map(([kind, range]) => [kind, Math.min(2, range[1])]),
+    );
     return Array.from({ length: most - least + 1 }, (_, i) => ({ ...others, [main]: least + i }));
   });
 
