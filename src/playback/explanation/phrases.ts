@@ -32,13 +32,14 @@ const ACTION_NOUNS: Partial<Record<Action['kind'], string>> = {
 
 /** `S1’s crash`, `resuming S2`, `your changes`. */
 export function actionsInWords(actions: readonly Moment[]): string {
-  const { action } = actions[0]!;
+  const { action, world } = actions[0]!;
   if (actions.length > 1) return 'your changes';
   if (action!.kind === 'crash' || action!.kind === 'pause' || action!.kind === 'restart')
     return `${action.node}’s ${action.kind}`;
   if (action!.kind === 'resume') return `resuming ${action.node}`;
   if (action!.kind === 'slow' && action.by === 0) return 'your change';
-  if (action!.kind === 'heal') return 'healing the network';
+  if (action!.kind === 'heal' && !world.cuts.some(Boolean) && !world.network.slow)
+    return 'healing the network';
   return action!.kind in ACTION_NOUNS ? `the ${ACTION_NOUNS[action!.kind]}` : 'your change';
 }
 

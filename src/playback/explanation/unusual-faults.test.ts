@@ -363,7 +363,7 @@ it.each([
   [
     'a timeout beyond the limit of the forecast',
     'detector/three?seed=7969&o=every%3A5%2Cpatience%3A2000%2Cmore%3A500&workload=off&do=52.75%2E64666228252463.cut.P>W2.W2>P.W1>W2.W2>W1.W3>W2.W2>W3~63.86%2E56534418114461.heal~136.179%2E0234285511542.cut.P>W1.W1>P.P>W2.W2>P.P>W3.W3>P.W1>W3.W3>W1.W2>W3.W3>W2',
-    /affects only P and W3 within [\d,]+ ms/,
+    /no result so far\..*same results within [\d,]+ ms/,
   ],
   [
     'a view that a replica only passes through',
@@ -444,6 +444,96 @@ it.each([
     'computers that no longer compare',
     'shuttle/tie?seed=3075&o=computer%3A6&workload=off&do=238.156%2E7699919929728.cut.MDM>GPC1.GPC1>MDM.MDM>GPC2.GPC2>MDM.MDM>GPC4.GPC4>MDM.MDM>GPC6.GPC6>MDM.GPC3>GPC1.GPC1>GPC3.GPC3>GPC2.GPC2>GPC3.GPC3>GPC4.GPC4>GPC3.GPC3>GPC6.GPC6>GPC3.GPC5>GPC1.GPC1>GPC5.GPC5>GPC2.GPC2>GPC5.GPC5>GPC4.GPC4>GPC5.GPC5>GPC6.GPC6>GPC5~239.156%2E7699919929728.hold.no',
     /^GPC3 and GPC5 find no majority/,
+  ],
+  [
+    'one healed link of many',
+    'leaderless/four?seed=409&o=server%3A6&workload=off&do=30.39%2E96076811570674.crash.S2~106.187%2E03745846636593.cut.S4>S1.S1>S4.S4>S2.S2>S4.S4>S3.S3>S4.S5>S1.S1>S5.S5>S2.S2>S5.S5>S3.S3>S5.S6>S1.S1>S6.S6>S2.S2>S6.S6>S3.S3>S6~181.338%2E9402364846319.heal.S2>S5.S5>S2',
+    /^Nothing can be decided, with or without your change/,
+  ],
+  [
+    'a wait that would end by itself',
+    'tangaroa/four?seed=552&o=server%3A6%2Cheartbeat%3A5&workload=on&do=3.166%2E88615819625556.pause.S4~8.183%2E85355714615434.crash.C1',
+    /^Not everything has succeeded so far\. In the [^.]*\.$/,
+  ],
+  [
+    'a pause during a livelock',
+    'multi-paxos/seven?seed=3632&o=server%3A4%2Cresend%3A2000&workload=on&do=5.204%2E34482963150367.network.6.2000.0%2E08.0%2E05~8.211%2E96569824917242.auto.C1.X%3D1~70.1362%2E5402001547627.pause.S2',
+    /with or without S2’s pause\. The network takes up to 2000 ms/,
+  ],
+  [
+    'a client that lacks only a reply',
+    'tickets/two?seed=5686&o=believe%3A3&workload=on&do=0.0.auto.Ana.15~5.240.auto.Ben.16~10.333%2E95529926754534.cut.M1>Ana.Ana>M1',
+    /but M1 is cut off from Ana\.$/,
+  ],
+  [
+    'a delay that deposes leaders',
+    'tangaroa/four?seed=8640&o=heartbeat%3A1000%2CclientRetry%3A5000&workload=on&do=3.260%2E9863334139809.network.100.100.0.0',
+    /deposed\. The network takes up to 100 ms(?!.*without faults)/,
+  ],
+  [
+    'a small cluster without a fault',
+    'shuttle/launch?seed=6414&o=computer%3A2%2Cdiode%3Asound&workload=off&do=0.0.fire.MDM.sample~1.0.hold.no',
+    /clean 1 on the bus\.$/,
+  ],
+  [
+    'a crash of the computer that would vote',
+    'shuttle/three?seed=6654&o=computer%3A4&workload=off&do=105.322%2E6728661162779.duplicate.GPC1>GPC4%235~132.504%2E00934836501256.network.2000.2000.0.0~135.506%2E45843841088936.crash.GPC4',
+    /GPC4 is down, so it does not finish the round/,
+  ],
+  [
+    'a broadcast that is never sent',
+    'consensus/late?seed=6102&o=process%3A9%2Cf%3A6&workload=on&do=24.123%2E75714756082743.drop.P5>P7%230~73.138%2E3552227821201.crash.P9',
+    /message to P1, P2, P3, P4, P5, P6, P7 and P8/,
+  ],
+  [
+    'a restart with a short timeout',
+    'two-phases/three?seed=2933&o=patience%3A20&workload=on&do=11.240.auto.C2.X%3D8~20.295%2E4655803088099.crash.C1~23.480.auto.C2.X%3D9~34.720.auto.C2.X%3D10~45.960.auto.C2.X%3D11~56.1200.auto.C2.X%3D12~58.1220.crash.S3~67.1440.auto.C2.X%3D13~77.1680.auto.C2.X%3D14~87.1920.auto.C2.X%3D15~95.1970%2E4380448255688.restart.C1',
+    /^(?!.*S3 is down).*“Client timeout” is 150/,
+  ],
+  [
+    'rounds that are too short',
+    'consensus/flood?seed=9368&o=process%3A7%2Cf%3A0%2CroundTime%3A10&workload=on&do=22.24%2E634957518428564.crash.P6~23.24%2E634957518428564.hold.no',
+    /The cause is .*A round may end before its messages arrive/,
+  ],
+  [
+    'a traitor and a cut that each suffice',
+    'signed/three?seed=5543&o=lieutenant%3A6%2Cm%3A0%2Corder%3AWAIT&workload=off&do=2.30.cut.C>L4.L4>C.C>L6.L6>C.L1>L4.L4>L1.L1>L6.L6>L1.L2>L4.L4>L2.L2>L6.L6>L2.L3>L4.L4>L3.L3>L6.L6>L3.L5>L4.L4>L5.L5>L6.L6>L5',
+    /SM\(0\) tolerates no traitor/,
+  ],
+  [
+    'a cut that the waiting client does not see',
+    'tangaroa/four?seed=4891&o=client%3A1%2CclientRetry%3A20&workload=on&do=2.165%2E77408583369106.cut.S4>S1.S1>S4.S4>S2.S2>S4.S4>S3.S3>S4.S4>C1.C1>S4~11.307%2E77030146261677.auto.C1.X%3D1~16.319%2E08379694027826.disk.S2.nosync~26.335%2E90226106508635.cut.S2>S1',
+    /S2 is unable to send to S1/,
+  ],
+  [
+    'a view change among three PBFT replicas',
+    'pbft/four?seed=7921&o=server%3A3%2Cclient%3A3%2Cenough%3A3f%2Cpatience%3A20&workload=on&do=1.0.cut.S1>S2.S2>S1.S1>S3.S3>S1.S1>C1.C1>S1.S1>C2.C2>S1.S1>C3.C3>S1~41.336%2E7408847576007.auto.C2.X%3D2~44.344%2E67452801275067.heal',
+    /S3 is no longer the primary/,
+  ],
+  [
+    'the time that a supposed request waits',
+    'tangaroa/four?seed=1240&o=electionMin%3A5000%2CclientRetry%3A5000&workload=off&do=5.7760%2E824041906744.turn.S1.lies~84.8815%2E19148829393.pause.S1',
+    /In the 4,615 ms that follow/,
+  ],
+  [
+    'a one-way cut that costs nothing yet',
+    'groups/five?seed=9055&o=order%3Atotal&workload=off&do=11.77%2E0579688064754.slow.300.P1>P3.P3>P1~23.83%2E5784759838134.cut.P5>P2',
+    /^The cut affects no result so far/,
+  ],
+  [
+    'a follower that promises late',
+    'multi-paxos/three?seed=33&o=server%3A4%2Cphase1%3Aevery%20slot&workload=on&do=6.233%2E99013289343566.drop.S3>S2%230',
+    /S2 will join ballot 3, but 253 ms later/,
+  ],
+  [
+    'a message that is due only after the result',
+    'shuttle/launch?seed=4175&workload=off&do=0.0.cut.GPC1>GPC4.GPC4>GPC1~1.0.hold.no~59.276%2E4118635142222.cut.MDM>GPC1.GPC1>MDM.MDM>GPC2.GPC2>MDM.MDM>GPC3.GPC3>MDM.MDM>GPC4.GPC4>MDM',
+    /with or without the cut\. GPC4 finds itself/,
+  ],
+  [
+    'a message that another node misses',
+    'shuttle/sound?seed=1676&o=diode%3Acracked&workload=off&do=54.248%2E4076548931189.crash.GPC2~59.288%2E4076548931189.drop.GPC3>GPC4%232~75.447%2E6448721010238.cut.GPC1>MDM.MDM>GPC1.GPC1>GPC3.GPC3>GPC1.GPC2>MDM.MDM>GPC2.GPC2>GPC3.GPC3>GPC2.GPC1>GPC4.GPC4>GPC1.GPC2>GPC4.GPC4>GPC2.MDM>GPC4.GPC4>MDM.GPC3>GPC4.GPC4>GPC3',
+    /with or without the cut\. GPC1 compares/,
   ],
 ])('explains %s', (_, link, words) => {
   const { headline, reasons, claims } = explainOutcome(linkedWhatIf(link));

@@ -1,5 +1,6 @@
 /** The options of the consensus protocol. */
 import type { OptionSpec } from '../../engine/protocol.ts';
+import { isFlood } from './state.ts';
 
 export const options: Readonly<Record<string, OptionSpec>> = {
   inputs: {
@@ -27,5 +28,9 @@ export const options: Readonly<Record<string, OptionSpec>> = {
     value: 100,
     min: 10,
     max: 5000,
+    weakens: ({ options, network }) =>
+      isFlood(options) && Number(options.roundTime) < network.latencyMax
+        ? 'A round may end before its messages arrive.'
+        : undefined,
   },
 };

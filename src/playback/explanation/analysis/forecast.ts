@@ -170,9 +170,9 @@ function continued(run: Run, { step, calm, beyond, isProbe, alsoWaiting }: Conti
       }
       for (const id of waiting) if (!open.has(id)) open.set(id, true);
     }
-    // While other clients are being served, a request that the limit cuts short must not pass for a stall.
+    // While the run gets results, a request that the limit cuts short must not pass for a stall.
     const isCutOff =
-      index >= limit && (index >= limit + MOST_EVENTS || served.size === 0 || unserved().length === 0);
+      index >= limit && (index >= limit + MOST_EVENTS || !isFruitful || unserved().length === 0);
     if (isCutOff || ((index - first.index) % CHECK_EVERY === 0 && isOver(moment))) break;
   }
   const { world } = latest(run);

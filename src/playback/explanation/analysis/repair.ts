@@ -25,6 +25,8 @@ export type Repair =
     }
   /** What still blocks the run after every fault has ended. */
   | { readonly kind: 'impossible'; readonly blockage: Blockage }
+  /** The same trial succeeds without any action, so it would prove nothing about a repair. */
+  | { readonly kind: 'needless' }
   | { readonly kind: 'unknown' };
 
 /** One action for each fault. `recent` nodes come first, because undoing the last action is the easiest to follow. */
@@ -95,12 +97,13 @@ function isPromising(run: Run, unserved: readonly NodeId[]): boolean {
 
 const isRestored = ({ isLive, isFruitful }: Forecast): boolean => isLive && isFruitful;
 
-/** `index` is the moment at which the repair is made. */
+/** `index` is the moment at which the repair is made. `isLasting`: waiting is known not to help. */
 export function repairOf(
   stalled: Run,
   index: number,
   unserved: readonly NodeId[],
   recent: NodeId | undefined,
+  isLasting: boolean,
 ): Repair {
   const { world, broken } = stalled.branch.moments[index]!;
   const repaired = (actions: readonly Action[]): Run => {
@@ -129,6 +132,8 @@ export function repairOf(
   const remedies = remediesIn(world, recent);
   const requests = decidesOnce(stalled.protocol) ? probesOf(stalled, world).slice(0, 1) : [];
   const all = [...remedies, ...requests];
+  if (!isLasting && all.length > 0 && works(repaired([]))) return { kind: 'needless' };
+  spent = 0;
   let trials = 0;
   for (const actions of candidatesAmong(all)) {
     const run = repaired(actions);

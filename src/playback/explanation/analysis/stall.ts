@@ -40,7 +40,12 @@ function tellingAttempt(forecast: Forecast, final: Blockage, settled: number): C
 
 /** Where the protocol does not say whom a node waits for, the repair shows it. */
 function narrowed(blockage: Blockage, repair: Repair, world: World): Blockage {
-  if (blockage.kind !== 'unreachable' || blockage.needed !== undefined || repair.kind === 'unknown')
+  if (
+    blockage.kind !== 'unreachable' ||
+    blockage.needed !== undefined ||
+    repair.kind === 'unknown' ||
+    repair.kind === 'needless'
+  )
     return blockage;
   if (repair.kind === 'impossible') {
     const hasSent = (from: NodeId, to: NodeId): boolean =>
@@ -127,7 +132,7 @@ export function stallOf(futures: Futures): StallEvidence {
   );
   const attempt = final && tellingAttempt(forecast, final, settled);
   const at = final ? (attempt?.at ?? (isIdle ? latest(run).index : settled)) : from;
-  const repair = repairOf(run, at, lastOf(future).unserved, recent);
+  const repair = repairOf(run, at, lastOf(future).unserved, recent, final !== undefined);
   const judgedAt = latest(last.run).index;
   // Absent nodes are to blame only if a count, or their return, shows it.
   const isGuess =

@@ -320,5 +320,5 @@ export const inNoLog = claimKind(
       world.nodes.every((node) => (facts.log(node)?.first ?? 1) <= first!.positions![0]! && !holds(node))
     );
   },
-  () => 'No replica has it in its log.',
+  () => 'No replica keeps it in its log.',
 );

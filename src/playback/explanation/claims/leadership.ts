@@ -134,7 +134,7 @@ export const higherEpoch = claimKind(
     } = scene;
     const event = keyEventAt(scene, index);
     // Where nodes may lie, the epoch in one message deposes nobody.
-    if (event?.kind !== 'deposed' || !message || protocol.tolerates?.(world.setup)) return false;
+    if (event?.kind !== 'deposed' || !message || protocol.tolerates) return false;
     const [leader, rival, epoch] = [event.subject!, message.from, epochOf(scene, world, message.from)];
     if (epoch <= epochOf(scene, branch.moments[index - 1]!.world, leader) || event.because === 'not a member')
       return false;

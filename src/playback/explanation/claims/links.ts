@@ -78,8 +78,14 @@ export const neverArrives = claimKind(
       ? (inbound ?? (isActive(nodeOf(scene.world, toward!.owner!)) ? outbound : undefined))
       : (outbound ??
         news.find(({ message }) => lost.includes(message.from)) ??
-        (scene.protocol.inRounds && toward ? news[0] : undefined));
-    const messages = missed.filter(
+        (scene.protocol.inRounds && toward
+          ? news.find(({ message }) => isActive(nodeOf(scene.world, message.to)))
+          : undefined));
+    const isUnsent =
+      first !== undefined &&
+      first.sent.index > futures.fork.index &&
+      !isActive(nodeOf(scene.world, first.message.from));
+    const messages = (isUnsent ? usual.filter(({ message }) => !lost.includes(message.to)) : missed).filter(
       (one) =>
         one.sent === first?.sent &&
         one.message.from === first.message.from &&

@@ -149,11 +149,7 @@ export function resultInWords(run: Run, results: readonly Result[], mood: Mood =
     case 'applied':
       return does('learns', 'learn', `that ${value} is ${committedWord(protocol, branch.moments[index]!)}`);
     case 'joined':
-      return does(
-        'follows',
-        'follow',
-        `the ${protocol.rotatesLeader ? 'primary' : 'leader'} of ${protocol.epoch} ${epoch}`,
-      );
+      return does('joins', 'join', `${protocol.epoch} ${epoch}`);
     case 'deposed':
       return does('steps', 'step', 'down');
     case 'recovered':

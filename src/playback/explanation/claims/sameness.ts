@@ -8,7 +8,6 @@ import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { TURNING_POINTS } from '../analysis/forecast.ts';
 import type { Futures } from '../analysis/futures.ts';
 import { actionsInWords, capitalized } from '../phrases.ts';
-import { unusedLinks } from './tolerance.ts';
 import { claimKind } from './claim.ts';
 import { resultInWords } from './result-text.ts';
 import { baselineOf, type EffectTerms, moodOf } from './effects.ts';
@@ -145,10 +144,9 @@ export const sameResults = claimKind(
     if (hasRequests && actual.forecast.isTested)
       return `Requests are ${baseline()!.forecast.isLive ? 'still ' : ''}served after ${action}`;
     if (hasRequests && !hasCosts) return `${affects} nothing that was under way`;
-    const mayDiffer = !compared.futures.actual.forecast.isIdle && !unusedLinks(scene, { compared });
     // A cut does not say by itself which nodes it is about.
     if (compared.lost.some((id) => isActive(nodeOf(world, id))))
-      return `${affects} ${hasCosts || mayDiffer ? `only ${listInWords(except)}${within}` : 'no result so far'}`;
+      return `${affects} ${hasCosts ? `only ${listInWords(except)}${within}` : 'no result so far'}`;
     return (
       (within ? undefined : headline) ??
       `${affects} no ${except.length > 0 ? 'other node' : 'result'}${within}`

@@ -309,7 +309,10 @@ export const mustWait = claimKind(
       isCounted && isQuorum
         ? ((protocol.tolerates?.(world.setup) === 0 ? undefined : counted) ??
           'It cannot tell whether the others have stopped or are carrying on without it, so it may not go on with fewer.')
-        : world.off.length === 0 && isBlocked && !isAlone
+        : world.off.length === 0 &&
+            isBlocked &&
+            !isAlone &&
+            (isQuorum || !('had' in blockage && blockage.had))
           ? blocks
           : undefined;
     return reason !== undefined && isGuaranteed(scene, scene.index) && { reason };
@@ -348,8 +351,8 @@ export const noResult = claimKind(
 export const pending = claimKind(
   'pending',
   (_, { forecast }: { readonly forecast: Forecast; readonly futures: Futures }) => !forecast.isLive,
-  ({ forecast: { unserved: nodes }, futures: { fork, actions } }, { protocol, world }) =>
-    `In the ${Math.round(world.now - fork.world.now).toLocaleString('en')} ms ${actions.length > 0 ? `after ${actionsInWords(actions)}` : 'that follow'}, ${nodes.length > 0 ? `${withVerb(nodes.toSorted(), 'does not get all that it waits', 'do not get all that they wait')} for` : `the nodes do not settle on a ${protocol.epoch}`}.`,
+  ({ forecast: { unserved: nodes, probe, from, run }, futures: { fork, actions } }, { protocol, world }) =>
+    `In the ${Math.round(world.now - (probe ? run.branch.moments[from]! : fork).world.now).toLocaleString('en')} ms ${actions.length > 0 && !probe ? `after ${actionsInWords(actions)}` : 'that follow'}, ${nodes.length > 0 ? `${withVerb(nodes.toSorted(), 'does not get all that it waits', 'do not get all that they wait')} for` : `the nodes do not settle on a ${protocol.epoch}`}.`,
 );
 
 /** The scene is the last moment before the actions. */

@@ -216,7 +216,8 @@ export const bound = claimKind(
     const isCounted = (one: Moment): boolean =>
       endOf(one) === 'lost' && !(one.message!.from in world.byzantine);
     const hasLosses = pastOf(scene, index).some(isCounted);
-    const countsAll = departuresIn(scene, pastOf(scene, index)).every((one) => isBounded(protocol, one));
+    const departures = departuresIn(scene, pastOf(scene, index));
+    const countsAll = departures.every((one) => isBounded(protocol, one));
     // The figure takes the late copy of a punctual message for a fault.
     const hasCopies =
       world.network.duplication > 0 ||
@@ -224,7 +225,7 @@ export const bound = claimKind(
     return (
       shown &&
       countsAll &&
-      (shown.holds || !hasCopies) &&
+      (shown.holds || (!hasCopies && departures.length > 0)) &&
       world.off.length === 0 &&
       moment.broken.length === 0 && { shown, hasLosses }
     );

@@ -1,7 +1,8 @@
 /** Says what the user's action changes, why, and whether anything is lost. */
 import { lacksQuorum } from '../../../simulator/checker/quorums/reach.ts';
 
-import { compare } from '../analysis/differences.ts';
+import { compare, type Difference, resultsIn } from '../analysis/differences.ts';
+import { isReplicaResult } from '../analysis/results.ts';
 import type { Forecast } from '../analysis/forecast.ts';
 import { type Futures, futuresOf, lastOf, once, type OutcomeQuery } from '../analysis/futures.ts';
 import { isGuaranteed } from '../analysis/guarantees.ts';
@@ -51,7 +52,12 @@ function progressOf(futures: Futures, query: OutcomeQuery): Outline {
     !lacksQuorum(end.protocol, end.world) &&
     isStalledAnyway(futures) &&
     stallingOptions(end.protocol, end.world.setup).length === 0;
-  const effect = isBystander && firstEffect(end, compared(), lastingEffects(end, compared()));
+  // Where nobody gets a result, which replica holds what is mere timing.
+  const isNews = (one: Difference): boolean =>
+    futures.actual.forecast.isIdle ||
+    futures.actual.forecast.isFruitful ||
+    !isReplicaResult(resultsIn(one)[0]!);
+  const effect = isBystander && firstEffect(end, compared(), lastingEffects(end, compared()).filter(isNews));
   return effect ? tell(storyAbout(end, compared(), query, effect)) : stuckOutcome(futures, compared);
 }
 

@@ -7,7 +7,7 @@ import { sceneOf } from '../claims/claim.ts';
 import { higherEpoch, neverWins, restless } from '../claims/leadership.ts';
 import { keepsRising } from '../claims/repetition.ts';
 import { anyway } from '../claims/sameness.ts';
-import { stallingSetup } from '../claims/stalls.ts';
+import { poorNetwork, stallingSetup } from '../claims/stalls.ts';
 import { keyEvent } from '../claims/steps.ts';
 import type { Outline } from '../explanation.ts';
 
@@ -36,9 +36,10 @@ export function restlessOutcome(futures: Futures): Outline | undefined {
     ...how,
     kind: 'open',
     headline: [headline, also],
-    advice: stallingSetup(end, {}),
+    advice: also || futures.actions.length === 0 ? stallingSetup(end, {}) : undefined,
     reasons: [
-      isAnother && overruled && keyEvent(sceneOf(run, first.index), {}),
+      (!also && futures.actions.some(({ action }) => action!.kind === 'network') && poorNetwork(end, {})) ||
+        (isAnother && overruled && keyEvent(sceneOf(run, first.index), {})),
       loser ?? keepsRising(end, { forecast }),
       overruled ?? keyEvent(sceneOf(run, deposal.index), {}),
     ],

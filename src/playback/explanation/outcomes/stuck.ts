@@ -1,9 +1,9 @@
 /** Explains a run in which some node gets no result: who waits, why, and what would repair it. */
-import { absentees, lacksQuorum } from '../../../simulator/checker/quorums/reach.ts';
+import { lacksQuorum } from '../../../simulator/checker/quorums/reach.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 import { messagesUpTo } from '../../../simulator/timeline/messages.ts';
 import { isActive } from '../../../engine/node-faults.ts';
-import { type NodeId, nodeOf } from '../../../engine/world.ts';
+import { nodeOf } from '../../../engine/world.ts';
 import { electionStarts } from '../analysis/election-starts.ts';
 import { teachingOf } from '../../../engine/teaching.ts';
 
@@ -23,11 +23,9 @@ import { type Compared, effectClaim, otherwise } from '../claims/effects.ts';
 import { allTheSame, anyway } from '../claims/sameness.ts';
 import { staleLeader, takesOver } from '../claims/leadership.ts';
 import { goesUnanswered, sentInTime } from '../claims/links.ts';
-import { supposing } from '../claims/safety.ts';
-import { absent, waits } from '../claims/waits.ts';
+import { waits } from '../claims/waits.ts';
 import * as stalls from '../claims/stalls.ts';
-import * as repetition from '../claims/repetition.ts';
-import { keyEvent, step } from '../claims/steps.ts';
+import { step } from '../claims/steps.ts';
 import { back, noVote } from '../claims/tolerance.ts';
 import { settled } from '../claims/decisions.ts';
 import { pictureOf } from '../evidence-picture.ts';
@@ -35,7 +33,7 @@ import { citedRule, type Outline } from '../explanation.ts';
 
 import { droppedBy } from './loss.ts';
 import { offerOf } from './repair.ts';
-import { present } from '../phrases.ts';
+import { pendingOutline } from './pending.ts';
 
 /** In a stall, a leader that is soon replaced again is no news. */
 export const lastingEffects = ({ protocol, world }: Scene, { effects }: Compared): readonly Difference[] =>
@@ -138,12 +136,6 @@ export function blockageOutline(
   };
 }
 
-/** Of the nodes that wait, the one that reaches the fewest others shows the most of what is wrong. */
-function mostIsolated({ protocol, world }: Scene, nodes: readonly NodeId[]): NodeId | undefined {
-  const missing = (id: NodeId): number => absentees(protocol, world, id, world.setup.cluster.ids).length;
-  return nodes.toSorted((a, b) => missing(b) - missing(a))[0];
-}
-
 /** `compared` is only asked for where some nodes get on. */
 export function stuckOutcome(futures: Futures, compared: () => Compared): Outline {
   const { actions, actual, fork } = futures;
@@ -163,50 +155,28 @@ export function stuckOutcome(futures: Futures, compared: () => Compared): Outlin
     offer: repair.kind === 'found' ? offerOf(repair.actions) : undefined,
     advice: setup ?? stalls.repairs(shown, { repair }),
   };
-  const missed = (): Claim | undefined => {
-    const difference = compared().effects.find(
-      ({ change, baseline }) =>
-        change === 'prevented' && (baseline[0]!.owner === undefined || baseline[0]!.kind === 'decided'),
-    );
-    return difference && otherwise(scene, { compared: compared(), difference });
-  };
   const blockage = found && testedBlockage(found, futures, also !== undefined);
   const failure = last.events.find(
     ({ kind, subject, index }) =>
       kind === 'completed' && last.unserved.includes(subject!) && isAbort(last.run.branch.moments[index]!),
   );
-  const hasSilent = Object.values(scene.world.byzantine).includes('stays silent');
-  // A fault is a reason only if the run gets on without the action, or with a repair that ends that fault.
-  const matters = (...kinds: readonly string[]): boolean =>
-    repair.kind === 'found' ? repair.actions.some(({ kind }) => kinds.includes(kind)) : !also && !setup;
   if (
     !blockage ||
-    (setup && (also ?? isRequest) && blockage.kind !== 'no quorum') ||
+    (setup && (also ?? failure ?? isRequest) && blockage.kind !== 'no quorum') ||
     (blockage.kind === 'abandoned' && (failure ?? !last.isIdle))
   )
     return {
       ...help,
-      kind: 'open',
-      headline: [stalls.noResult(scene, { forecast: last }), also],
-      reasons: present<Claim>(
-        supposing(scene, { trial: actual.trial() }),
-        (!hasSilent && matters('turn') && stalls.unreliable(scene, {})) ||
-          (matters('network') && stalls.poorNetwork(scene, {})) ||
-          ((blockage ?? !found) &&
-            matters('heal', 'restart', 'resume', ...(hasSilent ? ['turn'] : [])) &&
-            absent(scene, {
-              node: mostIsolated(scene, last.unserved) ?? compared().witness,
-              among: scene.world.setup.cluster.ids.filter((id) => !also || !compared().lost.includes(id)),
-            })),
-        stalls.pending(sceneOf(last.run), { forecast: last, futures }),
-        (failure && keyEvent(sceneOf(last.run, failure.index), {})) ??
-          repetition.keepsRising(scene, { forecast: last }) ??
-          repetition.givesUp(scene, {}) ??
-          repetition.keepsAsking(scene, { forecast: last }) ??
-          stalls.idle(scene, {}),
-        !also && !actual.trial() && missed(),
-      ).slice(0, 3),
-      subject: pictureOf(at, {}),
+      ...pendingOutline(scene, compared, {
+        futures,
+        last,
+        at,
+        repair,
+        also,
+        failure,
+        isSetup: setup !== undefined,
+        areAbsenteesCleared: found !== undefined && !blockage,
+      }),
     };
   const stalled = {
     blockage,
@@ -218,7 +188,7 @@ export function stuckOutcome(futures: Futures, compared: () => Compared): Outlin
         last.unserved.includes(subject!) &&
         !isAbort(last.run.branch.moments[index]!),
     ),
-    toleratesLiars: repair.kind === 'found' && !matters('turn'),
+    toleratesLiars: repair.kind === 'found' && repair.actions.every(({ kind }) => kind !== 'turn'),
     isCommitting: last.events.some(
       ({ kind, index }) => (kind === 'committed' || kind === 'executed') && index > at,
     ),

@@ -81,7 +81,9 @@ export function violationOutcome(
     violated(scene, { violation, hidden, isSupposed }),
     anyway(scene, {
       futures,
-      holds: () => same !== undefined && (!isBlamed || same.says === violation.says),
+      holds: () =>
+        same !== undefined &&
+        (!(isBlamed || scene.protocol.followsLongestChain) || same.says === violation.says),
     }),
   ];
   const { from, events } = actual.forecast;

@@ -182,8 +182,18 @@ const missedStep: Answerer = (story) => {
   // The reader cannot miss the messages of an election that had not begun.
   const [rival, { world }] = [rivalOf(story), compared.futures.fork];
   if (rival !== undefined && !end.protocol.facts.node(nodeOf(world, rival), world).isElecting) return false;
-  const toward = focus.change === 'none' ? undefined : focus.baseline[0];
-  return neverArrives(end, { compared, toward }) ?? (toward && neverExpires(end, { compared, toward }));
+  if (focus.change !== 'none') {
+    const [toward] = focus.baseline;
+    return neverArrives(end, { compared, toward }) ?? (toward && neverExpires(end, { compared, toward }));
+  }
+  // A result that stays the same has done without a message only if its node would have had that by then.
+  const claim = neverArrives(end, { compared });
+  const node = end.branch.moments[focus.actual[0]!.index]!.fired[0]?.node ?? '';
+  return (
+    claim?.terms.receivers.includes(node) &&
+    claim.terms.first.ended!.index < focus.baseline[0]!.index &&
+    claim
+  );
 };
 
 const returned: Answerer = ({ end, compared, focus }, [headline]) =>

@@ -1,0 +1,97 @@
+/** Explains a run that has no result so far, although nothing proves that none will come. */
+import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
+import { absentFrom } from '../analysis/differences.ts';
+import type { IndexedEvent } from '../analysis/events.ts';
+import type { Forecast } from '../analysis/forecast.ts';
+import type { Futures } from '../analysis/futures.ts';
+import type { Repair } from '../analysis/repair.ts';
+import { type Claim, type Scene, sceneOf } from '../claims/claim.ts';
+import { type Compared, otherwise } from '../claims/effects.ts';
+import { givesUp, keepsAsking, keepsRising } from '../claims/repetition.ts';
+import { supposing } from '../claims/safety.ts';
+import { idle, noResult, pending, poorNetwork, unreliable } from '../claims/stalls.ts';
+import { keyEvent } from '../claims/steps.ts';
+import { absent } from '../claims/waits.ts';
+import { pictureOf } from '../evidence-picture.ts';
+import type { Outline } from '../explanation.ts';
+import { present } from '../phrases.ts';
+
+interface Findings {
+  readonly futures: Futures;
+  /** The forecast in which nodes wait. */
+  readonly last: Forecast;
+  /** The moment to show. */
+  readonly at: number;
+  readonly repair: Repair;
+  /** The claim that they also wait without the action. */
+  readonly also: Claim | undefined;
+  /** The step in which one of them aborts. */
+  readonly failure: IndexedEvent | undefined;
+  /** The setup fails even without faults. */
+  readonly isSetup: boolean;
+  /** The other future has shown that the absent nodes are not the reason. */
+  readonly areAbsenteesCleared: boolean;
+}
+
+/** The node that shows the most of what is wrong. If the action makes the difference, it is one that the action affects. */
+function mostIsolated(scene: Scene, { futures, last: { unserved }, also }: Findings): NodeId | undefined {
+  const missing = (id: NodeId, world: World = scene.world): number => absentFrom(scene, world, id).length;
+  const affected = scene.world.nodes.flatMap(({ id, up }) =>
+    up && !also && missing(id) > missing(id, futures.fork.world) ? id : [],
+  );
+  const nodes = affected.length === 0 || unserved.some((id) => affected.includes(id)) ? unserved : affected;
+  return nodes.toSorted((a, b) => missing(b) - missing(a))[0];
+}
+
+/** A fault is a reason only if the run gets on without the action, or with a repair that ends that fault. */
+function faultIn(scene: Scene, compared: () => Compared, findings: Findings): Claim | undefined {
+  const { repair, also, isSetup, areAbsenteesCleared } = findings;
+  const { world } = scene;
+  const matters = (...kinds: readonly string[]): boolean =>
+    repair.kind === 'found'
+      ? repair.actions.some(({ kind }) => kinds.includes(kind))
+      : !also && !isSetup && repair.kind !== 'needless';
+  const hasSilent = Object.values(world.byzantine).includes('stays silent');
+  const isAbsence = matters('heal', 'restart', 'resume') || (hasSilent && matters('turn'));
+  const mayBeMissed = (id: NodeId): boolean =>
+    nodeOf(world, id).kind !== 'client' && !(also && compared().lost.includes(id));
+  return present<Claim>(
+    matters('network') && poorNetwork(scene, {}),
+    !hasSilent && matters('turn') && unreliable(scene, {}),
+    isAbsence &&
+      !areAbsenteesCleared &&
+      absent(scene, {
+        node: mostIsolated(scene, findings) ?? compared().witness,
+        among: world.setup.cluster.ids.filter(mayBeMissed),
+      }),
+  )[0];
+}
+
+function missedResult(scene: Scene, compared: Compared): Claim | undefined {
+  const difference = compared.effects.find(
+    ({ change, baseline }) =>
+      change === 'prevented' && (baseline[0]!.owner === undefined || baseline[0]!.kind === 'decided'),
+  );
+  return difference && otherwise(scene, { compared, difference });
+}
+
+export function pendingOutline(scene: Scene, compared: () => Compared, findings: Findings): Outline {
+  const { futures, last: forecast, at, also, failure } = findings;
+  const trial = futures.actual.trial();
+  return {
+    kind: 'open',
+    headline: [noResult(scene, { forecast }), also],
+    reasons: present<Claim>(
+      supposing(scene, { trial }),
+      faultIn(scene, compared, findings),
+      pending(sceneOf(forecast.run), { forecast, futures }),
+      (failure && keyEvent(sceneOf(forecast.run, failure.index), {})) ??
+        keepsRising(scene, { forecast }) ??
+        givesUp(scene, {}) ??
+        keepsAsking(scene, { forecast }) ??
+        idle(scene, {}),
+      !also && !trial && missedResult(scene, compared()),
+    ).slice(0, 3),
+    subject: pictureOf(at, {}),
+  };
+}
