@@ -423,7 +423,7 @@ it.each([
   [
     'a watcher that suspects and trusts in turn',
     'detector/three?seed=9035&o=watcher%3A6%2Cevery%3A500%2Cmore%3A1&workload=off&do=46.1536%2E2957676099613.cut.W1>P.P>W1.W2>P.P>W2.W3>P.P>W3.W4>P.P>W4.W5>P.P>W5.W6>P.P>W6~85.4010%2E3602619905723.network.5.30.0.0%2E3~92.4509%2E075842725579.cut.P>W4.W4>P.W1>W4.W4>W1.W2>W4.W4>W2.W3>W4.W4>W3.W6>W4.W4>W6.P>W5.W5>P.W1>W5.W5>W1.W2>W5.W5>W2.W3>W5.W5>W3.W6>W5.W5>W6.W4>W5.W5>W4',
-    /that they wait for\.$/,
+    /^No result so far, with or without the cut\. In the [^.]*\.$/,
   ],
   [
     'a liar that splits a view',

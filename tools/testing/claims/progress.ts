@@ -413,7 +413,12 @@ export const PROGRESS: readonly Definition[] = [
   define(stalls.stallingSetup, ({ options }, { protocol, world: { setup } }) => {
     const defaults = Object.fromEntries(options.map((id) => [id, protocol.options[id]!.value]));
     const [asIs, reset] = [{}, defaults].map((changes) => {
-      const run = startRun(protocol, { ...setup, held: false, options: { ...setup.options, ...changes } });
+      const run = startRun(protocol, {
+        ...setup,
+        held: false,
+        network: { ...setup.network, loss: 0 },
+        options: { ...setup.options, ...changes },
+      });
       const isServed = makesProgress(run) || (decidesOnce(protocol) && hasDecided(run));
       advance(run, Infinity, LONG);
       return isServed && eventsAfter(run, 0).filter(({ kind }) => kind === 'elected').length < RESTLESS;

@@ -29,10 +29,13 @@ function search(protocol: Protocol, setup: Setup): readonly string[] {
   const changed = Object.entries(protocol.options).flatMap(([id, { value, counts }]) =>
     counts === undefined && setup.options[id] !== value ? id : [],
   );
-  if (changed.length === 0 || succeeds(protocol, setup, []) || !succeeds(protocol, setup, changed)) return [];
+  // One run may succeed by luck.
+  const works = (reset: readonly string[]): boolean =>
+    [0, 1, 2].every((offset) => succeeds(protocol, { ...setup, seed: setup.seed + offset }, reset));
+  if (changed.length === 0 || succeeds(protocol, setup, []) || !works(changed)) return [];
   return changed.reduce((kept, id) => {
     const fewer = kept.filter((other) => other !== id);
-    return fewer.length > 0 && succeeds(protocol, setup, fewer) ? fewer : kept;
+    return fewer.length > 0 && works(fewer) ? fewer : kept;
   }, changed);
 }
 

@@ -122,7 +122,7 @@ function continued(run: Run, { step, calm, beyond, isProbe, alsoWaiting }: Conti
   const unserved = (): readonly NodeId[] =>
     [...new Set([...open.keys(), ...aborted])].filter((id) => !served.has(id));
   let turnedAt = first.world.now;
-  let isFruitful = false;
+  let [isFruitful, hasReply] = [false, false];
   const isOver = ({ world }: Moment): boolean => {
     const units = (world.now - turnedAt) / unit;
     if (!decidesOnce(protocol) && events.filter(({ kind }) => kind === 'elected').length >= RESTLESS)
@@ -166,13 +166,15 @@ function continued(run: Run, { step, calm, beyond, isProbe, alsoWaiting }: Conti
             reachesIn(protocol, world)?.some(({ node, suffices }) => node === id && !suffices)
           )
             aborted.add(id);
-        } else if (isFresh && nodeOf(world, id).kind === 'client') served.add(id);
+        } else if (nodeOf(world, id).kind === 'client') {
+          hasReply = true;
+          if (isFresh) served.add(id);
+        }
       }
       for (const id of waiting) if (!open.has(id)) open.set(id, true);
     }
-    // While the run gets results, a request that the limit cuts short must not pass for a stall.
-    const isCutOff =
-      index >= limit && (index >= limit + MOST_EVENTS || !isFruitful || unserved().length === 0);
+    // While clients get replies, a request that the limit cuts short must not pass for a stall.
+    const isCutOff = index >= limit && (index >= limit + MOST_EVENTS || !hasReply || unserved().length === 0);
     if (isCutOff || ((index - first.index) % CHECK_EVERY === 0 && isOver(moment))) break;
   }
   const { world } = latest(run);

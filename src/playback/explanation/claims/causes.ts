@@ -41,7 +41,7 @@ function assumptionOf(scene: Scene, faults: readonly Departure[], liars: number)
   const tolerated = protocol.tolerates?.(world.setup);
   switch (faults.find((one) => !isBounded(protocol, one))?.kind) {
     case undefined: {
-      if (faults.every(({ kind }) => kind === 'loss')) return assumes;
+      if (idsOf(faults, 'loss').length > 0 && (faults.length === 1 || !exceededBound(scene))) return assumes;
       const isSilence = hasTraitors && faults.some(({ kind }) => kind !== 'lie');
       return present(
         isSilence && 'A missing message can mislead just like a lie.',
