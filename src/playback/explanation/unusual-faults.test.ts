@@ -535,6 +535,21 @@ it.each([
     'shuttle/sound?seed=1676&o=diode%3Acracked&workload=off&do=54.248%2E4076548931189.crash.GPC2~59.288%2E4076548931189.drop.GPC3>GPC4%232~75.447%2E6448721010238.cut.GPC1>MDM.MDM>GPC1.GPC1>GPC3.GPC3>GPC1.GPC2>MDM.MDM>GPC2.GPC2>GPC3.GPC3>GPC2.GPC1>GPC4.GPC4>GPC1.GPC2>GPC4.GPC4>GPC2.MDM>GPC4.GPC4>MDM.GPC3>GPC4.GPC4>GPC3',
     /with or without the cut\. GPC1 compares/,
   ],
+  [
+    'a missing report where nobody votes',
+    'generals/s3?seed=5518&o=lieutenants%3A8%2Cmajority%3Aplurality&workload=off&do=33.192%2E32237418647856.switch.GSW-RELAY.off~80.217%2E2260384191759.cut.C>L3.L3>C.C>L4.L4>C.C>L6.L6>C.L1>L3.L3>L1.L1>L4.L4>L1.L1>L6.L6>L1.L5>L3.L3>L5.L5>L4.L4>L5.L5>L6.L6>L5.L7>L3.L3>L7.L7>L4.L4>L7.L7>L6.L6>L7.L8>L3.L3>L8.L8>L4.L4>L8.L8>L6.L6>L8.C>L2.L2>C.L1>L2.L2>L1.L5>L2.L2>L5.L7>L2.L2>L7.L8>L2.L2>L8.L3>L2.L2>L3.L4>L2.L2>L4.L6>L2.L2>L6',
+    /L2 takes no vote, so a missing report does not affect/,
+  ],
+  [
+    'a member that joins a group with a quorum',
+    'groups/five?seed=6854&o=member%3A4%2Corder%3Atotal&workload=off&do=58.253%2E20913191419095.switch.RSW-VIEW.off~60.253%2E32280972972512.crash.P4~89.376%2E5712499199435.restart.P4',
+    /P1 installs view 3 \(P1, P2, P3, P4\)\.$/,
+  ],
+  [
+    'a silent replica beside an earlier cut',
+    'tangaroa/four?seed=1604&o=heartbeat%3A5&workload=on&do=7.232%2E03264518128708.disk.S2.nosync~9.241%2E32635484077036.auto.C1.X%3D1~39.272%2E1027078605257.cut.S1>S2.S2>S1~68.282%2E2730216542259.turn.S3.stays%20silent',
+    /S2 is cut off from S1, and S3 is silent/,
+  ],
 ])('explains %s', (_, link, words) => {
   const { headline, reasons, claims } = explainOutcome(linkedWhatIf(link));
   const setup = claims.flatMap(({ kind, text }) => (kind === 'stalling setup' ? text : []));

@@ -33,12 +33,20 @@ interface Findings {
   readonly areAbsenteesCleared: boolean;
 }
 
-/** The node that shows the most of what is wrong. If the action makes the difference, it is one that the action affects. */
-function mostIsolated(scene: Scene, { futures, last: { unserved }, also }: Findings): NodeId | undefined {
+/** The node that shows the most of what is wrong. If possible, both the action and the repair affect it. */
+function mostIsolated(
+  scene: Scene,
+  { futures, last: { unserved }, also, repair }: Findings,
+): NodeId | undefined {
   const missing = (id: NodeId, world: World = scene.world): number => absentFrom(scene, world, id).length;
-  const affected = scene.world.nodes.flatMap(({ id, up }) =>
-    up && !also && missing(id) > missing(id, futures.fork.world) ? id : [],
-  );
+  const heals = repair.kind === 'found' && repair.actions.some(({ kind }) => kind === 'heal');
+  const healed = { ...scene.world, cuts: scene.world.cuts.map(() => 0) };
+  const [first = [], second = first] = present(!also && futures.fork.world, heals && healed)
+    .map((better) =>
+      scene.world.nodes.flatMap(({ id, up }) => (up && missing(id) > missing(id, better) ? id : [])),
+    )
+    .filter(({ length }) => length > 0);
+  const affected = first.filter((id) => second.includes(id));
   const nodes = affected.length === 0 || unserved.some((id) => affected.includes(id)) ? unserved : affected;
   return nodes.toSorted((a, b) => missing(b) - missing(a))[0];
 }

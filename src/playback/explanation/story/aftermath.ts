@@ -181,7 +181,10 @@ export const SUPPLEMENTS: readonly Answerer[] = [
   ({ election }) =>
     election && !election.isSupposed && triedFirst(election.scene, { starts: election.starts }),
   ruleReason,
-  (story, said) => story.focus && resultsIn(story.focus)[0]!.kind !== 'elected' && enoughLeft(story, said),
+  (story, said) =>
+    story.focus &&
+    !['elected', 'installed'].includes(resultsIn(story.focus)[0]!.kind) &&
+    enoughLeft(story, said),
   ({ end, compared, focus: difference }, said) =>
     difference && said.length < 3 && notOtherwise(end, { compared, difference }),
   ({ end, compared, focus }, said) =>

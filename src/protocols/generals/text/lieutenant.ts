@@ -26,8 +26,10 @@ export const lieutenantText: RuleText<typeof lieutenantRules> = {
   },
   'OM.3': {
     says: 'Use RETREAT for any message that is absent at the end of its round.',
-    narrate: ({ id, fired }) => {
+    narrate: ({ id, fired, before, world }) => {
       const { at = 0, because = '' } = fired.notes[0] ?? {};
+      if (before.round > 1 && ['GSW-VOTE', 'GSW-RELAY'].some((rule) => world.off.includes(rule)))
+        return `${id} takes no vote, so a missing report does not affect its decision.`;
       return at === 1
         ? `${id} received ${absenceInWords(because)}, and uses RETREAT.`
         : `${id} is missing ${at} reports of this round, and uses RETREAT for each.`;
