@@ -62,7 +62,7 @@ export function Trails({
       </svg>
       {labels.map(({ id, text, x, y, fontSize, hue }) => (
         <span
-          translate="no"
+          translate={hue ? 'no' : undefined}
           key={`${typeof id} ${id}`}
           className={hue ? 'trail-label' : 'trail-label trail-note'}
           style={{ left: x, top: y, fontSize, ...(hue && hueStyle(hue)) }}
