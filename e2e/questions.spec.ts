@@ -14,7 +14,7 @@ test('a wrong answer gets its reason, and a run that shows when it would be true
   await page.getByRole('radio', { name: /cannot commit it yet/ }).click();
   await page.getByRole('button', { name: 'See what happens' }).click();
   const wrong = page.locator('.option-wrong');
-  await expect(wrong).toContainText('Incorrect: four servers are running', { timeout: 60_000 });
+  await expect(wrong).toContainText('Why not: four servers are running', { timeout: 60_000 });
   await expect(page.locator('.option-right')).toContainText('Correct answer');
   await page.getByRole('button', { name: 'Could it come true?' }).click();
   await expect(wrong).toContainText('Yes: if S1 and S2 crash too.');

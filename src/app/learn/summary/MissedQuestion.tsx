@@ -68,7 +68,7 @@ export function MissedQuestion({
               world && wrong?.possible ? (
                 <Feedback label="Possible" text={wrong.possible.condition} lang={lesson.lang} />
               ) : (
-                wrong?.because && <Feedback label="Incorrect" text={wrong.because} lang={lesson.lang} />
+                wrong?.because && <Feedback label="Why not" text={wrong.because} lang={lesson.lang} />
               )
             }
           />

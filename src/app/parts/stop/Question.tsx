@@ -52,7 +52,7 @@ export function Question({
   const poll = isPoll(prediction);
   const feedbackOn = ({ index, isPicked }: OptionState): ReactElement => {
     const option = prediction.options[index]!;
-    const verdict = option.right ? (isPicked ? 'Correct' : 'You should select this') : 'Incorrect';
+    const verdict = option.right ? (isPicked ? 'Correct' : 'You should select this') : 'Why not';
     return (
       <>
         {option.because && (isPicked || option.right) && (

@@ -45,9 +45,9 @@ it.each([
   );
   const remark = because + period;
   expect(texts('.option-because, .article-question .mute, .missed-because')).toEqual([
-    `Incorrect: ${remark}`,
+    `Why not: ${remark}`,
     `A is incorrect: ${remark}`,
-    `Incorrect: ${remark}`,
+    `Why not: ${remark}`,
   ]);
   expect(texts(`p > b[lang=en] + [lang=${lang}]`)).toEqual([remark, remark, remark]);
   expect(texts('[data-testid=spoken] [lang=en]')).toEqual([
