@@ -18,14 +18,23 @@ export function Tooltip({
 
   useLayoutEffect(() => {
     const [control, box] = [host.current?.firstElementChild, tip.current];
-    if (!control || !box) return;
+    if (!control || !box) return undefined;
     raise(box);
-    const { left, top } = placeUnder(control.getBoundingClientRect(), box.getBoundingClientRect(), {
-      width: innerWidth,
-      height: innerHeight,
-    });
-    box.style.left = `${left}px`;
-    box.style.top = `${top}px`;
+    const place = (): void => {
+      const { left, top } = placeUnder(control.getBoundingClientRect(), box.getBoundingClientRect(), {
+        width: innerWidth,
+        height: innerHeight,
+      });
+      box.style.left = `${left}px`;
+      box.style.top = `${top}px`;
+    };
+    place();
+    // A dialog is centered, so its controls move when its content arrives.
+    const dialog = control.closest('dialog');
+    if (!dialog) return undefined;
+    const observer = new ResizeObserver(place);
+    observer.observe(dialog);
+    return () => observer.disconnect();
   }, [isShown]);
 
   // React sends no mouse events from a disabled button, so these are the browser's own.

@@ -35,7 +35,8 @@ export function SetupSteps({ presented }: { readonly presented: string }): React
               <Command command={classCommand([])} />
             </li>
             <li>
-              Present from <a href={plan.address}>the same page on that server</a>, and press U.
+              Present from <a href={plan.address}>the same page on that server</a>, and press U. Phones on the
+              same network join by scanning the code.
             </li>
           </ol>
         ) : (
@@ -60,7 +61,10 @@ export function SetupSteps({ presented }: { readonly presented: string }): React
               {plan.addedProtocol !== undefined &&
                 `Replace DIR with this site’s project folder, because ${plan.addedProtocol} is not built in.`}
             </li>
-            <li>Open the lecturer’s address that it prints, and press U.</li>
+            <li>
+              Open the lecturer’s address that it prints, and press U. Phones on the same network join by
+              scanning the code.
+            </li>
           </ol>
         ))}
       <h3>Or use your department’s server</h3>
@@ -76,7 +80,7 @@ function InstallStep(): ReactElement {
   return (
     <li>
       The first time, install Node.js, put <code>{PACKAGE}</code> from Parley’s release in a new folder, and
-      run there:
+      run this in a terminal there:
       {/* Without a prefix, npm would install into any enclosing folder that has packages. */}
       <Command command={`npm install --prefix . ./${PACKAGE}`} />
     </li>
