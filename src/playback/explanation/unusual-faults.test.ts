@@ -550,6 +550,11 @@ it.each([
     'tangaroa/four?seed=1604&o=heartbeat%3A5&workload=on&do=7.232%2E03264518128708.disk.S2.nosync~9.241%2E32635484077036.auto.C1.X%3D1~39.272%2E1027078605257.cut.S1>S2.S2>S1~68.282%2E2730216542259.turn.S3.stays%20silent',
     /S2 is cut off from S1, and S3 is silent/,
   ],
+  [
+    'a crash where rare heartbeats depose leaders anyway',
+    'raft/five?seed=2&o=heartbeat:1000&workload=on&do=0.0.crash.S1',
+    /works if “Heartbeat interval” is 50/,
+  ],
 ])('explains %s', (_, link, words) => {
   const { headline, reasons, claims } = explainOutcome(linkedWhatIf(link));
   const setup = claims.flatMap(({ kind, text }) => (kind === 'stalling setup' ? text : []));

@@ -11,6 +11,7 @@ import { isStalled, isStalledAnyway } from '../analysis/stall-cause.ts';
 import { claimOf, sceneOf } from '../claims/claim.ts';
 import type { Compared } from '../claims/effects.ts';
 import { alsoViolated, averted, kept } from '../claims/safety.ts';
+import { stallingSetup } from '../claims/stalls.ts';
 import { isHeartbeat } from '../display-text.ts';
 import { isOutdated, pictureOf } from '../evidence-picture.ts';
 import { type Outline, type Explanation, worded } from '../explanation.ts';
@@ -44,8 +45,14 @@ function progressOf(futures: Futures, query: OutcomeQuery): Outline {
   const compared = once((): Compared => ({ ...compare(futures, query.topic), futures }));
   const growing = end.protocol.followsLongestChain && longestChainOutcome(end, compared());
   if (growing) return growing;
-  if (!isStalled(lastOf(futures.actual)))
-    return lossOutcome(end, compared()) ?? tell(storyOf(end, compared(), query));
+  if (!isStalled(lastOf(futures.actual))) {
+    const outline = lossOutcome(end, compared()) ?? tell(storyOf(end, compared(), query));
+    // Where leaders change anyway, the action must not take the blame for what an option does.
+    const isUnsteady = (futures.baseline() ?? futures.actual).forecast.events.some(
+      ({ kind }) => kind === 'deposed',
+    );
+    return { ...outline, advice: isUnsteady ? stallingSetup(end, {}) : undefined };
+  }
   // Where some nodes wait with or without the action, its effect is on the others.
   const isBystander =
     futures.actions.length > 0 &&

@@ -38,7 +38,7 @@ export function restlessOutcome(futures: Futures): Outline | undefined {
     headline: [headline, also],
     advice: also || futures.actions.length === 0 ? stallingSetup(end, {}) : undefined,
     reasons: [
-      (!also && futures.actions.some(({ action }) => action!.kind === 'network') && poorNetwork(end, {})) ||
+      (!also && futures.actions.every(({ action }) => action!.kind === 'network') && poorNetwork(end, {})) ||
         (isAnother && overruled && keyEvent(sceneOf(run, first.index), {})),
       loser ?? keepsRising(end, { forecast }),
       overruled ?? keyEvent(sceneOf(run, deposal.index), {}),
