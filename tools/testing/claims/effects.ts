@@ -303,7 +303,7 @@ export const EFFECTS: readonly Definition[] = [
 
   define(
     links.neverArrives,
-    ({ first: { message }, receivers, isNext, isAgain }, scene, { fork, withAction, without }) =>
+    ({ first: { message, sent }, receivers, isNext, isAgain }, scene, { fork, withAction, without }) =>
       // The “next” message follows one of its type that arrived. One that is “resent” repeats what its sender sent before.
       (!isNext ||
         pastOf(scene).some(
@@ -324,15 +324,19 @@ export const EFFECTS: readonly Definition[] = [
         (id) =>
           [withAction(), without()]
             .map(({ branch }) =>
-              branch.moments
-                .slice(fork + 1)
-                .some(
-                  (one) =>
-                    endOf(one) === 'delivered' &&
-                    one.message!.from === message.from &&
-                    one.message!.to === id &&
-                    one.message!.body.type === message.body.type,
-                ),
+              branch.moments.slice(fork + 1).some(
+                (one) =>
+                  endOf(one) === 'delivered' &&
+                  // What was already in flight comes before a “next” message that is sent after the action.
+                  !(
+                    isNext &&
+                    sent.index > fork &&
+                    branch.moments[fork]!.world.inFlight.some((old) => old.id === one.message!.id)
+                  ) &&
+                  one.message!.from === message.from &&
+                  one.message!.to === id &&
+                  one.message!.body.type === message.body.type,
+              ),
             )
             .join() === 'false,true',
       ),
