@@ -94,7 +94,7 @@ test('serves a built-in lesson without development dependencies @ci', async ({ p
   // The package holds this file in compressed form.
   const single = await (await page.request.get(`${url}parley.html`)).text();
   expect(single).toMatch(/^<!doctype html>[^]*<!--lesson-->[^]*<\/html>\n$/i);
-  const map = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('Adobe-GB1-UCS2'))}`;
+  const map = `assets/${readdirSync('dist/assets').find((name) => name.startsWith('cmaps-simplified'))}`;
   expect(await (await page.request.get(url + map)).body()).toEqual(readFileSync(`dist/${map}`));
   expect(parley(`serve --port ${new URL(url).port}`, 2)).toContain('is in use');
 });
