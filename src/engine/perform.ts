@@ -112,7 +112,7 @@ export function perform(protocol: Protocol, before: World, action: Action, at = 
         network: withSlowLinks(world, action.links, 0),
       });
     case 'switch':
-      if (!(action.rule in protocol.switches))
+      if (!Object.hasOwn(protocol.switches, action.rule))
         throw new ImpossibleAction(`${protocol.title} has no switch called ${action.rule}`);
       return withoutFirings(setSwitch(world, action.rule, action.on, action.node));
     case 'hold':

@@ -131,7 +131,11 @@ export function withCleanPage(): void {
   afterEach(() => {
     const [shown, ids] = [text(), brokenIds()];
     cleanup();
-    const errors = vi.mocked(console.error).mock.calls.map((words) => words.map(String).join(' '));
+    const errors = vi
+      .mocked(console.error)
+      .mock.calls.map((words) =>
+        words.map((word) => (word instanceof Error ? word.stack : String(word))).join(' '),
+      );
     vi.restoreAllMocks();
     vi.unstubAllEnvs();
     expect(errors.filter((error) => !NESTED_BUTTON.test(error))).toEqual([]);

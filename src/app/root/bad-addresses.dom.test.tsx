@@ -98,6 +98,8 @@ it.for(Object.entries(addresses))('handles addresses %s', { tags: 'slow' }, asyn
 it('reports the damaged action of a link', async () => {
   await openLab('raft/five?do=0.0.crash.S1~1.0.crash.S9');
   expect(text('[role=alert]')).toContain('S9');
+  await openLab('raft/five?do=0.0.switch.constructor.off');
+  expect(text('[role=alert]')).toContain('no switch called constructor');
   await openLab('raft/five?do=0.0.crash.S1~1.0.drop.S1%3ES2.7');
   expect(text('[role=alert]')).not.toBe('');
 });
