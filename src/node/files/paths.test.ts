@@ -12,6 +12,13 @@ it('gives slashes for the drives and network shares of Windows', () => {
   expect(relative('D:\\parley', 'C:\\Temp\\a.md')).toBe('C:/Temp/a.md');
 });
 
+it('gives a path back as its system writes it', () => {
+  expect([path.win32, path.posix].map((system) => slashedPaths(system).native('class/ada.ts'))).toEqual([
+    'class\\ada.ts',
+    'class/ada.ts',
+  ]);
+});
+
 it('keeps a backslash in a name on other systems', () => {
   expect(slashedPaths(path.posix).join('class', 'ada\\raft.ts')).toBe('class/ada\\raft.ts');
 });

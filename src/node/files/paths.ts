@@ -12,6 +12,8 @@ export { basename, delimiter, dirname, extname } from 'node:path';
 interface SlashedPaths {
   /** For a path from the user, a watcher or a bundler. Except on Windows, a backslash is part of a name, and stays. */
   readonly withSlashes: (native: string) => string;
+  /** For a path in the grading table, which programs read as the system writes it. */
+  readonly native: (slashed: string) => string;
   readonly join: (...parts: readonly string[]) => string;
   readonly resolve: (...parts: readonly string[]) => string;
   /** The result is absolute if the two are on different drives. */
@@ -22,13 +24,14 @@ export function slashedPaths(system: PlatformPath): SlashedPaths {
   const withSlashes = (native: string): string => native.replaceAll(system.sep, '/');
   return {
     withSlashes,
+    native: (slashed) => slashed.replaceAll('/', system.sep),
     join: (...parts) => withSlashes(system.join(...parts)),
     resolve: (...parts) => withSlashes(system.resolve(...parts)),
     relative: (from, to) => withSlashes(system.relative(from, to)),
   };
 }
 
-export const { withSlashes, join, resolve, relative } = slashedPaths(path);
+export const { withSlashes, native, join, resolve, relative } = slashedPaths(path);
 
 export const pathOfUrl = (url: string | URL): string => withSlashes(fileURLToPath(url));
 

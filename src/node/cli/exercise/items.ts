@@ -1,6 +1,6 @@
 /** The files and folders at one level of a class's folder or archive. */
 import { lstatSync, readdirSync } from 'node:fs';
-import { basename, join, relative } from '../../files/paths.ts';
+import { basename, join, native, relative } from '../../files/paths.ts';
 import { filesIn } from '../project/sources.ts';
 import { grouped } from './grouped.ts';
 import { type SubmittedFile, submittedFile, Unusable } from './submitted-files.ts';
@@ -42,7 +42,7 @@ export function itemOnDisk(label: string, path: string): Item {
     files: () =>
       orUnusable(() =>
         isFolder
-          ? filesIn(path).map((file) => submittedFile(file, relative(path, file)))
+          ? filesIn(path).map((file) => submittedFile(native(file), relative(path, file)))
           : [submittedFile(path, basename(path))],
       ),
     children: () => (isFolder ? orUnusable(() => itemsInFolder(path)) : []),
@@ -50,7 +50,7 @@ export function itemOnDisk(label: string, path: string): Item {
 }
 
 export const itemsInFolder = (path: string): readonly Item[] =>
-  tidied(readdirSync(path).map((name) => itemOnDisk(name, join(path, name))));
+  tidied(readdirSync(path).map((name) => itemOnDisk(name, native(join(path, name)))));
 
 /** The top level of an archive's files. */
 export const itemsAmong = (files: readonly SubmittedFile[]): readonly Item[] =>

@@ -1,6 +1,6 @@
 /** Finds the classes at the paths that the command was given, and the code of each student in them. */
 import { realpathSync, statSync } from 'node:fs';
-import { join } from '../../files/paths.ts';
+import { join, native } from '../../files/paths.ts';
 import { isArchiveName } from '../../../course/lecture/archive.ts';
 import { InputError } from '../command.ts';
 import { printable } from '../printable.ts';
@@ -238,7 +238,7 @@ export function submissionsIn(
       .toSorted((a, b) => (path === null ? 0 : a.label.localeCompare(b.label, 'en', { numeric: true })))
       .map((one) => {
         const code = codeOf(one, search);
-        const name = path !== null && paths.length > 1 ? join(path, code.name) : code.name;
+        const name = path !== null && paths.length > 1 ? native(join(path, code.name)) : code.name;
         return { place: paths.indexOf(path ?? one.label), code: { ...code, name } };
       }),
   );
