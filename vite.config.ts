@@ -10,6 +10,7 @@ import { DomLastSequencer } from './tools/test/sequencer.ts';
 import { characterMaps } from './tools/vite/character-maps.ts';
 import { chunks } from './tools/vite/chunks.ts';
 import { contentSecurityPolicy } from './tools/vite/csp.ts';
+import { editions } from './tools/vite/editions.ts';
 import { lessons } from './tools/vite/lessons.ts';
 import { notices } from './tools/vite/notices.ts';
 import { offline } from './tools/vite/offline.ts';
@@ -31,6 +32,7 @@ export default defineConfig(({ mode }) => ({
     reactWrites(),
     mode === 'single' ? [...singleFile()] : [contentSecurityPolicy(), sharedWorkers(), chunks(), offline()],
     lessons(),
+    editions(),
     notices(),
     characterMaps(),
     prebundled(),

@@ -1,5 +1,5 @@
 # Corrections to false statements in the released editions of the lessons.
-# Each is shown from the stop at which one of its quotes appears, so a quote must occur only in false passages.
+# Each is added to every passage that has one of its quotes, so a quote must occur only in false passages.
 
 - quotes:
     - for a rival, so there is one winner
@@ -11,12 +11,7 @@
 
 - quotes:
     - more than half have it. From here on it is a promise
-    - A command is committed once a majority stores it, so
   correction: Copies on a majority commit a command only if they are made in the term that created it. Otherwise it can still be overwritten, until a later entry is committed.
-
-- quotes:
-    - Replicas stay identical only if they execute the same
-  correction: Replicas that start identical stay so if they execute the same deterministic commands in the same order. That is sufficient but not necessary, because some commands give the same result in either order.
 
 - quotes:
     - the timeout exceeds the bound. W1 is right from then on
@@ -26,7 +21,6 @@
 
 - quotes:
     - A timeout cannot distinguish a crashed process from a slow process
-    - A timeout detects every crash, but it cannot tell
   correction: A timeout cannot tell a crash from slowness if no bound on delays is known. With known bounds on message delays and processing time, and no lost messages, it can.
 
 - quotes:
@@ -61,10 +55,6 @@
 - quotes:
     - Its last entry came from a later leader, which had the committed
   correction: A log can end in a higher term than a committed entry and still lack it. The argument needs a term above the one in which the entry was committed, which can be later than the entry's own.
-
-- quotes:
-    - so every leader has every committed entry
-  correction: A leader has every entry that was committed in an earlier term. A leader that has been replaced without knowing it can lack entries that its successors commit.
 
 - quotes:
     - x is on two of three, and S1 commits it
@@ -142,7 +132,6 @@
 
 - quotes:
     - may already be chosen, so the proposer adopts it
-    - A proposer that hears of an accepted value must adopt it
   correction: A proposer may not adopt just any reported value. If the promises report several, it must adopt the one with the highest ballot.
 
 - quotes:
@@ -155,20 +144,12 @@
   correction: Safety requires that each ballot carries only one value. Unique numbers are one way to ensure that, but proposers can share numbers if only one of them can collect a majority of promises for each.
 
 - quotes:
-    - Paxos is always safe but needs a leader to finish
-  correction: Paxos can finish without a leader, if one proposer reaches a majority and is left alone for long enough. Electing a leader is one way to arrange that.
-
-- quotes:
     - Accepting ballot n must also count as promising n
   correction: Accepting must count as promising if an acceptor stores its latest proposal, as ours does. An acceptor that always keeps its highest accepted proposal is safe without that rule.
 
 - quotes:
     - once a majority of replicas has logged it. Imagine
   correction: A majority commits a request only by logging it in the same view. Copies from different views do not count together.
-
-- quotes:
-    - Lieutenants relay their orders and take the majority, which defeats any
-  correction: Relaying oral orders and taking the majority defeats one traitor only if there are at least four generals, including the commander.
 
 - quotes:
     - It takes 3f + 1 servers to bear f liars

@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Browser, chromium, expect, type Frame, type FrameLocator, type Page } from '@playwright/test';
+import { fixture } from '../tools/release/fixture-files.ts';
+import type { RecordFixture } from '../tools/release/fixtures.ts';
 import { mistakesOf, test } from './helpers.ts';
 
 const TYPES: Readonly<Record<string, string>> = { html: 'text/html', css: 'text/css', js: 'text/javascript' };
@@ -310,11 +312,10 @@ const savedRecord = (page: Page) => page.evaluate(() => localStorage.getItem('ex
 
 test('full marks from 4cb0802 survive the next report @ci', async () => {
   const page = await show('lms.html', withRecord(fullMarks));
-  // The record is of the lesson that the frame's step has left. Next saves again, whether or not it has been restored yet.
-  await expect(async () => {
-    await inside(page).locator('.embed-nav .button-primary').click();
-    expect(await savedRecord(page)).toContain('"grade"');
-  }).toPass({ timeout: 60_000 });
+  // The record is of the lesson that the frame's step has left.
+  await expect(inside(page).getByText(/Earlier edition \(0\.[67]\.0\)/)).toBeVisible();
+  await inside(page).getByRole('button', { name: 'Back' }).click();
+  await expect.poll(() => savedRecord(page)).toContain('"grade"');
   await expect(page.locator('#score')).toHaveText('1');
   await page.context().close();
 });
@@ -341,5 +342,41 @@ test('answers messages in order while it migrates a state', async () => {
     fullMarks.state,
   );
   expect(score).toBe(1);
+  await page.context().close();
+});
+
+test('a graded frame of a merged lesson keeps its steps, and changes to the edition of a student’s work @ci', async ({
+  baseURL,
+}) => {
+  const page = await show('plain.html', listen);
+  const mistakes = mistakesOf(page);
+  const send = (message: object) =>
+    page.evaluate(
+      (request) =>
+        new Promise<Message>((resolve) => {
+          const id = Math.random();
+          addEventListener('message', ({ data }: MessageEvent<Message>) => data.id === id && resolve(data));
+          frames[0]!.postMessage({ parley: 1, id, ...request }, '*');
+        }),
+      message,
+    );
+  await page
+    .locator('iframe')
+    .evaluate(
+      (frame, src) => frame.setAttribute('src', src),
+      `${baseURL}?embed=1&to=asked#/lesson/raft-old-leaders/refused`,
+    );
+  await expect(inside(page).getByText('Earlier edition (0.10.0)')).toBeVisible();
+  expect(await send({ type: 'goto', step: 'told' })).toMatchObject({ type: 'step', step: 'told', count: 4 });
+  expect(await send({ type: 'goto', step: 'none' })).toMatchObject({ type: 'error', code: 'step' });
+
+  const { state, score, step } = fixture<RecordFixture[]>('08e4688c', 'lms-records').filter(
+    ({ lesson }) => lesson === 'raft-old-leaders',
+  )[1]!;
+  expect(await send({ type: 'setState', state })).toMatchObject({ type: 'step', step });
+  await expect(inside(page).getByText('Earlier edition (0.9.0)')).toBeVisible();
+  await inside(page).locator('.embed-nav .button-primary').click();
+  expect(await send({ type: 'getState' })).toMatchObject({ score, state: { release: '0.9.0' } });
+  expect(mistakes).toEqual([]);
   await page.context().close();
 });

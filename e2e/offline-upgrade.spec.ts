@@ -64,4 +64,6 @@ test('after an upgrade from 0.10.0, a lesson and a saved lecture with a PDF open
   await expect(page.locator('script[type=module]')).toHaveAttribute('src', /~\.js$/);
   await page.goto(`${lecture}/present`);
   await expectDrawn(page, BLUE, '.presentation');
+  await page.goto(`${address}#/lesson/raft-old-leaders.0.10.0`);
+  await expect(page.getByText('Earlier edition (0.10.0)')).toBeVisible();
 });

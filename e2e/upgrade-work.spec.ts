@@ -60,15 +60,15 @@ test('a lecture that could be from two releases offers both readings, and lists 
   ).toBeVisible();
   await button(page, 'Made with 0.9.0').click();
   await expect(itemTitles(page).first()).toHaveText('A proposer that does not adopt');
-  await expect(page.locator('.builder-changes')).toBeHidden();
+  await expect(page.locator('.builder-changes')).toContainText('at most in its text');
 
   await button(page, 'Undo').click();
   await button(page, 'Made with 0.8.0').click();
-  await expect(itemTitles(page).first()).toHaveText('What a promise says');
+  await expect(itemTitles(page).first()).toHaveText('Phase 1b: Promise');
   await saved(page);
   await page.goto('./#/lectures');
   await page.reload();
-  await expect(page.getByText('An update may have changed 2 items')).toBeVisible();
+  await expect(page.getByText('An update is available for 2 items')).toBeVisible();
   await page.getByRole('link', { name: 'Edit', exact: true }).click();
   await expect(
     page.getByText('Since 0.8.0, “Phase 1b: Promise” has become “What a promise says”'),

@@ -111,19 +111,18 @@ test('a what-if in a removed step replays, survives a reload and leads to the cu
   await arrive(page, link);
   await expect(page).toHaveURL(/rev=/);
   await page.reload();
-  await expect(
-    page.locator('.lesson-scroll').getByText('The lesson has changed since this link was made'),
-  ).toBeVisible();
+  await expect(page.locator('.lesson-scroll').getByText('Earlier edition (0.6.0)')).toBeVisible();
   await expect(crashed).toHaveAttribute('aria-label', /down|crashed/);
+  const opened = page.context().waitForEvent('page');
   await page.getByRole('link', { name: 'Open the current lesson' }).click();
-  await expect(page).toHaveURL(/lesson\/deciding-in-rounds\/.*rev=/);
+  await expect(await opened).toHaveURL(/lesson\/deciding-in-rounds\/.*rev=/);
   expect(mistakes).toEqual([]);
 });
 
 test('a link without a query opens the current text of a step that has changed', async ({ page }) => {
   await arrive(page, '#/lesson/pbft-cost/macs');
   await expect(page).toHaveURL(/lesson\/pbft-cost\/macs\?.*rev=/);
-  await expect(page.getByText(/Earlier version|since this link was made/)).toHaveCount(0);
+  await expect(page.getByText(/Earlier edition|since this link was made/)).toHaveCount(0);
 });
 
 test('asks for persistent storage, and offers the export when saving fails', async ({ page }) => {

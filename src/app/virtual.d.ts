@@ -38,3 +38,13 @@ declare module 'virtual:search-index' {
 declare module 'virtual:character-maps' {
   export const archives: readonly { readonly maps: readonly string[]; readonly url: string }[];
 }
+
+/** See tools/vite/editions.ts. */
+declare module 'virtual:editions' {
+  // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot import
+  type Entry = import('../course/compat/edition.ts').EditionEntry;
+  /** By the id of a lesson or of a demonstration's lesson, newest first. */
+  export const editions: ReadonlyMap<string, readonly Entry[]>;
+  /** The compressed `ReleasedCourse` of each release. */
+  export const courses: Readonly<Record<string, () => Promise<{ readonly default: string }>>>;
+}

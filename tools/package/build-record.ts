@@ -17,6 +17,7 @@ export const SITE: BuildTarget = {
     'src',
     'lessons',
     'lectures',
+    'compat',
     'examples',
     'public',
     'tools',

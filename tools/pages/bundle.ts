@@ -1,6 +1,7 @@
 /** Bundles a renderer, such as that of the static pages, for Node.js, with the style sheet of all that it can draw. */
 import react from '@vitejs/plugin-react';
 import { build, type Rolldown } from 'vite';
+import { editions } from '../vite/editions.ts';
 import { lessons } from '../vite/lessons.ts';
 
 /** Without a script, no element says which theme applies, so the dark theme's rules also follow the system. */
@@ -27,7 +28,7 @@ export async function bundleRenderer({
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    plugins: [react(), lessons()],
+    plugins: [react(), lessons(), editions()],
     define: { 'process.env.NODE_ENV': '"production"' },
     ssr: { noExternal: true },
     build: {

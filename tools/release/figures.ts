@@ -1,5 +1,5 @@
 /** What the `figure` blocks of a lesson point at. Changing this invalidates the fixtures. */
-import { trafficHash } from '../../src/course/compat/release.ts';
+import { trafficHash } from './scripts.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import { type readFigure, stretchesOf } from '../../src/course/lesson/figure/figure.ts';
 import { digest } from '../../src/course/lesson/ids/digest.ts';

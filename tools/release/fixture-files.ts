@@ -1,14 +1,14 @@
 /** Reads the fixtures that the snapshot wrote to `compat/`. */
 import { existsSync, readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
-import { archives, type ReleaseName } from '../../src/course/compat/archives.ts';
+import { EARLIER_RELEASES } from '../../src/course/compat/releases.ts';
 
-export const releases = Object.keys(archives) as readonly ReleaseName[];
+export const releases = EARLIER_RELEASES.map(({ name }) => name);
 
 const pathOf = (release: string, name: string): string | undefined =>
   ['json', 'json.br'].map((ending) => `compat/${release}/${name}.${ending}`).find(existsSync);
 
-export const releasesWith = (name: string): readonly ReleaseName[] =>
+export const releasesWith = (name: string): readonly string[] =>
   releases.filter((release) => pathOf(release, name));
 
 export function fixture<T>(release: string, name: string): T {

@@ -1,16 +1,15 @@
-/** `npm run snapshot -- NAME FOLDER`: records a release's archive and fixtures. See docs/developing/releasing.md. */
+/** `npm run snapshot -- NAME FOLDER`: records a release's edition and fixtures. See docs/developing/releasing.md. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { brotliCompressSync } from 'node:zlib';
 import { join } from '../../src/node/files/paths.ts';
-import { demoOutline } from '../../src/course/compat/step-outline.ts';
-import { archived, outlinedSteps } from './archive.ts';
+import { archived, outlinedDemos, outlinedSteps } from './archive.ts';
 import { browserStorage } from './browser-storage.ts';
 import { openCheckout } from './checkout.ts';
 import { demoFixtures } from './demos.ts';
 import { exerciseCode } from './exercise-code.ts';
 import { figureHashes } from './figures.ts';
 import { faultLinks, figureRunLinks, labLinks, lessonLinks, lmsRecords } from './fixtures.ts';
-import { lessonFiles } from './lesson-files.ts';
+import { lessonFiles, readyMadeLectureFiles } from './lesson-files.ts';
 import { ownSlides } from './own-slides.ts';
 import { recordings } from './recordings.ts';
 import { withSite } from './site.ts';
@@ -55,14 +54,11 @@ const continued = [
 ].map((id) => continuationOf(id, first, protocols.raft!));
 
 writeList(
-  `src/course/compat/releases/${name}.json`,
+  join(fixtures, 'scripts.json'),
   lessons.map((lesson) => archived(play(lesson))),
 );
 writeList(`src/course/compat/releases/${name}.steps.json`, outlinedSteps(lessons));
-writeList(
-  `src/course/compat/releases/${name}.demos.json`,
-  checkout.demos.flatMap((demo) => demoOutline(demo).steps),
-);
+writeList(`src/course/compat/releases/${name}.demos.json`, outlinedDemos(checkout.demos));
 writeList(
   join(fixtures, 'lesson-links.json'),
   [...lessons, ...continued].flatMap((lesson) => lessonLinks(checkout, lesson)),
@@ -97,6 +93,8 @@ const storage = {
 };
 writeJson(join(fixtures, 'storage.json'), storage);
 writeCompressed(join(fixtures, 'lesson-files.json.br'), lessonFiles(folder));
+writeCompressed(join(fixtures, 'built-demos.json.br'), checkout.demos);
+writeCompressed(join(fixtures, 'lecture-files.json.br'), readyMadeLectureFiles(folder));
 
 writeList(join(fixtures, 'lectures.json'), lectureFiles(checkout, folder));
 writeList(join(fixtures, 'practice.json'), practiceProblems(checkout));

@@ -74,11 +74,11 @@ export function routeOf(link: string): Route {
 export async function openLink(
   link: string,
   source = today,
-  mayReplay = true,
+  mayBeEarlier = true,
 ): Promise<ReturnType<typeof openLesson>> {
   const wanted = routeOf(link);
   if (wanted.page !== 'lesson') throw new Error(`${link} is not a lesson link`);
-  const [lesson, route] = await translateRoute(wanted, source, mayReplay);
+  const [lesson, route] = await translateRoute(wanted, source, mayBeEarlier);
   if (!lesson) throw new Error(`${link} names no lesson`);
   const opened = openLesson(lesson, protocols[lesson.protocol]!, secondRun(lesson), route);
   if (route.also) adoptBranches(opened.lessonPlayer.player, route.also);

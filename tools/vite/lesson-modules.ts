@@ -2,8 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { basename, join } from '../../src/node/files/paths.ts';
-import { releasedLessons } from '../../src/course/compat/archives.ts';
-import { isCorrected } from '../../src/course/compat/corrections.ts';
 import { courseRuleProblems } from '../../src/course/lesson/checks/course-rules.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { type Parsed, parseLesson } from '../../src/course/lesson/parser/parse.ts';
@@ -64,18 +62,12 @@ function compile(text: string, topic: string): Compiled {
   return { lesson: parsed.lesson };
 }
 
-const released = await releasedLessons('11bb933');
-
-const isAsReleased = ({ id, script, protocol, beside }: Lesson): boolean =>
-  released.some((old) => old.id === id && old.script === script) &&
-  ![protocol, beside?.protocol ?? ''].some((one) => isCorrected(one, undefined));
-
 export function lessonModule(file: string): Generated {
   const compiled = compile(lessonText(file), topicOf(file));
   return 'problems' in compiled
     ? { file, problems: compiled.problems }
     : {
-        code: `export const lesson = ${JSON.stringify(compiled.lesson)}, isAsReleased = ${isAsReleased(compiled.lesson)};`,
+        code: `export const lesson = ${JSON.stringify(compiled.lesson)};`,
       };
 }
 

@@ -2,6 +2,7 @@
 
 import type { OfflinePart } from '../../src/app/shell/service-worker/parts.ts';
 import type { BuiltFile } from './built-files.ts';
+import { EDITION_MODULES } from './editions.ts';
 import { reachable } from './module-graph.ts';
 
 type Entries = Readonly<Partial<Record<OfflinePart, readonly string[]>>>;
@@ -18,6 +19,8 @@ const ENTRIES: Entries = {
     'src/app/teach/lectures/builder/BuilderPage.tsx',
     'src/app/teach/lectures/decks/pdf.ts',
     'src/app/teach/lectures/decks/pdf-resource-urls.ts',
+    // An update stores them before it takes over, so that a saved lecture finds its edition offline.
+    ...EDITION_MODULES,
   ],
   editor: ['src/app/create/editor/WritePage.tsx'],
   build: [

@@ -1,7 +1,7 @@
 /** The root component: loads the page for the route, or shows an error. */
 import { createElement, type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
-import { DEMO_PREFIX, isOwn } from '../../course/lesson/ids/id.ts';
+import { DEMO_PREFIX, isOwn, plainId } from '../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';
 import { protocols } from '../../protocols/index.ts';
 import { type Fetched, fetched, ErrorBoundary, lazyPart, LoadError, Loading } from '../../views/ui/lazy.tsx';
@@ -88,8 +88,8 @@ function Page({ route }: { readonly route: Route }): ReactElement {
 /** In a frame, a demonstration plays as a lesson, and so keeps its position in a lesson's address. */
 const Demos = ({ route }: { readonly route: AnyLessonRoute }): ReactElement => (
   <DemosPage
-    name={route.lesson.slice(DEMO_PREFIX.length)}
-    embed={isFramed() ? ({ lesson }) => <LessonLoader own={lesson} route={route} /> : undefined}
+    name={plainId(route.lesson).slice(DEMO_PREFIX.length)}
+    embed={isFramed() ? <LessonLoader route={route} /> : undefined}
   />
 );
 
@@ -100,9 +100,11 @@ function HomeLoader({ isAtCourse }: { readonly isAtCourse: boolean }): ReactElem
   return protocol ? <HomePage protocol={protocol} isAtCourse={isAtCourse} /> : <Loading />;
 }
 
-/** Resumes a reopened lesson at the saved position, unless it is embedded or presented. */
-function resumed(route: AnyLessonRoute): AnyLessonRoute {
-  const isAnywhere = route.page === 'lesson' && route.step === undefined && !isFramed() && !isPresenting();
+/** A frame opens its edition. Elsewhere a reopened lesson resumes at the saved position, unless it is presented. */
+async function opening(route: AnyLessonRoute): Promise<AnyLessonRoute> {
+  if (route.page !== 'lesson') return route;
+  if (isFramed()) return await (await import('../teach/embed/frame-edition.ts')).withFrameEdition(route);
+  const isAnywhere = route.step === undefined && !isPresenting();
   const at = isAnywhere ? readRoute(placeIn(route.lesson) ?? '') : route;
   return at.page === 'lesson' && at !== route ? { ...at, isResumed: true } : route;
 }
@@ -114,9 +116,9 @@ function LessonLoader({
   readonly route: AnyLessonRoute;
   readonly own?: Lesson;
 }): ReactElement {
-  const [load] = useState(() => () => loadLesson(own ? route : resumed(route), own));
+  const [load] = useState(() => async () => loadLesson(own ? route : await opening(route), own));
   const found = useLoaded('', load, lessonPageFor(route));
-  if (!own && !entryOf(route.lesson))
+  if (!own && !route.lesson.startsWith(DEMO_PREFIX) && !entryOf(route.lesson))
     return <NotFound why={`There is no lesson called “${route.lesson.slice(0, 40)}”.`} />;
   if (found === 'failed') return <LoadFailure what="This lesson" />;
   if (!found) return <Loading />;

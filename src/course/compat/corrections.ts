@@ -18,6 +18,14 @@ const correctedIn: Readonly<Record<string, number>> = {
   vr: 3,
 };
 
+/** The steps of earlier editions whose run a correction has changed. */
+export const CHANGED_RUNS: Readonly<Record<string, readonly string[]>> = {
+  'nakamoto.1.0.0': ['lottery', 'chain', 'fork', 'partition', 'heal', 'attack', 'odds'],
+  'quorums-two-phases.0.7.0': ['now', 'worst'],
+  'paxos-acceptors-fail.0.6.0': ['again'],
+  'paxos-duel.0.6.0': ['three', 'knock', 'again', 'broken', 'breath', 'leader', 'for'],
+};
+
 const engineOf = (rev: string | undefined): number => Number.parseInt(rev ?? '', 10) || 1;
 
 /** Whether a protocol changed after a link with this revision was made. */

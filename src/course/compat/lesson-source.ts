@@ -2,7 +2,7 @@
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 
-/** Loads today's lessons and protocols by id. */
+/** Loads lessons and protocols by id. */
 export interface LessonSource {
   readonly lesson: (id: string) => Promise<Lesson | undefined>;
   readonly protocol: (id: string) => Promise<Protocol | undefined>;

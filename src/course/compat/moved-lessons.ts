@@ -33,5 +33,8 @@ export const movedLessons = new Map<string, string>([
 /** The former ids of lessons that were only renamed. The others were merged into a lesson that teaches more. */
 export const renamedLessons = new Set<string>();
 
+/** The lessons of the site owner's project. No edition belongs to them, whatever their ids. */
+export const projectLessons = new Set<string>();
+
 /** The id that a lesson has today. */
 export const currentLessonId = (id: string): string => movedLessons.get(id) ?? id;

@@ -1,4 +1,4 @@
-/** Panel ids in archives and class journals. */
+/** Panel ids in class journals. */
 import type { Panel } from '../lesson/lesson.ts';
 import { currentPanelName } from '../lesson/picture.ts';
 

@@ -2,7 +2,7 @@
  * Where released ids went. Every entry points directly at a current id. Stops and options follow their step or
  * question, and need an entry only if they changed as well. `released-ids.test.ts` lists the entries that are missing.
  */
-import { movedLessons } from './moved-lessons.ts';
+import { currentLessonId, movedLessons } from './moved-lessons.ts';
 import { foundations } from './redirects/foundations.ts';
 import { generals } from './redirects/generals.ts';
 import { leaderless } from './redirects/leaderless.ts';
@@ -61,9 +61,11 @@ export const formerLessons = (lesson: string): readonly string[] => [
   ),
 ];
 
-/** The names under which a question was released, other than its current one. */
-export const formerQuestions = (name: string): readonly string[] =>
-  [...redirects.questions].flatMap(([former, current]) => (current === name ? [former] : []));
+/** Whether two lessons are the same, or steps have moved between them or from both into a third. */
+export const areRelated = (a: string, b: string): boolean =>
+  [a, b]
+    .map(currentLessonId)
+    .some((home) => [a, b].every((id) => id === home || formerLessons(home).includes(id)));
 
 /** The current name (`lesson/question`) of a question. A withdrawn question keeps its name. */
 export const currentQuestion = (name: string): string => redirects.questions.get(name) ?? name;

@@ -6,11 +6,11 @@ import type { LinkFixture } from '../../../tools/release/fixtures.ts';
 import { missingIds } from '../lesson/ids/add-ids.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import { questionsOf } from '../lesson/questions.ts';
-import { releasedLessons } from './archives.ts';
+import type { ReleasedLesson } from '../../../tools/release/scripts.ts';
 import { currentLessonId, movedLessons } from './moved-lessons.ts';
 import { currentOption, currentQuestion, currentStop, redirects } from './redirects.ts';
 
-const released = (await Promise.all(releases.map(releasedLessons))).flat();
+const released = releases.flatMap((release) => fixture<ReleasedLesson[]>(release, 'scripts'));
 
 /** The released ids that lead nowhere in these lessons. */
 function lostIds(lessons: ReadonlyMap<string, Lesson>) {

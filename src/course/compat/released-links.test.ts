@@ -19,10 +19,10 @@ import { openingPlayer } from '../../playback/lab/open-run.ts';
 import { addressOf, type LessonRoute } from '../../app/parts/course/open-lesson.ts';
 import { namesMoment } from '../../playback/links/route.ts';
 import { atOnce } from '../../simulator/drivers/replay.ts';
-import { isArchived, plainId } from '../lesson/ids/id.ts';
+import { editionIn, plainId } from '../lesson/ids/id.ts';
 import type { Lesson } from '../lesson/lesson.ts';
 import type { LessonPlayer } from '../../playback/player/lesson-player.ts';
-import { releasedLessons } from './archives.ts';
+import type { ReleasedLesson } from '../../../tools/release/scripts.ts';
 import { currentStop } from './redirects.ts';
 
 function byLesson(release: string) {
@@ -92,7 +92,7 @@ describe.each(releases.filter((release) => release !== '4cb0802'))('lesson links
 it.each(releases)(
   'a link without a query to any step of %s opens the current lesson, with no notice',
   async (release) => {
-    for (const { id, steps } of await releasedLessons(release))
+    for (const { id, steps } of fixture<ReleasedLesson[]>(release, 'scripts'))
       for (const step of steps) {
         const { lessonPlayer, warning } = await openLink(`#/lesson/${id}/${step.id}`);
         const [lesson, stepId, stop] = currentStop(id, step.id);
@@ -112,7 +112,7 @@ it.each(byLesson('4cb0802'))('links of 4cb0802 to %s open their step', async (le
   for (const [link] of links) {
     const { step } = routeOf(link) as LessonRoute;
     const { lessonPlayer } = await openLink(link);
-    const expected = isArchived(lessonPlayer.lesson.id)
+    const expected = editionIn(lessonPlayer.lesson.id)
       ? [lesson, step]
       : currentStop(lesson, step!).slice(0, 2);
     expect(
@@ -174,14 +174,14 @@ it.each(releasesWith('why-links'))(
 describe('a link to a lesson that has changed', () => {
   const link = '#/lesson/raft-log-repair/nap?beat=4&from=106&do=106.280.crash.S2&at=107';
 
-  it('can be shared again from the replay', async () => {
+  it('can be shared again from its edition', async () => {
     const { lessonPlayer } = await openLink(link, rewritten);
-    expect(isArchived(lessonPlayer.lesson.id)).toBe(true);
+    expect(lessonPlayer.lesson.id).toBe('raft-log-repair.0.7.0');
     const again = await openLink(addressOf(lessonPlayer), rewritten);
     expect(seenOn(again.lessonPlayer)).toEqual(seenOn(lessonPlayer));
   });
 
-  it('opens the current lesson with a notice where a replay would not do', async () => {
+  it('opens the current lesson with a notice where an earlier edition would not do', async () => {
     const { lessonPlayer, warning } = await openLink(link, rewritten, false);
     expect([lessonPlayer.lesson.id, lessonPlayer.isOnScript()]).toEqual(['raft-diverging-logs', true]);
     expect(warning).toContain('nearest moment');

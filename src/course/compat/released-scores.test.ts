@@ -1,167 +1,333 @@
-/** Work on an assignment of an earlier release keeps its percentage in a new export, and its place in the gradebook. */
-import { existsSync, readFileSync } from 'node:fs';
+/** Work on an assignment of any release keeps its points and its total in a new export, and can be finished. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { fixture } from '../../../tools/release/fixture-files.ts';
 import type { LectureFixture } from '../../../tools/release/teaching-fixtures.ts';
+import { answerAll } from '../../../tools/testing/frames.ts';
 import { stubLocalStorage } from '../../../tools/testing/local-storage.ts';
+import { reviseCourse } from '../../../tools/testing/revised-course.ts';
+import { assignmentFor } from '../../app/teach/assign/editions/assignment.ts';
+import { lessonAssignmentId } from '../../app/teach/assign/editions/bundled.ts';
 import { lectureOf } from '../../app/teach/assign/export/sources.ts';
 import { csvRows, gradebooksOf } from '../../app/teach/assign/results/gradebook.ts';
 import {
-  currentWork,
-  isFinished,
-  mergedWork,
-  NO_WORK,
+  exerciseKey,
+  itemKey,
   scored,
   type ScoredExercise,
   type StudentWork,
   totalsOf,
-  withKeys,
-  withStartingRelease,
 } from '../../app/teach/assign/scoring.ts';
+import { resumeFromFile, resumeInBrowser, resumeInLms } from '../../app/teach/assign/student/resume.ts';
 import { lmsStorage } from '../../app/teach/assign/student/scorm.ts';
-import { type Assignment, assignmentOf, startSession } from '../../app/teach/assign/student/session.ts';
+import type { AssignmentSession } from '../../app/teach/assign/student/session.ts';
+import { browserStorage } from '../../app/teach/assign/student/storage.ts';
 import { readWork, writeWork } from '../../app/teach/assign/student/suspend-data.ts';
-import { prepareLecture } from '../../app/teach/lectures/content/load-lecture.ts';
-import { emptyLecture, type Lecture, type LectureItem, newItem } from '../lecture/lecture.ts';
+import { changesInLecture } from '../../app/teach/lectures/content/lesson-library.ts';
+import { type LoadedLecture, prepareLecture } from '../../app/teach/lectures/content/load-lecture.ts';
+import { findLecture, isReadyMade } from '../../app/teach/lectures/storage/find-lecture.ts';
+import { withAccepted } from '../lecture/changes.ts';
+import { withItemsAt } from '../lecture/edits.ts';
+import { emptyLecture, type Lecture, newItem } from '../lecture/lecture.ts';
 import { parseLecture } from '../lecture/parse.ts';
 import { withRelease } from '../lecture/releases.ts';
-import { currentLessonId } from './moved-lessons.ts';
-import { currentQuestion } from './redirects.ts';
-import { currentStepIds, releasedDemo, releasedStep, releasesWithLectures } from './released-steps.ts';
+import { writeLecture } from '../lecture/write.ts';
+import {
+  compareReleases,
+  currentPlace,
+  releasedOutline,
+  releasedOutlines,
+  releasesWithLectures,
+} from './released-steps.ts';
 
-beforeEach(() => void stubLocalStorage());
+beforeEach(() => {
+  stubLocalStorage();
+  vi.stubGlobal('window', new EventTarget());
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { querySelector: () => null }));
+});
 
-const assign = async (lecture: Lecture) => assignmentOf(await prepareLecture(lecture.id, lecture));
-const quizOf = (...items: readonly LectureItem[]) =>
-  assign({ ...emptyLecture('quiz'), items: items.map((item, i) => ({ ...item, id: `item-${i}` })) });
+let students = 0;
+const newStudent = () => ({ name: 'Student', id: String(++students) });
 
-const row = (name: string, score: number | null = 1, outOf = 1): ScoredExercise => ({
+const exported = (lecture: Lecture) =>
+  prepareLecture(lecture.id, parseLecture(writeLecture(lecture)).lecture!);
+const accepted = async (lecture: Lecture) => withAccepted(lecture, await changesInLecture(lecture));
+const quizOf = (release: string, targets: readonly string[], kind: 'step' | 'demo' = 'step') =>
+  withItemsAt(
+    emptyLecture('quiz'),
+    0,
+    targets.map((target) => ({ ...newItem(kind, target), release })),
+  );
+const row = (name: string, score: number | null = 1): ScoredExercise => ({
   name,
   label: name,
-  outOf,
+  outOf: 1,
   score,
 });
 
-/** Work as releases up to 0.10.0 saved it. */
-const workOf = (rows: readonly ScoredExercise[]): StudentWork => ({
-  ...NO_WORK,
+/** Work as an earlier release saved it. */
+const workOf = (release: string, rows: readonly ScoredExercise[], item = 'end'): StudentWork => ({
+  item: itemKey(item),
+  stop: 0,
   entries: new Map(
-    withKeys(rows.map((one) => ({ ...one, index: 0 }))).map(({ key }, i) => [
-      key,
-      { score: rows[i]!.score ?? undefined, answers: [] },
-    ]),
+    rows.flatMap(({ name, score }) => (score === null ? [] : [[exerciseKey(name), { score, answers: [] }]])),
   ),
+  ...(compareReleases(release, '1.0.0') >= 0 && { release }),
 });
 
-/** Opens the work, gives more answers, saves it and opens it again. */
-function scoresAfter(
-  { exercises, editions }: Assignment,
-  work: StudentWork,
-  ...answers: readonly ScoredExercise[]
-) {
-  const text = writeWork(mergedWork(currentWork(exercises, work, editions), workOf(answers)), exercises);
-  return scored(exercises, currentWork(exercises, readWork(text)!, editions), editions);
+const fileOf = (id: string, exercises: readonly ScoredExercise[], work = '') => ({
+  file: 'results.json',
+  results: {
+    assignment: { id, title: id },
+    student: newStudent(),
+    saved: '2026-03-01T10:00:00.000Z',
+    exercises,
+    work,
+  },
+});
+
+const rowsOf = ({ exercises, store }: AssignmentSession) => scored(exercises, store.getState().work);
+const scoreIn = (rows: readonly ScoredExercise[]) => `${totalsOf(rows).points} of ${totalsOf(rows).outOf}`;
+
+async function scoreOf(opening: Promise<AssignmentSession>) {
+  const session = await opening;
+  session.close();
+  return scoreIn(rowsOf(session));
 }
 
-const booksOf = ({ lecture: { id, title } }: Assignment, ...files: readonly (readonly ScoredExercise[])[]) =>
-  gradebooksOf(
-    files.map((exercises, i) => ({
-      file: `${i}.json`,
-      results: {
-        assignment: { id, title },
-        student: { name: `${i}`, id: `${i}` },
-        saved: '2026-03-01T10:00:00.000Z',
-        exercises,
-        work: '',
-      },
-    })),
-  );
+function lmsWith(work: string, percent = 0) {
+  const cmi = new Map([
+    ['cmi.suspend_data', work],
+    ['cmi.core.score.raw', String(percent)],
+  ]);
+  const api = {
+    LMSInitialize: () => true,
+    LMSFinish: () => true,
+    LMSCommit: () => true,
+    LMSGetLastError: () => 0,
+    LMSGetValue: (name: string) => cmi.get(name) ?? '',
+    LMSSetValue: (name: string, value: string) => cmi.set(name, value).has(name),
+  };
+  return {
+    cmi,
+    open: (page: LoadedLecture) =>
+      resumeInLms(
+        page,
+        lmsStorage(api, () => Promise.resolve(true)),
+      ),
+  };
+}
 
-/** Checks finished work on these exercises with no mistakes, some mistakes and only mistakes. */
-function expectKept(assignment: Assignment, asked: readonly string[]): void {
-  const names = [...new Set(asked)];
-  if (names.length === 0) return;
-  for (const isRight of [() => true, (i: number) => i % 3 > 0, () => false]) {
-    const then = names.map((name, i) => {
-      const outOf = assignment.exercises.find((one) => one.name === name)?.outOf ?? 1;
-      return row(name, isRight(i) ? outOf : 0, outOf);
-    });
-    const now = scoresAfter(assignment, workOf(then));
-    // Counting two merged questions once may be to the student's advantage.
-    if (new Set(names.map(currentQuestion)).size < names.length)
-      expect.soft(totalsOf(now).percent, names[0]).toBeGreaterThanOrEqual(totalsOf(then).percent);
-    else expect.soft(totalsOf(now), names[0]).toEqual(totalsOf(then));
-    expect.soft(isFinished(now), names[0]).toBe(true);
-    expect.soft(booksOf(assignment, then, now, scoresAfter(assignment, NO_WORK)), names[0]).toHaveLength(1);
+async function finished(opening: Promise<AssignmentSession>) {
+  const session = await opening;
+  for (const { index, name } of session.exercises) {
+    if (session.entryOf(name)) continue;
+    session.player.go(index);
+    answerAll(session.player.lessonPlayer());
+  }
+  return session;
+}
+
+type Asked = readonly (readonly [name: string, item: string])[];
+
+/** Empty, half-finished and finished work, with every third answer wrong. */
+async function expectKept(
+  page: LoadedLecture,
+  release: string,
+  asked: Asked,
+  id = page.lecture.id,
+  shares = [0, 0.5, 1],
+) {
+  for (const share of shares) {
+    stubLocalStorage();
+    const count = Math.ceil(share * asked.length);
+    const rows = asked.map(([name], i) => row(name, i < count ? Number(i % 3 < 2) : null));
+    const work = writeWork(workOf(release, rows, asked[count]?.[1]), []);
+    const about = `${asked[0]?.[0]}, ${count} answered`;
+    const file = fileOf(id, rows, work);
+    expect.soft(await scoreOf(resumeFromFile(page, file)), about).toBe(scoreIn(rows));
+    const again = finished(resumeInBrowser(page, file.results.student));
+    expect
+      .soft(await scoreOf(again), about)
+      .toBe(scoreIn(rows.map(({ name, score }) => row(name, score ?? 1))));
+    if (count === 0) continue;
+    const lms = lmsWith(work, totalsOf(rows).percent);
+    expect.soft(await scoreOf(lms.open(page)), `${about} in an LMS`).toBe(scoreIn(rows));
+    expect
+      .soft(lms.cmi.get('cmi.core.lesson_status'), about)
+      .toBe(count === asked.length ? 'completed' : 'incomplete');
   }
 }
 
-describe.each(Object.entries(releasesWithLectures))(
-  'finished work of %s keeps its total',
-  async (release, { name, load, loadDemos }) => {
-    const steps = (await load()).default;
-    const asking = steps.filter(({ asks }) => asks.length > 0);
-    const chosen = (kind: 'step' | 'demo', id: string) => ({ ...newItem(kind, id), release });
+const askedInLesson = async (lesson: string, release: string): Promise<Asked> =>
+  (await releasedOutlines('step', release))
+    .filter(({ id }) => id.startsWith(`${lesson}/`))
+    .flatMap(({ id, asks }) => asks.map((name) => [name, id.split('/')[1]!] as const));
 
-    it('on each step, also after its changes were accepted', async () => {
-      for (const { id, asks } of asking) {
-        expectKept(await quizOf(chosen('step', id)), asks);
-        expectKept(await quizOf(newItem('step', currentStepIds(id, release).join('/'))), asks);
-      }
+const askedIn = async ({ items }: Lecture): Promise<Asked> => [
+  ...new Map(
+    (
+      await Promise.all(
+        items.map(async (item) =>
+          ((await releasedOutline(item))?.asks ?? []).map((name) => [name, item.id] as const),
+        ),
+      )
+    ).flat(),
+  ),
+];
+
+describe.each(Object.entries(releasesWithLectures))('work from %s', async (release, { name }) => {
+  const steps = (await releasedOutlines('step', release)).map(({ id }) => id);
+  const lessons = [...new Set(steps.map((id) => id.split('/')[0]!))];
+
+  async function expectLessonKept(lesson: string) {
+    await expectKept(
+      await exported(await lectureOf(`lesson/${lesson}`)),
+      release,
+      await askedInLesson(lesson, release),
+      lessonAssignmentId(lesson),
+    );
+  }
+
+  for (const [i, lesson] of lessons.entries()) {
+    const tags = i % 16 === 0 || lesson === 'raft-one-leader' ? [] : ['slow'];
+    it(`on the lesson ${lesson}`, { tags }, () => expectLessonKept(lesson));
+    it(`on ${lesson}, after questions and a lesson were deleted`, { tags }, () => {
+      reviseCourse();
+      return expectLessonKept(lesson);
     });
+  }
 
-    it('on all steps and demonstrations together', async () => {
-      const demos = (await loadDemos?.())?.default ?? [];
-      for (const [kind, all] of [
-        ['step', steps],
-        ['demo', demos],
-      ] as const)
-        expectKept(
-          await quizOf(...all.map(({ id }) => chosen(kind, id))),
-          all.flatMap(({ asks }) => asks),
-        );
-    });
+  it('on a lecturer’s selection, before and after an update is accepted', { tags: ['slow'] }, async () => {
+    const demos = (await releasedOutlines('demo', release)).map(({ id }) => quizOf(release, [id], 'demo'));
+    for (const quiz of [
+      ...demos,
+      ...lessons.map((lesson) =>
+        quizOf(
+          release,
+          steps.filter((id) => id.startsWith(`${lesson}/`)),
+        ),
+      ),
+    ]) {
+      const [asked, page, updated] = [
+        await askedIn(quiz),
+        await exported(quiz),
+        await exported(await accepted(quiz)),
+      ];
+      await expectKept(page, release, asked);
+      await expectKept(updated, release, asked, 'quiz', [1]);
+      // Begun in this release, which records the steps.
+      const lms = lmsWith('');
+      await scoreOf(lms.open(page));
+      const session = await finished(lms.open(updated));
+      session.close();
+      expect
+        .soft(
+          rowsOf(session)
+            .map((one) => [one.name, one.score])
+            .sort(),
+        )
+        .toEqual(asked.map(([one]) => [one, 1]).sort());
+    }
+  });
 
-    it('on each lesson', async () => {
-      for (const lesson of new Set(asking.map(({ id }) => id.split('/')[0]!)))
-        expectKept(
-          await assign(await lectureOf(`lesson/${currentLessonId(lesson)}`)),
-          steps.flatMap(({ id, asks }) => (id.startsWith(`${lesson}/`) ? asks : [])),
-        );
-    });
-
-    it('on each ready-made lecture, on its file and on a copy', async () => {
-      const lectures = new Map(
-        fixture<LectureFixture[]>(name, 'lectures').map(({ lecture }) => [
-          lecture.id,
-          withRelease(lecture, release),
-        ]),
-      );
-      for (const [id, lecture] of lectures) {
-        if (!existsSync(`lectures/${id}.md`)) continue;
-        const asked = await Promise.all(
-          lecture.items.map(async ({ kind, target }) =>
-            kind === 'practice'
-              ? target
-              : ((await (kind === 'demo' ? releasedDemo : releasedStep)(target, release))?.asks ?? []),
+  it('on each ready-made lecture, on its file and on a copy', async () => {
+    const lectures = new Map(
+      fixture<LectureFixture[]>(name, 'lectures').map(({ lecture }) => [
+        lecture.id,
+        withRelease(lecture, release),
+      ]),
+    );
+    for (const [id, then] of [...lectures].filter(([one]) => isReadyMade(one))) {
+      const asked = (await askedIn(then)).map(([one]) => one);
+      const problems = then.items.flatMap(({ kind, target }) => (kind === 'practice' ? target : []));
+      for (const now of [await findLecture(id), then, { ...then, id: 'copy' }]) {
+        const { exercises } = await assignmentFor(
+          await exported(now),
+          workOf(
+            release,
+            [...asked, ...problems].map((one) => row(one)),
           ),
         );
-        for (const now of [
-          parseLecture(readFileSync(`lectures/${id}.md`, 'utf8')).lecture!,
-          lecture,
-          { ...lecture, id: 'copy' },
-        ])
-          expectKept(await assign(now), asked.flat());
+        expect.soft(exercises.map((one) => one.name).sort(), id).toEqual([...asked, ...problems].sort());
       }
-    });
-  },
-);
+    }
+  });
+});
 
-describe('a question that 0.10.0 replaced', () => {
+describe('a lesson that 1.0.0 merged', () => {
+  it('finds the work of 0.10.0 in the student’s browser', async () => {
+    const student = newStudent();
+    browserStorage('lesson-hde0m9gc', student).write(
+      readWork('P1.5wt7wvhw.1.523hk1b2beu1.i45WSlKK1YlWSiwpSUzOVoqNBQA.zv6rme')!,
+      [],
+      false,
+    );
+    expect(
+      await scoreOf(resumeInBrowser(await exported(await lectureOf('lesson/generals-om-zero')), student)),
+    ).toBe('2 of 4');
+  });
+
+  it('keeps the work that was done on its successor', async () => {
+    const page = await exported(await lectureOf('lesson/generals-om-zero'));
+    const [asked, id] = [
+      await askedInLesson('generals-seven', '1.0.0'),
+      lessonAssignmentId('generals-seven'),
+    ];
+    await expectKept(page, '1.0.0', asked, id, [0.5, 1]);
+    const student = newStudent();
+    browserStorage(id, student).write(workOf('1.0.0', [row(asked[0]![0])]), [], false);
+    expect(await scoreOf(resumeInBrowser(page, student))).toBe(`1 of ${asked.length}`);
+  });
+
+  const quiz = quizOf(
+    '0.10.0',
+    ['reign', 'refused', 'told', 'asked', 'obey'].map((step) => `raft-old-leaders/${step}`),
+  );
+  const BEGUN = 'P1.6u84btyh.2.m2p9r1.i45WSlaKjQUA.tz3rcc';
+
+  it('does not turn an unfinished quiz into full marks, even after the update is accepted', async () => {
+    const lms = lmsWith(BEGUN, 20);
+    expect(await scoreOf(lms.open(await exported(quiz)))).toBe('1 of 5');
+    const updated = await exported(await accepted(quiz));
+    expect(updated.items.length).toBeLessThan(5);
+    expect(await scoreOf(lmsWith(BEGUN, 20).open(updated))).toBe('1 of 5');
+    expect(await scoreOf(finished(lms.open(updated)))).toBe('5 of 5');
+    expect([lms.cmi.get('cmi.core.score.raw'), lms.cmi.get('cmi.core.lesson_status')]).toEqual([
+      '100',
+      'completed',
+    ]);
+  });
+
+  it('keeps the work on the steps that 1.0.0 showed in a quiz', async () => {
+    const page = await exported(
+      quizOf(
+        '0.10.0',
+        (await releasedOutlines('step', '0.10.0'))
+          .map(({ id }) => id)
+          .filter((id) => id.startsWith('paxos-remember/')),
+      ),
+    );
+    const shown = withRelease(
+      {
+        ...page.lecture,
+        items: page.lecture.items.map((item) => ({
+          ...item,
+          target: currentPlace(item),
+          release: undefined,
+        })),
+      },
+      '1.0.0',
+    );
+    const asked = await askedIn(shown);
+    expect(asked.length).toBeGreaterThan(0);
+    await expectKept(page, '1.0.0', asked, 'quiz', [0.5, 1]);
+  });
+});
+
+describe('a question that 0.10.0 replaced', async () => {
   const OLD = 'raft-replication/enough';
-  const step = { ...newItem('step', OLD), release: '0.9.0' };
-  /** A correct answer, as 0.9.0 saved it. */
-  const SAVED = 'P1.w4wcw5xo.2.qw0q61.i45WSlSKjQUA.d63fmp';
+  const quiz = quizOf('0.9.0', [OLD]);
+  const [NEW = ''] = (await releasedOutline({ kind: 'step', target: OLD, release: '0.10.0' }))!.asks;
 
   it.each([
     [1, null, '1 of 1'],
@@ -171,87 +337,43 @@ describe('a question that 0.10.0 replaced', () => {
     [0, 1, '1 of 2'],
     [null, null, '0 of 1'],
     [null, 1, '1 of 1'],
-  ])('with the score %s, and %s for its replacement, gives %s', async (before, after, expected) => {
-    const quiz = await quizOf(step);
-    const { points, outOf } = totalsOf(
-      scoresAfter(quiz, workOf([row(OLD, before)]), row(quiz.exercises[0]!.name, after)),
+  ])(
+    'with the score %s, and %s for its replacement, gives %s at every visit',
+    async (before, after, expected) => {
+      const page = await exported(quiz);
+      const lms = lmsWith(
+        writeWork({ ...workOf('0.9.0', [row(OLD, before), row(NEW, after)]), release: '0.9.0' }, []),
+      );
+      expect([await scoreOf(lms.open(page)), await scoreOf(lms.open(page))]).toEqual([expected, expected]);
+    },
+  );
+
+  it('excuses nothing that the lecturer has added, and counts nothing that the lecturer has removed', async () => {
+    const lms = lmsWith('P1.w4wcw5xo.2.qw0q61.i45WSlSKjQUA.d63fmp', 100);
+    const longer = withItemsAt(quiz, 1, [newItem('step', 'raft-diverging-logs/nap')]);
+    expect(await scoreOf(lms.open(await exported(quiz)))).toBe('1 of 1');
+    expect(await scoreOf(lms.open(await exported(longer)))).toBe('1 of 2');
+    expect(await scoreOf(lms.open(await exported(await accepted(longer))))).toBe('1 of 2');
+    expect(await scoreOf(lms.open(await exported({ ...longer, items: longer.items.slice(1) })))).toBe(
+      '0 of 1',
     );
-    expect(`${points} of ${outOf}`).toBe(expected);
   });
 
-  it('is reported to an LMS as complete, with its percentage', async () => {
-    vi.stubGlobal('window', new EventTarget());
-    vi.stubGlobal('document', new EventTarget());
-    const quiz = await quizOf(step);
-    const cmi = new Map([['cmi.suspend_data', SAVED]]);
-    const api = {
-      LMSInitialize: () => true,
-      LMSFinish: () => true,
-      LMSCommit: () => true,
-      LMSGetLastError: () => 0,
-      LMSGetValue: (name: string) => cmi.get(name) ?? '',
-      LMSSetValue: (name: string, value: string) => cmi.set(name, value).has(name),
-    };
-    startSession(
-      quiz,
-      lmsStorage(api, quiz.exercises, quiz.editions, () => Promise.resolve(true)),
-    ).close();
-    expect(Object.fromEntries(cmi)).toMatchObject({
-      'cmi.core.score.raw': '100',
-      'cmi.core.lesson_status': 'completed',
-    });
-  });
-
-  it('excuses nothing that the lecturer has added', async () => {
-    const quiz = await quizOf(
-      step,
-      newItem('step', 'raft-diverging-logs/nap'),
-      newItem('practice', 'raft-commit/3'),
-    );
-    expect(totalsOf(scoresAfter(quiz, readWork(SAVED)!))).toMatchObject({ answered: 1, questions: 3 });
-  });
-
-  it('has a column beside its replacement', async () => {
-    const quiz = await quizOf(step);
-    const [book] = booksOf(quiz, [row(OLD)], scoresAfter(quiz, readWork(SAVED)!), [
-      row(quiz.exercises[0]!.name, 0),
-    ]);
+  it('has a column beside its replacement', () => {
+    const [book] = gradebooksOf([fileOf('quiz', [row(OLD)]), fileOf('quiz', [row(NEW, 0)])]);
     expect(
       csvRows(book!)
         .slice(1)
         .map((cells) => [cells[4], ...cells.slice(9)]),
     ).toEqual([
       [100, 1, ''],
-      [100, 1, ''],
       [0, '', 0],
     ]);
   });
 
-  it('does not join two quizzes that only share their name', async () => {
-    const quiz = await quizOf(step, newItem('step', 'raft-diverging-logs/nap'));
-    expect(booksOf(quiz, [row(OLD)], ...quiz.exercises.map(({ name }) => [row(name)]))).toHaveLength(2);
+  it('does not join two quizzes that only share their name', () => {
+    expect(
+      gradebooksOf([OLD, NEW, 'raft-diverging-logs/nap'].map((one) => fileOf('quiz', [row(one)]))),
+    ).toHaveLength(2);
   });
-});
-
-describe('a question that an update added', () => {
-  const exercises = withKeys(['q/a', 'q/b', 'q/new'].map((name, index) => ({ ...row(name), index })));
-  const editions = [
-    { release: '0.10.0', parts: [[['q/a', 'q/b', 'q/new']]] },
-    { release: '0.9.0', parts: [[['q/a', 'q/b']]] },
-  ];
-  const percentOf = (work: StudentWork) =>
-    totalsOf(scored(exercises, currentWork(exercises, work, editions), editions)).percent;
-  const both = [row('q/a'), row('q/b')];
-
-  it('counts for a student who begins afterwards and skips it', () => {
-    const text = writeWork(mergedWork(currentWork(exercises, NO_WORK, editions), workOf(both)), exercises);
-    expect([percentOf(workOf(both)), percentOf(readWork(text)!)]).toEqual([100, 66.67]);
-  });
-
-  it.each([[[...both, row('q/new', null)]], [[row('q/a'), row('q/b', null)]]])(
-    'leaves an unfinished results file its percentage',
-    (rows) => {
-      expect(percentOf(withStartingRelease(workOf(rows), editions, rows))).toBe(totalsOf(rows).percent);
-    },
-  );
 });

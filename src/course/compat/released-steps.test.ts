@@ -1,14 +1,13 @@
-/** What a lecture shows and asks today for each step of each release. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+/** What accepting an update does to each step of each release. */
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { course, fixture } from '../../../tools/release/test-support.ts';
-import type { LectureFixture } from '../../../tools/release/teaching-fixtures.ts';
+import { course } from '../../../tools/release/test-support.ts';
 import { changesIn } from '../lecture/changes.ts';
 import { emptyLecture, isFromLesson, newItem } from '../lecture/lecture.ts';
 import { parseLecture } from '../lecture/parse.ts';
 import { findStep } from '../lecture/targets.ts';
 import { currentQuestion } from './redirects.ts';
-import { releasedDemo, releasedStep, releasesWithLectures } from './released-steps.ts';
+import { releasesWithLectures } from './released-steps.ts';
 import { outlineOf } from './step-outline.ts';
 import { CURRENT_RELEASE } from './version.ts';
 
@@ -46,21 +45,6 @@ describe.each(Object.entries(releasesWithLectures))('the steps of %s', async (re
         })
         .join(''),
     ).toMatchFileSnapshot(`changes/since-${release}.txt`));
-});
-
-it('the questions of the released ready-made lectures are on record', async () => {
-  const released: Record<string, Record<string, string[]>> = {};
-  for (const [release, { name }] of Object.entries(releasesWithLectures))
-    for (const { lecture } of fixture<LectureFixture[]>(name, 'lectures')) {
-      if (!existsSync(`lectures/${lecture.id}.md`)) continue;
-      const steps = await Promise.all(
-        lecture.items.map(({ kind, target }) =>
-          (kind === 'demo' ? releasedDemo : releasedStep)(target, release),
-        ),
-      );
-      (released[lecture.id] ??= {})[release] = [...new Set(steps.flatMap((step) => step?.asks ?? []))];
-    }
-  await expect(`${JSON.stringify(released)}\n`).toMatchFileSnapshot('releases/ready-made-questions.json');
 });
 
 it('the ready-made lectures record this release, which has no snapshot yet', () => {

@@ -1,7 +1,7 @@
 /** What the steps and demonstrations that lectures name were in each release, and which of today's steps has that content. */
 import { currentLessonId } from './moved-lessons.ts';
 import { currentStop } from './redirects.ts';
-import type { StepOutline } from './step-outline.ts';
+import type { ReleasedOutline } from './step-outline.ts';
 
 /** The first release with demonstrations. It recorded a release only for steps. */
 export const FIRST_WITH_DEMOS = '0.10.0';
@@ -13,7 +13,7 @@ interface ReleaseWithLectures {
   /** The name of its snapshot. */
   readonly name: string;
   /** Its steps, with `lesson/step` as their ids. */
-  readonly load: () => Promise<{ readonly default: readonly StepOutline[] }>;
+  readonly load: () => Promise<{ readonly default: readonly ReleasedOutline[] }>;
   readonly loadDemos?: ReleaseWithLectures['load'];
   /** Where the next release has a step's content, if its id or redirect leads to something else there. */
   readonly moved?: Readonly<Record<string, string>>;
@@ -65,15 +65,30 @@ const BY_NUMBER = new Intl.Collator('en', { numeric: true });
 /** Negative if `a` is the earlier release. */
 export const compareReleases = (a: string, b: string): number => BY_NUMBER.compare(a, b);
 
-/** The step that a release had at `lesson/step`, if the release is an earlier one. */
-export async function releasedStep(target: string, release: string): Promise<StepOutline | undefined> {
-  if (!Object.hasOwn(releasesWithLectures, release)) return undefined;
-  return (await releasesWithLectures[release]!.load()).default.find(({ id }) => id === target);
+/** The steps or the demonstrations of a release. Empty unless the release is an earlier one. */
+export async function releasedOutlines(kind: string, release: string): Promise<readonly ReleasedOutline[]> {
+  const load = releasesWithLectures[release]?.[kind === 'demo' ? 'loadDemos' : 'load'];
+  return (await load?.())?.default ?? [];
 }
 
-/** A demonstration as a release had it, if the release is an earlier one. */
-export const releasedDemo = async (target: string, release: string): Promise<StepOutline | undefined> =>
-  (await releasesWithLectures[release]?.loadDemos?.())?.default.find(({ id }) => id === target);
+/** A step or demonstration, as a lecture names it. */
+interface ChosenItem {
+  readonly kind: string;
+  readonly target: string;
+  readonly release?: string | undefined;
+}
+
+/** What an item was in its release, if that is an earlier one. */
+export const releasedOutline = async ({
+  kind,
+  target,
+  release = UNRECORDED[0],
+}: ChosenItem): Promise<ReleasedOutline | undefined> =>
+  (await releasedOutlines(kind, release)).find(({ id }) => id === target);
+
+/** The target that has an item's subject in today's course. */
+export const currentPlace = ({ kind, target, release }: ChosenItem): string =>
+  kind === 'demo' ? target : currentStepIds(target, release).join('/');
 
 /** Today's ids for the content that a release had at `lesson/step`. */
 export function currentStepIds(

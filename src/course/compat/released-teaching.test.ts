@@ -14,8 +14,8 @@ import {
 import type { TeachingFixture } from '../../../tools/release/teaching-storage.ts';
 import { fixture, protocols, releasesWith } from '../../../tools/release/test-support.ts';
 import { readResults } from '../../app/teach/assign/results/results-file.ts';
-import { currentWork, scored, totalsOf } from '../../app/teach/assign/scoring.ts';
-import { assignmentOf } from '../../app/teach/assign/student/session.ts';
+import { scored, totalsOf } from '../../app/teach/assign/scoring.ts';
+import { assignmentFor } from '../../app/teach/assign/editions/assignment.ts';
 import { browserStorage } from '../../app/teach/assign/student/storage.ts';
 import { readWork } from '../../app/teach/assign/student/suspend-data.ts';
 import { prepareLecture } from '../../app/teach/lectures/content/load-lecture.ts';
@@ -24,6 +24,7 @@ import { withInferredReleases } from '../lecture/releases.ts';
 import { problemKinds } from '../practice/catalog.ts';
 import { generateProblem } from '../practice/generate.ts';
 import { grade } from '../practice/grade.ts';
+import { EARLIER_RELEASES } from './releases.ts';
 import { CLASS_LIMITS } from '../../playback/voting/limits.ts';
 
 describe.each(releasesWith('teaching'))('of %s', (release) => {
@@ -34,7 +35,11 @@ describe.each(releasesWith('teaching'))('of %s', (release) => {
     async (id, { text, lecture }) => {
       const parsed = parseLecture(text);
       expect(parsed).toMatchObject({ lecture, problems: [] });
-      const { items } = await prepareLecture(id, await withInferredReleases(parsed.lecture!));
+      const { items } = await prepareLecture(id, await withInferredReleases(parsed.lecture!, true));
+      if (id.endsWith('-lecture'))
+        expect(new Set(items.flatMap(({ item }) => item.release ?? []))).toEqual(
+          new Set([EARLIER_RELEASES.find(({ name }) => name === release)!.release]),
+        );
       // Pages need a browser, and are opened by `e2e/upgrade.spec.ts`.
       expect(items.flatMap(({ item, error }) => (item.kind === 'page' ? [] : (error ?? [])))).toEqual([]);
     },
@@ -55,7 +60,7 @@ describe.each(releasesWith('teaching'))('of %s', (release) => {
     const items = new Map(Object.entries(teaching.assignmentStorage));
     vi.stubGlobal('localStorage', { getItem: (name: string) => items.get(name) ?? null });
     const lecture = parseLecture(teaching.lectureText).lecture!;
-    const { exercises, editions } = await assignmentOf(await prepareLecture(lecture.id, lecture));
+    const exported = await prepareLecture(lecture.id, await withInferredReleases(lecture));
     const results = readResults(new TextEncoder().encode(teaching.resultsFile), 'results.json');
     if (typeof results === 'string') throw new Error(results);
     const totals = totalsOf(results.exercises);
@@ -64,9 +69,9 @@ describe.each(releasesWith('teaching'))('of %s', (release) => {
     for (const work of [
       readWork(teaching.scorm['cmi.suspend_data']!)!,
       readWork(results.work)!,
-      browserStorage(lecture.id, exercises, results.student).read(),
+      browserStorage(lecture.id, results.student).read(),
     ])
-      expect(totalsOf(scored(exercises, currentWork(exercises, work, editions), editions))).toEqual(totals);
+      expect(totalsOf(scored((await assignmentFor(exported, work)).exercises, work))).toEqual(totals);
   });
 
   it('a class journal keeps its votes, and its room stays open', async () => {

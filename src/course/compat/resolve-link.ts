@@ -3,17 +3,14 @@ import { fingerprintOf } from '../../engine/fingerprint.ts';
 import type { Protocol } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
 import type { LessonStop } from '../lesson/stops.ts';
-import { isOwn, plainId } from '../lesson/ids/id.ts';
+import { editionIn, plainId } from '../lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../lesson/lesson.ts';
 import type { Playback } from '../lesson/playback/playback.ts';
 import { playbackOf } from '../lesson/playback/recent-playbacks.ts';
-import { archivedId, archivedLesson } from './archived-lesson.ts';
-import { findReleased, UNVERSIONED } from './archives.ts';
 import { correctionNotice } from './corrections.ts';
 import type { LessonSource } from './lesson-source.ts';
 import { currentLessonId } from './moved-lessons.ts';
-import { currentQuestion, currentStop } from './redirects.ts';
-import { type ReleasedLesson, trafficHash } from './release.ts';
+import { currentStop } from './redirects.ts';
 import { momentCheck } from './revision.ts';
 import { withoutFencing } from './run-options.ts';
 
@@ -24,14 +21,12 @@ export interface LessonLink {
   readonly stopNumber?: number | undefined;
   readonly stop?: string | undefined;
   readonly rev?: string | undefined;
-  /** False for a link that names only a step, and so always opens the current lesson. */
-  readonly isMoment: boolean;
   /** The moments at which its what-if branches leave the script. */
   readonly forks: readonly number[];
 }
 
 export interface ResolvedLink {
-  /** The current lesson, or the archived script if only that contains the moment. */
+  /** The current lesson, or an earlier edition if only that contains the moment. */
   readonly lesson: Lesson;
   readonly step: string;
   readonly stopNumber: number;
@@ -102,23 +97,21 @@ const resolved = (
   notice,
 });
 
-/** Follows the redirects to the current lesson, and lists the stops of the step that corresponds to the link. */
-async function follow(
-  link: LessonLink,
-  source: LessonSource,
-): Promise<
-  | {
-      readonly current: Played;
-      readonly stops: readonly LessonStop[];
-      readonly named: LessonStop | undefined;
-    }
-  | undefined
-> {
-  const [lesson, stepId, stop] = currentStop(plainId(link.lesson), link.step, link.stop);
-  const current = await play(
-    await source.lesson(link.lesson.replace(/^[^~]*/, currentLessonId(lesson))),
-    source,
-  );
+/** The step that corresponds to a link. */
+interface LinkedStep {
+  readonly current: Played;
+  readonly stops: readonly LessonStop[];
+  readonly named: LessonStop | undefined;
+}
+
+/** Follows the redirects to the current lesson, unless the link names an earlier edition. */
+async function follow(link: LessonLink, source: LessonSource): Promise<LinkedStep | undefined> {
+  const asNamed = await source.lesson(link.lesson);
+  const isEarlier = editionIn(asNamed?.id ?? '') !== undefined;
+  const [lesson, stepId, stop] = isEarlier
+    ? [link.lesson, link.step, link.stop]
+    : currentStop(plainId(link.lesson), link.step, link.stop);
+  const current = await play(isEarlier ? asNamed : await source.lesson(currentLessonId(lesson)), source);
   if (!current) return undefined;
   const step = stepCalled(current.lesson, stepId);
   const stops = current.stops.filter((stop) => stop.step === step);
@@ -129,25 +122,24 @@ async function follow(
   };
 }
 
-/** A link whose script was never released: a user's own lesson, a build between releases, or a link typed by hand. */
-async function resolveUnarchived(link: LessonLink, source: LessonSource): Promise<ResolvedLink | undefined> {
-  const found = await follow(link, source);
-  if (!found) return undefined;
-  const { current, stops, named } = found;
+/** Without an edition to compare with, the checksum in the link's revision identifies its moment. */
+function resolveByChecksum(link: LessonLink, { current, stops, named }: LinkedStep): ResolvedLink {
   const { rev, forks, stopNumber = 0 } = link;
   const stop = named ?? stops[stopNumber] ?? stops[0];
   // The page reports a step that does not exist.
   if (!stop)
     return { lesson: current.lesson, step: link.step, stopNumber, keepsBranches: false, notice: undefined };
   const corrected = forks.length > 0 ? noticeFor(current, rev, stop) : undefined;
-  if (rev === undefined) return resolved(current, stop, true, corrected);
-  const [, script, check] = rev.split('.');
+  const [, script, check] = rev?.split('.') ?? [];
+  const isSameScript = script === current.lesson.script;
+  if (rev === undefined || (isSameScript && editionIn(current.lesson.id)))
+    return resolved(current, stop, true, corrected);
   const isLinked = (index: number): boolean => {
     const moment = current.branch.moments[index];
     return moment !== undefined && momentCheck(moment.world) === check;
   };
   const same = [stop, ...stops].find(({ to }) => isLinked(to));
-  if (forks.length > 0 && (script === current.lesson.script || forks.every(isLinked)))
+  if (forks.length > 0 && (isSameScript || forks.every(isLinked)))
     return resolved(current, stop, true, corrected);
   return resolved(
     current,
@@ -157,64 +149,53 @@ async function resolveUnarchived(link: LessonLink, source: LessonSource): Promis
   );
 }
 
-async function resolveArchived(
+/** Plays the link's edition, and looks for its moment in the current lesson. */
+async function resolveByEdition(
   link: LessonLink,
-  released: ReleasedLesson,
+  old: Played,
   source: LessonSource,
-  mayReplay: boolean,
+  mayBeEarlier: boolean,
 ): Promise<ResolvedLink | undefined> {
-  const stepIndex = stepCalled(released, link.step);
-  const step = released.steps[stepIndex]!;
-  const stopNumber = step.stops[link.stopNumber ?? 0] ? (link.stopNumber ?? 0) : 0;
-  const stop = step.stops[stopNumber]!;
-  const found = await follow({ ...link, step: step.id, stop: stop.id }, source);
+  const index = stepCalled(old.lesson, link.step);
+  const step = old.lesson.steps[index]!;
+  const inStep = old.stops.filter((stop) => stop.step === index);
+  const linked = inStep[link.stopNumber ?? 0] ?? inStep[0]!;
+  const found = await follow({ ...link, step: step.id, stop: step.stops![linked.stopNumber] }, source);
   if (!found) return undefined;
   const { current, stops, named } = found;
-  const question = stop.asks && currentQuestion(`${released.id}/${stop.asks}`).split('/')[1];
-  const asking = stops.find((stop) => {
-    const block = current.lesson.steps[stop.step]!.blocks[stop.asks ?? -1];
-    return block?.kind === 'predict' && block.id === question;
-  });
-  const nearest = named ?? asking ?? stops.at(-1) ?? current.stops[0]!;
-
-  const old = await play(await archivedLesson(archivedId(link.lesson, released), source), source);
-  const linked = old?.stops.find((stop) => stop.step === stepIndex && stop.stopNumber === stopNumber);
-  const corrected = noticeFor(old ?? current, link.rev, linked);
-  if (!old || !linked) return resolved(current, nearest, false, corrected ?? CHANGED);
-
-  // The archive can confirm a stop of the script, but not a run that the user took part in.
-  const isUsersRun = link.forks.length > 0 || old.lesson.priorRun !== undefined;
-  const isConfirmed = !isUsersRun && trafficHash(worldsAt(old, linked)) === stop.traffic;
-  const notice = isConfirmed ? undefined : corrected;
+  const nearest = named ?? stops.at(-1) ?? current.stops[0]!;
+  // Tests confirm the stops of an edition, but not a run that the user took part in.
+  const isConfirmed = link.forks.length === 0 && !old.lesson.priorRun && !step.edition!.isRunChanged;
+  const notice = isConfirmed ? undefined : noticeFor(old, link.rev, linked);
   const wanted = stopHash(old, linked);
   const same = [nearest, ...stops].find((stop) => stopHash(current, stop) === wanted);
-  const forksOf = ({ branch }: Played): number =>
-    hashOf(link.forks.map((index) => branch.moments[index]?.world));
+  const forksOf = ({ branch }: Played): number => hashOf(link.forks.map((at) => branch.moments[at]?.world));
   if (same && forksOf(old) === forksOf(current)) return resolved(current, same, true, notice);
-  // The stops of 4cb0802 have no ids: a link to one of them is an alias of its step.
-  if (mayReplay && (isUsersRun || (notice === undefined && stop.id !== undefined)))
-    return resolved(old, linked, true, notice);
-  return resolved(current, same ?? nearest, false, notice ?? CHANGED);
+  return mayBeEarlier
+    ? resolved(old, linked, true, notice)
+    : resolved(current, same ?? nearest, false, notice ?? CHANGED);
 }
 
 /**
- * Resolves a link; undefined if there is no such lesson. With `mayReplay` false the result is always in the current
- * lesson, for callers that need its text and questions more than the exact moment.
+ * Resolves a link; undefined if there is no such lesson. `loadEdition` gives the edition in which it was made, if there is one.
+ * Unless `mayBeEarlier`, the result is in the lesson that `source` gives.
  */
 export async function resolveLink(
   link: LessonLink,
   source: LessonSource,
-  mayReplay: boolean,
+  loadEdition: (() => Promise<Lesson>) | undefined,
+  mayBeEarlier: boolean,
 ): Promise<ResolvedLink | undefined> {
-  const id = plainId(link.lesson);
-  const hasStep = (lesson: ReleasedLesson): boolean => stepCalled(lesson, link.step) >= 0;
-  let released: ReleasedLesson | undefined;
-  if (isOwn(id)) released = undefined;
-  else if (link.rev !== undefined)
-    released = await findReleased(
-      id,
-      (lesson) => lesson.script === link.rev!.split('.')[1] && hasStep(lesson),
-    );
-  else if (link.stop === undefined && link.isMoment) released = await findReleased(id, hasStep, UNVERSIONED);
-  return released ? resolveArchived(link, released, source, mayReplay) : resolveUnarchived(link, source);
+  const found = await follow(link, source);
+  if (!found) return undefined;
+  const simple = resolveByChecksum(link, found);
+  const isExact =
+    link.rev?.split('.')[1] === simple.lesson.script && !simple.notice && !link.lesson.includes('~');
+  // Neither a lesson that was only reworded nor a student who resumes needs the download.
+  if (!loadEdition || editionIn(simple.lesson.id) || (link.stop !== undefined && (isExact || !mayBeEarlier)))
+    return simple;
+  const old = await play(await loadEdition().catch(() => undefined), source);
+  if (old?.problems.length === 0) return resolveByEdition(link, old, source, mayBeEarlier);
+  if (link.rev !== undefined && found.stops.length > 0) return simple;
+  return resolved(found.current, found.stops[0] ?? found.current.stops[0]!, false, CHANGED);
 }

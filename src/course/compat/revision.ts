@@ -7,7 +7,7 @@ import { withReleasedFields } from './state-fields.ts';
 /** Increases when a released protocol or scenario changes its behavior; see `corrections.ts`. Links without one have 1. */
 export const ENGINE_REVISION = 6;
 
-/** Lets a later version tell whether it shows the same moment, even if it has no archive of the lesson's script. */
+/** Lets a later version tell whether it shows the same moment, without loading an earlier edition. */
 export const momentCheck = (world: World): string =>
   (fold(fingerprint(withReleasedFields(world)), world.now) % 36 ** 3).toString(36);
 

@@ -30,6 +30,10 @@ export function redirected<T extends SavedAnswer>(
   return Object.fromEntries(answers);
 }
 
+/** The id that an option, saved under the question `name`, has in this edition of the question. */
+export const optionIn = ({ options }: Prediction, name: string, id: string): string =>
+  options.some((option) => option.id === id) ? id : currentOption(name, id);
+
 /** The indexes that the chosen options have now; none if one of them is gone. */
 export function pickedIn({ options }: Prediction, answer: SavedAnswer): readonly number[] {
   const picked = answer.options.map((id) => options.findIndex((option) => option.id === id));

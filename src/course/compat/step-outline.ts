@@ -16,6 +16,11 @@ export interface StepOutline {
   readonly asks: readonly string[];
 }
 
+/** The id of a step is `lesson/step` here. */
+export interface ReleasedOutline extends StepOutline {
+  readonly seconds: number;
+}
+
 export interface LessonOutline extends TimedLesson {
   readonly steps: readonly (StepOutline & TimedLesson['steps'][number])[];
 }

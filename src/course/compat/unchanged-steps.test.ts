@@ -1,6 +1,7 @@
 /** A released step of which a lecture's author gets no warning still shows and asks what it did. */
 import { expect, it } from 'vitest';
-import { course, fixture, parsed, play } from '../../../tools/release/test-support.ts';
+import { course, play } from '../../../tools/release/test-support.ts';
+import { loadEdition, releasedCourse } from '../../app/parts/course/editions.ts';
 import { changesIn } from '../lecture/changes.ts';
 import { emptyLecture, newItem } from '../lecture/lecture.ts';
 import type { Lesson } from '../lesson/lesson.ts';
@@ -37,13 +38,12 @@ function contentOf(lesson: Lesson) {
 
 const today = new Map([...course].map(([id, lesson]) => [id, contentOf(lesson)]));
 
-it.each(Object.entries(releasesWithLectures))('in %s', async (release, { name }) => {
-  const files = fixture<Record<string, string>>(name, 'lesson-files');
+it.each(Object.entries(releasesWithLectures))('in %s', async (release) => {
   const silent: string[] = [];
   let compared = 0;
-  for (const lesson of Object.values(files).map(parsed))
-    for (const [step, then] of contentOf(lesson)) {
-      const item = { ...newItem('step', `${lesson.id}/${step}`), release };
+  for (const lesson of Object.keys((await releasedCourse(release)).lessons))
+    for (const [step, then] of contentOf(await loadEdition(lesson, release))) {
+      const item = { ...newItem('step', `${lesson}/${step}`), release };
       if ((await changesIn({ ...emptyLecture(''), items: [item] }, library)).length > 0) continue;
       const [id, current] = currentStepIds(item.target, release);
       const now = today.get(id)!.get(current);

@@ -1,16 +1,11 @@
-/** How the steps and demonstrations of a lecture have changed since they were chosen. */
+/** How today's steps and demonstrations differ from the editions that a lecture plays. */
 import { currentQuestion } from '../compat/redirects.ts';
-import {
-  compareReleases,
-  releasedDemo,
-  releasedStep,
-  currentStepIds,
-  UNRECORDED,
-} from '../compat/released-steps.ts';
+import { compareReleases, currentPlace, releasedOutline, UNRECORDED } from '../compat/released-steps.ts';
 import type { LessonOutline, StepOutline } from '../compat/step-outline.ts';
 import { CURRENT_RELEASE } from '../compat/version.ts';
 import { listInWords } from '../../engine/words.ts';
 import { DEMO_PREFIX } from '../lesson/ids/id.ts';
+import { withItemChanged, withoutItem } from './edits.ts';
 import { isFromLesson, type Lecture, type LectureItem } from './lecture.ts';
 import { lacksRelease } from './releases.ts';
 import { findStep, type LessonLibrary } from './targets.ts';
@@ -24,10 +19,9 @@ export interface StepChange {
   readonly accepted?: Pick<LectureItem, 'id' | 'target' | 'title' | 'release'>;
   /** It now repeats an earlier item, and holds nothing of the author's own. */
   readonly isRedundant?: boolean;
+  /** Its title, run and questions are the same. */
+  readonly isMinor?: boolean;
 }
-
-const placeOf = ({ kind, target, release }: LectureItem): string =>
-  kind === 'demo' ? target : currentStepIds(target, release).join('/');
 
 /** Each is a predicate, such as "asks a new question". */
 function differences(then: StepOutline, now: StepOutline): readonly string[] {
@@ -47,8 +41,10 @@ function differences(then: StepOutline, now: StepOutline): readonly string[] {
   ].flatMap((one) => one || []);
 }
 
-async function bothReadings({ target }: LectureItem): Promise<string | undefined> {
-  const [newer, older] = await Promise.all(UNRECORDED.map((release) => releasedStep(target, release)));
+async function bothReadings(item: LectureItem): Promise<string | undefined> {
+  const [newer, older] = await Promise.all(
+    UNRECORDED.map((release) => releasedOutline({ ...item, release })),
+  );
   if (!newer || !older) return undefined;
   return older.title === newer.title
     ? `In ${UNRECORDED[0]}, “${newer.title}” ${listInWords(differences(older, newer)) || 'differs'}, compared with ${UNRECORDED[1]}`
@@ -81,28 +77,28 @@ async function changeOf(
       says: `This ${kind === 'demo' ? 'demonstration' : 'step'} was chosen in Parley ${release}, and may be different in this older release`,
       accepted: { id, target, title: item.title, release: CURRENT_RELEASE },
     };
-  const then = await (kind === 'demo' ? releasedDemo : releasedStep)(target, release);
-  // A target that cannot be found is an error of its own.
+  const then = await releasedOutline(item);
+  // What today's course lacks has no update.
   const now = then && (await currentOutline(item, library).catch(() => undefined));
   if (!now) return undefined;
-  const twin = items.findIndex((other) => other.kind === kind && placeOf(other) === placeOf(item));
+  const twin = items.findIndex((other) => other.kind === kind && currentPlace(other) === currentPlace(item));
   const isMerged = twin < index && items[twin]!.target !== target;
   const changes = [
     ...differences(then, now),
     ...(isMerged ? [`is now the same step as item ${twin + 1}`] : []),
   ];
-  if (changes.length === 0) return undefined;
   const title = item.title === then.title ? now.title : item.title;
   return {
     index,
-    says: `Since ${release}, “${then.title}” ${listInWords(changes)}`,
-    accepted: { id, target: placeOf(item), title, release: CURRENT_RELEASE },
+    says: `Since ${release}, “${then.title}” ${listInWords(changes) || 'has changed at most in its text and figures'}`,
+    isMinor: changes.length === 0,
+    accepted: { id, target: currentPlace(item), title, release: CURRENT_RELEASE },
     isRedundant: isMerged && item.text === '' && item.notes === '' && ['', then.title].includes(item.title),
   };
 }
 
 /** The lecture must have passed through `withInferredReleases`. The library also loads each `demoOutline`. */
-export async function changesIn(
+export async function updatesIn(
   lecture: Lecture,
   library: LessonLibrary<LessonOutline>,
 ): Promise<readonly StepChange[]> {
@@ -110,4 +106,18 @@ export async function changesIn(
     isFromLesson(kind) ? [changeOf(lecture, index, library)] : [],
   );
   return (await Promise.all(changes)).flatMap((change) => change ?? []);
+}
+
+/** The updates that change more than the wording. */
+export const changesIn: typeof updatesIn = async (lecture, library) =>
+  (await updatesIn(lecture, library)).filter(({ isMinor }) => !isMinor);
+
+export function withAccepted(lecture: Lecture, changes: readonly StepChange[]): Lecture {
+  let changed = lecture;
+  for (const { accepted, isRedundant } of changes)
+    if (accepted)
+      changed = isRedundant
+        ? withoutItem(changed, accepted.id)
+        : withItemChanged(changed, accepted.id, accepted);
+  return changed;
 }

@@ -53,13 +53,19 @@ it.each([
   ['another step that only 0.9.0 had', REUSED + ONLY_NEW, ['0.9.0', '0.9.0']],
   ['a page, which 0.8.0 could not show', `${REUSED}## {page=a.pdf/1}`, ['0.9.0', undefined]],
   ['steps of both', REUSED + ONLY_OLD + ONLY_NEW, [undefined, '0.8.0', '0.9.0']],
-  ['a step on which they agree', '## {step=raft-diverging-logs/nap}', ['0.9.0']],
+  ['a step on which they agree', '## A follower falls behind {step=raft-diverging-logs/nap}', ['0.9.0']],
+  [
+    'a file that somebody wrote',
+    '## {step=raft-diverging-logs/nap}\n## {demo=cap}',
+    [CURRENT_RELEASE, CURRENT_RELEASE],
+  ],
+  ['a written step of a merged lesson', '## {step=raft-old-leaders/told}', ['0.10.0']],
 ])('infers a missing release from %s', async (_, body, releases) => {
   expect(await releasesIn(body)).toEqual(releases);
 });
 
 describe('a demonstration', () => {
-  const DEMO = '## {demo=log-repair}\n';
+  const DEMO = '## Repairing a follower’s log {demo=log-repair}\n';
 
   it.each([
     [DEMO, '', ['0.10.0']],

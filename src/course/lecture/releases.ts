@@ -2,7 +2,9 @@
 import {
   compareReleases,
   FIRST_WITH_DEMOS,
-  releasedStep,
+  currentPlace,
+  releasedOutline,
+  releasesWithLectures,
   currentStepIds,
   UNRECORDED,
 } from '../compat/released-steps.ts';
@@ -58,11 +60,17 @@ interface Evidence {
   readonly proves: string | undefined;
   /** Whether the two releases mean different things by it. */
   readonly isAmbiguous: boolean;
+  /** Whether either release had the step, and had it under the item's title. */
+  readonly isKnown: boolean;
+  readonly hasTitle: boolean;
+  /** Its id was retired or given another meaning before lectures recorded their release. */
+  readonly isDated: boolean;
 }
 
 /** An id that only one release had proves that release, and so does its title, which the builder copies into the item. */
-async function evidenceIn({ target, title }: LectureItem): Promise<Evidence> {
-  const steps = await Promise.all(UNRECORDED.map((release) => releasedStep(target, release)));
+async function evidenceIn(item: LectureItem): Promise<Evidence> {
+  const { target, title } = item;
+  const steps = await Promise.all(UNRECORDED.map((release) => releasedOutline({ ...item, release })));
   const known = UNRECORDED.filter((_, i) => steps[i]);
   const titled = UNRECORDED.filter((_, i) => steps[i]?.title === title);
   const readings = UNRECORDED.map((release, i) =>
@@ -71,21 +79,55 @@ async function evidenceIn({ target, title }: LectureItem): Promise<Evidence> {
   return {
     proves: [known, titled].find(({ length }) => length === 1)?.[0],
     isAmbiguous: new Set(readings).size > 1 && known.length > 0,
+    isKnown: known.length > 0,
+    hasTitle: titled.length > 0,
+    isDated:
+      !(await releasedOutline({ ...item, release: FIRST_WITH_DEMOS })) ||
+      currentPlace({ ...item, release: UNRECORDED[1] }) !==
+        currentPlace({ ...item, release: FIRST_WITH_DEMOS }),
   };
 }
 
-/** Infers the missing releases. A step keeps none if the lecture could be from either release, and the two differ in it. */
-export async function withInferredReleases(lecture: Lecture): Promise<Lecture> {
+/** A file that somebody wrote plays the newest edition that has its step. Only the builder copies titles. */
+async function releaseOfWritten(item: LectureItem): Promise<string> {
+  if (item.kind === 'demo')
+    return (await releasedOutline({ ...item, release: FIRST_WITH_DEMOS }))?.title === item.title
+      ? FIRST_WITH_DEMOS
+      : CURRENT_RELEASE;
+  if (currentPlace({ ...item, release: CURRENT_RELEASE }) !== item.target)
+    for (const release of Object.keys(releasesWithLectures).reverse())
+      if (await releasedOutline({ ...item, release })) return release;
+  return CURRENT_RELEASE;
+}
+
+/**
+ * Infers the missing releases. A step keeps none if the lecture could be from 0.8.0 or 0.9.0, and the two differ in it.
+ * If the lecture `isStored` in a browser, an earlier release put it there.
+ */
+export async function withInferredReleases(lecture: Lecture, isStored = false): Promise<Lecture> {
   const lacking = lecture.items.filter(lacksRelease);
-  const open = lacking.filter(({ kind }) => kind === 'step');
-  const evidence = await Promise.all(open.map(evidenceIn));
+  const steps = lacking.filter(
+    ({ kind, target }) => kind === 'step' && !Object.hasOwn(lecture.lessons, target.split('/')[0]!),
+  );
+  const found = await Promise.all(steps.map(evidenceIn));
+  const isUnrecorded =
+    found.every(({ isKnown }) => isKnown) &&
+    (isStored ||
+      found.some(({ isDated }) => isDated) ||
+      2 * found.filter(({ hasTitle }) => hasTitle).length >= found.length);
+  const open = isUnrecorded ? steps : [];
+  const evidence = isUnrecorded ? found : [];
   const proven = new Set(evidence.flatMap(({ proves }) => proves ?? []));
   if (lecture.items.some((item) => itemVersionOf(item) === 2)) proven.add(UNRECORDED[0]);
   // Steps that were added after an upgrade give evidence of both.
   const [whole] = proven.size === 1 ? proven : [];
   const inferred = new Map<LectureItem, LectureItem>();
   for (const item of lacking)
-    if (item.kind === 'demo') inferred.set(item, { ...item, release: FIRST_WITH_DEMOS });
+    if (!open.includes(item))
+      inferred.set(item, {
+        ...item,
+        release: isStored && item.kind === 'demo' ? FIRST_WITH_DEMOS : await releaseOfWritten(item),
+      });
   for (const [i, { proves, isAmbiguous }] of evidence.entries()) {
     const release = proves ?? whole ?? (isAmbiguous ? undefined : UNRECORDED[0]);
     if (release !== undefined) inferred.set(open[i]!, { ...open[i]!, release });

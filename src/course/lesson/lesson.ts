@@ -105,8 +105,8 @@ export interface Step {
   readonly skippedSteps?: readonly Step[];
   /** Questions that it answers, in a student's words. Only search reads them. */
   readonly answers?: readonly string[];
-  /** Stays on screen when an explanation takes the place of the blocks. */
-  readonly notice?: Prose;
+  /** Set in an earlier edition. `current` is the address of its subject in today's course. */
+  readonly edition?: { readonly release: string; readonly current: string; readonly isRunChanged: boolean };
   /** It is a scripted what-if: its first stop asks, the second plays the outcome, and a third makes the `repair`. */
   readonly whatIf?: { readonly repair: string | undefined };
   readonly blocks: readonly Block[];

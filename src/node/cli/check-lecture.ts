@@ -1,6 +1,6 @@
 /** Checks a lecture file: its syntax, its slides and everything that it refers to. */
 import { openLabMoment } from '../../playback/links/lab-moment.ts';
-import { UNRECORDED } from '../../course/compat/released-steps.ts';
+import { releasedOutline, UNRECORDED } from '../../course/compat/released-steps.ts';
 import { type LessonOutline, outlineOf } from '../../course/compat/step-outline.ts';
 import { CURRENT_RELEASE } from '../../course/compat/version.ts';
 import { changesIn } from '../../course/lecture/changes.ts';
@@ -9,6 +9,7 @@ import { messageOf, plural } from '../../engine/words.ts';
 import {
   canAsk,
   DEFAULT_SECONDS,
+  isFromLesson,
   type Lecture,
   type LectureItem,
   SECONDS_PER_QUESTION,
@@ -70,6 +71,8 @@ async function checkTarget(
 ): Promise<number> {
   const { kind, target } = item;
   const lessons = { ...library, ids: library.ids.filter((id) => !id.startsWith(DEMO_PREFIX)) };
+  const released = isFromLesson(kind) && (await releasedOutline(item));
+  if (released) return released.seconds;
   if (kind === 'step') return (await findStep(item, lessons)).seconds;
   if (kind === 'demo') {
     const ids = library.ids.flatMap((id) => (id.startsWith(DEMO_PREFIX) ? id.slice(DEMO_PREFIX.length) : []));
@@ -85,7 +88,7 @@ async function checkTarget(
   return DEFAULT_SECONDS[kind];
 }
 
-/** A warning for each item that an update has changed, or may have. */
+/** A warning for each item that an update would change. */
 async function changeWarnings(
   lecture: Lecture,
   sections: readonly ItemSection[],
@@ -98,7 +101,7 @@ async function changeWarnings(
       1,
       says.replace(/^./, (first) => first.toLowerCase()),
       accepted
-        ? `check the item, and then write ${lecture.items[index]!.kind}=${accepted.target} release=${CURRENT_RELEASE}`
+        ? `to play the edition of this release, write ${lecture.items[index]!.kind}=${accepted.target} release=${CURRENT_RELEASE}`
         : `it is read as ${newer}; add "release: ${older}" or "release: ${newer}" to the front matter`,
     ),
   );

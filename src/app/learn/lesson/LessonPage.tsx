@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Protocol } from '../../../engine/protocol.ts';
-import { isArchived } from '../../../course/lesson/ids/id.ts';
+import { editionIn } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import type { SecondRun } from '../../../playback/player/lesson-player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
@@ -86,7 +86,7 @@ export function LessonPage({
     // A what-if may play for a long time, and its actions should survive a reload.
     if (state.playing && !isOff) return undefined;
     const address = addressOf(lessonPlayer);
-    if (!isOff && !isArchived(lesson.id)) noteProgress(lesson, here.step, address, isLast);
+    if (!isOff && (isLast || !editionIn(lesson.id))) noteProgress(lesson, here.step, address, isLast);
     return keepAddress(address);
   }, [
     stopIndex,

@@ -16,6 +16,7 @@ import { LessonTask } from '../task/LessonTask.tsx';
 import { ProseView } from '../../parts/stop/ProseView.tsx';
 import { allProgress } from '../../parts/course/progress.ts';
 import { EXERCISE_TITLES } from '../../shell/exercises.ts';
+import { EditionNote } from '../../parts/stop/EditionNote.tsx';
 import { Header } from '../../shell/Header.tsx';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { useTitle } from '../../parts/workbench/hooks.ts';
@@ -96,6 +97,7 @@ export function SummaryPage({ lesson, protocol, beside }: LoadedLesson): ReactEl
         {lesson.task && <LessonTask lessonPlayer={lessonPlayer} />}
         <div>
           <section ref={summary} className="summary-words" tabIndex={-1}>
+            {!lesson.task && <EditionNote of={lesson.steps[0]!} />}
             <p className="label">Summary</p>
             <Title className="summary-title">
               {lesson.objectives.length > 0 ? 'Now you can' : lesson.title}

@@ -36,6 +36,7 @@ import { Announcer } from '../../parts/workbench/Announcer.tsx';
 import { Figure } from '../../parts/workbench/Figure.tsx';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
 import { SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
+import { EditionNote } from '../../parts/stop/EditionNote.tsx';
 import { InlineText } from '../../parts/stop/ProseView.tsx';
 import { taskCommands } from './task-commands.ts';
 import { taskPlayerFor, type TaskPlayer } from './task-player.ts';
@@ -183,6 +184,7 @@ function Game({ open, controller, lesson, introduction, conclusion, footer }: Ga
       />
       <div className="task-column">
         <header className="task-head">
+          <EditionNote of={lesson.steps[0]!} />
           <p className="label">
             {introduction?.label ?? 'Your turn'}
             {best !== undefined && ` · solved in ${plural(best, 'move')}`}

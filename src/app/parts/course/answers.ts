@@ -9,7 +9,7 @@ import {
   type SavedAnswers,
   withRewordings,
 } from '../../../course/compat/saved-answers.ts';
-import { isOwn } from '../../../course/lesson/ids/id.ts';
+import { editionIn, isOwn } from '../../../course/lesson/ids/id.ts';
 import { isCorrectAnswer, type Lesson } from '../../../course/lesson/lesson.ts';
 import {
   gradedQuestionsOf,
@@ -42,9 +42,8 @@ export const isStoredAnswer = (value: unknown): value is StoredAnswer => v.is(sc
 
 export const storedAnswers = (): StoredTable<StoredAnswer> => readTable('answers', isStoredAnswer);
 
-/** The latest answer to each question, by the question's current name. */
-export function allAnswers(): SavedAnswers<Answer> {
-  const named = Object.entries(storedAnswers().entries).map(([name, answer]): [string, Answer] => {
+const namedAnswers = (): readonly (readonly [name: string, Answer])[] =>
+  Object.entries(storedAnswers().entries).map(([name, answer]): [string, Answer] => {
     const [lesson = '', step = '', n] = name.split('/');
     const options = answer.options ?? answer.picked.map(optionIdAt);
     return [
@@ -52,12 +51,17 @@ export function allAnswers(): SavedAnswers<Answer> {
       { ...answer, options },
     ];
   });
-  return redirected(named, (a, b) => (b.when > a.when ? b : a));
-}
+
+/** The latest answer to each question, by the question's current name. */
+export const allAnswers = (): SavedAnswers<Answer> =>
+  redirected(namedAnswers(), (a, b) => (b.when > a.when ? b : a));
 
 /** The answered questions of a lesson. `picked` refers to the options as they are now, and is empty if they changed. */
 export function answersIn(lesson: Lesson): readonly (readonly [Question, Answer])[] {
-  const answers = withRewordings(lesson, allAnswers());
+  // An earlier edition has the names under which its answers were saved.
+  const answers = editionIn(lesson.id)
+    ? Object.fromEntries(namedAnswers())
+    : withRewordings(lesson, allAnswers());
   const questions = gradedQuestionsOf(lesson);
   return questions.flatMap((question) => {
     const { name, step, prediction } = question;

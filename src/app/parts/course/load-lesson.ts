@@ -3,8 +3,9 @@ import { lessons } from 'virtual:lessons';
 import type { LessonSource } from '../../../course/compat/lesson-source.ts';
 import { currentLessonId } from '../../../course/compat/moved-lessons.ts';
 import { isCurrent } from '../../../course/compat/revision.ts';
+import { CURRENT_RELEASE } from '../../../course/compat/version.ts';
 import type { LessonEntry } from '../../../course/lesson/course/catalog.ts';
-import { isArchived, plainId } from '../../../course/lesson/ids/id.ts';
+import { DEMO_PREFIX, editionIn, plainId } from '../../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../../course/lesson/lesson.ts';
 import { namesMoment, type Route } from '../../../playback/links/route.ts';
 import { type LoadedLesson, loadForLesson, withRuns } from './loaded-lesson.ts';
@@ -18,40 +19,43 @@ export function entryOf(id: string): LessonEntry | undefined {
   return Object.hasOwn(lessons, current) ? lessons[current] : undefined;
 }
 
-const course: LessonSource = {
-  protocol: loadForLesson,
-  async lesson(id) {
-    const entry = entryOf(id);
-    if (!entry) return undefined;
-    const [{ lesson }, protocol] = await Promise.all([entry.load(), loadForLesson(entry.protocol)]);
-    if (!isArchived(id) || !protocol) return lesson;
-    return (await (await import('./older-link.ts')).archivedLesson(id, course)) ?? lesson;
-  },
-};
+/** Today's lesson or demonstration for an id of any edition. */
+export async function currentLesson(id: string): Promise<Lesson | undefined> {
+  if (id.startsWith(DEMO_PREFIX))
+    return (await import('virtual:demos')).demos.find(({ lesson }) => lesson.id === plainId(id))?.lesson;
+  const entry = entryOf(id);
+  return entry && (await Promise.all([entry.load(), loadForLesson(entry.protocol)]))[0].lesson;
+}
+
+/** The edition that an id names, or else today's lesson. */
+export async function lessonCalled(id: string): Promise<Lesson | undefined> {
+  const current = await currentLesson(id);
+  if ((editionIn(id) ?? CURRENT_RELEASE) === CURRENT_RELEASE) return current;
+  const { editionNamedIn, loadEdition } = await import('./editions.ts');
+  const edition = editionNamedIn(id);
+  return edition ? loadEdition(id, edition.release, current) : current;
+}
 
 /** The lesson, and the address translated into its terms. `own` is the user's own lesson, if the address names one. */
 export async function loadLesson(
   wanted: AnyLessonRoute,
   own?: Lesson,
 ): Promise<{ readonly loaded: LoadedLesson; readonly route: AnyLessonRoute } | undefined> {
+  const source: LessonSource = {
+    protocol: loadForLesson,
+    lesson: own ? () => Promise.resolve(own) : lessonCalled,
+  };
   let route = wanted;
-  // An archived script has no summary or task, so it ends on the last page of the current lesson.
-  const id = route.page === 'end' && isArchived(route.lesson) ? plainId(route.lesson) : route.lesson;
-  let lesson = own ?? (await course.lesson(id));
+  let lesson = await source.lesson(route.lesson);
   if (lesson && route.page === 'lesson' && route.step !== undefined) {
-    const { step, stop, rev } = route;
+    const { step, rev } = route;
     // `task` is an alias of the summary, where the task is, unless a step has that id.
     if (step === 'task' && stepCalled(lesson, step) < 0)
       return loadLesson({ page: 'end', lesson: route.lesson }, own);
-    const isAsReleased = (rev ?? stop) === undefined && (await entryOf(id)?.load())?.isAsReleased;
-    const hasStep = lesson.id === id && lesson.steps.some((one) => one.id === step);
-    if (!hasStep || (namesMoment(route) && !isAsReleased && !isCurrent(rev, lesson))) {
-      const { openOlderLink } = await import('./older-link.ts');
-      [lesson, route] = await openOlderLink(
-        route,
-        own ? { ...course, lesson: () => Promise.resolve(own) } : course,
-      );
-    }
+    const hasStep =
+      plainId(lesson.id) === plainId(route.lesson) && lesson.steps.some((one) => one.id === step);
+    if (!hasStep || (namesMoment(route) && !isCurrent(rev, lesson)))
+      [lesson, route] = await (await import('./older-link.ts')).openOlderLink(route, source);
   }
   const loaded = lesson && (await withRuns(lesson));
   return loaded && { loaded, route };

@@ -2,10 +2,8 @@
 import type { LessonSource } from '../../../course/compat/lesson-source.ts';
 import { resolveLink } from '../../../course/compat/resolve-link.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
-import { namesMoment } from '../../../playback/links/route.ts';
+import { editionOfLink, loadEdition } from './editions.ts';
 import type { LessonRoute } from './open-lesson.ts';
-
-export { archivedLesson } from '../../../course/compat/archived-lesson.ts';
 
 /** The moments of the script that a link's branches start from. Those in `also` count from the branch on screen. */
 function forksOf({ from, userActions, run, also = '' }: LessonRoute): readonly number[] {
@@ -15,16 +13,19 @@ function forksOf({ from, userActions, run, also = '' }: LessonRoute): readonly n
   return [...shown, ...others.filter((index) => index < (shown[0] ?? Infinity))];
 }
 
-/** The lesson to open and the address within it. `mayReplay`: see `resolveLink`. */
+/** The lesson to open and the address within it. `mayBeEarlier`: see `resolveLink`. */
 export async function translateRoute(
   route: LessonRoute,
   source: LessonSource,
-  mayReplay: boolean,
+  mayBeEarlier: boolean,
 ): Promise<readonly [Lesson | undefined, LessonRoute]> {
+  const link = { ...route, step: route.step ?? '1', forks: forksOf(route) };
+  const edition = editionOfLink(route);
   const found = await resolveLink(
-    { ...route, step: route.step ?? '1', isMoment: namesMoment(route), forks: forksOf(route) },
+    link,
     source,
-    mayReplay,
+    edition && (() => loadEdition(route.lesson, edition.release)),
+    mayBeEarlier,
   );
   if (!found) return [undefined, route];
   const { lesson, step, stopNumber, notice, keepsBranches } = found;
@@ -44,10 +45,10 @@ export async function translateRoute(
   ];
 }
 
-/** A student who resumes, a graded exercise and an embedded lesson need the current text, so they get no replay. */
+/** A student resumes in today's course, and a frame has already chosen its edition, unless only another has its what-if. */
 export function openOlderLink(route: LessonRoute, source: LessonSource): ReturnType<typeof translateRoute> {
   const host = document.documentElement.dataset.embed;
-  const needsText =
+  const isChosen =
     route.isResumed === true || host === 'splice' || (host !== undefined && !route.userActions);
-  return translateRoute(route, source, !needsText);
+  return translateRoute(route, source, !isChosen);
 }

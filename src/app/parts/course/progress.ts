@@ -41,6 +41,12 @@ export function allProgress(): AllProgress {
   return all;
 }
 
+/** The finished lessons that have since been merged into others. */
+export function finishedEarlier(): readonly string[] {
+  const { entries } = storedProgress();
+  return [...movedLessons.keys()].filter((id) => entries[id]?.done && !renamedLessons.has(id));
+}
+
 /** The address at which to resume an unfinished lesson. */
 export function placeIn(lesson: string): string | undefined {
   const { at, done } = allProgress()[lesson] ?? {};

@@ -10,6 +10,7 @@ import { InlineText, ProseView } from '../stop/ProseView.tsx';
 import { recall, remember } from '../../shell/local-storage.ts';
 import { elapsed, type PresentationStore, toggleStopwatch } from './presentation.ts';
 import { clockText, paceAt } from './pace.ts';
+import { EditionNote } from '../stop/EditionNote.tsx';
 import { Explanation } from '../stop/Question.tsx';
 import { NOTE_LABELS } from '../stop/StepNotes.tsx';
 import { budgets } from '../../../course/lesson/budgets.ts';
@@ -90,6 +91,7 @@ export function SpeakerNotes({ lessonPlayer, presentation }: SpeakerNotesProps):
           tabIndex={0}
           lang={lessonPlayer.lesson.lang}
         >
+          <EditionNote of={step} />
           {question && <Answer question={question} />}
           {unprojected.map(({ line, prose }) => (
             <div key={line} className="presenter-text" data-now>

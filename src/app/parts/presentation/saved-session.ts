@@ -1,7 +1,7 @@
 /** Carries a presentation's clock, settings and vote counts across a reload that also updated Parley or the lesson. */
 import * as v from 'valibot';
-import { findReleased } from '../../../course/compat/archives.ts';
-import { currentOption, currentQuestion } from '../../../course/compat/redirects.ts';
+import { optionIn } from '../../../course/compat/saved-answers.ts';
+import { currentQuestion } from '../../../course/compat/redirects.ts';
 import { plainId } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { type Question, questionsOf } from '../../../course/lesson/questions.ts';
@@ -69,14 +69,10 @@ export function carriedOver({ hall, planned, lesson }: SavedSession, next: strin
 }
 
 async function releasedBallots({ v: version, lesson }: SavedSession): Promise<Ballots | undefined> {
-  const released = await findReleased(plainId(lesson), () => true, [version === 1 ? '4cb0802' : '11bb933']);
-  const entries = released?.steps.flatMap(({ questions }, step) =>
-    questions.map(({ id, block, options }): [string, string[]] => [
-      pickKey({ step }, block),
-      [`${released.id}/${id}`, ...options],
-    ]),
-  );
-  return entries && Object.fromEntries(entries);
+  const { editionsOf, loadEdition } = await import('../course/editions.ts');
+  const release = version === 1 ? '0.6.0' : '0.7.0';
+  if (!editionsOf(lesson).some((edition) => edition.release === release)) return undefined;
+  return ballotsOf(await loadEdition(plainId(lesson), release));
 }
 
 /** The saved vote counts, at the positions that their questions and options have in `lesson`. */
@@ -88,9 +84,11 @@ export async function migratedVotes(
   const votes: Record<string, Votes> = {};
   for (const [key, { rounds, round }] of Object.entries(saved.hall.votes)) {
     const [name = '', ...oldIds] = before[key] ?? [];
-    const question = questionsOf(lesson).find((one) => ballotName(lesson, one) === currentQuestion(name));
+    const question = questionsOf(lesson).find((one) =>
+      [name, currentQuestion(name)].includes(ballotName(lesson, one)),
+    );
     if (!question) continue;
-    const ids = oldIds.map((id) => currentOption(name, id));
+    const ids = oldIds.map((id) => optionIn(question.prediction, name, id));
     const reordered = (counts: readonly number[]): readonly number[] =>
       question.prediction.options.map(({ id }) => counts[ids.indexOf(id!)] ?? 0);
     votes[pickKey(question, question.block)] = {

@@ -1,7 +1,7 @@
 /** Adds the project's lessons to the course as its first topic. Runs before the first render. */
 import { course } from 'virtual:course';
 import { lessons } from 'virtual:lessons';
-import { movedLessons } from '../../../course/compat/moved-lessons.ts';
+import { movedLessons, projectLessons } from '../../../course/compat/moved-lessons.ts';
 import type { LessonEntry } from '../../../course/lesson/course/catalog.ts';
 import { loadProject, type ProjectModule } from './project.ts';
 
@@ -23,9 +23,10 @@ export function addToCourse(added: Addition): void {
     topics: added.lessons.length > 0 ? [{ ...added.topic, isAdded: true }, ...topics] : topics,
   });
   for (const { id, protocol, load } of added.lessons) {
-    const entry: LessonEntry = { protocol, load: async () => ({ ...(await load()), isAsReleased: false }) };
+    const entry: LessonEntry = { protocol, load };
     Object.assign(lessons, { [id]: entry });
     movedLessons.delete(id);
+    projectLessons.add(id);
   }
 }
 

@@ -6,6 +6,7 @@ import { type LessonPlayer, pickKey } from '../../../playback/player/lesson-play
 import { Button, IconButton } from '../../../views/ui/Button.tsx';
 import { WhatIf } from '../explanation/lazy-what-if.ts';
 import { moveWords } from '../workbench/move-words.ts';
+import { EditionNote } from './EditionNote.tsx';
 import { LinkedTerms } from './LinkedTerms.tsx';
 import { ProseView } from './ProseView.tsx';
 import { Question } from './Question.tsx';
@@ -99,20 +100,14 @@ export function LessonColumn({
               <span>{`Step ${here.step + 1} of ${lesson.steps.length}`}</span>
             </button>
           ))}
+        <EditionNote of={step} />
         {warning !== undefined && (
           <p className="lesson-warning" role="alert">
             {warning}
           </p>
         )}
         {isExplained ? (
-          <>
-            {step.notice && (
-              <div className="lesson-warning">
-                <ProseView prose={step.notice} />
-              </div>
-            )}
-            <WhatIf lessonPlayer={lessonPlayer} form="column" />
-          </>
+          <WhatIf lessonPlayer={lessonPlayer} form="column" />
         ) : (
           <LinkedTerms lesson={lesson}>
             <div>

@@ -4,7 +4,12 @@ import { plural } from '../../../engine/words.ts';
 import type { LessonCard } from '../../../course/lesson/course/catalog.ts';
 import type { ContentsChapter } from './chapters.ts';
 import { formatMinutes } from '../../parts/course/duration.ts';
-import type { AllProgress } from '../../parts/course/progress.ts';
+import { type AllProgress, finishedEarlier } from '../../parts/course/progress.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
+
+const FinishedEarlier = lazyPart(async () => (await import('./FinishedEarlier.tsx')).FinishedEarlier, {
+  isWanted: () => false,
+});
 
 /** The number of lessons, their length and how many are done. */
 export function describeLessons(lessons: readonly LessonCard[], progress: AllProgress): string {
@@ -65,6 +70,7 @@ function LessonList({ lessons, progress, next, isNumbered }: LessonListProps): R
 }
 
 export function Contents({ chapters, progress, next }: ContentsProps): ReactElement {
+  const earlier = finishedEarlier();
   return (
     <ol className="contents">
       {chapters.map(({ title, description, lessons, topic, further = [] }, i) => (
@@ -90,6 +96,7 @@ export function Contents({ chapters, progress, next }: ContentsProps): ReactElem
           </div>
         </li>
       ))}
+      {earlier.length > 0 && <FinishedEarlier lessons={earlier} />}
     </ol>
   );
 }

@@ -53,7 +53,7 @@ afterEach(() => sessions.splice(0).forEach((session) => session.close()));
 
 async function startAs(name: string, label = 'Start'): Promise<void> {
   const lecture = await prepareLecture('quiz', LECTURE);
-  const assignment = { ...lecture, exercises: withKeys(resultsOf(lecture.items)), editions: [] };
+  const assignment = { ...lecture, exercises: withKeys(resultsOf(lecture.items)), renamed: new Map() };
   await show(
     <StartForm assignment={assignment} expectsLms={false} onStart={(session) => sessions.push(session)} />,
   );

@@ -1,12 +1,5 @@
 /** What an assignment scores, and a student's work on it. */
-import {
-  currentOption,
-  currentQuestion,
-  formerQuestions,
-  redirects,
-} from '../../../course/compat/redirects.ts';
 import { compareReleases } from '../../../course/compat/released-steps.ts';
-import { CURRENT_RELEASE } from '../../../course/compat/version.ts';
 import { plural } from '../../../engine/words.ts';
 import { digest } from '../../../course/lesson/ids/digest.ts';
 
@@ -17,6 +10,10 @@ export const PRACTICE_ONLY =
 export const MAX_EXERCISES = 600;
 
 export const KEY_LENGTH = 5;
+export const STEP_KEY_LENGTH = 4;
+
+export const exerciseKey = (name: string): string => digest(name, KEY_LENGTH);
+export const itemKey = (id: string): string => digest(id, 8);
 
 /** A question or a practice problem. */
 export interface Exercise {
@@ -28,15 +25,8 @@ export interface Exercise {
   readonly index: number;
   readonly label: string;
   readonly outOf: number;
-}
-
-/** The names of the exercises that an item had. If several steps or lessons were merged into it, there is a list for each. */
-export type Origins = readonly (readonly string[])[];
-
-/** An assignment as an earlier release exported it. */
-export interface Edition {
-  readonly release: string;
-  readonly parts: readonly Origins[];
+  /** The student earned its points in another edition than the one that they now play. */
+  readonly isWithdrawn?: boolean | undefined;
 }
 
 export interface WorkEntry {
@@ -52,8 +42,10 @@ export interface StudentWork {
   readonly stop: number;
   /** By exercise key, with the most recently changed last. */
   readonly entries: ReadonlyMap<string, WorkEntry>;
-  /** The release in which the first answer was given. Releases up to 0.10.0 did not save it. */
+  /** The release in which it was begun. Releases up to 0.10.0 did not save it. */
   readonly release?: string;
+  /** The `stepKeys` of what the student was given. Releases up to 1.0.0 did not save them. */
+  readonly steps?: readonly string[] | undefined;
 }
 
 export const NO_WORK: StudentWork = { item: '', stop: 0, entries: new Map() };
@@ -63,8 +55,8 @@ export function withKeys(exercises: readonly Omit<Exercise, 'key'>[]): readonly 
   const keys = new Map<string, string>();
   const taken = new Set<string>();
   for (const name of exercises.map((exercise) => exercise.name).sort()) {
-    let key = digest(name, KEY_LENGTH);
-    while (taken.has(key)) key = digest(key + name, KEY_LENGTH);
+    let key = exerciseKey(name);
+    while (taken.has(key)) key = exerciseKey(key + name);
     taken.add(key);
     keys.set(name, key);
   }
@@ -88,156 +80,30 @@ export function mergedWork(earlier: StudentWork, later: Partial<StudentWork>): S
   return { ...earlier, ...later, entries, ...(release && { release }) };
 }
 
-/** Every stop scores the work again, and looks up each question that was ever withdrawn. */
-const keysByName = new Map<string, string>();
-
-function savedScore({ entries }: StudentWork, name: string): number | undefined {
-  if (!keysByName.has(name)) keysByName.set(name, digest(name, KEY_LENGTH));
-  return entries.get(keysByName.get(name)!)?.score;
-}
-
-/** Of several origins, a student had those that are known in full, or else in part, or else the shortest. */
-const namesIn = ({ parts }: Edition, isKnown: (name: string) => boolean): readonly string[] => [
-  ...new Set(
-    parts.flatMap((origins) => {
-      const known = origins.filter((names) => names.some(isKnown));
-      const whole = known.filter((names) => names.every(isKnown));
-      if (whole.length > 0) return whole.flat();
-      return known.length > 0 ? known.flat() : origins.toSorted((a, b) => a.length - b.length)[0]!;
-    }),
-  ),
-];
-
-/** The release that asked most of the exercises which a student is known to have had. Of several, one that asked no others, or else the newest. */
-function likeliestRelease(editions: readonly Edition[], isKnown: (name: string) => boolean): string {
-  const fits = editions.map((edition) => {
-    const names = namesIn(edition, isKnown);
-    return { release: edition.release, known: names.filter(isKnown).length, isWhole: names.every(isKnown) };
-  });
-  const [best] = fits.sort((a, b) => b.known - a.known || Number(b.isWhole) - Number(a.isWhole));
-  return best && best.known > 0 ? best.release : CURRENT_RELEASE;
-}
-
-/**
- * Adds the release to work that names none. A results file also `lists` the unanswered exercises, which identify the release that
- * saved it. If it has withdrawn questions, the work is older than that.
- */
-export function withStartingRelease(
-  work: StudentWork,
-  editions: readonly Edition[],
-  lists: readonly ScoredExercise[] = [],
-): StudentWork {
-  if ([...work.entries.values()].every(({ score }) => score === undefined))
-    return { ...work, release: CURRENT_RELEASE };
-  const listed = new Set(lists.some(({ isWithdrawn }) => isWithdrawn) ? [] : lists.map(({ name }) => name));
-  const isKnown = (name: string): boolean => listed.has(name) || savedScore(work, name) !== undefined;
-  return { ...work, release: work.release ?? likeliestRelease(editions, isKnown) };
-}
-
-/** Work that was saved before one of its questions was renamed or moved to another lesson, under today's keys. */
-export function currentWork(
-  exercises: readonly Exercise[],
-  work: StudentWork,
-  editions: readonly Edition[],
-): StudentWork {
-  const entries = new Map(work.entries);
-  for (const { name, key } of exercises)
-    for (const former of formerQuestions(name)) {
-      const entry = work.entries.get(digest(former, KEY_LENGTH));
-      if (entry && !entries.has(key))
-        entries.set(key, { ...entry, answers: entry.answers.map((option) => currentOption(former, option)) });
-    }
-  return { ...withStartingRelease(work, editions), entries };
-}
-
-/** One that an update added, and that does not count for this student, is out of 0. */
-export interface ScoredExercise extends Pick<Exercise, 'name' | 'label' | 'outOf'> {
+/** In a results file of 1.0.0, one that did not count for the student is out of 0. */
+export interface ScoredExercise extends Pick<Exercise, 'name' | 'label' | 'outOf' | 'isWithdrawn'> {
   /** Null if it is not answered. */
   readonly score: number | null;
-  /** The student had it in an earlier export, and an update of Parley has since taken it out. */
-  readonly isWithdrawn?: boolean | undefined;
 }
 
-const withdrawnRow = (name: string, score: number | undefined): ScoredExercise => ({
-  name,
-  label: 'A question that is no longer asked',
-  outOf: 1,
-  score: score === undefined ? null : Math.min(score, 1),
-  isWithdrawn: true,
-});
-
-/** Today's exercises, and the answers to questions that an update withdrew, moved away or dropped. Their points still count, once. */
-function currentScores(
-  exercises: readonly Exercise[],
-  work: StudentWork,
-  editions: readonly Edition[],
-): readonly ScoredExercise[] {
-  const rows = exercises.map(({ name, label, outOf, key }): ScoredExercise => {
-    const score = work.entries.get(key)?.score;
-    return { name, label, outOf, score: score === undefined ? null : Math.min(score, outOf) };
+export const scored = (exercises: readonly Exercise[], { entries }: StudentWork): readonly ScoredExercise[] =>
+  exercises.map(({ name, label, outOf, key, isWithdrawn }) => {
+    const score = entries.get(key)?.score;
+    return {
+      name,
+      label,
+      outOf,
+      score: score === undefined ? null : Math.min(score, outOf),
+      ...(isWithdrawn && { isWithdrawn }),
+    };
   });
-  const counted = new Set(exercises.map(({ name }) => name));
-  for (const name of [...redirects.questions.keys(), ...editions.flatMap(({ parts }) => parts.flat(2))]) {
-    const score = savedScore(work, name);
-    if (score === undefined || counted.has(currentQuestion(name))) continue;
-    counted.add(currentQuestion(name));
-    rows.push(withdrawnRow(name, score));
-  }
-  return rows;
-}
 
-/** The `current` scores without what was added since an edition, and with everything that it asked. */
-function scoresIn(
-  edition: Edition,
-  current: readonly ScoredExercise[],
-  work: StudentWork,
-): readonly ScoredExercise[] {
-  const rows = current.map((row) => (row.isWithdrawn ? row : { ...row, outOf: 0, score: null }));
-  const unclaimed = new Map(current.map(({ name }, i) => [currentQuestion(name), i]));
-  for (const name of namesIn(edition, (one) => savedScore(work, one) !== undefined)) {
-    const i = unclaimed.get(currentQuestion(name)) ?? rows.length;
-    // Two questions that have been merged count twice here, each with its own answer.
-    unclaimed.delete(currentQuestion(name));
-    const [row, former] = [current[i], withdrawnRow(name, savedScore(work, name))];
-    rows[i] = !row ? former : row.name === name ? row : { ...row, score: former.score ?? row.score };
-  }
-  return rows;
-}
-
-/**
- * The score of each exercise in order, followed by those of withdrawn questions. An update never lowers a percentage: work is scored
- * on the questions of each release since it was begun, and the best result counts. Of equal ones, it is the one nearest to completion.
- */
-export function scored(
-  exercises: readonly Exercise[],
-  work: StudentWork,
-  editions: readonly Edition[] = [],
-): readonly ScoredExercise[] {
-  const current = currentScores(exercises, work, editions);
-  const earlier = editions
-    .filter(({ release }) => compareReleases(release, work.release ?? CURRENT_RELEASE) >= 0)
-    .map((edition) => scoresIn(edition, current, work));
-  return [current, ...earlier]
-    .map((rows) => ({ rows, ...totalsOf(rows) }))
-    .sort((a, b) => b.percent - a.percent || a.questions - a.answered - (b.questions - b.answered))[0]!.rows;
-}
-
-/** Whether nothing that counts is left to answer. */
-export const isFinished = (scores: readonly ScoredExercise[]): boolean =>
-  scores.every(({ score, outOf, isWithdrawn }) => score !== null || outOf === 0 || isWithdrawn);
-
-/** Says how an update affects the total. Empty if it does not. */
+/** Empty unless the total includes questions from another edition. */
 export function updateNote(scores: readonly ScoredExercise[]): string {
   const { points, outOf } = totalsOf(scores.filter(({ isWithdrawn }) => isWithdrawn));
-  const added = scores.filter((row) => row.outOf === 0).length;
-  return [
-    outOf > 0 &&
-      `This includes ${points} of ${plural(outOf, 'point')} for questions that are no longer asked.`,
-    added > 0 &&
-      `An update added ${plural(added, 'question')}, which will count only if that does not lower the percentage.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+  return outOf > 0
+    ? `This includes ${points} of ${plural(outOf, 'point')} for questions that are no longer asked.`
+    : '';
 }
 
 export interface ScoreTotals {

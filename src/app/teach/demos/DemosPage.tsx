@@ -17,13 +17,13 @@ interface DemosPageProps {
   /** The id of the demonstration; empty for the gallery. */
   readonly name: string;
   /** Set in a frame, where a demonstration plays as an embedded lesson. */
-  readonly embed?: ((demo: Demo) => ReactElement) | undefined;
+  readonly embed?: ReactElement | undefined;
 }
 
 export function DemosPage({ name, embed }: DemosPageProps): ReactElement {
   const demo = demos.find(({ id }) => id === name);
   if (!demo) return <Gallery unknown={name} />;
-  return embed ? embed(demo) : <Presenting demo={demo} />;
+  return embed ?? <Presenting demo={demo} />;
 }
 
 function Presenting({ demo }: { readonly demo: Demo }): ReactElement {

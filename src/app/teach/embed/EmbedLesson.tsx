@@ -1,7 +1,6 @@
 /** A lesson in an iframe: figure, text, question and one row of controls. */
 import { type CSSProperties, type ReactElement, type RefObject, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { stepRange } from '../../../course/compat/step-range.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { Button, IconButton } from '../../../views/ui/Button.tsx';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
@@ -17,12 +16,7 @@ import { ViolationBanner } from '../../parts/workbench/ViolationBanner.tsx';
 import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
 import { type Shortcut, useShortcuts } from '../../shell/keyboard.ts';
 import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
-import {
-  unknownStepWarning,
-  addressOf,
-  type LessonRoute,
-  openLesson,
-} from '../../parts/course/open-lesson.ts';
+import { addressOf, type LessonRoute } from '../../parts/course/open-lesson.ts';
 import { isDeck } from './host-connection.ts';
 import { Figure } from '../../parts/workbench/Figure.tsx';
 import { isPair } from '../../parts/workbench/figure-view.ts';
@@ -32,7 +26,8 @@ import { GradeNotice } from './GradeNotice.tsx';
 import { FrameNav } from './FrameNav.tsx';
 import { embedFrame } from './frame.ts';
 import { presentationZoom, layOut, preferredHeight } from './layout.ts';
-import { embeddedLesson } from './embedded-lesson.ts';
+import { lessonFrame } from './lesson-frame.ts';
+import { EditionNote } from '../../parts/stop/EditionNote.tsx';
 import { useHostConnection } from './useHostConnection.ts';
 import '../../parts/workbench/workbench.css';
 import './embed.css';
@@ -53,7 +48,10 @@ export interface EmbedLessonProps extends LoadedLesson {
 
 export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElement {
   const { look, host } = embedFrame();
-  const [{ lessonPlayer, warning, embedded }] = useState(() => open(loaded, route));
+  const [{ shown, embedded }] = useState(() => lessonFrame(loaded, route, embedFrame()));
+  const { lessonPlayer, warning } = useStore(shown);
+  // A reload must open the owner's choice again, and not the edition of one student's work.
+  const isAsAddressed = lessonPlayer === shown.getInitialState().lessonPlayer;
   const { player, lesson } = lessonPlayer;
   const { stopIndex, moving } = useStore(lessonPlayer.store);
   const { current, index, playing, version, why } = usePlayer(player);
@@ -76,8 +74,8 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
   useEffect(() => () => player.close(), [player]);
 
   useEffect(() => {
-    return playing ? undefined : keepAddress(addressOf(lessonPlayer));
-  }, [stopIndex, current, playing, index, version, why, lessonPlayer]);
+    return playing || !isAsAddressed ? undefined : keepAddress(addressOf(lessonPlayer));
+  }, [stopIndex, current, playing, index, version, why, lessonPlayer, isAsAddressed]);
 
   usePlayedFaults(lessonPlayer);
   const wantedHeight = size && words && preferredHeight(size.width, words.height);
@@ -103,6 +101,7 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
       {look === 'presentation' ? (
         <div className="embed-presentation scaled" style={{ '--by': screenScale } as CSSProperties}>
           <EmbedPresentation
+            key={lesson.id}
             lessonPlayer={lessonPlayer}
             selection={selection}
             onSelect={onSelect}
@@ -111,7 +110,7 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
           />
         </div>
       ) : (
-        <main id="main" className="embed-main" data-asking={hidden.hints || undefined}>
+        <main key={lesson.id} id="main" className="embed-main" data-asking={hidden.hints || undefined}>
           <div
             className={`embed-figure scaled${isPair(view) ? ' figures-both' : ''}`}
             data-shown={picture.shown}
@@ -132,6 +131,7 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
         place={(look === 'presentation' && warning) || `${here.step + 1} / ${lesson.steps.length}`}
         onBack={stopIndex > 0 ? () => lessonPlayer.back() : undefined}
       >
+        {look === 'presentation' && <EditionNote of={step} />}
         {picture.other !== undefined &&
           (isNarrow ? (
             <IconButton
@@ -167,24 +167,6 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
   );
 }
 
-/** Opens the requested range of steps, with a warning if it does not exist. */
-function open({ lesson, protocol, beside }: LoadedLesson, route: LessonRoute) {
-  const { from, to } = embedFrame();
-  const part = to === undefined ? undefined : stepRange(lesson, from, to);
-  const { lessonPlayer, warning } = openLesson(lesson, protocol, beside, route, part);
-  // A frame plays nothing by itself, but it offers the move with which a lesson opens.
-  if (route.step === undefined && lessonPlayer.currentStop().invitations) {
-    lessonPlayer.replayStop();
-    lessonPlayer.player.finish();
-  }
-  const noPart = to === undefined || part ? undefined : unknownStepWarning(to.slice(0, 40));
-  return {
-    lessonPlayer,
-    warning: warning ?? noPart,
-    embedded: embeddedLesson(lessonPlayer, part ? `/${from}..${to}` : '', lesson),
-  };
-}
-
 /** The step's text so far, and its question. */
 function StepText({
   lessonPlayer,
@@ -214,6 +196,7 @@ function StepText({
   return (
     <div className="embed-words" ref={scroller} {...(scrolls && { tabIndex: 0 })}>
       <article className="lesson-prose" lang={lesson.lang} ref={inside}>
+        <EditionNote of={lesson.steps[here.step]!} />
         {warning !== undefined && (
           <p className="lesson-warning" role="alert">
             {warning}

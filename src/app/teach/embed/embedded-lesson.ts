@@ -1,9 +1,17 @@
 /** Adapts a lesson to the embed API: navigation, answers and saved state. */
 import { createStore } from 'zustand/vanilla';
 import { currentStop } from '../../../course/compat/redirects.ts';
+import { CURRENT_RELEASE } from '../../../course/compat/version.ts';
+import { editionIn, plainId } from '../../../course/lesson/ids/id.ts';
 import { MOST_AT_ONCE } from '../../../simulator/drivers/replay.ts';
 import { isCorrectAnswer, type Lesson } from '../../../course/lesson/lesson.ts';
-import { gradedQuestionsOf, fileIndexes, optionIds, questionsOf } from '../../../course/lesson/questions.ts';
+import {
+  gradedQuestionsOf,
+  fileIndexes,
+  identityOf,
+  optionIds,
+  questionsOf,
+} from '../../../course/lesson/questions.ts';
 import { type LessonPlayer, pickKey } from '../../../playback/player/lesson-player.ts';
 import {
   restoreLessonState,
@@ -16,6 +24,23 @@ import type { AnsweredQuestion, EmbeddedProgress, EmbeddedView } from './embedde
 import { type Grade, mergedGrades, scoreOf } from './grade.ts';
 import { type LessonRecord, readRecord, versionOf, withGrade } from './lesson-record.ts';
 
+/** The indexes of a step and its stop. An id from another edition leads to the one that has the same place in today's course. */
+function stopCalled(
+  { id: lesson, steps }: Lesson,
+  step: string,
+  stop?: string,
+): readonly [step: number, stop?: number] | undefined {
+  const placeOf = (id: string, name?: string): string => currentStop(plainId(lesson), id, name).join();
+  const all = steps.flatMap(({ id, stops = [] }, i) => [
+    { id, name: undefined, at: [i] as const },
+    ...stops.map((name, n) => ({ id, name, at: [i, n] as const })),
+  ]);
+  return (
+    all.find(({ id, name }) => id === step && name === stop) ??
+    all.find(({ id, name }) => placeOf(id, name) === placeOf(step, stop))
+  )?.at;
+}
+
 /** The lesson as its host sees it. If `lessonPlayer` plays only some steps of `whole`, `part` names them. */
 export function embeddedLesson(
   lessonPlayer: LessonPlayer,
@@ -24,7 +49,7 @@ export function embeddedLesson(
 ): EmbeddedView {
   const { lesson, player, playback } = lessonPlayer;
   const { stops } = playback;
-  const place = `lesson/${lesson.identity ?? lesson.id}${part}`;
+  const place = `lesson/${identityOf(lesson)}${part}`;
   const questions = questionsOf(lesson);
   const version = versionOf(lesson);
   const graded = gradedQuestionsOf(lesson);
@@ -90,6 +115,7 @@ export function embeddedLesson(
       firsts: {},
       at: addressOf(lessonPlayer),
       version,
+      release: editionIn(lesson.id) ?? CURRENT_RELEASE,
     };
     return withGrade(lesson, record, { answers, earned: scoreOf(lesson, grade.getState()) });
   }
@@ -113,11 +139,9 @@ export function embeddedLesson(
       return true;
     },
     goTo: (id, number, _at, stop) => {
-      const [, stepId, stopId] = currentStop(lesson.id, id ?? '', stop);
-      const step = lesson.steps.findIndex((candidate) => candidate.id === stepId);
-      const stopNumber = stopId === undefined ? number : lesson.steps[step]?.stops?.indexOf(stopId);
+      const [step, stopNumber] = stopCalled(lesson, id ?? '', stop) ?? [];
       const stopIndex = stops.findIndex(
-        (candidate) => candidate.step === step && candidate.stopNumber === stopNumber,
+        (candidate) => candidate.step === step && candidate.stopNumber === (stopNumber ?? number),
       );
       if (stopIndex < 0) return false;
       lessonPlayer.go(stopIndex);

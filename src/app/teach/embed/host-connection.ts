@@ -10,7 +10,7 @@ import {
   readHostCommand,
   VERSION,
 } from './host-commands.ts';
-import type { EmbeddedView } from './embedded-view.ts';
+import type { EmbeddedState, EmbeddedView } from './embedded-view.ts';
 import { beginSplice, type SaveBlocker } from './splice.ts';
 
 /** The operations that the embedded page uses. */
@@ -23,6 +23,13 @@ export interface HostConnection {
   readonly assumeNoRecord: () => void;
   readonly close: () => void;
 }
+
+const NO_STEP: HostCommandError = { code: 'step', message: 'There is no such step here.' };
+const BAD_STATE: HostCommandError = {
+  code: 'state',
+  message:
+    'This state is damaged, belongs to another lesson or lab, or was saved by a newer version of Parley.',
+};
 
 /** Whether the host is a slide deck. */
 export const isDeck = (host: HostKind): boolean => host === 'reveal' || host === 'slidev';
@@ -37,10 +44,11 @@ export function connectHost(
   let isStopped = false;
   let lastProgress = '';
   let lastStateKey = '';
+  let lastSteps = embedded.steps;
   const copies = session === undefined ? undefined : syncFrames(embedded, session);
   const splice = embedFrame().host === 'splice' ? beginSplice(embedded, box, onBlocked) : undefined;
   if (embedFrame().isReportOnly) splice?.assumeNoRecord();
-  /** Messages that arrived while a state was being migrated; undefined at other times. */
+  /** Messages that arrived during a download; undefined at other times. */
   let deferred: unknown[] | undefined;
 
   const say = (type: string, id: MessageId, rest: Readonly<Record<string, unknown>>): void =>
@@ -51,6 +59,9 @@ export function connectHost(
     say('state', id, { state, score: embedded.score() });
   };
   const sayStep = (id?: MessageId): void => {
+    const { place, title, steps } = embedded;
+    if (steps !== lastSteps) say('steps', undefined, { place, title, steps });
+    lastSteps = steps;
     const progress = embedded.progress();
     lastProgress = JSON.stringify(progress);
     say('step', id, { ...progress });
@@ -74,20 +85,21 @@ export function connectHost(
       case 'focus':
         window.focus();
         break;
-      case 'goto':
-        if (!embedded.goTo(order.step, order.beat, order.at, order.stop)) {
-          refuse(id, { code: 'step', message: 'There is no such step here.' });
-          return;
-        }
-        break;
+      case 'goto': {
+        const go = (): boolean => embedded.goTo(order.step, order.beat, order.at, order.stop);
+        if (go()) break;
+        if (embedded.loadStep) void afterLoading(embedded.loadStep(order.step ?? ''), go, id, NO_STEP);
+        else refuse(id, NO_STEP);
+        return;
+      }
       case 'setState': {
-        const state = embedded.read(order.state);
-        if (!state) {
-          void migrate(order.state, id);
-          return;
-        }
-        embedded.put(state);
-        break;
+        const put = (state: EmbeddedState | undefined): boolean => {
+          if (state) embedded.put(state);
+          return state !== undefined;
+        };
+        if (put(embedded.read(order.state))) break;
+        void afterLoading(embedded.migrate(order.state), put, id, BAD_STATE);
+        return;
       }
       case 'getState':
         sayState(id);
@@ -96,21 +108,19 @@ export function connectHost(
     sayStep(id);
   }
 
-  /** Migration loads code, so later messages wait for it in order to be answered in sequence. */
-  async function migrate(data: unknown, id: MessageId): Promise<void> {
+  /** Later messages wait for the download, in order to be answered in sequence. */
+  async function afterLoading<T>(
+    loading: Promise<T | undefined>,
+    attempt: (loaded: T | undefined) => boolean,
+    id: MessageId,
+    refusal: HostCommandError,
+  ): Promise<void> {
     const waiting: unknown[] = (deferred = []);
-    const state = await embedded.migrate(data).catch(() => undefined);
+    const loaded = await loading.catch(() => undefined);
     deferred = undefined;
     if (!isOpen) return;
-    if (state) {
-      embedded.put(state);
-      sayStep(id);
-    } else
-      refuse(id, {
-        code: 'state',
-        message:
-          'This state is damaged, belongs to another lesson or lab, or was saved by a newer version of Parley.',
-      });
+    if (attempt(loaded)) sayStep(id);
+    else refuse(id, refusal);
     waiting.forEach(handleMessage);
   }
 
@@ -166,7 +176,7 @@ export function connectHost(
     copies?.changed();
     splice?.changed();
     const progress = JSON.stringify(embedded.progress());
-    if (progress !== lastProgress) sayStep();
+    if (progress !== lastProgress || embedded.steps !== lastSteps) sayStep();
     if (!embedded.progress().playing && embedded.changeKey(embedded.state()) !== lastStateKey) sayState();
   }
 

@@ -21,15 +21,17 @@ export interface LessonRecord extends EmbeddedState {
   readonly grade?: Grade | undefined;
   /** The `versionOf` the lesson. A record of any other version needs migration. */
   readonly version?: string | undefined;
+  /** The edition that was played. Up to 1.0.0, only the revision in `at` tells. */
+  readonly release?: string | undefined;
 }
 
 /** A hash of everything that a record refers to: the engine, the script, the questions and their options. */
-export function versionOf(lesson: Lesson): string {
+export function versionOf(lesson: Lesson, engine = ENGINE_REVISION): string {
   const questions = questionsOf(lesson).map(({ name, prediction }) => [
     name,
     prediction.options.map(({ id, right }) => [id, right]),
   ]);
-  return digest(JSON.stringify([ENGINE_REVISION, lesson.script, questions]), 6);
+  return digest(JSON.stringify([engine, lesson.script, questions]), 6);
 }
 
 const schema = v.object({
@@ -39,6 +41,7 @@ const schema = v.object({
   firsts: v.record(v.pipe(v.string(), v.regex(/^\d+\.\d+$/)), v.boolean()),
   at: v.optional(short(64_000)),
   version: v.optional(short(64)),
+  release: v.optional(short(20)),
   grade: v.optional(gradeSchema),
 });
 

@@ -1,8 +1,8 @@
 /** Converts a record that was saved with another version of Parley or of the lesson. */
-import { formerLessons } from '../../../course/compat/redirects.ts';
-import { hasSameVerdict, redirected, withRewordings } from '../../../course/compat/saved-answers.ts';
+import { areRelated, currentQuestion } from '../../../course/compat/redirects.ts';
+import { hasSameVerdict, optionIn, withRewordings } from '../../../course/compat/saved-answers.ts';
 import { MOST_AT_ONCE } from '../../../simulator/drivers/replay.ts';
-import { isOwn } from '../../../course/lesson/ids/id.ts';
+import { isOwn, plainId } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { identityOf, questionsOf } from '../../../course/lesson/questions.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
@@ -27,12 +27,15 @@ function ownGrade(record: LessonRecord, lesson: Lesson, place: string): Grade | 
 }
 
 function migratedGrade({ answers: saved, earned }: Grade, lesson: Lesson): Grade {
-  const answers = {
-    ...withRewordings(
-      lesson,
-      redirected(Object.entries(saved), (a, b) => (b.right ? b : a)),
-    ),
-  };
+  const questions = questionsOf(lesson);
+  const renamed = Object.entries(saved).map(([name, answer]) => {
+    const heir =
+      questions.find((one) => one.name === name) ??
+      questions.find((one) => !saved[one.name] && currentQuestion(one.name) === currentQuestion(name));
+    const options = answer.options.map((id) => (heir ? optionIn(heir.prediction, name, id) : id));
+    return [heir?.name ?? name, { ...answer, options }] as const;
+  });
+  const answers = { ...withRewordings(lesson, Object.fromEntries(renamed)) };
   for (const { name, prediction } of questionsOf(lesson)) {
     const answer = answers[name];
     if (answer && !hasSameVerdict(prediction, answer)) answers[name] = { ...answer, options: [] };
@@ -73,11 +76,11 @@ export async function migrateRecord(
   const { lesson } = lessonPlayer;
   const [kind, savedId = '', savedPart] = saved.place.split('/');
   const [, id = '', part] = place.split('/');
-  // Without ids or an archive, positions within another range of steps cannot be interpreted.
+  // Without ids or an edition, positions within another range of steps cannot be interpreted.
   if (kind !== 'lesson' || (savedPart !== part && !saved.grade && isOwn(savedId))) return undefined;
   let record: LessonRecord | undefined;
   if (isOwn(id) && isOwn(savedId)) record = { ...saved, grade: ownGrade(saved, lesson, place) };
-  else if ([id, ...formerLessons(id)].includes(savedId))
+  else if (areRelated(id, plainId(savedId)))
     record = saved.grade ? saved : await withReleasedIds(saved, lesson);
   if (!record?.grade) return undefined;
   const position = await migratedPosition(record, lessonPlayer, whole);

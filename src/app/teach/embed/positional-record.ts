@@ -1,11 +1,12 @@
 /** Interprets the records of 4cb0802 and 11bb933, which refer to stops, questions and options by position. */
-import { findReleased, UNVERSIONED } from '../../../course/compat/archives.ts';
-import type { ReleasedLesson } from '../../../course/compat/release.ts';
+import type { PositionalLesson } from '../../../course/compat/positional-ids.ts';
+import { UNVERSIONED } from '../../../course/compat/releases.ts';
 import type { SavedAnswer } from '../../../course/compat/saved-answers.ts';
 import { plainId } from '../../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../../course/lesson/lesson.ts';
 import { gradedQuestionsOf, inFileOrder, optionIds, questionsOf } from '../../../course/lesson/questions.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
+import { editionsOf, releasedCourse } from '../../parts/course/editions.ts';
 import type { Grade } from './grade.ts';
 import type { LessonRecord } from './lesson-record.ts';
 
@@ -18,7 +19,7 @@ const creditOf = ({ firsts }: LessonRecord, questions: number): number =>
 /** The record as `released` meant it, and how well it fits; undefined if that release cannot have written it. */
 function interpret(
   record: LessonRecord,
-  released: ReleasedLesson,
+  released: PositionalLesson,
 ): { readonly record: LessonRecord; readonly fit: number } | undefined {
   const [, lesson = '', part] = record.place.split('/');
   const [from = 0, to = Infinity] = part?.split('..').map((name) => stepCalled(released, name)) ?? [];
@@ -61,7 +62,11 @@ export async function withReleasedIds(
   lesson: Lesson,
 ): Promise<LessonRecord | undefined> {
   const id = plainId(record.place.split('/')[1] ?? '');
-  const versions = await Promise.all(UNVERSIONED.map((release) => findReleased(id, () => true, [release])));
+  const versions = await Promise.all(
+    editionsOf(id)
+      .filter(({ release }) => UNVERSIONED.includes(release))
+      .map(async ({ release }) => (await releasedCourse(release)).positions.find((one) => one.id === id)),
+  );
   // A lesson that the owner of this site added to the course.
   if (!versions.some(Boolean)) return { ...record, grade: gradeByPosition(record, lesson) };
   const readings = versions.flatMap((released) => (released && interpret(record, released)) ?? []);
@@ -72,7 +77,7 @@ export async function withReleasedIds(
 }
 
 /**
- * The grade in a record of a user's lesson, of which there is no archive. If a step's block numbers no longer fit, its
+ * The grade in a record of a user's lesson, of which there is no edition. If a step's block numbers no longer fit, its
  * answers are matched with its questions in order. Undefined if a step has more answers than questions.
  */
 export function gradeByPosition(record: LessonRecord, lesson: Lesson): Grade | undefined {

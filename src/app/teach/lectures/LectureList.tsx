@@ -24,6 +24,7 @@ import { importLectureFiles } from './share/import.ts';
 import { type KeyedLecture, readyMadeLectures } from './storage/find-lecture.ts';
 import { addLecture, deleteLecture, type SavedLecture, savedLectures } from './storage/saved-lectures.ts';
 import { hasUnsavedParts } from './storage/unsaved-work.ts';
+import { withInferredReleases } from '../../../course/lecture/releases.ts';
 import { useAsync } from '../../shell/useAsync.ts';
 
 async function editCopyOf(lecture: Lecture): Promise<void> {
@@ -31,7 +32,7 @@ async function editCopyOf(lecture: Lecture): Promise<void> {
   // The copy must outlast the site or page that its decks came with.
   for (const deck of (await decksOf(lecture)).decks) if (!(await savedDeck(deck.name))) await saveDeck(deck);
   location.hash = lectureAddress(
-    await addLecture({ ...lecture, id: key.replace('own', 'lecture') }, key),
+    await addLecture({ ...(await withInferredReleases(lecture)), id: key.replace('own', 'lecture') }, key),
     'edit',
   );
 }
@@ -171,7 +172,7 @@ function MissingNote({ lecture }: { readonly lecture: Lecture }): ReactElement |
 function ChangesNote({ lecture }: { readonly lecture: Lecture }): ReactElement | null {
   const { value: changes = [] } = useAsync(useCallback(() => changesInLecture(lecture), [lecture]));
   return changes.length === 0 ? null : (
-    <p>An update may have changed {plural(changes.length, 'item')}. Choose Edit to see how.</p>
+    <p>{`An update is available for ${plural(changes.length, 'item')}. Choose Edit to see what would change.`}</p>
   );
 }
 

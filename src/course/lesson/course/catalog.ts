@@ -22,8 +22,7 @@ export interface LessonCard {
 /** How to load a lesson. Keep it small: every visitor downloads the whole list. */
 export interface LessonEntry {
   readonly protocol: string;
-  /** `isAsReleased`: it plays exactly as in 11bb933, so links without a revision need no translation. */
-  readonly load: () => Promise<{ readonly lesson: Lesson; readonly isAsReleased: boolean }>;
+  readonly load: () => Promise<{ readonly lesson: Lesson }>;
 }
 
 /** A topic and its lessons, in order; a topic may have none yet. */

@@ -26,11 +26,15 @@ export const fileStemFrom = (title: string): string =>
     ? [...(title.toLowerCase().match(/[\p{L}\p{M}\d]+/gu) ?? []).join('-')].slice(0, MAX_LENGTH).join('')
     : idFrom(title);
 
-/** A lesson's id without the archived script (after `.`) or the user's run (after `~`) that an address may add. */
+/** A lesson's id without the edition (after `.`) or the user's run (after `~`) that an address may add. */
 export const plainId = (id: string): string => id.split(/[.~]/, 1)[0]!;
 
-/** Whether an id names an archived script of a lesson rather than the lesson itself. */
-export const isArchived = (id: string): boolean => /^[^~]*\./.test(id);
+/** The edition that an id names, if any. */
+export const editionIn = (id: string): string | undefined => /^[^.~]*\.([^~]+)/.exec(id)?.[1];
+
+/** The id of a lesson as a release had it, such as `raft-peace.0.9.0`. */
+export const editionId = (id: string, release: string): string =>
+  id.replace(/^[^~]*/, `${plainId(id)}.${release}`);
 
 /** Whether an id names one of the user's own lessons, which only their browser has. */
 export const isOwn = (id: string): boolean => id.startsWith('own-');

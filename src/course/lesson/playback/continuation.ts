@@ -1,6 +1,6 @@
 /**
  * Replays links such as `five-servers~197`, in which releases up to 0.10.0 continued the home page's run. Only the
- * two leaders keep their roles there, so this suits an archived script, but not a lesson's text and labels.
+ * two leaders keep their roles there, so the figures' labels are left out.
  */
 import { act, forkRun, latest, type Run, tick } from '../../../simulator/drivers/run.ts';
 import { leadersOf } from '../../../engine/facts.ts';
@@ -51,8 +51,12 @@ export function continuationOf(id: string, lesson: Lesson, protocol: Protocol): 
   const from = nodesByRole({ protocol, branch: own.branch }, own.stops[0]?.from ?? 0);
   const to = nodesByRole({ protocol, branch: prior.branch }, priorRun.at);
   if (!from || !to) return lesson;
+  const steps = lesson.steps.map((step) => ({
+    ...step,
+    blocks: step.blocks.filter(({ kind }) => kind !== 'figure'),
+  }));
   const continued: Lesson = {
-    ...withNodesRenamed(lesson, new Map(from.map((name, i) => [name, to[i]!]))),
+    ...withNodesRenamed({ ...lesson, steps }, new Map(from.map((name, i) => [name, to[i]!]))),
     id: lesson.id + id.slice(id.indexOf('~')),
     cluster: lesson.cluster,
     priorRun,

@@ -3,6 +3,7 @@ import { type ReactElement, useState } from 'react';
 import { playLesson } from '../../../../course/lesson/playback/playback.ts';
 import { figuresIn, printedSteps } from '../../../../course/lesson/printed.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
+import { EditionNote } from '../../../parts/stop/EditionNote.tsx';
 import { LinkedTerms } from '../../../parts/stop/LinkedTerms.tsx';
 import type { LoadedLesson } from '../../../parts/course/loaded-lesson.ts';
 import { endOf, unknownStepWarning } from '../../../parts/course/open-lesson.ts';
@@ -41,6 +42,7 @@ export function ArticlePage({
       lang={lang}
       target={isKnown ? `step-${wanted}` : undefined}
     >
+      <EditionNote of={steps[0]!} />
       {wanted !== undefined && !isKnown && <p role="alert">{unknownStepWarning(wanted.slice(0, 40))}</p>}
       <p className="reference-tools flow" lang="en">
         <a className="button button-primary button-medium" href={writeRoute({ page: 'lesson', lesson: id })}>

@@ -1,5 +1,6 @@
 /** The Share dialog's link, QR code and embed code. */
 import { type ReactElement, useState } from 'react';
+import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { messageOf } from '../../../../engine/words.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { LONGEST_LINK, pack, packLesson } from '../../../../playback/links/short-link.ts';
@@ -13,10 +14,17 @@ export const absolute = (hash: string): string => `${window.location.href.split(
 const withLines = (hash: string, others: string): string =>
   others === '' ? hash : `${hash}${hash.includes('?') ? '&' : '?'}also=${others}`;
 
+/** A frame records its edition, so that an update of the site does not change it. */
+const withEdition = (hash: string): string =>
+  hash.replace(/^#\/(lesson|demos)\/(?!own-)[\w-]+(?=[/?]|$)/, `$&.${CURRENT_RELEASE}`);
+
 /** The iframe HTML for a route. */
 export const frameFor = (hash: string, parameters = 'embed=1'): string => {
   const [page = ''] = absolute('').split('#');
-  const address = `${page}${page.includes('?') ? '&' : '?'}${parameters}${hash}`.replaceAll('&', '&amp;');
+  const address = `${page}${page.includes('?') ? '&' : '?'}${parameters}${withEdition(hash)}`.replaceAll(
+    '&',
+    '&amp;',
+  );
   return `<iframe src="${address}" title="Parley" width="100%" height="520" style="border:0" allowfullscreen></iframe>`;
 };
 

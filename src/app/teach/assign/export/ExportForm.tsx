@@ -32,6 +32,12 @@ export function ExportForm({ initial }: { readonly initial: string }): ReactElem
           <select value={source} onChange={({ target }) => setSource(target.value)}>
             <option value="">Choose a lesson, lecture or problem set</option>
             <option value={kind === 'problems' ? source : 'problems/1/1'}>Problem set</option>
+            {kind === 'lesson' &&
+              !Object.values(groups)
+                .flat()
+                .some(([value]) => value === source) && (
+                <option value={source}>{`Lesson “${seed.slice(0, 60)}”`}</option>
+              )}
             {Object.entries(groups)
               .filter(([, list]) => list.length > 0)
               .map(([label, list]) => (

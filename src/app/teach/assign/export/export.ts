@@ -1,9 +1,8 @@
 /** Checks that a lecture can be assigned, and exports it. */
-import { plural } from '../../../../engine/words.ts';
+import { listInWords, plural } from '../../../../engine/words.ts';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { fileStemFrom } from '../../../../course/lesson/ids/id.ts';
 import type { AssignmentFormat } from '../../../../playback/links/embedded-source.ts';
-import { changesInLecture } from '../../lectures/content/lesson-library.ts';
 import { createItemLoader } from '../../lectures/content/load-items.ts';
 import { decksOf } from '../../lectures/decks/find-deck.ts';
 import { resultsOf } from '../../lectures/play/results.ts';
@@ -26,13 +25,10 @@ export async function describeAssignment(lecture: Lecture): Promise<string> {
   const points = exercises.reduce((sum, { outOf }) => sum + outOf, 0);
   const summary =
     points === 0
-      ? `${plural(items.length, 'item')} and no questions. An LMS will record completion, but no score.`
-      : `${plural(items.length, 'item')}, with ${plural(exercises.length, 'question')} worth ${plural(points, 'point')}. The first attempt counts.`;
-  const changed = (await changesInLecture(lecture)).length;
-  const changes =
-    changed === 0
-      ? ''
-      : ` An update of Parley may have changed ${plural(changed, 'item')}; edit the lecture to see how.`;
+      ? `${plural(lecture.items.length, 'item')} and no questions. An LMS will record completion, but no score.`
+      : `${plural(lecture.items.length, 'item')}, with ${plural(exercises.length, 'question')} worth ${plural(points, 'point')}. The first attempt counts.`;
+  const earlier = [...new Set(items.flatMap(({ step }) => step.edition?.release ?? []))];
+  const changes = earlier.length === 0 ? '' : ` It plays the earlier edition of ${listInWords(earlier)}.`;
   return `${summary}${changes} ${leftOutWarning(lecture, (await decksOf(lecture)).decks)}`.trim();
 }
 

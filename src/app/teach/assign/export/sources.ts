@@ -1,5 +1,9 @@
 /** Expresses a lesson or a problem set as a lecture, so that one player serves every assignment. */
 import { course } from 'virtual:course';
+import { lessons } from 'virtual:lessons';
+import { releasesWithLectures } from '../../../../course/compat/released-steps.ts';
+import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
+import { editionId, editionIn, plainId } from '../../../../course/lesson/ids/id.ts';
 import { derivedId, emptyLecture, type Lecture, newItem } from '../../../../course/lecture/lecture.ts';
 import { titleIn } from '../../../../course/lesson/files/title.ts';
 import { digest } from '../../../../course/lesson/ids/digest.ts';
@@ -10,22 +14,33 @@ import { ownLesson, ownLessons } from '../../../parts/own-lessons/own-lessons.ts
 import { libraryOf } from '../../lectures/content/lesson-library.ts';
 import { findLecture, readyMadeLectures } from '../../lectures/storage/find-lecture.ts';
 import { savedLectures } from '../../lectures/storage/saved-lectures.ts';
-import { entryOf } from '../../../parts/course/load-lesson.ts';
+import { editionsOf } from '../../../parts/course/editions.ts';
+import { lessonCalled } from '../../../parts/course/load-lesson.ts';
 import { readPlace } from '../../../learn/practice/address.ts';
-import { lessonAssignmentId } from '../editions.ts';
+import { lessonAssignmentId, lessonItems } from '../editions/bundled.ts';
+
+/** The id of the edition that `id` names, or else of the newest. Assignments began with the lectures. */
+function assignedEdition(id: string): string {
+  const releases = editionsOf(id).flatMap(({ release }) => (release in releasesWithLectures ? release : []));
+  if (releases.includes(editionIn(id) ?? '')) return id;
+  return Object.hasOwn(lessons, plainId(id)) || !releases[0] ? plainId(id) : editionId(id, releases[0]);
+}
 
 export async function lessonAsLecture(id: string): Promise<Lecture> {
   const own = await ownLesson(id);
-  if (!own && !entryOf(id))
-    throw new Error(`There is no lesson called “${id.slice(0, 40)}” in this browser.`);
   const contained = own ? { [id]: own.markdown } : {};
-  const lesson = await libraryOf(contained).load(id);
+  const lesson = await (own ? libraryOf(contained).load(id) : lessonCalled(assignedEdition(id)));
+  if (!lesson) throw new Error(`There is no lesson called “${id.slice(0, 40)}” in this browser.`);
   return {
     ...emptyLecture(lessonAssignmentId(identityOf(lesson))),
     title: lesson.title,
     lang: lesson.lang,
     lessons: contained,
-    items: lesson.steps.map((step) => ({ ...newItem('step', `${lesson.id}/${step.id}`), id: step.id })),
+    items: lessonItems(
+      plainId(lesson.id),
+      lesson.steps.map((step) => step.id),
+      editionIn(lesson.id) ?? CURRENT_RELEASE,
+    ),
   };
 }
 

@@ -2,7 +2,7 @@
 import { currentQuestion, redirects } from '../../../../course/compat/redirects.ts';
 import { isKindId } from '../../../../course/practice/catalog.ts';
 import { entryOf } from '../../../parts/course/load-lesson.ts';
-import { isBundled } from '../editions.ts';
+import { isBundled } from '../editions/bundled.ts';
 import type { ScoredExercise } from '../scoring.ts';
 import type { StudentResults } from './results-file.ts';
 

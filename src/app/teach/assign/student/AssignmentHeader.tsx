@@ -14,10 +14,10 @@ interface AssignmentHeaderProps {
 }
 
 export function AssignmentHeader({ session, hasFigure, onResults }: AssignmentHeaderProps): ReactElement {
-  const { player, storage, exercises, editions } = session;
+  const { player, storage, exercises } = session;
   const { work, hasFailed } = useStore(session.store);
   const { lessonPlayer } = useStore(player.store);
-  const { points, outOf } = totalsOf(scored(exercises, work, editions));
+  const { points, outOf } = totalsOf(scored(exercises, work));
   // Beside a figure, the score would give away a prediction before its run has played.
   const showsScore = outOf > 0 && !hasFigure;
   return (

@@ -19,10 +19,10 @@ export function ResultsSummary({
   readonly session: AssignmentSession;
   readonly onGo: (index: number) => void;
 }): ReactElement {
-  const { player, exercises, editions, storage } = session;
+  const { player, exercises, storage } = session;
   const { work, hasFailed } = useStore(session.store);
   const [status, setStatus] = useState('');
-  const scores = scored(exercises, work, editions);
+  const scores = scored(exercises, work);
   const { points, outOf, questions, answered } = totalsOf(scores);
   const isLms = storage.kind === 'lms';
   const isReported = isLms && !hasFailed && storage.readOnly === undefined;
@@ -43,7 +43,6 @@ export function ResultsSummary({
   }
 
   function statusOf({ name, score, outOf: most }: ScoredExercise): string {
-    if (most === 0) return 'New, and not counted';
     if (score !== null) return `${score} of ${plural(most, 'point')}`;
     return session.entryOf(name) ? 'Not scored until you press Check answers' : 'Not answered';
   }

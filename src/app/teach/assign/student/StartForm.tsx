@@ -5,10 +5,10 @@ import { Button } from '../../../../views/ui/Button.tsx';
 import { Notice } from '../../../../views/ui/Notice.tsx';
 import { FileButton } from '../../lectures/FileButton.tsx';
 import { readSubmissions } from '../results/read-submissions.ts';
-import { mergedWork, NO_WORK, PRACTICE_ONLY, withStartingRelease } from '../scoring.ts';
-import { type Assignment, type AssignmentSession, startSession } from './session.ts';
-import { browserStorage } from './storage.ts';
-import { readWork } from './suspend-data.ts';
+import type { Assignment } from '../editions/assignment.ts';
+import { NO_WORK, PRACTICE_ONLY } from '../scoring.ts';
+import { resumeFromFile, resumeInBrowser, workInBrowser } from './resume.ts';
+import type { AssignmentSession } from './session.ts';
 
 interface StartFormProps {
   readonly assignment: Assignment;
@@ -22,24 +22,24 @@ const FIELDS = [
 ] as const;
 
 export function StartForm({ assignment, expectsLms, onStart }: StartFormProps): ReactElement {
-  const { lecture, exercises, editions } = assignment;
+  const { lecture } = assignment;
   const [student, setStudent] = useState({ name: '', id: '' });
   const [error, setError] = useState('');
-  const storage = browserStorage(lecture.id, exercises, { name: student.name.trim(), id: student.id.trim() });
+  const [isOpening, setOpening] = useState(false);
+  const named = { name: student.name.trim(), id: student.id.trim() };
 
-  async function resume(files: readonly File[]): Promise<void> {
+  function start(open: () => Promise<AssignmentSession>): void {
+    if (isOpening) return;
+    setOpening(true);
+    open()
+      .finally(() => setOpening(false))
+      .then(onStart, (cause: unknown) => setError(messageOf(cause)));
+  }
+
+  async function fromFile(files: readonly File[]): Promise<AssignmentSession> {
     const { submissions, errors } = await readSubmissions(files);
     if (submissions.length !== 1) throw new Error(errors[0] ?? 'Choose a single results file.');
-    const { file, results } = submissions[0]!;
-    const work = readWork(results.work);
-    if (!work || results.assignment.id !== lecture.id)
-      throw new Error(
-        `${file} belongs to another assignment, “${results.assignment.title}”. Choose the file that you saved from this one.`,
-      );
-    const theirs = browserStorage(lecture.id, exercises, results.student);
-    const opened = withStartingRelease(work, editions, results.exercises);
-    theirs.write(mergedWork(withStartingRelease(theirs.read(), editions), opened), false);
-    onStart(startSession(assignment, theirs));
+    return resumeFromFile(assignment, submissions[0]!);
   }
 
   return (
@@ -59,7 +59,7 @@ export function StartForm({ assignment, expectsLms, onStart }: StartFormProps): 
         className="lecture-form"
         onSubmit={(event) => {
           event.preventDefault();
-          onStart(startSession(assignment, storage));
+          start(() => resumeInBrowser(assignment, named));
         }}
       >
         {FIELDS.map(([field, label]) => (
@@ -78,12 +78,12 @@ export function StartForm({ assignment, expectsLms, onStart }: StartFormProps): 
         ))}
         <div className="flow">
           <Button type="submit" variant="primary">
-            {storage.read() === NO_WORK ? 'Start' : 'Continue'}
+            {workInBrowser(lecture.id, named) === NO_WORK ? 'Start' : 'Continue'}
           </Button>
           <FileButton
             label="Open a results file"
             accept=".json,.txt"
-            onFiles={(files) => void resume(files).catch((cause: unknown) => setError(messageOf(cause)))}
+            onFiles={(files) => start(() => fromFile(files))}
           />
         </div>
       </form>

@@ -4,7 +4,8 @@ import { stubLocalStorage } from '../../../../../tools/testing/local-storage.ts'
 import { loadSampleLecture } from '../../../../../tools/testing/sample-lecture.ts';
 import { answerAt, optionCalled } from '../../../../../tools/testing/sample-lesson.ts';
 import { NO_WORK, scored } from '../scoring.ts';
-import { type Assignment, assignmentOf, startSession } from './session.ts';
+import { type Assignment, assignmentFor } from '../editions/assignment.ts';
+import { startSession } from './session.ts';
 
 let assignment: Assignment;
 let stored: { work: typeof NO_WORK; isComplete: boolean };
@@ -14,7 +15,7 @@ beforeEach(async () => {
   const loaded = await loadSampleLecture();
   stubLocalStorage();
   vi.stubGlobal('window', new EventTarget());
-  assignment = await assignmentOf(loaded);
+  assignment = await assignmentFor(loaded);
   stored = { work: NO_WORK, isComplete: false };
 });
 
@@ -23,7 +24,7 @@ function visit() {
     kind: 'browser',
     student: { name: 'Ada', id: '1' },
     read: () => stored.work,
-    write: (work, isComplete) => void (stored = { work, isComplete }),
+    write: (work, _exercises, isComplete) => void (stored = { work, isComplete }),
     commit: () => true,
   });
   onTestFinished(() => session.close());

@@ -30,11 +30,11 @@ async function visit({ allowsProbe = true } = {}) {
     LMSCommit: request,
     LMSFinish: request,
   };
-  const storage = lmsStorage(api, exercises, []);
+  const storage = lmsStorage(api);
   let work = NO_WORK;
   const saver = createSaver(
     storage,
-    () => storage.write(work, work.entries.size === exercises.length),
+    () => storage.write(work, exercises, work.entries.size === exercises.length),
     (hasFailed) => (seen.isWarned = hasFailed),
   );
   await vi.advanceTimersByTimeAsync(0);

@@ -44,13 +44,13 @@ function moodle(outcomes: readonly Outcome[], initial: ScormValues = {}) {
     LMSCommit: request,
     LMSFinish: request,
   };
-  return { storage: lmsStorage(api, exercises, [], () => Promise.resolve(true)), history, stored };
+  return { storage: lmsStorage(api, () => Promise.resolve(true)), history, stored };
 }
 
 /** The record that an LMS without failures holds after these answers. */
 function cleanRecord(scores: readonly number[]): ScormValues {
   const { storage, stored } = moodle([]);
-  storage.write(workWith(scores), scores.length === exercises.length);
+  storage.write(workWith(scores), exercises, scores.length === exercises.length);
   storage.commit();
   return stored();
 }
@@ -63,7 +63,7 @@ describe.each([[[1, 0, 1]], [[1, 1, 1]], [[0, 0, 0]]])('answers that score %j in
     const lms = moodle(outcomes);
     const confirmed: (readonly [held: ScormValues, answered: number])[] = [];
     for (let n = 1; confirmed.at(-1)?.[1] !== scores.length; n = Math.min(n + 1, scores.length)) {
-      lms.storage.write(workWith(scores.slice(0, n)), n === scores.length);
+      lms.storage.write(workWith(scores.slice(0, n)), exercises, n === scores.length);
       if (lms.storage.commit()) confirmed.push([lms.stored(), n]);
     }
     return { ...lms, confirmed };
@@ -97,17 +97,17 @@ describe.each([[[1, 0, 1]], [[1, 1, 1]], [[0, 0, 0]]])('answers that score %j in
 
   it('are completed by the next visit if only the placeholders arrived', () => {
     const first = moodle(['stored', 'request lost', 'request lost']);
-    first.storage.write(workWith(scores), true);
+    first.storage.write(workWith(scores), exercises, true);
     expect([first.storage.commit(), first.storage.commit()]).toEqual([false, false]);
     const { storage, stored } = moodle([], first.stored());
     expect(storage.read()).toEqual(workWith(scores));
-    storage.write(storage.read(), true);
+    storage.write(storage.read(), exercises, true);
     expect([storage.commit(), stored()]).toEqual([true, final]);
   });
 
   it.each([1, 2, 3])('arrive when the session ends after %i failed requests', (failures) => {
     const { storage, stored, history } = moodle(Array.from({ length: failures }, () => 'request lost'));
-    storage.write(workWith(scores), true);
+    storage.write(workWith(scores), exercises, true);
     while (history.length <= Math.min(failures, 2)) storage.commit();
     storage.close!(true);
     expect(stored()).toEqual(final);
@@ -115,7 +115,7 @@ describe.each([[[1, 0, 1]], [[1, 1, 1]], [[0, 0, 0]]])('answers that score %j in
 
   it('stay completed when a later save fails', () => {
     const { storage, history } = moodle(['request lost'], final);
-    storage.write({ ...workWith(scores), stop: 9 }, true);
+    storage.write({ ...workWith(scores), stop: 9 }, exercises, true);
     expect([storage.commit(), storage.commit()]).toEqual([false, true]);
     for (const held of history)
       expect(held).toMatchObject({

@@ -1,5 +1,5 @@
 /** Keeps a student's work in an LMS through the SCORM 1.2 API. Nothing stays in the browser for its next user. */
-import { type Edition, type Exercise, NO_WORK, scored, totalsOf } from '../scoring.ts';
+import { NO_WORK, scored, totalsOf } from '../scoring.ts';
 import { lmsProbe } from './lms-probe.ts';
 import { lmsRecord, type ScormApi, succeeds } from './lms-record.ts';
 import type { WorkStorage } from './storage.ts';
@@ -28,12 +28,7 @@ function timespan(ms: number): string {
 }
 
 /** Throws a message for the student if the LMS refuses to start. */
-export function lmsStorage(
-  api: ScormApi,
-  exercises: readonly Exercise[],
-  editions: readonly Edition[],
-  isReachable = lmsProbe(),
-): WorkStorage {
+export function lmsStorage(api: ScormApi, isReachable = lmsProbe()): WorkStorage {
   if (!succeeds(() => api.LMSInitialize('')))
     throw new Error(
       'Your course site did not start a session. Open the assignment again from the course page.',
@@ -64,8 +59,9 @@ export function lmsStorage(
     kind: 'lms',
     student: { name: get('core.student_name'), id: get('core.student_id') },
     readOnly,
+    savedPercent: earned,
     read: () => work,
-    write(changed, isComplete) {
+    write(changed, exercises, isComplete) {
       work = changed;
       if (readOnly !== undefined) return;
       if (isComplete && status === undefined) {
@@ -73,7 +69,7 @@ export function lmsStorage(
         // A completed attempt cannot be corrected later.
         resendAll();
       }
-      const { percent, answered } = totalsOf(scored(exercises, work, editions));
+      const { percent, answered } = totalsOf(scored(exercises, work));
       // These are optional in SCORM 1.2, so a refusal is no failure.
       set('core.score.min', '0');
       set('core.score.max', '100');

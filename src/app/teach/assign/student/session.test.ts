@@ -25,8 +25,8 @@ it.each(Object.keys(lessons))('correct answers earn every point of %s', async (i
   );
   expect(loaded.items.flatMap(({ error }) => error ?? [])).toEqual([]);
   const exercises = withKeys(resultsOf(loaded.items));
-  const storage = browserStorage(id, exercises, { name: 'Ada', id: '1' });
-  const { player, save, close } = startSession({ ...loaded, exercises, editions: [] }, storage);
+  const storage = browserStorage(id, { name: 'Ada', id: '1' });
+  const { player, save, close } = startSession({ ...loaded, exercises, renamed: new Map() }, storage);
   for (const index of loaded.items.keys()) {
     player.go(index);
     const lessonPlayer = player.lessonPlayer();

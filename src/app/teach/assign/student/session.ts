@@ -1,46 +1,23 @@
 /** One student's visit: resumes the lecture, records first attempts, and saves them. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { hasSameVerdict, pickedIn } from '../../../../course/compat/saved-answers.ts';
-import { digest } from '../../../../course/lesson/ids/digest.ts';
+import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { isCorrectAnswer, type Prediction } from '../../../../course/lesson/lesson.ts';
 import { gradedQuestionsOf, optionIds } from '../../../../course/lesson/questions.ts';
 import { pickKey } from '../../../../playback/player/lesson-player.ts';
 import { closeLessonPlayer, inSourceLesson } from '../../lectures/content/item-player.ts';
 import type { LoadedItem } from '../../lectures/content/load-items.ts';
-import type { LoadedLecture } from '../../lectures/content/load-lecture.ts';
 import { createLecturePlayer, type LecturePlayer } from '../../lectures/play/lecture-player.ts';
-import { resultsOf } from '../../lectures/play/results.ts';
-import { editionsOf } from '../editions.ts';
-import {
-  currentWork,
-  type Edition,
-  type Exercise,
-  isFinished,
-  mergedWork,
-  scored,
-  type StudentWork,
-  withKeys,
-  type WorkEntry,
-} from '../scoring.ts';
+import type { Assignment } from '../editions/assignment.ts';
+import { stepKeys } from '../editions/recorded-steps.ts';
+import { type Exercise, itemKey, mergedWork, type StudentWork, type WorkEntry } from '../scoring.ts';
 import { createSaver } from './saver.ts';
 import type { WorkStorage } from './storage.ts';
 import { isWhatIf } from '../../../../playback/player/what-if.ts';
 
-export interface Assignment extends LoadedLecture {
-  readonly exercises: readonly Exercise[];
-  readonly editions: readonly Edition[];
-}
-
-export const assignmentOf = async (loaded: LoadedLecture): Promise<Assignment> => ({
-  ...loaded,
-  exercises: withKeys(resultsOf(loaded.items)),
-  editions: await editionsOf(loaded),
-});
-
 export interface AssignmentSession {
   readonly player: LecturePlayer;
   readonly exercises: readonly Exercise[];
-  readonly editions: readonly Edition[];
   readonly storage: WorkStorage;
   readonly store: StoreApi<{
     readonly work: StudentWork;
@@ -76,12 +53,13 @@ function questionsShown(player: LecturePlayer): readonly ShownQuestion[] {
   }));
 }
 
-const hashOf = ({ item }: LoadedItem): string => digest(item.id, 8);
+const hashOf = ({ item }: LoadedItem): string => itemKey(item.id);
 
 export function startSession(assignment: Assignment, storage: WorkStorage): AssignmentSession {
-  const { exercises, editions, items, closing } = assignment;
+  const { exercises, renamed, items, closing, lecture } = assignment;
   const player = createLecturePlayer(assignment, () => undefined);
-  const savedWork = (): StudentWork => currentWork(exercises, storage.read(), editions);
+  const given = { steps: stepKeys(lecture), release: CURRENT_RELEASE, entries: renamed };
+  const savedWork = (): StudentWork => mergedWork(storage.read(), given);
   const store = createStore(() => ({ work: savedWork(), hasFailed: false, isClosed: false }));
   const keys = new Map(exercises.map(({ name, key }) => [name, key]));
   const entryOf = (name: string): WorkEntry | undefined => store.getState().work.entries.get(keys.get(name)!);
@@ -100,7 +78,8 @@ export function startSession(assignment: Assignment, storage: WorkStorage): Assi
     store.setState({ work });
     storage.write(
       work,
-      exercises.length > 0 ? isFinished(scored(exercises, work, editions)) : work.item === hashOf(closing),
+      exercises,
+      exercises.length > 0 ? !exercises.some(isOpen) : work.item === hashOf(closing),
     );
     saver.saveSoon();
   }
@@ -191,5 +170,5 @@ export function startSession(assignment: Assignment, storage: WorkStorage): Assi
     },
     { signal },
   );
-  return { player, exercises, editions, storage, store, entryOf, record, needsAnswer, save, exit, close };
+  return { player, exercises, storage, store, entryOf, record, needsAnswer, save, exit, close };
 }

@@ -5,9 +5,11 @@ import { messageOf } from '../../../../engine/words.ts';
 import { ErrorBoundary, Loading } from '../../../../views/ui/lazy.tsx';
 import { IN_THIS_FILE } from '../../lectures/address.ts';
 import { loadLecture } from '../../lectures/content/load-lecture.ts';
+import { type Assignment, assignmentFor } from '../editions/assignment.ts';
 import { AssignmentView } from './AssignmentView.tsx';
 import { findApi, lmsStorage } from './scorm.ts';
-import { type Assignment, assignmentOf, type AssignmentSession, startSession } from './session.ts';
+import { resumeInLms } from './resume.ts';
+import type { AssignmentSession } from './session.ts';
 import { StartForm } from './StartForm.tsx';
 import '../../lectures/lectures.css';
 import '../assign.css';
@@ -34,11 +36,7 @@ function WithoutLms(props: { readonly assignment: Assignment; readonly expectsLm
 }
 
 async function open(expectsLms: boolean): Promise<ReactElement> {
-  const loaded = await loadLecture(IN_THIS_FILE);
-  // A missing item would change the total, and so the score.
-  const error = loaded.items.find((item) => item.error !== undefined)?.error;
-  if (error !== undefined) throw new Error(`${error} Reload the page, or tell your lecturer.`);
-  const assignment = await assignmentOf(loaded);
+  const assignment = await assignmentFor(await loadLecture(IN_THIS_FILE));
   const api = expectsLms && findApi();
   if (!api) return <WithoutLms assignment={assignment} expectsLms={expectsLms} />;
   const closed = (
@@ -47,12 +45,7 @@ async function open(expectsLms: boolean): Promise<ReactElement> {
       <p role="alert">To continue, open the assignment again from your course page.</p>
     </main>
   );
-  return (
-    <AssignmentView
-      session={startSession(assignment, lmsStorage(api, assignment.exercises, assignment.editions))}
-      closed={closed}
-    />
-  );
+  return <AssignmentView session={await resumeInLms(assignment, lmsStorage(api))} closed={closed} />;
 }
 
 export async function startAssignment(expectsLms: boolean): Promise<void> {

@@ -5,7 +5,7 @@ import { browserStorage } from './storage.ts';
 import { writeWork } from './suspend-data.ts';
 
 const exercises = withKeys(['a', 'b', 'c'].map((name, index) => ({ name, index, label: name, outOf: 1 })));
-const storageOf = (name: string) => browserStorage('week', exercises, { name, id: '1' });
+const storageOf = (name: string) => browserStorage('week', { name, id: '1' });
 const scoresOf = (name: string) => scored(exercises, storageOf(name).read()).map(({ score }) => score);
 const answer = (i: number, score: number) => ({
   entries: new Map([[exercises[i]!.key, { score, answers: ['x'] }]]),
@@ -13,7 +13,7 @@ const answer = (i: number, score: number) => ({
 
 function give(name: string, i: number, score: number): void {
   const storage = storageOf(name);
-  storage.write(mergedWork(storage.read(), answer(i, score)), false);
+  storage.write(mergedWork(storage.read(), answer(i, score)), exercises, false);
 }
 
 beforeEach(() => void stubLocalStorage());

@@ -10,9 +10,11 @@ export interface WorkStorage {
   readonly student: StudentIdentity;
   /** Why nothing will be saved, if that is so. */
   readonly readOnly?: string | undefined;
+  /** The score that an LMS had when the session began. */
+  readonly savedPercent?: number;
   readonly read: () => StudentWork;
   /** Only `commit` may be slow. */
-  readonly write: (work: StudentWork, isComplete: boolean) => void;
+  readonly write: (work: StudentWork, exercises: readonly Exercise[], isComplete: boolean) => void;
   /** Whether the last write is reported as stored. */
   readonly commit: () => boolean;
   /** Present if the work crosses a network, where a commit can be lost although it is reported as stored. */
@@ -35,11 +37,7 @@ const isEntry = (value: unknown): value is WorkEntry =>
  * The whole work is one record, which pages exported by earlier releases share. Two tabs can overwrite each other's record,
  * so each answer is also kept in a table.
  */
-export function browserStorage(
-  assignment: string,
-  exercises: readonly Exercise[],
-  student: StudentIdentity,
-): WorkStorage {
+export function browserStorage(assignment: string, student: StudentIdentity): WorkStorage {
   let name = `assignment.${assignment}.${studentKey(student)}`;
   const read = (): StudentWork | undefined => {
     const text = recall(name, (value) => typeof value === 'string');
@@ -57,7 +55,7 @@ export function browserStorage(
       const work = read() ?? NO_WORK;
       return entries.size === 0 ? work : mergedWork(work, { entries });
     },
-    write(work) {
+    write(work, exercises) {
       updateTable(answers(), Object.fromEntries(work.entries));
       remember(name, writeWork(work, exercises, Infinity));
     },

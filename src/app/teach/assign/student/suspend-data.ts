@@ -1,12 +1,19 @@
 /**
- * Saved work as `P1.ITEM.STOP.SCORES.ANSWERS.RELEASE.CHECKSUM`, in ASCII without quotes. SCORES has a key and a base-36 digit
- * for each entry. ANSWERS is compressed JSON for as many of the last entries as fit. RELEASE, such as `1.0.0`, is optional, and
- * releases up to 0.10.0 skip it.
+ * Saved work as `P1.ITEM.STOP.SCORES.ANSWERS.RELEASE.STEPS.CHECKSUM`, in ASCII without quotes. SCORES has a key and a base-36 digit
+ * for each entry. ANSWERS is compressed JSON for as many of the last entries as fit. RELEASE, such as `1.0.0`, and STEPS, which
+ * has the keys of the assigned steps, are optional. Releases that do not know them skip them.
  */
 import * as v from 'valibot';
 import { compressJson, decompressJson, type Format } from '../../../../course/encoding/deflate.ts';
 import { digest } from '../../../../course/lesson/ids/digest.ts';
-import { type Exercise, KEY_LENGTH, MAX_EXERCISES, NO_WORK, type StudentWork } from '../scoring.ts';
+import {
+  type Exercise,
+  KEY_LENGTH,
+  MAX_EXERCISES,
+  NO_WORK,
+  STEP_KEY_LENGTH,
+  type StudentWork,
+} from '../scoring.ts';
 
 /** `cmi.suspend_data` holds 4,096 characters in SCORM 1.2, and a resend appends one. */
 const SUSPEND_LIMIT = 4095;
@@ -14,6 +21,7 @@ const SUSPEND_LIMIT = 4095;
 const ANSWERS_FORMAT: Format = { alphabet: 'form', maxBytes: Infinity };
 const DRAFT = '-';
 const ENTRY = new RegExp(`(.{${KEY_LENGTH}})(.)`, 'g');
+const STEP_KEY = new RegExp(`.{${STEP_KEY_LENGTH}}`, 'g');
 
 const withChecksum = (body: string): string => `${body}.${digest(body, 6)}`;
 
@@ -27,11 +35,20 @@ export function writeWork(work: StudentWork, exercises: readonly Exercise[], lim
   for (let kept = entries.length; ; kept = Math.floor(kept * 0.8)) {
     const answers = entries.slice(entries.length - kept).map(([, entry]) => entry.answers);
     const text = withChecksum(
-      ['P1', work.item, work.stop, scores, compressJson(answers, ANSWERS_FORMAT), work.release ?? []]
+      [
+        'P1',
+        work.item,
+        work.stop,
+        scores,
+        compressJson(answers, ANSWERS_FORMAT),
+        work.release ?? [],
+        (work.release && work.steps?.join('')) ?? [],
+      ]
         .flat()
         .join('.'),
     );
-    if (text.length <= limit || kept === 0) return text;
+    if (text.length <= limit) return text;
+    if (kept === 0) return work.steps ? writeWork({ ...work, steps: undefined }, exercises, limit) : text;
   }
 }
 
@@ -40,6 +57,8 @@ export function readWork(text: string): StudentWork | undefined {
   if (text === '') return NO_WORK;
   const [version, item = '', stop, scores = '', packed = '', ...rest] = text.split('.');
   const release = rest.slice(0, -1).slice(0, 3).join('.');
+  const keys = rest.slice(0, -1)[3];
+  const steps = keys === '' ? [] : keys?.match(STEP_KEY);
   if (version !== 'P1' || withChecksum(text.slice(0, text.lastIndexOf('.'))) !== text) return undefined;
   try {
     const answers = v.parse(v.array(v.array(v.string())), decompressJson(packed, ANSWERS_FORMAT));
@@ -47,7 +66,13 @@ export function readWork(text: string): StudentWork | undefined {
       const score = digit === DRAFT ? undefined : Number.parseInt(digit, 36);
       return [key, { score, answers: answers.at(i - all.length) ?? [] }] as const;
     });
-    return { item, stop: Number(stop), entries: new Map(entries), ...(release && { release }) };
+    return {
+      item,
+      stop: Number(stop),
+      entries: new Map(entries),
+      ...(release && { release }),
+      ...(steps && { steps }),
+    };
   } catch {
     return undefined;
   }

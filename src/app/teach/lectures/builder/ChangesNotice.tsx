@@ -1,9 +1,8 @@
-/** Lists the items that an update of Parley has changed, and asks which release a lecture is from if that is unknown. */
+/** Offers to update the items that play an earlier edition, and asks which release a lecture is from if that is unknown. */
 import { type ReactElement, useCallback } from 'react';
 import { UNRECORDED } from '../../../../course/compat/released-steps.ts';
 import { plural } from '../../../../engine/words.ts';
-import type { StepChange } from '../../../../course/lecture/changes.ts';
-import { withItemChanged, withoutItem } from '../../../../course/lecture/edits.ts';
+import { withAccepted } from '../../../../course/lecture/changes.ts';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { withRelease } from '../../../../course/lecture/releases.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
@@ -21,21 +20,14 @@ interface ChangesNoticeProps {
 /** A longer list starts closed, so that it does not push the lecture off the screen. */
 const MOST_OPEN = 3;
 
-function withAccepted(lecture: Lecture, changes: readonly StepChange[]): Lecture {
-  let changed = lecture;
-  for (const { accepted, isRedundant } of changes)
-    if (accepted)
-      changed = isRedundant
-        ? withoutItem(changed, accepted.id)
-        : withItemChanged(changed, accepted.id, accepted);
-  return changed;
-}
-
 export function ChangesNotice({ draft, lecture, onSelect }: ChangesNoticeProps): ReactElement | null {
   const { value: changes = [] } = useAsync(useCallback(() => changesInLecture(lecture), [lecture]));
   if (changes.length === 0) return null;
   const undecided = changes.filter(({ accepted }) => !accepted);
-  const listed = undecided.length > 0 ? undecided : changes;
+  const listed =
+    undecided.length > 0
+      ? undecided
+      : changes.toSorted((a, b) => Number(a.isMinor ?? false) - Number(b.isMinor ?? false));
   const count = plural(listed.length, 'item');
   const redundant = changes.filter(({ isRedundant }) => isRedundant).length;
   const edit = (change: (old: Lecture) => Lecture): void => {
@@ -48,19 +40,30 @@ export function ChangesNotice({ draft, lecture, onSelect }: ChangesNoticeProps):
       <p>
         {undecided.length > 0
           ? `Which release of Parley was this lecture made with? It does not say, and that matters for ${count}. Choose the one whose steps you recognize below; you can undo it. Until then, it is read as ${UNRECORDED[0]}.`
-          : `An update of Parley has changed ${count} of this lecture. Check that your titles and notes still fit. Students keep the points that they have earned.`}
+          : `An update is available for ${count}. The lecture stays as it is until you accept it. Students who have begun an assignment keep their edition and their points.`}
       </p>
       <details className="builder-changes" open={listed.length <= MOST_OPEN}>
         <summary>
-          {undecided.length > 0 ? 'What differs' : 'What changed'} in {count}
+          {undecided.length > 0 ? 'What differs' : 'What would change'} in {count}
         </summary>
         <ul>
-          {listed.map(({ index, says }) => (
+          {listed.map(({ index, says, accepted }) => (
             <li key={index}>
               <Button variant="quiet" size="small" onClick={() => onSelect(index)}>
                 Item {index + 1}
               </Button>
-              <span>{says}.</span>
+              <span>
+                {`${says}. `}
+                {accepted && (
+                  <a
+                    href={`#/${lecture.items[index]?.kind === 'demo' ? 'demos' : 'lesson'}/${accepted.target}`}
+                    target="_blank"
+                    rel="noreferrer"
+                  >
+                    See the new edition
+                  </a>
+                )}
+              </span>
             </li>
           ))}
         </ul>

@@ -1,6 +1,8 @@
 /** Loads the demonstrations. */
 import { emptyLecture, type Lecture, type LectureItem, newItem } from '../../../../course/lecture/lecture.ts';
 import { assertDemoId, type Demo } from '../../../../course/lesson/course/demo.ts';
+import { editionIn } from '../../../../course/lesson/ids/id.ts';
+import type { Lesson } from '../../../../course/lesson/lesson.ts';
 
 export const loadDemos = (): Promise<readonly Demo[]> =>
   import('virtual:demos').then(
@@ -9,8 +11,13 @@ export const loadDemos = (): Promise<readonly Demo[]> =>
       Promise.reject(new Error('the demonstrations could not be downloaded; check the network and reload')),
   );
 
-/** Rejects with a message for the author. */
-export async function findDemo(id: string): Promise<Demo> {
+/** Today's demonstration, or the one whose lesson is this earlier `edition`. Rejects with a message for the author. */
+export async function findDemo(id: string, edition?: Lesson): Promise<Demo> {
+  if (edition) {
+    const { releasedCourse } = await import('../../../parts/course/editions.ts');
+    const released = await releasedCourse(editionIn(edition.id)!);
+    return { ...released.demos.find((demo) => demo.id === id)!, lesson: edition };
+  }
   const demos = await loadDemos();
   assertDemoId(
     id,

@@ -1,14 +1,15 @@
 /** Loads the lessons of a lecture: those of the course, and those that it contains. */
 import { lessons } from 'virtual:lessons';
+import { releasedOutline, UNRECORDED } from '../../../../course/compat/released-steps.ts';
 import { demoOutline, type LessonOutline, outlineOf } from '../../../../course/compat/step-outline.ts';
-import { changesIn, type StepChange } from '../../../../course/lecture/changes.ts';
-import type { Lecture } from '../../../../course/lecture/lecture.ts';
+import { type StepChange, updatesIn } from '../../../../course/lecture/changes.ts';
+import type { Lecture, LectureItem } from '../../../../course/lecture/lecture.ts';
 import { withInferredReleases } from '../../../../course/lecture/releases.ts';
 import { findStep, type LessonLibrary } from '../../../../course/lecture/targets.ts';
-import { DEMO_PREFIX, isOwn } from '../../../../course/lesson/ids/id.ts';
+import { DEMO_PREFIX, editionId, editionIn, isOwn } from '../../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../../course/lesson/lesson.ts';
 import { createLessonChecker } from '../../../create/editor/lesson-checker.ts';
-import { entryOf } from '../../../parts/course/load-lesson.ts';
+import { entryOf, lessonCalled } from '../../../parts/course/load-lesson.ts';
 import { findDemo } from './demo-library.ts';
 
 const checked = new Map<string, { readonly markdown: string; readonly lesson: Promise<Lesson> }>();
@@ -39,15 +40,26 @@ export function checkedLesson(id: string, markdown: string): Promise<Lesson> {
   return checked.get(id)!.lesson;
 }
 
+const notDownloaded = (): Promise<never> =>
+  Promise.reject(new Error('its lesson could not be downloaded; check the network and reload'));
+
+/** The earlier edition that a step or demonstration plays. Undefined if it plays today's, or a lesson that the lecture contains. */
+export async function editionOfItem(
+  item: Pick<LectureItem, 'kind' | 'target' | 'release'>,
+  contained: Lecture['lessons'],
+): Promise<Lesson | undefined> {
+  const id = item.kind === 'demo' ? DEMO_PREFIX + item.target : item.target.split('/')[0]!;
+  if (Object.hasOwn(contained, id) || !(await releasedOutline(item).catch(notDownloaded))) return undefined;
+  const lesson = await lessonCalled(editionId(id, item.release ?? UNRECORDED[0])).catch(notDownloaded);
+  return lesson && editionIn(lesson.id) ? lesson : undefined;
+}
+
 export const libraryOf = (contained: Lecture['lessons']): LessonLibrary<Lesson> => ({
   ids: [...Object.keys(lessons), ...Object.keys(contained)],
   load: (id) =>
     entryOf(id)
       ?.load()
-      .then(
-        ({ lesson }) => lesson,
-        () => Promise.reject(new Error('its lesson could not be downloaded; check the network and reload')),
-      ) ?? checkedLesson(id, contained[id]!),
+      .then(({ lesson }) => lesson, notDownloaded) ?? checkedLesson(id, contained[id]!),
 });
 
 /** The step of the course from which an item's id was derived, if there is one. */
@@ -62,12 +74,16 @@ export async function stepWithItemId(
   return undefined;
 }
 
-/** How this build's lessons and demonstrations differ from those that a lecture was made with. */
+/** How this build's lessons and demonstrations differ from those that a lecture plays. Empty if not a word differs. */
 export async function changesInLecture(lecture: Lecture): Promise<readonly StepChange[]> {
   const { ids, load } = libraryOf(lecture.lessons);
   const outline = (id: string): Promise<LessonOutline> =>
     id.startsWith(DEMO_PREFIX)
       ? findDemo(id.slice(DEMO_PREFIX.length)).then(demoOutline)
       : load(id).then(outlineOf);
-  return changesIn(await withInferredReleases(lecture), { ids, load: outline });
+  const inferred = await withInferredReleases(lecture, true);
+  const updates = await updatesIn(inferred, { ids, load: outline });
+  for (const { isMinor, index } of updates)
+    if (!isMinor || (await editionOfItem(inferred.items[index]!, lecture.lessons))) return updates;
+  return [];
 }

@@ -2,7 +2,8 @@
 import { DEFAULT_SECONDS, type Lecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
 import { deckLabel, pagePlace } from '../../../../course/lecture/pages.ts';
 import { findProblem, findStep } from '../../../../course/lecture/targets.ts';
-import type { Block, Lesson, Step } from '../../../../course/lesson/lesson.ts';
+import { budgets } from '../../../../course/lesson/budgets.ts';
+import { type Block, type Lesson, type Step, stepCalled } from '../../../../course/lesson/lesson.ts';
 import { type Playback, playLesson } from '../../../../course/lesson/playback/playback.ts';
 import type { GeneratedProblem } from '../../../../course/practice/generate.ts';
 import { type LoadedLesson, loadWithFigure, withRuns } from '../../../parts/course/loaded-lesson.ts';
@@ -12,7 +13,7 @@ import type { ShownPage } from '../decks/draw-page.ts';
 import { findDeck } from '../decks/find-deck.ts';
 import type { Demo } from '../../../../course/lesson/course/demo.ts';
 import { findDemo } from './demo-library.ts';
-import { libraryOf } from './lesson-library.ts';
+import { editionOfItem, libraryOf } from './lesson-library.ts';
 import type { LessonStop } from '../../../../course/lesson/stops.ts';
 import { withTopics } from '../../../../course/lesson/default-pictures.ts';
 
@@ -171,8 +172,16 @@ export async function loadTarget(
     case 'lab':
       return labTarget(target);
     case 'demo':
-      return demoTarget(await findDemo(target), part);
+      return demoTarget(
+        await findDemo(target, await editionOfItem({ kind, target, release }, lessons)),
+        part,
+      );
     case 'step': {
+      const edition = await editionOfItem({ kind, target, release }, lessons);
+      if (edition) {
+        const at = stepCalled(edition, target.split('/')[1]!);
+        return stepOf(edition, at, Math.round(budgets(edition)[at]!));
+      }
       const { lesson, index, seconds } = await findStep({ target, release }, libraryOf(lessons));
       return stepOf(lesson, index, seconds);
     }

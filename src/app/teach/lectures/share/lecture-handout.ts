@@ -1,4 +1,5 @@
 /** The handout of a lecture, with one section for each item of the builder. */
+import { plainId } from '../../../../course/lesson/ids/id.ts';
 import type { Prose } from '../../../../course/lesson/lesson.ts';
 import { choosesFigures, printedStep } from '../../../../course/lesson/printed.ts';
 import type { HandoutEdition } from '../../../parts/share/handout/edition.ts';
@@ -83,7 +84,7 @@ export function lectureHandout(loaded: LoadedLecture, edition: HandoutEdition): 
       time: totalSeconds(parts),
       lesson:
         target.demo?.source ??
-        (item.kind === 'step' && !isSlideAt(parts[0]!, 0) ? target.lesson.id : undefined),
+        (item.kind === 'step' && !isSlideAt(parts[0]!, 0) ? plainId(target.lesson.id) : undefined),
       standsAlone: item.kind === 'demo',
       isWhole: isSlideAt(parts[0]!, 0),
       entries,

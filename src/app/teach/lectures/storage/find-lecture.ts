@@ -19,6 +19,8 @@ export interface KeyedLecture {
 
 const bundled = import.meta.glob<string>('/lectures/*.md', { query: '?raw', import: 'default' });
 
+export const isReadyMade = (id: string): boolean => `/lectures/${id}.md` in bundled;
+
 const figures = import.meta.glob<string>('/lectures/figures/*.svg', { query: '?raw', import: 'default' });
 
 /** Embeds the figures of a ready-made lecture, so that its copies and exports have them too. */
@@ -69,7 +71,8 @@ export async function findLecture(key: string): Promise<Lecture> {
   const lecture = isOwn(key)
     ? await savedLecture(key)
     : parseLecture((await (await sources()).get(key)?.()) ?? '').lecture;
-  if (lecture) return withInferredReleases(isOwn(key) ? await withCurrentLessons(lecture) : lecture);
+  if (lecture)
+    return withInferredReleases(isOwn(key) ? await withCurrentLessons(lecture) : lecture, isOwn(key));
   throw new Error(
     isOwn(key)
       ? 'This address works only in the browser where the lecture was saved. Ask its author for the link or file from Export.'

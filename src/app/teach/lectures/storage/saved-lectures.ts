@@ -109,15 +109,15 @@ export async function deleteLecture(key: string): Promise<void> {
   await del(key, database).catch(() => undefined);
 }
 
-/** Adds a lecture unless an equal one is here already, and returns its key. It never replaces another. */
-export async function addLecture(lecture: Lecture, wantedKey = newId()): Promise<string> {
+/** Adds a lecture unless an equal one is here already, and returns its key. It never replaces another. A backup gives its `storedKey`. */
+export async function addLecture(lecture: Lecture, storedKey?: string): Promise<string> {
   // The builder saves the releases that it has inferred.
   const canonical = async (one: Lecture): Promise<string> =>
     JSON.stringify(v.parse(lectureSchema, await withInferredReleases(one)));
   const all = await savedLectures();
   for (const other of all.filter((one) => one.lecture.id === lecture.id))
     if ((await canonical(other.lecture)) === (await canonical(lecture))) return other.key;
-  const key = all.some((other) => other.key === wantedKey) ? newId() : wantedKey;
-  await saveLecture(key, lecture);
+  const key = storedKey === undefined || all.some((other) => other.key === storedKey) ? newId() : storedKey;
+  await saveLecture(key, storedKey === undefined ? await withInferredReleases(lecture) : lecture);
   return key;
 }

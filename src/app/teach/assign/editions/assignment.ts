@@ -1,0 +1,82 @@
+/** Gives a student the assignment as it was when they began, whatever has been revised since. */
+import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
+import { createItemLoader } from '../../lectures/content/load-items.ts';
+import { type LoadedLecture, prepareLecture } from '../../lectures/content/load-lecture.ts';
+import { resultsOf } from '../../lectures/play/results.ts';
+import { type Exercise, NO_WORK, type StudentWork, withKeys, type WorkEntry } from '../scoring.ts';
+import { bundledExports } from './bundled.ts';
+import { stepKeys, withRecordedSteps } from './recorded-steps.ts';
+import {
+  likeliestExport,
+  type LoadedExport,
+  selectionExports,
+  successorQuestion,
+  type WorkEvidence,
+} from './unrecorded-work.ts';
+
+export interface Assignment extends LoadedLecture {
+  readonly exercises: readonly Exercise[];
+  /** Answers that were saved under another edition's name for the question, by this edition's keys. */
+  readonly renamed: ReadonlyMap<string, WorkEntry>;
+}
+
+function assignmentOf(loaded: LoadedLecture): Assignment {
+  // A missing item would change the total, and so the score.
+  const error = loaded.items.find((item) => item.error !== undefined)?.error;
+  if (error !== undefined) throw new Error(`${error} Reload the page, or tell your lecturer.`);
+  return { ...loaded, exercises: withKeys(resultsOf(loaded.items)), renamed: new Map() };
+}
+
+/** A student may have answered in the exports of two releases. A point earned in the other one still counts, once. */
+function withPointsFrom(
+  others: readonly Exercise[],
+  assignment: Assignment,
+  { entries }: StudentWork,
+): Assignment {
+  const exercises = [...assignment.exercises];
+  const renamed = new Map<string, WorkEntry>();
+  for (const other of others) {
+    const entry = entries.get(other.key);
+    const same = exercises.filter(({ name }) => successorQuestion(name) === successorQuestion(other.name));
+    if (!entry || same.some(({ key }) => entries.has(key))) continue;
+    if (same[0]) renamed.set(same[0].key, entry);
+    else if (entry.score) exercises.push({ ...other, index: -1, isWithdrawn: true });
+  }
+  return { ...assignment, exercises, renamed };
+}
+
+/** Rejects with a message for the student if an item cannot be loaded. */
+export async function assignmentFor(
+  exported: LoadedLecture,
+  work = NO_WORK,
+  evidence: WorkEvidence = {},
+): Promise<Assignment> {
+  const { key, lecture } = exported;
+  const { steps } = work;
+  const hasAllAnswers = ({ exercises }: Assignment): boolean =>
+    [...work.entries.keys()].every((saved) => exercises.some((exercise) => exercise.key === saved));
+  const asExported = assignmentOf(exported);
+  if ((work.item === '' || steps?.join() === stepKeys(lecture).join()) && hasAllAnswers(asExported))
+    return asExported;
+
+  const bundled = await bundledExports(lecture);
+  const begun =
+    steps &&
+    (bundled.find((one) => stepKeys(one.lecture).join() === steps.join())?.lecture ??
+      (await withRecordedSteps(lecture, steps)));
+  const recorded = begun && assignmentOf(await prepareLecture(key, begun));
+  if (recorded && hasAllAnswers(recorded)) return recorded;
+
+  const load = createItemLoader();
+  const all: LoadedExport[] = [];
+  const earlier = bundled.length > 0 ? bundled : await selectionExports(lecture, work, evidence);
+  for (const one of [{ release: CURRENT_RELEASE, lecture }, ...earlier]) {
+    const items = await load(one.lecture);
+    all.push({ ...one, itemIds: items.map(({ item }) => item.id), exercises: withKeys(resultsOf(items)) });
+  }
+  return withPointsFrom(
+    all.flatMap(({ exercises }) => exercises),
+    recorded ?? assignmentOf(await prepareLecture(key, likeliestExport(all, work, evidence).lecture)),
+    work,
+  );
+}

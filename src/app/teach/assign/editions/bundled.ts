@@ -1,0 +1,68 @@
+/** The assignments whose items Parley chooses, a whole lesson and a ready-made lecture, as each release had them. */
+import { editions } from 'virtual:editions';
+import { lessons } from 'virtual:lessons';
+import { currentLessonId } from '../../../../course/compat/moved-lessons.ts';
+import { releasesWithLectures } from '../../../../course/compat/released-steps.ts';
+import { type Lecture, type LectureItem, newItem } from '../../../../course/lecture/lecture.ts';
+import { parseLecture } from '../../../../course/lecture/parse.ts';
+import { withoutNotes } from '../../../../course/lecture/private-notes.ts';
+import { withRelease } from '../../../../course/lecture/releases.ts';
+import { digest } from '../../../../course/lesson/ids/digest.ts';
+import { editionsOf, releasedCourse } from '../../../parts/course/editions.ts';
+import { findLecture, isReadyMade } from '../../lectures/storage/find-lecture.ts';
+
+/** An assignment as a release exported it. */
+export interface EarlierExport {
+  readonly release: string;
+  readonly lecture: Lecture;
+  /** That release showed other content in the place of what was assigned. */
+  readonly isSubstitute?: boolean;
+}
+
+/** The id of the assignment of a whole lesson. */
+export const lessonAssignmentId = (identity: string): string => `lesson-${digest(identity, 8)}`;
+
+export const lessonItems = (
+  lesson: string,
+  steps: readonly string[],
+  release: string,
+): readonly LectureItem[] => steps.map((id) => ({ ...newItem('step', `${lesson}/${id}`), id, release }));
+
+const lessonsByAssignment = new Map(
+  [...Object.keys(lessons), ...editions.keys()].map((lesson) => [lessonAssignmentId(lesson), lesson]),
+);
+
+/** The lesson of which this is the assignment, if any. */
+export const assignedLesson = (id: string): string | undefined => lessonsByAssignment.get(id);
+
+export const isBundled = (id: string): boolean => isReadyMade(id) || assignedLesson(id) !== undefined;
+
+/** An LMS keeps a student's work when the package is replaced by that of a lesson with which this one was merged. */
+const lessonExports = (lecture: Lecture, assigned: string): readonly EarlierExport[] =>
+  [...editions.keys()]
+    .filter((lesson) => currentLessonId(lesson) === currentLessonId(assigned))
+    .flatMap((lesson) =>
+      editionsOf(lesson)
+        .filter(({ release }) => release in releasesWithLectures)
+        .map(({ release, steps }) => ({
+          release,
+          lecture: { ...lecture, items: lessonItems(lesson, steps, release) },
+          isSubstitute: lesson !== assigned,
+        })),
+    );
+
+const targetsOf = ({ items }: Lecture): string =>
+  JSON.stringify(items.map(({ target, release }) => [target, release]));
+
+/** Newest first. Empty if the lecturer chose the items, or has changed them. */
+export async function bundledExports(lecture: Lecture): Promise<readonly EarlierExport[]> {
+  const { id, title } = lecture;
+  const lesson = assignedLesson(id);
+  if (lesson !== undefined) return lessonExports(lecture, lesson);
+  if (!isReadyMade(id) || targetsOf(await findLecture(id)) !== targetsOf(lecture)) return [];
+  const found = Object.keys(releasesWithLectures).map(async (release) => {
+    const then = parseLecture((await releasedCourse(release)).lectures[id] ?? '').lecture;
+    return then ? [{ release, lecture: { ...withoutNotes(withRelease(then, release)), title } }] : [];
+  });
+  return (await Promise.all(found)).flat().reverse();
+}

@@ -1,0 +1,69 @@
+/** Starts a student's session on the edition in which their work was begun. */
+import type { LoadedLecture } from '../../lectures/content/load-lecture.ts';
+import { assignmentFor } from '../editions/assignment.ts';
+import { successorAssignments } from '../editions/unrecorded-work.ts';
+import type { StudentIdentity } from '../identity.ts';
+import type { Submission } from '../results/read-submissions.ts';
+import { askedIn } from '../results/versions.ts';
+import { mergedWork, NO_WORK, type StudentWork } from '../scoring.ts';
+import { type AssignmentSession, startSession } from './session.ts';
+import { browserStorage, type WorkStorage } from './storage.ts';
+import { readWork } from './suspend-data.ts';
+
+export const resumeInLms = async (
+  exported: LoadedLecture,
+  storage: WorkStorage,
+): Promise<AssignmentSession> =>
+  startSession(await assignmentFor(exported, storage.read(), { percent: storage.savedPercent }), storage);
+
+/** Work with answers takes precedence over a mere visit. */
+function combined(first: StudentWork, second: StudentWork): StudentWork {
+  if (second.entries.size === 0 && first !== NO_WORK) return first;
+  return first.entries.size === 0 ? second : mergedWork(first, second);
+}
+
+/** Includes what was saved while the assignment of a merged lesson had the id of its successor. */
+export function workInBrowser(assignment: string, student: StudentIdentity): StudentWork {
+  const own = browserStorage(assignment, student).read();
+  if (own.steps) return own;
+  return successorAssignments(assignment)
+    .map((id) => browserStorage(id, student).read())
+    .filter(({ steps }) => !steps)
+    .reduce(combined, own);
+}
+
+export async function resumeInBrowser(
+  exported: LoadedLecture,
+  student: StudentIdentity,
+  work = workInBrowser(exported.lecture.id, student),
+  listed?: readonly string[],
+): Promise<AssignmentSession> {
+  const assignment = await assignmentFor(exported, work, { listed });
+  const storage = browserStorage(exported.lecture.id, student);
+  storage.write(work, assignment.exercises, false);
+  return startSession(assignment, storage);
+}
+
+/** Rejects with a message for the student. */
+export async function resumeFromFile(
+  exported: LoadedLecture,
+  { file, results }: Submission,
+): Promise<AssignmentSession> {
+  const { id } = exported.lecture;
+  const { assignment, student } = results;
+  const work = readWork(results.work);
+  if (!work || ![id, ...successorAssignments(id)].includes(assignment.id))
+    throw new Error(
+      `${file} belongs to another assignment, “${assignment.title}”. Choose the file that you saved from this one.`,
+    );
+  const here = workInBrowser(id, student);
+  // The file decides the edition. This browser may only have inferred one, or been given today's.
+  const { release: _release, steps: _steps, ...answers } = here;
+  const merged = work.entries.size > 0 ? mergedWork(answers, work) : combined(here, work);
+  return await resumeInBrowser(
+    exported,
+    student,
+    merged,
+    askedIn(results).map(({ name }) => name),
+  );
+}

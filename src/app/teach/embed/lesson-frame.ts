@@ -1,0 +1,141 @@
+/** The lesson in a frame. It gives way to another edition if the host sends a student's work on that one, or asks for one of its steps. */
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createLessonPlayer, type LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { type LoadedLesson, withRuns } from '../../parts/course/loaded-lesson.ts';
+import { type LessonRoute, openLesson, unknownStepWarning } from '../../parts/course/open-lesson.ts';
+import type { EmbedParams } from './address.ts';
+import { embeddedLesson } from './embedded-lesson.ts';
+import type { EmbeddedState, EmbeddedView } from './embedded-view.ts';
+import { mergedGrades } from './grade.ts';
+import { type LessonRecord, readRecord, withGrade } from './lesson-record.ts';
+import type { FramedSteps } from './other-edition.ts';
+import { stepRange } from './step-range.ts';
+
+interface FrameContent {
+  readonly lessonPlayer: LessonPlayer;
+  readonly view: EmbeddedView;
+  readonly warning?: string | undefined;
+}
+
+export interface LessonFrame {
+  readonly shown: StoreApi<FrameContent>;
+  /** Stands for whichever edition is shown. */
+  readonly embedded: EmbeddedView;
+}
+
+/** Opens the requested range of steps, with a warning if it does not exist. */
+function opened(
+  { lesson, protocol, beside }: LoadedLesson,
+  route: LessonRoute,
+  from: string,
+  to?: string,
+): FrameContent {
+  const part = to === undefined ? undefined : stepRange(lesson, from, to);
+  const { lessonPlayer, warning } = openLesson(lesson, protocol, beside, route, part);
+  // A frame plays nothing by itself, but it offers the move with which a lesson opens.
+  if (route.step === undefined && lessonPlayer.currentStop().invitations) {
+    lessonPlayer.replayStop();
+    lessonPlayer.player.finish();
+  }
+  const noPart = to === undefined || part ? undefined : unknownStepWarning(to.slice(0, 40));
+  return {
+    lessonPlayer,
+    warning: warning ?? noPart,
+    view: embeddedLesson(lessonPlayer, part ? `/${from}..${to}` : '', lesson),
+  };
+}
+
+async function contentOf({ lesson, range, part }: FramedSteps): Promise<FrameContent> {
+  const { protocol, beside } = (await withRuns(lesson))!;
+  const lessonPlayer = createLessonPlayer(lesson, protocol, beside, range);
+  return { lessonPlayer, view: embeddedLesson(lessonPlayer, part, lesson) };
+}
+
+export function lessonFrame(
+  loaded: LoadedLesson,
+  route: LessonRoute,
+  { from, to }: Pick<EmbedParams, 'from' | 'to'>,
+): LessonFrame {
+  const first = opened(loaded, route, from, to);
+  const shown = createStore(() => first);
+  const view = (): EmbeddedView => shown.getState().view;
+  const state = (): LessonRecord => view().state() as LessonRecord;
+  /** What each migrated state belongs to. It is shown only when the state is put. */
+  const contents = new WeakMap<EmbeddedState, FrameContent>();
+
+  const embedded: EmbeddedView = {
+    get place() {
+      return view().place;
+    },
+    get title() {
+      return view().title;
+    },
+    get steps() {
+      return view().steps;
+    },
+    progress: () => view().progress(),
+    next: () => view().next(),
+    back: () => view().back(),
+    goTo: (...place) => view().goTo(...place),
+    play: () => view().play(),
+    pause: () => view().pause(),
+    state,
+    read(data) {
+      const record = view().read(data);
+      // Two editions may differ only in their text.
+      return record?.release === state().release ? record : undefined;
+    },
+    changeKey: (of) => view().changeKey(of),
+    score: () => view().score(),
+    async loadStep(id) {
+      // A range is the owner's choice, and a student who has answered keeps the same questions.
+      if (
+        to !== undefined ||
+        Object.keys(state().firsts).length > 0 ||
+        view().steps.some((step) => step.id === id)
+      )
+        return;
+      const lesson = await (await import('./other-edition.ts')).editionWithStep(loaded.lesson, id);
+      if (lesson) shown.setState(await contentOf({ lesson }), true);
+    },
+    async migrate(data) {
+      const record = readRecord(data);
+      const steps =
+        record && (await (await import('./other-edition.ts')).stepsOfRecord(record, loaded.lesson));
+      const content = steps ? await contentOf(steps) : first;
+      const migrated = content.view.read(data) ?? (await content.view.migrate(data));
+      if (migrated) contents.set(migrated, content);
+      return migrated;
+    },
+    merge(saved) {
+      const content = contents.get(saved);
+      if (!content || content.view === view()) return view().merge(saved);
+      const record = saved as LessonRecord;
+      const merged = withGrade(
+        content.lessonPlayer.lesson,
+        record,
+        mergedGrades(record.grade!, state().grade!),
+      );
+      contents.set(merged, content);
+      return merged;
+    },
+    put(next) {
+      const content = contents.get(next) ?? shown.getState();
+      content.view.put(next);
+      shown.setState(content, true);
+    },
+    listen(onChange, onAnswer) {
+      let stop = view().listen(onChange, onAnswer);
+      const unsubscribe = shown.subscribe(() => {
+        stop();
+        stop = view().listen(onChange, onAnswer);
+        onChange();
+      });
+      return () => {
+        stop();
+        unsubscribe();
+      };
+    },
+  };
+  return { shown, embedded };
+}

@@ -1,0 +1,42 @@
+/** An edition is a lesson or demonstration as an earlier release had it. See docs/teaching/reference/compatibility.md. */
+import type { Demo } from '../lesson/course/demo.ts';
+import { editionId } from '../lesson/ids/id.ts';
+import type { Lesson } from '../lesson/lesson.ts';
+import { CHANGED_RUNS } from './corrections.ts';
+import { type Erratum, withErrata } from './errata.ts';
+import type { PositionalLesson } from './positional-ids.ts';
+import { currentStepIds } from './released-steps.ts';
+
+/** What is known of an edition without downloading it. */
+export interface EditionEntry {
+  readonly release: string;
+  readonly title: string;
+  readonly script: string;
+  readonly steps: readonly string[];
+}
+
+/** What the site keeps of one release. */
+export interface ReleasedCourse {
+  /** Markdown by id. */
+  readonly lessons: Readonly<Record<string, string>>;
+  readonly lectures: Readonly<Record<string, string>>;
+  readonly demos: readonly Demo[];
+  /** Empty if the lessons have their ids in their text. */
+  readonly positions: readonly PositionalLesson[];
+  readonly errata: readonly Erratum[];
+}
+
+/** Gives a released lesson its address, its notice and its corrections. */
+export function asEdition(lesson: Lesson, release: string, errata: readonly Erratum[]): Lesson {
+  const id = editionId(lesson.id, release);
+  const corrected = withErrata(lesson, errata);
+  const steps = corrected.steps.map((step) => ({
+    ...step,
+    edition: {
+      release,
+      current: `#/lesson/${currentStepIds(`${lesson.id}/${step.id}`, release).join('/')}`,
+      isRunChanged: CHANGED_RUNS[id]?.includes(step.id) === true,
+    },
+  }));
+  return { ...corrected, id, steps };
+}

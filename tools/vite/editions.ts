@@ -1,0 +1,68 @@
+/** Provides the earlier editions of the course from `compat`: an index, and one compressed module for each release. */
+import { readFileSync } from 'node:fs';
+import { deflateRawSync } from 'node:zlib';
+import type { Plugin } from 'vite';
+import { parse } from 'yaml';
+import type { EditionEntry, ReleasedCourse } from '../../src/course/compat/edition.ts';
+import type { Erratum } from '../../src/course/compat/errata.ts';
+import type { PositionalLesson } from '../../src/course/compat/positional-ids.ts';
+import { EARLIER_RELEASES, type EarlierRelease, UNVERSIONED } from '../../src/course/compat/releases.ts';
+import type { Demo } from '../../src/course/lesson/course/demo.ts';
+import { fixture, releasesWith } from '../release/fixture-files.ts';
+
+const INDEX = 'virtual:editions';
+
+/** The modules that hold the releases' texts. */
+export const EDITION_MODULES = EARLIER_RELEASES.map(({ release }) => `\0${INDEX}/${release}`);
+
+const fieldOf = (markdown: string, key: string): string =>
+  String(parse(new RegExp(`^${key}: (.+)$`, 'm').exec(markdown)![1]!));
+
+const scriptsOf = (name: string): readonly PositionalLesson[] => fixture(name, 'scripts');
+
+function courseOf({ release, name }: EarlierRelease): ReleasedCourse {
+  const optional = <T>(file: string): T | undefined =>
+    releasesWith(file).includes(name) ? fixture<T>(name, file) : undefined;
+  const texts = Object.values(fixture<Record<string, string>>(name, 'lesson-files'));
+  return {
+    lessons: Object.fromEntries(texts.map((text) => [fieldOf(text, 'id'), text])),
+    lectures: optional<Record<string, string>>('lecture-files') ?? {},
+    demos: optional<Demo[]>('built-demos') ?? [],
+    positions: (UNVERSIONED.includes(release) ? scriptsOf(name) : []).map(({ id, script, steps }) => ({
+      id,
+      script,
+      steps: steps.map((step) => ({
+        id: step.id,
+        stops: step.stops.map((stop) => ({ id: stop.id, moment: stop.moment })),
+        questions: step.questions,
+      })),
+    })),
+    errata: parse(readFileSync('compat/errata.yaml', 'utf8')) as Erratum[],
+  };
+}
+
+function indexCode(): string {
+  const editions: Record<string, EditionEntry[]> = {};
+  for (const { release, name, engine } of EARLIER_RELEASES) {
+    const { lessons, demos } = courseOf({ release, name, engine });
+    const titled = scriptsOf(name).map((one) => ({ ...one, title: fieldOf(lessons[one.id]!, 'title') }));
+    for (const { id, title, script = '', steps } of [...titled, ...demos.map(({ lesson }) => lesson)])
+      (editions[id] ??= []).push({ release, title, script, steps: steps.map((step) => step.id) });
+  }
+  const loaders = EARLIER_RELEASES.map(({ release }) => `"${release}": () => import("${INDEX}/${release}")`);
+  return `export const editions = new Map(${JSON.stringify(Object.entries(editions))}), courses = { ${loaders.join()} };`;
+}
+
+export const editions = (): Plugin => ({
+  name: 'parley-editions',
+  resolveId: (id) => (id.startsWith(INDEX) ? `\0${id}` : undefined),
+  load: {
+    filter: { id: new RegExp(INDEX) },
+    handler(id) {
+      const release = EARLIER_RELEASES[EDITION_MODULES.indexOf(id)];
+      if (!release) return indexCode();
+      // Compressed, because every exported page contains it.
+      return `export default "${deflateRawSync(JSON.stringify(courseOf(release))).toString('base64')}";`;
+    },
+  },
+});
