@@ -54,3 +54,10 @@ test('a finished lesson stays in the course as finished, with its text and its t
   await expect(page).toHaveURL(/lesson\/paxos-already-chosen\//);
   expect(mistakes).toEqual([]);
 });
+
+test('an earlier demonstration presents, and its handout names the edition', async ({ page }) => {
+  await arrive(page, '#/demos/cap.0.10');
+  await expect(page.locator('.presentation [data-node]').first()).toBeVisible();
+  await page.goto(page.url().replace(/present.*/, 'handout'));
+  await expect(page.getByText('Earlier edition (0.10.0).').last()).toBeAttached();
+});

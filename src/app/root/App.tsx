@@ -1,7 +1,7 @@
 /** The root component: loads the page for the route, or shows an error. */
 import { createElement, type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
-import { DEMO_PREFIX, isOwn, plainId } from '../../course/lesson/ids/id.ts';
+import { DEMO_PREFIX, isOwn } from '../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';
 import { protocols } from '../../protocols/index.ts';
 import { type Fetched, fetched, ErrorBoundary, lazyPart, LoadError, Loading } from '../../views/ui/lazy.tsx';
@@ -12,7 +12,7 @@ import { type LoadedLesson, loadForLesson } from '../parts/course/loaded-lesson.
 import { placeIn } from '../parts/course/progress.ts';
 import { isPresenting } from '../shell/presenting.ts';
 import { readRoute, type Route, type RouteOf } from '../../playback/links/route.ts';
-import { type AnyLessonRoute, entryOf, loadLesson } from '../parts/course/load-lesson.ts';
+import { type AnyLessonRoute, loadLesson } from '../parts/course/load-lesson.ts';
 import { searchStore } from '../shell/search-store.ts';
 import { BackupContext } from '../shell/backup-context.ts';
 import { saveFailed } from '../shell/local-storage.ts';
@@ -86,12 +86,10 @@ function Page({ route }: { readonly route: Route }): ReactElement {
 }
 
 /** In a frame, a demonstration plays as a lesson, and so keeps its position in a lesson's address. */
-const Demos = ({ route }: { readonly route: AnyLessonRoute }): ReactElement => (
-  <DemosPage
-    name={plainId(route.lesson).slice(DEMO_PREFIX.length)}
-    embed={isFramed() ? <LessonLoader route={route} /> : undefined}
-  />
-);
+function Demos({ route }: { readonly route: AnyLessonRoute }): ReactElement {
+  const name = route.lesson.slice(DEMO_PREFIX.length);
+  return isFramed() && name !== '' ? <LessonLoader route={route} /> : <DemosPage name={name} />;
+}
 
 /** The home page needs Raft for its demo. */
 function HomeLoader({ isAtCourse }: { readonly isAtCourse: boolean }): ReactElement {
@@ -116,10 +114,11 @@ function LessonLoader({
   readonly route: AnyLessonRoute;
   readonly own?: Lesson;
 }): ReactElement {
-  const [load] = useState(() => async () => loadLesson(own ? route : await opening(route), own));
+  const [load] = useState(
+    () => async () => (await loadLesson(own ? route : await opening(route), own)) ?? null,
+  );
   const found = useLoaded('', load, lessonPageFor(route));
-  if (!own && !route.lesson.startsWith(DEMO_PREFIX) && !entryOf(route.lesson))
-    return <NotFound why={`There is no lesson called “${route.lesson.slice(0, 40)}”.`} />;
+  if (found === null) return <NotFound why={`There is no lesson called “${route.lesson.slice(0, 40)}”.`} />;
   if (found === 'failed') return <LoadFailure what="This lesson" />;
   if (!found) return <Loading />;
   // Loading may have redirected to another page.

@@ -230,28 +230,32 @@ describe.each(Object.entries(releasesWithLectures))('work from %s', async (relea
     }
   });
 
-  it('on each ready-made lecture, on its file and on a copy', async () => {
-    const lectures = new Map(
-      fixture<LectureFixture[]>(name, 'lectures').map(({ lecture }) => [
-        lecture.id,
-        withRelease(lecture, release),
-      ]),
-    );
-    for (const [id, then] of [...lectures].filter(([one]) => isReadyMade(one))) {
-      const asked = (await askedIn(then)).map(([one]) => one);
-      const problems = then.items.flatMap(({ kind, target }) => (kind === 'practice' ? target : []));
-      for (const now of [await findLecture(id), then, { ...then, id: 'copy' }]) {
-        const { exercises } = await assignmentFor(
-          await exported(now),
-          workOf(
-            release,
-            [...asked, ...problems].map((one) => row(one)),
-          ),
-        );
-        expect.soft(exercises.map((one) => one.name).sort(), id).toEqual([...asked, ...problems].sort());
+  it(
+    'on each ready-made lecture, on its file and on a copy',
+    { tags: release === '1.0.0' ? [] : ['slow'] },
+    async () => {
+      const lectures = new Map(
+        fixture<LectureFixture[]>(name, 'lectures').map(({ lecture }) => [
+          lecture.id,
+          withRelease(lecture, release),
+        ]),
+      );
+      for (const [id, then] of [...lectures].filter(([one]) => isReadyMade(one))) {
+        const asked = (await askedIn(then)).map(([one]) => one);
+        const problems = then.items.flatMap(({ kind, target }) => (kind === 'practice' ? target : []));
+        for (const now of [await findLecture(id), then, { ...then, id: 'copy' }]) {
+          const { exercises } = await assignmentFor(
+            await exported(now),
+            workOf(
+              release,
+              [...asked, ...problems].map((one) => row(one)),
+            ),
+          );
+          expect.soft(exercises.map((one) => one.name).sort(), id).toEqual([...asked, ...problems].sort());
+        }
       }
-    }
-  });
+    },
+  );
 });
 
 describe('a lesson that 1.0.0 merged', () => {
@@ -296,6 +300,57 @@ describe('a lesson that 1.0.0 merged', () => {
       '100',
       'completed',
     ]);
+  });
+
+  it('is not taken over by the assignment of its successor', async () => {
+    const page = await exported(await lectureOf('lesson/generals-om-zero'));
+    const rows = (await askedInLesson('generals-seven', '1.0.0')).map(([one]) => row(one));
+    const [id, first, second] = [lessonAssignmentId('generals-seven'), newStudent(), newStudent()];
+    browserStorage(id, first).write(workOf('0.10.0', rows), [], false);
+    expect(await scoreOf(resumeInBrowser(page, first))).toBe('0 of 4');
+    browserStorage(id, second).write(workOf('1.0.0', rows), [], false);
+    browserStorage(page.lecture.id, second).write(
+      workOf('0.10.0', [row('generals-om-zero/silence')]),
+      [],
+      false,
+    );
+    expect(await scoreOf(resumeInBrowser(page, second))).toBe('1 of 4');
+    await expect(
+      resumeFromFile(page, fileOf(id, rows, writeWork(workOf('0.10.0', rows), []))),
+    ).rejects.toThrow('another assignment');
+  });
+
+  it.each([3, 5])(
+    'keeps a total of %i in the browser if the update is accepted before the student returns',
+    async (count) => {
+      const student = newStudent();
+      browserStorage('quiz', student).write(readWork(BEGUN)!, [], false);
+      const page = await exported(await accepted({ ...quiz, items: quiz.items.slice(0, count) }));
+      expect(await scoreOf(resumeInBrowser(page, student))).toBe(`1 of ${count}`);
+    },
+  );
+
+  it('keeps the steps that were merged into one of today’s, also after that was removed and restored', async () => {
+    const mixed = withItemsAt(quiz, 1, [newItem('step', currentPlace(quiz.items[1]!))]);
+    const updated = await accepted(mixed);
+    const lms = lmsWith('');
+    const before = await scoreOf(lms.open(await exported(mixed)));
+    expect(await scoreOf(lms.open(await exported(updated)))).toBe(before);
+    expect(await scoreOf(lms.open(await exported({ ...updated, items: updated.items.slice(0, 1) })))).toBe(
+      '0 of 1',
+    );
+    expect(await scoreOf(lms.open(await exported(updated)))).toBe(before);
+  });
+
+  it('keeps today’s edition if the student then opens the export of an earlier one', async () => {
+    for (const [today, earlier] of [
+      [await lectureOf('lesson/generals-seven'), await lectureOf('lesson/generals-seven.0.10.0')],
+      [await accepted(quiz), quiz],
+    ] as const) {
+      const lms = lmsWith('');
+      const before = await scoreOf(finished(lms.open(await exported(today))));
+      expect(await scoreOf(lms.open(await exported(earlier)))).toBe(before);
+    }
   });
 
   it('keeps the work on the steps that 1.0.0 showed in a quiz', async () => {

@@ -21,6 +21,7 @@ export interface StepChange {
   readonly isRedundant?: boolean;
   /** Its title, run and questions are the same. */
   readonly isMinor?: boolean;
+  readonly hasOtherQuestions?: boolean;
 }
 
 /** Each is a predicate, such as "asks a new question". */
@@ -91,6 +92,7 @@ async function changeOf(
   return {
     index,
     says: `Since ${release}, “${then.title}” ${listInWords(changes) || 'has changed at most in its text and figures'}`,
+    hasOtherQuestions: then.asks.map(currentQuestion).sort().join() !== now.asks.toSorted().join(),
     isMinor: changes.length === 0,
     accepted: { id, target: currentPlace(item), title, release: CURRENT_RELEASE },
     isRedundant: isMerged && item.text === '' && item.notes === '' && ['', then.title].includes(item.title),
@@ -112,12 +114,20 @@ export async function updatesIn(
 export const changesIn: typeof updatesIn = async (lecture, library) =>
   (await updatesIn(lecture, library)).filter(({ isMinor }) => !isMinor);
 
+/** Each item records what it replaces, for the students who have already begun. */
 export function withAccepted(lecture: Lecture, changes: readonly StepChange[]): Lecture {
   let changed = lecture;
-  for (const { accepted, isRedundant } of changes)
-    if (accepted)
-      changed = isRedundant
-        ? withoutItem(changed, accepted.id)
-        : withItemChanged(changed, accepted.id, accepted);
+  for (const { accepted, isRedundant } of changes) {
+    const old = changed.items.find(({ id }) => id === accepted?.id);
+    if (!accepted || !old) continue;
+    const heir = isRedundant
+      ? changed.items.find((one) => one.kind === old.kind && currentPlace(one) === accepted.target)!
+      : old;
+    const was = [...new Set([heir.was, old.was, `${old.target}@${old.release}`])].filter(Boolean).join();
+    changed =
+      heir === old
+        ? withItemChanged(changed, old.id, { ...accepted, was })
+        : withItemChanged(withoutItem(changed, old.id), heir.id, { was });
+  }
   return changed;
 }

@@ -28,7 +28,7 @@ export function readItemHeading(written: string, line: number, report: Report): 
     attributes,
     line,
     column,
-    [...TARGETS, 'time', 'layout', 'release'],
+    [...TARGETS, 'time', 'layout', 'release', 'was'],
     report,
   );
   const [kind, second] = TARGETS.filter((name) => named[name]);
@@ -54,6 +54,7 @@ export function readItemHeading(written: string, line: number, report: Report): 
     kind: kind ?? 'slide',
     target: kind ? targetOf(kind, named[kind]!.value) : '',
     ...(release && { release: releaseFor(kind, release) }),
+    ...(hasRelease && named.was && { was: named.was.value }),
     title: (braces
       ? words.slice(0, braces.index).trimEnd() + words.slice(braces.index + braces[0].length)
       : words
@@ -77,11 +78,12 @@ export const targetOf = (kind: (typeof TARGETS)[number], written: string): strin
 
 /** `usualRelease` is the one in the front matter. */
 export function writeItemHeading(item: LectureItem, usualRelease?: string): string {
-  const { id, kind, target, release, title, seconds, layout } = item;
+  const { id, kind, target, release, was, title, seconds, layout } = item;
   const attributes = [
     id !== derivedId(item) && `#${id}`,
     kind !== 'slide' && `${kind}=${/^[\w./-]+$/.test(target) ? target : `"${target}"`}`,
     release !== undefined && release !== usualRelease && `release=${release}`,
+    was && `was="${was}"`,
     layout && `layout=${layout}`,
     seconds !== undefined && `time=${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}`,
   ].filter(Boolean);

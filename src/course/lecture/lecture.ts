@@ -29,6 +29,8 @@ export interface LectureItem {
   readonly target: string;
   /** For a step or a demonstration: the release of Parley in which it was chosen. Absent if that is not known. */
   readonly release?: string | undefined;
+  /** The items that accepted updates have replaced with this one, as `TARGET@RELEASE` with commas between them. */
+  readonly was?: string | undefined;
   /** Empty for the title of the target. */
   readonly title: string;
   /** The planned time. Default: that of the target. */

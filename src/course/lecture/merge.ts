@@ -1,7 +1,7 @@
 /** A three-way merge of lectures. It combines the edits of two tabs, and undoes an edit without undoing later ones. */
 import { freeId, type Lecture, type LectureItem } from './lecture.ts';
 
-const FIELDS = ['kind', 'target', 'release', 'title', 'seconds', 'layout', 'text', 'notes'] as const;
+const FIELDS = ['kind', 'target', 'release', 'was', 'title', 'seconds', 'layout', 'text', 'notes'] as const;
 
 const isSameItem = (a: LectureItem, b: LectureItem): boolean =>
   FIELDS.every((field) => a[field] === b[field]);

@@ -43,9 +43,10 @@ it('checks the claims of a contained lesson', async () => {
 
 it('names the line of a missing image tag, and accepts a question on a slide', async () => {
   const file = readFileSync('e2e/fixtures/lectures/other-slide-habits.md', 'utf8');
-  const { problems, warnings } = await checkLecture(file, new Map());
+  const { lecture, problems, warnings } = await checkLecture(file, new Map());
+  expect(lecture!.items.map(({ target }) => target)).toContain('raft-log-repair/nap');
   const lines = (found: typeof problems) => found.map(({ line }) => file.split('\n')[line - 1]);
-  expect(lines(problems)).toEqual(['<img src="a.png" width="200">', '## A step on the next line']);
+  expect(lines(problems)).toEqual(['<img src="a.png" width="200">']);
   expect(lines(warnings)).toEqual([]);
 });
 

@@ -21,7 +21,9 @@ export const hasStep = ({ steps }: EditionEntry, name: string): boolean =>
 
 /** The edition in an id such as `raft-peace.0.9.0`. Releases up to 1.0.0 wrote the script's hash there. */
 export const editionNamedIn = (id: string): EditionEntry | undefined =>
-  editionsOf(id).find(({ release, script }) => editionIn(id) === release || editionIn(id) === script);
+  editionsOf(id).find(({ release, script }) =>
+    [release, release.replace(/\.0$/, ''), script].includes(editionIn(id) ?? ''),
+  );
 
 /** The edition in which a link to a moment was made. */
 export function editionOfLink(route: RouteOf<'lesson'>): EditionEntry | undefined {

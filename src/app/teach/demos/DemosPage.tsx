@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect } from 'react';
 import { course } from 'virtual:course';
 import { demos } from 'virtual:demos';
-import type { Demo } from '../../../course/lesson/course/demo.ts';
+import { DEMO_PREFIX, plainId } from '../../../course/lesson/ids/id.ts';
 import { Notice } from '../../../views/ui/Notice.tsx';
 import { Loading } from '../../../views/ui/lazy.tsx';
 import { lectureAddress } from '../lectures/address.ts';
@@ -16,18 +16,18 @@ const topics = course.topics.filter(({ id }) => demos.some(({ topic }) => topic 
 interface DemosPageProps {
   /** The id of the demonstration; empty for the gallery. */
   readonly name: string;
-  /** Set in a frame, where a demonstration plays as an embedded lesson. */
-  readonly embed?: ReactElement | undefined;
 }
 
-export function DemosPage({ name, embed }: DemosPageProps): ReactElement {
-  const demo = demos.find(({ id }) => id === name);
-  if (!demo) return <Gallery unknown={name} />;
-  return embed ?? <Presenting demo={demo} />;
+export function DemosPage({ name }: DemosPageProps): ReactElement {
+  return demos.some(({ id }) => id === plainId(name)) ? (
+    <Presenting name={name} />
+  ) : (
+    <Gallery unknown={name} />
+  );
 }
 
-function Presenting({ demo }: { readonly demo: Demo }): ReactElement {
-  useEffect(() => location.replace(lectureAddress(demo.lesson.id, 'present')), [demo]);
+function Presenting({ name }: DemosPageProps): ReactElement {
+  useEffect(() => location.replace(lectureAddress(DEMO_PREFIX + name, 'present')), [name]);
   return <Loading />;
 }
 

@@ -6,7 +6,7 @@ import { type Playback, playLesson } from './playback.ts';
 
 type Inputs = readonly [lesson: Lesson, protocol: Protocol, beside: Protocol | undefined];
 
-/** Enough for a lesson, its archived script and one more. */
+/** Enough for a lesson, an earlier edition and one more. */
 const KEPT = 3;
 
 /** The most recently used comes first. */

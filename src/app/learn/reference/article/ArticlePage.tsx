@@ -42,7 +42,7 @@ export function ArticlePage({
       lang={lang}
       target={isKnown ? `step-${wanted}` : undefined}
     >
-      <EditionNote of={steps[0]!} />
+      <EditionNote of={steps.find(({ edition }) => edition?.isRunChanged) ?? steps[0]!} />
       {wanted !== undefined && !isKnown && <p role="alert">{unknownStepWarning(wanted.slice(0, 40))}</p>}
       <p className="reference-tools flow" lang="en">
         <a className="button button-primary button-medium" href={writeRoute({ page: 'lesson', lesson: id })}>

@@ -5,7 +5,7 @@ import type { LoadedLesson } from '../../course/loaded-lesson.ts';
 import { narratedMoves } from '../../stop/narrated-moves.ts';
 import type { HandoutEdition } from './edition.ts';
 import { drawLessonStop } from './figures.ts';
-import { entriesOf, type Handout } from './section.ts';
+import { editionNoteOf, entriesOf, type Handout } from './section.ts';
 
 export function lessonHandout(loaded: LoadedLesson, edition: HandoutEdition): Handout {
   const { lesson, protocol, beside } = loaded;
@@ -19,5 +19,13 @@ export function lessonHandout(loaded: LoadedLesson, edition: HandoutEdition): Ha
     return { number: index + 1, title: step.title, time: step.time, lesson: lesson.id, entries };
   });
   const { title, minutes, objectives } = lesson;
-  return { title, minutes, objectives, protocol: protocol.title, sections, answersAtEnd: false };
+  return {
+    title,
+    minutes,
+    objectives,
+    protocol: protocol.title,
+    sections,
+    answersAtEnd: false,
+    editionNote: editionNoteOf(lesson.steps),
+  };
 }

@@ -20,7 +20,7 @@ export type PendingPart = HandoutPart | (() => Promise<HandoutPart>);
 
 /** The title block. */
 export function head(
-  { title, protocol, minutes }: Pick<Handout, 'title' | 'protocol' | 'minutes'>,
+  { title, protocol, minutes, editionNote }: Pick<Handout, 'editionNote' | 'title' | 'protocol' | 'minutes'>,
   kind: string,
 ): HandoutPart {
   return {
@@ -36,6 +36,7 @@ export function head(
           {protocol !== '' && `Protocol: ${protocol} · `}
           {plural(minutes, 'minute')} · {new Date().toLocaleDateString('en', { dateStyle: 'long' })}
         </p>
+        {editionNote && <p className="paper-about">{editionNote}</p>}
       </header>
     ),
   };

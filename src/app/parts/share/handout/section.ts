@@ -1,5 +1,5 @@
 /** What a handout says, before it is laid out. Lessons and lectures are both printed from this. */
-import { isPoll, type Prediction, type Prose } from '../../../../course/lesson/lesson.ts';
+import { isPoll, type Prediction, type Prose, type Step } from '../../../../course/lesson/lesson.ts';
 import type { PrintedBlock, StepPart } from '../../../../course/lesson/printed.ts';
 import type { Drawing } from './figures.ts';
 
@@ -36,7 +36,17 @@ export interface Section {
   readonly solution?: Prose | undefined;
 }
 
+/** Empty unless some of these steps are from an earlier edition. */
+export function editionNoteOf(steps: readonly Step[]): string {
+  const releases = [...new Set(steps.flatMap(({ edition }) => edition?.release ?? []))];
+  const warning = steps.some(({ edition }) => edition?.isRunChanged)
+    ? ' The simulation has since been corrected, so some figures may differ from the text.'
+    : '';
+  return releases.length === 0 ? '' : `Earlier edition (${releases.join(', ')}).${warning}`;
+}
+
 export interface Handout {
+  readonly editionNote?: string;
   readonly title: string;
   readonly protocol: string;
   readonly minutes: number;

@@ -62,16 +62,17 @@ export async function assignmentFor(
   const bundled = await bundledExports(lecture);
   const begun =
     steps &&
-    (bundled.find((one) => stepKeys(one.lecture).join() === steps.join())?.lecture ??
+    (bundled.find((one) => stepKeys(one.lecture).every((step) => steps.includes(step)))?.lecture ??
       (await withRecordedSteps(lecture, steps)));
   const recorded = begun && assignmentOf(await prepareLecture(key, begun));
   if (recorded && hasAllAnswers(recorded)) return recorded;
 
+  // With the same contained lessons, it generates each practice problem once.
   const load = createItemLoader();
   const all: LoadedExport[] = [];
   const earlier = bundled.length > 0 ? bundled : await selectionExports(lecture, work, evidence);
   for (const one of [{ release: CURRENT_RELEASE, lecture }, ...earlier]) {
-    const items = await load(one.lecture);
+    const items = await load({ ...one.lecture, lessons: lecture.lessons });
     all.push({ ...one, itemIds: items.map(({ item }) => item.id), exercises: withKeys(resultsOf(items)) });
   }
   return withPointsFrom(

@@ -4,11 +4,13 @@ import { lessons } from 'virtual:lessons';
 import { currentLessonId } from '../../../../course/compat/moved-lessons.ts';
 import { releasesWithLectures } from '../../../../course/compat/released-steps.ts';
 import { type Lecture, type LectureItem, newItem } from '../../../../course/lecture/lecture.ts';
+import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
 import { withoutNotes } from '../../../../course/lecture/private-notes.ts';
 import { withRelease } from '../../../../course/lecture/releases.ts';
 import { digest } from '../../../../course/lesson/ids/digest.ts';
 import { editionsOf, releasedCourse } from '../../../parts/course/editions.ts';
+import { currentLesson } from '../../../parts/course/load-lesson.ts';
 import { findLecture, isReadyMade } from '../../lectures/storage/find-lecture.ts';
 
 /** An assignment as a release exported it. */
@@ -58,7 +60,20 @@ const targetsOf = ({ items }: Lecture): string =>
 export async function bundledExports(lecture: Lecture): Promise<readonly EarlierExport[]> {
   const { id, title } = lecture;
   const lesson = assignedLesson(id);
-  if (lesson !== undefined) return lessonExports(lecture, lesson);
+  if (lesson !== undefined) {
+    const today = await currentLesson(lesson);
+    const items =
+      today &&
+      lessonItems(
+        today.id,
+        today.steps.map((step) => step.id),
+        CURRENT_RELEASE,
+      );
+    return [
+      ...(items ? [{ release: CURRENT_RELEASE, lecture: { ...lecture, items }, isSubstitute: true }] : []),
+      ...lessonExports(lecture, lesson),
+    ];
+  }
   if (!isReadyMade(id) || targetsOf(await findLecture(id)) !== targetsOf(lecture)) return [];
   const found = Object.keys(releasesWithLectures).map(async (release) => {
     const then = parseLecture((await releasedCourse(release)).lectures[id] ?? '').lecture;

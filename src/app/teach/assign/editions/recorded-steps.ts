@@ -1,6 +1,7 @@
 /** Saved work records the edition of each step that was assigned, so that a later export can put those steps back. */
 import {
   currentPlace,
+  releasedOutline,
   releasedOutlines,
   releasesWithLectures,
 } from '../../../../course/compat/released-steps.ts';
@@ -34,6 +35,16 @@ export async function predecessorsOf(item: LectureItem, release: string): Promis
     .map(({ id, asks }) => ({ ...newItem(kind, id), release, asks }));
 }
 
+/** The items that the builder replaced with this one. What no release had is left out, since anybody can edit the file. */
+export async function replacedBy({ kind, was }: LectureItem): Promise<readonly LectureItem[]> {
+  const found = (was?.split(',') ?? []).map(async (one) => {
+    const [target, release] = one.split('@');
+    const item = { ...newItem(kind, target), release };
+    return (await releasedOutline(item)) ? [item] : [];
+  });
+  return (await Promise.all(found)).flat();
+}
+
 /** Puts the steps at each index in the place of that item. The first keeps the item's id and the lecturer's text. */
 export function withSteps(lecture: Lecture, steps: readonly (readonly LectureItem[])[]): Lecture {
   const taken = new Set(lecture.items.map(({ id }) => id));
@@ -52,9 +63,19 @@ export async function withRecordedSteps(lecture: Lecture, recorded: readonly str
   const steps: (readonly LectureItem[])[] = [];
   const updated = lecture.items.filter((item) => isFromLesson(item.kind) && !recorded.includes(keyOf(item)));
   for (const item of lecture.items) {
-    const releases = updated.includes(item) ? Object.keys(releasesWithLectures) : [];
-    const had = (await Promise.all(releases.map((release) => predecessorsOf(item, release))))
-      .flat()
+    const replaced = (await replacedBy(item)).filter(
+      (one) => recorded.includes(keyOf(one)) && !placed.has(keyOf(one)),
+    );
+    if (replaced.length > 0 || !updated.includes(item)) {
+      for (const one of replaced) placed.add(keyOf(one));
+      steps.push([...(updated.includes(item) ? [] : [item]), ...replaced]);
+      continue;
+    }
+    // The file was updated by hand, or the student began in another export.
+    const earlier = await Promise.all(
+      Object.keys(releasesWithLectures).map((release) => predecessorsOf(item, release)),
+    );
+    const had = [...earlier.flat(), newItem(item.kind, currentPlace(item))]
       .filter((one) => recorded.includes(keyOf(one)))
       .sort((a, b) => recorded.indexOf(keyOf(a)) - recorded.indexOf(keyOf(b)));
     const missing = had.filter((one) => !placed.has(keyOf(one)));

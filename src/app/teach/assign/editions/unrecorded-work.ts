@@ -12,7 +12,7 @@ import {
 } from '../../../../course/lecture/lecture.ts';
 import { type Exercise, exerciseKey, itemKey, scored, type StudentWork, totalsOf } from '../scoring.ts';
 import { assignedLesson, type EarlierExport, lessonAssignmentId } from './bundled.ts';
-import { predecessorsOf, withSteps } from './recorded-steps.ts';
+import { predecessorsOf, replacedBy, withSteps } from './recorded-steps.ts';
 
 type Names = Readonly<Record<string, string>>;
 
@@ -28,11 +28,19 @@ const SUCCESSORS: Readonly<
 export const successorQuestion = (name: string): string =>
   Object.values(SUCCESSORS).reduce((latest, { questions }) => questions[latest] ?? latest, name);
 
-/** The ids under which those releases exported the assignment of a merged lesson. */
-export const successorAssignments = (id: string): readonly string[] =>
-  Object.values(SUCCESSORS)
-    .flatMap(({ lessons }) => lessons[assignedLesson(id) ?? ''] ?? [])
+/** The ids under which those releases exported the assignment of a merged lesson, up to the given one. */
+export const successorAssignments = (id: string, upTo = '1.0.0'): readonly string[] =>
+  Object.entries(SUCCESSORS)
+    .filter(([release]) => compareReleases(release, upTo) <= 0)
+    .flatMap(([, { lessons }]) => lessons[assignedLesson(id) ?? ''] ?? [])
     .map(lessonAssignmentId);
+
+/** Whether work that was saved under another id may have been done for this assignment. */
+export const isSuccessorWork = (
+  id: string,
+  savedAs: string,
+  { steps, release = '0.10.0' }: StudentWork,
+): boolean => !steps && successorAssignments(id, release).includes(savedAs);
 
 /** What is known besides the work itself. */
 export interface WorkEvidence {
@@ -50,12 +58,17 @@ async function stepsIn(
   withMerged: boolean,
 ): Promise<readonly LectureItem[]> {
   const { kind, target, release: chosenIn = '0.9.0' } = item;
-  if (!isFromLesson(kind) || chosenIn === release) return [];
+  if (!isFromLesson(kind) || chosenIn === release) return [item];
   if (compareReleases(chosenIn, release) < 0) {
     const moved = SUCCESSORS[release]?.steps[chosenIn];
-    return moved ? [{ ...item, release, target: moved[target] ?? target }] : [];
+    return moved ? [{ ...item, release, target: moved[target] ?? target }] : [item];
   }
-  // The lecturer has accepted an update since. The item keeps the id that it got from its first target.
+  const replaced = (await replacedBy(item)).filter(
+    (one) => compareReleases(one.release ?? release, release) <= 0,
+  );
+  if (replaced.length > 0)
+    return (await Promise.all(replaced.map((one) => stepsIn(release, one, isKnown, withMerged)))).flat();
+  // An update was accepted without a record. The item keeps the id that it got from its first target.
   const all = await predecessorsOf(item, release);
   const known = all.filter((one) => derivedId(one) === item.id || one.asks.some(isKnown));
   if (withMerged)

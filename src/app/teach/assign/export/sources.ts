@@ -14,7 +14,7 @@ import { ownLesson, ownLessons } from '../../../parts/own-lessons/own-lessons.ts
 import { libraryOf } from '../../lectures/content/lesson-library.ts';
 import { findLecture, readyMadeLectures } from '../../lectures/storage/find-lecture.ts';
 import { savedLectures } from '../../lectures/storage/saved-lectures.ts';
-import { editionsOf } from '../../../parts/course/editions.ts';
+import { editionNamedIn, editionsOf } from '../../../parts/course/editions.ts';
 import { lessonCalled } from '../../../parts/course/load-lesson.ts';
 import { readPlace } from '../../../learn/practice/address.ts';
 import { lessonAssignmentId, lessonItems } from '../editions/bundled.ts';
@@ -22,7 +22,7 @@ import { lessonAssignmentId, lessonItems } from '../editions/bundled.ts';
 /** The id of the edition that `id` names, or else of the newest. Assignments began with the lectures. */
 function assignedEdition(id: string): string {
   const releases = editionsOf(id).flatMap(({ release }) => (release in releasesWithLectures ? release : []));
-  if (releases.includes(editionIn(id) ?? '')) return id;
+  if (releases.includes(editionNamedIn(id)?.release ?? '')) return id;
   return Object.hasOwn(lessons, plainId(id)) || !releases[0] ? plainId(id) : editionId(id, releases[0]);
 }
 

@@ -1,11 +1,11 @@
 /** Starts a student's session on the edition in which their work was begun. */
 import type { LoadedLecture } from '../../lectures/content/load-lecture.ts';
 import { assignmentFor } from '../editions/assignment.ts';
-import { successorAssignments } from '../editions/unrecorded-work.ts';
+import { isSuccessorWork, successorAssignments } from '../editions/unrecorded-work.ts';
 import type { StudentIdentity } from '../identity.ts';
 import type { Submission } from '../results/read-submissions.ts';
 import { askedIn } from '../results/versions.ts';
-import { mergedWork, NO_WORK, type StudentWork } from '../scoring.ts';
+import { mergedWork, type StudentWork } from '../scoring.ts';
 import { type AssignmentSession, startSession } from './session.ts';
 import { browserStorage, type WorkStorage } from './storage.ts';
 import { readWork } from './suspend-data.ts';
@@ -16,20 +16,15 @@ export const resumeInLms = async (
 ): Promise<AssignmentSession> =>
   startSession(await assignmentFor(exported, storage.read(), { percent: storage.savedPercent }), storage);
 
-/** Work with answers takes precedence over a mere visit. */
-function combined(first: StudentWork, second: StudentWork): StudentWork {
-  if (second.entries.size === 0 && first !== NO_WORK) return first;
-  return first.entries.size === 0 ? second : mergedWork(first, second);
-}
-
-/** Includes what was saved while the assignment of a merged lesson had the id of its successor. */
+/** A student without answers gets any that were saved while the assignment of a merged lesson had the id of its successor. */
 export function workInBrowser(assignment: string, student: StudentIdentity): StudentWork {
   const own = browserStorage(assignment, student).read();
-  if (own.steps) return own;
-  return successorAssignments(assignment)
-    .map((id) => browserStorage(id, student).read())
-    .filter(({ steps }) => !steps)
-    .reduce(combined, own);
+  if (own.steps ?? own.entries.size > 0) return own;
+  for (const id of successorAssignments(assignment)) {
+    const work = browserStorage(id, student).read();
+    if (work.entries.size > 0 && isSuccessorWork(assignment, id, work)) return work;
+  }
+  return own;
 }
 
 export async function resumeInBrowser(
@@ -52,14 +47,14 @@ export async function resumeFromFile(
   const { id } = exported.lecture;
   const { assignment, student } = results;
   const work = readWork(results.work);
-  if (!work || ![id, ...successorAssignments(id)].includes(assignment.id))
+  if (!work || !(assignment.id === id || isSuccessorWork(id, assignment.id, work)))
     throw new Error(
       `${file} belongs to another assignment, “${assignment.title}”. Choose the file that you saved from this one.`,
     );
-  const here = workInBrowser(id, student);
+  const here = browserStorage(id, student).read();
   // The file decides the edition. This browser may only have inferred one, or been given today's.
   const { release: _release, steps: _steps, ...answers } = here;
-  const merged = work.entries.size > 0 ? mergedWork(answers, work) : combined(here, work);
+  const merged = work.entries.size > 0 || here.entries.size === 0 ? mergedWork(answers, work) : here;
   return await resumeInBrowser(
     exported,
     student,

@@ -58,7 +58,9 @@ const hashOf = ({ item }: LoadedItem): string => itemKey(item.id);
 export function startSession(assignment: Assignment, storage: WorkStorage): AssignmentSession {
   const { exercises, renamed, items, closing, lecture } = assignment;
   const player = createLecturePlayer(assignment, () => undefined);
-  const given = { steps: stepKeys(lecture), release: CURRENT_RELEASE, entries: renamed };
+  // A step that the lecturer has removed stays on record, in case it returns.
+  const steps = [...new Set([...(storage.read().steps ?? []), ...stepKeys(lecture)])];
+  const given = { steps, release: CURRENT_RELEASE, entries: renamed };
   const savedWork = (): StudentWork => mergedWork(storage.read(), given);
   const store = createStore(() => ({ work: savedWork(), hasFailed: false, isClosed: false }));
   const keys = new Map(exercises.map(({ name, key }) => [name, key]));

@@ -3,6 +3,7 @@ import { type ReactElement, StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { messageOf } from '../../../../engine/words.ts';
 import { ErrorBoundary, Loading } from '../../../../views/ui/lazy.tsx';
+import { IsAssignedContext } from '../../../parts/stop/EditionNote.tsx';
 import { IN_THIS_FILE } from '../../lectures/address.ts';
 import { loadLecture } from '../../lectures/content/load-lecture.ts';
 import { type Assignment, assignmentFor } from '../editions/assignment.ts';
@@ -54,7 +55,9 @@ export async function startAssignment(expectsLms: boolean): Promise<void> {
   document.addEventListener('click', openInNewTab, true);
   root.render(
     <StrictMode>
-      <ErrorBoundary instead={failure}>{await open(expectsLms).catch(failure)}</ErrorBoundary>
+      <IsAssignedContext value>
+        <ErrorBoundary instead={failure}>{await open(expectsLms).catch(failure)}</ErrorBoundary>
+      </IsAssignedContext>
     </StrictMode>,
   );
 }

@@ -30,6 +30,7 @@ export function ChangesNotice({ draft, lecture, onSelect }: ChangesNoticeProps):
       : changes.toSorted((a, b) => Number(a.isMinor ?? false) - Number(b.isMinor ?? false));
   const count = plural(listed.length, 'item');
   const redundant = changes.filter(({ isRedundant }) => isRedundant).length;
+  const asking = changes.filter(({ hasOtherQuestions }) => hasOtherQuestions).length;
   const edit = (change: (old: Lecture) => Lecture): void => {
     // The focused button is about to disappear.
     document.querySelector<HTMLElement>('.builder-item[aria-current]')?.focus({ preventScroll: true });
@@ -40,7 +41,7 @@ export function ChangesNotice({ draft, lecture, onSelect }: ChangesNoticeProps):
       <p>
         {undecided.length > 0
           ? `Which release of Parley was this lecture made with? It does not say, and that matters for ${count}. Choose the one whose steps you recognize below; you can undo it. Until then, it is read as ${UNRECORDED[0]}.`
-          : `An update is available for ${count}. The lecture stays as it is until you accept it. Students who have begun an assignment keep their edition and their points.`}
+          : `An update is available for ${count}${asking > 0 ? `, and would change or remove the questions of ${asking}` : ''}. The lecture stays as it is until you accept it. Students who have begun an assignment keep their edition and their points.`}
       </p>
       <details className="builder-changes" open={listed.length <= MOST_OPEN}>
         <summary>

@@ -16,7 +16,8 @@ export async function findDemo(id: string, edition?: Lesson): Promise<Demo> {
   if (edition) {
     const { releasedCourse } = await import('../../../parts/course/editions.ts');
     const released = await releasedCourse(editionIn(edition.id)!);
-    return { ...released.demos.find((demo) => demo.id === id)!, lesson: edition };
+    // Corrections do not reach the summary.
+    return { ...released.demos.find((demo) => demo.id === id)!, summary: '', lesson: edition };
   }
   const demos = await loadDemos();
   assertDemoId(
@@ -27,10 +28,11 @@ export async function findDemo(id: string, edition?: Lesson): Promise<Demo> {
 }
 
 /** The title is copied, so that the file is readable. */
-export const demoItem = ({ id, lesson: { title } }: Demo): LectureItem => ({
+export const demoItem = ({ id, lesson }: Demo): LectureItem => ({
   ...newItem('demo', id),
+  ...(editionIn(lesson.id) && { release: editionIn(lesson.id) }),
   id,
-  title,
+  title: lesson.title,
 });
 
 /** The lecture that presents a demonstration alone. */

@@ -6,6 +6,7 @@ import type { HandoutEdition } from '../../../parts/share/handout/edition.ts';
 import { type Drawing, drawStop } from '../../../parts/share/handout/figures.ts';
 import {
   type HandoutEntry,
+  editionNoteOf,
   entriesOf,
   type Handout,
   type Section,
@@ -98,6 +99,7 @@ export function lectureHandout(loaded: LoadedLecture, edition: HandoutEdition): 
     title: lecture.title,
     protocol: [...protocols].join(', '),
     minutes: Math.round(totalSeconds(items) / 60),
+    editionNote: editionNoteOf(items.map(({ step }) => step)),
     objectives: [],
     sections,
     answersAtEnd: true,

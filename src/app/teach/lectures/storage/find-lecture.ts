@@ -4,8 +4,9 @@ import { type Lecture, lessonsUsedBy } from '../../../../course/lecture/lecture.
 import { parseLecture } from '../../../../course/lecture/parse.ts';
 import { withInferredReleases } from '../../../../course/lecture/releases.ts';
 import { imageDefinition, unattachedImages } from '../../../../course/lesson/files/image-data.ts';
-import { DEMO_PREFIX, isOwn } from '../../../../course/lesson/ids/id.ts';
+import { DEMO_PREFIX, editionIn, isOwn, plainId } from '../../../../course/lesson/ids/id.ts';
 import { enclosedLesson } from '../../../../playback/links/embedded-source.ts';
+import { lessonCalled } from '../../../parts/course/load-lesson.ts';
 import { ownLesson } from '../../../parts/own-lessons/own-lessons.ts';
 import { loadProject } from '../../../parts/project/project.ts';
 import { IN_THIS_FILE } from '../address.ts';
@@ -67,7 +68,11 @@ export async function withCurrentLessons(lecture: Lecture): Promise<Lecture> {
 
 /** Rejects with a message for the user if there is none. */
 export async function findLecture(key: string): Promise<Lecture> {
-  if (key.startsWith(DEMO_PREFIX)) return demoLecture(await findDemo(key.slice(DEMO_PREFIX.length)));
+  if (key.startsWith(DEMO_PREFIX)) {
+    const lesson = editionIn(key) === undefined ? undefined : await lessonCalled(key);
+    const edition = lesson && editionIn(lesson.id) ? lesson : undefined;
+    return demoLecture(await findDemo(plainId(key).slice(DEMO_PREFIX.length), edition));
+  }
   const lecture = isOwn(key)
     ? await savedLecture(key)
     : parseLecture((await (await sources()).get(key)?.()) ?? '').lecture;

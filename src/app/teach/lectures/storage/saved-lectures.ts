@@ -22,6 +22,7 @@ const itemSchema = v.object({
   kind: v.picklist(ITEM_KINDS),
   target: text,
   release: v.optional(text),
+  was: v.optional(v.string()),
   title: text,
   seconds: v.optional(v.number()),
   layout: v.optional(v.picklist(LAYOUTS)),
