@@ -65,5 +65,5 @@ test('after an upgrade from 0.10.0, a lesson and a saved lecture with a PDF open
   await page.goto(`${lecture}/present`);
   await expectDrawn(page, BLUE, '.presentation');
   await page.goto(`${address}#/lesson/raft-old-leaders.0.10.0`);
-  await expect(page.getByText('Earlier edition (0.10.0)')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'A leader in the minority' })).toBeVisible();
 });
