@@ -144,7 +144,9 @@ export async function openCheckout(folder: string): Promise<Checkout> {
   const code = found as unknown as ReleasedCode & TeachingCode & RecordingCode;
   const protocols = await code.allProtocols();
   const lessons = lessonPaths(folder).map((name) => {
-    const parsed = code.parseLesson(readFileSync(resolve(folder, name), 'utf8'));
+    const parsed = code.parseLesson(readFileSync(resolve(folder, name), 'utf8'), {
+      loaded: Object.values(protocols),
+    });
     if (!parsed.ok) throw new Error(`${name} cannot be parsed`);
     return parsed.lesson;
   });
