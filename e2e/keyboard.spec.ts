@@ -154,3 +154,16 @@ test('clicker keys navigate, black out and toggle full screen, wherever the focu
   expect(await page.evaluate(() => 'untouched' in window)).toBe(true);
   await expect(step(1)).toBeVisible();
 });
+
+test('a dialog opens without a tooltip, and shows it when the keyboard returns to its button', async ({
+  page,
+}) => {
+  await page.goto('./#/lesson/raft-diverging-logs/nap');
+  await expect(page.locator('[data-node]').first()).toBeVisible();
+  await page.keyboard.press('j');
+  await expect(page.getByRole('dialog').getByRole('button', { name: 'Close' })).toBeFocused();
+  await expect(page.locator('.tooltip')).toBeHidden();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Shift+Tab');
+  await expect(page.locator('.tooltip')).toHaveText('Close');
+});

@@ -52,9 +52,12 @@ export function Tooltip({
     element.addEventListener('mouseenter', () => setShown(true), { signal });
     // The tooltip is inside the host, so it may be hovered itself, and magnified text can be read.
     element.addEventListener('mouseleave', hide, { signal });
-    element.addEventListener('focusin', () => element.querySelector(':focus-visible') && setShown(true), {
-      signal,
-    });
+    const focus = ({ relatedTarget }: FocusEvent): void => {
+      // A dialog focuses its Close button as it opens, and the tooltip would cover its first line.
+      const isOpening = element.closest('dialog')?.contains(relatedTarget as Node | null) === false;
+      if (!isOpening && element.querySelector(':focus-visible')) setShown(true);
+    };
+    element.addEventListener('focusin', focus, { signal });
     element.addEventListener('focusout', hide, { signal });
     element.addEventListener('click', hide, { signal });
     addEventListener('keydown', escape, { signal, capture: true });
