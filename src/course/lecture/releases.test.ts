@@ -89,3 +89,12 @@ describe('a demonstration', () => {
     expect(items.map(({ release }) => release)).toEqual([...before, CURRENT_RELEASE]);
   });
 });
+
+it.each(['"a/b@0.9.0,a/c@0.10.0"', '“a/b@0.9.0,a/c@0.10.0”'])(
+  'reads and writes what an item replaced: %s',
+  (written) => {
+    const lecture = parse(`## {step=a/d was=${written}}`).lecture!;
+    expect(lecture.items).toMatchObject([{ was: 'a/b@0.9.0,a/c@0.10.0' }]);
+    expect(parseLecture(writeLecture(lecture))).toMatchObject({ lecture, problems: [] });
+  },
+);
