@@ -1,5 +1,6 @@
 // @vitest-environment dom
 import { afterEach, describe, expect, it } from 'vitest';
+import { CURRENT_RELEASE } from '../../../course/compat/version.ts';
 import {
   all,
   attributes,
@@ -151,7 +152,7 @@ describe('the lesson page', () => {
   it('shares the current stop as a link and as a frame', async () => {
     await openAt('crash');
     await click('Share');
-    expect(field('Embed').value).toContain('?embed=1#/lesson/sample/crash');
+    expect(field('Embed').value).toContain(`?embed=1#/lesson/sample.${CURRENT_RELEASE}/crash`);
     const { hash } = new URL(field('Link').value);
     await click('Enlarge');
     expect(text('.share-large-link')).toContain(hash);
