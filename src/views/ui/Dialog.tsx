@@ -19,6 +19,8 @@ export function Dialog({ title, onClose, children, wide }: DialogProps): ReactEl
     if (!dialog) return;
     const before = document.activeElement;
     dialog.showModal();
+    // Without a layout here, WebKit first reports the figures inside as empty, and then an observer loop.
+    dialog.getBoundingClientRect();
     return () => {
       dialog.close();
       if (before instanceof HTMLElement) before.focus();
