@@ -31,7 +31,22 @@ async function expectKept({ lesson, part, step, score, state }: RecordFixture, q
   expect.soft(frame.embedded.score() ?? 0, about).toBe(meant.score);
   const verdicts = Object.values(firsts);
   if (verdicts.length > 0) expect.soft(frame.embedded.progress().step, about).toBe(meant.step);
-  const again = await openFrame(address, frame.embedded.state());
+  const restored = frame.embedded.state() as LessonRecord;
+  expect
+    .soft(
+      Object.values(restored.grade!.answers)
+        .flatMap(({ right }) => right ?? [])
+        .sort(),
+      about,
+    )
+    .toEqual(verdicts.toSorted());
+  // Paging through the lesson without answering must cost nothing.
+  for (const stop of playerOf(frame).playback.stops.keys()) playerOf(frame).go(stop);
+  expect.soft(frame.embedded.score() ?? 0, about).toBeGreaterThanOrEqual(score);
+  expect
+    .soft(frame.embedded.read(JSON.parse(JSON.stringify(frame.embedded.state()))), about)
+    .toEqual(frame.embedded.state());
+  const again = await openFrame(address, restored);
   expect.soft(again.embedded.steps, about).toEqual(frame.embedded.steps);
   const { length } = gradedQuestionsOf(playerOf(again).lesson);
   if (verdicts.length > 0 && meant.score === score) expect.soft(length, about).toBe(questions);

@@ -137,6 +137,10 @@ async function expectKept(
   id = page.lecture.id,
   shares = [0, 0.5, 1],
 ) {
+  // A student who begins in the new export is collected in the same table.
+  const fresh = (await assignmentFor(page)).exercises.map(({ name }) => row(name));
+  const files = [asked.map(([name]) => row(name)), fresh].map((rows) => fileOf(page.lecture.id, rows));
+  expect.soft(gradebooksOf(files), `tables of ${asked[0]?.[0]}`).toHaveLength(1);
   for (const share of shares) {
     stubLocalStorage();
     const count = Math.ceil(share * asked.length);
