@@ -436,3 +436,11 @@ describe('a question that 0.10.0 replaced', async () => {
     ).toHaveLength(2);
   });
 });
+
+it('counts an item that the lecturer added to the imported assignment of a whole lesson', async () => {
+  const whole = await lectureOf('lesson/generals-om-zero');
+  const longer = withItemsAt(whole, 0, [newItem('step', 'raft-diverging-logs/nap')]);
+  const lms = lmsWith('');
+  expect(await scoreOf(finished(lms.open(await exported(whole))))).toBe('4 of 4');
+  expect(await scoreOf(lms.open(await exported(longer)))).toBe('4 of 5');
+});

@@ -69,10 +69,11 @@ export async function bundledExports(lecture: Lecture): Promise<readonly Earlier
         today.steps.map((step) => step.id),
         CURRENT_RELEASE,
       );
-    return [
+    const all = [
       ...(items ? [{ release: CURRENT_RELEASE, lecture: { ...lecture, items }, isSubstitute: true }] : []),
       ...lessonExports(lecture, lesson),
     ];
+    return all.some((one) => targetsOf(one.lecture) === targetsOf(lecture)) ? all : [];
   }
   if (!isReadyMade(id) || targetsOf(await findLecture(id)) !== targetsOf(lecture)) return [];
   const found = Object.keys(releasesWithLectures).map(async (release) => {
