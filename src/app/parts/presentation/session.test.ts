@@ -95,6 +95,16 @@ it('restores the votes, the timer and the blackout after a reload', () => {
   expect([isBlackedOut(), currentSession()]).toEqual([true, session]);
 });
 
+it('keeps a blackout for another lesson only if the screen is still black', () => {
+  const other = SAMPLE_LESSON.replace('id: sample', 'id: other');
+  presentAndClose();
+  openWindow(other).sync.close();
+  expect(isBlackedOut()).toBe(false);
+  blackOut('black');
+  openWindow();
+  expect(isBlackedOut()).toBe(true);
+});
+
 it('leaves the votes behind on starting over', () => {
   presentAndClose();
   expect(openWindow(SAMPLE_LESSON, true).presentation.getState().votes).toEqual({});

@@ -91,6 +91,8 @@ export function joinSession(props: SessionProps): WindowSync {
   if (saved?.lesson.startsWith(LECTURE_PREFIX)) saved.hall.theme = themeStore.getState().theme;
   if (saved) {
     const continues = saved.lesson === lesson && !props.startsOver;
+    // A blackout that was left on must not hide the next lesson that this tab loads.
+    if (!continues) saved.hall.blackout = presentingStore.getState().blackout;
     const isUnchanged = continues && JSON.stringify(saved.ballots) === JSON.stringify(ballots);
     applyShared(
       isUnchanged ? saved.hall : continues ? { ...saved.hall, votes: {} } : carriedOver(saved, lesson),
