@@ -48,6 +48,23 @@ test('a menu and a drag hold the lab, and a pause outlasts faults @ci', async ({
   await expect(button(page, 'Restart S1')).toBeVisible();
 });
 
+test('a pause outlasts a reload, but not another scenario @ci', async ({ page }) => {
+  await page.clock.install();
+  await visitLab(page);
+  await button(page, 'Pause').click();
+  await expect(page).toHaveURL(/mode=paused/);
+  await page.reload();
+  await crash(page, 'S2');
+  await expectStill(page);
+  await page.getByRole('button', { name: /^Scenario/ }).click();
+  await page
+    .getByRole('menuitem', { name: /^Three/ })
+    .first()
+    .click();
+  await expect(button(page, 'Pause')).toBeVisible();
+  await expect(page).not.toHaveURL(/mode=paused/);
+});
+
 test('Undo and Redo cover a fault, Reset and another scenario @ci', async ({ open: page }) => {
   await visitLab(page, 'raft/five?mode=paused');
   await crash(page, 'S5');

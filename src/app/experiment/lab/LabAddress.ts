@@ -65,7 +65,7 @@ export function LabAddress({ player, labStart, mode, goal }: LabAddressProps): n
         ...momentRoute(player, labStart),
         at: isFresh ? undefined : state.index,
         why,
-        mode,
+        mode: mode || (player.position().time === 'paused' ? 'paused' : ''),
         goal,
         // A link to a moment has no workload unless it says so, and a lab that opens running has one.
         workload:

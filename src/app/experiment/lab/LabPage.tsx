@@ -57,6 +57,7 @@ function LabSwitcher({ lab, series, onOpen }: LabSwitcherProps): ReactElement {
   const open = ({ scenario, seed, options, by }: LabChange): void => {
     // Keep the checker mode.
     const labStart = readRoute(window.location.hash);
+    const mode = (labStart.page === 'lab' && labStart.mode) || '';
     const { playing, workload } = lab.player.store.getState();
     const opened = atOnce(
       openingLab(
@@ -68,7 +69,7 @@ function LabSwitcher({ lab, series, onOpen }: LabSwitcherProps): ReactElement {
           seed,
           options: writeProtocolOptions(lab.protocol, scenario, options),
           userActions: '',
-          mode: labStart.page === 'lab' && labStart.mode !== 'setup' ? (labStart.mode ?? '') : '',
+          mode: mode === 'setup' || mode === 'paused' ? '' : mode,
           workload: by === 'reset' ? (workload ? 'on' : 'off') : undefined,
         },
         series,
