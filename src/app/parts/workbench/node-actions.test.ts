@@ -4,6 +4,7 @@ import { act, latest, startRun } from '../../../simulator/drivers/run.ts';
 import { setupOf } from '../../../simulator/drivers/setup.ts';
 import { nodeOf } from '../../../engine/world.ts';
 import { raft } from '../../../protocols/raft/raft.ts';
+import { tickets } from '../../../protocols/tickets/tickets.ts';
 import { nodeActionsOf } from './node-actions.ts';
 
 function cluster() {
@@ -35,6 +36,17 @@ it('offers new requests at the leader, and an election at a follower', () => {
   ]);
   act(run, menuOf('S1').others[0]!.action);
   expect(menuOf('S1').suggestion).toBe('X=2');
+});
+
+it('offers a customer the seat that is drawn, at each machine', () => {
+  const run = startRun(tickets, setupOf(tickets, { nodes: { server: 2, client: 2 } }));
+  const { world } = latest(run);
+  const { others } = nodeActionsOf(run, world, world.nodes.at(-1)!);
+  expect(others.filter(({ action }) => action.kind === 'command').map(({ label }) => label)).toEqual([
+    'Request 12 at M1',
+    'Request 12 at M2',
+    'Request price+1',
+  ]);
 });
 
 it('offers a paused node nothing to do but resume', () => {

@@ -52,7 +52,9 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
     leads ||
     offered.some(isSampleWrite) ||
     requestsIn(protocol, world).some((request) => request.node === id);
-  const request = takesCommands && isRequester && fresh !== undefined ? [fresh] : [];
+  // A client's own requests are the ones that its picture is about, such as the last free seat.
+  const hasOwnRequests = node.kind === 'client' && offered.length > 0 && !offered.some(isSampleWrite);
+  const request = takesCommands && isRequester && !hasOwnRequests && fresh !== undefined ? [fresh] : [];
   const command = (text: string): Action => ({ kind: 'command', node: id, command: text });
   return {
     power: {
