@@ -1,7 +1,7 @@
 /** Every kind of page can be translated, and longer words hide nothing. */
 import { expect, type Page } from '@playwright/test';
 import { frames, hiddenContent } from './checks.ts';
-import { mistakesOf, test } from './helpers.ts';
+import { mistakesOf, test, visitLab } from './helpers.ts';
 import { openScreen, screens, type ScreenSpec } from './screens.ts';
 import { translate } from './translation/readers.ts';
 import { readPage } from './translation/reading.ts';
@@ -79,3 +79,16 @@ for (const [title, group] of Object.entries(groups))
         expect(mistakes, what).toEqual([]);
       }
     });
+
+test('a toolbar of several rows leaves the end of the lab readable on a phone @ci', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await visitLab(page, 'raft/five?mode=paused');
+  await page.getByRole('button', { name: 'More playback controls' }).click();
+  await translate(page, 'Chrome', GROWTH);
+  await expect(page.locator('.playback')).toBeInViewport({ ratio: 0.99 });
+  await page.evaluate(() => scrollTo({ top: document.body.scrollHeight, behavior: 'instant' }));
+  const main = (await page.locator('.lab-main').boundingBox())!;
+  const bar = (await page.locator('.playback').boundingBox())!;
+  expect(bar.height).toBeGreaterThan(90);
+  expect(main.y + main.height).toBeLessThanOrEqual(bar.y + 1);
+});
