@@ -204,8 +204,8 @@
     two/elect-s1: 'This is Figure 8 of the Raft paper, which shows five still pictures. This run also plays the elections between them.'
     trap/waits: 'Have the class vote, discuss and vote again.'
   cover: trap/waits
-  names: figure 8, earlier term, previous term, old term, commit rule, commitment rule
-  phrases: figure 8, earlier term, previous term, overwrite, safely committed, leader’s term, counting replicas, majority, elected
+  names: figure 8, fig 8, earlier term, previous term, old term, commit rule, commitment rule
+  phrases: figure 8, earlier term, previous term, overwrite, overwritten, safely committed, leader’s term, counting replicas, majority, elected
   what-if:
     attributes: focus=logs show=logs beside=no
     ask: What if S1 gets a new entry, `d`, to a majority before it crashes?

@@ -12,6 +12,9 @@ const suggested = (...pages: string[]) =>
 it.each([
   ['Raft', 'Repairing follower logs', 'log-repair'],
   ['Raft', 'Committing entries from earlier terms', 'figure-8'],
+  ['Raft', 'Figure 8', 'figure-8'],
+  ['Raft', 'Safety\nFigure 8: an entry on a majority can be overwritten', 'figure-8'],
+  ['Raft', 'The trap in Fig. 8', 'figure-8'],
   ['Paxos', 'Liveness\nTwo proposers can go on forever', 'dueling-proposers'],
   ['The Byzantine generals', 'Impossibility\nOne traitor among three', 'three-generals'],
   ['Raft', 'Normal case', 'raft-commit'],
