@@ -103,8 +103,6 @@ export async function openPdf(
       offsetY: -part.y * height * scale,
     });
     const rendering = page.render({ canvas, viewport, annotationMode: AnnotationMode.ENABLE });
-    // By default it continues in animation frames, which a covered window does not get.
-    rendering.onContinue = (proceed: () => void) => proceed();
     await rendering.promise.finally(() => page.cleanup());
     // A browser only records what is drawn, and would compute the pixels during the turn that shows them. Reading one makes it do so now.
     canvas.getContext('2d')!.getImageData(0, 0, 1, 1);
