@@ -34,6 +34,7 @@ test('a paused leader is replaced, keeps its crown, and steps down when it resum
   await page.reload();
   await expect(node(page, id)).toHaveAccessibleName(/leader.*paused/);
   await (await menuOf(page, id)).getByRole('button', { name: 'Resume' }).click();
+  await page.locator('.playback-play', { hasText: 'Play' }).click();
   await expect(node(page, id)).toHaveAccessibleName(/follower/);
   await expect(tags(page)).toHaveCount(0);
   expect(mistakes).toEqual([]);
