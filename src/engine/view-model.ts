@@ -2,7 +2,14 @@
 import type { RunEvent } from './event.ts';
 import type { KeyEvent } from './key-event.ts';
 import type { Ledger, QuorumProgress } from './view-model/ballots.ts';
-import type { ClientSession, Decided, LogComparison, LogDisplay, Pointer } from './view-model/logs.ts';
+import type {
+  ClientSession,
+  Decided,
+  EntryVotes,
+  LogComparison,
+  LogDisplay,
+  Pointer,
+} from './view-model/logs.ts';
 import type { Electability, Membership } from './view-model/membership.ts';
 import type { FaultBound, MessageDisplay, NodeDisplay, Field, Quorum } from './view-model/network.ts';
 import type { Operations } from './view-model/operations.ts';
@@ -48,6 +55,8 @@ export interface ViewModel {
    * `delivery` is its arrival, if that has happened.
    */
   comparison?(message: Message<Body>, world: World, delivery?: RunEvent): LogComparison | undefined;
+  /** What a running node has counted for the entry at `index` of its log, if it counts at all. */
+  votes?(node: Node, index: number, world: World): EntryVotes | undefined;
   pointers(world: World): readonly Pointer[];
   fields(node: Node, world: World): readonly Field[];
   /** A small table of what the state machine holds, e.g. `[['X','3']]`; empty for kinds without one. */

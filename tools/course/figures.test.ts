@@ -200,7 +200,9 @@ it('marks a ticket machine as the leader only while it orders the commands', () 
 });
 
 it('tells Ben-Or’s reports from proposals', () => {
-  const glyphs = figures('never-decides').flatMap(({ flights }) => flights.map(({ glyph }) => glyph));
+  const glyphs = figures('never-decides').flatMap(({ world, viewModel }) =>
+    world.inFlight.map((message) => viewModel.messageDisplay(message, world).glyph),
+  );
   expect(glyphs).toEqual(expect.arrayContaining(['Rep 1', 'Prop 1']));
 });
 

@@ -1,19 +1,23 @@
 /** View models of replicated logs and state machines. */
 import type { NodeId } from '../world.ts';
-import type { ValueDisplay } from './network.ts';
+import type { ValueCell, ValueDisplay } from './network.ts';
 
 /** One entry of a log, as drawn. */
-export interface LogCell {
+export interface LogCell extends ValueCell {
   readonly index: number;
-  /** The epoch that wrote it: hue and number in the corner. */
   readonly epoch: number;
-  /** The node that found a block. It is shown instead of the number. */
-  readonly finder?: NodeId;
-  readonly text: string;
   /** Whether the node knows it to be committed. Default: true up to the commit index. */
   readonly known?: boolean;
   /** Marks a no-op, a value adopted from an earlier leader, a configuration entry, or the phase of an undecided entry. */
   readonly kind?: 'noop' | 'forced' | 'members' | 'pre-prepared' | 'prepared';
+}
+
+/** How many nodes a node knows to have stored or voted for one of its entries. */
+export interface EntryVotes {
+  readonly had: number;
+  readonly needed: number;
+  /** What is counted, in the plural: `copies`, `PREPAREs`. */
+  readonly name: string;
 }
 
 /** A node's log: a row of cells. `cell(i)` is cheap, so a view asks only for those it shows; undefined is a gap. */
@@ -67,7 +71,7 @@ export interface Decided {
   at(index: number): DecidedCell | undefined;
 }
 
-export interface DecidedCell extends Pick<LogCell, 'text' | 'kind'> {
+export interface DecidedCell extends Pick<LogCell, 'text' | 'kind' | 'hue'> {
   /** The epoch that wrote the entry, if that is part of its identity. */
   readonly epoch?: number;
   /** The client that received a reply for it. */

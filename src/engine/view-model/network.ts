@@ -13,6 +13,19 @@ export interface ValueDisplay {
   readonly tone: Tone;
 }
 
+/** A value as a cell, which looks the same in a message and in a log. */
+export interface ValueCell {
+  readonly text: string;
+  /** Its position in the log, once it has one. */
+  readonly index?: number;
+  /** The epoch that wrote it: hue and number in the corner. */
+  readonly epoch?: number;
+  /** The node that found a block. It is shown instead of the number. */
+  readonly finder?: NodeId;
+  /** Overrides the color, as for an epoch. */
+  readonly hue?: number | Tone;
+}
+
 /** A term, ballot or view as displayed. `hue` overrides the color; 0 is neutral. */
 export interface EpochDisplay {
   readonly word: string;
@@ -57,6 +70,10 @@ export interface NodeDisplay {
   readonly timer?: string;
   /** A short line under the role, e.g. `voted S1`, `2 of 5 votes`. */
   readonly badge?: string;
+  /** Its role and badge are the usual ones, so beside a log they appear only while they are the subject. */
+  readonly isRoutine?: boolean;
+  /** The key of the state machine on which a client's latest result depends. Each server then shows its value. */
+  readonly reads?: string;
   /** One short word on the node's rim, which even small figures show: `lease`. */
   readonly tag?: string;
   /** The votes received and needed, drawn as dots. */
@@ -77,6 +94,12 @@ export interface MessageDisplay {
   readonly label: string;
   /** Replaces the label when space is short: `♥`, `?`, `✓`, `✕`, `+`. */
   readonly glyph: string;
+  /** The values that it carries. Its token is drawn as the last of these cells that fit. */
+  readonly cells?: readonly ValueCell[];
+  /** The words on its token. Default: none if it has cells, and otherwise the label. */
+  readonly face?: string;
+  /** Every node sends one to every other, so its token shows only its `value` or its glyph. */
+  readonly isAllToAll?: boolean;
   readonly shape: keyof MessageShapes;
   readonly tone: Tone;
   readonly epoch?: number;

@@ -1,4 +1,5 @@
 /** View models that group messages by protocol phase. */
+import type { Tone } from './network.ts';
 
 export interface Phase {
   readonly title: string;
@@ -17,4 +18,6 @@ export interface AgreementInstance {
   readonly epoch?: number;
   /** The value that this message proposes for it. */
   readonly value?: string;
+  /** The color that the value has in the logs, if it has its own. */
+  readonly tone?: Tone;
 }

@@ -51,11 +51,11 @@ it('leaves marks out until the step that introduces them', async () => {
       compares: messages.some((message) => viewModel.comparison!(message, world)),
     };
   };
-  expect(await seen()).toEqual({ pointers: [], labels: ['AppendEntries', '✓ OK'], compares: false });
+  expect(await seen()).toEqual({ pointers: [], labels: ['AppendEntries X=1', '✓ OK'], compares: false });
   lessonPlayer.goToStep(1);
   expect(await seen()).toEqual({
     pointers: ['next'],
-    labels: ['AppendEntries 1', '✓ match 1'],
+    labels: ['AppendEntries X=1', '✓ match 1'],
     compares: true,
   });
 });

@@ -40,7 +40,7 @@ function hideIn(viewModel: ViewModel, hidden: readonly string[]): ViewModel {
       const display = viewModel.messageDisplay(message, world);
       // What a client asks and is told is the story itself, and no field of the protocol.
       const isClients = [message.from, message.to].some((id) => nodeOf(world, id).kind === 'client');
-      return hidden.includes('fields') && !isClients && /\d/.test(display.label)
+      return hidden.includes('fields') && !isClients && !display.cells?.length && /\d/.test(display.label)
         ? { ...display, label: REPLIES[display.shape] ?? displayName(viewModel, message.body.type) }
         : display;
     },

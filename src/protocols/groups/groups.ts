@@ -54,6 +54,7 @@ const MESSAGES: MessageTable<GroupBody> = {
   Alive: ({ view }) => ({ label: '♥', glyph: '♥', shape: 'heartbeat', epoch: view.n, says: 'heartbeat.' }),
   Data: ({ said }) => ({
     label: said.text,
+    cells: [{ text: said.text, epoch: Number.parseInt(said.view) }],
     glyph: said.text.charAt(0),
     epoch: Number.parseInt(said.view),
     says: `multicast ${said.text}, sent in view ${Number.parseInt(said.view)}.`,

@@ -1,7 +1,7 @@
 /** The view model of clients and their messages. */
 import type { NodeDisplay } from '../../engine/view-model.ts';
 import type { ClientBody, ClientState } from './client.ts';
-import { REFUSED, withoutToken } from './machine.ts';
+import { readOf, REFUSED, withoutToken } from './machine.ts';
 import type { MessageTable } from './message-display.ts';
 
 /** Names the result if it says more than the command. */
@@ -14,12 +14,16 @@ const outcomeOf = ({ command, response }: ClientState['answers'][number]): strin
 
 /** Shows the pending request, or else the last result. */
 export function clientDisplay(state: ClientState): NodeDisplay {
-  if (state.pending)
-    return { role: 'client', mark: 'client', badge: `waits for ${state.pending.command}`, result: 'waits' };
   const last = state.answers.at(-1);
-  return {
+  const command = (state.pending ?? last)?.command;
+  const client: NodeDisplay = {
     role: 'client',
     mark: 'client',
+    ...(command && !command.includes('=') && { reads: readOf(command).slice(0, -1) }),
+  };
+  if (state.pending) return { ...client, badge: `waits for ${command}`, result: 'waits' };
+  return {
+    ...client,
     ...(last && {
       badge: outcomeOf(last),
       result: last.response.startsWith(REFUSED) ? 'error' : last.response.replace(/^.* is not set$/, 'unset'),
@@ -30,6 +34,7 @@ export function clientDisplay(state: ClientState): NodeDisplay {
 export const clientMessages: MessageTable<ClientBody> = {
   ClientRequest: ({ command, seq }) => ({
     label: command,
+    cells: [{ text: command }],
     glyph: '!',
     tone: 'gold',
     contents: `${command}, request ${seq}`,

@@ -10,32 +10,41 @@ const range = (from: number, to: number): string => (from === to ? `${from}` : `
 
 const MESSAGES: MessageTable<PaxosBody> = {
   Prepare: ({ ballot, from }) => ({
-    label: `prepare ${ballot} · slots ${from}+`,
-    glyph: '?',
+    label: `Prepare ${ballot} · slots ${from}+`,
+    face: `Prepare ${ballot}`,
+    glyph: 'P',
     says: `promise ballot ${ballot}, and report what you have accepted from slot ${from} onward.`,
   }),
   Promise({ reports, ballot }) {
     const slots = reports.map(({ slot }) => slot);
     return {
-      label: `promise ${ballot}${slots.length > 0 ? ` · ${plural(slots.length, 'slot')}` : ''}`,
-      glyph: '?✓',
+      label: `Promise ${ballot}${slots.length > 0 ? ` · ${plural(slots.length, 'slot')}` : ''}`,
+      face: `Promise ${ballot}`,
+      cells: reports.map((report) => ({
+        index: report.slot,
+        epoch: report.ballot,
+        text: report.entry.command,
+      })),
+      glyph: 'P✓',
       shape: 'success',
       says: `I will accept no ballot below ${ballot}; ${slots.length > 0 ? `I report values in ${slotsInWords(slots)}` : 'I have nothing to report'}.`,
     };
   },
   Accept: ({ slot, entry, ballot, firstUnchosen }) => ({
-    label: `accept slot ${slot}: ${entry.command}`,
-    glyph: '+',
+    label: `Accept slot ${slot}: ${entry.command}`,
+    cells: [{ index: slot, epoch: ballot, text: entry.command }],
+    glyph: 'A',
     says: `accept ${entry.command} for slot ${slot} in ballot ${ballot}; my first unchosen slot is ${firstUnchosen}.`,
   }),
   Accepted: ({ slot, entry, ballot }) => ({
-    label: `accepted slot ${slot}`,
-    glyph: '+✓',
+    label: `Accepted slot ${slot}`,
+    face: '✓',
+    glyph: '✓',
     shape: 'success',
     says: `I have accepted ${entry.command} for slot ${slot} in ballot ${ballot}.`,
   }),
   Nack: ({ np, ballot }) => ({
-    label: `nack · promised ${np}`,
+    label: `Nack: promised ${np}`,
     glyph: '✕',
     epoch: np,
     says: `I reject ballot ${ballot}, because I have promised ${np}.`,
@@ -47,14 +56,15 @@ const MESSAGES: MessageTable<PaxosBody> = {
     says: `heartbeat for ballot ${ballot}; my first unchosen slot is ${firstUnchosen}.`,
   }),
   Learn: ({ from, to }) => ({
-    label: `learn ${range(from, to)}`,
+    label: `Learn ${range(from, to)}`,
     glyph: '★?',
     says: `what was chosen in ${range(from, to)}?`,
   }),
   Decided({ values }) {
     const slots = values.map(({ slot }) => slot);
     return {
-      label: `decided ${range(slots[0]!, slots.at(-1)!)}`,
+      cells: values.map(({ slot, ballot, entry }) => ({ index: slot, epoch: ballot, text: entry.command })),
+      label: `Decided ${range(slots[0]!, slots.at(-1)!)}`,
       glyph: '★',
       shape: 'success',
       tone: 'plain',

@@ -42,9 +42,9 @@ function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {
   const { state, up } = server;
   const { role, np } = state;
   const promise = np > 0 ? { badge: `promised ${np}` } : {};
-  if (!up) return { role: 'crashed', ...promise };
+  if (!up) return { role: 'crashed', isRoutine: true, ...promise };
   const ring = world.held ? {} : { timer: 'election' };
-  if (role === 'follower') return { ...ring, ...promise };
+  if (role === 'follower') return { ...ring, ...promise, isRoutine: true };
   const collected = facts.quorums(server, world);
   const tally = declaredTally(collected);
   if (role === 'leader') return leaderDisplay(state, tally, world.setup.options.gaps === 'wait');
@@ -260,6 +260,13 @@ export const viewModel = {
   messageDisplay,
   log: (node) => (isServer(node) ? logDisplay(node) : undefined),
   decided: (world, history) => decidedBy(world, 'chosen', chosenLog(world, history)),
+  votes(node, slot, world) {
+    const { tallies, log } = (node as Server).state;
+    const tally = tallyOf(tallies, slot);
+    return tally && tally.ballot === log.at(slot)?.ballot
+      ? { had: tally.by.length, needed: quorumIn(world).needed, name: 'copies' }
+      : undefined;
+  },
   comparison,
   fields: (node, world) =>
     isServer(node) ? serverFields(node, world) : clientFields(node.state as ClientState),

@@ -1,6 +1,6 @@
 /** How miners, chains and messages are drawn. A block has the color and the name of its finder. */
 import { endsBefore } from '../../engine/network.ts';
-import type { RunEvent } from '../../engine/view-model.ts';
+import type { LogCell, RunEvent } from '../../engine/view-model.ts';
 import { type Message as Envelope, type Node, nodeOf, type World } from '../../engine/world.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { field } from '../kit/field.ts';
@@ -25,8 +25,14 @@ function keyEventText(event: RunEvent): string {
   return `${is.id} ${found}${isAttacking(was.state) ? ', and publishes its secret chain' : ''}.`;
 }
 
+function cellAt(chain: Chain, index: number): LogCell | undefined {
+  const block = chain.at(index);
+  return block && { index, epoch: numberOf(block.finder), finder: block.finder, text: block.payee || '–' };
+}
+
 const chainDisplay = (chain: Chain) => ({
   subject: chain.length,
+  cells: [cellAt(chain, chain.length) ?? []].flat(),
   epoch: numberOf(finderOf(chain)),
   contents: `a chain that ends with ${tipInWords(chain)}`,
 });
@@ -69,12 +75,7 @@ export const viewModel: OwnViewModel = {
       last: chain.length,
       commit: 0,
       applied: 0,
-      cell(index) {
-        const block = chain.at(index);
-        return (
-          block && { index, epoch: numberOf(block.finder), finder: block.finder, text: block.payee || '–' }
-        );
-      },
+      cell: (index) => cellAt(chain, index),
     };
   },
   fields(node) {

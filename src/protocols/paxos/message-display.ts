@@ -4,66 +4,87 @@ import type { PaxosBody } from './state.ts';
 import { atBallot } from './words.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { isRefusal } from './facts.ts';
+import type { MessageDisplay } from '../../engine/view-model.ts';
+import type { World } from '../../engine/world.ts';
 
 /** Truncates a value to fit a message label. */
 const short = (v: string): string => (v.length > 8 ? `${v.slice(0, 7)}…` : v);
 
+/** A value is written and colored as on the card of an acceptor that has accepted it. */
+function carrying(
+  face: string,
+  value: string,
+  ballot: number,
+  { setup }: World,
+): Pick<MessageDisplay, 'label' | 'face' | 'cells'> {
+  const text = atBallot(short(value), ballot);
+  return { label: `${face} ${text}`, face, cells: [{ text, hue: hueOf(setup.options, ballot) }] };
+}
+
 const MESSAGES: MessageTable<PaxosBody> = {
   Prepare: ({ n }) => ({
-    label: `prepare ${n}`,
-    glyph: '?',
+    label: `Prepare ${n}`,
+    glyph: `${n}?`,
     says: `Prepare. Promise to accept no ballot below ${n}.`,
   }),
-  Promise: ({ n, na, va }) => ({
-    label: `promise ${n} · ${na === 0 ? 'nothing' : atBallot(short(va!), na)}`,
-    glyph: '?✓',
+  Promise: ({ n, na, va }, _, world) => ({
+    ...(na === 0
+      ? { label: `Promise ${n}`, face: `Promise ${n}` }
+      : carrying(`Promise ${n}:`, va!, na, world)),
+    glyph: `${n}✓`,
     shape: 'success',
-    tone: na === 0 ? 'epoch' : 'ok',
+    tone: 'epoch',
     says: `Promise. I will accept no ballot below ${n}; ${na === 0 ? 'I have accepted nothing yet' : `I have accepted ${va} in ballot ${na}`}.`,
   }),
-  Accept: ({ n, v, voted }) => ({
-    label: `accept ${n} ${short(v)}`,
-    glyph: '+',
+  Accept: ({ n, v, voted }, _, world) => ({
+    ...carrying('Accept', v, n, world),
+    glyph: short(v),
     says: `please accept ${v} in ballot ${n}${voted ? '; I have' : ''}.`,
   }),
-  Accepted: ({ n, v }) => ({
-    label: `accepted ${n} ${short(v)}`,
-    glyph: '+✓',
+  Accepted: ({ n, v }, _, world) => ({
+    ...carrying('Accepted', v, n, world),
+    glyph: `${short(v)}✓`,
     shape: 'success',
     says: `I have accepted ${v} in ballot ${n}.`,
   }),
   Nack: ({ np, n }) => ({
-    label: `nack · promised ${np}`,
+    label: `Nack: promised ${np}`,
     glyph: '✕',
     says: `Nack. I reject ballot ${n}, because I have promised ${np}.`,
   }),
   Decided: ({ v, n }) => ({
-    label: `decided ${short(v)}`,
+    label: `Decided ${short(v)}`,
+    face: 'Decided',
+    cells: [{ text: v }],
     glyph: '★',
     shape: 'success',
     tone: 'gold',
     says: `${v} is chosen, by a quorum in ballot ${n}.`,
   }),
   Known: {
-    label: 'ack',
+    label: 'Ack',
     glyph: '✓',
     shape: 'success',
     tone: 'plain',
     says: 'I have learned the chosen value.',
   },
   Wish: ({ v }) => ({
-    label: `forward ${short(v)}`,
+    label: `Forward ${short(v)}`,
+    face: 'Forward',
+    cells: [{ text: v }],
     glyph: '↪',
     tone: 'accent',
     says: `you are the leader; please propose ${v}.`,
   }),
   Any: ({ n }) => ({
-    label: `any ${n}`,
+    label: `Any ${n}`,
     glyph: '*',
     says: `in fast ballot ${n}, accept whatever value reaches you first.`,
   }),
   Direct: ({ v }) => ({
-    label: `propose ${short(v)}`,
+    label: `Propose ${short(v)}`,
+    face: 'Propose',
+    cells: [{ text: v }],
     glyph: '!',
     tone: 'accent',
     says: `accept ${v}, unless another value arrived first.`,

@@ -1,10 +1,11 @@
 /** The labels and descriptions of PBFT's messages, under the names that the paper gives them. */
-import type { Tone } from '../../engine/view-model.ts';
+import type { ValueCell } from '../../engine/view-model.ts';
 import type { Task } from '../kit/machine.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { refusesClient } from '../kit/client-facts.ts';
 import { orderInWords } from './words.ts';
 import type { Order, PbftBody, ViewChange } from './state.ts';
+import { toneOf } from '../kit/value-tone.ts';
 
 export const nameOf = ({ command, noop }: Task): string => (noop ? 'null' : command);
 
@@ -23,17 +24,37 @@ export const names: Readonly<Record<PbftBody['type'], string>> = {
   Status: 'STATUS',
 };
 
-const phase = (glyph: string, tone: Tone) => (order: Order) => ({
+/** A faulty primary can propose rival requests in one view, so a request has a color of its own. */
+export const requestCell = (text: string): ValueCell => ({ text, hue: toneOf(text) });
+
+const orderCell = ({ n, view, request }: Order): ValueCell => ({
+  ...requestCell(nameOf(request)),
+  index: n,
+  epoch: view,
+});
+
+const phase = (glyph: string, order: Order) => ({
   subject: nameOf(order.request),
   glyph,
-  tone,
+  tone: toneOf(nameOf(order.request)),
   contents: `view ${order.view}, ${orderInWords(order)}`,
 });
+
+function vote(glyph: string, order: Order) {
+  const row = phase(glyph, order);
+  return { ...row, isAllToAll: true, value: { text: row.subject, tone: row.tone } };
+}
 
 const fromClient =
   (glyph: string) =>
   ({ command, seq }: Task) =>
-    ({ subject: command, glyph, tone: 'gold', contents: `${command}, timestamp ${seq}` }) as const;
+    ({
+      subject: command,
+      cells: [requestCell(command)],
+      glyph,
+      tone: 'gold',
+      contents: `${command}, timestamp ${seq}`,
+    }) as const;
 
 const setOf = (items: readonly string[]): string => (items.length > 0 ? `{${items.join('; ')}}` : '∅');
 const assignment = ({ n, request }: Order): string =>
@@ -51,15 +72,20 @@ const MESSAGES: MessageTable<PbftBody> = {
   Read: fromClient('?'),
   Relay: ({ request: { command, client, seq } }) => ({
     subject: command,
+    cells: [requestCell(command)],
     glyph: '↪',
     tone: 'gold',
     contents: `${command} from ${client}, timestamp ${seq}`,
   }),
-  PrePrepare: phase('PP', 'epoch'),
-  Prepare: phase('P', 'accent'),
-  Commit: phase('C', 'ok'),
+  PrePrepare: (order) => ({ ...phase('PP', order), cells: [orderCell(order)] }),
+  // A PREPARE is outlined and a COMMIT is solid.
+  Prepare: (order) => ({ ...vote('P', order), shape: 'success' }),
+  Commit: (order) => vote('C', order),
   ClientReply: ({ response, seq }) => ({
     subject: response,
+    face: `✓ ${response}`,
+    shape: 'success',
+    tone: 'gold',
     glyph: 'R',
     contents: `${response}, timestamp ${seq}`,
   }),
@@ -71,10 +97,18 @@ const MESSAGES: MessageTable<PbftBody> = {
   }),
   Checkpoint({ n, state }) {
     const values = Object.entries(state.machine).map((pair) => pair.join('='));
-    return { subject: n, glyph: 'CK', contents: `sequence number ${n}, state ${setOf(values)}` };
+    return {
+      subject: n,
+      glyph: 'CK',
+      isAllToAll: true,
+      contents: `sequence number ${n}, state ${setOf(values)}`,
+    };
   },
   ViewChange: (body) => ({
     subject: body.view,
+    isAllToAll: true,
+    face: `VIEW-CHANGE ${body.view}`,
+    cells: body.prepared.map(({ says }) => orderCell(says)),
     glyph: 'VC',
     contents: `view ${body.view}, ${body.reminder ? 'resent as a reminder' : evidenceIn(body)}`,
   }),
@@ -82,10 +116,11 @@ const MESSAGES: MessageTable<PbftBody> = {
     const senders = changes.map(({ by }) => by).sort();
     const proof = senders.length > 0 ? `{VIEW-CHANGEs of ${senders.join(' ')}}` : '∅';
     const contents = `view ${view}, V = ${proof}, O = ${setOf(orders.map(assignment))}`;
-    return { subject: view, glyph: 'NV', contents };
+    return { subject: view, face: `NEW-VIEW ${view}`, cells: orders.map(orderCell), glyph: 'NV', contents };
   },
   Status: ({ active, view, stable, executed }) => ({
     subject: executed,
+    isAllToAll: true,
     glyph: 'ST',
     tone: 'plain',
     contents: `${active ? 'in' : 'waiting for'} view ${view}, checkpoint ${stable}, executed through ${executed}`,

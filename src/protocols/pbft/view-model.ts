@@ -1,5 +1,6 @@
 /** The view model of PBFT. */
 import type {
+  EntryVotes,
   NodeDisplay,
   RunEvent,
   LogDisplay,
@@ -7,7 +8,7 @@ import type {
   ViewModel,
   Quorum,
 } from '../../engine/view-model.ts';
-import type { Message, Node, World } from '../../engine/world.ts';
+import type { Body, Message, Node, NodeId, World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
 import type { ClientState } from '../kit/client.ts';
 import { committedRow } from '../kit/committed.ts';
@@ -17,12 +18,14 @@ import { fieldsFrom, sessionsIn } from '../kit/replica-view-model.ts';
 import type { ServiceHistory } from '../kit/service.ts';
 import { conflictingQuorums } from './conflict.ts';
 import { replicaFacts } from './facts.ts';
-import { messageDisplay, nameOf, names } from './messages.ts';
-import { primaryOf } from './quorums.ts';
-import type { PbftBody, ReplicaState } from './state.ts';
+import { messageDisplay, nameOf, names, requestCell } from './messages.ts';
+import { commitQuorum, prepareQuorum, primaryOf } from './quorums.ts';
+import { isSameOrder, type Order, type PbftBody, type ReplicaState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
 import { declaredLog } from '../kit/declared-display.ts';
 import { fields, fieldValues, logFields, tentativeOf } from './fields.ts';
+import { sizeContext } from '../../engine/quorum.ts';
+import { toneOf } from '../kit/value-tone.ts';
 
 const facts = declaredFacts({ server: replicaFacts });
 
@@ -35,14 +38,33 @@ function replicaDisplay({ id, up, state }: Replica, { byzantine }: World): Parti
   const ring = { timer: 'patience' };
   if (!state.active) return { role: id in byzantine ? 'replica' : 'view change', ...ring };
   const [early] = tentativeOf(state);
-  const badge = early
-    ? { badge: `tentative ${nameOf(early.request)}` }
-    : state.executed > 0
-      ? { badge: `executed ${state.executed}` }
-      : {};
+  if (early) return { ...ring, badge: `tentative ${nameOf(early.request)}` };
+  const last = state.committed.find(({ n }) => n === state.executed);
+  if (last) return { ...ring, badge: `executed ${nameOf(last.request)}` };
   return {
     ...ring,
-    ...badge,
+    isRoutine: true,
+    ...(state.executed > 0 && { badge: `executed through ${state.executed}` }),
+  };
+}
+
+/** The matching votes of the phase that a request is in. Its PREPAREs stay until another replica's COMMIT arrives. */
+function votesFor({ id, state, heard = [] }: Replica, index: number, world: World): EntryVotes | undefined {
+  const order = state.orders.findLast(({ n }) => n === index);
+  if (!order || !state.active || index <= state.executed || tentativeOf(state).length > 0) return undefined;
+  const c = sizeContext(world);
+  const voters = (type: string): readonly NodeId[] =>
+    heard.flatMap(({ by, body }) =>
+      body.type === type && isSameOrder(body as Body & Order, order) ? by : [],
+    );
+  const commits = voters('Commit');
+  if (state.prepared.some(({ says }) => isSameOrder(says, order)) && commits.some((by) => by !== id))
+    return { had: commits.length, needed: commitQuorum(c), name: 'COMMITs' };
+  const primary = primaryOf(order.view, c.idsOf('server'));
+  return {
+    had: voters('Prepare').filter((by) => by !== primary).length,
+    needed: prepareQuorum(c),
+    name: 'PREPAREs',
   };
 }
 
@@ -64,9 +86,10 @@ function logOf(replica: Replica): LogDisplay {
   return {
     ...declaredLog(facts.log(replica)!, (index, { value }) => {
       const known = committed.some(({ n }) => n === index);
-      if (value === null) return { known, text: 'null', kind: 'noop' };
-      if (known || index <= executed) return { known };
-      return { known, kind: prepared.some(({ says }) => says.n === index) ? 'prepared' : 'pre-prepared' };
+      const cell = { ...requestCell((value as string | null) ?? 'null'), known };
+      if (value === null) return { ...cell, kind: 'noop' };
+      if (known || index <= executed) return cell;
+      return { ...cell, kind: prepared.some(({ says }) => says.n === index) ? 'prepared' : 'pre-prepared' };
     }),
     commitName: 'last executed',
     ...(early && { tentative: early.n }),
@@ -131,7 +154,13 @@ function instanceOf({
     case 'Commit': {
       const { n, view, request } = body;
       const on = request.noop ? `nothing at ${n}` : `${request.client} ${request.seq}`;
-      return { label: on, sequenceNumber: n, epoch: view, value: nameOf(request) };
+      return {
+        label: on,
+        sequenceNumber: n,
+        epoch: view,
+        value: nameOf(request),
+        tone: toneOf(nameOf(request)),
+      };
     }
     case 'ViewChange':
     case 'NewView':
@@ -163,7 +192,17 @@ export const viewModel = {
     isReplica(node) ? replicaDisplay(node, world) : displayWithResult(node.state as ClientState),
   messageDisplay,
   log: (node) => (isReplica(node) ? logOf(node) : undefined),
-  decided: committedRow,
+  decided(world, history) {
+    const row = committedRow(world, history);
+    return {
+      ...row,
+      at(index) {
+        const cell = row.at(index);
+        return cell && { ...cell, ...requestCell(cell.kind === 'noop' ? 'null' : cell.text) };
+      },
+    };
+  },
+  votes: (node, index, world) => votesFor(node as Replica, index, world),
   fields: (node, { setup }) =>
     isReplica(node)
       ? fieldsFrom({ ...fields, ...logFields }, fieldValues(node)).filter(

@@ -1,6 +1,6 @@
 /** How Raft's messages are labeled. */
 import { nodeOf } from '../../engine/world.ts';
-import { type Server, serversOf } from './history.ts';
+import type { Server } from './history.ts';
 import { clientMessages } from '../kit/client-view-model.ts';
 import { isIndex, type RaftBody } from './state.ts';
 import { entriesInWords } from './words.ts';
@@ -34,7 +34,7 @@ const MESSAGES: MessageTable<RaftBody> = {
   }),
   RequestVoteReply: ({ voteGranted, term }) =>
     voteGranted
-      ? { label: '✓ granted', glyph: 'V✓', shape: 'success', says: `vote granted, term ${term}.` }
+      ? { label: '✓ vote', glyph: 'V✓', shape: 'success', says: `vote granted, term ${term}.` }
       : { label: '✕ denied', glyph: 'V✕', reasons: DENIALS, says: `vote denied, term ${term}.` },
   AppendEntries({ term, prevLogIndex: prev, prevLogTerm, entries, leaderCommit }, { from }, world) {
     const key = `term ${term}, prevLogIndex ${indexText(prev)}, prevLogTerm ${prevLogTerm}, leaderCommit ${leaderCommit}`;
@@ -44,23 +44,30 @@ const MESSAGES: MessageTable<RaftBody> = {
     }
     const subject = span(prev + 1, entries.length);
     const contents = `${entriesInWords(entries, prev + 1)}, ${key}`;
-    const row = { subject, glyph: 'AE', contents, says: `AppendEntries ${subject}, ${key}.` };
-    if (!(from in world.byzantine)) return row;
+    const cells = entries.map((entry, i) => ({
+      index: prev + 1 + i,
+      epoch: entry.term,
+      text: entry.command,
+    }));
+    const { text, index } = cells.at(-1)!;
     // A Byzantine leader's entries for one index can differ.
-    const { command } = entries.at(-1)!;
-    const sender = serversOf(world).find(({ id }) => id === from);
-    const isForged = command !== sender?.state.log.at(prev + entries.length)?.command;
+    const isForged =
+      from in world.byzantine && text !== (nodeOf(world, from) as Server).state.log.at(index)?.command;
     return {
-      ...row,
-      subject: `${subject}: ${entries.length > 1 ? '…' : ''}${command}`,
-      tone: isForged ? 'gold' : 'accent',
+      subject: `${cells.length > 1 ? '…' : ''}${text}`,
+      glyph: 'AE',
+      cells,
+      contents,
+      says: `AppendEntries ${subject}, ${key}.`,
+      ...(isForged && { tone: 'gold' }),
     };
   },
   AppendEntriesReply(body, { to }, world) {
     if (body.success)
       return {
-        label: `✓ match ${body.match}`,
-        glyph: 'A✓',
+        label: body.match > 0 ? `✓ match ${body.match}` : '✓ OK',
+        face: '✓',
+        glyph: '✓',
         shape: 'success',
         says: `success, the log matches through ${body.match}.`,
       };
@@ -70,7 +77,13 @@ const MESSAGES: MessageTable<RaftBody> = {
     const label = isStale(nodeOf(world, to) as Server, term)
       ? reasons.term
       : `✕ reject index ${prevLogIndex}`;
-    return { label, glyph: 'A✕', reasons, says: `rejected, term ${term}, prevLogIndex ${prevLogIndex}.` };
+    return {
+      label,
+      face: '✕',
+      glyph: '✕',
+      reasons,
+      says: `rejected, term ${term}, prevLogIndex ${prevLogIndex}.`,
+    };
   },
   PreVote: ({ term, lastLogIndex, lastLogTerm }) => ({
     glyph: 'PV',

@@ -1,6 +1,13 @@
 /** The view model of Raft. */
 import { isMetBy } from '../../engine/quorum.ts';
-import type { NodeDisplay, RunEvent, LogDisplay, Pointer, Quorum } from '../../engine/view-model.ts';
+import type {
+  EntryVotes,
+  NodeDisplay,
+  RunEvent,
+  LogDisplay,
+  Pointer,
+  Quorum,
+} from '../../engine/view-model.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
 import { changedServer, committedEntries, type RaftHistory, type Server, serversOf } from './history.ts';
@@ -24,7 +31,7 @@ const isServer = (node: Node): node is Server => node.kind === 'server';
 function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {
   const { id, state, up, timers } = server;
   const { role, currentTerm, votedFor, members, whileLeader } = state;
-  if (!up) return { role: 'crashed', ...(votedFor && { badge: `voted ${votedFor}` }) };
+  if (!up) return { role: 'crashed', isRoutine: true, ...(votedFor && { badge: `voted ${votedFor}` }) };
   const ring = world.held ? {} : { timer: 'election' };
   const isOutside = members.voters.length > 0 && !isMember(members, id);
   if (role === 'leader')
@@ -64,8 +71,8 @@ function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {
     !state.leaderId &&
     serversOf(world).every((it) => !it.state.log.length)
   )
-    return { tag: votedFor ? `voted ${votedFor}` : 'no vote' };
-  return { ...ring, ...(votedFor && { badge: `voted ${votedFor}` }) };
+    return { isRoutine: true, tag: votedFor ? `voted ${votedFor}` : 'no vote' };
+  return { ...ring, isRoutine: true, ...(votedFor && { badge: `voted ${votedFor}` }) };
 }
 
 function storageDisplay({ machine, highestToken }: StorageState): Partial<NodeDisplay> {
@@ -99,6 +106,15 @@ function logDisplay(server: Server): LogDisplay {
       },
     }),
   };
+}
+
+/** A leader counts copies only of entries from its own term. A joint configuration has two counts, which outlines show. */
+function copiesOf({ id, state }: Server, index: number, world: World): EntryVotes | undefined {
+  if (state.role !== 'leader' || termAt(state.log, index) !== state.currentTerm || state.members.next)
+    return undefined;
+  const { voters, needed } = needsAt(world, id, state.members)[0]!;
+  const had = voters.filter((voter) => voter === id || (state.matchIndex[voter] ?? 0) >= index).length;
+  return { had, needed, name: 'copies' };
 }
 
 function pointers(world: World): readonly Pointer[] {
@@ -220,6 +236,7 @@ export const viewModel = {
   phaseOf: ({ body }) => PHASES[body.type] ?? (body.type.endsWith('Reply') ? 'replies' : undefined),
   log: (node) => (isServer(node) ? logDisplay(node) : undefined),
   decided: (world, history) => decidedBy(world, 'committed', committedLog(world, history)),
+  votes: (node, index, world) => copiesOf(node as Server, index, world),
   pointers,
   // The inspector fields are loaded with the panels.
   fields: () => [],

@@ -1,20 +1,15 @@
-/** How the messages of the two registers are labeled, and their values colored. */
-import type { MessageDisplay, Tone } from '../../engine/view-model.ts';
+/** How the messages of the two registers are labeled. */
+import type { MessageDisplay } from '../../engine/view-model.ts';
 import type { Message } from '../../engine/world.ts';
 import type { RegisterBody } from './state.ts';
 import type { Time, TwoPhaseBody } from './two-phase-state.ts';
+import { toneOf } from '../kit/value-tone.ts';
 
 /** The initial value has no writer. */
 const timestampOf = ({ t, by }: Time): string => (by ? `(${t}, ${by})` : String(t));
 
 export const registerNames = { Ask: 'Query', Told: 'Reply', Store: 'Update', Stored: 'Ack', again: 'retry' };
 export const twoPhaseNames = { Done: 'Ack', Answer: 'Reply', patience: 'retry' };
-
-const TONES: readonly Tone[] = ['violet', 'olive', 'accent', 'amber', 'teal'];
-
-/** A value has one color on every replica and message. Consecutive digits or letters differ. */
-export const toneOf = (value: string): Tone =>
-  TONES[[...value].reduce((sum, character) => sum + character.codePointAt(0)!, 0) % TONES.length]!;
 
 /** The glyph of each response that carries no value. */
 const RESPONSES: Readonly<Record<string, string>> = { OK: 'OK', Ack: '✓', Reply: '–', Advanced: 'A✓' };
@@ -30,6 +25,7 @@ const displayWith =
     const contents = [value && `value ${value}`, time && `${clock} ${time}`].filter(Boolean).join(', ');
     const text = {
       label: `${name} ${value}`.trim(),
+      ...(value && { face: name, cells: [{ text: value }] }),
       contents,
       says: `${message.from} to ${message.to}: ${name}${contents && `, ${contents}`}.`,
     };

@@ -49,6 +49,7 @@ function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {
   return {
     ...(world.held || role === 'leader' ? {} : { timer: 'election' }),
     ...(role === 'candidate' && votesOf(server, world)),
+    isRoutine: role === 'follower',
     ...tag,
   };
 }
@@ -68,6 +69,7 @@ function glyphOf(entries: readonly Entry[]): string {
 const MESSAGES: MessageTable<TangaroaBody> = {
   Relay: ({ request: { command, client } }) => ({
     label: `Request ${command}`,
+    cells: [{ text: command }],
     glyph: '↪',
     tone: 'gold',
     contents: `${command} from ${client}`,
@@ -87,14 +89,20 @@ const MESSAGES: MessageTable<TangaroaBody> = {
     const list = entries.map(entryLabel).join(' ');
     const votes = election ? `the votes of ${election.by.toSorted().join(' ')}` : 'no votes';
     const contents = `term ${term}, with ${votes}, ${list ? `${list} after index ${after}` : 'heartbeat'}`;
+    const cells = entries.map((entry, i) => ({
+      index: after + 1 + i,
+      epoch: entry.term,
+      text: entry.command,
+    }));
     return list
-      ? { label: `Append ${list}`, glyph: glyphOf(entries), contents }
+      ? { label: `Append ${list}`, glyph: glyphOf(entries), cells, contents }
       : { label: '♥', glyph: '♥', shape: 'heartbeat', contents };
   },
   Mismatch: { label: 'log mismatch', glyph: 'A✕', contents: 'the hash of the preceding entries differs' },
   Stored: ({ n, print }) => ({
     label: `Ack #${shortHash(print)}`,
     glyph: '#',
+    isAllToAll: true,
     shape: 'success',
     tone: 'plain',
     contents: `index ${n}, hash ${shortHash(print)}`,

@@ -3,6 +3,9 @@ import { clientMessages } from '../kit/client-view-model.ts';
 import { messageDisplayFrom, type MessageTable } from '../kit/message-display.ts';
 import { refusesClient } from '../kit/client-facts.ts';
 import type { Entry, LogState, VrBody } from './state.ts';
+import type { LogCell, MessageDisplay } from '../../engine/view-model.ts';
+import { membersInShort } from '../kit/members.ts';
+import { groupAskedFor } from './epochs.ts';
 
 /** A longer log is abbreviated to its last entries. */
 const ENTRIES_SHOWN = 6;
@@ -16,15 +19,34 @@ const listOf = (entries: readonly Entry[]): string =>
 const logFields = ({ log, commit }: LogState): string =>
   `log ${listOf(log.slice(Math.max(1, log.length - ENTRIES_SHOWN)))}, op-number ${log.length}, commit-number ${commit}`;
 
+/** Abbreviates a reconfiguration request for its log cell. */
+export function inShort<C extends Pick<LogCell, 'text' | 'kind'> | undefined>(cell: C): C {
+  const group = groupAskedFor(cell?.text);
+  return cell && group ? { ...cell, text: membersInShort([group]), kind: 'members' } : cell;
+}
+
+/** The entries up to op-number `last`. */
+const cellsOf = (entries: readonly Entry[], last: number): readonly LogCell[] =>
+  entries.map(({ command, view }, i) =>
+    inShort({ index: last - entries.length + 1 + i, epoch: view, text: command }),
+  );
+
+const carryingLog = (face: string, { log }: LogState): Pick<MessageDisplay, 'face' | 'cells'> => ({
+  face,
+  cells: cellsOf(log.slice(Math.max(1, log.length - ENTRIES_SHOWN)), log.length),
+});
+
 const MESSAGES: MessageTable<VrBody> = {
   Prepare: ({ view, entry, n, commit }) => ({
-    subject: n,
+    subject: entry.command,
+    cells: cellsOf([entry], n),
     glyph: 'P',
     contents: `view ${view}, request ${entry.command}, op-number ${n}, commit-number ${commit}`,
   }),
   PrepareOK: ({ view, n }) => ({
     subject: n,
-    glyph: 'OK',
+    face: '✓',
+    glyph: '✓',
     shape: 'success',
     contents: `view ${view}, op-number ${n}`,
   }),
@@ -35,12 +57,14 @@ const MESSAGES: MessageTable<VrBody> = {
     contents: `view ${view}, commit-number ${commit}`,
   }),
   Lease: ({ view }) => ({ glyph: 'L', shape: 'success', tone: 'gold', contents: `view ${view}` }),
-  StartViewChange: ({ view }) => ({ glyph: 'VC', contents: `view ${view}` }),
+  StartViewChange: ({ view }) => ({ glyph: 'VC', isAllToAll: true, contents: `view ${view}` }),
   DoViewChange: (body) => ({
+    ...carryingLog('DoViewChange', body),
     glyph: 'DV',
     contents: `view ${body.view}, v′ = ${body.lastNormal}, ${logFields(body)}`,
   }),
   StartView: (body) => ({
+    ...carryingLog('StartView', body),
     glyph: 'SV',
     shape: 'success',
     tone: 'epoch',
@@ -48,6 +72,7 @@ const MESSAGES: MessageTable<VrBody> = {
   }),
   GetState: ({ view, n }) => ({ glyph: 'GS', tone: 'plain', contents: `view ${view}, after op-number ${n}` }),
   NewState: ({ view, entries, after, commit }) => ({
+    cells: cellsOf(entries, after + entries.length),
     glyph: 'NS',
     shape: 'success',
     tone: 'plain',
@@ -56,6 +81,7 @@ const MESSAGES: MessageTable<VrBody> = {
   Recovery: ({ nonce }) => ({ subject: nonce, glyph: `R${nonce}`, tone: 'gold', contents: `nonce ${nonce}` }),
   RecoveryResponse: ({ view, nonce, standing }) => ({
     subject: nonce,
+    ...(standing && carryingLog('', standing)),
     glyph: `RR${nonce}`,
     shape: 'success',
     tone: standing ? 'ok' : 'plain',

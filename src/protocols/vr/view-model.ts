@@ -1,6 +1,6 @@
 /** The view model of Viewstamped Replication. */
 import { needsOf } from '../../engine/quorum.ts';
-import type { NodeDisplay, Field, LogCell, ViewModel, Quorum } from '../../engine/view-model.ts';
+import type { NodeDisplay, Field, ViewModel, Quorum } from '../../engine/view-model.ts';
 import { type Node, nodeOf, type World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
 import { comparison } from './comparison.ts';
@@ -9,9 +9,7 @@ import { decidedBy } from '../kit/decided.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
 import { clientFields } from '../kit/client-fields.ts';
 import { fieldsFrom, sessionsIn, noopsIn } from '../kit/replica-view-model.ts';
-import { membersInShort } from '../kit/members.ts';
-import { messageDisplay } from './message-display.ts';
-import { groupAskedFor } from './epochs.ts';
+import { inShort, messageDisplay } from './message-display.ts';
 import { primaryOf } from './shared-steps.ts';
 import type { ReplicaState } from './state.ts';
 import type { OwnViewModel } from '../kit/definition.ts';
@@ -54,6 +52,7 @@ function replicaDisplay({ id, up, state, heard, timers }: Replica, world: World)
     primary.timers.lease !== undefined && primary.state.view === view && primary.state.status === 'normal';
   return {
     ...ring,
+    isRoutine: !isPrimary,
     ...(state.epoch > 0 && { tag: `epoch ${state.epoch}` }),
     ...(isLeased &&
       (isPrimary || id in primary.state.leaseStarts) && { tag: isPrimary ? 'lease' : 'granted' }),
@@ -90,12 +89,6 @@ const quorumsOf: ViewModel['quorums'] = ({ fired, before, after, message }) =>
     return [{ members, says: `op ${done.at} is committed`, decides: true }];
   });
 
-/** Abbreviates a reconfiguration request for its log cell. */
-function inShort<C extends Pick<LogCell, 'text' | 'kind'>>(cell: C | undefined): C | undefined {
-  const group = groupAskedFor(cell?.text);
-  return cell && group ? { ...cell, text: membersInShort([group]), kind: 'members' } : cell;
-}
-
 export const viewModel = {
   nodeDisplay: (node, world) =>
     isReplica(node) ? replicaDisplay(node, world) : clientDisplay(node.state as ClientState),
@@ -108,6 +101,14 @@ export const viewModel = {
   decided(world, history) {
     const decided = decidedBy(world, 'committed', committedLog(world, history));
     return { ...decided, at: (n) => inShort(decided.at(n)) };
+  },
+  votes(node, n, world) {
+    const { status, view, members, acknowledgedOps } = (node as Replica).state;
+    if (status !== 'normal' || primaryOf(view, members) !== node.id) return undefined;
+    const had = members.filter((id) => id === node.id || (acknowledgedOps[id] ?? 0) >= n).length;
+    const { needed } = needsOf({ quorum }, world, node)[0]!;
+    // It has no count for what an earlier primary committed.
+    return n <= facts.log(node)!.committed && had < needed ? undefined : { had, needed, name: 'copies' };
   },
   firstEpoch: 0,
   names: { ClientRequest: 'Request', ClientReply: 'Reply', patience: 'view-change', idle: 'heartbeat' },

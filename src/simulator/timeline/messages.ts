@@ -20,6 +20,18 @@ export function sentBetween(before: World, after: World): readonly Message[] {
   return after.inFlight.filter(({ id }) => !known.has(id));
 }
 
+/** The moment at which a message was sent that is in flight at moment `index`. */
+export function sendingOf({ moments }: Branch, index: number, { id, sentAt }: Message): Moment {
+  let [before, after] = [-1, index];
+  while (after - before > 1) {
+    const middle = (before + after) >> 1;
+    const { world } = moments[middle]!;
+    if (world.now >= sentAt && findInFlight(world, id)?.sentAt === sentAt) after = middle;
+    else before = middle;
+  }
+  return moments[after]!;
+}
+
 export interface MessageRecord {
   readonly message: Message;
   /** The moment at which it was sent. */

@@ -32,8 +32,8 @@ const QUESTION =
 describe('by default', () => {
   it('keeps what was delivered and what was lost', () => {
     expect(pictureAt(figureLesson(LOSS)).words.sort()).toEqual([
-      'S1 to S2: AppendEntries 1 (delivered)',
-      'S1 to S3: AppendEntries 1 (lost)',
+      'S1 to S2: AppendEntries X=1 (delivered)',
+      'S1 to S3: AppendEntries X=1 (lost)',
       'S2 to S1: ✓ match 1 (delivered)',
     ]);
   });

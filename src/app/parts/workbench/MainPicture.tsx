@@ -27,6 +27,7 @@ export interface MainPictureProps extends SequenceFigureProps {
   readonly of: string | undefined;
   readonly compact: boolean | undefined;
   readonly locksLinks: boolean | undefined;
+  readonly hasLogsPanel?: boolean;
 }
 
 /** While the reader has a move to make, only its target is marked. */
@@ -39,6 +40,7 @@ export function MainPicture({
   of,
   compact,
   locksLinks,
+  hasLogsPanel,
   ...picture
 }: MainPictureProps): ReactElement {
   const { player, selection, pickable, viewpoint, isPresented } = picture;
@@ -85,7 +87,7 @@ export function MainPicture({
       : NetworkFigure;
   const network = (
     <Scene
-      {...{ moment, facts, viewModel, selection, quorums, pickable, viewpoint, isPresented }}
+      {...{ moment, facts, viewModel, selection, quorums, pickable, viewpoint, isPresented, hasLogsPanel }}
       branch={runs[current]!.branch}
       playhead={player.head}
       isManual={mode === 'manual' && !subject?.isNamed}

@@ -22,8 +22,9 @@ import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { press } from './press.ts';
 import { closeAnswer, useEvidence, useShownExplanation } from './shown-explanation.ts';
 import { weakeningNote } from '../../../views/shared/labels/weakening-note.ts';
-import type { FigureView } from './figure-view.ts';
+import { type FigureView, NETWORK_ALONE } from './figure-view.ts';
 import { holdWhilePressed } from './hold-time.ts';
+import { drawsLogs } from '../../../engine/view-model-parts.ts';
 
 const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
   waiting: <div className="figure-panels" />,
@@ -116,7 +117,13 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
     props.switchScope,
     props.suggested,
   );
-  const [chosenPanels, setChosenPanels] = useState<readonly Panel[]>([]);
+  const [readersPanels, setChosenPanels] = useState<readonly Panel[]>();
+  // Servers show their own logs, so a table would only take their room.
+  const chosenPanels =
+    readersPanels ??
+    (drawsLogs(player.protocol.viewModel, moment.world) && !player.protocol.viewModel.scenery
+      ? NETWORK_ALONE
+      : []);
   // The user's viewpoint lasts until a step requests a different one.
   const [chosen, setChosen] = useState({ requested: viewpoint, viewpoint });
   if (chosen.requested !== viewpoint) setChosen({ requested: viewpoint, viewpoint });
@@ -143,6 +150,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
   );
   const note = [props.view.runNote, weakening].filter(Boolean).join(' · ');
   const canSwitch = props.switchScope !== undefined && !quorumSystem && !shownArgument;
+  const panels = show ?? (canSwitch ? chosenPanels : undefined);
   const hasBar = canSwitch || caption !== '';
   const earlierTag = props.earlier && <p className="figure-earlier">Earlier in the run</p>;
   const names = ['figure'];
@@ -217,7 +225,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
         ) : quorumSystem ? (
           <QuorumSystem system={quorumSystem} />
         ) : (
-          <MainPicture {...picture} />
+          <MainPicture {...picture} hasLogsPanel={!panels?.length || panels.includes('logs')} />
         )}
         {!canSwitch && !comparison && main === 'network' && viewpointMenu}
         <Sentence
@@ -230,11 +238,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
       </GlideStage>
       {/* The runs of a figure need all the room, and on a projector so do the sequence diagram and the tables. */}
       {!comparison && (main === 'network' || !isPresented) && (
-        <Panels
-          {...panel}
-          onSelect={(pressed) => onSelect(press(player, pressed))}
-          show={show ?? (canSwitch ? chosenPanels : undefined)}
-        />
+        <Panels {...panel} onSelect={(pressed) => onSelect(press(player, pressed))} show={panels} />
       )}
     </section>
   );

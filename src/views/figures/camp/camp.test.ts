@@ -234,7 +234,7 @@ describe('from one general’s viewpoint', () => {
     expect(commander).toMatchObject({ chips: [], thought: '', decision: undefined });
     expect(mine?.chips.map(({ text }) => text)).toEqual(['ATTACK', 'EAT']);
     expect(scene.tokens).toMatchObject([
-      { to: 'L2', label: '', glyph: '', says: '', hue: { ink: 'var(--mute)' } },
+      { to: 'L2', label: '', wording: { text: '' }, says: '', hue: { ink: 'var(--mute)' } },
     ]);
     expect(scene.flights.map(({ text }) => text)).toEqual(['EAT']);
     expect(scene.bound).toBeUndefined();

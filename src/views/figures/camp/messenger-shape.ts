@@ -11,6 +11,7 @@ import { textWidth } from '../../shared/drawing/text-width.ts';
 import { boxAt, depth } from './box.ts';
 import type { CampLayout } from './layout.ts';
 import { type MessengerSize, openRoads, part, RUNNER, SCROLL, type Paths, pathsOf } from './road.ts';
+import { fitting } from '../../shared/arrows/wording.ts';
 
 /** How much of a messenger is drawn. */
 export type RoadLevel = 'runner' | 'scroll';
@@ -147,14 +148,17 @@ export const campFigure = (
   labelsOf(display) {
     const labels = tokenLabels(display);
     const source = display.signatures?.length ? undefined : display.route?.at(-2);
-    return source === undefined ? labels : [`${source} said ${labels[0]}`, ...labels];
+    return (source === undefined ? labels : [`${source} said ${labels[0]}`, ...labels]).map((text) => ({
+      text,
+    }));
   },
 });
 
 /** A message whose content the viewpoint cannot know. */
 const UNSEEN = {
   label: '',
-  glyph: '',
+  wording: { text: '' },
+  name: '',
   shape: 'heartbeat',
   hue: hueOf(undefined),
   says: '',
@@ -205,7 +209,12 @@ export function messengersOf(
       const [label, glyph] = tokenLabels(display);
       const look = {
         label,
-        glyph,
+        // Relays outnumber the commander's orders.
+        wording: fitting(
+          [{ text: label }, { text: glyph }],
+          layout.width / (route ? (world.nodes.length - 1) * (world.nodes.length - 2) + 1 : 3),
+        ),
+        name: message.body.type,
         shape: 'request',
         hue,
         says,

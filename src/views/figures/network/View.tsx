@@ -2,7 +2,7 @@
 import { type ReactElement, use, useCallback, useMemo, useRef } from 'react';
 import { plural } from '../../../engine/words.ts';
 import type { ViewModel } from '../../../engine/view-model.ts';
-import type { World } from '../../../engine/world.ts';
+import { nodeOf, type World } from '../../../engine/world.ts';
 import { type NetworkProps, useNetworkInput } from '../../shared/input/network-input.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
 import { distanceToSegment, type Point } from '../../shared/drawing/geometry.ts';
@@ -16,12 +16,15 @@ import { nodeParts } from './node-parts.ts';
 import { networkFigure } from './flight-shape.ts';
 import { Background } from './Background.tsx';
 import { ClientsApart } from './clients-apart.ts';
-import { type RowOfNodes, networkLayout } from './layout.ts';
+import { type RowOfNodes, networkLayout, ringKind } from './layout.ts';
 import { NetworkNode } from './NetworkNode.tsx';
 import { networkScene } from './scene.ts';
-import { smallNetwork } from './small.ts';
 import './view.css';
 import { lazyPart } from '../../ui/lazy.tsx';
+import { sendingOf } from '../../../simulator/timeline/messages.ts';
+import { useFontSizes } from '../../shared/drawing/font-sizes.ts';
+import { cornersOf } from './corners.ts';
+import { layoutWithLogs } from './holdings/layout.ts';
 
 /** Pointer handling is optional, so a failed load shows no error. */
 const isWanted = (): boolean => false;
@@ -35,6 +38,9 @@ const FigureStrokes = lazyPart(
 const loadOverlay = lazyModule(() => import('./OverlayLabels.tsx'));
 // Few protocols change who belongs to the cluster.
 const loadSets = lazyModule(() => import('./SetOutlines.tsx'));
+
+// A run starts with empty logs.
+const loadHoldings = lazyModule(() => import('./holdings/Holdings.tsx'));
 
 /** The hit distance for links, in px. */
 const LINK_REACH = 12;
@@ -58,6 +64,8 @@ const cardsAsText = (world: World, viewModel: ViewModel): string =>
 
 // Most protocols use a ring.
 const loadRows = lazyModule(() => import('./rows.ts'));
+// A lesson starts on its own page, where the figure is not compact.
+const loadSmall = lazyModule(() => import('./small.ts'));
 
 /** In px. A narrower figure, such as one of two on a phone, has no room for captions. */
 const NARROWEST = 300;
@@ -67,6 +75,7 @@ const KEY_HEIGHT = 32;
 /** Fills its container. */
 export function NetworkView(props: NetworkProps): ReactElement {
   const { moment, viewModel, playhead, selection, quorums, onSelect, onAct, onPartition, pickable } = props;
+  const { branch, facts, hasLogsPanel } = props;
   const marks = useMarks();
   const { world } = moment;
   const { cluster } = world.setup;
@@ -83,35 +92,65 @@ export function NetworkView(props: NetworkProps): ReactElement {
   const cards = cardsAsText(world, viewModel);
   const strip = compact && namesPair && rows === undefined ? KEY_HEIGHT : 0;
   const layRows = useLoaded(rows === undefined ? undefined : loadRows)?.rowsLayout;
+  const laySmall = useLoaded(loadSmall)?.smallNetwork;
+  const layRing = compact ? laySmall : networkLayout;
   const areClientsApart = use(ClientsApart);
+  const server = cluster.byKind.get(ringKind(cluster))?.[0];
+  // A card already says what its node holds, and a compact figure leaves the logs to their panel.
+  const hasLogs =
+    rows === undefined &&
+    cards === '' &&
+    !(compact && hasLogsPanel) &&
+    server !== undefined &&
+    viewModel.log(nodeOf(world, server)) !== undefined;
   const layout = useMemo(() => {
     if (!size || size.width <= 0 || size.height <= strip) return undefined;
+    const withLogs =
+      hasLogs && layoutWithLogs(size.width, size.height - strip, cluster, compact, areClientsApart);
+    if (withLogs) return withLogs;
     return rows === undefined
-      ? (compact ? smallNetwork : networkLayout)(
-          size.width,
-          size.height - strip,
-          cluster,
-          cards.split(' '),
-          areClientsApart,
-        )
+      ? layRing?.(size.width, size.height - strip, cluster, cards.split(' '), areClientsApart)
       : layRows?.(size.width, size.height, JSON.parse(rows) as readonly RowOfNodes[], compact);
-  }, [size, strip, cluster, compact, rows, cards, layRows, areClientsApart]);
+  }, [size, strip, cluster, compact, rows, cards, layRows, layRing, areClientsApart, hasLogs]);
   const scene = useMemo(
-    () => layout && networkScene(world, viewModel, layout, quorums, isPaired),
-    [world, viewModel, layout, quorums, isPaired],
-  );
-  const annotations = useMemo(
     () =>
       layout &&
-      scene &&
-      annotationsOf(
-        marks,
-        moment.index,
-        scene.flights,
-        networkFigure(viewModel, layout, scene.partitionLines),
+      networkScene(
+        world,
+        viewModel,
+        layout,
+        quorums,
+        isPaired,
+        branch && ((message) => sendingOf(branch, moment.index, message)),
       ),
-    [marks, moment.index, viewModel, layout, scene],
+    [world, branch, moment.index, viewModel, layout, quorums, isPaired],
   );
+  const holdings = useLoaded(hasLogs ? loadHoldings : undefined);
+  const { smallest } = useFontSizes(root);
+  const held = useMemo(
+    () =>
+      layout?.cellSize && scene
+        ? holdings?.holdingsScene(
+            { moment, branch, facts, viewModel },
+            layout,
+            scene.nodeShapes,
+            marks,
+            smallest,
+          )
+        : undefined,
+    [holdings, moment, branch, facts, viewModel, layout, scene, marks, smallest],
+  );
+  const corners = useMemo(() => layout && cornersOf(layout), [layout]);
+  const annotations = useMemo(() => {
+    if (!layout || !scene) return undefined;
+    const drawn = annotationsOf(
+      marks,
+      moment.index,
+      scene.flights,
+      networkFigure(viewModel, layout, scene.partitionLines),
+    );
+    return held && !hasLogsPanel ? { ...drawn, notes: [...drawn.notes, ...held.notes] } : drawn;
+  }, [marks, moment.index, viewModel, layout, scene, held, hasLogsPanel]);
   const overlay = useLoaded(loadOverlay);
   const sets = useLoaded(viewModel.lazy && loadSets);
   const lazyModel = useLoaded(viewModel.lazy?.load);
@@ -139,9 +178,18 @@ export function NetworkView(props: NetworkProps): ReactElement {
         Boolean(members?.setOutlines.length),
       );
       const frame = { width: layout.width, height: layout.height + strip };
-      return { ...labels, frame, nodes, texts: [...texts, ...(ofSets?.texts ?? [])], movable };
+      const others = [ofSets?.texts, held?.footprints, corners?.slice(0, held?.key.length ? 2 : 1)];
+      const dividers = scene.partitionLines.map(({ middle }) => middle);
+      return {
+        ...labels,
+        frame,
+        nodes,
+        texts: [...texts, ...others.flatMap((boxes) => boxes ?? [])],
+        movable,
+        dividers,
+      };
     },
-    [layout, strip, scene, overlay, sets, members, canHeal, props.compact],
+    [layout, strip, scene, overlay, sets, members, canHeal, props.compact, held, corners],
   );
   const { resting, em, moves } = useArrangement(root, partsOf, annotations, props);
   const order = layout ? [...layout.ring, ...layout.aside] : [];
@@ -165,7 +213,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
       className={`network${compact ? ' network-compact' : ''}${rows === undefined ? '' : ' network-rows'}${layout?.low ? ' network-low' : ''}${compact && quorums.length > 1 ? ' network-loops' : ''}`}
       data-waiting={(props.isManual && props.moment.world.inFlight.length > 0) || undefined}
     >
-      {scene && layout && annotations && (
+      {scene && layout && annotations && corners && (
         <>
           <Background
             width={layout.width}
@@ -183,7 +231,12 @@ export function NetworkView(props: NetworkProps): ReactElement {
           {scene.nodeShapes.map((nodeShape) => (
             <NetworkNode
               key={nodeShape.id}
-              nodeShape={nodeShape}
+              // The author's note says what the node would.
+              nodeShape={
+                annotations.notes.some(({ node }) => node === nodeShape.id)
+                  ? { ...nodeShape, thought: '' }
+                  : nodeShape
+              }
               tag={marks.tags?.[nodeShape.id]}
               playhead={playhead}
               selected={selection?.kind === 'node' && selection.id === nodeShape.id}
@@ -196,12 +249,16 @@ export function NetworkView(props: NetworkProps): ReactElement {
               onNavigate={walk}
             />
           ))}
+          {holdings && held && (
+            <holdings.Holdings scene={held} corner={corners[1].width} {...{ playhead, em }} />
+          )}
           {overlay && (
             <overlay.OverlayLabels loops={scene.loops} moves={moves} layout={layout} onHeal={heal} />
           )}
           <Messages
             {...{ resting, em, playhead, selection, pressMessage, dropMessage }}
             annotations={annotations}
+            corner={corners[0].width}
             width={layout.width}
           />
         </>

@@ -1,9 +1,12 @@
 /** The network's messages as tokens. */
-import type { ViewModel } from '../../../engine/view-model.ts';
-import type { World } from '../../../engine/world.ts';
+import type { MessageDisplay, ViewModel } from '../../../engine/view-model.ts';
+import type { Message, World } from '../../../engine/world.ts';
+import type { Moment } from '../../../simulator/timeline/timeline.ts';
+import { waveName } from '../../shared/arrows/waves.ts';
+import { fitting, wordingsOf } from '../../shared/arrows/wording.ts';
 import type { AnnotatedFigure } from '../../shared/arrows/annotations.ts';
 import { type TokenShape, tokenOf } from '../../shared/arrows/token-shape.ts';
-import { hueOfTone } from '../../shared/drawing/epoch.ts';
+import { type Hue, hueOfTone } from '../../shared/drawing/epoch.ts';
 import type { PartitionLine } from '../../shared/partition/partition-line.ts';
 import { fractionUntil } from '../../shared/drawing/path.ts';
 import type { NetworkLayout } from './layout.ts';
@@ -12,6 +15,16 @@ import { pathBetween } from './route.ts';
 /** The fraction of its link at which a message is lost: if the link is cut but not torn, and otherwise. */
 const CUT = 0.48;
 const ASTRAY = 0.6;
+
+/** More messages of one type than this are more than a broadcast. */
+const CROWD = 8;
+
+/** How wide a token may be, in px. Tokens that travel side by side share the figure's width. */
+const roomIn = ({ width, ring, rows }: NetworkLayout): number =>
+  Math.min(170, width / (rows ? 4.2 : Math.max(4.2, ring.length - 1)));
+
+const hueOf = ({ tone, epoch }: MessageDisplay, { firstEpoch }: ViewModel): Hue =>
+  hueOfTone(tone, epoch, firstEpoch);
 
 /** How the network lays out and words a message. */
 export function networkFigure(
@@ -32,30 +45,77 @@ export function networkFigure(
       const centerToCenter = [places.get(from)!.at, ...link, places.get(to)!.at];
       return fractionUntil(link, lines) ?? fractionUntil(centerToCenter, lines) ?? CUT;
     },
-    labelsOf: ({ label, glyph, shape }) => [
-      shape === 'success' && !label.startsWith('✓') ? `✓ ${label}` : label,
-      glyph,
-    ],
+    labelsOf: (display) =>
+      wordingsOf(display, hueOf(display, viewModel), {
+        fontSize: layout.cellSize ?? 13,
+        room: Math.max(64, roomIn(layout)),
+        firstEpoch: viewModel.firstEpoch,
+      }),
   };
 }
 
+/** The state just after a message was sent, and the message whose arrival caused that. */
+export type SendingOf = (message: Message) => Pick<Moment, 'world' | 'message'>;
+
+/** A message is drawn as of its sending, so nothing that happens later changes its face. */
+function flightOf(
+  message: Message,
+  figure: AnnotatedFigure,
+  layout: NetworkLayout,
+  sendingOf: SendingOf,
+): TokenShape | undefined {
+  const { viewModel, linkOf, lossOf, labelsOf } = figure;
+  const link = linkOf(message);
+  if (!link) return undefined;
+  const { world, message: cause } = sendingOf(message);
+  const display = viewModel.messageDisplay(message, world);
+  const { label, glyph, shape, says, value, isAllToAll, isRedundant } = display;
+  const answered =
+    shape === 'success' && cause?.from === message.to && viewModel.messageDisplay(cause, world);
+  const heartbeat = answered && answered.shape === 'heartbeat' ? answered : undefined;
+  const isQuiet = shape === 'heartbeat' || isRedundant === true || heartbeat !== undefined;
+  const isCrowded = world.inFlight.filter(({ body }) => body.type === message.body.type).length > CROWD;
+  // Of X=1 and X=2, the ends tell them apart.
+  const brief = (value ? [value.text, value.text.replace(/.*=/, '').slice(0, 2)] : [glyph]).map((text) => ({
+    text,
+  }));
+  const { width, height, ring } = layout;
+  const wording = isQuiet
+    ? { text: glyph }
+    : isAllToAll
+      ? fitting(brief, (Math.sqrt(width * height) / (ring.length - 1) ** 2) * 0.95)
+      : fitting(labelsOf(display), roomIn(layout) / (isCrowded ? 3 : 1));
+  return tokenOf(message, world, link, message.lost === '' ? 1 : lossOf(message, link), {
+    ...{ label, wording, says },
+    name: heartbeat ? '' : waveName(viewModel, message, display),
+    shape: isQuiet ? 'heartbeat' : shape,
+    hue: hueOf(heartbeat ?? display, viewModel),
+    isForged: message.meant !== undefined,
+  });
+}
+
+/** The tokens of the last scene, by its partition lines, which belong to one layout. An event changes few of them. */
+const drawn = new WeakMap<
+  readonly PartitionLine[],
+  { readonly viewModel: ViewModel; readonly tokens: ReadonlyMap<Message, TokenShape | undefined> }
+>();
+
 export function flightsOf(
   world: World,
-  { viewModel, linkOf, lossOf, labelsOf }: AnnotatedFigure,
+  viewModel: ViewModel,
+  layout: NetworkLayout,
+  partitionLines: readonly PartitionLine[],
+  sendingOf: SendingOf = () => ({ world, message: undefined }),
 ): readonly TokenShape[] {
-  return world.inFlight.flatMap((message) => {
-    const link = linkOf(message);
-    if (!link) return [];
-    const display = viewModel.messageDisplay(message, world);
-    const { glyph, shape, says, tone, epoch } = display;
-    return tokenOf(message, world, link, message.lost === '' ? 1 : lossOf(message, link), {
-      glyph,
-      shape,
-      says,
-      label: labelsOf(display)[0]!,
-      hue: hueOfTone(tone, epoch, viewModel.firstEpoch),
-      isForged: message.meant !== undefined,
-      ...(display.isRedundant && { recedes: true }),
-    });
-  });
+  const figure = networkFigure(viewModel, layout, partitionLines);
+  const last = drawn.get(partitionLines);
+  const known = last?.viewModel === viewModel ? last.tokens : undefined;
+  const tokens = new Map(
+    world.inFlight.map((message) => [
+      message,
+      known?.get(message) ?? flightOf(message, figure, layout, sendingOf),
+    ]),
+  );
+  drawn.set(partitionLines, { viewModel, tokens });
+  return [...tokens.values()].filter((token) => token !== undefined);
 }

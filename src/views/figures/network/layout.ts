@@ -20,6 +20,12 @@ export interface NodePlace {
   readonly card?: { readonly width: number; readonly height: number; readonly isBrief?: boolean };
   /** Overrides the caption width. */
   readonly room?: number;
+  /** The room for what the node holds, which takes the place of its caption. */
+  readonly holdings?: HoldingsPlace;
+}
+
+export interface HoldingsPlace extends Point, Size {
+  readonly side: 'left' | 'right' | 'below';
 }
 
 /** A row from the left; `cards` if its nodes are drawn as cards. */
@@ -71,6 +77,8 @@ export interface NetworkLayout {
   /** Room for captions beside the ring. */
   readonly wide: boolean;
   readonly center: Point;
+  /** The font size of a cell, if the servers have their logs beside them. */
+  readonly cellSize?: number;
 }
 
 /** What the ring must leave free, in px. */
@@ -111,9 +119,7 @@ export function ringLayout(
   const w = width - margins.left;
   const h = height - margins.bottom;
   const radius = plateRadius(w, h, n);
-  const turns = Array.from({ length: n }, (_, i) =>
-    n === 2 ? Math.PI * (1 - i) : (i / n) * 2 * Math.PI - Math.PI / 2,
-  );
+  const turns = turnsOf(n);
   const lowest = n === 1 ? 0 : Math.max(...turns.map(Math.sin));
   const highest = n === 1 ? 0 : -Math.min(...turns.map(Math.sin));
   const widest = n === 1 ? 1 : Math.max(...turns.map(Math.cos));
@@ -179,6 +185,16 @@ function withRoom(places: readonly NodePlace[]): readonly NodePlace[] {
   );
   return places.map((p) => ({ ...p, radius: Math.max(22, Math.min(p.radius, Math.floor((gap - 40) / 2))) }));
 }
+
+/** The smallest gap between two nodes, in px. */
+export const nearest = (places: readonly NodePlace[]): number =>
+  Math.min(
+    ...places.flatMap((a, i) => places.slice(i + 1).map((b) => distance(a.at, b.at) - a.radius - b.radius)),
+  );
+
+/** The angles of `n` nodes on a ring, the first at the top, clockwise. Two stand side by side. */
+export const turnsOf = (n: number): readonly number[] =>
+  Array.from({ length: n }, (_, i) => (n === 2 ? Math.PI * (1 - i) : (i / n) * 2 * Math.PI - Math.PI / 2));
 
 /** The kind placed on the ring: a cluster of servers, or else the first kind with the most nodes. */
 export function ringKind(cluster: Cluster): string {

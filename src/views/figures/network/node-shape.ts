@@ -10,6 +10,7 @@ import { textWidth } from '../../shared/drawing/text-width.ts';
 import { fittedLines, type SizedLine, sizedLines } from './card-lines.ts';
 import type { CaptionSide, NetworkLayout, NodePlace } from './layout.ts';
 import { toneOf } from './loop-shape.ts';
+import { WORDED_RADIUS } from './holdings/layout.ts';
 
 /** The view model of a node. */
 export interface NodeShape extends NodeAppearance {
@@ -27,6 +28,8 @@ export interface NodeShape extends NodeAppearance {
   readonly role: string;
   readonly clock: string;
   readonly badge: string;
+  readonly isRoutine: boolean | undefined;
+  readonly reads: string | undefined;
   /** The badge, if the node has no caption but is large enough to hold it. */
   readonly innerBadge: string;
   readonly tag: string | undefined;
@@ -76,15 +79,19 @@ export function nodeShapeOf(
   const display = viewModel.nodeDisplay(node, world);
   const log = viewModel.log(node);
   // A small node has room for the first letter only.
-  const word = place.radius < 31 ? (display.epoch?.word[0] ?? '') : `${display.epoch?.word} `;
+  const word =
+    place.radius < (place.holdings ? WORDED_RADIUS : 31)
+      ? (display.epoch?.word[0] ?? '')
+      : `${display.epoch?.word} `;
   // Where there is room for very little, the number alone.
   const isBrief =
     layout.rows &&
     (place.radius < 31 || textWidth(`${word}${display.epoch?.number}`, 'sans', 12) > 2 * place.radius - 8);
   const isLabeled =
     layout.rows ?? (layout.ring.includes(id) && (!layout.small || place.radius >= DOWN_RADIUS));
+  const hasCaption = place.holdings ? !layout.tight : place.caption !== 'none';
   // A crashed node without a caption says so itself.
-  const still = isLabeled && !node.up && place.caption === 'none' && !place.card;
+  const still = isLabeled && !node.up && !hasCaption && !place.card;
   const clock = still
     ? 'down'
     : display.epoch && clockInWords(display.epoch) !== ''
@@ -108,7 +115,7 @@ export function nodeShapeOf(
   ];
   const thought = node.up && display.thought && fitsBeside(display.thought, place) ? display.thought : '';
   // Without a badge, the outcome matters more than the epoch.
-  const hasBadge = !layout.tight && place.caption !== 'none';
+  const hasBadge = !layout.tight && hasCaption;
   const outcome =
     hasBadge || !node.up ? undefined : display.decision ? `✓ ${display.decision.text}` : display.result;
   const ofQuorums = quorums.filter((quorum) => quorum.members.includes(id));
@@ -132,6 +139,7 @@ export function nodeShapeOf(
     role,
     innerBadge:
       layout.small &&
+      !place.holdings &&
       !place.card &&
       !display.tally &&
       outcome === undefined &&
@@ -145,7 +153,9 @@ export function nodeShapeOf(
       outcome !== undefined && outcome.length <= Math.max(SHORT_OUTCOME, place.radius / 5.5)
         ? outcome
         : clock,
-    badge: layout.tight || thought !== '' ? '' : badge,
+    isRoutine: display.isRoutine,
+    reads: display.reads,
+    badge: (layout.tight && !place.holdings) || thought !== '' ? '' : badge,
     tally:
       node.up && display.tally ? { had: display.tally.had.length, needed: display.tally.needed } : undefined,
     timer: timer && { startedAt: timer.startedAt, dueAt: timer.dueAt },

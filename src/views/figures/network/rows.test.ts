@@ -4,7 +4,6 @@ import { createCluster, messageId, type NodeId, type World } from '../../../engi
 import { emptyWorld } from '../../../../tools/testing/empty-world.ts';
 import { distance } from '../../shared/drawing/geometry.ts';
 import { overlaps } from '../../shared/arrows/placement.ts';
-import { NO_MARKS } from '../../shared/subject/marks.ts';
 import { restingTokens } from '../../shared/arrows/resting.ts';
 import type { NetworkLayout } from './layout.ts';
 import { rowsLayout } from './rows.ts';
@@ -164,7 +163,7 @@ describe('messages between rows', () => {
       .flatMap((id) => [send('P1', id), send('P2', id)])
       .map((one, id) => ({ ...one, id }));
     const { flights } = sceneOf(world({ inFlight }));
-    const tokens = restingTokens(flights, 4, NO_MARKS, { frame: layout, taken: [] }, 12);
+    const tokens = restingTokens(flights, 4, { frame: layout, taken: [] }, 12);
     expect(tokens).toHaveLength(10);
     for (const [i, token] of tokens.entries())
       for (const other of tokens.slice(i + 1)) expect(overlaps(token, other)).toBe(false);

@@ -4,7 +4,7 @@ import { createCluster, type Message, messageId, type World } from '../../../eng
 import { direction, distance, distanceToSegment } from '../../shared/drawing/geometry.ts';
 import { emptyWorld } from '../../../../tools/testing/empty-world.ts';
 import { keyframesAlong } from '../../shared/arrows/MessageToken.tsx';
-import { movingFaces } from '../../shared/arrows/naming.ts';
+import { faceOnLink } from '../../shared/arrows/token-face.ts';
 import { passingShift } from '../../shared/arrows/passing.ts';
 import type { TokenShape } from '../../shared/arrows/token-shape.ts';
 import { arrangeFigure } from '../../shared/arrows/arrangement.ts';
@@ -15,7 +15,6 @@ import { overlayParts } from './overlay-parts.ts';
 import { overlaps } from '../../shared/arrows/placement.ts';
 import { restingTokens } from '../../shared/arrows/resting.ts';
 import { networkFigure } from './flight-shape.ts';
-import { NO_MARKS } from '../../shared/subject/marks.ts';
 import { ringLayout, networkLayout } from './layout.ts';
 import { networkScene } from './scene.ts';
 import { gestureOf } from '../../shared/partition/gesture.ts';
@@ -203,46 +202,19 @@ describe('messages', () => {
   const everyPair = layout.ring.flatMap((a) => layout.ring.filter((b) => b !== a).map((b) => message(a, b)));
   const tokensOf = (inFlight: readonly Message[]) => sceneOf(world({ inFlight })).flights;
 
-  const rest = (tokens: readonly TokenShape[], time = 20, marks = NO_MARKS) =>
-    restingTokens(tokens, time, marks, { frame: layout, taken: [] }, 12);
+  const rest = (tokens: readonly TokenShape[], time = 20) =>
+    restingTokens(tokens, time, { frame: layout, taken: [] }, 12);
 
-  it('are all named when they are few, and among many the one that a sentence is about', () => {
-    expect(rest(tokensOf(everyPair.slice(0, 6))).flatMap(({ face }) => face.lines)).toEqual(
-      Array(6).fill('Append 6'),
-    );
-    const marks = { ...NO_MARKS, stop: { from: 0, to: 1 }, nodes: new Set(['S3', 'S4']) };
-    const named = rest(tokensOf(everyPair), 20, marks).filter(({ face }) => face.lines[0] !== '');
-    expect(named.map(({ crowd }) => crowd[0]!.id)).toEqual([message('S3', 'S4').id]);
-  });
-  it('name each kind once in a crowd, moving or at rest, and no heartbeat', () => {
-    const types = ['PREPARE', 'COMMIT', 'Alive'];
-    const tokens = tokensOf(everyPair.map((one, i) => ({ ...one, body: { type: types[i % 3]! } }))).map(
-      (token): TokenShape => (token.label === 'Alive' ? { ...token, shape: 'heartbeat' } : token),
-    );
-    for (const faces of [
-      movingFaces(tokens, NO_MARKS, 12, layout.width),
-      rest(tokens).map(({ face }) => face),
-    ])
-      expect(
-        faces
-          .flatMap(({ lines }) => lines)
-          .filter((text) => text !== '+' && text !== '')
-          .sort(),
-      ).toEqual(['COMMIT', 'PREPARE']);
-  });
-  it('repeat no glyph all over a crowd, but keep glyphs that tell values apart', () => {
-    const texts = (tokens: readonly TokenShape[]) =>
-      [movingFaces(tokens, NO_MARKS, 12, layout.width), rest(tokens).map(({ face }) => face)].map((faces) =>
-        faces.flatMap(({ lines }) => lines).filter(Boolean),
-      );
-    expect(texts(tokensOf(everyPair))).toEqual([['Append 6'], ['Append 6']]);
-    const orders = tokensOf(everyPair).map((token, i) => ({ ...token, glyph: 'AR'[i % 2]! }));
-    expect(texts(orders)).toMatchObject([{ length: 20 }, { length: 20 }]);
+  it('are named in a broadcast, and show their glyph if they are sent into a crowd', () => {
+    const texts = (count: number) =>
+      rest(tokensOf(structuredClone(everyPair.slice(0, count)))).flatMap(({ face }) => face.lines);
+    expect(texts(6)).toEqual(Array(6).fill('Append 6'));
+    expect(texts(20)).toEqual(Array(20).fill('+'));
   });
   it('never touch an oncoming one, and keep to their lane without one', () => {
     for (const { from, to } of everyPair) {
       const tokens = tokensOf([message(from, to), { ...message(to, from), body: { type: 'RequestVote' } }]);
-      const faces = movingFaces(tokens, NO_MARKS, 12, layout.width);
+      const faces = tokens.map((token) => faceOnLink(token, 12));
       const [there, back] = tokens.map((token, i) => {
         const shift = passingShift(token, faces[i]!, tokens, layout.width)!;
         return Array.from({ length: 21 }, (_, step) => {
@@ -258,9 +230,7 @@ describe('messages', () => {
     const tokens = tokensOf(everyPair).map((token, i): TokenShape =>
       i % 2 ? { ...token, shape: 'refusal' } : { ...token, isForged: true },
     );
-    expect(new Set(rest(tokens).flatMap(({ face }) => face.lines))).toEqual(
-      new Set(['† Append 6', '† +', '✕ Append 6', '✕ +']),
-    );
+    expect(new Set(rest(tokens).flatMap(({ face }) => face.lines))).toEqual(new Set(['† +', '✕ +']));
   });
   it.each([10, 20, 30])(
     'rest on their links without touching, and point to their receivers, when all servers send at once (t = %i)',
@@ -277,10 +247,10 @@ describe('messages', () => {
   );
   const train = (count: number) =>
     tokensOf(Array.from({ length: count }, (_, id) => ({ ...message('S1', 'S3'), id })));
-  it('line up on one link, and are counted if it is full', () => {
+  it('line up on one link, and are stacked if it is full', () => {
     const [first, second] = rest(train(2));
     expect(overlaps(first!, second!)).toBe(false);
-    expect(rest(train(5))).toMatchObject([{ crowd: { length: 5 }, face: { lines: ['Append 6 ×5'] } }]);
+    expect(rest(train(5))).toMatchObject([{ crowd: { length: 5 }, face: { lines: ['Append 6'] } }]);
   });
   it('rest alone in the middle of their link if the reader is invited to act on them', () => {
     const tokens = train(5).map((token) => ({ ...token, isInvited: token.id === 3 }));
@@ -311,7 +281,6 @@ describe('messages', () => {
       const { moves } = arrangeFigure(
         parts,
         { tokens: scene.flights, trails: [], notes: [] },
-        NO_MARKS,
         20,
         fonts.smallest,
       );

@@ -3,7 +3,7 @@ import type { ViewModel, Quorum } from '../../../engine/view-model.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
 import { cutBetween, groupsOfRing } from '../../shared/partition/cuts.ts';
 import type { TokenShape } from '../../shared/arrows/token-shape.ts';
-import { flightsOf, networkFigure } from './flight-shape.ts';
+import { flightsOf, type SendingOf } from './flight-shape.ts';
 import type { NetworkLayout } from './layout.ts';
 import { type LinkShape, linksOf } from './link-shape.ts';
 import { type LoopShape, loopsOf } from './loop-shape.ts';
@@ -88,6 +88,7 @@ export function networkScene(
   layout: NetworkLayout,
   quorums: readonly Quorum[],
   isPaired = false,
+  sendingOf?: SendingOf,
 ): NetworkScene {
   const groups = groupsOfRing(world, layout.ring);
   const castaways = layout.aside.filter((id) =>
@@ -120,7 +121,7 @@ export function networkScene(
       const isConnected = layout.ring.every((other) => cutBetween(world, id, other) === 'none');
       return side || isConnected ? { ...nodeShape, role: `reaches ${side?.join(' ') ?? 'all'}` } : nodeShape;
     }),
-    flights: flightsOf(world, networkFigure(viewModel, layout, partitionLines)),
+    flights: flightsOf(world, viewModel, layout, partitionLines, sendingOf),
     links,
     partitionLines,
     loops: cachedLoops(quorums, layout, isPaired),

@@ -2,7 +2,7 @@
 import type { Cluster, NodeId } from '../../../engine/world.ts';
 import { clamp } from '../../ui/clamp.ts';
 import { distance, type Point } from '../../shared/drawing/geometry.ts';
-import { type NodePlace, ringKind, type NetworkLayout } from './layout.ts';
+import { nearest, type NodePlace, ringKind, type NetworkLayout } from './layout.ts';
 
 /** Candidate radii in px. The last is the smallest that fits a name. */
 const RADII = [46, 42, 38, 34, 31, 28, 25, 22] as const;
@@ -73,13 +73,6 @@ function cardsRound(frame: Frame, n: number): readonly NodePlace[] {
     const y = isUpper ? top + height / 2 : bottom - height / 2;
     return { at: { x, y }, radius: height / 2, caption: 'none', card: { width, height, isBrief: true } };
   });
-}
-
-/** The smallest gap between two nodes, in px. */
-function nearest(places: readonly NodePlace[]): number {
-  return Math.min(
-    ...places.flatMap((a, i) => places.slice(i + 1).map((b) => distance(a.at, b.at) - a.radius - b.radius)),
-  );
 }
 
 /** Places all nodes, with clients to the left or below. */

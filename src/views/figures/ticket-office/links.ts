@@ -119,7 +119,8 @@ export function messagesOf(
       const { label, glyph, shape, tone, epoch, says } = viewModel.messageDisplay(message, world);
       const look = {
         label,
-        glyph,
+        wording: { text: shape === 'heartbeat' ? glyph : label },
+        name: message.body.type,
         shape,
         says,
         hue: hueOfTone(tone, epoch),
@@ -142,6 +143,6 @@ export function messagesOf(
       const box = scene.layout.machines.get(node)?.cabinet ?? scene.people.find(({ id }) => id === node)?.box;
       return box && { x: box.x, y: box.y - box.height * 0.3 };
     },
-    labelsOf: ({ label, glyph }) => [label, glyph],
+    labelsOf: ({ label, glyph }) => [{ text: label }, { text: glyph }],
   });
 }

@@ -6,7 +6,7 @@ import { quotasOf } from '../../../engine/perform.ts';
 import type { Phase } from '../../../engine/view-model.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import type { Node, NodeId, World } from '../../../engine/world.ts';
-import { type Hue, hueOf } from '../../shared/drawing/epoch.ts';
+import { type Hue, hueOf, hueOfTone } from '../../shared/drawing/epoch.ts';
 import { equivocationsIn, type SignedStatement, valuesSentBy, statementsIn } from './statements.ts';
 import { listInWords } from '../../../engine/words.ts';
 
@@ -157,10 +157,13 @@ function tableOf(
   // Sort by name so that colors do not depend on message order.
   const words = [...new Set(inBoth.map(({ value }) => value))].sort();
   const epoch = Math.max(0, ...inBoth.map((one) => one.epoch));
-  const hueOfWord = (value: string): Hue =>
-    words.length < 2
+  const hueOfWord = (value: string): Hue => {
+    const tone = inBoth.find((one) => one.value === value)?.tone;
+    if (tone) return hueOfTone(tone);
+    return words.length < 2
       ? hueOf(epoch, viewModel.firstEpoch)
       : hueOf(CONFLICT_HUES[Math.max(0, words.indexOf(value)) % CONFLICT_HUES.length]);
+  };
 
   const cellOf = ({ id }: Node, { title, types }: Phase, quotas: ReadonlyMap<string, number>): PhaseCell => {
     const needed = Math.max(...types.map((type) => quotas.get(type) ?? 1));

@@ -1,6 +1,6 @@
 /** Collects signed statements from node states and messages in flight, and detects equivocation. */
 import { Certificate } from '../../../engine/statements.ts';
-import type { ViewModel } from '../../../engine/view-model.ts';
+import type { Tone, ViewModel } from '../../../engine/view-model.ts';
 import type { NodeId, Signed, World } from '../../../engine/world.ts';
 
 /** A signed statement about a sequence number, and its receivers. */
@@ -10,6 +10,7 @@ export interface SignedStatement {
   readonly sequenceNumber: number;
   readonly epoch: number;
   readonly value: string;
+  readonly tone?: Tone | undefined;
   /** The nodes that have received it. */
   readonly receivedBy: readonly NodeId[];
   /** The nodes to which it is in flight. */
@@ -76,14 +77,28 @@ function readOff(world: World, viewModel: ViewModel): readonly SignedStatement[]
   const add = ({ by, body }: Signed, list: 'receivedBy' | 'inFlightTo', to: NodeId): void => {
     for (const part of viewModel.embedded?.(body) ?? []) add({ by, body: part }, list, to);
     if (!types.has(body.type)) return;
-    const { sequenceNumber, epoch = 0, value = '' } = viewModel.instanceOf?.({ from: by, to, body }) ?? {};
+    const {
+      sequenceNumber,
+      epoch = 0,
+      value = '',
+      tone,
+    } = viewModel.instanceOf?.({ from: by, to, body }) ?? {};
     if (sequenceNumber === undefined) return;
     const key = `${by} ${body.type} ${sequenceNumber} ${epoch} ${value}`;
     let statements = all.get(key);
     if (!statements)
       all.set(
         key,
-        (statements = { by, type: body.type, sequenceNumber, epoch, value, receivedBy: [], inFlightTo: [] }),
+        (statements = {
+          by,
+          type: body.type,
+          sequenceNumber,
+          epoch,
+          value,
+          tone,
+          receivedBy: [],
+          inFlightTo: [],
+        }),
       );
     if (!statements.receivedBy.includes(to) && !statements[list].includes(to)) statements[list].push(to);
   };

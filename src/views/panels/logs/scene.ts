@@ -10,7 +10,7 @@ import type {
 } from '../../../engine/view-model.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
-import { type Hue, hueOf } from '../../shared/drawing/epoch.ts';
+import { type Hue, hueOf, hueOfCell } from '../../shared/drawing/epoch.ts';
 import { shortFaultLabel } from '../../shared/labels/fault-labels.ts';
 import { clockInWords } from '../../shared/labels/status-line.ts';
 
@@ -75,7 +75,7 @@ export interface SnapshotShape {
 }
 
 /** A decided entry. */
-export interface DecidedShape extends DecidedCell {
+export interface DecidedShape extends Omit<DecidedCell, 'hue'> {
   readonly hue: Hue;
   readonly says: string;
 }
@@ -230,7 +230,7 @@ export function logsScene(
     return (
       cell && {
         ...cell,
-        hue: hueOf(cell.epoch, viewModel.firstEpoch),
+        hue: hueOfCell(cell, viewModel.firstEpoch),
         says: describeDecided(index, decidedWord, cell),
       }
     );
@@ -286,7 +286,7 @@ export function logsScene(
       index,
       epoch,
       text,
-      hue: hueOf(epoch, viewModel.firstEpoch),
+      hue: hueOfCell(cell, viewModel.firstEpoch),
       hasEpoch,
       ...(finder && { finder }),
       ticked: committed && index > log.commit,

@@ -10,6 +10,7 @@ import { useVirtualAnimation } from '../motion/motion.ts';
 import { arrowhead } from './arrow-paths.ts';
 import { HEAD, tipOf, type TokenFace } from './token-face.ts';
 import type { TokenShape } from './token-shape.ts';
+import { Cell } from '../value/Cell.tsx';
 
 interface Props {
   readonly crowd: readonly TokenShape[];
@@ -69,7 +70,7 @@ function BodyView({
   onDrop,
 }: Omit<Props, 'at' | 'shift' | 'playhead' | 'earlier'>): ReactElement {
   const { id, label, hue, isInvited } = crowd[0]!;
-  const { width, height, lines, address } = face;
+  const { width, height, lines, address, cells } = face;
   const isCounted = crowd.length > 1;
   const names = [...new Set(crowd.map((one) => one.label))].join('\n');
   // Custom properties on the layer itself would make each of its moves a full restyle.
@@ -86,9 +87,16 @@ function BodyView({
           d={pathThrough([center, moved(tip, heading, -HEAD / 2)]) + arrowhead(tip, heading, HEAD / 2, 0.55)}
         />
       </svg>
-      <span translate="no" className="flight-face">
-        {lines.join('\n')}
-        {address && <small>{address}</small>}
+      <span translate="no" className={cells ? 'flight-face with-cells' : 'flight-face'}>
+        {(lines[0] || address) && (
+          <span>
+            {lines.join('\n')}
+            {address && <small>{address}</small>}
+          </span>
+        )}
+        {cells?.map((cell, i) => (
+          <Cell key={i} cell={cell} />
+        ))}
       </span>
     </>
   );
@@ -139,9 +147,8 @@ function MessageTokenView({ at, shift, playhead, earlier, ...props }: Props): Re
     `flight flight-${crowd.every((one) => one.shape === shape) ? shape : 'request'}`,
     crowd.every((one) => one.lost) && 'flight-lost',
     crowd.every((one) => one.isDelayed) && 'flight-delayed',
-    crowd.every((one) => one.recedes) && face.lines[0] === '' && 'flight-recedes',
     crowd.length > 1 && 'flight-counted',
-    at ? 'flight-resting' : face.width > 2 * face.height && 'flight-named',
+    at ? 'flight-resting' : (face.cells !== undefined || face.width > 2 * face.height) && 'flight-named',
   ];
   return (
     <div

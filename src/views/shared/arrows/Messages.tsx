@@ -1,13 +1,14 @@
 /** The messages of a figure: tokens for those in flight, and the trails that stay. */
 import { type ReactElement, useLayoutEffect, useRef } from 'react';
 import { direction } from '../drawing/geometry.ts';
-import { useMarks } from '../subject/marks.ts';
 import { usePlaying } from '../motion/motion.ts';
 import type { NetworkInput, NetworkProps } from '../input/network-input.ts';
 import type { Annotations } from './annotations.ts';
 import type { ArrangedFigure } from './arrangement.ts';
 import { MessageToken } from './MessageToken.tsx';
-import { movingFaces } from './naming.ts';
+import { faceOnLink } from './token-face.ts';
+import { WaveNames } from './WaveNames.tsx';
+import { wavesOf } from './waves.ts';
 import { passingShift } from './passing.ts';
 import { Trails } from './Trails.tsx';
 import './messages.css';
@@ -20,6 +21,8 @@ interface Props
   readonly annotations: Annotations;
   /** The figure's width in px. */
   readonly width: number;
+  /** The free width in its top left corner. */
+  readonly corner?: number;
 }
 
 export function Messages({
@@ -27,13 +30,13 @@ export function Messages({
   em,
   annotations,
   width,
+  corner = 0,
   playhead,
   selection,
   pressMessage,
   dropMessage,
 }: Props): ReactElement {
   const { tokens } = annotations;
-  const marks = useMarks();
   const playing = usePlaying(playhead);
   const earlier = useRef(tokens);
   useLayoutEffect(() => {
@@ -41,12 +44,25 @@ export function Messages({
   });
   const drawn =
     resting?.tokens ??
-    movingFaces(tokens, marks, em, width).map((face, i) => {
-      const token = tokens[i]!;
-      return { face, crowd: [token], at: undefined, heading: direction(token.path[0]!, token.aim) };
-    });
+    tokens.map((token) => ({
+      face: faceOnLink(token, em),
+      crowd: [token],
+      at: undefined,
+      heading: direction(token.path[0]!, token.aim),
+    }));
+  const named = [
+    ...drawn.map(({ crowd, face: { lines, cells } }) => ({
+      ...crowd[0]!,
+      wording: { text: lines.join(' '), cells },
+    })),
+    ...annotations.trails.flatMap((trail) => {
+      const wording = resting?.labels.find(({ id }) => id === trail.id);
+      return wording ? { ...trail, wording, shape: 'success' as const } : [];
+    }),
+  ];
   return (
     <div className="flights">
+      {corner > 0 && <WaveNames waves={wavesOf(named, corner, em)} />}
       <Trails
         {...annotations}
         trails={resting?.trails ?? annotations.trails}

@@ -6,6 +6,7 @@ import { lengthOf, poseAt, subpath } from '../drawing/path.ts';
 import type { PlacedLabel } from './labels.ts';
 import type { Annotations, ArrowTrail } from './annotations.ts';
 import { arrowhead, cross } from './arrow-paths.ts';
+import { Cell } from '../value/Cell.tsx';
 
 const [HEAD, ARM] = [12, 6];
 
@@ -46,7 +47,7 @@ export function Trails({
 }: Annotations & { readonly labels: readonly PlacedLabel[] }): ReactElement | null {
   if (trails.length + notes.length === 0) return null;
   const says = [
-    ...trails.filter(({ state }) => state !== 'in flight').map((trail) => trail.says),
+    ...trails.filter(({ state, remark }) => state !== 'in flight' || remark).map((trail) => trail.says),
     ...notes.map(({ node, text }) => `${node}: ${text}`),
   ];
   return (
@@ -60,15 +61,18 @@ export function Trails({
           d={labels.map((label) => (label.anchor ? pathThrough([label, label.anchor]) : '')).join('')}
         />
       </svg>
-      {labels.map(({ id, text, x, y, fontSize, hue }) => (
+      {labels.map(({ id, text, cells, x, y, fontSize, hue }) => (
         <span
           translate={hue ? 'no' : undefined}
           key={`${typeof id} ${id}`}
-          className={hue ? 'trail-label' : 'trail-label trail-note'}
+          className={cells ? 'trail-label with-cells' : hue ? 'trail-label' : 'trail-label trail-note'}
           style={{ left: x, top: y, fontSize, ...(hue && hueStyle(hue)) }}
           aria-hidden="true"
         >
-          {text}
+          {cells ? text && <span>{text}</span> : text}
+          {cells?.map((cell, i) => (
+            <Cell key={i} cell={cell} />
+          ))}
         </span>
       ))}
       <p className="visually-hidden">{says.join('. ')}</p>

@@ -38,8 +38,7 @@ function drawn(figure: keyof typeof FIGURES, pairs: number) {
   );
   const marks = { ...NO_MARKS, subject: { ...emptySubject(index), isNamed: true, messages } };
   const annotations = annotationsOf(marks, index, [], FIGURES[figure]);
-  return arrangeFigure({ frame, nodes: [], texts: [], movable: [] }, annotations, marks, world.now, 13)
-    .resting!;
+  return arrangeFigure({ frame, nodes: [], texts: [], movable: [] }, annotations, world.now, 13).resting!;
 }
 
 it.each(
@@ -48,14 +47,14 @@ it.each(
   const { trails, labels } = drawn(figure, pairs);
   const lost = trails.filter(({ state }) => state === 'lost');
   expect([trails.length, lost.length]).toEqual([2 * pairs, pairs]);
-  expect(new Set(labels.map(({ text }) => text))).toEqual(new Set(['lost', 'sent again']));
+  expect(new Set(labels.map(({ text }) => text).filter(Boolean))).toEqual(new Set(['lost', 'sent again']));
   for (const { id, path } of lost) {
     const cross = { ...path.at(-1)!, width: 12, height: 12 };
     expect(trails.filter((other) => other.id !== id && crosses(cross, other.path))).toEqual([]);
     expect(labels.filter((label) => overlaps(label, cross))).toEqual([]);
   }
   for (const label of labels) {
-    const others = trails.filter((trail) => trail.labels[0] !== label.text);
+    const others = trails.filter((trail) => trail.labels[0]!.text !== label.text);
     expect(others.filter(({ path, missed }) => crosses(label, path) || crosses(label, missed))).toEqual([]);
   }
 });
@@ -79,7 +78,6 @@ it.each([
   const { labels } = arrangeFigure(
     { frame, nodes: [], texts: [], ...overlayParts(scene, layout, { scale: 1, smallest: 13 }, false) },
     annotationsOf(marks, now.index, [], networkFigure(raft.viewModel, layout, [])),
-    marks,
     now.world.now,
     13,
   ).resting!;
@@ -89,6 +87,6 @@ it.each([
     width: 18,
     height: 18,
   }));
-  expect(labels).toHaveLength(2);
+  expect(labels.map(({ text }) => text)).toEqual(expect.arrayContaining([from, to]));
   expect(labels.filter((label) => mark.some((part) => overlaps(label, part)))).toEqual([]);
 });

@@ -8,6 +8,8 @@ import type { Marks } from '../subject/marks.ts';
 import { lengthOf, offsetPath, subpath } from '../drawing/path.ts';
 import { nodeLabel, relabeled } from '../subject/subject-labels.ts';
 import { type TokenShape, FEW, LANE } from './token-shape.ts';
+import { waveName } from './waves.ts';
+import { inWords, type Wording } from './wording.ts';
 
 /** The way that a message took, or is taking. */
 export interface ArrowTrail {
@@ -20,14 +22,18 @@ export interface ArrowTrail {
   readonly missed: readonly Point[];
   readonly hue: Hue;
   /** From the fullest to the shortest. */
-  readonly labels: readonly string[];
+  readonly labels: readonly Wording[];
+  /** The author's words or the reason for a refusal, if they stand beside the message's own face. */
+  readonly remark: string | undefined;
+  /** The name of its wave. */
+  readonly name: string;
   /** The highlighted node has no part in it. */
   readonly recedes: boolean;
   readonly says: string;
 }
 
 export interface Annotations {
-  /** The messages in flight, with the subject's labels. */
+  /** The messages in flight. */
   readonly tokens: readonly TokenShape[];
   readonly trails: readonly ArrowTrail[];
   readonly notes: readonly { readonly node: NodeId; readonly text: string; readonly at: Point }[];
@@ -45,7 +51,7 @@ export interface AnnotatedFigure {
   readonly hasOwnLanes?: boolean;
   /** The fraction of that link at which the message is lost, if it is. */
   readonly lossOf: (message: Message, link: readonly Point[]) => number;
-  readonly labelsOf: (display: MessageDisplay) => readonly string[];
+  readonly labelsOf: (display: MessageDisplay) => readonly Wording[];
 }
 
 const ENDINGS = {
@@ -73,7 +79,6 @@ export function annotationsOf(
   );
   if (!subject || now > subject.at || now < (marks.stop?.from ?? 0))
     return { tokens, trails: [], notes: [], centerOf };
-  const words = new Map<number, string | undefined>();
   const trails = subject.messages.flatMap(({ message, sent, ended }): readonly ArrowTrail[] => {
     const { id, from, to } = message;
     const link = figure.linkOf(message);
@@ -85,7 +90,6 @@ export function annotationsOf(
     const { meant: _, ...asReceived } = message;
     const display = viewModel.messageDisplay(viewpoint === undefined ? message : asReceived, sent.world);
     const label = relabeled(marks, now, id, display);
-    words.set(id, label);
     const isGuided =
       subject.isNamed || (tokens.length <= FEW && display.shape !== 'heartbeat' && !display.isRedundant);
     if (state === 'in flight' && !(isGuided && tokens.some((token) => token.id === id))) return [];
@@ -102,28 +106,34 @@ export function annotationsOf(
       : state === 'undeliverable'
         ? whole - SHORT_OF_NODE
         : whole;
-    const labels = [...(label === undefined ? [] : [label]), ...figure.labelsOf(display)];
+    const own = figure.labelsOf(display);
+    // Words never take the place of a token's face or of a value.
+    const keepsFace = state === 'in flight' || own[0]!.cells !== undefined;
+    const labels = label === undefined || keepsFace ? own : [{ text: label }, ...own];
+    const remark =
+      keepsFace && label && !`${inWords(own[0]!)} ${display.label}`.includes(label) ? label : undefined;
     return [
       {
-        ...{ id, state, labels, isReplaced },
+        ...{ id, state, labels, remark, isReplaced },
+        name: waveName(viewModel, message, display),
         path: subpath(lane, 0, Math.max(1, reach)),
         missed: state === 'lost' && !isReplaced ? subpath(lane, reach, whole) : [],
         hue: hueOfTone(display.value?.tone ?? display.tone, display.epoch, viewModel.firstEpoch),
         recedes: subject.observer !== undefined && (to !== subject.observer || state === 'lost'),
-        says: `${from} to ${to}: ${labels[0]} (${ENDINGS[state]})`,
+        says: `${from} to ${to}: ${label ?? (keepsFace || display.face ? display.label : own[0]!.text)} (${ENDINGS[state]})`,
       },
     ];
   });
+  // Outside a lesson's steps, the reader may want to act on any message.
+  const isSelective = subject.isNamed && now === subject.at && marks.step !== undefined;
   return {
     trails,
     centerOf,
-    tokens: tokens.map((token) => ({
-      ...token,
-      ...(words.get(token.id) !== undefined && { label: words.get(token.id)!, isWorded: true }),
-      recedes:
-        !token.isInvited &&
-        (subject.isNamed && now === subject.at ? !words.has(token.id) : token.recedes === true),
-    })),
+    tokens: tokens.map((token) =>
+      isSelective && !token.isInvited && !subject.messages.some(({ message }) => message.id === token.id)
+        ? { ...token, isIrrelevant: true }
+        : token,
+    ),
     notes: [...new Set(subject.nodes.map(({ node }) => node))].flatMap((node) => {
       const [text, at] = [nodeLabel(marks, now, node), centerOf(node)];
       return text !== undefined && at && (viewpoint ?? node) === node ? { node, text, at } : [];

@@ -2,7 +2,6 @@
 import type { CSSProperties } from 'react';
 import type { Point } from '../drawing/geometry.ts';
 import type { Size } from '../drawing/size.ts';
-import type { Marks } from '../subject/marks.ts';
 import type { Annotations, ArrowTrail } from './annotations.ts';
 import { type PlacedLabel, labelsOf } from './labels.ts';
 import { type Footprint, overlaps, place } from './placement.ts';
@@ -33,6 +32,8 @@ export interface PartFootprints {
   readonly movable: readonly MovablePart[];
   /** Places that are covered only if there is no other room. */
   readonly spared?: readonly Footprint[];
+  /** The lines of partitions. A note stays on its node's side. */
+  readonly dividers?: readonly (readonly Point[])[];
 }
 
 /** The style that takes a movable part out of the way. */
@@ -74,7 +75,6 @@ function moveOf({ x, y, width, height, style }: MovablePart, to: Point): PartMov
 export function arrangeFigure(
   parts: PartFootprints,
   annotations: Annotations,
-  marks: Marks,
   time: number | undefined,
   em: number,
   placeWaiting?: typeof waitingTokens,
@@ -87,7 +87,10 @@ export function arrangeFigure(
   const waiting = placeWaiting?.(annotations, parts.nodes, room, em) ?? [];
   // Beside controls, a message that the viewpoint hides is left out.
   const onLinks = annotations.tokens.filter(
-    (token) => !waiting.some(({ crowd }) => crowd.includes(token)) && (!placeWaiting || token.label !== ''),
+    (token) =>
+      !token.isIrrelevant &&
+      !waiting.some(({ crowd }) => crowd.includes(token)) &&
+      (!placeWaiting || token.label !== ''),
   );
   const spots = time === undefined ? [] : onLinks.map((token) => ({ ...pointAt(token, time), ...SPOT }));
   const moves: Record<string, PartMove> = {};
@@ -115,7 +118,11 @@ export function arrangeFigure(
   }
   if (time === undefined) return { moves, em, resting: undefined };
   const taken = [...texts, ...cuts, ...waiting, ...parts.nodes.map(coreOf)];
-  const tokens = [...waiting, ...restingTokens(onLinks, time, marks, { frame, taken }, em, lines)];
+  const tokens = [...waiting, ...restingTokens(onLinks, time, { frame, taken }, em, lines)];
   room.taken.push(...tokens);
-  return { moves, em, resting: { tokens, trails, labels: labelsOf({ ...annotations, trails }, room, em) } };
+  return {
+    moves,
+    em,
+    resting: { tokens, trails, labels: labelsOf({ ...annotations, trails }, room, em, parts.dividers) },
+  };
 }

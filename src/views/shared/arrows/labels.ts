@@ -1,17 +1,16 @@
 /** Says where the labels of trails and the notes at nodes may go. Lengths are in px. */
 import type { Hue } from '../drawing/epoch.ts';
-import type { Point } from '../drawing/geometry.ts';
-import { lengthOf, poseAt } from '../drawing/path.ts';
-import { textWidth } from '../drawing/text-width.ts';
+import { circlePoints, type Point } from '../drawing/geometry.ts';
+import { fractionUntil, lengthOf, poseAt } from '../drawing/path.ts';
+import { inWords, widthOf, type Wording } from './wording.ts';
 import type { Annotations, ArrowTrail } from './annotations.ts';
 import { onPaths } from './on-path.ts';
 import { type PlacementAttempt, type Footprint, place, type Room } from './placement.ts';
 import { trailFootprints } from './trail-footprints.ts';
 
-export interface PlacedLabel extends Footprint {
-  /** That of its message, or of a note's node. */
+export interface PlacedLabel extends Footprint, Wording {
+  /** That of its message, or a key for a note. */
   readonly id: number | string;
-  readonly text: string;
   readonly fontSize: number;
   /** That of its trail. */
   readonly hue?: Hue;
@@ -29,7 +28,12 @@ const GROWTH = 2;
  * Every wording appears once before any is repeated. What has no room is shortened, and then left out. `em` is the size
  * of the figure's smallest text.
  */
-export function labelsOf({ trails, notes }: Annotations, room: Room, em: number): readonly PlacedLabel[] {
+export function labelsOf(
+  { trails, notes }: Annotations,
+  room: Room,
+  em: number,
+  dividers: readonly (readonly Point[])[] = [],
+): readonly PlacedLabel[] {
   const { frame } = room;
   const labels: PlacedLabel[] = [];
   const add = (attempts: readonly PlacementAttempt<PlacedLabel>[]): PlacedLabel | undefined => {
@@ -42,15 +46,15 @@ export function labelsOf({ trails, notes }: Annotations, room: Room, em: number)
   const lines = trailFootprints(trails);
 
   const fontSize = em + (frame.width >= ROOMY.width && frame.height >= ROOMY.height ? GROWTH : 0);
-  const sized = (text: string): Pick<PlacedLabel, 'text' | 'fontSize' | 'width' | 'height'> => ({
-    text,
+  const sized = (wording: Wording): Omit<PlacedLabel, 'id' | 'x' | 'y'> => ({
+    ...wording,
     fontSize,
-    width: Math.ceil(textWidth(text, 'sans-measured', fontSize)) + 12,
-    height: Math.ceil(fontSize) + 8,
+    width: widthOf(wording, fontSize) + 1,
+    height: Math.max(Math.ceil(fontSize) + 8, wording.cells?.[0]!.height ?? 0),
   });
   const along = (
     group: readonly ArrowTrail[],
-    text: string,
+    text: Wording,
     mayCover: boolean,
   ): PlacementAttempt<PlacedLabel> => {
     const others = trails.filter((trail) => !group.includes(trail)).map(({ path }) => path);
@@ -61,7 +65,7 @@ export function labelsOf({ trails, notes }: Annotations, room: Room, em: number)
     );
     return { candidates, penalty: mayCover ? penalty : (box) => (penalty(box) > 0 ? Infinity : 0) };
   };
-  const aside = (group: readonly ArrowTrail[], text: string): PlacementAttempt<PlacedLabel> => ({
+  const aside = (group: readonly ArrowTrail[], text: Wording): PlacementAttempt<PlacedLabel> => ({
     candidates: group.map(({ id, hue, path }) => {
       const { at } = poseAt(path, lengthOf(path) / 2);
       return { id, hue, anchor: at, ...at, ...sized(text) };
@@ -70,8 +74,8 @@ export function labelsOf({ trails, notes }: Annotations, room: Room, em: number)
     avoided: lines,
   });
   const ended = trails.filter(({ state }) => state !== 'in flight');
-  for (const wording of new Set(ended.map((trail) => trail.labels[0]))) {
-    const group = ended.filter((trail) => trail.labels[0] === wording);
+  for (const wording of new Set(ended.map((trail) => inWords(trail.labels[0]!)))) {
+    const group = ended.filter((trail) => inWords(trail.labels[0]!) === wording);
     const shown = add(
       group[0]!.labels.flatMap((text) => [
         along(group, text, false),
@@ -81,14 +85,37 @@ export function labelsOf({ trails, notes }: Annotations, room: Room, em: number)
     );
     // Between two arrows there is little room, and a cross needs its word only once.
     const others = group.filter((one) => isBare(one) && !one.isReplaced);
-    if (shown) repeats.push(...others.map((one) => along([one], shown.text, false)));
+    if (shown)
+      repeats.push(...others.map((one) => along([one], { text: shown.text, cells: shown.cells }, false)));
   }
 
   const tips = trails.flatMap((trail) => trailFootprints([trail]).slice(0, 2));
-  for (const { node, text, at } of notes) {
-    const candidates = [{ id: node, anchor: at, ...at, ...sized(text) }];
-    add([lines, tips].map((avoided) => ({ candidates, reach: REACH.note, avoided })));
-  }
+  const addNote = (id: string, text: string, anchors: readonly Point[]): void => {
+    // The nearest free place may lie beyond a partition, so the search also starts from each side.
+    const candidates = [0, ...(dividers.length > 0 ? [REACH.trail] : [])].flatMap((radius) =>
+      anchors.flatMap((anchor) =>
+        circlePoints({ at: anchor, radius }, radius ? 8 : 1).map((at) => ({
+          id,
+          anchor,
+          cost: radius,
+          ...at,
+          ...sized({ text }),
+        })),
+      ),
+    );
+    const penalty = (box: Footprint): number =>
+      anchors.some((anchor) => fractionUntil([anchor, box], dividers) === undefined) ? 0 : Infinity;
+    add([lines, tips].map((avoided) => ({ candidates, reach: REACH.note, avoided, penalty })));
+  };
+  for (const { node, text, at } of notes) addNote(`${node} ${text}`, text, [at]);
+  for (const remark of new Set(trails.flatMap((trail) => trail.remark ?? [])))
+    addNote(
+      remark,
+      remark,
+      trails.flatMap(({ path, ...trail }) =>
+        trail.remark === remark ? poseAt(path, lengthOf(path) / 2).at : [],
+      ),
+    );
   for (const repeat of repeats) add([repeat]);
   return labels;
 }

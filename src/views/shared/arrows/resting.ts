@@ -3,14 +3,11 @@ import { clamp } from '../../ui/clamp.ts';
 import { direction, moved, type Point } from '../drawing/geometry.ts';
 import { lengthOf, poseAt } from '../drawing/path.ts';
 import type { Size } from '../drawing/size.ts';
-import type { Marks } from '../subject/marks.ts';
-import { areFew, blankTokens, wordings } from './naming.ts';
+import { inWords } from './wording.ts';
 import { type Footprint, place, type Room } from './placement.ts';
 import {
-  faceOf,
-  glyphOf,
+  faceOnLink,
   halfAcross,
-  inTwoLines,
   marked,
   type PlacedToken,
   placeAnywhere,
@@ -18,9 +15,7 @@ import {
   type TokenFace,
   type TokenPlace,
 } from './token-face.ts';
-import { FEW, groupsOf, LANE, type TokenShape } from './token-shape.ts';
-
-type Wording = (token: TokenShape) => TokenFace;
+import { groupsOf, LANE, type TokenShape } from './token-shape.ts';
 
 /** A token slides along its link in these steps, so a small seek moves few of them. */
 const STEP = 8;
@@ -57,91 +52,45 @@ function* onLink(token: TokenShape, face: TokenFace, time: number, frame: Size):
       const aside = side * (halfAcross(face, heading) + NEAR) - Math.abs(side) * LANE;
       const center = moved(at, { x: -heading.y, y: heading.x }, aside);
       if (center.y < top || center.y > bottom) continue;
-      // In its lane a token keeps its heading exactly, so a seek does not redraw it.
-      yield tokenAt(face, center, side ? direction(center, token.aim) : heading, frame);
+      // In a straight lane a token keeps its heading exactly, so a seek does not redraw it.
+      yield tokenAt(
+        face,
+        center,
+        side || token.path.length > 2 ? direction(center, token.aim) : heading,
+        frame,
+      );
     }
 }
 
-/**
- * Room goes first to one glyph for each wording, then to its name, and then to a blank token for every other message. A
- * message that finds no place joins an equal one of its sender or receiver, or a blank token to its receiver.
- */
+/** A token keeps its face. If its link has no room, it joins an equal one to the same receiver, or else stands aside. */
 export function restingTokens(
   tokens: readonly TokenShape[],
   time: number,
-  marks: Marks,
   room: Room,
   em: number,
   trails: readonly Footprint[] = [],
 ): readonly PlacedToken[] {
-  const { frame, taken } = room;
-  const crowds = new Map(
-    groupsOf(tokens, (one) =>
-      one.isInvited ? one.id : [one.from, one.to, marked(one, one.kind), one.lost].join(),
-    )
-      .flatMap((group) => (group.length > QUEUE ? [group] : group.map((one) => [one])))
-      .map((crowd) => [crowd[0]!, crowd]),
-  );
-  const counted = (token: TokenShape, text: string): string => {
-    const crowd = crowds.get(token)!;
-    const isAlike = crowd.every(({ label }) => label === token.label);
-    return crowd.length === 1
-      ? text
-      : `${isAlike ? text : crowd.every(({ kind }) => kind === token.kind) ? glyphOf(token) : ''} ×${crowd.length}`.trim();
-  };
-  const name: Wording = (token) => faceOf([counted(token, marked(token, token.label))], em);
-  const wrapped: Wording = (token) => faceOf(inTwoLines(name(token).lines[0]!), em);
-  const glyph: Wording = (token) => faceOf([counted(token, glyphOf(token))], em);
-  const blank: Wording = () => faceOf([''], em);
-
-  const placed = new Map<TokenShape, TokenPlace>();
-  /** A token that finds no new place keeps its old one. */
-  const put = (token: TokenShape, face: TokenFace): boolean => {
-    const old = placed.get(token);
-    if (old) taken.splice(taken.indexOf(old), 1);
+  const keyOf = (token: TokenShape): unknown =>
+    token.isInvited
+      ? token.id
+      : [token.to, token.name, marked(token, inWords(token.wording)), token.lost].join();
+  const crowds = groupsOf(tokens, (token) => [token.from, keyOf(token)].join())
+    .flatMap((group) => (group.length > QUEUE ? [group] : group.map((one) => [one])))
+    .map((crowd) => ({ crowd: [...crowd], face: faceOnLink(crowd[0]!, em) }));
+  const placed = new Map<TokenShape, TokenPlace & { readonly crowd: TokenShape[] }>();
+  for (const { crowd, face } of crowds.sort((a, b) => b.face.width - a.face.width)) {
+    const token = crowd[0]!;
     const candidates = (isTight: boolean): Iterable<TokenPlace> =>
-      onLink(token, { ...face, isTight }, time, frame);
+      onLink(token, { ...face, isTight }, time, room.frame);
     const found = place(room, [
       { candidates: trails.length > 0 ? candidates(false) : [], avoided: trails },
       { candidates: candidates(false) },
       { candidates: candidates(true) },
     ]);
-    if (found) placed.set(token, found);
-    else if (old) taken.push(old);
-    return found !== undefined;
-  };
-  /** Gives one token of the group the first wording that has room. */
-  const grow = (group: readonly TokenShape[], ...choices: readonly Wording[]): TokenShape | undefined =>
-    choices.reduce<TokenShape | undefined>(
-      (grown, wording) => grown ?? group.find((token) => crowds.has(token) && put(token, wording(token))),
-      undefined,
-    );
-  // A message that differs from the rest says the most, so it gets room first.
-  const groups = wordings([...crowds.keys()], marks).toSorted((a, b) => a.length - b.length);
-  const heartbeats = tokens.filter(({ shape }) => shape === 'heartbeat');
-  for (const group of [...groups, heartbeats]) grow(group, glyph);
-  const named = groups.map((group) => grow(group, name, wrapped));
-  for (const [token, crowd] of crowds) {
-    if (placed.has(token) || grow([token], blank)) continue;
-    const host = [...placed].findLast(
-      ([one, { face }]) =>
-        !one.isInvited &&
-        (one.label === token.label
-          ? one.to === token.to || one.from === token.from
-          : one.to === token.to && one.label !== '' && face.lines[0] === ''),
-    )?.[0];
-    if (host && !token.isInvited) {
-      crowds.set(host, [...crowds.get(host)!, ...crowd]);
-      crowds.delete(token);
-      if (named.includes(host)) grow([host], name, wrapped);
-    } else placed.set(token, placeAnywhere(room, blank(token), pointAt(token, time), token.aim));
+    const host = !found && [...placed].find(([other]) => keyOf(other) === keyOf(token))?.[1];
+    if (host) host.crowd.push(...crowd);
+    else
+      placed.set(token, { ...(found ?? placeAnywhere(room, face, pointAt(token, time), token.aim)), crowd });
   }
-
-  const others = [...placed.keys()].filter((token) => !named.includes(token));
-  const blanks = blankTokens(tokens, 2 * FEW);
-  for (const token of others) if (!blanks.has(token) || crowds.get(token)!.length > 1) grow([token], glyph);
-  if (areFew(tokens)) for (const token of groups.flat()) if (others.includes(token)) grow([token], name);
-  return tokens.flatMap((token) =>
-    placed.has(token) ? { ...placed.get(token)!, crowd: crowds.get(token)! } : [],
-  );
+  return tokens.flatMap((token) => placed.get(token) ?? []);
 }

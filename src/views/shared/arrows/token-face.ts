@@ -5,9 +5,13 @@ import type { Size } from '../drawing/size.ts';
 import { textWidth } from '../drawing/text-width.ts';
 import { type Footprint, nearestFree, type Room } from './placement.ts';
 import type { TokenShape } from './token-shape.ts';
+import { widthOfCells } from '../value/cell-shape.ts';
+import type { Wording } from './wording.ts';
 
 export interface TokenFace extends Size {
   readonly lines: readonly string[];
+  /** They follow the lines. */
+  readonly cells?: Wording['cells'];
   /** Its arrowhead has no stem, which saves room. */
   readonly isTight?: boolean;
   /** A last line that names the sender or the receiver, where the token's place does not. */
@@ -34,8 +38,18 @@ const MARGIN = 1;
 /** The side of a token without text. */
 const BLANK = 8;
 
-export function faceOf(lines: readonly string[], em: number, address?: string): TokenFace {
-  const all = address ? [...lines, address] : lines;
+export function faceOf(
+  lines: readonly string[],
+  em: number,
+  address?: string,
+  cells?: Wording['cells'],
+): TokenFace {
+  const all = (address ? [...lines, address] : lines).filter(Boolean);
+  if (cells) {
+    const words = all.length > 0 ? faceOf(lines, em, address) : { width: 0, height: 0 };
+    const height = Math.max(words.height, cells[0]!.height);
+    return { lines, address, cells, height, width: words.width + widthOfCells(cells) };
+  }
   if (all.join('') === '') return { lines, width: BLANK, height: BLANK };
   const isSmall = all.join('').length < 3;
   const height = Math.ceil(all.length * 1.1 * em) + (isSmall ? 2 : 6);
@@ -47,8 +61,9 @@ export function faceOf(lines: readonly string[], em: number, address?: string): 
 export const marked = ({ isForged, shape }: TokenShape, text: string): string =>
   `${isForged ? '† ' : ''}${shape === 'refusal' && !text.includes('✕') ? '✕ ' : ''}${text}`.trim();
 
-/** What a token says if it is not named. */
-export const glyphOf = (token: TokenShape): string => marked(token, token.recedes ? '' : token.glyph);
+/** The face of a token on its link, whether it moves or rests. */
+export const faceOnLink = (token: TokenShape, em: number): TokenFace =>
+  faceOf([marked(token, token.wording.text)], em, undefined, token.wording.cells);
 
 /** Breaks a text at its dot, or else at the space that is nearest to its middle. */
 export function inTwoLines(text: string): readonly string[] {
@@ -87,9 +102,14 @@ export function tokenAt(face: TokenFace, wanted: Point, heading: Point, frame: S
 
 /** The last resort: the nearest free place, however far that is. */
 export function placeAnywhere({ frame, taken }: Room, face: TokenFace, at: Point, aim: Point): TokenPlace {
-  const wanted = tokenAt(face, at, direction(at, aim), frame);
-  const by = nearestFree(wanted, taken, frame);
-  const found = by ? tokenAt(face, moved(wanted.at, by, 1), wanted.heading, frame) : wanted;
+  // The arrowhead may come to lie on any side.
+  const by = [HEAD + 2, 2].reduce<Point | undefined>(
+    (free, more) =>
+      free ?? nearestFree({ ...at, width: face.width + more, height: face.height + more }, taken, frame),
+    undefined,
+  );
+  const center = by ? moved(at, by, 1) : at;
+  const found = tokenAt({ ...face, isTight: true }, center, direction(center, aim), frame);
   taken.push(found);
   return found;
 }

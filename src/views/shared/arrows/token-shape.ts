@@ -2,8 +2,7 @@
 import type { MessageDisplay } from '../../../engine/view-model.ts';
 import type { Message, NodeId, World } from '../../../engine/world.ts';
 import type { Hue } from '../drawing/epoch.ts';
-import { USUAL_FONTS } from '../drawing/font-sizes.ts';
-import { textWidth } from '../drawing/text-width.ts';
+import { widthOf, type Wording } from './wording.ts';
 import type { Point } from '../drawing/geometry.ts';
 import { offsetPath, lengthOf, poseAt, subpath } from '../drawing/path.ts';
 
@@ -13,10 +12,10 @@ export interface TokenShape {
   readonly to: NodeId;
   /** Empty if the message's content is hidden from the viewpoint. */
   readonly label: string;
-  /** Replaces a label that has no room. */
-  readonly glyph: string;
-  /** In a crowd, one token of each kind is named. */
-  readonly kind: string;
+  /** What it shows from its sender to its receiver. */
+  readonly wording: Wording;
+  /** The name of its wave, which the figure shows in one place. Empty for a routine reply. */
+  readonly name: string;
   readonly shape: MessageDisplay['shape'];
   readonly hue: Hue;
   readonly says: string;
@@ -25,10 +24,8 @@ export interface TokenShape {
   readonly isDelayed: boolean;
   /** It says something other than what an honest sender would. */
   readonly isForged: boolean;
-  /** Its label is the author's or gives a reason, so even a heartbeat shows it. */
-  readonly isWorded?: boolean;
-  /** The picture is about other messages. */
-  readonly recedes?: boolean;
+  /** The picture is about other messages, so it leaves when that rests. */
+  readonly isIrrelevant?: boolean;
   /** The reader is invited to act on it. */
   readonly isInvited?: boolean;
   /** The point just inside its receiver at which it points. */
@@ -39,7 +36,7 @@ export interface TokenShape {
   readonly endsAt: number;
 }
 
-/** Up to this many messages are few: each gets a label. It allows for one broadcast in a cluster of seven. */
+/** Up to this many messages are few: each gets a dashed path. It allows for one broadcast in a cluster of seven. */
 export const FEW = 6;
 
 /** Messages keep to the right of their link by this much, so that opposite directions pass each other. */
@@ -47,7 +44,7 @@ export const LANE = 5;
 /** A token's name stays about this far from the ends of its link, if the link is long enough. */
 const INSET = 20;
 
-type Look = Pick<TokenShape, 'label' | 'glyph' | 'shape' | 'hue' | 'says' | 'isForged' | 'recedes'>;
+type Look = Pick<TokenShape, 'label' | 'wording' | 'name' | 'shape' | 'hue' | 'says' | 'isForged'>;
 
 /** `link` runs from the sender's edge to the receiver's, and the message gets as far as the fraction `end` of it. */
 export function tokenOf(
@@ -60,8 +57,7 @@ export function tokenOf(
   const { id, from, to, sentAt, endsAt } = message;
   const lane = offsetPath(link, LANE);
   const whole = lengthOf(lane);
-  const name = look.shape === 'heartbeat' ? 0 : textWidth(look.label, 'sans', USUAL_FONTS.smallest);
-  const start = Math.min(INSET + (name / 2) * poseAt(lane, 0).heading.x ** 2, whole / 3);
+  const start = Math.min(INSET + (widthOf(look.wording) / 2) * poseAt(lane, 0).heading.x ** 2, whole / 3);
   const latency = Math.max(world.network.latencyMax, world.setup.network.latencyMax);
   return {
     id,
@@ -69,8 +65,7 @@ export function tokenOf(
     to,
     sentAt,
     endsAt,
-    kind: `${message.body.type} ${look.glyph}`,
-    aim: poseAt(lane, whole + INSET / 2).at,
+    aim: poseAt(lane, whole + INSET).at,
     ...look,
     lost: message.lost !== '',
     isDelayed: endsAt - sentAt > latency + 1,

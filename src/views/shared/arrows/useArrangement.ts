@@ -32,7 +32,7 @@ export function useArrangement(
   return useMemo(() => {
     const parts = partsOf(fonts, time);
     return parts && annotations && (time !== undefined || parts.movable.length > 0)
-      ? arrangeFigure(parts, annotations, marks, time, fonts.smallest, placeWaiting)
+      ? arrangeFigure(parts, annotations, time, fonts.smallest, placeWaiting)
       : { moves: {}, em: fonts.smallest, resting: undefined };
-  }, [partsOf, annotations, marks, time, fonts, placeWaiting]);
+  }, [partsOf, annotations, time, fonts, placeWaiting]);
 }

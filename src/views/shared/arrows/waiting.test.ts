@@ -15,7 +15,17 @@ const nodes = [...NODES.values()];
 
 let sent = 0;
 const send = (from: string, to: string, label: string): TokenShape => ({
-  ...{ id: sent++, from, to, label, kind: label, says: label, glyph: '?', sentAt: 0, endsAt: 1 },
+  ...{
+    id: sent++,
+    from,
+    to,
+    label,
+    name: label,
+    says: label,
+    wording: { text: label },
+    sentAt: 0,
+    endsAt: 1,
+  },
   ...{ lost: false, isDelayed: false, isForged: false },
   shape: 'request',
   hue: hueOf(1),

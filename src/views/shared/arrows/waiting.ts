@@ -38,8 +38,13 @@ const gapTo = (box: Footprint, { x, y }: Point): number =>
 const nearest = (nodes: readonly Footprint[], at: Point): Footprint =>
   nodes.reduce((a, b) => (gapTo(b, at) < gapTo(a, at) ? b : a));
 
-function targetOf(lines: readonly string[], em: number, address?: string): TokenFace {
-  const face = faceOf(lines, em, address);
+function targetOf(
+  lines: readonly string[],
+  em: number,
+  address?: string,
+  cells?: TokenFace['cells'],
+): TokenFace {
+  const face = faceOf(lines, em, address, cells);
   return { ...face, width: Math.max(face.width, TARGET.width), height: Math.max(face.height, TARGET.height) };
 }
 
@@ -53,9 +58,20 @@ function facesOf(crowd: Crowd, em: number, isLeaving: boolean, isManual: boolean
   const text = other ? `${crowd.length} messages` : crowd.length > 1 ? `${name} ×${crowd.length}` : name;
   // The outline already says that it is a yes.
   const brief = text.replace(/^✓ /, '');
-  if (isLeaving) return [[text], inTwoLines(brief)].map((lines) => targetOf(lines, em, `to ${crowd[0]!.to}`));
+  const first = crowd[0]!;
+  const { cells, text: words } = first.wording;
+  const otherEnd = isLeaving ? `to ${first.to}` : address;
+  const withCells =
+    cells && crowd.length === 1
+      ? [words.includes(first.name) ? words : `${first.name} ${words}`, words.replace(/[^…]/g, '')].map(
+          (line) => targetOf([marked(first, line)], em, otherEnd, cells),
+        )
+      : [];
+  if (isLeaving)
+    return [...withCells, ...[[text], inTwoLines(brief)].map((lines) => targetOf(lines, em, otherEnd))];
   const inline = senders.length > 1 ? brief : `${senders[0]}: ${brief}`;
   return [
+    ...withCells,
     targetOf([text], em, address),
     targetOf(inTwoLines(brief), em, address),
     targetOf(inTwoLines(inline), em),
@@ -174,8 +190,8 @@ export function waitingTokens(
 /** At a lesson's move, the invited messages wait, with the rest of their broadcasts. One without room stays on its link. */
 export const invitedTokens: typeof waitingTokens = (annotations, nodes, room, em) => {
   const invited = annotations.tokens.filter(({ isInvited }) => isInvited);
-  const tokens = annotations.tokens.filter(({ from, sentAt, kind }) =>
-    invited.some((one) => one.from === from && one.sentAt === sentAt && one.kind === kind),
+  const tokens = annotations.tokens.filter(({ from, sentAt, name }) =>
+    invited.some((one) => one.from === from && one.sentAt === sentAt && one.name === name),
   );
   return waitingTokens({ ...annotations, tokens }, nodes, room, em, false);
 };

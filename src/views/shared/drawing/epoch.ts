@@ -1,6 +1,6 @@
 /** The colors of epochs (terms, ballots, views): eight hues in order, then again with a hatch. */
 import type { CSSProperties } from 'react';
-import type { EpochDisplay, NamedHue, Tone } from '../../../engine/view-model.ts';
+import type { EpochDisplay, NamedHue, Tone, ValueCell } from '../../../engine/view-model.ts';
 
 /** How an epoch is colored: CSS values, and whether a hatch tells it from the epoch eight before. */
 export interface Hue {
@@ -25,11 +25,10 @@ export function hueOf(epoch: number | undefined, first = 1): Hue {
 
 /** The hue of a node's epoch: its own, or that of its number. */
 export const hueOfEpoch = (epoch: EpochDisplay | undefined, first?: number): Hue =>
-  epoch?.hue === undefined
-    ? hueOf(epoch?.number, first)
-    : typeof epoch.hue === 'number'
-      ? hueOf(epoch.hue)
-      : hueOfTone(epoch.hue);
+  hueOfCell(epoch ? { ...epoch, epoch: epoch.number } : {}, first);
+
+export const hueOfCell = ({ epoch, hue }: Pick<ValueCell, 'epoch' | 'hue'>, first?: number): Hue =>
+  hue === undefined ? hueOf(epoch, first) : typeof hue === 'number' ? hueOf(hue) : hueOfTone(hue);
 
 /** The hue of a tone; `epoch` takes that of the epoch given. */
 export function hueOfTone(tone: Tone, epoch?: number, first?: number): Hue {

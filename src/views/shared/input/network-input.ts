@@ -7,7 +7,7 @@ import type { Facts } from '../../../engine/facts.ts';
 import type { ViewModel, Quorum } from '../../../engine/view-model.ts';
 import { findInFlight, type NodeId } from '../../../engine/world.ts';
 import type { Playhead } from '../../../simulator/timeline/playhead.ts';
-import type { Moment } from '../../../simulator/timeline/timeline.ts';
+import type { Branch, Moment } from '../../../simulator/timeline/timeline.ts';
 import type { Selection } from './selection.ts';
 import { wasPointedAt } from './pointed-element.ts';
 import { useStableCallback } from '../drawing/memo.ts';
@@ -21,6 +21,10 @@ export interface Pickable {
 /** The props of a main view. Protocol-specific content comes from `facts` and `viewModel`. */
 export interface NetworkProps {
   readonly moment: Moment;
+  /** The run that led to the moment. */
+  readonly branch?: Branch | undefined;
+  /** A panel shows the logs, with the labels of their entries. */
+  readonly hasLogsPanel?: boolean | undefined;
   readonly facts: Facts;
   readonly viewModel: ViewModel;
   readonly playhead: Playhead;

@@ -79,7 +79,7 @@ export function valleyScene(
       },
       linkOf: laneOf,
       lossOf: () => AMBUSH,
-      labelsOf: ({ label, glyph }) => [label, glyph],
+      labelsOf: ({ label, glyph }) => [{ text: label }, { text: glyph }],
     },
   );
   const flights = messages.flatMap(({ message, ended, label }): readonly MessengerShape[] => {

@@ -1,0 +1,123 @@
+/** Draws what the nodes hold, and the key to its marks. */
+import { type ReactElement, useRef } from 'react';
+import type { Playhead } from '../../../../simulator/timeline/playhead.ts';
+import { widthOf } from '../../../shared/arrows/wording.ts';
+import { hueStyle } from '../../../shared/drawing/epoch.ts';
+import { memoByShape } from '../../../shared/drawing/memo.ts';
+import { type Entrance, useEntrance } from '../../../shared/motion/entrance.ts';
+import { Cell } from '../../../shared/value/Cell.tsx';
+import type { HeldCell, HoldingsScene, HoldingsShape } from './scene.ts';
+import type { Status } from './status.ts';
+import './holdings.css';
+
+export { holdingsScene } from './scene.ts';
+
+function Entry({
+  cell,
+  arrival,
+}: {
+  readonly cell: HeldCell;
+  readonly arrival?: Entrance | undefined;
+}): ReactElement {
+  const ref = useRef<HTMLSpanElement>(null);
+  useEntrance(ref, arrival);
+  return <Cell ref={ref} cell={cell} data-marks={cell.marks.join(' ')} />;
+}
+
+function StatusLine({ kind, text, votes }: Status): ReactElement {
+  return (
+    <span
+      className={`held-status ${kind}`}
+      style={votes && hueStyle(votes.hue)}
+      translate={kind === 'held-value' ? 'no' : undefined}
+    >
+      {votes &&
+        Array.from({ length: Math.max(votes.had, votes.needed) }, (_, i) => (
+          <i key={i} className={i < votes.had ? 'pip pip-filled' : 'pip'} />
+        ))}
+      <span key={text}>{text}</span>
+    </span>
+  );
+}
+
+function NodeHoldingsView({
+  shape,
+  playhead,
+}: {
+  readonly shape: HoldingsShape;
+  readonly playhead: Playhead;
+}): ReactElement {
+  const { id, place, from, slots, status, hasIndexes, hasMore, cellHeight, says } = shape;
+  const { x, y, width, height, side } = place;
+  // An entry goes on from the node that received it into the log.
+  const arrival: Entrance | undefined = playhead.playing
+    ? {
+        keyframes: [
+          { transform: `translate(${(from.x - x) / 2}px, ${from.y - y}px)` },
+          { transform: 'translate(0)' },
+        ],
+        ms: 220,
+      }
+    : undefined;
+  return (
+    <div
+      role="img"
+      aria-label={says}
+      className={`held held-${side}${slots.length > 0 ? ' held-log' : ''}`}
+      data-held={id}
+      style={{ left: Math.round(x - width / 2), top: Math.round(y - height / 2), width, height }}
+    >
+      {slots.length > 0 && (
+        <div className="held-slots" data-more={hasMore || undefined} data-indexed={hasIndexes || undefined}>
+          {slots.map(({ index, cell, rival, isCompacted, ...slot }) => (
+            <span
+              key={index}
+              className={isCompacted ? 'held-slot held-compacted' : 'held-slot'}
+              style={{ width: slot.width, height: cellHeight }}
+            >
+              {hasIndexes && <small>{index}</small>}
+              {cell && <Entry key={cell.text} {...{ cell, arrival }} />}
+              {rival && <Entry cell={rival} />}
+            </span>
+          ))}
+        </div>
+      )}
+      {status && <StatusLine {...status} />}
+    </div>
+  );
+}
+
+const NodeHoldings = memoByShape(NodeHoldingsView, 'shape');
+
+/** What a sample and its gaps add to a name in the key, in px. */
+const SAMPLE = 18;
+
+interface Props {
+  readonly scene: HoldingsScene;
+  readonly playhead: Playhead;
+  /** The free width in the figure's top right corner, and the size of its text, in px. */
+  readonly corner: number;
+  readonly em: number;
+}
+
+export function Holdings({ scene: { shapes, key }, playhead, corner, em }: Props): ReactElement {
+  const widthUpTo = (count: number): number =>
+    key.slice(0, count).reduce((sum, [, text]) => sum + widthOf({ text }, em) + SAMPLE, 0);
+  return (
+    <>
+      {shapes.map((shape) => (
+        <NodeHoldings key={shape.id} {...{ shape, playhead }} />
+      ))}
+      <p className="held-key" aria-hidden="true">
+        {key
+          .filter((_, i) => widthUpTo(i + 1) <= corner)
+          .map(([mark, name]) => (
+            <span key={name}>
+              <i className="value-cell" data-marks={mark} />
+              {name}
+            </span>
+          ))}
+      </p>
+    </>
+  );
+}

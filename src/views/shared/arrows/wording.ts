@@ -1,0 +1,42 @@
+/** What is written on a message. It depends only on the message and the figure, so it never changes in flight. */
+import type { MessageDisplay } from '../../../engine/view-model.ts';
+import type { Hue } from '../drawing/epoch.ts';
+import { USUAL_FONTS } from '../drawing/font-sizes.ts';
+import { textWidth } from '../drawing/text-width.ts';
+import { type CellShape, cellShapeOf, type CellStyle, widthOfCells } from '../value/cell-shape.ts';
+
+/** Words, followed by cells. */
+export interface Wording {
+  readonly text: string;
+  readonly cells?: readonly CellShape[] | undefined;
+}
+
+export const inWords = ({ text, cells = [] }: Wording): string =>
+  [text, ...cells.map((cell) => cell.text)].join(' ').trim();
+
+/** In px. */
+export const widthOf = ({ text, cells }: Wording, em = USUAL_FONTS.smallest): number =>
+  Math.ceil(text ? textWidth(text, 'sans-measured', em) + 11 : 0) + (cells ? widthOfCells(cells) : 0);
+
+/** The first wording that is at most `room` px wide, or else the last. */
+export const fitting = (wordings: readonly Wording[], room: number): Wording =>
+  wordings.find((wording) => widthOf(wording) <= room) ?? wordings.at(-1)!;
+
+/** From the fullest to the shortest. The value is the last thing to go. `hue` is that of the message. */
+export function wordingsOf(display: MessageDisplay, hue: Hue, style: CellStyle): readonly Wording[] {
+  const { label, face, glyph, value, cells = [] } = display;
+  if (cells.length === 0)
+    return [face ?? label, ...(value ? [value.text] : []), glyph].map((text) => ({ text }));
+  const shapes = cells.slice(-2).map((cell) => ({
+    ...cellShapeOf(cell, style),
+    ...((cell.hue ?? cell.epoch) === undefined && { hue }),
+  }));
+  return [face ?? '', '']
+    .flatMap((words) =>
+      [2, 1].map((count) => ({
+        text: `${words} ${cells.length > count ? '…' : ''}`.trim(),
+        cells: shapes.slice(-count),
+      })),
+    )
+    .concat({ text: '', cells: shapes.slice(-1) });
+}
