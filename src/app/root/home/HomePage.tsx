@@ -11,7 +11,6 @@ import {
   nextLesson,
 } from '../../../course/lesson/course/order.ts';
 import type { LearningPath } from '../../../course/lesson/course/topics.ts';
-import { createPlayer } from '../../../playback/player/player.ts';
 import { course } from 'virtual:course';
 import { Button } from '../../../views/ui/Button.tsx';
 import { NetworkView } from '../../../views/figures/network/View.tsx';
@@ -42,7 +41,7 @@ interface HomePageProps {
 }
 
 export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement {
-  const [player] = useState(() => createPlayer(openDemoCluster(protocol)));
+  const [player] = useState(() => openDemoCluster(protocol));
   const { moment, playing } = usePlayer(player);
   const quorums = useQuorums(player);
   const [selection, setSelection] = useState<Selection>();
@@ -61,6 +60,8 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
 
   const { viewModel } = player.protocol;
   const { id: leader, epoch = 0 } = newestOf(leadersOf(protocol.facts, moment.world)) ?? {};
+  // A write must be slow enough to follow, but nobody wants to wait for a timeout.
+  useEffect(() => player.setSpeed(leader === undefined ? 1 : 0.5), [player, leader]);
   const crash = (id: NodeId): void => {
     if (player.act({ kind: 'crash', node: id })) setFallen({ who: id, epoch });
     if (player.position().time === 'idle') player.play();
@@ -140,6 +141,7 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
             <div className="hero-network" ref={figure}>
               <NetworkView
                 moment={moment}
+                branch={player.run().branch}
                 facts={protocol.facts}
                 viewModel={viewModel}
                 playhead={player.head}
