@@ -48,7 +48,8 @@ export function panelsWithFocus(step: Step, report: Report): readonly Panel[] {
   )
     return ['network', ...new Set(named.map(({ focus }) => focus)), 'algorithm'];
   for (const { focus, line } of named) {
-    if (!step.show.includes(focus))
+    // The reader can always switch to the logs, so one stop may show them without a table at all the others.
+    if (focus !== 'logs' && !step.show.includes(focus))
       report(
         line,
         1,
