@@ -201,6 +201,7 @@ const browser = await chromium.launch({
 });
 try {
   const address = await serve('dist');
+  const baseline = process.env.PARLEY_BASELINE && (await serve(process.env.PARLEY_BASELINE));
   const lab = (scenario: string, picture: string): Program => ({
     address: `${address}#/lab/${scenario}`,
     async start(page) {
@@ -228,14 +229,22 @@ try {
   const figures: Figure[] = [];
   const measure = async (title: string, program: Program, slower: number, peer?: Program): Promise<void> => {
     const ours = await play(browser, program, slower);
-    const theirs = peer && (await play(browser, peer, slower));
+    const others = new Map<string, Playing>();
+    if (baseline)
+      others.set(
+        'baseline',
+        await play(browser, { ...program, address: program.address.replace(address, baseline) }, slower),
+      );
+    if (peer) others.set('RaftScope', await play(browser, peer, slower));
     const figure = (name: string, unit: string, of: (playing: Playing) => number, most?: number): void => {
       figures.push({
         figure: name,
         ours: of(ours),
         unit,
         ...(most !== undefined && { target: { is: 'at most', number: most } }),
-        ...(theirs && Number.isFinite(of(theirs)) && { peers: `RaftScope ${of(theirs).toFixed(2)}` }),
+        peers: [...others]
+          .flatMap(([who, theirs]) => (Number.isFinite(of(theirs)) ? `${who} ${of(theirs).toFixed(2)}` : []))
+          .join(', '),
       });
     };
     figure(
