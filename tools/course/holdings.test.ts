@@ -112,7 +112,7 @@ it.each(['five-servers', 'vr-primary', 'pbft-three-phases'])(
         .join(),
     );
     expect(asking).toContain('X=');
-    expect(asking).not.toMatch(/committed|needs|of \d votes/);
+    expect(asking).not.toMatch(/committed|needs|state|of \d votes/);
     expect(telling).toMatch(/committed/);
   },
 );

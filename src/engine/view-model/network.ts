@@ -98,7 +98,7 @@ export interface MessageDisplay {
   readonly cells?: readonly ValueCell[];
   /** The words on its token. Default: none if it has cells, and otherwise the label. */
   readonly face?: string;
-  /** Every node sends one to every other, so its token shows only its `value` or its glyph. */
+  /** Every node sends one to every other, so its token is small, and shows only its `value` if it has one. */
   readonly isAllToAll?: boolean;
   readonly shape: keyof MessageShapes;
   readonly tone: Tone;

@@ -43,6 +43,7 @@ function nodeDisplay({ id, up, state }: Member, world: World): Partial<NodeDispl
   );
   return {
     ...(isExcluded && view.n > 0 && !closed && { role: 'excluded' }),
+    isRoutine: view.n > 0 && !isExcluded && !closed && suspects.length === 0,
     ...(!up && { role: 'crashed' }),
     epoch: { word: 'view', number: view.n, ...(!up && { shown: installed.n }) },
     ...(up && suspects.length > 0 && { badge: `suspects ${suspects.join(' ')}` }),

@@ -29,7 +29,7 @@ const MESSAGES: MessageTable<PaxosBody> = {
   }),
   Promise: ({ n, na, va }, _, world) => ({
     ...(na === 0
-      ? { label: `Promise ${n}`, face: `Promise ${n}` }
+      ? { label: `Promise ${n}: none`, face: `Promise ${n}:`, cells: [{ text: 'none', hue: 0 }] }
       : carrying(`Promise ${n}:`, va!, na, world)),
     glyph: `${n}✓`,
     shape: 'success',

@@ -37,6 +37,17 @@ function votesOf(server: Server, world: World): Pick<NodeDisplay, 'tally' | 'bad
   return { tally: { had, needed }, badge: `${had.length} of ${voters.length} votes` };
 }
 
+/** The Acks for an index whose hash matches that of the server's own. */
+const acksOf: NonNullable<ViewModel['votes']> = (node, index, world) => {
+  const acks = (node.heard ?? []).flatMap(({ by, body }) => {
+    const ack = body as TangaroaBody;
+    return ack.type === 'Stored' && ack.n === index ? { by, print: ack.print } : [];
+  });
+  const own = acks.findLast(({ by }) => by === node.id);
+  const had = new Set(acks.flatMap(({ by, print }) => (print === own?.print ? by : []))).size;
+  return own && { had, needed: needsOf({ quorum }, world, node)[0]!.needed, name: 'Acks' };
+};
+
 function serverDisplay(server: Server, world: World): Partial<NodeDisplay> {
   const { up, state } = server;
   const { role, lazyVote, ignored, leader } = state;
@@ -146,6 +157,7 @@ export const viewModel = {
       ? { ...declaredLog(facts.log(node)!, noopsIn(node.state.log)), commitName: 'commitIndex' }
       : undefined,
   decided: committedRow,
+  votes: acksOf,
   fields: (node) =>
     isServer(node) ? fieldsFrom(fields, fieldValues(node)) : clientFields(node.state as ClientState),
   machine: (node) => (isServer(node) ? Object.entries(node.state.machine) : []),

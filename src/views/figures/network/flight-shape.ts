@@ -75,18 +75,19 @@ function flightOf(
   const heartbeat = answered && answered.shape === 'heartbeat' ? answered : undefined;
   const isQuiet = shape === 'heartbeat' || isRedundant === true || heartbeat !== undefined;
   const isCrowded = world.inFlight.filter(({ body }) => body.type === message.body.type).length > CROWD;
-  // Of X=1 and X=2, the ends tell them apart.
-  const brief = (value ? [value.text, value.text.replace(/.*=/, '').slice(0, 2)] : [glyph]).map((text) => ({
-    text,
-  }));
   const { width, height, ring } = layout;
-  const wording = isQuiet
-    ? { text: glyph }
-    : isAllToAll
-      ? fitting(brief, (Math.sqrt(width * height) / (ring.length - 1) ** 2) * 0.95)
-      : fitting(labelsOf(display), roomIn(layout) / (isCrowded ? 3 : 1));
+  const room = isAllToAll
+    ? Math.min(roomIn(layout), (1.15 * Math.sqrt(width * height)) / (ring.length - 1) ** 2)
+    : roomIn(layout) / (isCrowded ? 3 : 1);
+  // Of X=1 and X=2, the ends tell them apart.
+  const wordings =
+    isAllToAll && value
+      ? [value.text, value.text.replace(/.*=/, '').slice(0, 2)].map((text) => ({ text }))
+      : [...labelsOf(display), ...(isAllToAll ? [{ text: glyph }] : [])];
+  const wording = isQuiet ? { text: glyph } : fitting(wordings, room);
   return tokenOf(message, world, link, message.lost === '' ? 1 : lossOf(message, link), {
     ...{ label, wording, says },
+    aim: layout.places.get(message.to)!.at,
     name: heartbeat ? '' : waveName(viewModel, message, display),
     shape: isQuiet ? 'heartbeat' : shape,
     hue: hueOf(heartbeat ?? display, viewModel),

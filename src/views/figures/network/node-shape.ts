@@ -80,7 +80,7 @@ export function nodeShapeOf(
   const log = viewModel.log(node);
   // A small node has room for the first letter only.
   const word =
-    place.radius < (place.holdings ? WORDED_RADIUS : 31)
+    place.radius < (place.holdings && (display.epoch?.word.length ?? 0) < 5 ? WORDED_RADIUS : 31)
       ? (display.epoch?.word[0] ?? '')
       : `${display.epoch?.word} `;
   // Where there is room for very little, the number alone.

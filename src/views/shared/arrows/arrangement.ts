@@ -123,6 +123,10 @@ export function arrangeFigure(
   return {
     moves,
     em,
-    resting: { tokens, trails, labels: labelsOf({ ...annotations, trails }, room, em, parts.dividers) },
+    resting: {
+      tokens,
+      trails,
+      labels: labelsOf({ ...annotations, trails }, tokens, room, em, parts.dividers),
+    },
   };
 }

@@ -7,6 +7,7 @@ import type { Annotations, ArrowTrail } from './annotations.ts';
 import { onPaths } from './on-path.ts';
 import { type PlacementAttempt, type Footprint, place, type Room } from './placement.ts';
 import { trailFootprints } from './trail-footprints.ts';
+import type { PlacedToken } from './token-face.ts';
 
 export interface PlacedLabel extends Footprint, Wording {
   /** That of its message, or a key for a note. */
@@ -30,6 +31,7 @@ const GROWTH = 2;
  */
 export function labelsOf(
   { trails, notes }: Annotations,
+  tokens: readonly PlacedToken[],
   room: Room,
   em: number,
   dividers: readonly (readonly Point[])[] = [],
@@ -108,14 +110,18 @@ export function labelsOf(
     add([lines, tips].map((avoided) => ({ candidates, reach: REACH.note, avoided, penalty })));
   };
   for (const { node, text, at } of notes) addNote(`${node} ${text}`, text, [at]);
-  for (const remark of new Set(trails.flatMap((trail) => trail.remark ?? [])))
+  for (const remark of new Set(trails.flatMap((trail) => trail.remark ?? []))) {
+    const own = trails.filter((trail) => trail.remark === remark);
+    const faces = own.flatMap(
+      ({ id }) =>
+        tokens.find(({ crowd }) => crowd[0]!.id === id) ?? labels.find((label) => label.id === id) ?? [],
+    );
     addNote(
       remark,
       remark,
-      trails.flatMap(({ path, ...trail }) =>
-        trail.remark === remark ? poseAt(path, lengthOf(path) / 2).at : [],
-      ),
+      faces.length > 0 ? faces : own.map(({ path }) => poseAt(path, lengthOf(path) / 2).at),
     );
+  }
   for (const repeat of repeats) add([repeat]);
   return labels;
 }

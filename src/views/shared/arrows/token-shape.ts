@@ -28,7 +28,7 @@ export interface TokenShape {
   readonly isIrrelevant?: boolean;
   /** The reader is invited to act on it. */
   readonly isInvited?: boolean;
-  /** The point just inside its receiver at which it points. */
+  /** The point inside its receiver at which it points. */
   readonly aim: Point;
   /** The path of its middle from `sentAt` to `endsAt`. */
   readonly path: readonly Point[];
@@ -44,7 +44,8 @@ export const LANE = 5;
 /** A token's name stays about this far from the ends of its link, if the link is long enough. */
 const INSET = 20;
 
-type Look = Pick<TokenShape, 'label' | 'wording' | 'name' | 'shape' | 'hue' | 'says' | 'isForged'>;
+type Look = Pick<TokenShape, 'label' | 'wording' | 'name' | 'shape' | 'hue' | 'says' | 'isForged'> &
+  Partial<Pick<TokenShape, 'aim'>>;
 
 /** `link` runs from the sender's edge to the receiver's, and the message gets as far as the fraction `end` of it. */
 export function tokenOf(
@@ -65,7 +66,7 @@ export function tokenOf(
     to,
     sentAt,
     endsAt,
-    aim: poseAt(lane, whole + INSET).at,
+    aim: poseAt(lane, whole + INSET / 2).at,
     ...look,
     lost: message.lost !== '',
     isDelayed: endsAt - sentAt > latency + 1,

@@ -32,7 +32,7 @@ export function wavesOf(messages: readonly DrawnMessage[], room: number, em: num
     hue,
     wording: { text, cells },
   } of messages)
-    if (name && !waves.has(name) && !/\p{L}{4}/u.test(text))
+    if (name && !waves.has(name) && text !== name && !/\p{L}{4}/u.test(text))
       waves.set(name, {
         name,
         glyph: cells || text.length > 2 ? '' : text,

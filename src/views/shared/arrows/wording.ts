@@ -24,19 +24,18 @@ export const fitting = (wordings: readonly Wording[], room: number): Wording =>
 
 /** From the fullest to the shortest. The value is the last thing to go. `hue` is that of the message. */
 export function wordingsOf(display: MessageDisplay, hue: Hue, style: CellStyle): readonly Wording[] {
-  const { label, face, glyph, value, cells = [] } = display;
+  const { label, face, glyph, shape, value, cells = [] } = display;
   if (cells.length === 0)
     return [face ?? label, ...(value ? [value.text] : []), glyph].map((text) => ({ text }));
   const shapes = cells.slice(-2).map((cell) => ({
     ...cellShapeOf(cell, style),
     ...((cell.hue ?? cell.epoch) === undefined && { hue }),
   }));
-  return [face ?? '', '']
-    .flatMap((words) =>
-      [2, 1].map((count) => ({
-        text: `${words} ${cells.length > count ? '…' : ''}`.trim(),
-        cells: shapes.slice(-count),
-      })),
-    )
-    .concat({ text: '', cells: shapes.slice(-1) });
+  const wordings = [2, 1].flatMap((count) =>
+    [face ?? '', shape === 'success' ? '✓' : ''].map((words) => ({
+      text: `${words} ${cells.length > count ? '…' : ''}`.trim(),
+      cells: shapes.slice(-count),
+    })),
+  );
+  return [...wordings, { text: '', cells: shapes.slice(-1) }];
 }

@@ -95,11 +95,17 @@ function arranged(
   servers: number,
   { radius, log, margin, clients, lane }: Arrangement,
   isSmall: boolean,
+  isCompact: boolean,
 ): { readonly places: readonly NodePlace[]; readonly score: number } | undefined {
   const small = Math.max(MIN_RADIUS, Math.round(0.8 * radius));
   const [pad, edge] = [radius + RIM, small + (isSmall ? 6 : 16)];
+  // Marks and tags are smaller in a compact figure.
+  const air = isCompact ? 0 : 6;
   const [left, right] = [pad + margin.x + lane.x * 2 * edge, frame.width - pad - margin.x];
-  const [top, bottom] = [radius + TOP, frame.height - pad - margin.y - lane.y * 2 * edge];
+  const [top, bottom] = [
+    radius + TOP + air,
+    frame.height - pad - Math.max(air, margin.y) - lane.y * 2 * edge,
+  ];
   if (right <= left || bottom <= top) return undefined;
   // A ring that is much higher than wide, or the reverse, no longer looks like one.
   const turns = turnsOf(servers);
@@ -178,6 +184,7 @@ export function layoutWithLogs(
               ring.length,
               { radius, log, margin: { x, y }, ...clients },
               tight,
+              isCompact,
             );
             if (found && (!best || found.score > best.score)) best = found;
           }

@@ -147,9 +147,7 @@ export function holdingsScene(
     ...correct.map((log) => log.last),
     ...deletions.flatMap(({ indexes }) => indexes),
   );
-  const isAhead =
-    [...logs.values()].some((log) => log.last > longest) ||
-    lies.some(({ cells }) => cells.some(({ index }) => index === longest + 1));
+  const isAhead = lies.some(({ cells }) => cells.some(({ index }) => index === longest + 1));
   const last = longest + Number(isAhead);
   const isBroken = !hidesHints && shownViolations(viewModel, moment.broken).length > 0;
   const isViolated = (index: number): boolean =>
@@ -175,22 +173,24 @@ export function holdingsScene(
     style,
   );
 
-  /** What a lying leader has proposed at an index, as far as the others' logs and its messages show. */
-  const storiesOf = (node: Node, index: number): readonly LogCell[] => {
+  /** What a liar seems to hold. For its own epoch, a leader shows what it told the others, whatever it has stored. */
+  const storiesOf = (node: Node, log: LogDisplay, index: number): readonly LogCell[] => {
     const { epoch, leads } = facts.node(node, world);
+    const own = cellAt(log, index);
+    if (!leads || (own && own.epoch !== epoch)) return own ? [own] : [];
     return [
-      ...correct.map((log) => cellAt(log, index)),
+      ...correct.map((other) => cellAt(other, index)),
       ...lies.flatMap(({ from, cells }) => (from === node.id ? cells : [])),
     ]
-      .filter((cell): cell is LogCell => leads === true && cell?.index === index && cell.epoch === epoch)
+      .filter((cell): cell is LogCell => cell?.index === index && cell.epoch === epoch)
       .sort((a, b) => (a.text < b.text ? -1 : 1));
   };
 
   function slotOf(node: Node, log: LogDisplay, column: Column): Slot {
     const { index } = column;
     const isLiar = node.id in world.byzantine;
-    const stories = isLiar ? storiesOf(node, index) : [];
-    const entry = stories[0] ?? cellAt(log, index);
+    const stories = isLiar ? storiesOf(node, log, index) : [];
+    const entry = isLiar ? stories[0] : cellAt(log, index);
     const deletion = deletions.find((one) => one.node === node.id && one.indexes.includes(index));
     const other = isLiar ? stories.find(({ text }) => text !== entry!.text) : deletion?.log.cell(index);
     const held = (cell: LogCell, ...all: readonly (CellMark | false | undefined)[]): HeldCell => {
@@ -237,7 +237,7 @@ export function holdingsScene(
   }
 
   const contested = nodes.flatMap(({ mark, clock }) => (mark === 'question' ? clock : []));
-  const reads = nodes.find((node) => node.reads !== undefined)?.reads;
+  const reads = hidesHints ? undefined : nodes.find((node) => node.reads !== undefined)?.reads;
   const names: Partial<Record<CellMark, string | undefined>> = {
     violation: 'violation',
     committed: decided?.word,

@@ -70,7 +70,7 @@ export function statusOf(node: NodeShape, circumstances: Circumstances): Status 
     ...line('held-value', value),
     ...line('badge', end !== undefined && `ends at ${end}`),
     ...line('badge', hasBadge && badge),
-    ...count,
+    ...(hidesHints ? [] : count),
     ...line('role', hasRole && role),
   ].find(({ width }) => width <= room);
 }
