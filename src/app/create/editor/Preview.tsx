@@ -12,7 +12,7 @@ import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
 import { stopAtLine } from './stop-at-line.ts';
 import '../../parts/workbench/workbench.css';
 import { RuleCard } from '../../parts/workbench/lazy-parts.ts';
-import { figureCaption } from '../../parts/course/open-lesson.ts';
+import { stopCaption } from '../../parts/course/open-lesson.ts';
 import { useStopView } from '../../parts/stop/useStopView.ts';
 import { Overview } from '../../parts/stop/lazy-overview.ts';
 
@@ -52,7 +52,7 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
           view={{ ...view, show }}
           selection={selection}
           onSelect={setSelection}
-          caption={figureCaption(lessonPlayer.currentStop().step + 1, view.caption)}
+          caption={stopCaption(lessonPlayer.currentStop().step + 1, view)}
           compact
           isDivided
         />

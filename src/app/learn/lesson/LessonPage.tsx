@@ -18,7 +18,7 @@ import { presentingStore, isPresenting, present } from '../../shell/presenting.t
 import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
 import { useEarlyKey, useShortcuts } from '../../shell/keyboard.ts';
 import {
-  figureCaption,
+  stopCaption,
   addressOf,
   endOf,
   type LessonRoute,
@@ -119,7 +119,7 @@ export function LessonPage({
       {!presenting && (
         <Workbench
           view={view}
-          caption={figureCaption(here.step + 1, view.caption)}
+          caption={stopCaption(here.step + 1, view)}
           handlers={page.handlers}
           onToggle={() => lessonPlayer.toggle()}
           narrated

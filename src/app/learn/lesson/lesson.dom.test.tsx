@@ -60,7 +60,7 @@ describe('the lesson page', () => {
     await next(2);
     expect([text('h1'), text('.lesson-progress')]).toEqual(['Crash', 'Step 2 of 3']);
     expect(attributes('.lesson-progress i', 'class')).toEqual(['done', 'here', '']);
-    expect(text('.figure-caption')).toMatch(/2\. Crash/);
+    expect(text('.figure-caption')).toBe('');
     expect(document.title).toBe('Crash · Sample · Parley');
     await click('Back');
     expect(text('h1')).toBe('Election');

@@ -12,6 +12,7 @@ import {
 import { type Route, writeRoute } from '../../../playback/links/route.ts';
 import { isOffScript, type PlayerPosition, isUnderWay } from '../../../playback/player/position.ts';
 import { invitationAt, nextWait } from '../../../playback/player/script-positions.ts';
+import type { StopView } from '../../../playback/player/stop-view.ts';
 import { readPosition, writeTracks } from '../../../playback/player/written-position.ts';
 
 /** The warning for a link to a missing step. */
@@ -22,6 +23,10 @@ const whatIfWarning = (why: string): string => `The what-if in this link cannot 
 
 /** The numbered caption of a step's figure. */
 export const figureCaption = (number: number, title: string): string => `Fig. ${number}. ${title}`;
+
+/** The caption on a page that also shows the step's heading, which it does not repeat. */
+export const stopCaption = (number: number, { caption, step }: Pick<StopView, 'caption' | 'step'>): string =>
+  caption === step.title ? '' : figureCaption(number, caption);
 
 /** A position in a lesson. */
 export type LessonRoute = Extract<Route, { page: 'lesson' }>;

@@ -22,6 +22,7 @@ export function StepNotes({
 }): ReactElement {
   const of = (kind: NoteBlock['note']): readonly NoteBlock[] => notes.filter(({ note }) => note === kind);
   const detail = of('detail').flatMap(({ prose }) => prose);
+  const sources = of('source').flatMap(({ prose }) => prose);
   return (
     <div className="step-notes" lang={lang}>
       {detail.length > 0 && (
@@ -39,11 +40,12 @@ export function StepNotes({
           </details>
         );
       })}
-      {of('source').map(({ line, prose }) => (
-        <div key={line} className="step-source">
-          <b lang="en">Source:</b> <ProseView prose={prose} />
-        </div>
-      ))}
+      {sources.length > 0 && (
+        <details className="step-source">
+          <summary lang="en">{NOTE_LABELS.source}</summary>
+          <ProseView prose={sources} />
+        </details>
+      )}
     </div>
   );
 }

@@ -13,6 +13,9 @@ import { pickableOf } from './pickable.ts';
 import { keptMarks, stopMarks } from './stop-marks.ts';
 import { isGuarded, stageOf } from '../../../playback/player/position.ts';
 
+/** In a lesson without prerequisites, this many steps say how to cause faults. */
+const OPENING_STEPS = 2;
+
 export interface LiveStopView extends StopView, Pick<FigureContent, 'runChoice' | 'runNote'> {
   /** The move that the animation is heading for or, if `isWaiting`, has stopped at. */
   readonly move: (MoveWords & { readonly isWaiting: boolean }) | undefined;
@@ -23,8 +26,8 @@ export interface LiveStopView extends StopView, Pick<FigureContent, 'runChoice' 
   readonly marks: Marks;
   /** An explanation takes the place of the lesson's text. */
   readonly isExplained: boolean;
-  /** The run is only a prop, so the reader is not invited to cause faults. */
-  readonly isProp: boolean;
+  /** The reader may be new to the course, and the run is more than a prop, so the page says how to cause faults. */
+  readonly teachesFaults: boolean;
   /** The click handler for nodes, while a question asks for one. */
   readonly pickable: Pickable | undefined;
 }
@@ -95,7 +98,10 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
     player: lessonPlayer.player,
     beside: shownBeside(lessonPlayer),
     isExplained: topic !== undefined,
-    isProp: isProp(lessonPlayer),
+    teachesFaults:
+      !lessonPlayer.lesson.after?.length &&
+      lessonPlayer.currentStop().step < OPENING_STEPS &&
+      !isProp(lessonPlayer),
     focus: hasLeft ? focusFor(view, topic) : view.focus,
     // The author's caption describes the end of the stop in the scripted run.
     caption: view.isWhatIf

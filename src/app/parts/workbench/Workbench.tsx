@@ -18,7 +18,9 @@ import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { PictureSwitch } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
 import { LessonHint } from './LessonHint.tsx';
-import { timelineStore } from './timeline-store.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { pressNode } from './fault-hints.ts';
+import { timelineCommand, timelineStore, toggleTimeline } from './timeline-store.ts';
 import { Figure } from './Figure.tsx';
 import { type FigureView, titlesOf } from './figure-view.ts';
 import type { StopView } from '../../../playback/player/stop-view.ts';
@@ -32,7 +34,7 @@ const PHONE = '(max-width: 820px)';
 export interface WorkbenchProps {
   /** A stop's view or, for a run without a lesson, only the player. */
   readonly view: FigureView &
-    Partial<Pick<StopView, 'step' | 'hidden' | 'challenge'>> & { readonly isProp?: boolean };
+    Partial<Pick<StopView, 'step' | 'hidden' | 'challenge'>> & { readonly teachesFaults?: boolean };
   readonly header: ReactNode;
   readonly side: ReactNode;
   readonly caption?: string;
@@ -71,15 +73,29 @@ export function Workbench(props: WorkbenchProps): ReactElement {
   const canAsk = props.hasAnswers === true && !asking && !view.challenge;
   const isStatic = show?.some((panel) => panel.includes(':'));
   const hasNodes = pairChoice.main !== 'operations' || show?.includes('network') !== false;
-  const hint = kind === 'lesson' && !isStatic && !isArgument && !view.challenge && (
+  const isRun = kind === 'lesson' && !isStatic && !isArgument;
+  const hint = isRun && (view.teachesFaults === true || !narrated) && (
     <LessonHint
       player={player}
-      isPicking={hasNodes && pickable !== undefined}
-      hasControls={!narrated}
-      invitesFaults={hasNodes && !marks.invited && !view.isProp}
+      isUnscripted={!narrated}
+      invitesFaults={hasNodes && !marks.invited && !pickable && !view.challenge}
     />
   );
-  const tools = kind === 'lesson' && !view.challenge && <LessonUndo player={player} />;
+  const tools = kind === 'lesson' && !view.challenge && (
+    <>
+      {isRun && hasNodes && pickable && (
+        <p className="figure-prompt aside">{`${pressNode(player)} to answer.`}</p>
+      )}
+      <LessonUndo player={player} />
+      {isRun && narrated && (
+        <span className="timeline-toggle">
+          <Button variant="quiet" size="small" onClick={toggleTimeline}>
+            {timelineCommand(isRequested)}
+          </Button>
+        </span>
+      )}
+    </>
+  );
   const figures = (
     <Figure
       {...{ selection, onSelect }}

@@ -13,11 +13,20 @@ it('invites no fault where no algorithm runs, but keeps the menus', async () => 
   await openPage('#/lesson/two-machines/one');
   expect(text('.figure-hint')).toContain('crash');
   await openPage('#/lesson/consensus-problem/values?stop=problem');
-  expect(text('.figure-hint')).toBe('Show timeline');
+  expect(all('.figure-hint')).toEqual([]);
   await click(node('P1'));
   await click('Crash P1');
-  expect(text('.figure-hint')).toBe('Show timeline');
+  expect(all('.figure-hint')).toEqual([]);
 });
+
+it.each(['five-servers/two', 'raft-replication'])(
+  'offers the timeline without a hint in %s',
+  async (place) => {
+    await openPage(`#/lesson/${place}`);
+    expect(all('.figure-hint')).toEqual([]);
+    expect(text('.figure-bar .timeline-toggle')).toBe('Show timeline');
+  },
+);
 
 it('offers “Why?” only for a node about which there is a question', async () => {
   await openPage('#/lesson/two-machines/one');

@@ -5,7 +5,7 @@ import { isOwn } from '../../../../course/lesson/ids/id.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { keepAnswers } from '../../../parts/course/answers.ts';
 import { LessonColumn } from '../../../parts/stop/LessonColumn.tsx';
-import { figureCaption } from '../../../parts/course/open-lesson.ts';
+import { stopCaption } from '../../../parts/course/open-lesson.ts';
 import { attemptAt, saveAttempt } from '../../../learn/practice/attempts.ts';
 import { ProblemForm } from '../../../learn/practice/ProblemForm.tsx';
 import { Header } from '../../../shell/Header.tsx';
@@ -175,9 +175,7 @@ export function FigureItem({ player, page, header, progress, onNext }: ItemProps
     <Workbench
       view={view}
       header={header}
-      caption={
-        detour ? (step.fig ?? '') : figureCaption(numberedItemAt(player.items, index)!.number, view.caption)
-      }
+      caption={detour ? (step.fig ?? '') : stopCaption(numberedItemAt(player.items, index)!.number, view)}
       narrated={item.kind !== 'lab'}
       hasAnswers
       handlers={page.handlers}
