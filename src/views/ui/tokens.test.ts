@@ -109,6 +109,12 @@ describe.each(['paper', 'night'] as const)('in the %s theme', (theme) => {
     expect(tooFaint(tokens, shapePairs, 3)).toEqual([]);
   });
 
+  test.each(epochs)('epoch %i is not gray', (epoch) => {
+    const ink = colorOf(tokens, `epoch-${epoch}-ink`);
+    const channels = [1, 3, 5].map((start) => parseInt(ink.slice(start, start + 2), 16));
+    expect(Math.max(...channels) - Math.min(...channels)).toBeGreaterThan(40);
+  });
+
   test('every font, radius and duration has a value', () => {
     const others = [
       'line',
