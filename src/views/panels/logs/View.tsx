@@ -3,6 +3,7 @@ import { type CSSProperties, type KeyboardEvent, type ReactElement, useMemo, use
 import type { NodeId } from '../../../engine/world.ts';
 import { useCompleteViewModel } from '../../shared/drawing/complete-view-model.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
+import { fullestMoments } from '../../shared/subject/step-moments.ts';
 import { wasPointedAt } from '../../shared/input/pointed-element.ts';
 import { MANY, Panel, type PanelProps } from '../Panel.tsx';
 import { useSize } from '../../shared/drawing/size.ts';
@@ -12,7 +13,7 @@ import { groupsOfRing } from '../../shared/partition/cuts.ts';
 import { boundariesOf } from '../../shared/partition/row-cuts.ts';
 import { RowPartition } from '../../shared/partition/RowPartition.tsx';
 import { bracketRoom, bracketsOf } from './brackets.ts';
-import { nodeWidth, sum, WORDY_NAMES } from './columns.ts';
+import { lastIndexIn, nodeWidth, sum, WORDY_NAMES } from './columns.ts';
 import { Legend } from './Legend.tsx';
 import { usePointerChoice } from './PointersOnRequest.tsx';
 import { QuorumBrackets } from './QuorumBrackets.tsx';
@@ -80,8 +81,10 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   const reserved = isMain
     ? Math.max(room.width, bracketRoom(marks.beside?.subject?.quorums ?? [], width).width)
     : 0;
+  const fullest = isMain ? fullestMoments(marks, props.branch) : [];
+  const reach = fullest.length > 0 ? lastIndexIn(fullest, viewModel) : undefined;
   const { columns, inRows, below, overhang, footer } = useMemo(() => {
-    const runs = [{ moment, viewModel }, ...(other ? [other] : [])];
+    const runs = [{ moment, viewModel, reach }, ...(other ? [other] : [])];
     const sides = runs.map((run, i) => {
       const own = i === 0 ? marks : { ...marks, ...marks.beside };
       const notes = rowNotes(own, run.viewModel, run.moment.world.setup.cluster.ids, isMain === true);
@@ -101,7 +104,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
         width,
       ),
     };
-  }, [moment, viewModel, other, marks, width, reserved, from, isMain]);
+  }, [moment, viewModel, other, marks, width, reserved, from, isMain, reach]);
   const isDue = (note: RowNote): boolean => note.from <= moment.index && moment.index <= marks.subject!.at;
   const { layout, names, first, newest, widths } = columns;
   const fit = widths.length;
@@ -179,6 +182,7 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
   if (layout === 'slender' && names < WORDY_NAMES) kinds.push('logs-terse');
   if (scene.isFirstEpoch) kinds.push('logs-first-epoch');
   if (heights?.isTall) kinds.push('logs-tall');
+  if (heights?.isTall && columns.isRoomy) kinds.push('logs-roomy');
   if (heights?.isFlat) kinds.push('logs-flat');
   return (
     <Panel ref={root} kind={kinds.join(' ')} title="Logs" {...props} style={style}>

@@ -57,6 +57,16 @@ it('keeps the widths while a short log grows', () => {
   expect(columns('a b c d', PROJECTOR).widths).toEqual(columns('a', PROJECTOR).widths);
 });
 
+it('fills the main picture with the columns that a step will use, and one more', () => {
+  const [early, late] = ['a', 'a b c'].map((log) =>
+    columnsOf([{ ...shown(log), reach: 3 }], LAPTOP, undefined, true),
+  );
+  expect(early).toEqual(late);
+  expect(late!.widths).toHaveLength(4);
+  expect(late!.names + sum(late!.widths)).toBeGreaterThan(0.9 * LAPTOP);
+  expect(late!.isRoomy).toBe(true);
+});
+
 it('gives two runs the same columns, which reach the end of the longer log', () => {
   const runs = [shown('x=1 y=2 z=3 w=4 v=5'), shown('x=1 y=2 z=3 empty')];
   const { first, widths } = columnsOf(runs, HALF_PROJECTOR);

@@ -16,7 +16,7 @@ const LAYOUTS = {
   narrow: { names: 62, margins: 32, least: 42, cell: 58, most: 72, frame: 15, reserved: 8 },
   close: { names: 24, margins: 11, least: 22, cell: 38, most: 64, frame: 15, reserved: 4 },
   // In the main picture the epoch is above the text, so a cell needs no width for it.
-  large: { names: 136, margins: 32, least: 40, cell: 68, most: 104, frame: 12, reserved: 8 },
+  large: { names: 136, margins: 32, least: 40, cell: 68, most: 168, frame: 12, reserved: 8 },
   slender: { names: 52, margins: 14, least: 26, cell: 40, most: 72, frame: 4, reserved: 8 },
   tight: { names: 24, margins: 6, least: 19, cell: 38, most: 64, frame: 12, reserved: 4 },
 };
@@ -38,6 +38,8 @@ const PLEATS = 12;
 const WIDEST = 130;
 const MAX_COLUMNS = 16;
 const FEW_COLUMNS = 3;
+/** By how much a roomy table enlarges its text, as in main.css. */
+const ENLARGED = 20 / 14;
 /** A name column that holds a word such as “committed”, and the width from which a slender table can spare it. */
 export const WORDY_NAMES = 76;
 const WORDY_TABLE = 440;
@@ -50,6 +52,8 @@ type Layout = keyof typeof LAYOUTS;
 export interface ShownRun {
   readonly moment: Pick<Moment, 'world' | 'history'>;
   readonly viewModel: ViewModel;
+  /** The last index that a log reaches during the lesson's step, if that is known. */
+  readonly reach?: number | undefined;
 }
 
 export interface Columns {
@@ -60,10 +64,15 @@ export interface Columns {
   readonly first: number;
   readonly newest: number;
   readonly widths: readonly number[];
+  /** Every entry has room for larger text. */
+  readonly isRoomy: boolean;
 }
 
 /** The part of the name column that a node takes in the main picture. */
 export const nodeWidth = (id: string): number => tokenBox(id, Infinity).width + 8;
+
+export const lastIndexIn = (moments: readonly Moment[], viewModel: ViewModel): number =>
+  Math.max(0, ...moments.flatMap(({ world }) => logsOf(world, viewModel).map(({ log }) => log.last)));
 
 export const sum = (widths: readonly number[]): number => widths.reduce((a, b) => a + b, 0);
 
@@ -173,10 +182,21 @@ function columnsIn(
   const needs = [needAt(first, true)];
   for (let index = first + 1; index <= last && fits([...needs, needAt(index)]); index++)
     needs.push(needAt(index));
-  // Empty columns keep the widths steady while a short log grows.
-  const wanted = first + needs.length > last ? Math.max(reserved, Math.ceil(needs.length / 4) * 4) : 0;
+  // Empty columns keep the widths steady while a short log grows. If its reach is known, one more is enough, for notes.
+  const reach = Math.max(last, ...runs.map((run) => run.reach ?? Infinity));
+  const planned = Number.isFinite(reach)
+    ? Math.max(FEW_COLUMNS, reach - first + 1) + 1
+    : Math.max(reserved, Math.ceil(needs.length / 4) * 4);
+  const wanted = first + needs.length > last ? planned : 0;
   while (needs.length < wanted && fits([...widened(needs, cell), cell])) needs.push(least);
   let ordinary = most;
   while (!fits(widened(needs, ordinary))) ordinary--;
-  return { layout, names, first, newest, widths: widened(needs, ordinary) };
+  return {
+    layout,
+    names,
+    first,
+    newest,
+    widths: widened(needs, ordinary),
+    isRoomy: ordinary >= ENLARGED * Math.max(cell, ...needs),
+  };
 }

@@ -38,7 +38,7 @@ export interface RowHeights {
 const PARTS = {
   header: { least: 18, most: 30 },
   decided: { least: 18, most: 38 },
-  plain: { least: 18, most: 80 },
+  plain: { least: 18, most: 104 },
   large: { least: 34, most: 84 },
   small: { least: 17, most: 42 },
   card: { least: 56, flat: 38, most: 136 },
