@@ -1,6 +1,6 @@
 /** The figure gets the room on a low laptop screen and on a phone. */
-import { expect } from '@playwright/test';
-import { node, openLab, openLesson, test } from './helpers.ts';
+import { expect, type Page } from '@playwright/test';
+import { node, openLab, openLesson, settled, test } from './helpers.ts';
 
 test('on a low screen, the logs beside the network use their column', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -28,4 +28,74 @@ for (const width of [360, 390])
     await page.getByRole('button', { name: /^Crash/ }).click();
     await expect(bar.getByRole('button', { name: 'Undo' })).toBeVisible();
     expect((await bar.boundingBox())!.height).toBe(height);
+  });
+
+for (const [width, height] of [
+  [1366, 650],
+  [1280, 720],
+] as const)
+  test(`a narrow table stands beside the network at ${width} × ${height}, and a wide one below`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    const boxesAt = async (place: string): Promise<readonly DOMRect[]> => {
+      await openLesson(page, place);
+      await settled(page);
+      return page
+        .locator('.figure-main, .figure-panels')
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect()));
+    };
+    const [network, narrow] = await boxesAt('pbft-forgetting/away');
+    expect(narrow!.left).toBeCloseTo(network!.right, 0);
+    expect(network!.width).toBeGreaterThanOrEqual(560);
+    expect(network!.height).toBeGreaterThan(0.8 * height);
+    const [camp, wide] = await boxesAt('generals-camp/why');
+    expect(wide!.top).toBeCloseTo(camp!.bottom, 0);
+  });
+
+/** The place and size of every node, at each stop from the current one to the end of its step. */
+async function nodesThroughStep(page: Page): Promise<readonly (readonly number[])[]> {
+  const step = (): string => page.url().split('?')[0]!;
+  const first = step();
+  const seen: number[][] = [];
+  await settled(page);
+  while (step() === first) {
+    seen.push(
+      await page.locator('.figure-main [data-node]').evaluateAll((all) =>
+        all.flatMap((one) => {
+          const { x, y, width } = one.getBoundingClientRect();
+          return [x, y, width];
+        }),
+      ),
+    );
+    const before = page.url();
+    await page.keyboard.press('PageDown');
+    await expect(page).not.toHaveURL(before);
+    await settled(page);
+  }
+  return seen;
+}
+
+for (const [screen, place, change] of [
+  ['page', 'paxos-four-phases/promise', 'a note appears'],
+  ['page', 'generals-camp/lieutenant', 'a table grows'],
+  ['page', 'shuttle/crack', 'a question asks for a node'],
+  ['page', 'raft-log-repair/differ', 'logs get labels'],
+  ['projector', 'paxos-four-phases/promise', 'a note appears'],
+  ['projector', 'five-servers/promise', 'a question takes two lines'],
+] as const)
+  test(`nodes keep their place and size on the ${screen} when ${change} @ci`, async ({ page }) => {
+    await page.setViewportSize(
+      screen === 'page' ? { width: 1366, height: 650 } : { width: 1280, height: 720 },
+    );
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openLesson(page, place);
+    if (screen === 'projector') {
+      await page.getByRole('button', { name: 'Present' }).click();
+      await expect(page.locator('.presentation-figure')).toBeVisible();
+    }
+    const [first, ...later] = await nodesThroughStep(page);
+    const shifts = later.flatMap((stop) => stop.map((value, i) => Math.abs(value - first![i]!)));
+    expect(shifts.length).toBeGreaterThan(0);
+    expect(Math.max(...shifts)).toBeLessThan(2);
   });

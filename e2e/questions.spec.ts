@@ -91,8 +91,9 @@ test('notes wait for the answer, and open by keyboard without advancing the less
   await expect(page.locator('.question')).toBeVisible();
   await expect(notes).toHaveCount(0);
   await page.keyboard.press('PageDown');
-  await expect(notes).toContainText('Source: Ongaro and Ousterhout', { timeout: 60_000 });
-  await notes.locator('summary').press('Enter');
+  await notes.getByText('Source', { exact: true }).click();
+  await expect(notes.locator('.step-source').getByText('Ongaro and Ousterhout')).toBeVisible();
+  await notes.locator('summary').first().press('Enter');
   await expect(notes.getByText('Being committed is a fact about the cluster')).toBeVisible();
   expect(await faultsOf(page, { within: '.step-notes' })).toEqual([]);
 });

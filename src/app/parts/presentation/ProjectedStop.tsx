@@ -2,12 +2,14 @@
  * A stop on the projector: the title and the sentence on top, the picture across the whole width, and the question
  * below. Where the picture or the text needs the whole height, they stand side by side instead.
  */
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { stopView } from '../../../playback/player/stop-view.ts';
 import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
+import { useSize } from '../../../views/shared/drawing/size.ts';
+import { RoomFor } from '../../../views/ui/RoomFor.tsx';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { InlineText, ProseView } from '../stop/ProseView.tsx';
 import { useStopView } from '../stop/useStopView.ts';
@@ -73,10 +75,14 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
     hasProse &&
     (hasCode ? <ProjectedCode lessonPlayer={lessonPlayer} fallback={narration} /> : narration)
   );
-  const isCommentBelow = layoutOf(lessonPlayer, view, { showsText, picture }) === 'bands' && !question;
+  const isBanded = layoutOf(lessonPlayer, view, { showsText, picture }) === 'bands';
+  const isCommentBelow = isBanded && !question;
+  // The heading's size follows the screen's width and the size of the text.
+  const head = useRef<HTMLElement>(null);
+  const size = useSize(head);
   return (
     <MarksContext value={marks}>
-      <header className="presentation-head">
+      <header ref={head} className="presentation-head">
         <h1 lang={lesson.lang}>{step.title}</h1>
         {cue !== undefined && (
           <p className="presentation-off" role="status">
@@ -148,6 +154,20 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
         )}
         {isCommentBelow && comment}
       </div>
+      {isBanded && isSpoken(step, showsText) && (
+        <RoomFor key={[step.id, size?.width, size?.height].join()} className="presentation-question-room">
+          {step.blocks.map(
+            (prediction, block) =>
+              prediction.kind === 'predict' && (
+                <PresentationQuestion
+                  key={prediction.line}
+                  {...{ lessonPlayer, presentation }}
+                  question={{ prediction, block, key: '', state: 'open' }}
+                />
+              ),
+          )}
+        </RoomFor>
+      )}
     </MarksContext>
   );
 }

@@ -10,13 +10,15 @@ import type { Pickable } from '../../../views/shared/input/network-input.ts';
 import type { FigureContent } from '../workbench/figure-view.ts';
 import { moveWords, type MoveWords } from '../workbench/move-words.ts';
 import { pickableOf } from './pickable.ts';
+import { longestNoteOfStep, RUN_NOTES } from './run-notes.ts';
 import { keptMarks, stopMarks } from './stop-marks.ts';
 import { isGuarded, stageOf } from '../../../playback/player/position.ts';
 
 /** In a lesson without prerequisites, this many steps say how to cause faults. */
 const OPENING_STEPS = 2;
 
-export interface LiveStopView extends StopView, Pick<FigureContent, 'runChoice' | 'runNote'> {
+export interface LiveStopView
+  extends StopView, Pick<FigureContent, 'runChoice' | 'runNote' | 'reservedNote'> {
   /** The move that the animation is heading for or, if `isWaiting`, has stopped at. */
   readonly move: (MoveWords & { readonly isWaiting: boolean }) | undefined;
   readonly player: Player;
@@ -26,7 +28,9 @@ export interface LiveStopView extends StopView, Pick<FigureContent, 'runChoice' 
   readonly marks: Marks;
   /** An explanation takes the place of the lesson's text. */
   readonly isExplained: boolean;
-  /** The reader may be new to the course, and the run is more than a prop, so the page says how to cause faults. */
+  /** The run is only a prop, so the reader is not invited to cause faults. */
+  readonly isProp: boolean;
+  /** The reader may be new to the course, so the page says how to cause faults. */
   readonly teachesFaults: boolean;
   /** The click handler for nodes, while a question asks for one. */
   readonly pickable: Pickable | undefined;
@@ -80,17 +84,18 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
     ? { ...keptMarks(own, lessonPlayer, offered), hidesHints: hints && !view.isWhatIf }
     : own;
   // The note stays in a what-if, so that the picture keeps its size.
-  const runName = view.isWhatIf ? 'Your run' : 'Lesson’s run';
+  const runName = view.isWhatIf ? RUN_NOTES.reader : RUN_NOTES.lesson;
   return {
     ...view,
     hidden: { ...view.hidden, hints },
     move: invitation && { ...moveWords(lessonPlayer.player, invitation), isWaiting },
     runNote:
       view.challenge && isGuarded(stageOf({ run }))
-        ? 'With the new rule'
+        ? RUN_NOTES.guarded
         : view.followsChallenge
           ? runName
           : undefined,
+    reservedNote: longestNoteOfStep(lessonPlayer),
     runChoice:
       run === undefined || view.challenge
         ? undefined
@@ -98,10 +103,8 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
     player: lessonPlayer.player,
     beside: shownBeside(lessonPlayer),
     isExplained: topic !== undefined,
-    teachesFaults:
-      !lessonPlayer.lesson.after?.length &&
-      lessonPlayer.currentStop().step < OPENING_STEPS &&
-      !isProp(lessonPlayer),
+    isProp: isProp(lessonPlayer),
+    teachesFaults: !lessonPlayer.lesson.after?.length && lessonPlayer.currentStop().step < OPENING_STEPS,
     focus: hasLeft ? focusFor(view, topic) : view.focus,
     // The author's caption describes the end of the stop in the scripted run.
     caption: view.isWhatIf

@@ -2,7 +2,15 @@
 import { type ReactElement, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { NO_MARKS } from '../../../views/shared/subject/marks.ts';
-import { besideMarks, type FigureView, isPair, noteOn, titlesOf } from './figure-view.ts';
+import {
+  argumentOf,
+  besideMarks,
+  type FigureView,
+  isPair,
+  longestNote,
+  noteOn,
+  titlesOf,
+} from './figure-view.ts';
 import { RunFigure, type RunFigureProps } from './RunFigure.tsx';
 
 interface FigureProps extends RunFigureProps {
@@ -19,7 +27,8 @@ export function Figure({ isDivided, ...props }: FigureProps): ReactElement {
   const secondMarks = useMemo(() => besideMarks(marks), [marks]);
   const secondView = beside ? { ...view, player: beside, beside: player, marks: secondMarks } : view;
   const notes = [useNote(view), useNote(secondView)];
-  if (!isPair(view)) return <RunFigure {...props} />;
+  const reserved = argumentOf(view) ? undefined : view.reservedNote;
+  if (!isPair(view)) return <RunFigure {...props} besideNote={reserved} />;
   const titles = titlesOf(view, secondView);
   const half = { ...props, caption: '', compact: true };
   const second = (
@@ -27,7 +36,7 @@ export function Figure({ isDivided, ...props }: FigureProps): ReactElement {
       {...half}
       view={secondView}
       title={titles[1]}
-      besideNote={notes[0]}
+      besideNote={longestNote([notes[0], reserved])}
       side="right"
       selection={selection?.isBeside ? selection : undefined}
       onSelect={(next) => onSelect?.(next && { ...next, isBeside: true })}
@@ -38,7 +47,7 @@ export function Figure({ isDivided, ...props }: FigureProps): ReactElement {
       <RunFigure
         {...half}
         title={titles[0]}
-        besideNote={notes[1]}
+        besideNote={longestNote([notes[1], reserved])}
         selection={selection?.isBeside ? undefined : selection}
       />
       {isDivided ? <div className="figures-beside">{second}</div> : second}

@@ -1,9 +1,10 @@
-/** Draws a panel as the main picture, or chooses and arranges the panels below it. */
+/** Draws a panel as the main picture, or chooses and arranges the panels that support it. */
 import { type ReactElement, useMemo, useRef, useState } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
 import type { Panel } from '../../../course/lesson/lesson.ts';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import type { Player } from '../../../playback/player/player.ts';
+import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { MotionRoot } from '../../../views/ui/MotionRoot.tsx';
 import { Segmented } from '../../../views/ui/Segmented.tsx';
 import type { Pickable } from '../../../views/shared/input/network-input.ts';
@@ -14,6 +15,9 @@ import type { Selection } from '../../../views/shared/input/selection.ts';
 import { useSize } from '../../../views/shared/drawing/size.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
 import { panelsOffered } from './panel-choice.ts';
+import { useMarks } from '../../../views/shared/subject/marks.ts';
+import { fullestMoments } from '../../../views/shared/subject/step-moments.ts';
+import { RoomFor } from '../../../views/ui/RoomFor.tsx';
 import { Select } from '../../../views/ui/Select.tsx';
 
 interface PanelSource {
@@ -82,12 +86,21 @@ const ABREAST = 1000;
 const MANY = 3;
 const ROOMY = 760;
 
+/** They are chosen when a step or a challenge begins, so that the reader's moves do not rearrange the figure. */
+function useFullestMoments({ branch, other, isPresented }: PanelProps): readonly Moment[] {
+  const marks = useMarks();
+  const moments = other || isPresented ? [] : fullestMoments(marks, branch);
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- see above
+  return useMemo(() => moments, [moments[0], marks.stepText]);
+}
+
 /** Renders nothing if no panel applies. */
 export function Panels(props: PanelsProps): ReactElement | null {
   const { main, show } = props;
   const shared = usePanelProps(props);
   const root = useRef<HTMLDivElement>(null);
-  const width = useSize(root)?.width ?? 0;
+  const { width = 0, height = 0 } = useSize(root) ?? {};
+  const fullest = useFullestMoments(shared);
   const [chosen, onChoose] = useState<string>();
   const all = panelsOffered(shared.viewModel, shared.moment.world, show, main);
   const leaderOf = (panel: PanelKind): PanelKind =>
@@ -103,21 +116,44 @@ export function Panels(props: PanelsProps): ReactElement | null {
   const head =
     choices.length > 1 &&
     (isTight ? <Select aria-label="Panel" {...choice} /> : <Segmented label="Panel" {...choice} />);
+  const isNarrow =
+    fullest.length > 0 &&
+    fullest.every((moment) => all.every((panel) => panel.isNarrow?.(shared.viewModel, moment)));
   return (
-    <div
-      className="figure-panels"
-      data-panel={choice.value}
-      data-tabs={choices.length > 1 || undefined}
-      data-wide={open.isWide}
-      data-low={(all.length === 1 && open.isLow) || undefined}
-    >
-      <MotionRoot>
-        <div ref={root} className={shown.length > 1 ? 'panels panels-side-by-side' : 'panels'}>
-          {shown.map(({ id, View }, i) => (
-            <View key={id} {...shared} head={i === 0 && head} />
+    <>
+      <div
+        className="figure-panels"
+        data-panel={choice.value}
+        data-tabs={choices.length > 1 || undefined}
+        data-narrow={isNarrow || undefined}
+        data-wide={open.isWide}
+        data-low={(all.length === 1 && open.isLow) || undefined}
+      >
+        <MotionRoot>
+          <div ref={root} className={shown.length > 1 ? 'panels panels-side-by-side' : 'panels'}>
+            {shown.map(({ id, View }, i) => (
+              <View key={id} {...shared} head={i === 0 && head} />
+            ))}
+          </div>
+        </MotionRoot>
+      </div>
+      {fullest.length > 0 && (
+        <RoomFor
+          key={[open.id, width, height, ...fullest.map(({ index }) => index)].join()}
+          className="panel-room"
+        >
+          {fullest.map((moment) => (
+            <div
+              key={moment.index}
+              className="panels"
+              data-panel={choice.value}
+              data-tabs={choices.length > 1 || undefined}
+            >
+              <open.View {...shared} {...{ moment, head }} before={undefined} event={undefined} />
+            </div>
           ))}
-        </div>
-      </MotionRoot>
-    </div>
+        </RoomFor>
+      )}
+    </>
   );
 }

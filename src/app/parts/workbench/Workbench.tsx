@@ -34,7 +34,10 @@ const PHONE = '(max-width: 820px)';
 export interface WorkbenchProps {
   /** A stop's view or, for a run without a lesson, only the player. */
   readonly view: FigureView &
-    Partial<Pick<StopView, 'step' | 'hidden' | 'challenge'>> & { readonly teachesFaults?: boolean };
+    Partial<Pick<StopView, 'step' | 'hidden' | 'challenge'>> & {
+      readonly isProp?: boolean;
+      readonly teachesFaults?: boolean;
+    };
   readonly header: ReactNode;
   readonly side: ReactNode;
   readonly caption?: string;
@@ -78,7 +81,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     <LessonHint
       player={player}
       isUnscripted={!narrated}
-      invitesFaults={hasNodes && !marks.invited && !pickable && !view.challenge}
+      invitesFaults={hasNodes && !marks.invited && !view.isProp && !pickable && !view.challenge}
     />
   );
   const tools = kind === 'lesson' && !view.challenge && (

@@ -16,6 +16,8 @@ export interface FigureContent extends Partial<StopPicture> {
   readonly marks?: Marks;
   /** Says which run this is. It precedes any note on a weakened protocol. */
   readonly runNote?: string | undefined;
+  /** The figure leaves room for this note, so that the picture keeps its size when notes come and go. */
+  readonly reservedNote?: string | undefined;
   /** Pressing a node answers a question instead of selecting it. */
   readonly pickable?: Pickable | undefined;
   /** Which of a figure's own runs the player shows, and how to show another. Without it, they cannot be acted on. */
@@ -69,6 +71,9 @@ export function noteOn(view: FigureView | StillView): string {
   const { protocol, world } = stateOf(view);
   return weakeningNote(protocol, world, view.marks ?? NO_MARKS, argumentOf(view) !== undefined);
 }
+
+export const longestNote = (notes: readonly (string | undefined)[]): string =>
+  notes.reduce<string>((longest, note = '') => (note.length > longest.length ? note : longest), '');
 
 /** The titles of two runs. Unless the author names them, they are the protocols, or else say how the second run differs. */
 export function titlesOf(

@@ -28,6 +28,16 @@ it.each(['five-servers/two', 'raft-replication'])(
   },
 );
 
+it('says how to answer a question that asks for a node', async () => {
+  await openPage('#/lesson/paxos-two-leaders/late?stop=ask-late');
+  expect(text('.figure-bar .figure-prompt')).toBe('Click a node to answer.');
+});
+
+it('folds a step’s sources', async () => {
+  await openPage('#/lesson/two-arguments/overlap?stop=honest');
+  expect(texts('details.step-source:not([open]) > summary')).toEqual(['Source']);
+});
+
 it('offers “Why?” only for a node about which there is a question', async () => {
   await openPage('#/lesson/two-machines/one');
   await click(node('Ben'));

@@ -8,5 +8,6 @@ export const messages: PanelKind = {
   isAvailable: () => true,
   isExtra: true,
   isLow: true,
+  isNarrow: () => true,
   View: lazyPart(async () => (await import('./View.tsx')).MessagesView),
 };
