@@ -1,4 +1,6 @@
 /** The notes above a lesson's picture, and the room that a step needs for them. */
+import { lessonProtocol } from '../../../course/lesson/playback/lesson-protocol.ts';
+import type { Run } from '../../../simulator/drivers/run.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { hideMarks } from '../../../playback/player/hide-marks.ts';
 import { stopView } from '../../../playback/player/stop-view.ts';
@@ -14,27 +16,25 @@ export const RUN_NOTES = {
 
 /** The longest note at any stop of the current step, in either of the lesson's runs. */
 export function longestNoteOfStep(lessonPlayer: LessonPlayer): string {
-  const { stops, branch, beside } = lessonPlayer.playback;
+  const { lesson, playback, protocol } = lessonPlayer;
+  const { stops, branch, beside } = playback;
   const { step } = lessonPlayer.currentStop();
-  const { hidden, hidesBeside } = lessonPlayer.lesson.steps[step]!;
-  const protocol = hideMarks(lessonPlayer.protocol, hidden);
+  const { hidden, hidesBeside } = lesson.steps[step]!;
+  const noteAt = (run: Run, index: number): string =>
+    weakeningNote(
+      hideMarks(lessonProtocol(run.protocol, lesson), hidden),
+      run.branch.moments[index]!.world,
+      NO_MARKS,
+    );
   return longestNote(
-    stops.flatMap((stop, i) => {
+    stops.flatMap((stop, index) => {
       if (stop.step !== step) return [];
-      const { focus, figure, challenge } = stopView(lessonPlayer.lesson, stops, { index: i });
+      const { focus, figure, challenge, followsChallenge } = stopView(lesson, stops, { index });
       // These do not draw the lesson's run.
       if (focus === 'argument' || figure?.form === 'runs' || challenge) return [];
-      const name = stops[i - 1]?.challenge === undefined ? '' : RUN_NOTES.lesson;
-      const notes = [weakeningNote(protocol, branch.moments[stop.to]!.world, NO_MARKS)];
-      if (beside && stop.beside && !hidesBeside)
-        notes.push(
-          weakeningNote(
-            hideMarks(beside.protocol, hidden),
-            beside.branch.moments[stop.beside.to]!.world,
-            NO_MARKS,
-          ),
-        );
-      return notes.map((note) => [name, note].filter(Boolean).join(' · '));
+      const notes = [noteAt({ protocol, branch }, stop.to)];
+      if (beside && stop.beside && !hidesBeside) notes.push(noteAt(beside, stop.beside.to));
+      return notes.map((note) => [followsChallenge && RUN_NOTES.lesson, note].filter(Boolean).join(' · '));
     }),
   );
 }

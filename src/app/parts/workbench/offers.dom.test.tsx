@@ -38,6 +38,12 @@ it('folds a step’s sources', async () => {
   expect(texts('details.step-source:not([open]) > summary')).toEqual(['Source']);
 });
 
+it('reserves room for a later note in the author’s wording', async () => {
+  await openPage('#/lesson/paxos-four-phases/promise');
+  expect(text('.figure-note')).toBe('');
+  expect(all('.figure-note')[0]!.dataset.beside).toBe('Broken rule: reports are ignored');
+});
+
 it('offers “Why?” only for a node about which there is a question', async () => {
   await openPage('#/lesson/two-machines/one');
   await click(node('Ben'));
