@@ -16,6 +16,8 @@ const WORKBENCH = new RegExp(
     '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims)\\.ts',
     // Helpers that only panels use are left to load with the panels.
     '/src/views/(shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model|latest-votes|glide)[\\w-]+\\.ts|narration/(?!key-event-text|title))',
+    // Every figure draws messages and partitions.
+    '/src/views/shared/(arrows/(Messages|useArrangement|annotations)|partition/(cuts|partition-line)|node/(appearance|NodeMark))\\.ts',
     '/src/views/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy|Select)\\.',
     '/src/app/parts/workbench/(Figure|Workbench|PlaybackControls|RunFigure|figure-view|partition|Announcer|lazy-parts|lazy-figure-parts)\\.',
     '/src/app/(shell/(Header|keyboard)|parts/controls/(usePage|PageDialogs|shortcuts)|parts/course/(progress|open-lesson))\\.',
