@@ -13,7 +13,7 @@ async function crash(page: Page, ...ids: readonly string[]): Promise<void> {
 
 test('a what-if plays to its evidence, survives a reload, and can be repaired', async ({ page }) => {
   await openLesson(page, THREE_LEFT);
-  await expect(page.locator('.logs')).toBeVisible();
+  await expect(page.locator('.held').first()).toBeVisible();
   const figure = page.locator('.figure-main');
   const before = await figure.boundingBox();
   await crash(page, 'S5');
@@ -45,7 +45,7 @@ test.describe('with reduced motion', () => {
     await expect(page).toHaveURL(/why=role\.S5/);
     await page.reload();
     await expect(headline(page)).toHaveText('Why is S5 the leader?');
-    await expect(page.locator('.figure-main')).toContainText('granted');
+    await expect(page.locator('.figure-main')).toContainText('✓ vote');
     await page.keyboard.press('Escape');
     await expect(page.locator('.lesson-prose')).toContainText('Any three servers will do');
   });

@@ -163,7 +163,7 @@ export async function figureSnapshot(page: Page): Promise<Picture> {
     return {
       nodes: labels(':is(.network, .camp, .figure-main) [data-node]'),
       messages: labels(':is(.network, .camp) [data-message]').sort(),
-      logs: labels('.logs [data-entry]'),
+      logs: labels('.logs [data-entry], .held-log'),
       sentence: text('sentence'),
       time: text('time'),
     };

@@ -52,7 +52,7 @@ test('on a phone, each message waits above its receiver with its name and its se
   await arrive(page, '#/puzzles/fox-and-owls');
   for (const to of ['A1', 'A2', 'A3', 'A4', 'A5']) {
     const message = messages(page).and(page.getByRole('button', { name: new RegExp(`^P1 to ${to}`) }));
-    await expect(message).toHaveText(/prepare 4.*P1/);
+    await expect(message).toHaveText(/Prepare 4.*P1/);
     const token = (await message.boundingBox())!;
     const card = (await page.locator(`.network [data-node=${to}]`).boundingBox())!;
     expect(Math.abs(token.x + token.width / 2 - card.x - card.width / 2)).toBeLessThan(4);

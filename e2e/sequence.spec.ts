@@ -71,7 +71,7 @@ test('the keyboard reaches names, earlier messages and messages in flight', asyn
   await expect(earlier).toHaveAttribute('aria-valuetext', /^P1 to A3: Prepare/);
   await page.keyboard.press('ArrowLeft');
   await expect(earlier).toHaveAttribute('aria-valuetext', /^P1 to A2: Prepare/);
-  await expect(diagram(page).locator('.sequence-label:not(.sequence-note)')).toHaveText(['prepare 1']);
+  await expect(diagram(page).locator('.sequence-label:not(.sequence-note)')).toHaveText(['Prepare 1']);
 
   await page.keyboard.press('Tab');
   await expect(flying(page).first()).toBeFocused();

@@ -101,16 +101,12 @@ function chapters(epoch: string): readonly LegendSection[] {
         meaning(
           'request',
           'A solid token',
-          'is a request, and points to its receiver. Point at a small one to read it. A token marked ×3 stands for three messages. In a lesson a message may stay as an arrow, which ends in a cross if it was lost.',
+          'is a request, and points to its receiver. Point at one to read it. A value travels as its cell, and a stack stands for several messages. In a lesson a message may stay as an arrow, which ends in a cross if it was lost.',
         ),
         meaning('success', 'A round outline', 'marks a positive reply.'),
         meaning('refusal', 'A square outline with a cross', 'marks a rejection.'),
         meaning('heartbeat', 'A small heart', 'is a heartbeat.'),
-        meaning(
-          'redundant',
-          'A faint token',
-          'tells its receiver nothing new, or is not what the text is about.',
-        ),
+        meaning('redundant', 'A faint token', 'answers a heartbeat, or tells its receiver nothing new.'),
         meaning('lost', 'A dashed token', 'will be lost.'),
         meaning('delayed', 'A hollow arrowhead', 'marks a message that is delayed.'),
         meaning('forged', 'A dagger', 'marks a message that was forged or altered.'),
@@ -192,8 +188,8 @@ function chapters(epoch: string): readonly LegendSection[] {
         meaning('cell', 'A cell', describeCell(epoch)),
         meaning(
           'decided',
-          'The top row',
-          'shows each entry as soon as it is committed (in Paxos, chosen), even if no server knows that yet. An entry that is later overwritten is struck out.',
+          'A green frame',
+          'marks each entry as soon as it is committed (in Paxos, chosen), even if no server knows that yet. An entry that is later overwritten is struck out.',
         ),
         meaning(
           'commit',

@@ -88,7 +88,7 @@ function BodyView({
         />
       </svg>
       <span translate="no" className={cells ? 'flight-face with-cells' : 'flight-face'}>
-        {(lines[0] || address) && (
+        {(lines[0] !== '' || address) && (
           <span>
             {lines.join('\n')}
             {address && <small>{address}</small>}

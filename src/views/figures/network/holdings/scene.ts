@@ -20,6 +20,7 @@ import { INDEX_LINE, STATUS_LINE } from './layout.ts';
 import { type Status, statusOf } from './status.ts';
 import { cellAt, type Column, columnsAround } from './window.ts';
 import type { Subject } from '../../../../simulator/timeline/subject.ts';
+import { isDecided } from '../../../shared/value/is-decided.ts';
 
 /** `committed` is a fact about the cluster, and `known` is the last entry that this server knows it of. */
 export type CellMark =
@@ -202,8 +203,7 @@ export function holdingsScene(
       };
     };
     const common = decided?.at(index);
-    const isCommon = (cell: LogCell): boolean =>
-      cell.text === common?.text && (log.bySlot === true || (common.epoch ?? cell.epoch) === cell.epoch);
+    const isCommon = (cell: LogCell): boolean => isDecided(cell, log, decided);
     const rival =
       // Beside a violation, only the loss of the committed entry matters.
       other && other.text !== entry?.text && (isLiar || !isViolated(index) || isCommon(other))

@@ -1,13 +1,14 @@
 /** What each node holds, for the right edge of the diagram. */
 
 import type { Protocol } from '../../../../engine/protocol.ts';
-import type { NodeDisplay, ValueDisplay } from '../../../../engine/view-model.ts';
+import type { Decided, LogDisplay, NodeDisplay, ValueDisplay } from '../../../../engine/view-model.ts';
 import type { NodeId, World } from '../../../../engine/world.ts';
 import { latestVotes } from '../../../shared/subject/latest-votes.ts';
-import { type Hue, hueOfTone } from '../../../shared/drawing/epoch.ts';
+import { type Hue, hueOfCell, hueOfTone } from '../../../shared/drawing/epoch.ts';
 import { clockInWords } from '../../../shared/labels/status-line.ts';
 import type { SequenceFrame } from './frame.ts';
 import { abbreviated, clipped, labelWidth, twoLines } from './fit-text.ts';
+import { isDecided } from '../../../shared/value/is-decided.ts';
 
 /** A small box. Without a hue it is only text, and without text an empty slot. */
 export interface HeldChip {
@@ -80,6 +81,25 @@ export function votesHeld(
   const title = `${name}s held`;
   const isShort = labelWidth(title, frame.fontSize) > roomIn(frame);
   return { title: isShort ? clipped(`${name}s`, roomIn(frame), frame.fontSize) : title, byNode };
+}
+
+/** The last entries of a log that fit. Those that are committed are green. */
+export function entriesHeld(
+  log: LogDisplay,
+  decided: Decided | undefined,
+  firstEpoch: number | undefined,
+  frame: SequenceFrame,
+): Holding | undefined {
+  const chips: HeldChip[] = [];
+  for (let index = log.last; index >= log.first; index--) {
+    const cell = log.cell(index);
+    if (!cell) break;
+    const isSolid = isDecided(cell, log, decided);
+    const chip = { text: cell.text, hue: isSolid ? hueOfTone('ok') : hueOfCell(cell, firstEpoch), isSolid };
+    if (!fit([chip, ...chips], frame)) break;
+    chips.unshift(chip);
+  }
+  return chips[0] && { chips, lines: [], says: `log ends with ${chips.map(({ text }) => text).join(', ')}` };
 }
 
 function wordsHeld(

@@ -13,7 +13,14 @@ import { arrowsOf, type SequenceArrow } from './arrows.ts';
 import { bandsOf, type SequenceBand } from './bands.ts';
 import { type SequenceFrame, sequenceFrame } from './frame.ts';
 import { MIDDLE } from './grid.ts';
-import { hasRoomForHoldings, type Holding, NOTHING_HELD, stateHeld, votesHeld } from './holdings.ts';
+import {
+  entriesHeld,
+  hasRoomForHoldings,
+  type Holding,
+  NOTHING_HELD,
+  stateHeld,
+  votesHeld,
+} from './holdings.ts';
 import { keptPicture } from './kept-subject.ts';
 import { activeNodes } from './lanes.ts';
 import { rowOrder } from './rows.ts';
@@ -202,6 +209,16 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     viewpoint,
   });
   const votes = votesHeld(protocol, world, { frame, hidesHints, viewpoint });
+  // A step in which a log grows is about its entries. Any other is about roles and epochs.
+  const before = step && branch.moments[step.from]!.world;
+  const isAboutEntries =
+    before &&
+    !votes &&
+    world.nodes.some((node, at) => viewModel.log(node)?.last !== viewModel.log(before.nodes[at]!)?.last);
+  const decided =
+    isAboutEntries && !hidesHints && viewpoint === undefined
+      ? viewModel.decided?.(world, branch.moments[index]!.history)
+      : undefined;
 
   const lifelines = order.map((at): Lifeline => {
     const node = world.nodes[at]!;
@@ -224,7 +241,9 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
     const isTraitor = id in world.byzantine;
     const faulty = viewModel.scenery === 'camp' ? 'traitor' : 'Byzantine';
     const own = node.up ? stateHeld(display, kind, frame) : undefined;
-    const holding = !own ? CRASHED : isPaused(node) ? PAUSED : (votes?.byNode.get(id) ?? own);
+    const log = isAboutEntries && !display.card && !viewModel.scenery ? viewModel.log(node) : undefined;
+    const entries = log && entriesHeld(log, decided, viewModel.firstEpoch, frame);
+    const holding = !own ? CRASHED : isPaused(node) ? PAUSED : (votes?.byNode.get(id) ?? entries ?? own);
     const facts = [id, isTraitor && faulty, holding !== own && own?.says, holding.says, note];
     return {
       id,
@@ -232,7 +251,9 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
       note,
       isObserver,
       yieldsToNote:
-        !hidesHints && holding.chips.length === 0 && !holding.lines.some(({ isStrong }) => isStrong),
+        !hidesHints &&
+        (holding === entries || holding.chips.length === 0) &&
+        !holding.lines.some(({ isStrong }) => isStrong),
       token,
       holding: hasRoomForHoldings(frame) ? holding : NOTHING_HELD,
       says: facts.filter(Boolean).join(', '),
