@@ -217,7 +217,7 @@ export interface Protocol {
    */
   adminCommands?(world: World): readonly Action[];
   /** The commands suggested in a node's menu. Users can also type others. */
-  commands?(world: World, node: NodeId): readonly string[];
+  commands?(world: World, node: NodeId, history?: unknown): readonly string[];
   /** Whether to word a command as an instruction to the node, for protocols that also have requests. */
   isOrder?(command: string): boolean;
   readonly claims: readonly ClaimSpec[];

@@ -8,6 +8,8 @@ import { act, advance, latest, startRun, tick } from '../../simulator/drivers/ru
 import { setupOf } from '../../simulator/drivers/setup.ts';
 import { raft } from './raft.ts';
 import type { StorageState } from './storage.ts';
+import { serversOf } from './history.ts';
+import { TAKE_SNAPSHOT } from './snapshots.ts';
 
 it.each([
   [{}, 'old token 2'],
@@ -59,9 +61,17 @@ it.each([0, 2])(
 
 it('offers a client the token of its own grant, once it has been told of it', () => {
   const run = startRun(raft, setupOf(raft, { nodes: WITH_STORAGE, held: true }));
-  const reads = () => ['C1', 'C2', 'DB'].map((id) => raft.commands!(latest(run).world, id).at(-1));
+  const reads = () =>
+    ['C1', 'C2', 'DB'].map((id) => raft.commands!(latest(run).world, id, latest(run).history).at(-1));
   playLines(run, ['elect S1', 'ask C1 to write L=C1 at S1', 'settle', 'ask C2 to write L=C2 at S1']);
   expect(reads()).toEqual(['file? token 1', 'L?', undefined]);
   playLines(run, ['settle']);
   expect(reads()).toEqual(['file? token 1', 'file? token 2', undefined]);
+  const servers = ['S1', 'S2', 'S3'];
+  playLines(run, ['beat S1', 'settle']);
+  for (const node of servers) act(run, { kind: 'command', node, command: TAKE_SNAPSHOT });
+  expect(serversOf(latest(run).world).map(({ state }) => state.log.base)).toEqual([2, 2, 2]);
+  expect(reads()).toEqual(['file? token 1', 'file? token 2', undefined]);
+  playLines(run, ['ask C1 to write L=C1 at S1', 'settle', ...servers.map((id) => `crash ${id}`)]);
+  expect(reads()).toEqual(['file? token 3', 'file? token 2', undefined]);
 });

@@ -367,12 +367,12 @@ export function adminCommands(world: World): readonly Action[] {
 }
 
 /** The commands in a node's menu. */
-export function commands(world: World, id: NodeId): readonly string[] {
+export function commands(world: World, id: NodeId, history?: unknown): readonly string[] {
   const node = nodeOf(world, id);
   if (node.kind === 'storage') return [];
   if (node.kind === 'client')
     return world.setup.cluster.byKind.has('storage')
-      ? lockCommands(clients.at(world, id), world)
+      ? lockCommands(clients.at(world, id), history as RaftHistory | undefined)
       : ['X=1', 'X?'];
   const server = servers.at(world, id);
   const folds = server.state.lastApplied > server.state.log.base ? [TAKE_SNAPSHOT] : [];

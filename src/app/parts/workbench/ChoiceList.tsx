@@ -29,9 +29,12 @@ export function ChoiceList({
 }): ReactElement {
   const { protocol } = player;
   const {
-    moment: { world },
+    moment: { world, history },
   } = usePlayer(player);
-  const all = useMemo(() => choicesAt(protocol, world, extra?.(world)), [protocol, world, extra]);
+  const all = useMemo(
+    () => choicesAt(protocol, world, extra?.(world), history),
+    [protocol, world, extra, history],
+  );
   const nodes = all
     .map(({ arrivals, actions, ...node }) => ({
       ...node,

@@ -34,12 +34,13 @@ export function choicesAt(
   protocol: Protocol,
   world: World,
   extra: readonly Action[] = [],
+  history?: unknown,
 ): readonly NodeChoices[] {
   const all: readonly Action[] = [
     ...enabled(world),
     ...protocol.requests(world),
     ...world.nodes.flatMap(({ id: node, up }) =>
-      ((up && protocol.commands?.(world, node)) || []).map((command): Action => ({
+      ((up && protocol.commands?.(world, node, history)) || []).map((command): Action => ({
         kind: 'command',
         node,
         command,

@@ -44,7 +44,8 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
   const takesCommands =
     isActive(node) &&
     Object.values(protocol.kinds[node.kind]?.rules ?? {}).some(({ stimulus }) => stimulus.on === 'command');
-  const offered = (takesCommands && protocol.commands?.(world, id)) || [];
+  const history = run.branch.moments.findLast((moment) => moment.world === world)?.history;
+  const offered = (takesCommands && protocol.commands?.(world, id, history)) || [];
   // A protocol that offers commands itself knows better than its random workload which of them make sense.
   const fresh = protocol.commands ? nextInSequence(run, world, id) : freshCommand(run, world, id);
   const isRequester =
