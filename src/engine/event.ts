@@ -22,4 +22,6 @@ export interface Fired {
   readonly proof?: readonly Signed[];
   /** It fired on the second copy of an equivocating node, whose state is in `other`. */
   readonly isSecondCopy?: true;
+  /** A Byzantine node altered or withheld a message that the rule sends. */
+  readonly hasLied?: true;
 }

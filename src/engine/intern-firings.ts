@@ -20,7 +20,7 @@ export function internFirings(fired: readonly Fired[]): readonly Fired[] {
   if (fired.length > MAX_INTERNED_LENGTH) return fired.slice();
   let trie = root;
   for (const one of fired) {
-    if (one.notes.length > 0 || one.proof) return fired.slice();
+    if (one.notes.length > 0 || one.proof || one.hasLied) return fired.slice();
     let next = trie.next.get(one);
     if (!next) trie.next.set(one, (next = newTrie()));
     trie = next;

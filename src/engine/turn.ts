@@ -53,6 +53,8 @@ export class NodeTurn extends OldContextNames implements Context<unknown, Body> 
   /** How much of the outbox belongs to earlier parts, and what this part has addressed to the node itself. */
   private reported = 0;
   private kept: readonly Body[] = NOTHING;
+  /** Whether the adversary has interfered with the rule that is being applied. */
+  private hasLied = false;
   private readonly world: World;
   private readonly node: Node;
   private readonly config: NodeConfig;
@@ -212,6 +214,8 @@ export class NodeTurn extends OldContextNames implements Context<unknown, Body> 
     const { id: rule } = named;
     if (named.needsProof) this.fired.push({ node: this.id, rule, notes: notes ?? [], proof: this.proof });
     else this.fired.push(notes ? { node: this.id, rule, notes } : this.cachedFiring(named));
+    if (this.hasLied) this.fired.push({ ...this.fired.pop()!, hasLied: true });
+    this.hasLied = false;
   }
 
   private cachedFiring({ id, plain }: NamedRule): Fired {
@@ -244,14 +248,17 @@ export class NodeTurn extends OldContextNames implements Context<unknown, Body> 
   /** Sends a message, through the adversary if this node is Byzantine. */
   private send(to: NodeId, body: Body, signed?: true): void {
     const way = this.world.byzantine[this.id];
-    // Each copy of an equivocating node sends only to its own audience.
-    if (this.node.other?.audience.includes(to)) return;
     if (way === undefined) {
       this.transmit(to, body, undefined, signed);
       return;
     }
-    const said = this.config.adversary.say(way, body, this.id, to, this.world);
-    if (said) this.transmit(to, said, sameContent(said, body) ? undefined : body, signed);
+    // Each copy of an equivocating node sends only to its own audience.
+    const said = this.node.other?.audience.includes(to)
+      ? undefined
+      : this.config.adversary.say(way, body, this.id, to, this.world);
+    const isTrue = said && sameContent(said, body);
+    this.hasLied ||= !isTrue;
+    if (said) this.transmit(to, said, isTrue ? undefined : body, signed);
   }
 
   /** Puts a message on the network as is. `meant` is the original body if the adversary changed it. */

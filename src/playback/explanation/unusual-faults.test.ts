@@ -601,3 +601,17 @@ it('ends FloodSet when its last round is switched off too late, and warns about 
   for (const state of states()) expect(state).toMatchObject({ round: 2, hasHalted: true });
   expect(correctionNotice(run.protocol, '5', latest(run).world)).toContain('was corrected');
 });
+
+it.each([
+  ['generals/four?do=1.0.turn.C.~2.0.turn.L1.says%20RETREAT', /exceeds|2 faulty/],
+  ['shuttle/sound?do=51.66%2E59703304292634.turn.GPC1.stays%20silent', /has not failed/],
+])('one liar is one fault in %s', (link, mistake) => {
+  const { reasons, outcome } = explainOutcome(linkedWhatIf(link));
+  const { run } = outcome.forecast;
+  const { world, history, broken } = latest(run);
+  expect([broken, run.protocol.viewModel.faultBound!(world, history)?.says]).toEqual([
+    [],
+    expect.not.stringMatching(/2 (faulty|of them)/),
+  ]);
+  expect(reasons.join(' ')).not.toMatch(mistake);
+});

@@ -4,7 +4,7 @@ import type { Node, NodeId, World } from '../../engine/world.ts';
 import type { GeneralsHistory } from './history.ts';
 import type { RoundState } from './state.ts';
 
-/** Traitors, and generals that have ever crashed or been traitors. Without a history, only what the state shows. */
+/** Traitors, and generals that have crashed or lied. Without a history, only what the state shows. */
 export function faultyIn({ nodes, byzantine }: World, history?: unknown): readonly NodeId[] {
   const earlier = (history as GeneralsHistory | undefined)?.faulty ?? [];
   const isFaulty = ({ id, up, state }: Node): boolean =>

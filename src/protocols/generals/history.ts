@@ -1,13 +1,14 @@
 /** The generals' history variable: faulty generals, network faults and message counts. */
 import type { RunEvent } from '../../engine/view-model.ts';
 import type { History } from '../../engine/property.ts';
-import { type NodeId, nodeOf, type World } from '../../engine/world.ts';
+import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { type Discards, withDiscarded } from './discarded.ts';
 import type { RoundState } from './state.ts';
+import { type FaultHistory, initialFaults, liarIn, withFailed, withFaultsOf } from '../../engine/faulty.ts';
+import { changedNode } from '../kit/judging.ts';
+import type { Signed, SignedState } from './signed-state.ts';
 
-export interface GeneralsHistory extends Discards {
-  /** Generals that were ever traitors or crashed. The properties do not cover them. */
-  readonly faulty: readonly NodeId[];
+export interface GeneralsHistory extends Discards, FaultHistory {
   /** Generals with a lost, altered or late message, for which assumption A1 fails. */
   readonly unreliableSenders: readonly NodeId[];
   /** How many messages were sent in each round; the first number is round 1. */
@@ -54,21 +55,33 @@ function noted(was: GeneralsHistory, { fired }: RunEvent): GeneralsHistory {
     : { ...was, unreliableSenders, signed };
 }
 
+/** The traitors that can no longer be made loyal after this step, although they have not lied themselves. */
+function implicatedBy(event: RunEvent, { blameless }: GeneralsHistory): readonly NodeId[] {
+  if (blameless.length === 0) return blameless;
+  const change = changedNode(event);
+  const hasDecided = ({ state }: Node): boolean => Boolean((state as Partial<SignedState>).decision);
+  // A decision is judged when it is made, among the generals that are loyal then.
+  if (change && hasDecided(change.is) && !hasDecided(change.was)) return blameless;
+  const liar = liarIn(event, event.after);
+  if (liar === undefined) return [];
+  // Traitors share their keys, so a lie may bear another one's signature.
+  return event.after.inFlight
+    .flatMap(({ from, body }) => (from === liar ? ((body as Partial<Signed>).chain ?? []) : []))
+    .flatMap(({ by }) => (blameless.includes(by) ? by : []));
+}
+
 export const history: History<GeneralsHistory> = {
   start: ({ after }) => ({
-    faulty: Object.keys(after.byzantine),
+    ...initialFaults(after),
     unreliableSenders: [],
     sent: [],
     signed: [],
   }),
 
-  next(was, event) {
+  next(past, event) {
     const { action } = event;
+    const was = withFailed(withFaultsOf(past, event), implicatedBy(event, past));
     switch (action.kind) {
-      case 'turn':
-        return action.way === '' ? was : { ...was, faulty: add(was.faulty, action.node) };
-      case 'crash':
-        return { ...was, faulty: add(was.faulty, action.node) };
       case 'drop':
       case 'lose':
       case 'tamper':

@@ -14,7 +14,7 @@ export interface Decider extends RoundState {
 
 type Found = Finding | undefined;
 
-/** The lieutenants that were never traitors and never crashed. */
+/** The lieutenants that are not faulty. */
 export const loyalIn = <S = Decider>(world: World, { faulty }: GeneralsHistory): readonly Node<S>[] =>
   world.nodes.filter(
     ({ kind, id }) => kind === 'lieutenant' && !faulty.includes(id) && id !== leftOutOf(world),

@@ -1,13 +1,8 @@
-/** The history variable: the computers that have crashed. All others are healthy, whatever they read. */
+/** The history variable: the faulty nodes. All other computers are healthy, whatever they read. */
+import { type FaultHistory, initialFaults, withFaultsOf } from '../../engine/faulty.ts';
 import type { History } from '../../engine/property.ts';
-import type { NodeId } from '../../engine/world.ts';
 
-export interface ShuttleHistory {
-  readonly crashed: readonly NodeId[];
-}
-
-export const history: History<ShuttleHistory> = {
-  start: () => ({ crashed: [] }),
-  next: (was, { action }) =>
-    action.kind === 'crash' ? { crashed: [...new Set([...was.crashed, action.node])] } : was,
+export const history: History<FaultHistory> = {
+  start: ({ after }) => initialFaults(after),
+  next: withFaultsOf,
 };

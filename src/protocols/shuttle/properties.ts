@@ -2,7 +2,7 @@
 import type { Property } from '../../engine/property.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
 import { type Change, changedNode, type Finding, propertyOf } from '../kit/judging.ts';
-import type { ShuttleHistory } from './history.ts';
+import type { FaultHistory } from '../../engine/faulty.ts';
 import type { ComputerState } from './state.ts';
 
 export type Computer = Node<ComputerState>;
@@ -23,11 +23,11 @@ const property = (
   cite: string,
   says: string,
   judge: Judge,
-): Property<ShuttleHistory> =>
-  propertyOf(id, { name, cite, says }, (event, { crashed }) => {
+): Property<FaultHistory> =>
+  propertyOf(id, { name, cite, says }, (event, { faulty }) => {
     const change = changedNode(event) as Change<Computer> | undefined;
     if (change?.is.kind !== 'computer') return undefined;
-    const isHealthy = (node: NodeId): boolean => !crashed.includes(node);
+    const isHealthy = (node: NodeId): boolean => !faulty.includes(node);
     if (!isHealthy(change.is.id)) return undefined;
     const others = computersOf(event.after).filter((node) => node.id !== change.is.id && isHealthy(node.id));
     return judge(change, others, isHealthy);
@@ -47,7 +47,7 @@ const disagreeing = (
   });
 };
 
-export const properties: Readonly<Record<string, Property<ShuttleHistory>>> = {
+export const properties: Readonly<Record<string, Property<FaultHistory>>> = {
   HEALTHY: {
     aliases: ['Healthy stay in'],
     ...property(

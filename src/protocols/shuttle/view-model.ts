@@ -19,6 +19,7 @@ import { levelInWords, samplesOf, thresholdOf } from './signal.ts';
 import type { MdmState, ComputerState, ShuttleBody } from './state.ts';
 import { majorityOf } from './vote.ts';
 import { splitOf, statesIn, votedOut } from './split.ts';
+import type { FaultHistory } from '../../engine/faulty.ts';
 
 /** Numbers the groups of computers with equal states, starting at 1 for the largest. */
 export function groupNumbers(world: World): ReadonlyMap<NodeId, number> {
@@ -222,7 +223,7 @@ function signal(world: World): Signal {
 }
 
 /** Four nodes tolerate one Byzantine fault, provided that they exchange their readings. */
-function faultBound(world: World): FaultBound {
+function faultBound(world: World, history?: unknown): FaultBound {
   const parts = computersOf(world).length + 1;
   const asks = !world.off.includes('RM-INPUTS');
   const enough = parts >= 4;
@@ -230,7 +231,10 @@ function faultBound(world: World): FaultBound {
   if (!enough) return { holds: false, says: `${says}: that takes four nodes.` };
   const { length: faulty } = world.nodes.filter(
     ({ id, kind, up }) =>
-      !up || id in world.byzantine || (kind === 'box' && world.setup.options.diode === 'cracked'),
+      !up ||
+      id in world.byzantine ||
+      (history as FaultHistory | undefined)?.faulty.includes(id) === true ||
+      (kind === 'box' && world.setup.options.diode === 'cracked'),
   );
   if (faulty > 1) return { holds: false, says: `${says}, but ${faulty} of them are faulty.` };
   return asks

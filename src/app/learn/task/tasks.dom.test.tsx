@@ -1,7 +1,16 @@
 // @vitest-environment dom
 /** Tasks can be solved with the moves that their pages offer. */
 import { expect, it } from 'vitest';
-import { all, click, press, text, textOf, withCleanPage } from '../../../../tools/testing/dom.ts';
+import {
+  all,
+  click,
+  eventually,
+  fill,
+  press,
+  text,
+  textOf,
+  withCleanPage,
+} from '../../../../tools/testing/dom.ts';
 import { labelOf, node } from '../../../../tools/testing/lab-page.ts';
 import { openPage } from '../../../../tools/testing/pages.tsx';
 
@@ -90,4 +99,17 @@ it('a task does not offer the search that would solve it', async () => {
   await click(node('L3'), /^(Make it|Choose its lies)/, 'More ›');
   expect(all('.popover .lie-choices')).toHaveLength(1);
   expect(text('.popover')).not.toContain('Find the worst lies');
+});
+
+it('a general that is made loyal again before the start counts toward a disagreement', async () => {
+  await openPage('#/lesson/generals-camp/traitor?stop=attack');
+  await click(node('L3'), /Make it lie/, /^More/);
+  await fill(all('.popover select')[0]!, '');
+  expect(status()).toContain('L3 follows the protocol again.');
+  await press('Escape');
+  await click(node('C'), /Make it lie/);
+  await click(all('.popover button').findLast((one) => textOf(one).includes('RETREAT'))!);
+  await press('Escape');
+  await click('Run all rounds');
+  await eventually(() => expect(status()).toContain('You broke it'));
 });

@@ -8,6 +8,7 @@ import { weakeningsIn } from '../../../engine/weakenings.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import type { Omission } from '../../../simulator/drivers/replay-without.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
+import { liarIn } from '../../../engine/faulty.ts';
 
 export type FaultKind = 'lie' | 'tamper' | 'crash' | 'disk' | 'clock' | 'pause' | 'fire' | 'loss' | 'delay';
 
@@ -113,8 +114,13 @@ export function departuresIn(run: Run, past: readonly Moment[]): readonly Depart
     const known = found.get(named.kind + named.id) ?? { ...named, moments: [] };
     found.set(named.kind + named.id, { ...known, moments: [...known.moments, moment] });
   }
+  // A node that was made correct before it had lied counts only as the possible accomplice of one that had.
+  const isFaulty = (id: NodeId): boolean =>
+    id in past.at(-1)!.world.byzantine ||
+    past.some((one) => id in one.world.byzantine && liarIn(one, one.world));
   const liars = [...found.values()].filter(
-    ({ kind, id }) => kind === 'lie' && !(protocol.tolerates && nodeOf(world, id).kind === 'client'),
+    ({ kind, id }) =>
+      kind === 'lie' && isFaulty(id) && !(protocol.tolerates && nodeOf(world, id).kind === 'client'),
   );
   // The longest chain is protected by the share of the work, and not by the number of nodes.
   const areTolerated =

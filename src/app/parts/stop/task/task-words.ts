@@ -172,7 +172,12 @@ export function taskWords(scene: TaskScene, isDrawing: boolean): TaskWords {
     return { ...solved, news: [...shown, ...solved.news] };
   }
   const news = [...shown, ...effectsOf(open, run, last.from, index)];
-  if (news.length === 0) news.push(narrationOf(run, last.from + 1));
+  // Choosing a traitor and taking it back is a single move, whose last step counts.
+  const isTakenBack = last.move.kind === 'turn' && last.move.way === '';
+  const step = isTakenBack
+    ? branch.moments.findLastIndex(({ action }) => action === last.move)
+    : last.from + 1;
+  if (news.length === 0) news.push(narrationOf(run, step));
   if (isShown) return { state: 'open', news, details: [] };
   // A challenge has one goal, which is in sight anyway.
   const unmet = open.unmet(branch, index).filter(({ feedback }) => kind === 'task' || feedback);
