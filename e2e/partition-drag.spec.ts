@@ -98,7 +98,7 @@ for (const [input, drag, options] of [
           const beforeRelease = (): Promise<void> => expectPreview(page, id);
           await (gesture === 'circling'
             ? drag(page, await circleAround(page, id), { beforeRelease, rest: 400 })
-            : drag(page, [from, { x: from.x - 15, y: from.y + 60 }], { beforeRelease }));
+            : drag(page, [from, { x: from.x - 15, y: from.y + 60 }], { beforeRelease, rest: 400 }));
           await expectAlone(page, id);
         });
     for (const [name, place] of [
@@ -112,6 +112,7 @@ for (const [input, drag, options] of [
         const id = (await page.locator('[data-tearable] [data-node]').first().getAttribute('data-node'))!;
         const from = await middleOf(page, id);
         await drag(page, [from, { x: from.x, y: from.y + 80 }], {
+          rest: 400,
           beforeRelease: () => expect(page.locator('[data-cut-off]')).toHaveAttribute('data-cut-off', id),
         });
         await expect(page.getByRole('button', { name: 'Return to the lesson' })).toBeVisible();
@@ -134,7 +135,7 @@ for (const [input, drag, options] of [
         // A panel that loads later moves the nodes.
         await page.waitForLoadState('networkidle');
         await settled(page);
-        await drag(page, await lineBetween(page, one, other));
+        await drag(page, await lineBetween(page, one, other), { rest: 400 });
         const partitionLines = page.locator('.figure-main .partition-line');
         await expect(partitionLines.first()).toBeVisible({ timeout: 4000 });
         await page.keyboard.press('j');
@@ -148,6 +149,27 @@ for (const [input, drag, options] of [
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 600 }, hasTouch: true });
+  for (const [name, place, one, other] of FIGURES)
+    test(`swipes over ${name} scroll the lab, even from a node${name === 'a ring' ? '' : ' @slow'}`, async ({
+      page,
+    }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await openLab(page, place);
+      await page.waitForLoadState('networkidle');
+      await settled(page);
+      const starts = [
+        await middleOf(page, one),
+        await middleOf(page, other),
+        ...(await lineBetween(page, one, other)),
+      ];
+      for (const [i, from] of starts.entries()) {
+        await page.evaluate(() => scrollTo(0, 0));
+        await settled(page);
+        await dragFinger(page, [from, { x: from.x + (i % 2) * 40, y: from.y - 110 }]);
+        await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+        await expect(page.locator('.partition-line')).toHaveCount(0);
+      }
+    });
   test('a swipe over the picture scrolls the lesson, even while a cut is invited', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openLesson(page, 'five-servers/two');

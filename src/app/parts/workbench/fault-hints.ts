@@ -22,4 +22,6 @@ export const pressAnyNode = (player: Player): string =>
   `${pressNode(player)}${player.moment().world.setup.cluster.byKind.get('client')?.length ? ' or client' : ''}`;
 
 export const dragHint = (player: Player): string =>
-  `To partition, drag ${aNode(player)} away or draw a line.`;
+  pressVerb() === 'Tap'
+    ? `To partition, hold ${aNode(player)}, then drag it away.`
+    : `To partition, drag ${aNode(player)} away or draw a line.`;

@@ -6,7 +6,7 @@ import type { NetworkProps } from '../input/network-input.ts';
 import { CutGuide } from './CutGuide.tsx';
 import { CutPreview, type CutPreviewProps } from './CutPreview.tsx';
 import { cutBetween } from './cuts.ts';
-import { gestureOf, isHandle, type Surface } from './gesture.ts';
+import { gestureOf, startsAlong, type Surface } from './gesture.ts';
 import { nodePlacesIn } from './node-places.ts';
 import { useStroke } from './useStroke.ts';
 
@@ -26,7 +26,7 @@ export function Strokes({ root, world, guide, rows, onPartition, onPress }: Stro
     isCut: (a, b) => cutBetween(world, a, b) === 'both',
   });
   useStroke(root, onPartition !== undefined, {
-    isHandle: (at) => isHandle(at, measure()),
+    isGuided: (stroke) => startsAlong(stroke, guide),
     onDraw(stroke) {
       if (!stroke) return setPreview(undefined);
       const surface = measure();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { between, circlePoints, type Point } from '../drawing/geometry.ts';
-import { gestureOf, isHandle, rowLine, type Rows, type Surface } from './gesture.ts';
+import { gestureOf, startsAlong, rowLine, type Rows, type Surface } from './gesture.ts';
 import type { Stroke } from './stroke-shape.ts';
 
 const points = (text: string): Stroke =>
@@ -98,8 +98,14 @@ describe('on a ring', () => {
     ]);
   });
 
-  it('leaves a finger to scroll, except on a node or near the guide', () => {
-    expect(points('300,300 180,460 20,200').map((at) => isHandle(at, guided))).toEqual([false, true, true]);
+  it.each([
+    ['along an upright guide', '100,0 100,400', '120,200 124,185', true],
+    ['beside it', '100,0 100,400', '160,200 160,185', false],
+    ['across a level guide', '0,200 400,200', '120,200 124,185', false],
+    ['across a slanted guide', '0,0 400,400', '200,200 200,185', false],
+    ['along the second part of a guide', '0,0 100,0 100,400', '100,200 100,215', true],
+  ])('tells drawing from scrolling for a finger that sets out %s', (_, line, stroke, draws) => {
+    expect(startsAlong(points(stroke), { groups: [], lines: [points(line)] })).toBe(draws);
   });
 });
 

@@ -84,10 +84,17 @@ function asInvited(gesture: Gesture, { guide, places }: Surface): Gesture {
   return groups.length === guide?.groups.length && groups.length === 2 ? { ...gesture, groups } : gesture;
 }
 
-/** Whether a finger that lands here means to drag, and not to scroll. */
-export const isHandle = (p: Point, surface: Surface): boolean =>
-  nodeAt(p, surface) !== undefined ||
-  (surface.guide?.lines ?? []).some((line) => distanceToLine(p, line) < GUIDE_REACH);
+/** The cosine of the widest angle at which a stroke still sets out along a guide. */
+const ALONG = 0.85;
+
+/** Whether a finger has set out along the guide, and so does not mean to scroll. */
+export function startsAlong(stroke: Stroke, guide: GuidedCut | undefined): boolean {
+  const [p, q] = [stroke[0]!, stroke.at(-1)!];
+  const isAlong = (a: Point, b: Point): boolean =>
+    distanceToLine(p, [a, b]) < GUIDE_REACH &&
+    Math.abs((q.x - p.x) * (b.x - a.x) + (q.y - p.y) * (b.y - a.y)) > ALONG * distance(p, q) * distance(a, b);
+  return (guide?.lines ?? []).some((line) => line.slice(1).some((end, i) => isAlong(line[i]!, end)));
+}
 
 /** The line between the rows `boundary - 1` and `boundary`. */
 export const rowLine = ({ edges, span, isUpright }: Rows, boundary: number): readonly Point[] =>

@@ -10,8 +10,8 @@ const TREMOR = 8;
 const HOLD = 300;
 
 interface StrokeHandlers {
-  /** Whether a finger that lands here drags in any direction, instead of scrolling the page. */
-  readonly isHandle: (at: Point) => boolean;
+  /** Whether a finger that sets out like this draws, even in a direction that would scroll the page. */
+  readonly isGuided: (stroke: Stroke) => boolean;
   /** Called as the stroke grows, and with undefined when it ends in any way. */
   readonly onDraw: (stroke: Stroke | undefined) => void;
   readonly onRelease: (stroke: Stroke) => void;
@@ -49,7 +49,7 @@ export function useStroke(
         since: event.timeStamp,
         isOnButton: event.target instanceof Element && event.target.closest('button, [role=slider]') !== null,
         stroke: [at],
-        preventsScrolling: canDraw && newest().isHandle(at),
+        preventsScrolling: false,
       };
       if (!drag.isOnButton) element.setPointerCapture(event.pointerId);
     };
@@ -58,6 +58,7 @@ export function useStroke(
       if (event.buttons === 0) return stop();
       drag.preventsScrolling ||= event.timeStamp - drag.since > HOLD && extentOf(drag.stroke) < TREMOR;
       drag.stroke = [...drag.stroke, contentPointIn(element, event)];
+      drag.preventsScrolling ||= extentOf(drag.stroke) > TREMOR / 2 && newest().isGuided(drag.stroke);
       if (extentOf(drag.stroke) < (drag.isOnButton ? PRESS : TREMOR)) return;
       // Capturing the pointer keeps a drag that started on a button from ending in a click.
       element.setPointerCapture(event.pointerId);
