@@ -69,7 +69,7 @@ test('two taps crash the leader on a phone', async ({ browser, baseURL }) => {
   await visitLab(page);
   await expect(
     page.getByText(
-      'Tap a server to crash it, or a link to cut or slow it. To partition, drag a server away or draw a line.',
+      'Tap a server to crash it, or a link to cut or slow it. To partition, hold a server, then drag it away.',
     ),
   ).toBeInViewport();
   await crown(page).tap();
@@ -333,7 +333,9 @@ test('Present enlarges the running lab, whose nodes can still be crashed', async
   await crown(page).click();
   await button(page, 'Crash S4').click();
   const sentence = page.getByRole('heading', { level: 1 });
-  await expect(sentence).toHaveText(/^S[1235] takes over from S4$/);
+  await expect(sentence).toHaveText(
+    /^S[1235] takes over from S4(, and X=\d+ is (carried over|overwritten))?$/,
+  );
   const sizes = await page.evaluate(() =>
     [...document.querySelectorAll('h1, [data-node] *')]
       .filter((one) => one.checkVisibility() && one.children.length === 0 && one.textContent !== '')

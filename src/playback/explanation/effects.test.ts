@@ -115,7 +115,10 @@ it('says who is elected when a crash changes the elections to come', () => {
   const run = stopsOf('raft-figure-8/two').at(-1)!;
   const outcomes = ['S2', 'S3', 'S4', 'S5'].map((node) => after(run, [crash(node)]));
   const winners = ['S4', 'S2', 'S2', 'S2'];
-  expect(outcomes.map(({ headline }) => headline)).toEqual(winners.map((id) => `${id} is elected`));
+  expect(outcomes.map(({ headline }) => headline)).toEqual([
+    'S4 is elected',
+    ...Array<string>(3).fill('S2 is elected, and b is carried over'),
+  ]);
   for (const [i, { subject, outcome, reasons }] of outcomes.entries()) {
     const { protocol, branch } = outcome.forecast.run;
     const { world } = branch.moments[subject.at]!;
@@ -123,7 +126,7 @@ it('says who is elected when a crash changes the elections to come', () => {
     expect(reasons.join(' ')).not.toMatch(/does not send|Without/);
   }
   expect(wordsOf(outcomes[1]!)).toMatch(
-    /^S2 is elected\. S4 is rejected: S2’s log is more up to date\. S2 wins term 4 with/,
+    /^S2 is elected, and b is carried over\. S4 is rejected: S2’s log is more up to date\. S2 wins term 4 with/,
   );
 });
 

@@ -48,6 +48,8 @@ export interface Explanation {
   readonly since?: number | undefined;
   /** The headline's first clause, if the picture shows it earlier than the rest: in the claim's scene. */
   readonly opening?: Claim | undefined;
+  /** It is about an event that merely came after the user's last action, so that action is not named above it. */
+  readonly isLaterEvent?: boolean | undefined;
   /** The evidence, for the figure. */
   readonly subject: Subject;
   /** In the order of time. The figure keeps these while the run goes on. */

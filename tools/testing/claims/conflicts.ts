@@ -13,11 +13,13 @@ import {
   type Definition,
   eventsAfter,
   factsAt,
+  isHolder,
   isOutOfReach,
   isSound,
   pastOf,
   valueAt,
 } from './plain.ts';
+import { awaitsTimers } from '../../../src/playback/explanation/claims/leadership.ts';
 
 export const committedIn = (run: Run, { world, history }: Moment = latest(run)): CommittedLog =>
   run.protocol.commitment!.log(world, history);
@@ -96,6 +98,58 @@ export const CONFLICTS: readonly Definition[] = [
       ) && isSameValue(committedIn(withAction()).at(position)?.value, value)
     );
   }),
+  define(discards.entryFate, ({ stake, client }, scene, { fork }) => {
+    const { leader, position, value, holders, fate, committedAt } = stake;
+    const { moments } = scene.branch;
+    const won = eventsAfter(scene, fork).findLast(({ kind }) => kind === 'elected')!;
+    const had = (index: number, id: NodeId): boolean =>
+      isHolder(scene, moments[index]!.world, id, position, value);
+    const epochAt = (index: number, id: NodeId): number | undefined =>
+      entryAt(scene.protocol.facts.log(nodeOf(moments[index]!.world, id)), position)?.epoch;
+    if (won.subject !== leader || !holders.every(({ id }) => had(fork, id))) return false;
+    if (committedAt !== undefined && !isSameValue(committedIn(scene).at(committedAt)?.value, value))
+      return false;
+    const isAssignedAnew = moments[won.index]!.world.inFlight.some(
+      ({ from, body }) => from === leader && body.type === 'PrePrepare' && 'n' in body && body.n === position,
+    );
+    if (fate === 'inherited')
+      return (
+        !isAssignedAnew &&
+        had(won.index, leader) &&
+        had(scene.index, leader) &&
+        committedIn(scene).through < position === (committedAt === undefined)
+      );
+    const before = committedIn(scene, moments[fork]).at(position);
+    return (
+      (!isSameValue(before?.value, value) || before?.epoch !== epochAt(fork, holders[0]!.id)) &&
+      (isAssignedAnew ||
+        !had(won.index, leader) ||
+        (scene.protocol.commitment!.bySlot !== true &&
+          epochAt(won.index, leader) !== epochAt(fork, holders[0]!.id))) &&
+      (fate === 'left behind' || holders.some(({ id }) => givesUp(scene, won.index - 1, id, position))) &&
+      (client === undefined ||
+        moments.slice(fork).some(({ action }) => action?.kind === 'fire' && action.node === client))
+    );
+  }),
+  define(
+    awaitsTimers,
+    ({ absent: [old], node }, scene, { withAction }) =>
+      scene.world.held &&
+      isOutOfReach(scene, scene.world, node, old!.node) &&
+      pastOf(scene).some(({ world }) => factsAt(scene, world, old!.node).leads) &&
+      eventsAfter(withAction(), scene.index).every(({ kind }) => kind !== 'elected'),
+  ),
+  define(
+    lies.replacedFirst,
+    ({ leader, epoch, lie }, scene) =>
+      factsAt(scene, scene.world, leader).leads &&
+      factsAt(scene, scene.world, leader).epoch === epoch &&
+      pastOf(scene).every(({ world }) =>
+        lie.tellings.every(
+          ({ to }) => scene.protocol.facts.log(nodeOf(world, to))!.committed < lie.position!,
+        ),
+      ),
+  ),
   define(
     commitsResume,
     (_, scene, { fork, withAction, without }) =>

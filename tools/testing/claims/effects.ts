@@ -172,7 +172,10 @@ export const EFFECTS: readonly Definition[] = [
       wasElected(scene, leader) &&
       pastOf(scene)
         .slice(0, -1)
-        .some((one) => leadsAt(scene, one, old)),
+        .flatMap(({ world }) => world.nodes.map(({ id, up }) => ({ ...factsAt(scene, world, id), id, up })))
+        .filter(({ leads, up }) => leads && up)
+        .sort((a, b) => b.epoch! - a.epoch!)
+        .some(({ id, epoch }, _, [newest]) => id === old && epoch === newest!.epoch),
   ),
   define(
     leadership.wins,

@@ -73,6 +73,7 @@ export const STATES: readonly Definition[] = [
     ({ rule }, { moment }) =>
       moment.action !== undefined && (rule === undefined || moment.fired.some((one) => one.rule === rule)),
   ),
+  define(steps.stepTitle, (_, { index }) => index > 0),
   define(steps.received, ({ node, type, senders }, scene) =>
     senders.every(
       (id) =>

@@ -1,8 +1,8 @@
 /** Finds the message that does the work of a dropped one. */
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import { entryAt, isSameValue } from '../../../engine/facts.ts';
-import { nodeOf, type World } from '../../../engine/world.ts';
-import { endOf, type MessageRecord } from '../../../simulator/timeline/messages.ts';
+import { type Node, nodeOf, type World } from '../../../engine/world.ts';
+import { endOf, type MessageRecord, messagesUpTo } from '../../../simulator/timeline/messages.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { isHeartbeat } from '../display-text.ts';
 import { waitingIn } from './forecast.ts';
@@ -126,4 +126,28 @@ export function replacementOf(
   return retry && timerBehind(retry) !== undefined && retry.sent.index < (next?.sent.index ?? Infinity)
     ? retry
     : next;
+}
+
+/** The request that a client's timer repeats after moment `since`, if that is what puts the committed entry at `position`. */
+export function retryBehind(run: Run, since: number, position: number): MessageRecord | undefined {
+  const {
+    protocol: { facts, commitment },
+    branch,
+  } = run;
+  const { world, history, index } = latest(run);
+  const entry = commitment?.log(world, history).at(position);
+  if (!entry) return undefined;
+  const holds = (node: Node): boolean => {
+    const own = entryAt(facts.log(node), position);
+    return isSameValue(own?.value, entry.value) && own?.epoch === (entry.epoch ?? own?.epoch);
+  };
+  const append = branch.moments.slice(since).find((one) => one.world.nodes.some(holds));
+  const arrived = append && messagesUpTo(branch, index).find(({ ended }) => ended?.index === append.index);
+  const root = arrived && rootOf(arrived);
+  return root &&
+    root.sent.index > since &&
+    timerBehind(root) !== undefined &&
+    nodeOf(world, root.message.from).kind === 'client'
+    ? root
+    : undefined;
 }

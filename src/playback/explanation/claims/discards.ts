@@ -6,9 +6,10 @@ import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
 import type { Discard } from '../analysis/discards.ts';
 import { keyEventAt } from '../analysis/events.ts';
 import { type Forecast, waitingIn } from '../analysis/forecast.ts';
-import { pastOf } from '../analysis/guarantees.ts';
-import { committedText, entryText, positionText } from '../display-text.ts';
+import { pastOf, targetsOf } from '../analysis/guarantees.ts';
+import { committedText, committedWord, entryText, positionText } from '../display-text.ts';
 import { claimKind, type Scene } from './claim.ts';
+import type { Stake } from '../analysis/stake.ts';
 
 /** The scene is an election. The `old` leader is running without a quorum, and the winner’s side commits at moment `since`. */
 export const oneSideCommits = claimKind(
@@ -106,4 +107,44 @@ export const resubmitted = claimKind(
   },
   ({ client, position }, { protocol, moment }) =>
     `${client} was never told that ${committedText(protocol, moment, position)} had succeeded, so it keeps asking, and the command gets a new entry at ${positionText(protocol, position)}.`,
+);
+
+/** What a change of leader does to an entry that existed at moment `since`. */
+export const entryFate = claimKind(
+  'entry fate',
+  (
+    scene,
+    { stake, since }: { readonly stake: Stake; readonly since: number; readonly isHeadline?: true },
+  ) => {
+    const past = pastOf(scene, scene.index);
+    const [client] = targetsOf(
+      past
+        .filter(
+          ({ index, action }) =>
+            index <= since && action?.kind === 'command' && action.command === stake.value,
+        )
+        .slice(-1),
+      'command',
+    );
+    const next = past.find(
+      ({ index, action }) =>
+        index > since && (action?.kind === 'fire' || action?.kind === 'command') && action.node === client,
+    );
+    return {
+      client:
+        next?.action!.kind === 'fire' && nodeOf(scene.world, client!).kind === 'client' ? client : undefined,
+    };
+  },
+  ({ stake: { leader, position, holders, fate, committedAt }, client, isHeadline }, { protocol, moment }) => {
+    const [entry, word] = [entryText(protocol, holders[0]!, position), committedWord(protocol, moment)];
+    if (isHeadline) return `and ${entry} is ${fate === 'inherited' ? 'carried over' : fate}`;
+    const place = positionText(protocol, position);
+    if (fate === 'inherited')
+      return `${leader} inherits ${entry} at ${place} and keeps it, ${committedAt === undefined ? `but it is not ${word} yet` : `so it ends up ${word} there`}.`;
+    const ids = listInWords(holders.map(({ id }) => id));
+    const loss = `${ids} had ${entry} at ${place}, but it was not ${word}, and ${leader} ${fate === 'overwritten' ? 'overwrites it with its own log' : 'starts without it'}.`;
+    return committedAt === undefined
+      ? loss
+      : `${loss} ${client ? `${client} retries, and the` : 'The'} command will be ${word} as a new entry.`;
+  },
 );

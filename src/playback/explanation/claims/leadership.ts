@@ -27,25 +27,21 @@ const epochOf = ({ protocol }: Scene, world: World, id: NodeId): number =>
 
 /** The newest leader before the scene. */
 export function predecessorOf(scene: Scene): Leader | undefined {
-  const leaderAt = ({ world }: { readonly world: World }): Leader | undefined =>
-    newestOf(leadersOf(scene.protocol.facts, world));
-  const past = pastOf(scene, scene.index - 1);
-  // A newer leader may have crashed, and left only a stale one.
-  const beforeCrashes = past.filter((_, i) => past[i + 1]?.action!.kind === 'crash');
-  return newestOf(
-    [past.findLast(leaderAt) ?? [], beforeCrashes].flat().flatMap((one) => leaderAt(one) ?? []),
-  );
+  let found: Leader | undefined;
+  // A newer leader may have crashed or stepped down, and left only a stale one.
+  for (const { world } of pastOf(scene, scene.index - 1).toReversed()) {
+    const leader = newestOf(leadersOf(scene.protocol.facts, world));
+    if (leader && leader.epoch > (found?.epoch ?? -1)) found = leader;
+    const epoch = found?.epoch ?? -1;
+    if (world.nodes.every(({ id }) => epochOf(scene, world, id) <= epoch)) break;
+  }
+  return found;
 }
 
 /** The scene is an election. With `isSupposed`, it is one that only a new request would bring about. With `since`, nobody else has led in between. */
 export const takesOver = claimKind(
   'takes over',
-  (
-    scene,
-    {
-      since,
-    }: { readonly isSupposed?: boolean; readonly sequel?: 'sentence' | 'clause'; readonly since?: number },
-  ) => {
+  (scene, { since }: { readonly isSupposed?: boolean; readonly follows?: true; readonly since?: number }) => {
     const [event, old] = [keyEventAt(scene, scene.index), predecessorOf(scene)];
     return (
       event?.kind === 'elected' &&
@@ -57,9 +53,8 @@ export const takesOver = claimKind(
       }
     );
   },
-  ({ leader, old, isSupposed, sequel }) => {
-    if (sequel === 'clause') return `and ${leader} takes over`;
-    if (sequel === 'sentence') return `Later, ${leader} takes over from ${old}.`;
+  ({ leader, old, isSupposed, follows }) => {
+    if (follows) return `and ${leader} takes over`;
     return isSupposed ? `${leader} would take over at the next request` : `${leader} takes over from ${old}`;
   },
 );
@@ -162,7 +157,7 @@ export const higherEpoch = claimKind(
       ? `When ${leader} leads, it steps down as soon as it sees the higher ${protocol.epoch} in ${rival}’s ${displayName(protocol, type)}.`
       : isHeadline
         ? `${rival}’s higher ${protocol.epoch} makes ${leader} step down`
-        : `${timedOut ?? rival} ${timedOut ? `has raised its ${protocol.epoch} to ${epoch} by timing out` : `is in ${protocol.epoch} ${epoch}`}. ${leader} sees that ${protocol.epoch} in ${rival}’s ${displayName(protocol, type)} and steps down.`,
+        : `${timedOut ?? rival} ${timedOut ? `has raised its ${protocol.epoch} to ${epoch} by timing out${timedOut === rival ? '' : `, and ${rival} has learned of it`}` : `is in ${protocol.epoch} ${epoch}`}. ${leader} sees that ${protocol.epoch} in ${rival}’s ${displayName(protocol, type)} and steps down.`,
 );
 
 /** The figure shows a second crown. With `node`, the claim is about that one. */
@@ -201,6 +196,25 @@ export const awaitsRequest = claimKind(
     !forecast.events.some(({ kind }) => kind === 'elected') && { requester: trial()!.probe!.node },
   ({ requester }) =>
     `The replicas replace their leader only when a request has to wait, so suppose that ${requester} makes one.`,
+);
+
+/** The scene is the end of a run in which the last leader has stopped or lost its quorum, and no timer runs. */
+export const awaitsTimers = claimKind(
+  'awaits timers',
+  (scene, _: { readonly isHeadline?: true }) => {
+    const { protocol, world } = scene;
+    const able =
+      world.held && !decidesOnce(protocol)
+        ? reachesIn(protocol, world)?.filter(({ suffices }) => suffices)
+        : undefined;
+    const old = able?.length && !able.some(({ leads }) => leads) && predecessorOf(scene);
+    const absent = old ? absentees(protocol, world, able[0]!.node, [old.id], true) : [];
+    return absent.length > 0 && { absent, node: able![0]!.node };
+  },
+  ({ absent, node, isHeadline }) =>
+    isHeadline
+      ? `Nobody replaces ${absent[0]!.node} while the timers are paused`
+      : `${absenceInWords(absent, node)}, but the others can notice that only by timing out.`,
 );
 
 /** The scene is the start of an epoch, where nodes lead in turn. */
@@ -249,7 +263,7 @@ export const triedFirst = claimKind(
       !nodes.some(hasLed) && { nodes, winner: event!.subject! }
     );
   },
-  ({ nodes }) => `Before that, ${withVerb(nodes, 'tries', 'try')} without success.`,
+  ({ nodes }) => `${withVerb(nodes, 'tries', 'try')} first, without success.`,
 );
 
 /** Nodes that the action has cut off begin an election at moment `since`, without a quorum for it. */

@@ -9,6 +9,7 @@ import { isGuaranteed, pastOf } from '../analysis/guarantees.ts';
 import { lastChange } from '../analysis/last-change.ts';
 import { decisionText, positionText } from '../display-text.ts';
 import { claimKind } from './claim.ts';
+import { keyEventAt } from '../analysis/events.ts';
 
 interface Lied {
   readonly lie: Account;
@@ -88,6 +89,23 @@ export const oneStoryWins = claimKind(
   },
   ({ lie, winner }, { protocol }) =>
     `but ${winner === undefined ? 'none of them' : `only ${winner}`} is committed at ${positionText(protocol, lie.position!)}`,
+);
+
+/** The scene is an election, at which no correct node knows the disputed position to be committed. */
+export const replacedFirst = claimKind(
+  'replaced first',
+  (scene, { lie: { liar, position = 0 } }: Lied) => {
+    const { protocol, world, index } = scene;
+    const { subject: leader, epoch } = keyEventAt(scene, index)!;
+    return (
+      leader !== liar &&
+      world.nodes.every(
+        (node) => node.id in world.byzantine || (protocol.facts.log(node)?.committed ?? 0) < position,
+      ) && { leader: leader!, epoch }
+    );
+  },
+  ({ leader, epoch }, { protocol }) =>
+    `Before any correct replica commits one of them, ${leader} takes over in ${protocol.epoch} ${epoch}.`,
 );
 
 /** All who were lied to have decided alike by moment `since`. */

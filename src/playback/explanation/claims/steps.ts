@@ -12,6 +12,7 @@ import { keyEventAt } from '../analysis/events.ts';
 import { isGuaranteed } from '../analysis/guarantees.ts';
 import { weakeningInWords } from '../phrases.ts';
 import { claimKind } from './claim.ts';
+import { titleOf } from '../../../views/narration/title.ts';
 
 export const keyEvent = claimKind(
   'key event',
@@ -23,13 +24,15 @@ export const keyEvent = claimKind(
     isHeadline ? keyEventTitle(protocol, branch, index, event) : keyEventText(protocol, branch, event),
 );
 
-/** What the rules did, in the protocol's own narration. With `rule`, only what that one did. */
+/** What the rules did, in the protocol's own narration. With `rule`, only what that one did. With `isBare`, the action has already been named. */
 export const step = claimKind(
   'step',
-  ({ moment }, { rule }: { readonly rule?: string | undefined }) =>
+  ({ moment }, { rule }: { readonly rule?: string | undefined; readonly isBare?: boolean }) =>
     moment.action !== undefined && (rule === undefined || moment.fired.some((one) => one.rule === rule)),
-  ({ rule }, { protocol, branch, index }) => {
+  ({ rule, isBare }, { protocol, branch, index }) => {
     const event = eventAt(branch, index)!;
+    const effects = isBare && sentencesOf(protocol, event).join(' ');
+    if (effects) return effects;
     // A decision at the end of a round is computed by the rules before it.
     const fired = protocol.inRounds ? event.fired : event.fired.filter((one) => one.rule === rule);
     // Both copies of an equivocating node may take the same step.
@@ -38,6 +41,13 @@ export const step = claimKind(
     const kept = own.length > 3 ? [own[0]!, ...own.slice(-3, -1)] : own;
     return own.length > 0 ? kept.join(' ') : narrate(protocol, event).happened;
   },
+);
+
+/** A headline for a step that is no key event. */
+export const stepTitle = claimKind(
+  'step title',
+  ({ moment }) => moment.action !== undefined,
+  (_, { protocol, branch, index }) => titleOf(protocol, eventAt(branch, index)!),
 );
 
 /** A node that takes its step on command has no other reason for it. */

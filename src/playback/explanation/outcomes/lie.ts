@@ -12,6 +12,7 @@ import {
   equivocates,
   oneStoryWins,
   quorumsOverlap,
+  replacedFirst,
   whyLiesFail,
   withholds,
 } from '../claims/lies.ts';
@@ -55,19 +56,19 @@ function contradiction(end: Scene, futures: Futures, lie: Account): Outline | un
   const verdict = oneStoryWins(end, { lie }) ?? agreeAnyway(end, { lie });
   if (!verdict) return undefined;
   const decision = lie.position === undefined ? explainKeyEvent(end, verdict.terms.since) : undefined;
-  const election = electionAfter(futures, lie);
+  const election = futures.actual.forecast.events.findLast(
+    ({ kind, index }) =>
+      kind === 'elected' && index > lie.tellings[0]!.arrival.index && index < verdict.terms.since,
+  );
   const at = Math.max(verdict.terms.since, toldBy(lie));
   return {
     kind: 'recovers',
     headline: [equivocates(end, { lie, isHeadline: true }), verdict],
     reasons: [
       equivocates(end, { lie }),
+      election && replacedFirst(sceneOf(end, election.index), { lie }),
       whyLiesFail(end, {}) ?? quorumsOverlap(end, {}) ?? bound(end, {}),
-      decision
-        ? present(...decision.how).at(-1)
-        : election !== undefined &&
-          election <= at &&
-          takesOver(sceneOf(end, election), { sequel: 'sentence' }),
+      decision && present(...decision.how).at(-1),
     ],
     rule: decision?.rule,
     ...whoWasToldWhat(end, lie, at),
@@ -79,7 +80,7 @@ function omission(end: Scene, futures: Futures, lie: Account): Outline | undefin
   const election = electionAfter(futures, lie);
   if (election === undefined) return undefined;
   const [scene, won] = [sceneOf(end, election), explainKeyEvent(end, election)!];
-  const successor = takesOver(scene, { sequel: 'clause' });
+  const successor = takesOver(scene, { follows: true });
   return (
     successor && {
       kind: 'recovers',

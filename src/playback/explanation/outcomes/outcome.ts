@@ -34,6 +34,8 @@ import { restlessOutcome } from './restless.ts';
 import { lastingEffects, stuckOutcome } from './stuck.ts';
 
 import { violationOutcome } from './violation.ts';
+import { entryFate } from '../claims/discards.ts';
+import { withEntryAtStake, withPausedTimers } from './succession.ts';
 
 export interface ExplainedOutcome extends Explanation {
   readonly outcome: {
@@ -79,7 +81,11 @@ function progressOf(futures: Futures, query: OutcomeQuery): Outline {
 }
 
 /** That nothing is lost is worth saying where the reader may fear otherwise: after a stall or an election. */
-function safetyOf({ kind }: Outline, futures: Futures, hidden: readonly string[]): Outline['safety'] {
+function safetyOf(
+  { kind, reasons }: Outline,
+  futures: Futures,
+  hidden: readonly string[],
+): Outline['safety'] {
   if (kind === 'violated') return undefined;
   const {
     actual: { forecast },
@@ -88,6 +94,8 @@ function safetyOf({ kind }: Outline, futures: Futures, hidden: readonly string[]
   const end = sceneOf(forecast.run);
   const claim = kept(end, {});
   if (!claim) return alsoViolated(end, { hidden, since: fork.index });
+  // Beside an entry that is lost, this would read as its survival.
+  const isLoss = (claimOf(entryFate, reasons)?.terms.stake.fate ?? 'inherited') !== 'inherited';
   const isAtStake =
     kind === 'stuck' ||
     (kind === 'recovers' &&
@@ -96,7 +104,9 @@ function safetyOf({ kind }: Outline, futures: Futures, hidden: readonly string[]
   if (!claim.terms.isSafe) return claim;
   const mayAvert =
     kind === 'recovers' || kind === 'unchanged' || (kind === 'stuck' && !isGuaranteed(end, fork.index));
-  return (mayAvert ? averted(end, { futures, hidden }) : undefined) ?? (isAtStake ? claim : undefined);
+  return (
+    (mayAvert ? averted(end, { futures, hidden }) : undefined) ?? (isAtStake && !isLoss ? claim : undefined)
+  );
 }
 
 /** An arrow says so if it is from before a fault, or a retry. A heartbeat's fields are beside the point. */
@@ -117,11 +127,19 @@ export function explainOutcome(query: OutcomeQuery): ExplainedOutcome {
   const futures = futuresOf(query);
   const { forecast } = futures.actual;
   const { protocol, branch } = forecast.run;
+  const end = sceneOf(forecast.run);
   const real = violationOutcome(futures, hidden, false) ?? restlessOutcome(futures);
   // A chain grows without requests, so a violation that comes after one is not its doing.
   const supposed = real || protocol.followsLongestChain ? undefined : violationOutcome(futures, hidden, true);
   const outline = withLimitation(
-    real ?? supposed ?? withDuel(progressOf(futures, query), sceneOf(forecast.run), futures, query.start),
+    real ??
+      supposed ??
+      withDuel(
+        withPausedTimers(withEntryAtStake(progressOf(futures, query), end, futures), end, futures),
+        end,
+        futures,
+        query.start,
+      ),
     futures,
   );
   const at = Math.max(outline.subject.at, forecast.from);

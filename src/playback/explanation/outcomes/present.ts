@@ -9,16 +9,18 @@ import { indexOfViolation } from '../analysis/guarantees.ts';
 import { explainKeyEvent } from '../answers/step.ts';
 import { sceneOf } from '../claims/claim.ts';
 import { noResult } from '../claims/stalls.ts';
-import { step } from '../claims/steps.ts';
-import { isOutdated, pictureOf } from '../evidence-picture.ts';
+import { step, stepTitle } from '../claims/steps.ts';
+import { isOutdated, messagesAt, pictureOf } from '../evidence-picture.ts';
 import { type Outline, type Explanation, worded } from '../explanation.ts';
 import { blockageOutline } from './stuck.ts';
 import { violationOutline } from './violation.ts';
+import { alsoViolated } from '../claims/safety.ts';
+import { lastAction } from '../situation.ts';
 
 /** How many moments back the latest key event is sought. */
 const LOOKBACK = 500;
 
-/** Only what came after moment `start` counts. */
+/** Only the user's last action and what came after it count, or else what came after moment `start`. */
 export function explainPresent(
   run: Run,
   index: number,
@@ -27,6 +29,9 @@ export function explainPresent(
 ): Explanation {
   const scene = sceneOf(run, index);
   const { protocol, branch, world } = scene;
+  const action = lastAction(branch, start, index);
+  const since = action ? action.index - 1 : start;
+  const safety = alsoViolated(scene, { hidden, since });
   const drawnNow = ({ subject, ...rest }: Outline): Explanation =>
     worded({
       ...rest,
@@ -37,22 +42,31 @@ export function explainPresent(
       }),
     });
   const violation = scene.moment.broken.find(
-    (one) => !hidden.includes(one.property) && !branch.moments[start]!.broken.includes(one),
+    (one) => !hidden.includes(one.property) && !branch.moments[since]!.broken.includes(one),
   );
-  if (violation)
-    return drawnNow(
-      violationOutline(sceneOf(run, indexOfViolation(branch, index, violation)), { violation, hidden }),
-    );
+  const isLater = (at: number): boolean => action !== undefined && at > action.index;
+  if (violation) {
+    const at = indexOfViolation(branch, index, violation);
+    return drawnNow({
+      ...violationOutline(sceneOf(run, at), { violation, hidden }),
+      isLaterEvent: isLater(at),
+    });
+  }
+  const own = sceneOf(run, action?.index ?? index);
+  const { message } = own.moment;
   if (world.inFlight.length === 0 && lacksQuorum(protocol, world) && !hasDecided(run, index)) {
     const unserved = waitingIn(protocol, world);
-    return worded(blockageOutline(scene, { blockage: blockageAt(run, index, unserved)!, unserved }));
+    const stall = blockageOutline(scene, { blockage: blockageAt(run, index, unserved)!, unserved });
+    return worded({ ...stall, reasons: [action?.message && step(own, { isBare: true }), ...stall.reasons] });
   }
-  const event = keyEventsBetween(run, Math.max(start, index - LOOKBACK), index).at(-1);
-  if (event) return drawnNow(explainKeyEvent(run, event.index)!);
-  return worded({
+  const event = keyEventsBetween(run, Math.max(since, index - LOOKBACK), index).at(-1);
+  if (event)
+    return drawnNow({ ...explainKeyEvent(run, event.index)!, safety, isLaterEvent: isLater(event.index) });
+  return drawnNow({
     kind: 'open',
-    headline: scene.moment.message ? { asks: 'What happened to the last message?' } : [noResult(scene, {})],
-    reasons: [step(scene, {})],
-    subject: pictureOf(index, {}),
+    headline: [(action ?? message) ? stepTitle(own, {}) : noResult(scene, {})],
+    reasons: [step(own, { isBare: action !== undefined })],
+    safety,
+    subject: pictureOf(index, { messages: message ? messagesAt(branch, [own.moment]) : [] }),
   });
 }

@@ -139,7 +139,7 @@ const nobodyAsks: Answerer = ({ end, focus }) => {
 export const AFTERMATH: readonly Answerer[] = [
   otherReply,
   secondLeader,
-  ({ election }) => election && skipsTurn(election.scene, {}),
+  ({ election }) => election && { claims: [skipsTurn(election.scene, {})], precedesWin: true },
   ({ election }) => election?.isSupposed && wins(election.scene, { messages: election.won.subject.messages }),
   cutOffClients,
   minority,
@@ -179,7 +179,11 @@ export const SUPPLEMENTS: readonly Answerer[] = [
   cost,
   nobodyAsks,
   ({ election }) =>
-    election && !election.isSupposed && triedFirst(election.scene, { starts: election.starts }),
+    election &&
+    !election.isSupposed && {
+      claims: [triedFirst(election.scene, { starts: election.starts })],
+      precedesWin: true,
+    },
   ruleReason,
   (story, said) =>
     story.focus &&

@@ -24,6 +24,11 @@ import { citedRule } from '../explanation.ts';
 import { candidacy, ownStep, retried } from './causes.ts';
 import { missedLeader } from './headlines.ts';
 import type { Answerer, Story } from './story.ts';
+import { messagesUpTo } from '../../../simulator/timeline/messages.ts';
+import { retryBehind, rootOf } from '../analysis/replacement.ts';
+import { retry } from '../claims/losses.ts';
+import { isHeartbeat } from '../display-text.ts';
+import { isRepair } from '../analysis/futures.ts';
 
 /** The quorum behind the result, or else the witness's, if the action has changed it. */
 export function changedCount({
@@ -92,6 +97,37 @@ const secondAttempt: Answerer = (story) => {
       claims: [claim],
       rule: citedRule(story.end.protocol, claim.terms.root.sent.fired.at(-1)!.rule),
       subject: pictureOf(story.focus!.actual.at(-1)!.index, { messages: [...missed, claim.terms.root] }),
+    }
+  );
+};
+
+/** A result that only the action brings about may be the work of a retry, which links the two. */
+const repeatedRequest: Answerer = ({ end, compared: { futures }, focus, result, how }) => {
+  if (
+    !result ||
+    (focus!.change !== 'brought about' && focus!.change !== 'replaced') ||
+    isReplicaResult(result) ||
+    result.kind === 'deposed'
+  )
+    return false;
+  const since = futures.fork.index;
+  const records = messagesUpTo(end.branch, result.index);
+  const arrived = records.find(({ ended }) => ended?.index === result.index);
+  const record =
+    (result.positions && retryBehind(end, since, result.positions[0]!)) ?? (arrived && rootOf(arrived));
+  if (!record || record.sent.by === 'user' || isHeartbeat(end.protocol, record)) return false;
+  // After a repair, the link is that messages get through again.
+  const last = how?.how.at(-1);
+  if (futures.actions.some(isRepair) || !last || last.scene.index < record.sent.index) return false;
+  const { from, body } = record.message;
+  const isRepeated = records.some(
+    ({ message, sent }) =>
+      sent.index < record.sent.index && message.from === from && isSameValue(message.body, body),
+  );
+  const isReply = result.kind === 'answered' && focus!.change === 'replaced';
+  return (
+    isRepeated && {
+      claims: [retry(end, { record, since }), isReply ? keyEvent(sceneOf(end, result.index), {}) : last],
     }
   );
 };
@@ -205,6 +241,7 @@ const quorumLeft: Answerer = (story, said) => {
 export const REASONS: readonly Answerer[] = [
   electionWon,
   secondAttempt,
+  repeatedRequest,
   spelledOut,
   lacking,
   inOtherFuture,

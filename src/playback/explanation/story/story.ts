@@ -47,6 +47,8 @@ export interface StoryPart extends Partial<Pick<Outline, 'subject' | 'rule' | 'o
   /** The figure rests no earlier than this moment, so that it shows what is said. */
   readonly from?: number | undefined;
   readonly labels?: Subject['nodes'];
+  /** It happens before the election is won, and so is told before that. */
+  readonly precedesWin?: true;
   /** It may be of the same kind as a claim before it. */
   readonly elaborates?: true;
 }

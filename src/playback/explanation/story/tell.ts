@@ -19,8 +19,10 @@ import { evidenceFor } from './picture.ts';
 import { REASONS } from './reasons.ts';
 import type { Answerer, StoryPart, Story } from './story.ts';
 
-/** Beyond the headline, an explanation has at most this many claims. One of fewer words than that gets a supplement. */
-const [MOST_CLAIMS, FEW_WORDS] = [3, 30];
+/** Beyond the headline, an explanation has at most this many claims. */
+export const MOST_CLAIMS = 3;
+/** One of fewer words than this gets a supplement. */
+const FEW_WORDS = 30;
 
 const wordsIn = (claims: readonly Claim[]): number => claims.flatMap(({ text }) => text.split(' ')).length;
 
@@ -87,7 +89,14 @@ export function tell(story: Story): Outline {
     if (reasons.length >= MOST_CLAIMS || (answerers === SUPPLEMENTS && wordsIn(reasons) >= FEW_WORDS)) break;
     const part = firstAnswer(story, answerers, [...headline, ...reasons]);
     if (part) parts.push(part);
-    reasons.push(...present(...(part?.claims ?? [])).slice(0, MOST_CLAIMS - reasons.length));
+    const win = part?.precedesWin
+      ? reasons.findIndex(({ scene }) => scene.index === election!.scene.index)
+      : -1;
+    reasons.splice(
+      win < 0 ? reasons.length : win,
+      0,
+      ...present(...(part?.claims ?? [])).slice(0, MOST_CLAIMS - reasons.length),
+    );
   }
   const first = <K extends keyof StoryPart>(key: K): StoryPart[K] | undefined =>
     parts.find((part) => part[key])?.[key];

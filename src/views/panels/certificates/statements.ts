@@ -124,7 +124,10 @@ export function valuesSentBy(
   by: NodeId,
   sequenceNumber: number,
 ): readonly SentValue[] {
-  const own = statements.filter((one) => one.by === by && one.sequenceNumber === sequenceNumber);
+  const all = statements.filter((one) => one.by === by && one.sequenceNumber === sequenceNumber);
+  // What it signs in another epoch would blur who was told which story.
+  const lie = all.find((one) => all.some(({ epoch, value }) => epoch === one.epoch && value !== one.value));
+  const own = lie ? all.filter(({ epoch }) => epoch === lie.epoch) : all;
   const words = unique(own.map(({ value }) => value)).toSorted();
   return words.map((value) => ({
     value,

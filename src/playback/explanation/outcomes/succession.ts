@@ -1,0 +1,79 @@
+/** Completes the story of a change of leader: what becomes of the entry at stake, or why the change does not come. */
+import { isSameValue } from '../../../engine/facts.ts';
+import { deletionsIn } from '../../../simulator/timeline/deletions.ts';
+import { type Difference, resultsIn } from '../analysis/differences.ts';
+import type { Futures } from '../analysis/futures.ts';
+import type { Result } from '../analysis/results.ts';
+import { stakeIn } from '../analysis/stake.ts';
+import { explainKeyEvent } from '../answers/step.ts';
+import { type Claim, claimOf, type Scene, sceneOf } from '../claims/claim.ts';
+import { entryFate } from '../claims/discards.ts';
+import { awaitsTimers, higherEpoch, skipsTurn, staleLeader, takesOver, wins } from '../claims/leadership.ts';
+import { step } from '../claims/steps.ts';
+import { messagesAt, pictureOf } from '../evidence-picture.ts';
+import type { Outline } from '../explanation.ts';
+import { present } from '../phrases.ts';
+import { MOST_CLAIMS } from '../story/tell.ts';
+import { offerOf } from './repair.ts';
+
+const resultOf = ({ terms }: Claim<{ readonly difference?: Difference }>): Result | undefined =>
+  terms.difference && resultsIn(terms.difference)[0];
+
+export function withEntryAtStake(outline: Outline, end: Scene, { fork, actual }: Futures): Outline {
+  const election = actual.forecast.events.findLast(({ kind }) => kind === 'elected');
+  if (!election || 'asks' in outline.headline || outline.labels) return outline;
+  const [headline, told] = [present(...outline.headline), present(...outline.reasons)];
+  const isAboutLeader =
+    [takesOver.kind, higherEpoch.kind].includes(headline[0]!.kind) ||
+    resultOf(headline[0]!)?.kind === 'elected';
+  const stake = isAboutLeader && stakeIn(end, fork, end.branch.moments[election.index]!);
+  if (!stake) return outline;
+  const terms = { stake, since: fork.index };
+  const others = told.filter((one) => !isSameValue(resultOf(one)?.value, stake.value));
+  const isDeposal = headline[0]!.kind === higherEpoch.kind;
+  // Where the headline names the winner, its votes are needed less than the reason for a second crown or a skipped view.
+  const dropsVotes = !isDeposal && (claimOf(staleLeader, others) ?? claimOf(skipsTurn, others)) !== undefined;
+  const isFull = others.length >= MOST_CLAIMS;
+  const spare = isFull && others.findLast(({ kind }) => (kind === wins.kind) === dropsVotes);
+  if (isFull && (!spare || outline.kind !== 'recovers')) return outline;
+  const reasons = [...others.filter((one) => one !== spare), entryFate(end, terms)];
+  if (
+    outline.kind !== 'recovers' ||
+    headline.length > 1 ||
+    outline.since !== election.index ||
+    stake.fate === 'left behind' ||
+    isDeposal
+  )
+    return { ...outline, reasons };
+  const extended = {
+    ...outline,
+    headline: [...headline, entryFate(end, { ...terms, isHeadline: true })],
+    reasons,
+  };
+  if (stake.index === election.index) return extended;
+  return {
+    ...extended,
+    opening: headline[0]!.scene.index === election.index ? headline[0] : undefined,
+    since: stake.index,
+    rule: explainKeyEvent(end, stake.index)?.rule ?? outline.rule,
+    subject: pictureOf(stake.index, {
+      messages: messagesAt(end.branch, [end.branch.moments[stake.index]!]),
+      deletions: deletionsIn(end.protocol.facts, end.branch, election.index, stake.index),
+    }),
+  };
+}
+
+/** While the timers are paused, the loss of a leader seems to affect nobody. */
+export function withPausedTimers(outline: Outline, end: Scene, { actual, actions }: Futures): Outline {
+  const last = actions.at(-1);
+  const reason = outline.kind === 'unchanged' && awaitsTimers(end, {});
+  return reason
+    ? {
+        kind: 'open',
+        headline: [awaitsTimers(end, { isHeadline: true })],
+        reasons: [last && last.fired.length > 0 && step(sceneOf(end, last.index), {}), reason],
+        offer: offerOf([{ kind: 'hold', held: false }]),
+        subject: pictureOf(actual.forecast.from, {}),
+      }
+    : outline;
+}
