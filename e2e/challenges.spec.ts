@@ -46,7 +46,11 @@ for (const [place, address] of [
       await page.keyboard.press('Enter');
       await expect(page.locator('.task-says')).toContainText(`${id} starts an election`);
     }
-    for (const name of ['S3 to S1', 'S2 to S1']) await message(page, name).press('Enter');
+    await message(page, 'S3 to S1').press('Enter');
+    await expect(page.locator('.task-says')).toContainText('S3 leads');
+    await expect(page.locator('[data-message]:focus')).toHaveCount(1);
+    await expect(page.locator('.task-says [aria-live=off]')).toContainText(/Click a server.*arrow keys/);
+    await message(page, 'S2 to S1').press('Enter');
     const says = page.getByRole('status').and(page.locator('.task-says'));
     await expect(says).toContainText('both elected in term 1');
     await page.keyboard.press('PageDown');

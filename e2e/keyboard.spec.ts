@@ -167,3 +167,27 @@ test('a dialog opens without a tooltip, and shows it when the keyboard returns t
   await page.keyboard.press('Shift+Tab');
   await expect(page.locator('.tooltip')).toHaveText('Close');
 });
+
+test('the lab plays on under the focus, and speaks an outcome when it has come', async ({ page }) => {
+  await openLab(page, withLeader);
+  await page.locator('.playback-play').click();
+  const slider = page.getByRole('slider', { name: 'Time' });
+  await slider.focus();
+  const first = await slider.inputValue();
+  await expect(slider).not.toHaveValue(first);
+  await expect(slider).toHaveAttribute('aria-valuetext', 'Playing');
+  const region = page.getByTestId('explained');
+  const spoken = await region.evaluateHandle((element) => {
+    const lines: string[] = [];
+    new MutationObserver(() => lines.push(element.textContent)).observe(element, {
+      childList: true,
+      characterData: true,
+      subtree: true,
+    });
+    return lines;
+  });
+  await page.locator('.figure-main [data-node][aria-label*=leader]').first().press('Enter');
+  await page.getByRole('button', { name: /^Crash S/ }).press('Enter');
+  await expect(region).toContainText(/^You crashed S\d\. S\d takes over/);
+  expect((await spoken.jsonValue())[0]).toMatch(/^You crashed S\d\.$/);
+});

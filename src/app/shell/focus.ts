@@ -5,6 +5,8 @@ const STOP = '.lesson-column, .embed-words, .question, [data-step-controls]';
 /** Not the summary's link to the next lesson, with which one more key press would skip the task. */
 const MAIN_BUTTON = '[data-step-controls] :is(button.button-primary, .lesson-end)';
 
+const MESSAGE = 'button[data-message]';
+
 const REGION = 'dialog, [role=dialog], form, section, nav, aside, main';
 
 /** Marks a region or heading that has the focus only because a control lost it. */
@@ -43,7 +45,9 @@ export function takeHeldFocus(heading: HTMLElement | null): void {
 export function keepFocus(): () => void {
   /** The element that was focused last, and the ancestors that it had then. */
   let path: readonly HTMLElement[] = [];
+  let isPressed = false;
   const note = (event: Event): void => {
+    isPressed = event.type === 'keydown';
     path = event.composedPath().filter((target): target is HTMLElement => target instanceof Element);
   };
   const observer = new MutationObserver(() => {
@@ -60,8 +64,14 @@ export function keepFocus(): () => void {
       path = [];
       return;
     }
+    // Whoever delivers a message by key goes on with the next, or else with the nodes.
+    const figure =
+      isPressed && last.matches(MESSAGE) ? path.find((one) => one.matches('.figure-main')) : undefined;
     // While the next page loads there is no such place, and a later change tries again.
     [
+      ...[MESSAGE, '[data-node][tabindex="0"]'].map(
+        (next) => figure?.querySelector<HTMLElement>(next) ?? null,
+      ),
       path.some((element) => element.matches(STOP)) ? document.querySelector<HTMLElement>(MAIN_BUTTON) : null,
       ...path.filter((element) => element.matches(REGION)),
       document.querySelector<HTMLElement>('main h1'),

@@ -24,7 +24,7 @@ export function RunStrip({
   const { protocol } = player;
   const events = useKeyEvents(player, start);
   // It moves with the picture, because a later update would cost a frame of its own.
-  const { runs, current, index, moment } = usePlayer(player);
+  const { runs, current, index, moment, playing } = usePlayer(player);
   const { moments } = runs[current]!.branch;
   const end = moments.length - 1;
   const span = FIRST_SPAN * 2 ** Math.max(0, Math.ceil(Math.log2(end / FIRST_SPAN)));
@@ -71,13 +71,14 @@ export function RunStrip({
       <input
         type="range"
         aria-label="Time"
-        aria-valuetext={`${Math.round(moment.world.now)} ms, event ${index} of ${end}`}
+        // A screen reader would read every value of a slider that moves by itself.
+        aria-valuenow={playing ? 0 : undefined}
+        aria-valuetext={playing ? 'Playing' : `${Math.round(moment.world.now)} ms, event ${index} of ${end}`}
         min={0}
         max={span}
         value={index}
         onChange={(event) => player.seekIndex(event.target.valueAsNumber)}
-        // A screen reader would read every value of a slider that moves by itself.
-        onFocus={() => player.pause()}
+        onPointerDown={() => player.pause()}
       />
     </div>
   );

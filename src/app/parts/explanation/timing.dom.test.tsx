@@ -34,6 +34,7 @@ it.each([
   );
   await eventually(() => expect(text('.lab-narration')).toContain('What happened'));
   await eventually(() => expect(text('.explanation')).toMatch(expected));
+  expect(text('[data-testid=explained]').includes('If the run goes on:')).toBe(events === 0);
 });
 
 it.each([

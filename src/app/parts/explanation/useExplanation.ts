@@ -163,7 +163,7 @@ export function useExplanation(
     [run, index, first, workload, hidden, topic, scope],
   );
   const explanation = answer ?? outcome;
-  const cause = answer || !outcome ? undefined : lastAction(run.branch, first, index);
+  const cause = answer || !outcome || outcome.isLaterEvent ? undefined : lastAction(run.branch, first, index);
   const action = useMemo(() => cause && actionsInWords(run, first, cause), [run, first, cause]);
 
   const isAnswer = answer !== undefined;
@@ -184,11 +184,22 @@ export function useExplanation(
   const isReached = subject !== undefined && (now === subject.at || (isLasting && now > subject.at));
   const isDrawn = isAnswer || (isReached && !playing && run === shownRun);
   const drawnAt = answer?.subject.at ?? (isDrawn ? now : undefined);
+  const isAhead = explanation !== undefined && now < (explanation.since ?? explanation.subject.at);
+  const clause = explanation?.opening;
+  const opening = clause && now >= clause.scene.index ? clause.text : undefined;
   const announcement =
     explanation &&
-    [action, headlineSentence(explanation), ...explanation.reasons, explanation.safety?.says]
+    [
+      action,
+      isAhead && 'If the run goes on:',
+      headlineSentence(explanation),
+      ...explanation.reasons,
+      explanation.safety?.says,
+    ]
       .filter(Boolean)
       .join(' ');
+  // An outcome that is on its way is spoken once, when it has come.
+  const interim = isAhead && playing ? (opening ?? action ?? '') : undefined;
   const reasons = explanation?.reasons.join(' ');
   // A quorum that happens to form at this moment is not the one that the text counts.
   const isAboutReach =
@@ -209,6 +220,7 @@ export function useExplanation(
         : undefined;
     store.setState({
       announcement,
+      interim,
       reasons,
       resumesTimers,
       evidence: evidence ?? tagged,
@@ -222,6 +234,7 @@ export function useExplanation(
     store,
     tagged,
     resumesTimers,
+    interim,
     announcement,
     reasons,
     subject,
@@ -231,9 +244,6 @@ export function useExplanation(
     keepsPicture,
     shownRun,
   ]);
-  const isAhead = explanation !== undefined && now < (explanation.since ?? explanation.subject.at);
-  const clause = explanation?.opening;
-  const opening = clause && now >= clause.scene.index ? clause.text : undefined;
   return useMemo(
     () => explanation && { explanation, action, isAnswer, isAhead, opening, isDrawn },
     [explanation, action, isAnswer, isAhead, opening, isDrawn],

@@ -28,6 +28,7 @@ export function Announcer({
   const isAtStop = useShownExplanation(player, 'describedMoment') === moment.index && !isOffScript({ mode });
   const narration = isAtStop || player.task() ? '' : happened;
   const announcement = useShownExplanation(player, 'announcement');
+  const interim = useShownExplanation(player, 'interim');
   const [said, setSaid] = useState('');
   useEffect(() => {
     if (playing || narration === undefined) return;
@@ -50,7 +51,7 @@ export function Announcer({
         </div>
         <div role="status">{notice}</div>
         <div aria-live="polite" aria-atomic data-testid="explained">
-          {announcement}
+          {interim ?? announcement}
         </div>
         <section
           aria-label={title === undefined ? 'State description' : `State description of ${title}`}

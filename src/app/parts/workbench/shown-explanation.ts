@@ -10,6 +10,8 @@ interface ShownExplanation {
   readonly reasons?: string | undefined;
   /** The moment of the script that a stop's text describes, so that its last event needs no narration. */
   readonly describedMoment?: number | undefined;
+  /** What is spoken instead while the run plays toward the outcome. */
+  readonly interim?: string | undefined;
   /** Its button lets paused timers run. */
   readonly resumesTimers?: boolean | undefined;
   /** Replaces the figure's own marks. The figure shows the moment of its subject, which for an answer may be an earlier one. */

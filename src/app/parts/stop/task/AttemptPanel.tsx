@@ -103,11 +103,17 @@ export function AttemptPanel({ player, scene, isDrawing, lang, children }: Attem
 
   return (
     <div className="task-bar" data-state={state} ref={root} lang="en">
-      <div className="task-says" role="status">
+      <div className="task-says" role="status" aria-atomic={false}>
         <Sentences of={notice === undefined ? news : [notice]} lang={lang} className="task-news" />
         <Sentences of={details} lang={lang} />
         {children}
-        <Sentences of={how} lang={lang} className="task-how" />
+        {/* These come back after every move, and are no news. */}
+        {how.some(Boolean) && (
+          <div aria-live="off" className="task-how">
+            <Sentences of={how} lang={lang} />
+            <span className="visually-hidden">In the figure, the arrow keys move between the nodes.</span>
+          </div>
+        )}
         {advice ? (
           <Advice player={player} advice={advice} />
         ) : (
