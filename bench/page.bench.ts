@@ -87,7 +87,7 @@ const WATCH_RESTS = `{
 
 /** Steps back on the lab's time slider, and measures the main thread from each key press to the rendered frame. */
 async function seek(page: Page, session: CDPSession): Promise<readonly number[]> {
-  // Focusing the slider pauses the run.
+  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await page.getByRole('slider', { name: 'Time', exact: true }).focus();
   const times: number[] = [];
   for (let i = 0; i < SEEKS; i++) {

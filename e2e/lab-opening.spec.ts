@@ -7,7 +7,6 @@ import { listenIn } from './checks.ts';
 import {
   arrive,
   chooseTool,
-  entriesOf,
   fullMenuOf,
   listedEvents,
   leader,
@@ -53,6 +52,8 @@ async function expectMenuBeside(page: Page, pressed: Locator, id: string): Promi
   expect(gap, `${id}'s menu`).toBeLessThan(20);
   await page.keyboard.press('Escape');
 }
+
+const heldAt = (page: Page, id: string) => page.locator(`.held[data-held=${id}]`);
 
 test('two clicks crash the leader, and another takes over', { tag: '@ci' }, async ({ open: page }) => {
   const mistakes = mistakesOf(page);
@@ -164,10 +165,10 @@ test('reduced motion, a link to a moment and a tool open paused', async ({ open:
 test('the workload writes distinct commands, and links reproduce its run', async ({ page }) => {
   await visitLab(page);
   await speedUp(page);
-  await expect(entriesOf(page, 'S1')).toContainText(['X=1', 'X=2']);
+  await expect(heldAt(page, 'S1')).toContainText(/X=(\d).*X=(?!\1)/);
   await page.locator('body').press('c');
   await expect(page).toHaveURL(/auto\.C1.*crash\.S4/);
-  await expect(entriesOf(page, 'S1')).toContainText(['X=4']);
+  await expect(heldAt(page, 'S1')).toContainText(/X=[4-9]/);
   await pause(page);
   const shown = await settled(page);
   const told = await listedEvents(page).allTextContents();
@@ -257,7 +258,7 @@ test('nodes and their menus keep their places while the lab runs', async ({ open
   await page.keyboard.press('Escape');
   await page.locator('body').press('=');
   await page.locator('body').press('=');
-  await expect(entriesOf(page, 'S2')).toContainText(['X=3']);
+  await expect(heldAt(page, 'S2')).toContainText(/X=[3-9]/);
   await menuOf(page, 'S2');
   expect(await boxes()).toEqual(before);
 });
@@ -284,7 +285,7 @@ test('a screen reader hears the first leader and a fault, but not the workload',
   await expect(page.getByTestId('headline')).toHaveText(/^S4 leads/);
   const heard = await listenIn(page, '[aria-live], [role=status], [role=alert], [role=log], output');
   await speedUp(page);
-  await expect(entriesOf(page, 'S1')).toContainText(['X=4']);
+  await expect(heldAt(page, 'S1')).toContainText(/X=[4-9]/);
   expect(await heard()).toEqual([]);
   await page.locator('body').press('c');
   // The first announcement is emptied, because it is no longer true. That is not spoken.

@@ -170,8 +170,8 @@ for (const stop of [
     await page.setViewportSize({ width: 1280, height: 720 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openLesson(page, stop);
-    // The figure has its final size only once the panel below it has loaded.
-    await expect(page.locator('.figure-panels table').first()).toBeVisible();
+    // The labels have their final places only once the logs have loaded.
+    await expect(page.locator('.held-log').first()).toBeVisible();
     await expect(page.locator('.loop-words[style*="translate:"]').first()).toBeVisible();
     await expect.poll(() => page.evaluate(hiddenBorders)).toEqual([]);
   });
@@ -180,7 +180,8 @@ test('among many messages, a token shows its label on hover and opens its menu',
   await openLesson(page, 'pbft-three-phases/same?stop=every-node');
   await page.locator('.figure-bar').getByText('Network', { exact: true }).click();
   await expect(page.locator('.flight-resting')).toHaveCount(9);
-  await expect(page.locator('.flight-face', { hasNotText: /^P$/ })).toHaveText(['PREPARE X=1']);
+  await expect(page.locator('.flight-face', { hasText: /^X=1$/ })).toHaveCount(9);
+  await expect(page.locator('.waves')).toHaveText('PREPARE');
   for (const token of await page.locator('.network [data-message]').all()) {
     await token.hover();
     await expect(token.locator(':is(.flight-face, .flight-tip):visible').last()).toHaveText('PREPARE X=1');

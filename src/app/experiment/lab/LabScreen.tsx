@@ -36,7 +36,7 @@ import { canContinue } from './pacing.ts';
 import { LabPresentation } from './LabPresentation.tsx';
 import { LabTools } from './LabTools.tsx';
 import { LectureLinkContext, momentRequest } from './lecture-link.ts';
-import { isCustom, type Lab, scenarioTitle } from './open-lab.ts';
+import { isCustom, type Lab, needsNoTable, scenarioTitle } from './open-lab.ts';
 import { RunPrompt } from './RunPrompt.tsx';
 import { RunStrip } from './RunStrip.tsx';
 import { TryThis } from './TryThis.tsx';
@@ -46,6 +46,7 @@ import './lab.css';
 import { reportingFailure } from '../../parts/explanation/report-failure.ts';
 import { baseOf } from '../../parts/checker/adversary-game.ts';
 import { HoldTime } from '../../parts/workbench/hold-time.ts';
+import { usePointerChoice } from '../../../views/panels/logs/PointersOnRequest.tsx';
 
 const CheckerPane = lazyPart(
   async () => (await import('../../parts/checker/CheckerColumn.tsx')).CheckerColumn,
@@ -85,6 +86,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
   useLayoutEffect(() => {
     player.dispatch({ kind: 'set-mode', mode: isManual ? 'manual' : 'lab' });
   }, [player, isManual]);
+  const showsPointers = usePointerChoice()?.isShown;
   const quietAt = useStore(pacing.quietAt);
   const onNext = (): void => {
     if (!isManual) pacing.playToNext();
@@ -224,6 +226,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
             <Figure
               {...figure}
               switchScope=""
+              startsWithoutPanel={!showsPointers && needsNoTable(lab)}
               narratesWhenPaused
               hint={
                 isManual ? (

@@ -60,6 +60,17 @@ export function isCustom(lab: Lab): boolean {
   );
 }
 
+/** Whether the entries beside the servers tell its story. A run that starts from given logs is about comparing them whole. */
+export function needsNoTable({ protocol: { viewModel }, player, origin, start }: Lab): boolean {
+  const { world } = player.run().branch.moments[start]!;
+  const logs = world.nodes.flatMap((node) => viewModel.log(node) ?? []);
+  const isRing =
+    !viewModel.scenery &&
+    !viewModel.rows?.(world) &&
+    !world.nodes.some((node) => viewModel.nodeDisplay(node, world).card);
+  return isRing && !origin && logs.length > 0 && logs.every(({ last }) => last <= 1);
+}
+
 export const scenarioTitle = (lab: Lab): string =>
   RECORDED_RUN in lab.options ? 'From a lesson' : isCustom(lab) ? 'Custom setup' : lab.scenario.title;
 

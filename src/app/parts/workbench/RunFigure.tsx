@@ -24,7 +24,6 @@ import { closeAnswer, useEvidence, useShownExplanation } from './shown-explanati
 import { weakeningNote } from '../../../views/shared/labels/weakening-note.ts';
 import { type FigureView, NETWORK_ALONE } from './figure-view.ts';
 import { holdWhilePressed } from './hold-time.ts';
-import { drawsLogs } from '../../../engine/view-model-parts.ts';
 
 const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
   waiting: <div className="figure-panels" />,
@@ -50,6 +49,8 @@ export interface RunFigureProps {
   readonly suggested?: Picture | undefined;
   /** Lets the reader choose the pictures. The choice lasts until this value or `focus` changes. */
   readonly switchScope?: string | undefined;
+  /** The network has no panel until the reader chooses one. */
+  readonly startsWithoutPanel?: boolean;
   /** A line below the main picture, which says what can be done with it. */
   readonly hint?: ReactNode;
   /** Ends the bar above the picture. */
@@ -118,12 +119,8 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
     props.suggested,
   );
   const [readersPanels, setChosenPanels] = useState<readonly Panel[]>();
-  // Servers show their own logs, so a table would only take their room.
   const chosenPanels =
-    readersPanels ??
-    (drawsLogs(player.protocol.viewModel, moment.world) && !player.protocol.viewModel.scenery
-      ? NETWORK_ALONE
-      : []);
+    readersPanels ?? (props.startsWithoutPanel && choice.main === 'network' ? NETWORK_ALONE : []);
   // The user's viewpoint lasts until a step requests a different one.
   const [chosen, setChosen] = useState({ requested: viewpoint, viewpoint });
   if (chosen.requested !== viewpoint) setChosen({ requested: viewpoint, viewpoint });
