@@ -38,6 +38,7 @@ export const outlinedSteps = (lessons: readonly Lesson[]): readonly ReleasedOutl
       run,
       asks,
       seconds: Math.round(budgets(lesson)[i]!),
+      ...(lesson.steps[i]!.isOptional && { isOptional: true }),
     })),
   );
 

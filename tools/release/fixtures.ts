@@ -46,6 +46,8 @@ export function lessonLinks(checkout: Checkout, lesson: Lesson): readonly LinkFi
   for (let stopIndex = 1; stopIndex < lessonPlayer.playback.stops.length; stopIndex += 5) {
     const branched = play(lesson);
     branched.go(stopIndex);
+    // A challenge has no what-ifs. `figureRunLinks` records its moves.
+    if (branched.player.task()) continue;
     whatIf(checkout, onOwnRun(branched).player, stopIndex);
     // A what-if link describes the first run only.
     const seen = observe(branched.player);
@@ -59,11 +61,25 @@ export function lessonLinks(checkout: Checkout, lesson: Lesson): readonly LinkFi
   return links;
 }
 
-/** A what-if at each stop whose figure shows a run of its own. */
+/** Each move of a challenge's solution, and the stages of its replay. */
+function challengeLinks({ addressOf }: Checkout, lessonPlayer: LessonPlayer): readonly LinkFixture[] {
+  const { player } = lessonPlayer;
+  const { stopIndex } = player.position();
+  const links: LinkFixture[] = [];
+  while (player.position().stopIndex === stopIndex) {
+    links.push([addressOf(lessonPlayer), observe(player)]);
+    lessonPlayer.next();
+    player.finish();
+  }
+  return links;
+}
+
+/** A what-if at each stop whose figure shows a run of its own, and the stages of each challenge. */
 export function figureRunLinks(checkout: Checkout, lesson: Lesson): readonly LinkFixture[] {
   const lessonPlayer = checkout.play(lesson);
   return lessonPlayer.playback.stops.flatMap((_, stopIndex): readonly LinkFixture[] => {
     lessonPlayer.go(stopIndex);
+    if (lessonPlayer.player.task()) return challengeLinks(checkout, lessonPlayer);
     if (!lessonPlayer.figureRun()) return [];
     whatIf(checkout, lessonPlayer.player, stopIndex);
     return [[checkout.addressOf(lessonPlayer), observe(lessonPlayer.player)]];

@@ -40,6 +40,9 @@ function writeCompressed(file: string, value: unknown): void {
   console.log(file);
 }
 
+// A player asks for frames whenever it animates a move, and Node.js draws none.
+Object.assign(globalThis, { requestAnimationFrame: () => 0, cancelAnimationFrame: () => undefined });
+
 const checkout = await openCheckout(folder);
 const { lessons, play, protocols, continuationOf, packLesson, parseLesson } = checkout;
 const fixtures = join('compat', name);

@@ -80,8 +80,9 @@ describe.each(Object.entries(releasesWithLectures).filter(([, { loadDemos }]) =>
         for (const [link, seen] of links) {
           const { lessonPlayer, warning } = await openLink(link, sourceOf(lesson));
           const { player, beside } = onOwnRun(lessonPlayer);
+          const isWhatIf = !isOnScript(lessonPlayer) && !player.task();
           if (warning === undefined || link.includes(`.${lesson.script!}.`))
-            expect(observe(player, isOnScript(lessonPlayer) ? beside : undefined), link).toBe(seen);
+            expect(observe(player, isWhatIf ? undefined : beside), link).toBe(seen);
         }
       },
     );

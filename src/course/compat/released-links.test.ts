@@ -38,7 +38,7 @@ function byLesson(release: string) {
 function seenOn(lessonPlayer: LessonPlayer) {
   const { player, beside } = onOwnRun(lessonPlayer);
   const { current, runs } = player.store.getState();
-  if (current !== 0) return [observe(player)];
+  if (current !== 0) return [observe(player, player.task() && beside)];
   const seen = [observe(player, beside)];
   for (let i = 1; i < runs.length; i++) {
     player.goTo(i);

@@ -164,7 +164,7 @@ async function expectKept(
 
 const askedInLesson = async (lesson: string, release: string): Promise<Asked> =>
   (await releasedOutlines('step', release))
-    .filter(({ id }) => id.startsWith(`${lesson}/`))
+    .filter(({ id, isOptional }) => id.startsWith(`${lesson}/`) && !isOptional)
     .flatMap(({ id, asks }) => asks.map((name) => [name, id.split('/')[1]!] as const));
 
 const askedIn = async ({ items }: Lecture): Promise<Asked> => [
@@ -435,6 +435,17 @@ describe('a question that 0.10.0 replaced', async () => {
       gradebooksOf([OLD, NEW, 'raft-diverging-logs/nap'].map((one) => fileOf('quiz', [row(one)]))),
     ).toHaveLength(2);
   });
+});
+
+it('gives a student who began a whole lesson in 1.1.0 its main steps, after the course was revised', async () => {
+  const lecture = await lectureOf('lesson/raft-reading');
+  const items = (await releasedOutlines('step', '1.1.0'))
+    .filter(({ id, isOptional }) => id.startsWith('raft-reading/') && !isOptional)
+    .map(({ id }) => ({ ...newItem('step', id), id: id.split('/')[1]!, release: '1.1.0' }));
+  const lms = lmsWith('');
+  const before = await scoreOf(finished(lms.open(await exported({ ...lecture, items }))));
+  reviseCourse();
+  expect(await scoreOf(lms.open(await exported(await lectureOf('lesson/raft-reading'))))).toBe(before);
 });
 
 it('counts an item that the lecturer added to the imported assignment of a whole lesson', async () => {

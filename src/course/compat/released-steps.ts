@@ -58,6 +58,11 @@ export const releasesWithLectures: Readonly<Record<string, ReleaseWithLectures>>
     load: () => import('./releases/45e823ff.steps.json'),
     loadDemos: () => import('./releases/45e823ff.demos.json'),
   },
+  '1.1.0': {
+    name: '7e31b199',
+    load: () => import('./releases/7e31b199.steps.json'),
+    loadDemos: () => import('./releases/7e31b199.demos.json'),
+  },
 };
 
 /** The course still asks these, but a step or demonstration that keeps its subject no longer does. */

@@ -19,6 +19,8 @@ export interface StepOutline {
 /** The id of a step is `lesson/step` here. */
 export interface ReleasedOutline extends StepOutline {
   readonly seconds: number;
+  /** It was under “Go deeper”, and so not in the assignment of its lesson. */
+  readonly isOptional?: boolean;
 }
 
 export interface LessonOutline extends TimedLesson {

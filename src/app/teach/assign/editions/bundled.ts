@@ -2,7 +2,7 @@
 import { editions } from 'virtual:editions';
 import { lessons } from 'virtual:lessons';
 import { currentLessonId } from '../../../../course/compat/moved-lessons.ts';
-import { releasesWithLectures } from '../../../../course/compat/released-steps.ts';
+import { releasedOutlines, releasesWithLectures } from '../../../../course/compat/released-steps.ts';
 import { type Lecture, type LectureItem, newItem } from '../../../../course/lecture/lecture.ts';
 import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
@@ -40,19 +40,26 @@ export const assignedLesson = (id: string): string | undefined => lessonsByAssig
 
 export const isBundled = (id: string): boolean => isReadyMade(id) || assignedLesson(id) !== undefined;
 
+const assignedSteps = async (lesson: string, release: string): Promise<readonly string[]> =>
+  (await releasedOutlines('step', release))
+    .filter(({ id, isOptional }) => id.startsWith(`${lesson}/`) && !isOptional)
+    .map(({ id }) => id.slice(lesson.length + 1));
+
 /** An LMS keeps a student's work when the package is replaced by that of a lesson with which this one was merged. */
-const lessonExports = (lecture: Lecture, assigned: string): readonly EarlierExport[] =>
-  [...editions.keys()]
+function lessonExports(lecture: Lecture, assigned: string): Promise<readonly EarlierExport[]> {
+  const found = [...editions.keys()]
     .filter((lesson) => currentLessonId(lesson) === currentLessonId(assigned))
     .flatMap((lesson) =>
       editionsOf(lesson)
         .filter(({ release }) => release in releasesWithLectures)
-        .map(({ release, steps }) => ({
+        .map(async ({ release }) => ({
           release,
-          lecture: { ...lecture, items: lessonItems(lesson, steps, release) },
+          lecture: { ...lecture, items: lessonItems(lesson, await assignedSteps(lesson, release), release) },
           isSubstitute: lesson !== assigned,
         })),
     );
+  return Promise.all(found);
+}
 
 const targetsOf = ({ items }: Lecture): string =>
   JSON.stringify(items.map(({ target, release }) => [target, release]));
@@ -72,7 +79,7 @@ export async function bundledExports(lecture: Lecture): Promise<readonly Earlier
       );
     const all = [
       ...(items ? [{ release: CURRENT_RELEASE, lecture: { ...lecture, items }, isSubstitute: true }] : []),
-      ...lessonExports(lecture, lesson),
+      ...(await lessonExports(lecture, lesson)),
     ];
     return all.some((one) => targetsOf(one.lecture) === targetsOf(lecture)) ? all : [];
   }
