@@ -62,6 +62,7 @@
 
 - quotes:
     - During its lease no other leader can exist
+    - until it ends, no other leader can exist
   correction: A lease rules out a new leader only under assumptions. The clocks must run at nearly the same rate, and no server may vote early, even after a restart or for a leadership transfer.
 
 - quotes:
@@ -75,6 +76,7 @@
 
 - quotes:
     - Two of the old three and three of the new five share
+    - two of the old three and three of the new five are
   correction: Two of the old three servers and three of the new five may overlap. The danger is that they need not.
 
 - quotes:
@@ -150,6 +152,10 @@
 - quotes:
     - once a majority of replicas has logged it. Imagine
   correction: A majority commits a request only by logging it in the same view. Copies from different views do not count together.
+
+- quotes:
+    - Raft, Multi-Paxos and VR tolerate the same crashes
+  correction: All three carry on while a minority is down, but they do not tolerate the same crashes. Raft and Multi-Paxos also recover after every server has rebooted, which VR does only if it too writes its state to disk.
 
 - quotes:
     - It takes 3f + 1 servers to bear f liars
