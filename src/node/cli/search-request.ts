@@ -68,7 +68,11 @@ function startOf(protocol: Protocol, { has, all, last }: Arguments): Start {
   const start = scenario
     ? writeModel(protocol, { ...scenario.nodes, ...counts }, {}, scenario)
     : writeModel(protocol, { ...searchClusters[0]!, ...counts }, {});
-  return { ...start, options: [start.options, last('options') ?? ''].filter(Boolean).join(',') };
+  // A link has no spaces in its list, but a typed one may.
+  const typed = last('options')
+    ?.trim()
+    .replace(/\s*([,:])\s*/g, '$1');
+  return { ...start, options: [start.options, typed].filter(Boolean).join(',') };
 }
 
 function faultsOf({ all }: Arguments): readonly FinerFault[] {

@@ -24,8 +24,9 @@ export function readAttributes(
 ): Attributes {
   let id: Attribute | undefined;
   const named: Record<string, Attribute> = {};
+  // A value without quotes goes on after a space beside a comma, unless another attribute or the id follows.
   for (const found of text.matchAll(
-    /#(\S+)|([^\s=]+)=(?:"([^"]*)"|[“”„«"‘'](.*?)[”“»"’'](?=\s*$|\s+(?:#|\w+=))|(\S*))|\S+/g,
+    /#(\S+)|([^\s=]+)=(?:"([^"]*)"|[“”„«"‘'](.*?)[”“»"’'](?=\s*$|\s+(?:#|\w+=))|(\S*(?:(?:(?<=,)\s+|\s+(?=,))[^\s=#]+(?!\S))*))|\S+/g,
   )) {
     const at = column + found.index;
     const [whole, hash, written, quoted, curly, bare] = found;
@@ -46,6 +47,9 @@ export function readAttributes(
   }
   return { id, named };
 }
+
+/** The words of a list, between commas or spaces. An empty list has one empty word, so that it is reported like any unknown one. */
+export const listIn = (value: string): readonly string[] => value.match(/[^\s,]+/g) ?? [''];
 
 const attributeHint = (known: readonly string[]): string =>
   known.length === 0

@@ -2,7 +2,7 @@
 import type { ChallengeBlock, Inline, ScriptLine, Step, TaskClaim } from '../lesson.ts';
 import type { Report } from '../problem.ts';
 import { challengeAt, stopOutlinesOf } from '../stops.ts';
-import type { Attributes } from './attributes.ts';
+import { type Attributes, listIn } from './attributes.ts';
 import type { ParseContext } from './context.ts';
 import { lineOfProse } from './inline.ts';
 import { afterPrefix, readTask, withFeedback } from './task.ts';
@@ -62,8 +62,8 @@ export function readChallenge(
     kind: 'challenge',
     ...(solved.length > 0 && { solved }),
     ...(remarks.length > 0 && { remarks }),
-    ...(nodes && { nodes: nodes.value.split(',') }),
-    ...(rule && { rule: { switches: rule.value.split(','), text, blocked, result } }),
+    ...(nodes && { nodes: listIn(nodes.value) }),
+    ...(rule && { rule: { switches: listIn(rule.value), text, blocked, result } }),
   };
 }
 

@@ -57,7 +57,8 @@ export function reportMisnamed(code: Code, { source, matcher, report, notice }: 
     line,
     column,
     name === '' ? 'this block has no name' : `unknown block "${name}"`,
-    suggestion ?? 'write ```do, ```check, ```predict, ```given or ```task, or ```text to display it as code',
+    suggestion ??
+      'write ```do, ```check, ```predict, ```given, ```figure, ```challenge or ```task, or ```text to display it as code',
   );
 }
 

@@ -1,7 +1,7 @@
 /** The heading of a step: `## Title {#id time=2m show=network,logs focus=logs fig="…"}`; all but the title may be left out. */
 import type { Heading } from 'mdast';
 import { didYouMean, isId } from '../../../engine/spelling.ts';
-import { readAttributes } from './attributes.ts';
+import { listIn, readAttributes } from './attributes.ts';
 import { idFrom } from '../ids/id.ts';
 import type { Block, Panel, Step } from '../lesson.ts';
 import { parsePlannedTime } from './planned-time.ts';
@@ -121,7 +121,7 @@ export function readPanels(
   line: number,
   report: Report,
 ): readonly Panel[] {
-  return (said?.value.split(/[\s,]+/) ?? []).flatMap((word) => {
+  return (said ? listIn(said.value) : []).flatMap((word) => {
     if (QUORUM_DIAGRAM.test(word)) return word as Panel;
     if (said && /^(weights|grid)\b/.test(word)) {
       report(

@@ -249,7 +249,7 @@ describe('error reporting', () => {
     [
       '```check',
       '```',
-      'f:31:1  this block has no name   hint: write ```do, ```check, ```predict, ```given or ```task, or ```text to display it as code',
+      'f:31:1  this block has no name   hint: write ```do, ```check, ```predict, ```given, ```figure, ```challenge or ```task, or ```text to display it as code',
     ],
     [
       '```do\nelect',

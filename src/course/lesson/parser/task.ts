@@ -1,6 +1,6 @@
 /** Parses a `task` block: instruction, goals and solution. */
 import { didYouMean } from '../../../engine/spelling.ts';
-import type { Attribute, Attributes } from './attributes.ts';
+import { type Attribute, type Attributes, listIn } from './attributes.ts';
 import { readPanels } from './heading.ts';
 import type { TaskBlock, MoveKind, Inline, ScriptLine, TaskCase, TaskClaim } from '../lesson.ts';
 import type { Report } from '../problem.ts';
@@ -93,7 +93,7 @@ export function readTask(
     why,
     show: readPanels(show, line, report),
     ...(most !== undefined && { moves: most }),
-    ...(routine && { routine: routine.value.split(',') }),
+    ...(routine && { routine: listIn(routine.value) }),
     ...(sequel.length > 0 && { sequel }),
     ...(only && { only: readMoveKinds(only, line, report) }),
   };
@@ -115,7 +115,7 @@ function readMoves({ value, column }: Attribute, line: number, report: Report): 
 }
 
 function readMoveKinds({ value, column }: Attribute, line: number, report: Report): readonly MoveKind[] {
-  return value.split(',').flatMap((word) => {
+  return listIn(value).flatMap((word) => {
     const move = moveSpellings.idOf(word);
     if (!move)
       report(

@@ -26,6 +26,14 @@ it('says what it did not check when it finds nothing', async () => {
   );
 });
 
+it('reads a list of options that has spaces', async () => {
+  const { out } = await parley(
+    ...'explore raft --search exhaustive --json --nodes 2 --depth 1 --options'.split(' '),
+    'preVote: true, checkQuorum:true',
+  );
+  expect(out).toContain('preVote:true,checkQuorum:true');
+});
+
 it('repeats its settings in JSON, also under their earlier names', async () => {
   const { out, errors } = await explore(
     '--json --nodes 2 --depth 1 --errands 2 --seed 9 --options preVote:true',

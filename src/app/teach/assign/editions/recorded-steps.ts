@@ -38,7 +38,7 @@ export async function predecessorsOf(item: LectureItem, release: string): Promis
 /** The items that the builder replaced with this one. What no release had is left out, since anybody can edit the file. */
 export async function replacedBy({ kind, was }: LectureItem): Promise<readonly LectureItem[]> {
   const found = (was?.split(',') ?? []).map(async (one) => {
-    const [target, release] = one.split('@');
+    const [target, release] = one.trim().split('@');
     const item = { ...newItem(kind, target), release };
     return (await releasedOutline(item)) ? [item] : [];
   });
