@@ -60,6 +60,8 @@ export interface TaskMoves {
   readonly userActions: string;
   readonly at: number | undefined;
   readonly setup: string;
+  /** They are the author's solution, from Show me. */
+  readonly isShown?: boolean;
 }
 
 /** A page that may hold a task. */
@@ -69,10 +71,20 @@ const withMoves = <Params>(
   ...plain,
   read(address) {
     const [params, { query, text, number }] = [plain.read(address), address];
-    const moves = { userActions: text('do'), at: number('at'), setup: text('setup') };
+    const moves = {
+      userActions: text('do'),
+      at: number('at'),
+      setup: text('setup'),
+      isShown: query.has('shown'),
+    };
     return params ? { ...params, ...(query.has('setup') && { moves }) } : undefined;
   },
-  query: ({ moves }) => ({ do: moves?.userActions, at: moves?.at, setup: moves?.setup }),
+  query: ({ moves }) => ({
+    do: moves?.userActions,
+    at: moves?.at,
+    setup: moves?.setup,
+    shown: moves?.isShown ? 1 : undefined,
+  }),
 });
 
 export const PAGES = {

@@ -6,6 +6,7 @@ import { messageOf } from '../../../engine/words.ts';
 import type { TaskMoves } from '../../../playback/links/pages.ts';
 import { readRoute, type RouteOf, writeRoute } from '../../../playback/links/route.ts';
 import type { Player } from '../../../playback/player/player.ts';
+import { stageOf } from '../../../playback/player/position.ts';
 import { readTrack, writeTrack } from '../../../playback/player/written-position.ts';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
 import { keepAddress } from '../../shell/address.ts';
@@ -25,7 +26,8 @@ export function writeMoves(open: OpenTask, player: Player): TaskMoves | undefine
   const track = player.position().tracks[0]!;
   const { index } = track;
   const { userActions = '' } = writeTrack(open.run, track);
-  return index > open.base ? { userActions, at: index, setup: setupOf(open) } : undefined;
+  const isShown = stageOf(player.position()) === 'solution';
+  return index > open.base ? { userActions, at: index, setup: setupOf(open), isShown } : undefined;
 }
 
 /** Shows the moves, or a notice if it cannot. */
@@ -35,7 +37,8 @@ export function openMoves(open: OpenTask, player: Player, moves: TaskMoves): voi
   try {
     if (moves.setup !== setupOf(open)) throw new Error('the task has changed');
     const track = readTrack(run, { ...moves, from: base });
-    failure = player.open(stageFrom(player.task()!.challenge, player.position(), 'attempt', track));
+    const stage = moves.isShown ? 'solution' : 'attempt';
+    failure = player.open(stageFrom(player.task()!.challenge, player.position(), stage, track));
   } catch (error) {
     failure = messageOf(error);
   }

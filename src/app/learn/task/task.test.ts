@@ -12,6 +12,7 @@ import { openMoves, writeMoves } from './task-address.ts';
 import { readRoute, type RouteOf, writeRoute } from '../../../playback/links/route.ts';
 import type { Move } from '../../../course/lesson/task/moves.ts';
 import { playMove } from '../../parts/workbench/task-input.ts';
+import { taskWords } from '../../parts/stop/task/task-words.ts';
 import { adviceFor } from '../../../course/lesson/task/advice.ts';
 
 const protocols = await allProtocols();
@@ -84,5 +85,23 @@ describe.each(lessonsOnFile())('the task of $id', ({ read, protocol: id }) => {
     }
     expect(reloaded.canUndo()).toBe(false);
     controller.close();
+  });
+
+  it('says the same after a reload at each move of Show me, and goes on from there', () => {
+    const lesson = read();
+    const played = playLesson(lesson, protocols[id]!, lesson.beside && protocols[lesson.beside.protocol]);
+    const open = openLessonTask(lesson, protocols[id]!, played)!;
+    let player = taskPlayerFor(open);
+    for (const move of open.solution.keys()) {
+      player.dispatch({ kind: 'show-solution' });
+      const words = taskWords(player.task()!, false);
+      expect(words.news[0]).toContain(`Move ${move + 1} of`);
+      const address = writeRoute({ page: 'end', lesson: lesson.id, moves: writeMoves(open, player) });
+      player.close();
+      player = taskPlayerFor(open);
+      openMoves(open, player, (readRoute(address) as RouteOf<'end'>).moves!);
+      expect(taskWords(player.task()!, false)).toEqual(words);
+    }
+    expect(isDone(open, player)).toBe(true);
   });
 });
