@@ -32,6 +32,10 @@ declare module 'virtual:puzzles' {
   /** Also those that have been replaced. */
   export const allPuzzles: typeof puzzles;
 }
+declare module 'virtual:question-changes' {
+  // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot import
+  export const questionChanges: readonly import('../course/compat/step-outline.ts').QuestionChange[];
+}
 declare module 'virtual:search-index' {
   export const savedIndex: string;
 }

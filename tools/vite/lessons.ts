@@ -21,6 +21,7 @@ const REFERENCE = [
   'virtual:exams',
   'virtual:demos',
   'virtual:puzzles',
+  'virtual:question-changes',
   'virtual:search-index',
 ] as const;
 const MODULES = [...LISTS, ...REFERENCE];

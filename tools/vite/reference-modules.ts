@@ -1,4 +1,4 @@
-/** Generates the glossary, the protocol summaries, the exam questions, the demonstrations, the puzzles and the search index. */
+/** Generates the glossary, the protocol summaries, the exam questions, the demonstrations, the puzzles, the changes of questions and the search index. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { join } from '../../src/node/files/paths.ts';
@@ -29,6 +29,7 @@ import { allProtocols } from '../../src/protocols/index.ts';
 import { readExams } from '../course/exam-files.ts';
 import { readGlossary } from '../course/glossary-file.ts';
 import { PUZZLE_FILE, readPuzzles } from '../course/puzzle-file.ts';
+import { questionChanges } from '../course/question-changes.ts';
 import { summaryFiles } from '../course/summary-files.ts';
 import { SYNONYMS } from '../course/synonyms.ts';
 import { readDemos } from '../demos/demo-files.ts';
@@ -45,6 +46,7 @@ export type ReferenceModule =
   | 'virtual:exams'
   | 'virtual:demos'
   | 'virtual:puzzles'
+  | 'virtual:question-changes'
   | 'virtual:search-index';
 
 /** The lessons in course order, with the titles of their topics. */
@@ -127,6 +129,8 @@ export function referenceCode(root: string, name: ReferenceModule, course: Cours
   if (name === 'virtual:summaries') return `export const summaries = ${JSON.stringify(summaries(lessons))};`;
   if (name === 'virtual:exams') return `export const exams = ${JSON.stringify(readExams(root, lessons))};`;
   if (name === 'virtual:demos') return `export const demos = ${JSON.stringify(readDemos(root, lessons))};`;
+  if (name === 'virtual:question-changes')
+    return `export const questionChanges = ${JSON.stringify(questionChanges(lessons, readDemos(root, lessons)))};`;
   const allPuzzles = (): readonly Puzzle[] => readPuzzles(read(PUZZLE_FILE), lessons, protocols);
   if (name === 'virtual:puzzles')
     return `export const allPuzzles = ${JSON.stringify(allPuzzles())}, puzzles = allPuzzles.filter(({ edition }) => !edition);`;

@@ -1,7 +1,9 @@
 /** Work on an assignment of any release keeps its points and its total in a new export, and can be finished. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { outlinedSteps } from '../../../tools/release/archive.ts';
 import { fixture } from '../../../tools/release/fixture-files.ts';
 import type { LectureFixture } from '../../../tools/release/teaching-fixtures.ts';
+import { course } from '../../../tools/release/test-support.ts';
 import { answerAll } from '../../../tools/testing/frames.ts';
 import { stubLocalStorage } from '../../../tools/testing/local-storage.ts';
 import { reviseCourse } from '../../../tools/testing/revised-course.ts';
@@ -436,6 +438,28 @@ describe('a question that 0.10.0 replaced', async () => {
     ).toHaveLength(2);
   });
 });
+
+it.each(Object.keys(releasesWithLectures))(
+  'a quiz of one step of %s shares a table with its update, and not with a namesake on another step',
+  async (release) => {
+    const tablesOf = (...quizzes: readonly (readonly string[])[]) =>
+      gradebooksOf(
+        quizzes.map((names) =>
+          fileOf(
+            'quiz',
+            names.map((name) => row(name)),
+          ),
+        ),
+      ).length;
+    const today = outlinedSteps([...course.values()]);
+    const other = today.find(({ id }) => id === 'raft-diverging-logs/nap')!;
+    for (const { id: target, asks } of await releasedOutlines('step', release)) {
+      const now = today.find(({ id }) => id === currentPlace({ kind: 'step', target, release }))!;
+      expect.soft(tablesOf(asks, now.asks), target).toBe(1);
+      if (asks.length > 0 && now !== other) expect.soft(tablesOf(asks, other.asks), target).toBe(2);
+    }
+  },
+);
 
 it('gives a student who began a whole lesson in 1.1.0 its main steps, after the course was revised', async () => {
   const lecture = await lectureOf('lesson/raft-reading');

@@ -7,9 +7,25 @@ import { emptyLecture, isFromLesson, newItem } from '../lecture/lecture.ts';
 import { parseLecture } from '../lecture/parse.ts';
 import { findStep } from '../lecture/targets.ts';
 import { currentQuestion } from './redirects.ts';
-import { releasesWithLectures, DETACHED_QUESTIONS } from './released-steps.ts';
+import { releasesWithLectures } from './released-steps.ts';
 import { outlineOf } from './step-outline.ts';
 import { CURRENT_RELEASE } from './version.ts';
+
+/** The course still asks these, but a step or demonstration that keeps its subject no longer does. */
+const DETACHED_QUESTIONS: readonly string[] = [
+  'dead-or-slow/unknown-bound',
+  'generals-camp/which-condition',
+  'generals-signed/lone-relay',
+  'generals-signed/unconfirmed',
+  'quorums-reading/skip',
+  'raft-figure-8/safe',
+  'raft-membership/hurry',
+  'raft-membership/new',
+  'raft-reading/earlier',
+  'raft-replication/own-disk',
+  'two-machines/divided',
+  'two-phase-commit-blocks/shard-down',
+];
 
 const outlines = new Map([...course].map(([id, lesson]) => [id, outlineOf(lesson)]));
 const library = { ids: [...outlines.keys()], load: (id: string) => Promise.resolve(outlines.get(id)!) };

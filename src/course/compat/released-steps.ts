@@ -65,22 +65,6 @@ export const releasesWithLectures: Readonly<Record<string, ReleaseWithLectures>>
   },
 };
 
-/** The course still asks these, but a step or demonstration that keeps its subject no longer does. */
-export const DETACHED_QUESTIONS: readonly string[] = [
-  'dead-or-slow/unknown-bound',
-  'generals-camp/which-condition',
-  'generals-signed/lone-relay',
-  'generals-signed/unconfirmed',
-  'quorums-reading/skip',
-  'raft-figure-8/safe',
-  'raft-membership/hurry',
-  'raft-membership/new',
-  'raft-reading/earlier',
-  'raft-replication/own-disk',
-  'two-machines/divided',
-  'two-phase-commit-blocks/shard-down',
-];
-
 const BY_NUMBER = new Intl.Collator('en', { numeric: true });
 
 /** Negative if `a` is the earlier release. */

@@ -23,6 +23,12 @@ export interface ReleasedOutline extends StepOutline {
   readonly isOptional?: boolean;
 }
 
+/** What a step or demonstration asked in one edition, and what took its place in a later one. The names are today's. */
+export interface QuestionChange {
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+}
+
 export interface LessonOutline extends TimedLesson {
   readonly steps: readonly (StepOutline & TimedLesson['steps'][number])[];
 }

@@ -57,6 +57,30 @@ it('keeps apart students who share a name or an ID, other assignments and other 
   ]);
 });
 
+it.each([
+  ['a withdrawn question, and another lesson', ['raft-replication/enough'], ['raft-diverging-logs/nap'], 2],
+  [
+    'a question that left its step, and another of its lesson',
+    ['raft-membership/hurry'],
+    ['raft-membership/new'],
+    2,
+  ],
+  [
+    'a question in common, but not the replacement of the other',
+    ['raft-replication/enough', 'raft-figure-8/safe'],
+    ['raft-diverging-logs/nap', 'raft-figure-8/safe'],
+    2,
+  ],
+  ['an added step', ['raft-figure-8/safe'], ['raft-diverging-logs/nap', 'raft-figure-8/safe'], 1],
+])('tells whether two quizzes of one title are the same: %s', async (_, first, second, tables) => {
+  const [one] = (await read({ zoe })).submissions;
+  const files = [first, second].map((names) => ({
+    ...one!,
+    results: { ...one!.results, exercises: names.map((name) => ({ name, label: name, outOf: 1, score: 1 })) },
+  }));
+  expect(gradebooksOf(files)).toHaveLength(tables);
+});
+
 it('reads a file that an editor saved again', async () => {
   const { submissions, errors } = await read({
     'windows.txt': `\ufeff${zoe.replaceAll('\n', '\r\n')}`,
