@@ -127,7 +127,7 @@ async function expectStops(page: Page): Promise<void> {
 for (const [what, at] of [
   ['presentation', '#/lesson/raft-one-leader'],
   ['presenter view', '#/speaker/0123456789abcdef01234567/raft-one-leader'],
-  ['frame', '?embed=1#/lesson/raft-one-leader'],
+  ['frame', '?embed=1#/lesson/raft-one-leader.latest'],
 ] as const)
   test(`${what}: motion can be paused and is announced, shortcuts can be disabled, and color is never the only cue`, async ({
     page,

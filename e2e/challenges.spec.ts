@@ -32,7 +32,7 @@ test.describe('on a phone', () => {
 
 for (const [place, address] of [
   ['a lesson @ci', './#/lesson/raft-one-leader/rivals'],
-  ['a frame', './?embed=1#/lesson/raft-one-leader/rivals'],
+  ['a frame', './?embed=1#/lesson/raft-one-leader.latest/rivals'],
 ] as const)
   test(`the keyboard solves a challenge in ${place}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });

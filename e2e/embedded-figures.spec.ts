@@ -5,7 +5,7 @@ import { menuOf, node, sentence, test } from './helpers.ts';
 
 async function embed(page: Page, place: string, width = 390, height = 640): Promise<void> {
   await page.setViewportSize({ width, height });
-  await page.goto(`./?embed=1#/lesson/${place}`);
+  await page.goto(`./?embed=1#/lesson/${place.replace(/^[\w-]+/, '$&.latest')}`);
 }
 
 test('a small frame shows the panel that a stop is about, and lets the reader switch', async ({ page }) => {

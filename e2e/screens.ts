@@ -252,7 +252,7 @@ export const screens: Readonly<Record<string, ScreenSpec>> = {
   'lab in a frame': { at: '?embed=1#/lab/raft/five', sign: '.embed [data-node]' },
   frame: {
     // Older links with a `lang` parameter must still open.
-    at: '?embed=1&lang=de#/lesson/raft-diverging-logs/nap',
+    at: '?embed=1&lang=de#/lesson/raft-diverging-logs.latest/nap',
     sign: '.embed [data-node]',
     title: nap,
     prose: ['.embed .lesson-prose', 'en'],

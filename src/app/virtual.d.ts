@@ -48,7 +48,7 @@ declare module 'virtual:character-maps' {
 /** See tools/vite/editions.ts. */
 declare module 'virtual:editions' {
   // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot import
-  type Entry = import('../course/compat/edition.ts').EditionEntry;
+  type Entry = import('../course/compat/edition-entry.ts').EditionEntry;
   /** By the id of a lesson or of a demonstration's lesson, newest first. */
   export const editions: ReadonlyMap<string, readonly Entry[]>;
   /** The compressed `ReleasedCourse` of each release. */

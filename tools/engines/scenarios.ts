@@ -165,10 +165,10 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
 
   'an embedded lesson fills its frame, and crashes a node': async ({ open }) => {
     const page = await open({ width: 900, height: 500 });
-    await page.goTo('?embed=1&look=presentation#/lesson/raft-log-repair/conflict');
+    await page.goTo('?embed=1&look=presentation#/lesson/raft-log-repair.latest/conflict');
     await seeCheck(page, '.embed');
     for (const look of ['presentation', 'page']) {
-      await page.goTo(`?embed=1&look=${look}#/lesson/raft-one-leader`);
+      await page.goTo(`?embed=1&look=${look}#/lesson/raft-one-leader.latest`);
       await crash(page, 'S2');
     }
   },

@@ -3,6 +3,7 @@ import { vi } from 'vitest';
 import { loadLesson } from '../../src/app/parts/course/load-lesson.ts';
 import type { LessonRoute } from '../../src/app/parts/course/open-lesson.ts';
 import { readEmbedParams } from '../../src/app/teach/embed/address.ts';
+import type { EmbeddedProgress } from '../../src/app/teach/embed/embedded-view.ts';
 import { withFrameEdition } from '../../src/app/teach/embed/frame-edition.ts';
 import { type LessonFrame, lessonFrame } from '../../src/app/teach/embed/lesson-frame.ts';
 import { readRoute } from '../../src/playback/links/route.ts';
@@ -22,6 +23,16 @@ export async function openFrame(address: string, state?: unknown): Promise<Lesso
   const data: unknown = JSON.parse(JSON.stringify(state ?? null));
   if (data !== null) embedded.put((embedded.read(data) ?? (await embedded.migrate(data)))!);
   return frame;
+}
+
+/** Where a host's `goto` leads. Undefined if it is refused. */
+export async function goTo(
+  { embedded }: LessonFrame,
+  step: string,
+  beat = 0,
+): Promise<EmbeddedProgress | undefined> {
+  if (!embedded.goTo(step, beat, 0)) await embedded.loadStop!(step, beat);
+  return embedded.goTo(step, beat, 0) ? embedded.progress() : undefined;
 }
 
 /** Visits every stop, and chooses the correct options. */

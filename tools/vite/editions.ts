@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import type { Plugin } from 'vite';
 import { parse } from 'yaml';
-import type { EditionEntry, ReleasedCourse } from '../../src/course/compat/edition.ts';
+import { type EditionEntry, editionEntry } from '../../src/course/compat/edition-entry.ts';
+import type { ReleasedCourse } from '../../src/course/compat/edition.ts';
 import type { Erratum } from '../../src/course/compat/errata.ts';
 import type { PositionalLesson } from '../../src/course/compat/positional-ids.ts';
 import { EARLIER_RELEASES, type EarlierRelease, UNVERSIONED } from '../../src/course/compat/releases.ts';
@@ -45,9 +46,18 @@ function indexCode(): string {
   const editions: Record<string, EditionEntry[]> = {};
   for (const { release, name, engine } of EARLIER_RELEASES) {
     const { lessons, demos } = courseOf({ release, name, engine });
-    const titled = scriptsOf(name).map((one) => ({ ...one, title: fieldOf(lessons[one.id]!, 'title') }));
-    for (const { id, title, script = '', steps } of [...titled, ...demos.map(({ lesson }) => lesson)])
-      (editions[id] ??= []).push({ release, title, script, steps: steps.map((step) => step.id) });
+    for (const { id, script, steps } of scriptsOf(name))
+      (editions[id] ??= []).push({
+        release,
+        title: fieldOf(lessons[id]!, 'title'),
+        script,
+        steps: steps.map((step) => ({
+          id: step.id,
+          stops: step.stops.map((stop) => stop.id ?? ''),
+          isGraded: step.questions.some(({ correct }) => correct.length > 0),
+        })),
+      });
+    for (const { lesson } of demos) (editions[lesson.id] ??= []).push(editionEntry(lesson, release));
   }
   const loaders = EARLIER_RELEASES.map(({ release }) => `"${release}": () => import("${INDEX}/${release}")`);
   return `export const editions = new Map(${JSON.stringify(Object.entries(editions))}), courses = { ${loaders.join()} };`;

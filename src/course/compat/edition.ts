@@ -7,14 +7,6 @@ import { type Erratum, withErrata } from './errata.ts';
 import type { PositionalLesson } from './positional-ids.ts';
 import { currentStepIds } from './released-steps.ts';
 
-/** What is known of an edition without downloading it. */
-export interface EditionEntry {
-  readonly release: string;
-  readonly title: string;
-  readonly script: string;
-  readonly steps: readonly string[];
-}
-
 /** What the site keeps of one release. */
 export interface ReleasedCourse {
   /** Markdown by id. */

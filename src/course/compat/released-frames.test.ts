@@ -1,11 +1,12 @@
 /** A frame plays the edition that its address or a student's work records. */
 import { editions } from 'virtual:editions';
 import { describe, expect, it } from 'vitest';
+import { archived } from '../../../tools/release/archive.ts';
 import type { DemoFixture } from '../../../tools/release/demos.ts';
 import { fixture, releasesWith } from '../../../tools/release/fixture-files.ts';
 import type { RecordFixture } from '../../../tools/release/fixtures.ts';
 import type { ReleasedLesson } from '../../../tools/release/scripts.ts';
-import { answerAll, openFrame } from '../../../tools/testing/frames.ts';
+import { answerAll, goTo, openFrame } from '../../../tools/testing/frames.ts';
 import { reviseCourse } from '../../../tools/testing/revised-course.ts';
 import type { LessonFrame } from '../../app/teach/embed/lesson-frame.ts';
 import type { LessonRecord } from '../../app/teach/embed/lesson-record.ts';
@@ -98,19 +99,20 @@ it.each(releasesWith('demos'))('grades on the demonstrations of %s are kept', as
 it.each([...editions.keys()])('a frame of %s goes to every step that was released', async (id) => {
   const { embedded } = await openFrame(`?embed=1#/lesson/${id}`);
   const all = editions.get(id)!;
-  for (const step of new Set(all.flatMap(({ steps }) => steps))) {
+  for (const step of new Set(all.flatMap(({ steps }) => steps.map((one) => one.id)))) {
     const isThere = embedded.goTo(step, 0, 0);
-    if (movedLessons.has(id) && all[0]!.steps.includes(step))
+    if (movedLessons.has(id) && all[0]!.steps.some((one) => one.id === step))
       expect([isThere, embedded.progress().step]).toEqual([true, step]);
-    if (!isThere) await embedded.loadStep!(step);
+    if (!isThere) await embedded.loadStop!(step, 0);
     expect(embedded.goTo(step, 0, 0), step).toBe(true);
   }
-  await embedded.loadStep!('no-such-step');
+  await embedded.loadStop!('no-such-step', 0);
   expect(embedded.goTo('no-such-step', 0, 0)).toBe(false);
 });
 
 it.each([
-  ['raft-one-leader', 'raft-one-leader'],
+  ['raft-one-leader', 'raft-one-leader.1.0.0'],
+  ['raft-one-leader.latest', 'raft-one-leader'],
   [`raft-one-leader.${CURRENT_RELEASE}`, 'raft-one-leader'],
   ['raft-one-leader.0.9.0', 'raft-one-leader.0.9.0'],
   ['raft-one-leader.99.0.0', 'raft-one-leader'],
@@ -158,6 +160,38 @@ describe('a range of a lesson that 1.0.0 merged', () => {
     expect(frame.embedded.state()).toMatchObject({ release: '0.9.0', firsts: saved.firsts });
     expect(frame.embedded.score()).toBeGreaterThan(saved.grade!.earned);
   });
+});
+
+it('goes to a stop of another edition, unless the address names one or the student has answered', async () => {
+  const [later, first] = editions
+    .get('raft-one-leader')!
+    .filter(({ release }) => ['1.1.0', '1.0.0'].includes(release));
+  const { id, stops } = later!.steps.find((step) =>
+    first!.steps.some((one) => one.id === step.id && one.stops.length < step.stops.length),
+  )!;
+  const last = stops.length - 1;
+  const open = (edition = '') => openFrame(`?embed=1#/lesson/raft-one-leader${edition}`);
+  expect(await goTo(await open(), 'two', 1)).toMatchObject({ step: 'two', beat: 1 });
+  expect(await goTo(await open(), id, last)).toMatchObject({ stop: stops[last] });
+  expect(await goTo(await open('.1.0.0'), id, last)).toBeUndefined();
+  const answered = await open();
+  answerAll(playerOf(answered));
+  expect(await goTo(answered, id, last)).toBeUndefined();
+});
+
+it('opens the moment that 0.7 shared by its number alone, or says that it cannot', async () => {
+  const { steps } = fixture<ReleasedLesson[]>('11bb933', 'scripts').find(
+    ({ id }) => id === 'raft-one-leader',
+  )!;
+  for (const { id, stops } of steps)
+    for (const [beat, { traffic }] of [...stops.entries()].slice(1)) {
+      const frame = await openFrame(`?embed=1#/lesson/raft-one-leader/${id}?beat=${beat}`);
+      const { lessonPlayer, warning } = frame.shown.getState();
+      const { step, stopNumber } = lessonPlayer.currentStop();
+      expect(frame.embedded.progress().step).toBe(id);
+      if (archived(lessonPlayer).steps[step]!.stops[stopNumber]!.traffic !== traffic)
+        expect(warning, `${id} ${beat}`).toContain('nearest moment');
+    }
 });
 
 it('a range whose last step has become optional keeps the steps that it had', async () => {

@@ -195,10 +195,14 @@ export async function resolveLink(
   const found = await follow(link, source);
   if (!found) return undefined;
   const simple = resolveByChecksum(link, found);
-  const isExact =
-    link.rev?.split('.')[1] === simple.lesson.script && !simple.notice && !link.lesson.includes('~');
+  const isSameScript = link.rev?.split('.')[1] === simple.lesson.script;
+  const isExact = isSameScript && !simple.notice && !link.lesson.includes('~');
   // Neither a lesson that was only reworded nor a student who resumes needs the download.
-  if (!loadEdition || editionIn(simple.lesson.id) || (link.stop !== undefined && (isExact || !mayBeEarlier)))
+  if (
+    !loadEdition ||
+    (isSameScript && editionIn(simple.lesson.id)) ||
+    (link.stop !== undefined && (isExact || !mayBeEarlier))
+  )
     return simple;
   const old = await play(await loadEdition().catch(() => undefined), source);
   if (old?.problems.length === 0) return resolveByEdition(link, old, source, mayBeEarlier);

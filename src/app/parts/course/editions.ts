@@ -1,12 +1,13 @@
 /** Finds and loads the earlier editions of a lesson or demonstration. */
 import { courses, editions } from 'virtual:editions';
-import { asEdition, type EditionEntry, type ReleasedCourse } from '../../../course/compat/edition.ts';
+import type { EditionEntry } from '../../../course/compat/edition-entry.ts';
+import { asEdition, type ReleasedCourse } from '../../../course/compat/edition.ts';
 import { projectLessons } from '../../../course/compat/moved-lessons.ts';
 import { withLaterIds } from '../../../course/compat/positional-ids.ts';
 import { EARLIER_RELEASES } from '../../../course/compat/releases.ts';
 import { decompressJson } from '../../../course/encoding/deflate.ts';
 import { editionIn, plainId } from '../../../course/lesson/ids/id.ts';
-import type { Lesson } from '../../../course/lesson/lesson.ts';
+import { type Lesson, stepCalled } from '../../../course/lesson/lesson.ts';
 import { continuationOf } from '../../../course/lesson/playback/continuation.ts';
 import { namesMoment, type RouteOf } from '../../../playback/links/route.ts';
 import { protocolCalled } from '../../../protocols/index.ts';
@@ -14,10 +15,6 @@ import { protocolCalled } from '../../../protocols/index.ts';
 /** Newest first. */
 export const editionsOf = (id: string): readonly EditionEntry[] =>
   projectLessons.has(plainId(id)) ? [] : (editions.get(plainId(id)) ?? []);
-
-/** `name` is an id or a number. */
-export const hasStep = ({ steps }: EditionEntry, name: string): boolean =>
-  steps.includes(name) || steps[Number(name) - 1] !== undefined;
 
 /** The edition in an id such as `raft-peace.0.9.0`. Releases up to 1.0.0 wrote the script's hash there. */
 export const editionNamedIn = (id: string): EditionEntry | undefined =>
@@ -31,7 +28,7 @@ export function editionOfLink(route: RouteOf<'lesson'>): EditionEntry | undefine
   if (rev === undefined && (stop !== undefined || editionIn(lesson) || !namesMoment(route))) return undefined;
   const [engine = '1', script] = rev?.split('.') ?? [];
   const fitting = editionsOf(lesson).filter(
-    (one) => hasStep(one, step) && (rev === undefined || one.script === script),
+    (one) => stepCalled(one, step) >= 0 && (rev === undefined || one.script === script),
   );
   const releases = EARLIER_RELEASES.flatMap((one) => (one.engine === Number(engine) ? one.release : []));
   return (

@@ -1,4 +1,5 @@
 /** Parses the URL parameters of an embedded view. */
+import { editionIn } from '../../../course/lesson/ids/id.ts';
 import { readRoute } from '../../../playback/links/route.ts';
 import type { Theme } from '../../shell/theme.ts';
 
@@ -76,6 +77,13 @@ export function readEmbedParams(address: string): EmbedParams {
     theme: THEMES.get(searchParams.get('theme') ?? ''),
     address: url.href,
   };
+}
+
+/** Whether the address says which edition it was written for, in its id or by its revision. */
+export function namesEdition({ address }: EmbedParams): boolean {
+  const route = readRoute(new URL(address).hash);
+  if (route.page === 'demos') return editionIn(route.name) !== undefined;
+  return route.page === 'lesson' && (editionIn(route.lesson) ?? route.rev) !== undefined;
 }
 
 /** The URL of the same content in the full app. */

@@ -49,8 +49,8 @@ export interface EmbeddedView {
   readonly back: () => boolean;
   /** Goes to a step or moment; false if it does not exist. */
   readonly goTo: (step: string | undefined, stopNumber: number, at: number, stop?: string) => boolean;
-  /** Changes to an edition that has this step, if there is one and no grade would suffer. */
-  readonly loadStep?: (step: string) => Promise<void>;
+  /** Changes to an edition that has a stop with this id or number, if there is one and no grade would suffer. */
+  readonly loadStop?: (step: string, stop: string | number) => Promise<void>;
   readonly play: () => void;
   readonly pause: () => void;
   readonly state: () => EmbeddedState;

@@ -88,7 +88,8 @@ export function connectHost(
       case 'goto': {
         const go = (): boolean => embedded.goTo(order.step, order.beat, order.at, order.stop);
         if (go()) break;
-        if (embedded.loadStep) void afterLoading(embedded.loadStep(order.step ?? ''), go, id, NO_STEP);
+        if (embedded.loadStop)
+          void afterLoading(embedded.loadStop(order.step ?? '', order.stop ?? order.beat), go, id, NO_STEP);
         else refuse(id, NO_STEP);
         return;
       }

@@ -1,9 +1,9 @@
-/** The lesson in a frame. It gives way to another edition if the host sends a student's work on that one, or asks for one of its steps. */
+/** The lesson in a frame. It gives way to another edition if the host sends a student's work on that one, or asks for one of its stops. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createLessonPlayer, type LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { type LoadedLesson, withRuns } from '../../parts/course/loaded-lesson.ts';
 import { type LessonRoute, openLesson, unknownStepWarning } from '../../parts/course/open-lesson.ts';
-import type { EmbedParams } from './address.ts';
+import { type EmbedParams, namesEdition } from './address.ts';
 import { embeddedLesson } from './embedded-lesson.ts';
 import type { EmbeddedState, EmbeddedView } from './embedded-view.ts';
 import { mergedGrades } from './grade.ts';
@@ -51,15 +51,14 @@ async function contentOf({ lesson, range, part }: FramedSteps): Promise<FrameCon
   return { lessonPlayer, view: embeddedLesson(lessonPlayer, part, lesson) };
 }
 
-export function lessonFrame(
-  loaded: LoadedLesson,
-  route: LessonRoute,
-  { from, to }: Pick<EmbedParams, 'from' | 'to'>,
-): LessonFrame {
+export function lessonFrame(loaded: LoadedLesson, route: LessonRoute, params: EmbedParams): LessonFrame {
+  const { from, to } = params;
   const first = opened(loaded, route, from, to);
   const shown = createStore(() => first);
   const view = (): EmbeddedView => shown.getState().view;
   const state = (): LessonRecord => view().state() as LessonRecord;
+  /** A student who has answered keeps the same questions. */
+  const hasAnswers = (): boolean => Object.keys(state().firsts).length > 0;
   /** What each migrated state belongs to. It is shown only when the state is put. */
   const contents = new WeakMap<EmbeddedState, FrameContent>();
 
@@ -87,16 +86,16 @@ export function lessonFrame(
     },
     changeKey: (of) => view().changeKey(of),
     score: () => view().score(),
-    async loadStep(id) {
-      // A range is the owner's choice, and a student who has answered keeps the same questions.
-      if (
-        to !== undefined ||
-        Object.keys(state().firsts).length > 0 ||
-        view().steps.some((step) => step.id === id)
-      )
-        return;
-      const lesson = await (await import('./other-edition.ts')).editionWithStep(loaded.lesson, id);
-      if (lesson) shown.setState(await contentOf({ lesson }), true);
+    async loadStop(step, stop) {
+      // In the edition that the owner chose, the range and the stops of a step are as the owner meant them.
+      const isMistake =
+        namesEdition(params) && (to !== undefined || view().steps.some(({ id }) => id === step));
+      if (isMistake || hasAnswers()) return;
+      const steps = await (
+        await import('./other-edition.ts')
+      ).stepsWithStop(loaded.lesson, params, step, stop);
+      const content = steps && (await contentOf(steps));
+      if (content && !hasAnswers()) shown.setState(content, true);
     },
     async migrate(data) {
       const record = readRecord(data);

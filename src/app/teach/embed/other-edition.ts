@@ -1,11 +1,14 @@
 /** Finds the edition that a host's message refers to, if that is not the one in the frame. */
 import { areRelated } from '../../../course/compat/redirects.ts';
-import { editionId, isOwn, plainId } from '../../../course/lesson/ids/id.ts';
+import { CURRENT_RELEASE } from '../../../course/compat/version.ts';
+import { editionId, editionIn, isOwn, plainId } from '../../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../../course/lesson/lesson.ts';
 import { readRoute } from '../../../playback/links/route.ts';
 import type { StepRange } from '../../../playback/player/lesson-player.ts';
-import { editionOfLink, editionsOf } from '../../parts/course/editions.ts';
-import { lessonCalled } from '../../parts/course/load-lesson.ts';
+import { editionOfLink } from '../../parts/course/editions.ts';
+import { currentLesson, lessonCalled } from '../../parts/course/load-lesson.ts';
+import type { EmbedParams } from './address.ts';
+import { editionsInOrder, hasStop } from './implied-edition.ts';
 import { type LessonRecord, versionOf } from './lesson-record.ts';
 import { withReleasedIds } from './positional-record.ts';
 import { stepRange } from './step-range.ts';
@@ -17,11 +20,26 @@ export interface FramedSteps {
   readonly part?: string;
 }
 
-/** The lesson of the frame's address, or else its newest edition with this step. */
-export async function editionWithStep(framed: Lesson, step: string): Promise<Lesson | undefined> {
-  if (framed.steps.some(({ id }) => id === step)) return framed;
-  const edition = editionsOf(framed.id).find(({ steps }) => steps.includes(step));
-  return edition && (await lessonCalled(editionId(framed.id, edition.release)));
+/** The frame's steps in an edition that has this stop. The edition with which it opened comes first. */
+export async function stepsWithStop(
+  framed: Lesson,
+  params: EmbedParams,
+  step: string,
+  stop: string | number,
+): Promise<FramedSteps | undefined> {
+  const fitting = editionsInOrder(framed.id, await currentLesson(framed.id)).filter(
+    (one) => one.steps.some(({ id }) => id === step) && hasStop(one, params, step, stop),
+  );
+  const edition =
+    fitting.find(({ release }) => release === (editionIn(framed.id) ?? CURRENT_RELEASE)) ?? fitting[0];
+  const lesson = edition && (await lessonCalled(editionId(framed.id, edition.release)));
+  const { from, to } = params;
+  return (
+    lesson && {
+      lesson,
+      ...(to !== undefined && { range: stepRange(lesson, from, to), part: `/${from}..${to}` }),
+    }
+  );
 }
 
 const partOf = (lesson: Lesson, [from, to]: StepRange = [0, Infinity]): Lesson => ({

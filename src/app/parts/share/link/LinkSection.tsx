@@ -16,7 +16,7 @@ const withLines = (hash: string, others: string): string =>
 
 /** A frame records its edition, so that an update of the site does not change it. */
 const withEdition = (hash: string): string =>
-  hash.replace(/^#\/(lesson|demos)\/(?!own-)[\w-]+(?=[/?]|$)/, `$&.${CURRENT_RELEASE}`);
+  hash.replace(/^#\/(lesson|demos)\/(?!own-)[\w-]+(?=[/?~]|$)/, `$&.${CURRENT_RELEASE}`);
 
 /** The iframe HTML for a route. */
 export const frameFor = (hash: string, parameters = 'embed=1'): string => {
