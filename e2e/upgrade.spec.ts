@@ -59,7 +59,9 @@ for (const release of releases) {
     expect(lessonsIn(await exported(page))).toEqual([edited(markdown), markdown]);
     if (release === '4cb0802') return;
     await arrive(page, '#/lesson/raft-one-leader');
-    await expect.poll(() => placeOf(page)).toBe('#/lesson/raft-one-leader/split');
+    // Since 1.1.0, the saved position includes the move that was awaited.
+    const move = JSON.stringify(origin.localStorage).includes('/split?move=1') ? '?move=1' : '';
+    await expect.poll(() => placeOf(page)).toBe(`#/lesson/raft-one-leader/split${move}`);
     await arrive(page, '#/end/raft-one-leader');
     const answers = origin.localStorage.flatMap(({ name, value }) => {
       if (name === 'parley.answers')
