@@ -461,6 +461,13 @@ it.each(Object.keys(releasesWithLectures))(
   },
 );
 
+it('scores the question of an optional step that a lecturer has chosen', async () => {
+  const { id } = (await releasedOutlines('step', '1.1.0')).find(
+    ({ isOptional, asks }) => isOptional && asks.length === 1,
+  )!;
+  expect(await scoreOf(finished(lmsWith('').open(await exported(quizOf('1.1.0', [id])))))).toBe('1 of 1');
+});
+
 it('gives a student who began a whole lesson in 1.1.0 its main steps, after the course was revised', async () => {
   const lecture = await lectureOf('lesson/raft-reading');
   const items = (await releasedOutlines('step', '1.1.0'))

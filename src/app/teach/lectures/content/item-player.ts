@@ -66,9 +66,10 @@ export function itemPlayer(
 }
 
 /** The lesson player under the ids of the step's own lesson, so that an answer counts in both places. */
-export function inSourceLesson(lessonPlayer: LessonPlayer, { step, target }: LoadedItem): LessonPlayer {
-  const steps = lessonPlayer.lesson.steps.map((one) =>
-    one === step ? { ...one, id: target.step.id } : { ...one, blocks: [] },
+export function inSourceLesson(lessonPlayer: LessonPlayer, { target }: LoadedItem): LessonPlayer {
+  const { step } = lessonPlayer.currentStop();
+  const steps = lessonPlayer.lesson.steps.map((one, i) =>
+    i === step ? { ...one, id: target.step.id } : { ...one, blocks: [] },
   );
   return { ...lessonPlayer, lesson: { ...target.lesson, steps } };
 }
