@@ -163,16 +163,14 @@ describe('a range of a lesson that 1.0.0 merged', () => {
 });
 
 it('goes to a stop of another edition, unless the address names one or the student has answered', async () => {
-  const [later, first] = editions
-    .get('raft-one-leader')!
-    .filter(({ release }) => ['1.1.0', '1.0.0'].includes(release));
-  const { id, stops } = later!.steps.find((step) =>
-    first!.steps.some((one) => one.id === step.id && one.stops.length < step.stops.length),
-  )!;
-  const last = stops.length - 1;
-  const open = (edition = '') => openFrame(`?embed=1#/lesson/raft-one-leader${edition}`);
-  expect(await goTo(await open(), 'two', 1)).toMatchObject({ step: 'two', beat: 1 });
-  expect(await goTo(await open(), id, last)).toMatchObject({ stop: stops[last] });
+  expect(await goTo(await openFrame('?embed=1#/lesson/raft-one-leader'), 'two', 1)).toMatchObject({
+    step: 'two',
+    beat: 1,
+  });
+  // 1.1.0 made this step longer.
+  const [id, last] = ['joint', 3];
+  const open = (edition = '') => openFrame(`?embed=1#/lesson/raft-membership${edition}`);
+  expect(await goTo(await open(), id, last)).toMatchObject({ step: id, beat: last });
   expect(await goTo(await open('.1.0.0'), id, last)).toBeUndefined();
   const answered = await open();
   answerAll(playerOf(answered));
