@@ -116,7 +116,13 @@ const MESSAGES: MessageTable<PbftBody> = {
     const senders = changes.map(({ by }) => by).sort();
     const proof = senders.length > 0 ? `{VIEW-CHANGEs of ${senders.join(' ')}}` : '∅';
     const contents = `view ${view}, V = ${proof}, O = ${setOf(orders.map(assignment))}`;
-    return { subject: view, face: `NEW-VIEW ${view}`, cells: orders.map(orderCell), glyph: 'NV', contents };
+    return {
+      subject: orders.length === 1 ? `${view}: ${nameOf(orders[0]!.request)}` : view,
+      face: `NEW-VIEW ${view}`,
+      cells: orders.map(orderCell),
+      glyph: 'NV',
+      contents,
+    };
   },
   Status: ({ active, view, stable, executed }) => ({
     subject: executed,

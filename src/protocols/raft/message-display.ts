@@ -54,7 +54,10 @@ const MESSAGES: MessageTable<RaftBody> = {
     const isForged =
       from in world.byzantine && text !== (nodeOf(world, from) as Server).state.log.at(index)?.command;
     return {
-      subject: `${cells.length > 1 ? '…' : ''}${text}`,
+      subject: `${cells.length > 2 ? '… ' : ''}${cells
+        .slice(-2)
+        .map((cell) => cell.text)
+        .join(', ')}`,
       glyph: 'AE',
       cells,
       contents,

@@ -23,6 +23,7 @@ import { NodeToken, tokenEmphasis } from '../shared/node/NodeToken.tsx';
 import { tokenBox, tokenOf } from '../shared/node/token.ts';
 import type { PartitionInput } from '../shared/partition/RowPartition.tsx';
 import { useMarks } from '../shared/subject/marks.ts';
+import type { Playhead } from '../../simulator/timeline/playhead.ts';
 import './panel.css';
 
 /** The props of every panel. Protocol-specific content comes from `viewModel`. */
@@ -43,6 +44,7 @@ export interface PanelProps extends PartitionInput {
   readonly pickable?: Pickable | undefined;
   /** It is the main picture, and fills the room that the network would have. */
   readonly isMain?: boolean | undefined;
+  readonly playhead?: Playhead | undefined;
   readonly isPlaying?: boolean | undefined;
   /** Identifies the figure if there are several. */
   readonly of?: string | undefined;

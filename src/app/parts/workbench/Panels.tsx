@@ -53,6 +53,7 @@ function usePanelProps(source: PanelSource): PanelProps {
     epoch: protocol.epoch,
     other: otherRun,
     isPlaying: playing,
+    playhead: player.head,
   };
 }
 

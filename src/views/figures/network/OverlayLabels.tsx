@@ -6,6 +6,7 @@ import type { NetworkLayout } from './layout.ts';
 import { loopClasses, type LoopShape } from './loop-shape.ts';
 import { healText, isPlain, namesInKey, signOf } from './overlay-parts.ts';
 
+export { Losses } from './Losses.tsx';
 export { overlayParts } from './overlay-parts.ts';
 
 interface Props extends Pick<ArrangedFigure, 'moves'> {

@@ -34,7 +34,7 @@ const FigureStrokes = lazyPart(
   async () => (await import('../../shared/partition/FigureStrokes.tsx')).FigureStrokes,
   { isWanted },
 );
-// A run starts without a quorum or a partition.
+// A run starts without a quorum, a partition or a loss.
 const loadOverlay = lazyModule(() => import('./OverlayLabels.tsx'));
 // Few protocols change who belongs to the cluster.
 const loadSets = lazyModule(() => import('./SetOutlines.tsx'));
@@ -254,6 +254,12 @@ export function NetworkView(props: NetworkProps): ReactElement {
           )}
           {overlay && (
             <overlay.OverlayLabels loops={scene.loops} moves={moves} layout={layout} onHeal={heal} />
+          )}
+          {overlay && !resting && (
+            <overlay.Losses
+              {...{ branch, moment }}
+              figure={networkFigure(viewModel, layout, scene.partitionLines)}
+            />
           )}
           <Messages
             {...{ resting, em, playhead, selection, pressMessage, dropMessage }}

@@ -20,6 +20,7 @@ import { networkScene } from './scene.ts';
 import { gestureOf } from '../../shared/partition/gesture.ts';
 import { smallNetwork } from './small.ts';
 import { jitter } from '../../shared/partition/partition-line.ts';
+import { cellShapeOf } from '../../shared/value/cell-shape.ts';
 
 const cluster = createCluster([
   ['S1', 'server'],
@@ -225,6 +226,18 @@ describe('messages', () => {
       expect(there!.filter((a) => back!.some((b) => overlaps(a, b)))).toEqual([]);
       expect(passingShift(tokens[0]!, faces[0]!, [tokens[0]!], layout.width)).toBeUndefined();
     }
+  });
+  it('carry values side by side that leave together on one link', () => {
+    const cells = [cellShapeOf({ text: 'X=1' }, { fontSize: 13, room: 90 })];
+    const tokens = tokensOf([0, 1].map((id) => ({ ...message('S1', 'S3'), id }))).map((token) => ({
+      ...token,
+      wording: { text: '', cells },
+    }));
+    const [first, second] = tokens.map((token) => {
+      const face = faceOnLink(token, 12);
+      return { ...face, x: 0, y: 0, ...passingShift(token, face, tokens, layout.width) };
+    });
+    expect(overlaps(first!, second!)).toBe(false);
   });
   it('mark a refusal and a forgery without color, even when they are small', () => {
     const tokens = tokensOf(everyPair).map((token, i): TokenShape =>

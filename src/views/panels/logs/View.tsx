@@ -23,6 +23,7 @@ import { exchangeAt, type LogExchange } from './exchange.ts';
 import { Exchange } from './ExchangeView.tsx';
 import { type RowHeights, rowHeights } from './row-heights.ts';
 import { type LogsScene, logsScene } from './scene.ts';
+import { TravelingEntries } from './TravelingEntries.tsx';
 import './view.css';
 import './main.css';
 
@@ -263,6 +264,13 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
                 brackets={bracketsOf(quorums, ids, heights.rows, room)}
                 room={room}
                 left={right}
+              />
+            )}
+            {heights && !ends && props.isPlaying && props.playhead && (
+              <TravelingEntries
+                {...{ viewModel, ids, heights, columns }}
+                world={moment.world}
+                playhead={props.playhead}
               />
             )}
             {exchange && ends && heights && (

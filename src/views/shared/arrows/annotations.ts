@@ -126,11 +126,16 @@ export function annotationsOf(
   });
   // Outside a lesson's steps, the reader may want to act on any message.
   const isSelective = subject.isNamed && now === subject.at && marks.step !== undefined;
+  // A few entries on their way are still part of the story.
+  const hasRoom = tokens.length <= FEW && !marks.hidesHints;
   return {
     trails,
     centerOf,
     tokens: tokens.map((token) =>
-      isSelective && !token.isInvited && !subject.messages.some(({ message }) => message.id === token.id)
+      isSelective &&
+      !token.isInvited &&
+      !(hasRoom && token.wording.cells?.[0]!.corner) &&
+      !subject.messages.some(({ message }) => message.id === token.id)
         ? { ...token, isIrrelevant: true }
         : token,
     ),

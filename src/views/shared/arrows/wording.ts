@@ -27,11 +27,11 @@ export function wordingsOf(display: MessageDisplay, hue: Hue, style: CellStyle):
   const { label, face, glyph, shape, value, cells = [] } = display;
   if (cells.length === 0)
     return [face ?? label, ...(value ? [value.text] : []), glyph].map((text) => ({ text }));
-  const shapes = cells.slice(-2).map((cell) => ({
+  const shapes = cells.slice(-3).map((cell) => ({
     ...cellShapeOf(cell, style),
     ...((cell.hue ?? cell.epoch) === undefined && { hue }),
   }));
-  const wordings = [2, 1].flatMap((count) =>
+  const wordings = [3, 2, 1].flatMap((count) =>
     [face ?? '', shape === 'success' ? '✓' : ''].map((words) => ({
       text: `${words} ${cells.length > count ? '…' : ''}`.trim(),
       cells: shapes.slice(-count),

@@ -47,7 +47,7 @@ function NodeHoldingsView({
   readonly shape: HoldingsShape;
   readonly playhead: Playhead;
 }): ReactElement {
-  const { id, place, from, slots, status, hasIndexes, hasMore, cellHeight, says } = shape;
+  const { id, place, from, slots, status, hasIndexes, hasEarlier, hasMore, cellHeight, says } = shape;
   const { x, y, width, height, side } = place;
   // An entry goes on from the node that received it into the log.
   const arrival: Entrance | undefined = playhead.playing
@@ -68,7 +68,12 @@ function NodeHoldingsView({
       style={{ left: Math.round(x - width / 2), top: Math.round(y - height / 2), width, height }}
     >
       {slots.length > 0 && (
-        <div className="held-slots" data-more={hasMore || undefined} data-indexed={hasIndexes || undefined}>
+        <div
+          className="held-slots"
+          data-earlier={hasEarlier || undefined}
+          data-more={hasMore || undefined}
+          data-indexed={hasIndexes || undefined}
+        >
           {slots.map(({ index, cell, rival, isCompacted, ...slot }) => (
             <span
               key={index}

@@ -50,7 +50,8 @@ export interface HoldingsShape {
   /** The center of its node. */
   readonly from: Point;
   readonly hasIndexes: boolean;
-  /** Its log goes on after the entries shown. */
+  /** Its log has entries before those shown, and after them. */
+  readonly hasEarlier: boolean;
   readonly hasMore: boolean;
   readonly cellHeight: number;
   readonly slots: readonly Slot[];
@@ -291,6 +292,7 @@ export function holdingsScene(
           {
             ...{ id, place, slots, status },
             from: shape.at,
+            hasEarlier: log !== undefined && log.last > 0 && (columns[0]?.index ?? 0) > 1,
             hasMore: log !== undefined && log.last > (columns.at(-1)?.index ?? 0),
             hasIndexes: id === layout.ring[0],
             cellHeight: cellHeight(style.fontSize),
