@@ -10,11 +10,13 @@ import {
   pressUntil,
   test,
   chooseTool,
+  showPanel,
 } from './helpers.ts';
 
 test('the table shows a PRE-PREPARE that a Byzantine primary has changed', async ({ open: page }) => {
   // Both clients send requests. S1 is Byzantine but still follows the protocol.
   await openLab(page, 'pbft/four?seed=1&do=0.0.turn.S1.lies~1.0.command.C2.X%3D2');
+  await showPanel(page, 'certificates');
   const places = page.getByRole('region', { name: 'Certificates' });
   await expandPlayback(page);
   await page.getByRole('button', { name: 'Forward one message' }).click();
@@ -32,7 +34,7 @@ test('an equivocating primary splits the cluster when quorums are one too small,
   open: page,
 }) => {
   await openLab(page, 'pbft/two-faces');
-  await pressUntil(page, ']', '[data-node="S3"], [data-node="S4"]', 'executed 2', 2);
+  await pressUntil(page, ']', '[data-node="S3"], [data-node="S4"]', 'executed X=1, log 2 entries', 2);
   await expect(labStatus(page)).toHaveText('No safety violation');
 
   // Repeat with quorums that are one too small.

@@ -10,6 +10,7 @@ import {
   openLab,
   pause,
   test,
+  showPanel,
 } from './helpers.ts';
 
 const crown = (page: Page) => page.locator('.network [data-node][aria-label*=", leader,"]');
@@ -44,6 +45,7 @@ test('a node that skips fsync shows what is not on disk, and loses it in a crash
   const id = (await runningLab(page)) === 'S1' ? 'S2' : 'S1';
   await (await fullMenuOf(page, id)).getByLabel('Disk').selectOption('replies before fsync');
   await expect(tags(page)).toHaveText(['no fsync']);
+  await showPanel(page, 'logs');
   const unsynced = page.locator(`.logs [data-entry^="${id} "][aria-label*="not on disk"]`);
   await expect(unsynced.first()).toBeVisible();
   await pause(page);

@@ -154,9 +154,9 @@ export async function fullMenuOf(page: Page, id: string): Promise<Locator> {
 /** Which entries a node's row shows, as `term command`. */
 export const entriesOf = (page: Page, id: string): Locator => page.locator(`.logs [data-entry^="${id} "]`);
 
-/** Opens the lab's table of logs below the network. */
-export const showLogs = (page: Page): Promise<unknown> =>
-  page.getByRole('combobox', { name: 'Panel' }).selectOption('logs');
+/** Opens one of the lab's panels below the network. */
+export const showPanel = (page: Page, id: string): Promise<unknown> =>
+  page.getByRole('combobox', { name: 'Panel' }).selectOption(id);
 
 /** Takes a snapshot of the figure. */
 export async function figureSnapshot(page: Page): Promise<Picture> {

@@ -109,7 +109,7 @@ test(
     await page.mouse.move(s2.x + 50, height, { steps: 4 });
     await page.mouse.up();
     expect(stage.y).toBeLessThan(height);
-    await expect(page.getByRole('button', { name: 'Heal the network' })).toBeVisible();
+    await expect(page.locator('.network').getByRole('button', { name: 'Heal the network' })).toBeVisible();
     await page.keyboard.press('j');
     await expect(sides(page).getByRole('radio', { name: 'S1 on side A' })).toBeChecked();
     for (const id of ['S2', 'S3', 'S4', 'S5', 'C1']) {

@@ -10,7 +10,7 @@ const MOST_ARROWS = 6;
 
 export function pictureOf(at: number, parts: Partial<Subject>): Subject {
   const messages = parts.messages?.slice(-MOST_ARROWS) ?? [];
-  return { ...emptySubject(at), ...parts, messages, isNamed: messages.length > 0 };
+  return { ...emptySubject(at), ...parts, messages, isNamed: messages.length > 0, keepsOthers: true };
 }
 
 /** The messages that ended at these moments. Each link keeps only its latest, or with `isFirst` its first. */

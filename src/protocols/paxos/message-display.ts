@@ -18,7 +18,11 @@ function carrying(
   { setup }: World,
 ): Pick<MessageDisplay, 'label' | 'face' | 'cells'> {
   const text = atBallot(short(value), ballot);
-  return { label: `${face} ${text}`, face, cells: [{ text, hue: hueOf(setup.options, ballot) }] };
+  return {
+    label: `${face.replace(':', ' ·')} ${text}`,
+    face,
+    cells: [{ text, hue: hueOf(setup.options, ballot) }],
+  };
 }
 
 const MESSAGES: MessageTable<PaxosBody> = {
@@ -29,7 +33,7 @@ const MESSAGES: MessageTable<PaxosBody> = {
   }),
   Promise: ({ n, na, va }, _, world) => ({
     ...(na === 0
-      ? { label: `Promise ${n}: none`, face: `Promise ${n}:`, cells: [{ text: 'none', hue: 0 }] }
+      ? { label: `Promise ${n} · none`, face: `Promise ${n}:`, cells: [{ text: 'none', hue: 0 }] }
       : carrying(`Promise ${n}:`, va!, na, world)),
     glyph: `${n}✓`,
     shape: 'success',

@@ -18,6 +18,8 @@ export interface Subject {
   readonly at: number;
   /** The author has named it, so everything else recedes. */
   readonly isNamed: boolean;
+  /** The other messages stay in the picture, because the reader may act on any of them next. */
+  readonly keepsOthers?: boolean;
   readonly messages: readonly Labeled<MessageRecord>[];
   readonly nodes: readonly Labeled<{ readonly node: NodeId }>[];
   /** The nodes whose main value the stop has changed. */

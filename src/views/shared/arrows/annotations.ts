@@ -124,8 +124,7 @@ export function annotationsOf(
       },
     ];
   });
-  // Outside a lesson's steps, the reader may want to act on any message.
-  const isSelective = subject.isNamed && now === subject.at && marks.step !== undefined;
+  const isSelective = subject.isNamed && now === subject.at && !subject.keepsOthers;
   // A few entries on their way are still part of the story.
   const hasRoom = tokens.length <= FEW && !marks.hidesHints;
   return {
