@@ -39,7 +39,7 @@ const MESSAGES: MessageTable<PaxosBody> = {
   Accepted: ({ slot, entry, ballot }) => ({
     label: `Accepted slot ${slot}`,
     face: '✓',
-    glyph: '✓',
+    glyph: 'A✓',
     shape: 'success',
     says: `I have accepted ${entry.command} for slot ${slot} in ballot ${ballot}.`,
   }),

@@ -28,26 +28,26 @@ function carrying(
 const MESSAGES: MessageTable<PaxosBody> = {
   Prepare: ({ n }) => ({
     label: `Prepare ${n}`,
-    glyph: `${n}?`,
+    glyph: `P${n}`,
     says: `Prepare. Promise to accept no ballot below ${n}.`,
   }),
   Promise: ({ n, na, va }, _, world) => ({
     ...(na === 0
       ? { label: `Promise ${n} · none`, face: `Promise ${n}:`, cells: [{ text: 'none', hue: 0 }] }
       : carrying(`Promise ${n}:`, va!, na, world)),
-    glyph: `${n}✓`,
+    glyph: 'P✓',
     shape: 'success',
     tone: 'epoch',
     says: `Promise. I will accept no ballot below ${n}; ${na === 0 ? 'I have accepted nothing yet' : `I have accepted ${va} in ballot ${na}`}.`,
   }),
   Accept: ({ n, v, voted }, _, world) => ({
     ...carrying('Accept', v, n, world),
-    glyph: short(v),
+    glyph: 'A',
     says: `please accept ${v} in ballot ${n}${voted ? '; I have' : ''}.`,
   }),
   Accepted: ({ n, v }, _, world) => ({
     ...carrying('Accepted', v, n, world),
-    glyph: `${short(v)}✓`,
+    glyph: 'A✓',
     shape: 'success',
     says: `I have accepted ${v} in ballot ${n}.`,
   }),

@@ -70,7 +70,7 @@ const MESSAGES: MessageTable<RaftBody> = {
       return {
         label: body.match > 0 ? `✓ match ${body.match}` : '✓ OK',
         face: '✓',
-        glyph: '✓',
+        glyph: 'A✓',
         shape: 'success',
         says: `success, the log matches through ${body.match}.`,
       };
@@ -83,7 +83,7 @@ const MESSAGES: MessageTable<RaftBody> = {
     return {
       label,
       face: '✕',
-      glyph: '✕',
+      glyph: 'A✕',
       reasons,
       says: `rejected, term ${term}, prevLogIndex ${prevLogIndex}.`,
     };

@@ -46,7 +46,7 @@ const MESSAGES: MessageTable<VrBody> = {
   PrepareOK: ({ view, n }) => ({
     subject: n,
     face: '✓',
-    glyph: '✓',
+    glyph: 'OK',
     shape: 'success',
     contents: `view ${view}, op-number ${n}`,
   }),

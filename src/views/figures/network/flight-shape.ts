@@ -84,7 +84,7 @@ function flightOf(
     isAllToAll && value
       ? [value.text, value.text.replace(/.*=/, '').slice(0, 2)].map((text) => ({ text }))
       : [...labelsOf(display), ...(isAllToAll ? [{ text: glyph }] : [])];
-  const wording = isQuiet ? { text: glyph } : fitting(wordings, room);
+  const wording = isQuiet ? { text: heartbeat ? '✓' : glyph } : fitting(wordings, room);
   return tokenOf(message, world, link, message.lost === '' ? 1 : lossOf(message, link), {
     ...{ label, wording, says },
     aim: layout.places.get(message.to)!.at,
