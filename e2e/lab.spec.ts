@@ -111,8 +111,10 @@ test(
     expect(stage.y).toBeLessThan(height);
     await expect(page.locator('.network').getByRole('button', { name: 'Heal the network' })).toBeVisible();
     await page.keyboard.press('j');
-    await expect(sides(page).getByRole('radio', { name: 'S1 on side A' })).toBeChecked();
-    for (const id of ['S2', 'S3', 'S4', 'S5', 'C1']) {
+    // The client stands above the line too.
+    for (const id of ['S1', 'C1'])
+      await expect(sides(page).getByRole('radio', { name: `${id} on side A` })).toBeChecked();
+    for (const id of ['S2', 'S3', 'S4', 'S5']) {
       await expect(sides(page).getByRole('radio', { name: `${id} on side B` })).toBeChecked();
     }
     await sides(page).getByRole('button', { name: 'Heal all links' }).click();

@@ -91,7 +91,7 @@ describe('Raft', () => {
 
   it('tells equivocating messages apart by label and color', () => {
     const [one, two] = figures('tangaroa-can-raft/honest')[1]!.flights;
-    expect([one!.label, two!.label]).toEqual(['AppendEntries 1: X=1', 'AppendEntries 1: X=2']);
+    expect([one!.label, two!.label]).toEqual(['AppendEntries X=1', 'AppendEntries X=2']);
     expect(one!.hue).not.toEqual(two!.hue);
   });
 

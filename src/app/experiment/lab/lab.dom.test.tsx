@@ -82,7 +82,7 @@ describe('faults', () => {
     await click(node(id), 'More ›');
     await fill('Command', 'X=7');
     await click(`Send to ${id}`);
-    expect(text('.logs tbody')).toContain('X=7');
+    expect(text(`[data-held=${id}]`)).toContain('X=7');
     await click(node('S1'), 'More ›');
     await fill('Clock', '2');
     await click(node('S2'), 'More ›');

@@ -16,8 +16,7 @@ const node = (id: string): HTMLElement => all(`.figure-main [data-node=${id}]`)[
 const seen = () => ({
   leaders: texts('.node-crown .node-name'),
   down: texts('.node-down .node-name'),
-  // No frame comes in these tests, so an entry that fades out stays in the page.
-  hasLastEntry: text('.figure-panels .cell:not([inert])').includes('Z=2'),
+  hasLastEntry: text('.held .value-cell').includes('Z=2'),
   isEarlier: all('.figure-earlier').length > 0,
 });
 const PRESENT = { leaders: ['S1', 'S3'], down: [], hasLastEntry: true, isEarlier: false };
@@ -26,7 +25,7 @@ const ELECTION = { leaders: ['S1'], down: ['S5'], hasLastEntry: false, isEarlier
 it.each([
   ['Close', () => click('Close the answer')],
   ['Esc', () => press('Escape')],
-])('draws the earlier moment in the figure and its panel until %s', async (_, close) => {
+])('draws the earlier moment in the figure and its logs until %s', async (_, close) => {
   await openPage(ASKED);
 
   await eventually(() => expect(seen()).toEqual(ELECTION));
@@ -36,7 +35,7 @@ it.each([
   expect(location.hash).not.toContain('why=');
 });
 
-it('takes the later entries out of a panel that showed the present', async () => {
+it('takes the later entries out of logs that showed the present', async () => {
   await openPage(TWO_LEADERS);
   expect(seen()).toEqual(PRESENT);
   await click(node('S1'), /^Why\?/, /^Why is S1/);

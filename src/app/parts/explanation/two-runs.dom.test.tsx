@@ -13,7 +13,9 @@ const entry = (side: number): HTMLElement => all('[data-entry="S2 2"]')[side]!;
 async function present(hash: string): Promise<void> {
   await openPage(hash);
   await click('Present');
-  await eventually(() => expect(all('.presentation-two [data-entry]')).not.toEqual([]));
+  await eventually(() =>
+    expect(all('.presentation-two [data-entry], .presentation-two .held-log')).not.toEqual([]),
+  );
 }
 
 it('explains an entry of either run on the projector, which Esc leaves on', async () => {

@@ -130,7 +130,7 @@ describe('Paxos', () => {
     const crash = scene.marks.find(({ kind }) => kind === 'crash')!;
     expect(prepares.find(({ state }) => state === 'undeliverable')!.end.x).toBeGreaterThan(crash.x);
     expect(describeSequence(scene).slice(0, 2)).toEqual([
-      'Prepare: P1 sends prepare 1 to A1, A2 (lost), A3 (delayed, down) and A1 (duplicate).',
+      'Prepare: P1 sends Prepare 1 to A1, A2 (lost), A3 (delayed, down) and A1 (duplicate).',
       'crash: A3 crashes.',
     ]);
   });
@@ -147,7 +147,7 @@ describe('Paxos', () => {
     const from = latest(run).index;
     play(run, 'P1 receives Promise from A1 A2 A3');
     const scene = sceneOf(run, { stop: { from, to: latest(run).index } });
-    expect(labels(scene)).toEqual(['accept 1 cat', 'promise 1 · nothing']);
+    expect(labels(scene)).toEqual(['Accept cat @ 1', 'Promise 1 · none']);
     expect(new Set(scene.arrows.map(({ column, emphasis }) => `${column} ${emphasis}`))).toEqual(
       new Set(['0 earlier', '1 stop', '2 stop']),
     );
