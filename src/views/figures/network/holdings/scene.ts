@@ -18,7 +18,7 @@ import type { HoldingsPlace, NetworkLayout } from '../layout.ts';
 import type { NodeShape } from '../node-shape.ts';
 import { INDEX_LINE, STATUS_LINE } from './layout.ts';
 import { type Status, statusOf } from './status.ts';
-import { cellAt, type Column, columnsAround } from './window.ts';
+import { cellAt, type HeldColumn, columnsAround } from './window.ts';
 import type { Subject } from '../../../../simulator/timeline/subject.ts';
 import { isDecided } from '../../../shared/value/is-decided.ts';
 
@@ -36,7 +36,7 @@ export interface HeldCell extends CellShape {
   readonly marks: readonly CellMark[];
 }
 
-export interface Slot extends Column {
+export interface Slot extends HeldColumn {
   readonly cell: HeldCell | undefined;
   /** A snapshot has replaced the entry. */
   readonly isCompacted: boolean;
@@ -188,7 +188,7 @@ export function holdingsScene(
       .sort((a, b) => (a.text < b.text ? -1 : 1));
   };
 
-  function slotOf(node: Node, log: LogDisplay, column: Column): Slot {
+  function slotOf(node: Node, log: LogDisplay, column: HeldColumn): Slot {
     const { index } = column;
     const isLiar = node.id in world.byzantine;
     const stories = isLiar ? storiesOf(node, log, index) : [];

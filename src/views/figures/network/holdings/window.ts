@@ -2,7 +2,7 @@
 import type { LogDisplay } from '../../../../engine/view-model.ts';
 import { CELL_GAP, cellShapeOf, type CellStyle } from '../../../shared/value/cell-shape.ts';
 
-export interface Column {
+export interface HeldColumn {
   readonly index: number;
   /** That of its widest cell, in px. */
   readonly width: number;
@@ -17,8 +17,8 @@ export function columnsAround(
   last: number,
   logs: readonly LogDisplay[],
   style: CellStyle,
-): readonly Column[] {
-  const columns: Column[] = [];
+): readonly HeldColumn[] {
+  const columns: HeldColumn[] = [];
   let room = style.room + CELL_GAP;
   const add = (index: number): boolean => {
     const widths = logs
