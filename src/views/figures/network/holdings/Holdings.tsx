@@ -6,7 +6,8 @@ import { hueStyle } from '../../../shared/drawing/epoch.ts';
 import { memoByShape } from '../../../shared/drawing/memo.ts';
 import { type Entrance, useEntrance } from '../../../shared/motion/entrance.ts';
 import { Cell } from '../../../shared/value/Cell.tsx';
-import type { HeldCell, HoldingsScene, HoldingsShape } from './scene.ts';
+import type { HoldingsScene, HoldingsShape } from './scene.ts';
+import type { HeldCell } from './slots.ts';
 import type { Status } from './status.ts';
 import './holdings.css';
 
