@@ -18,7 +18,7 @@ import { estimatedParts } from './estimated-parts.ts';
 import { CampBackground } from './Background.tsx';
 import { type CampLayout, campLayout } from './layout.ts';
 import { Messenger } from './Messenger.tsx';
-import { atReceiver, campFigure } from './messenger-shape.ts';
+import { atReceiver, campFigure, levelAt } from './messenger-shape.ts';
 import { campScene } from './scene.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
 import '../../shared/drawing/faces.css';
@@ -76,12 +76,13 @@ export function CampView(props: CampViewProps): ReactElement {
   const selectedMessage = selection?.kind === 'message' ? selection.id : undefined;
   // Only a token can take the author's label, or recede.
   const asTokens = marks.subject?.isNamed === true && marks.subject.messages.some(({ ended }) => !ended);
+  const level = asTokens ? 'token' : layout && props.branch && levelAt(props.branch, moment.index, layout);
   const scene = useMemo(() => {
     const whole =
       layout &&
-      campScene(world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, asTokens);
+      campScene(world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, level);
     return whole && isManual ? { ...whole, flights: whole.flights.map(atReceiver) } : whole;
-  }, [world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, asTokens, isManual]);
+  }, [world, viewModel, layout, quorums, viewpoint, selectedMessage, moment.history, level, isManual]);
   const annotations = useMemo(
     () =>
       layout &&

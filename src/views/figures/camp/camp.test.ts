@@ -196,7 +196,7 @@ describe('messengers', () => {
     const [lie, relay] = campScene(worldOf(4, { inFlight }), viewModel, roomy, []).flights;
     expect(lie).toMatchObject({ original: 'ATTACK', route: '' });
     expect(lie?.says).toBe('C to L1: EAT; a lie: should say ATTACK');
-    expect(relay).toMatchObject({ original: '', route: 'C→L1' });
+    expect(relay).toMatchObject({ original: '', route: 'via L1' });
   });
   it('stop at a cut road', () => {
     const cuts = [0, 0, 1 << 3, 1 << 2];

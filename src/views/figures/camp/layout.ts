@@ -58,8 +58,8 @@ const TRIES: readonly Measures[] = [
 /** The outer margin in px. */
 const EDGE = 5;
 /**
- * From this width (px), caption and viewpoint menu use the upper corners. Narrower figures reserve the top
- * edge, unless compact, and put the menu at the lower right.
+ * From this width (px), caption and viewpoint menu use the upper corners. Narrower figures
+ * put the menu at the lower right.
  */
 export const WIDE = 560;
 const CORNER = { left: 0.3, right: 182, height: 40 } as const;
@@ -190,7 +190,7 @@ function mostDetailed(
       ]
     : [{ left: width - VIEWPOINT_WIDTH, right: width, top: height - stripHeight, bottom: height }];
   const few = ids.length <= FEW;
-  const tops = wide ? [EDGE, CORNER.height] : [upper];
+  const tops = wide ? [EDGE, CORNER.height] : [EDGE];
   // A fallback layout whose city is tiny or missing.
   let second: CampLayout | undefined;
   for (const measures of TRIES) {

@@ -12,6 +12,7 @@ import { boxAt, depth } from './box.ts';
 import type { CampLayout } from './layout.ts';
 import { type MessengerSize, openRoads, part, RUNNER, SCROLL, type Paths, pathsOf } from './road.ts';
 import { fitting } from '../../shared/arrows/wording.ts';
+import type { Branch } from '../../../simulator/timeline/timeline.ts';
 
 /** How much of a messenger is drawn. */
 export type RoadLevel = 'runner' | 'scroll';
@@ -23,7 +24,7 @@ export interface MessengerShape {
   readonly sender: number;
   readonly text: string;
   readonly hue: Hue;
-  /** The relay path, if it has more than the sender: `C→L2`. */
+  /** Who has relayed the order, if anyone: `via L2`. An arrow would read as its sender and receiver. */
   readonly route: string;
   /** The honest value; empty if it is the same or hidden. */
   readonly original: string;
@@ -105,11 +106,22 @@ function roomiest(layout: CampLayout, teller: NodeId | undefined): RoadLevel | '
   return level;
 }
 
-/** How much is drawn of each of these messengers. */
-function levelOf(inFlight: readonly Message[], layout: CampLayout): RoadLevel | 'token' {
+/** How much is drawn of each messenger. */
+function levelOf(world: World, layout: CampLayout): RoadLevel | 'token' {
+  const inFlight = world.inFlight.filter(({ from, to }) => from !== to);
   const teller = inFlight[0]?.from;
   if (inFlight.length > FEW || layout.detail === 'initials' || layout.hasShortRoads) return 'token';
   return roomiest(layout, inFlight.every(({ from }) => from === teller) ? teller : undefined);
+}
+
+/** The level at which the latest messengers left. It stays while they arrive, so that the last ones keep their form. */
+export function levelAt({ moments }: Branch, index: number, layout: CampLayout): RoadLevel | 'token' {
+  const count = (at: number): number => moments[at]?.world.inFlight.length ?? 0;
+  let peak = index;
+  // The generals send one after the other, but at the same time.
+  while (count(peak + 1) >= count(peak) && moments[peak + 1]?.world.now === moments[index]!.world.now) peak++;
+  while (count(peak) > 0 && count(peak - 1) >= count(peak)) peak--;
+  return levelOf(moments[peak]!.world, layout);
 }
 
 /** The width and height of a scroll with these words on it. */
@@ -172,14 +184,13 @@ export function messengersOf(
   layout: CampLayout,
   viewpoint: NodeId | undefined,
   selected: number | undefined,
-  asTokens = false,
+  level = levelOf(world, layout),
 ): {
   readonly flights: readonly MessengerShape[];
   readonly tokens: readonly TokenShape[];
   readonly more: number;
 } {
   const all = world.inFlight.filter(({ from, to }) => from !== to);
-  const level = asTokens ? 'token' : levelOf(all, layout);
   const oneIn = all.length <= DRAWN ? 1 : 2 ** Math.ceil(Math.log2(all.length / DRAWN));
   const kept = all.filter(({ id }) => (id + Math.floor(id / PER_LINK)) % oneIn === 0 || id === selected);
   const indexOf = (id: NodeId) => world.setup.cluster.index.get(id) ?? 0;
@@ -250,4 +261,5 @@ function withoutHonestValue(message: Message): Message {
   return rest;
 }
 
-const routeOf = ({ route }: MessageDisplay): string => (route && route.length > 1 ? route.join('→') : '');
+const routeOf = ({ route }: MessageDisplay): string =>
+  route && route.length > 1 ? `via ${route.slice(1).join(' ')}` : '';

@@ -77,7 +77,7 @@ export function campScene(
   viewpoint?: NodeId,
   selected?: number,
   history?: unknown,
-  asTokens?: boolean,
+  level?: MessengerShape['level'] | 'token',
 ): CampScene {
   const known = viewpoint === undefined ? world : asKnownTo(world, viewpoint);
   const bound = viewModel.faultBound?.(world, history);
@@ -101,7 +101,7 @@ export function campScene(
       );
       return general ? [general] : [];
     }),
-    ...messengersOf(known, viewModel, layout, viewpoint, selected, asTokens),
+    ...messengersOf(known, viewModel, layout, viewpoint, selected, level),
     roads: layout.roads
       .filter((road) => !isAcross(road))
       .map((road) => ({
