@@ -249,3 +249,11 @@ describe('quorum outlines in a row', () => {
     expect(Math.abs(loops[0]!.wordsAt.y - loops[1]!.wordsAt.y)).toBeGreaterThan(15);
   });
 });
+
+it('leaves a projected figure room for a value between proposers and acceptors', () => {
+  const rows = [['P1', 'P2', 'P3'], ['A1', 'A2', 'A3'], ['L1']].map((ids, i) => ({ ids, cards: i === 1 }));
+  const { places } = rowsLayout(320, 190, rows, true);
+  const [proposer, acceptor] = [places.get('P2')!, places.get('A2')!];
+  expect(places.get('L1')!.at.y).toBe(proposer.at.y);
+  expect(acceptor.at.y - acceptor.radius - proposer.at.y - proposer.radius).toBeGreaterThan(50);
+});

@@ -37,13 +37,24 @@ function plateX(i: number, n: number, width: number, hasThoughts: boolean): numb
   return ((i + lean) / n) * width;
 }
 
+/** The width that a node needs in a row of discs, in px. */
+const DISC_PITCH = 64;
+
+/** Moves the nodes below the cards into the row above them, if they fit, which leaves the height to the messages. */
+function folded(rows: readonly RowOfNodes[], width: number): readonly RowOfNodes[] {
+  if (rows.length !== 3 || rows.some(({ cards }, i) => cards !== (i === 1))) return rows;
+  const ids = [...rows[0]!.ids, ...rows[2]!.ids];
+  return ids.length * DISC_PITCH <= width ? [{ ids, cards: false }, rows[1]!] : rows;
+}
+
 /** Lays nodes out in rows in a frame of `width` × `height` px. */
 export function rowsLayout(
   width: number,
   height: number,
-  rows: readonly RowOfNodes[],
+  wanted: readonly RowOfNodes[],
   compact: boolean,
 ): NetworkLayout {
+  const rows = compact && width > height ? folded(wanted, width) : wanted;
   const narrow = width < NARROW;
   const radius = Math.round(clamp(Math.min(height * 0.09, width / (narrow ? 15 : 11)), 21, 44));
   const pitchOf = (count: number) => Math.min((width - (narrow ? 12 : 24)) / count, MAX_PITCH);
@@ -54,7 +65,7 @@ export function rowsLayout(
   const cardHeight = Math.round(
     isBrief
       ? clamp(height * 0.21, 58, 72)
-      : clamp((height * 0.57) / clamp(rows.length, 2, 3), breaks ? 98 : 62, breaks ? 104 : 92),
+      : clamp((height * 0.57) / clamp(wanted.length, 2, 3), breaks ? 98 : 62, breaks ? 104 : 92),
   );
   const last = rows.length - 1;
   // The bottom row (learners) is drawn smaller.
