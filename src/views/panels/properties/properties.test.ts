@@ -19,7 +19,8 @@ describe('property status', () => {
     };
     const items = propertyItemsOf(undecided, lit([]));
     expect(items.map(({ open }) => open)).toEqual(['not yet', ...items.slice(1).map(() => undefined)]);
-    expect(verdict(items)).toBe('none violated');
+    expect(verdict(items)).toBe('1 not yet met');
+    expect(verdict([{ ...items[0]!, open: 'does not apply' }])).toBe('none violated');
     expect(propertyItemsOf(undecided, lit([{ ...witness, property: id }]))[0]).toMatchObject({
       open: undefined,
     });

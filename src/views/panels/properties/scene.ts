@@ -74,6 +74,8 @@ export function verdict(items: readonly PropertyItem[]): string {
   const broken = items.filter((item) => item.broken).length;
   if (broken > 0) return `${broken} of ${items.length} violated`;
   // An open property is either undecided so far or not applicable to this run.
+  const unmet = items.filter(({ open }) => open === 'not yet').length;
+  if (unmet > 0) return `${unmet} not yet met`;
   if (items.some((item) => item.open)) return 'none violated';
   if (items.length === 1) return 'holds';
   return items.length === 2 ? 'both hold' : `all ${items.length} hold`;
