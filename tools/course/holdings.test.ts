@@ -9,6 +9,8 @@ import { networkScene } from '../../src/views/figures/network/scene.ts';
 import { NO_MARKS } from '../../src/views/shared/subject/marks.ts';
 import { protocols } from '../release/test-support.ts';
 import { readStops } from './lesson-stops.ts';
+import { figureMarks } from '../../src/app/parts/stop/stop-marks.ts';
+import { stopView } from '../../src/playback/player/stop-view.ts';
 
 function heldIn(
   { protocol, branch }: Pick<Run, 'protocol' | 'branch'>,
@@ -116,3 +118,16 @@ it.each(['five-servers', 'vr-primary', 'pbft-three-phases'])(
     expect(telling).toMatch(/committed/);
   },
 );
+
+it('keeps the same arrows while an answer plays and when it rests, but withholds the labels', () => {
+  const [moving, resting] = readStops('five-servers/two', (lessonPlayer) => {
+    const { lesson, playback } = lessonPlayer;
+    const index = playback.stops.indexOf(lessonPlayer.currentStop());
+    return [true, false].map(
+      (isMoving) => figureMarks(stopView(lesson, playback.stops, { index, isMoving }), lessonPlayer).subject!,
+    );
+  }).at(-1)!;
+  expect(moving!.messages.map(({ message }) => message.to)).toEqual(['S2', 'S4', 'S5']);
+  expect(moving!.messages).toEqual(resting!.messages);
+  expect(moving!.entries).toEqual([]);
+});

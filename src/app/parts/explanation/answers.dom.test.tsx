@@ -42,6 +42,17 @@ it('takes the later entries out of logs that showed the present', async () => {
   expect(seen()).toEqual(ELECTION);
 });
 
+it('draws the earlier moment in the Logs view too', async () => {
+  await openPage(ASKED);
+  await click('Logs');
+  // No frame comes in these tests, so an entry that fades out stays in the page.
+  const entries = () => text('.logs .cell:not([inert])');
+  await eventually(() => expect(entries()).toContain('X=5'));
+  expect(entries()).not.toContain('Z=2');
+  await click('Close the answer');
+  await eventually(() => expect(entries()).toContain('Z=2'));
+});
+
 it('returns to the present before it opens a menu, which acts there', async () => {
   await openPage(ASKED);
   await click(node('S5'));

@@ -34,13 +34,20 @@ export function pictureMarks(
   stops: readonly LessonStop[],
   runs: readonly Run[],
 ): Marks {
-  const stretches = stretchesOf(picturedStop(view.step, stops, stop).stop, runs);
+  const pictured = picturedStop(view.step, stops, stop);
+  const stretches = stretchesOf(pictured.stop, runs);
   const figure = view.figure && readFigure(view.figure, stretches);
+  // While an answer plays, its figure is withheld. The arrows that stay are still those on which the picture will rest.
+  const coming = !figure && pictured.figure?.form !== 'runs' && pictured.figure;
+  const ahead = coming ? readFigure(coming, stretches).subjects : [];
   const { ids } = runs[0]!.branch.moments[0]!.world.setup.cluster;
   const mentioned = marksOf(plainProse(view.lead), quotedIn(view.lead), ids);
   const [first, second] = stretches.map((stretch, side): Marks => {
     const [usual, named] = [defaultSubject(stretch), figure?.subjects[side]];
-    if (!named) return { ...mentioned, subject: usual };
+    const messages = ahead[side]?.messages.flatMap(({ label: _, ...record }) =>
+      (record.ended?.index ?? Infinity) > stretch.from ? record : [],
+    );
+    if (!named) return { ...mentioned, subject: messages?.length ? { ...usual, messages } : usual };
     return {
       nodes: new Set(named.nodes.map(({ node }) => node)),
       texts: NO_MARKS.texts,

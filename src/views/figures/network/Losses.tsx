@@ -24,10 +24,14 @@ export function Losses({
       if (!message || endOf(one) !== 'lost' || world.now - one.world.now > world.network.latencyMax)
         return [];
       const link = figure.linkOf(message);
-      const hasTrail = subject?.messages.some((record) => record.message.id === message.id);
+      // On the trail of another message, the cross would say that that one was lost.
+      const hasTrail = subject?.messages.some(
+        ({ message: { from, to }, sent }) =>
+          sent.index <= index && [from, to].every((end) => end === message.from || end === message.to),
+      );
       if (!link || hasTrail || figure.viewModel.messageDisplay(message, one.world).shape === 'heartbeat')
         return [];
-      return cross(poseAt(link, lengthOf(link) * figure.lossOf(message, link)).at, 5);
+      return cross(poseAt(link, lengthOf(link) * figure.lossOf(message, link, one.world.now)).at, 5);
     });
   return crosses?.length ? (
     <svg className="trails" aria-hidden="true">

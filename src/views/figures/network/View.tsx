@@ -140,7 +140,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
         : undefined,
     [holdings, moment, branch, facts, viewModel, layout, scene, marks, smallest],
   );
-  const corners = useMemo(() => layout && cornersOf(layout), [layout]);
+  const corners = useMemo(() => layout && scene && cornersOf(layout, scene.nodeShapes), [layout, scene]);
   const annotations = useMemo(() => {
     if (!layout || !scene) return undefined;
     const drawn = annotationsOf(

@@ -11,10 +11,13 @@ import type { PartitionLine } from '../../shared/partition/partition-line.ts';
 import { fractionUntil } from '../../shared/drawing/path.ts';
 import type { NetworkLayout } from './layout.ts';
 import { pathBetween } from './route.ts';
+import { clamp } from '../../ui/clamp.ts';
 
 /** The fraction of its link at which a message is lost: if the link is cut but not torn, and otherwise. */
 const CUT = 0.48;
 const ASTRAY = 0.6;
+/** A message that is dropped later than that is lost where it had got to, but visibly short of its receiver. */
+const LATEST = 0.82;
 
 /** More messages of one type than this are more than a broadcast. */
 const CROWD = 8;
@@ -39,7 +42,8 @@ export function networkFigure(
     centerOf: (node) => places.get(node)?.at,
     linkOf: ({ from, to }) =>
       from !== to && places.has(from) && places.has(to) ? pathBetween(layout, from, to) : undefined,
-    lossOf({ lost, from, to }, link) {
+    lossOf({ lost, from, to, sentAt, endsAt }, link, time = sentAt) {
+      if (lost === '') return clamp((time - sentAt) / (endsAt - sentAt || 1), ASTRAY, LATEST);
       if (lost !== 'cut') return ASTRAY;
       // A tear around one node may lie between its center and the end of the link.
       const centerToCenter = [places.get(from)!.at, ...link, places.get(to)!.at];

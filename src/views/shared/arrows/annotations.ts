@@ -49,8 +49,8 @@ export interface AnnotatedFigure {
   readonly linkOf: (message: Message) => readonly Point[] | undefined;
   /** `linkOf` already keeps the messages of a link apart. */
   readonly hasOwnLanes?: boolean;
-  /** The fraction of that link at which the message is lost, if it is. */
-  readonly lossOf: (message: Message, link: readonly Point[]) => number;
+  /** The fraction of that link at which the message is lost, if it is. `time` is that of the loss. */
+  readonly lossOf: (message: Message, link: readonly Point[], time?: number) => number;
   readonly labelsOf: (display: MessageDisplay) => readonly Wording[];
 }
 
@@ -102,7 +102,8 @@ export function annotationsOf(
     const whole = lengthOf(lane);
     const isStopped = state === 'lost' || (state === 'in flight' && message.lost === 'cut');
     const reach = isStopped
-      ? whole * (isReplaced && message.lost !== 'cut' ? REPLACED.end : figure.lossOf(message, link))
+      ? whole *
+        (isReplaced && message.lost !== 'cut' ? REPLACED.end : figure.lossOf(message, link, ended?.world.now))
       : state === 'undeliverable'
         ? whole - SHORT_OF_NODE
         : whole;

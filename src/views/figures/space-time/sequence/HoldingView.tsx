@@ -19,7 +19,7 @@ function HoldingAtEnd({ lifeline: { id, y, holding }, frame: { right, width, gap
       data-held={id}
       aria-hidden="true"
     >
-      {holding.chips.map(({ text, hue, isSolid }, i) => (
+      {holding.chips.map(({ text, hue, isSolid, isCommitted }, i) => (
         <span
           translate="no"
           key={i}
@@ -32,6 +32,7 @@ function HoldingAtEnd({ lifeline: { id, y, holding }, frame: { right, width, gap
                 ? 'sequence-slot'
                 : undefined
           }
+          data-committed={isCommitted || undefined}
           style={hue && hueStyle(hue)}
         >
           {text}

@@ -15,6 +15,7 @@ export interface HeldChip {
   readonly text: string;
   readonly hue: Hue | undefined;
   readonly isSolid: boolean;
+  readonly isCommitted?: boolean;
 }
 
 export interface Holding {
@@ -83,7 +84,7 @@ export function votesHeld(
   return { title: isShort ? clipped(`${name}s`, roomIn(frame), frame.fontSize) : title, byNode };
 }
 
-/** The last entries of a log that fit. Those that are committed are green. */
+/** The last entries of a log that fit. Those that are committed have a green frame, as in the network. */
 export function entriesHeld(
   log: LogDisplay,
   decided: Decided | undefined,
@@ -94,8 +95,8 @@ export function entriesHeld(
   for (let index = log.last; index >= log.first; index--) {
     const cell = log.cell(index);
     if (!cell) break;
-    const isSolid = isDecided(cell, log, decided);
-    const chip = { text: cell.text, hue: isSolid ? hueOfTone('ok') : hueOfCell(cell, firstEpoch), isSolid };
+    const isCommitted = isDecided(cell, log, decided);
+    const chip = { text: cell.text, hue: hueOfCell(cell, firstEpoch), isSolid: false, isCommitted };
     if (!fit([chip, ...chips], frame)) break;
     chips.unshift(chip);
   }

@@ -211,10 +211,11 @@ export function sequenceScene(options: SequenceOptions): SequenceScene {
   const votes = votesHeld(protocol, world, { frame, hidesHints, viewpoint });
   // A step in which a log grows is about its entries. Any other is about roles and epochs.
   const before = step && branch.moments[step.from]!.world;
+  const after = branch.moments[Math.max(index, stop?.to ?? 0)]?.world ?? world;
   const isAboutEntries =
     before &&
     !votes &&
-    world.nodes.some((node, at) => viewModel.log(node)?.last !== viewModel.log(before.nodes[at]!)?.last);
+    after.nodes.some((node, at) => viewModel.log(node)?.last !== viewModel.log(before.nodes[at]!)?.last);
   const decided =
     isAboutEntries && !hidesHints && viewpoint === undefined
       ? viewModel.decided?.(world, branch.moments[index]!.history)
