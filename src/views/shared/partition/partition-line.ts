@@ -12,6 +12,7 @@ import {
   moved,
   pathThrough,
   type Point,
+  sideOf,
   smoothed,
 } from '../drawing/geometry.ts';
 import type { Size } from '../drawing/size.ts';
@@ -92,8 +93,17 @@ function toTheEdge(from: Point, through: Point, width: number, height: number): 
   return p;
 }
 
+/** Whether two points are on different sides of a line that runs from edge to edge. A corner that lies between them counts once. */
+const areApart = (a: Point, b: Point, line: readonly Point[]): boolean =>
+  line.slice(1).filter((q, i) => {
+    const p = line[i]!;
+    return sideOf(p, a, b) > 0 !== sideOf(q, a, b) > 0 && sideOf(a, p, q) > 0 !== sideOf(b, p, q) > 0;
+  }).length %
+    2 ===
+  1;
+
 /** The angles by which a line may turn outside the ring to pass a client, in radians and in order of preference. */
-const BENDS = [0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.2, -1.2];
+const BENDS = [0, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6, 0.9, -0.9, 1.2, -1.2];
 
 /**
  * Separates groups of ring nodes: contiguous groups by a line, and interleaved ones as islands. `misplacedBy` counts the
@@ -153,12 +163,16 @@ export function partitionLinesBetween(
             .slice(1)
             .some((p, i) => distanceToSegment(place.at, line[i]!, p) < place.radius * 1.3 + 2 * HALF),
         ).length;
-    const line = ends(one)
+    // A bend must not take the line around a server.
+    const separates = (line: readonly Point[]): boolean =>
+      ring.every((id) => areApart(at(id), at(ring[0]!), line) === (groupOf(id) !== groupOf(ring[0]!)));
+    const [best] = ends(one)
       .flatMap((start) => ends(two).map((end) => [start, one, middle, two, end]))
-      .reduce((best, other) => (faults(other) < faults(best) ? other : best));
-    return [partitionLineAlong(line, seed)];
-  }
-  if (borders.length === groups.length) {
+      .filter(separates)
+      .map((line) => ({ line, cost: faults(line) }))
+      .sort((a, b) => a.cost - b.cost);
+    if (best) return [partitionLineAlong(best.line, seed)];
+  } else if (borders.length === groups.length) {
     return borders.map((border, i) =>
       partitionLineAlong(
         [layout.center, border, toTheEdge(layout.center, border, width, height)],
