@@ -27,7 +27,7 @@ export function PanelMenu({ player, main, show, onChoose }: PanelMenuProps): Rea
         value={offered(show)[0]?.id ?? 'network'}
         choices={[
           ...all.map(({ id, title }) => ({ value: id, label: title })),
-          { value: 'network', label: 'Nothing' },
+          { value: 'network', label: 'No panel' },
         ]}
         onChoose={(id) => onChoose([id as Panel])}
       />

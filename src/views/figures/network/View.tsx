@@ -93,7 +93,6 @@ export function NetworkView(props: NetworkProps): ReactElement {
   const strip = compact && namesPair && rows === undefined ? KEY_HEIGHT : 0;
   const layRows = useLoaded(rows === undefined ? undefined : loadRows)?.rowsLayout;
   const laySmall = useLoaded(loadSmall)?.smallNetwork;
-  const layRing = compact ? laySmall : networkLayout;
   const areClientsApart = use(ClientsApart);
   const server = cluster.byKind.get(ringKind(cluster))?.[0];
   // A card already says what its node holds, and a compact figure leaves the logs to their panel.
@@ -103,6 +102,8 @@ export function NetworkView(props: NetworkProps): ReactElement {
     !(compact && hasLogsPanel) &&
     server !== undefined &&
     viewModel.log(nodeOf(world, server)) !== undefined;
+  // Where the logs do not fit, neither do captions.
+  const layRing = compact || hasLogs ? laySmall : networkLayout;
   const layout = useMemo(() => {
     if (!size || size.width <= 0 || size.height <= strip) return undefined;
     const withLogs =
