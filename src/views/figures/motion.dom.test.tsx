@@ -8,11 +8,13 @@ import { endOf } from '../../simulator/timeline/messages.ts';
 import { still } from '../../simulator/timeline/playhead.ts';
 import { LogsView } from '../panels/logs/View.tsx';
 import { direction } from '../shared/drawing/geometry.ts';
+import { NO_MARKS } from '../shared/subject/marks.ts';
 import { CampView } from './camp/View.tsx';
 import { networkFigure } from './network/flight-shape.ts';
 import { networkLayout } from './network/layout.ts';
 import { NetworkView } from './network/View.tsx';
 import { TicketOfficeView } from './ticket-office/View.tsx';
+import { SequenceView } from './space-time/sequence/View.tsx';
 
 withCleanPage();
 
@@ -26,6 +28,7 @@ async function framesOf(file: string) {
     facts: props.protocol.facts,
     playhead: { ...still(moment.world.now), playing: true, rate: 1 },
     quorums: [],
+    marks: NO_MARKS,
     onAct: () => undefined,
   }));
 }
@@ -90,13 +93,17 @@ it('does not put the cross of a dropped message behind the place that it had rea
   expect(lossOf(message, linkOf(message)!, 100)).toBeLessThan(0.9);
 });
 
-it('moves the entries in flight between the rows of the logs', async () => {
+it.each([
+  // The lesson drops two of the four copies, which would seem to land in the rows that they pass.
+  ['between the rows of the logs', LogsView, 2],
+  ['along the arrows of the sequence diagram', SequenceView, 4],
+])('moves an entry %s, but only during playback', async (_, View, count) => {
   const frames = await framesOf('start/five-servers');
   const props = frames.find(
     ({ moment, viewModel }) => viewModel.log(nodeOf(moment.world, 'S5'))!.last === 1,
   )!;
-  await show(<LogsView {...props} isMain isPlaying />);
-  expect(texts('.logs-traveling .value-cell b')).toEqual(['X=5', 'X=5', 'X=5', 'X=5']);
-  await show(<LogsView {...props} isMain isPlaying={false} />);
-  expect(all('.logs-traveling')).toEqual([]);
+  await show(<View {...props} isMain isPlaying />);
+  expect(texts('[data-traveling] b')).toEqual(Array(count).fill('X=5'));
+  await show(<View {...props} isMain playhead={still(props.moment.world.now)} />);
+  expect(all('[data-traveling]')).toEqual([]);
 });

@@ -266,10 +266,11 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
                 left={right}
               />
             )}
-            {heights && !ends && props.isPlaying && props.playhead && (
+            {heights && props.isPlaying && props.playhead && (
               <TravelingEntries
-                {...{ viewModel, ids, heights, columns }}
-                world={moment.world}
+                {...{ moment, viewModel, ids, heights, columns }}
+                branch={props.branch}
+                only={ends && request?.message.id}
                 playhead={props.playhead}
               />
             )}

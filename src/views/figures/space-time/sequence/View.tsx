@@ -25,6 +25,8 @@ import { arrowNear, weightOf } from './paths.ts';
 import { resting } from './rest.ts';
 import { type SequenceOptions, type SequenceScene, sequenceScene } from './scene.ts';
 import { useSlide } from './slide.ts';
+import { TravelingCell } from '../../../shared/value/TravelingCell.tsx';
+import { carriedValues } from './carried-values.ts';
 import './view.css';
 
 export interface SequenceViewProps
@@ -155,7 +157,10 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
     setPointedId(ended.at(next)?.id);
   };
   const weight = weightOf(scene);
-  const shownLabels = pointed ? labelsOf(scene, pointed) : labels;
+  const carried = isPlaying ? carriedValues(scene, protocol.viewModel.firstEpoch) : [];
+  const shownLabels = pointed
+    ? labelsOf(scene, pointed)
+    : labels.filter(({ id }) => carried.every(({ message }) => message.id !== id));
   const notes = shownLabels.filter(({ ink }) => !ink);
   const covered = new Set(
     notes.filter(({ x, width }) => left + x + width > right + INDENT / 2).map(({ id }) => id),
@@ -282,6 +287,9 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
                   />
                 ),
             )}
+            {carried.map((value) => (
+              <TravelingCell key={value.message.id} {...value} playhead={playhead} />
+            ))}
             {shownLabels
               .filter(({ ink }) => ink)
               .map(({ id, text, ink, x, y, width }) => (

@@ -1,5 +1,5 @@
 /** Turns traced messages into arrows. Coordinates are px from the left end of the lifelines and the top. */
-import type { ViewModel } from '../../../../engine/view-model.ts';
+import type { MessageDisplay, ViewModel } from '../../../../engine/view-model.ts';
 import type { NodeId, World } from '../../../../engine/world.ts';
 import { hueOfTone } from '../../../shared/drawing/epoch.ts';
 import type { Point } from '../../../shared/drawing/geometry.ts';
@@ -28,6 +28,7 @@ export interface SequenceArrow {
   readonly isRoutine: boolean;
   readonly notes: readonly ArrowNote[];
   readonly label: string;
+  readonly display: MessageDisplay;
   /** Its label is a value, such as an order, which matters even where all messages agree. */
   readonly isValue: boolean;
   /** Its label says no more than the title of its column. */
@@ -161,6 +162,7 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
       emphasis: isOwn ? 'stop' : named || isLeftBehind || (end && isEarlier) ? 'earlier' : 'plain',
       isRoutine: routine && !named?.has(message.id),
       notes,
+      display,
       label: label ?? display.label,
       isValue: !named && display.value !== undefined,
       isTitled:

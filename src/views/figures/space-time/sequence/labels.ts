@@ -110,7 +110,11 @@ export function labelsOf(scene: SequenceScene, only?: SequenceArrow): readonly A
   for (const group of only ? [[only]] : gap >= lineHeight + 2 ? choose(arrows, isNamed) : []) {
     const { label, column } = group[0]!;
     const size = fitted(label);
-    const tried = group.toSorted((a, b) => rowsOf(b) - rowsOf(a)).slice(0, CANDIDATES);
+    // A label on a message that is still on its way would not say what has been received.
+    const delivered = group.filter(({ state }) => state === 'delivered');
+    const tried = (group[0]!.isValue && delivered.length > 0 ? delivered : group)
+      .toSorted((a, b) => rowsOf(b) - rowsOf(a))
+      .slice(0, CANDIDATES);
     const others = [
       ...lines,
       ...bold.filter((one) => one.label !== label || one.column !== column).map(pathOf),
