@@ -15,7 +15,11 @@ export function fittedLines(lines: readonly CardLine[], width: number): readonly
     return text ? [{ ...line, text }] : [];
   });
   const main = lines.filter(({ strong }) => strong);
-  return fitted.length === lines.length ? fitted : main.length > 0 ? main : lines.slice(0, 1);
+  return fitted.length === lines.length
+    ? fitted
+    : main.length > 0
+      ? main
+      : lines.slice(0, 1).map((line) => ({ ...line, text: line.short ?? line.text }));
 }
 
 /** `size` is the font size of an enlarged line, in px. */

@@ -29,6 +29,15 @@ const roomIn = ({ width, ring, rows }: NetworkLayout): number =>
 const hueOf = ({ tone, epoch }: MessageDisplay, { firstEpoch }: ViewModel): Hue =>
   hueOfTone(tone, epoch, firstEpoch);
 
+/** The width of a value with its ballot, in px. */
+const CELL_ROOM = 64;
+
+/** With less room than that, the value travels alone, in its ballot's color. */
+const withBareValues = (display: MessageDisplay): MessageDisplay => ({
+  ...display,
+  cells: (display.cells ?? []).map((cell) => ({ ...cell, text: cell.text.replace(/ @ .*/, '') })),
+});
+
 /** How the network lays out and words a message. */
 export function networkFigure(
   viewModel: ViewModel,
@@ -50,9 +59,9 @@ export function networkFigure(
       return fractionUntil(link, lines) ?? fractionUntil(centerToCenter, lines) ?? CUT;
     },
     labelsOf: (display) =>
-      wordingsOf(display, hueOf(display, viewModel), {
+      wordingsOf(roomIn(layout) < CELL_ROOM ? withBareValues(display) : display, hueOf(display, viewModel), {
         fontSize: layout.cellSize ?? 13,
-        room: Math.max(64, roomIn(layout)),
+        room: Math.max(CELL_ROOM, roomIn(layout)),
         firstEpoch: viewModel.firstEpoch,
       }),
   };
