@@ -51,14 +51,14 @@ test('a small projector shows all twelve indexes of Figure 7', async ({ page }) 
 
 test('side-by-side logs of different lengths show the same indexes', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
-  await openLesson(page, 'raft-reading/cut?stop=answer-cut-2');
+  await openLesson(page, 'raft-reading.1.1.0/cut?stop=answer-cut-2');
   await page.keyboard.press('h');
   const heads = page.locator('.presentation .logs thead');
   for (const head of [heads.first(), heads.last()])
     await expect(head.locator('.index')).toHaveText(['3', '4', '5']);
 });
 
-for (const place of ['raft-log-repair/lost?stop=beat-s1', 'raft-reading/cut?stop=answer-cut-2'])
+for (const place of ['raft-log-repair/lost?stop=beat-s1', 'raft-reading.1.1.0/cut?stop=answer-cut-2'])
   test(`an arrow past the last column is not clipped in ${place}`, async ({ page }) => {
     await page.setViewportSize({ width: 1024, height: 768 });
     await openLesson(page, place);
@@ -86,7 +86,7 @@ test('on a phone, a snapshot’s term does not cover its range', async ({ page }
 
 test('a phone shows a committed entry in full', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openLesson(page, 'raft-clients/again?stop=drop-clientreply');
+  await openLesson(page, 'raft-clients.1.1.0/again?stop=drop-clientreply');
   await settled(page);
   const text = page.locator('.row-common .cell-text').first();
   await expect(text).toHaveText('open 1');

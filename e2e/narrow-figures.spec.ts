@@ -36,11 +36,15 @@ test('no proposer has a caption if only one would have room for it', async ({ pa
   await expect(page.locator('.network .caption')).toHaveCount(0);
 });
 
-test('a long role wraps on a small phone', async ({ page }) => {
+test('what the servers hold fits a small phone', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await openLesson(page, 'tangaroa-deposing/rushing?stop=timeout-s1');
-  const { x, width } = (await page.locator('.role', { hasText: 'faulty candidate' }).boundingBox())!;
-  expect(x + width).toBeLessThan(360);
+  await expect(page.locator('.held > *').first()).toBeVisible();
+  for (const part of await page.locator('.held > *, .role').all()) {
+    const { x, width } = (await part.boundingBox())!;
+    expect(x).toBeGreaterThanOrEqual(0);
+    expect(x + width).toBeLessThan(360);
+  }
 });
 
 test('the placeholder for a lost log is not a conflict', async ({ page }) => {
