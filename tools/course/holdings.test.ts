@@ -119,6 +119,14 @@ it.each(['five-servers', 'vr-primary', 'pbft-three-phases'])(
   },
 );
 
+it('says that the frames are hidden while it asks, whether or not an entry is committed', () => {
+  const asking = stops('five-servers').filter(
+    ({ marks, says }) => marks.hidesHints && /X=/.test(says.join()),
+  );
+  expect(asking.length).toBeGreaterThan(1);
+  for (const { key } of asking) expect(key[0]).toEqual(['committed', 'committed: hidden for now']);
+});
+
 it('keeps the same arrows while an answer plays and when it rests, but withholds the labels', () => {
   const [moving, resting] = readStops('five-servers/two', (lessonPlayer) => {
     const { lesson, playback } = lessonPlayer;

@@ -75,11 +75,12 @@ Next step.
     expect(asked.map((one) => one?.isCurrent)).toEqual([true, false, true, undefined]);
   });
 
-  it('hides hints on the page while it is open, and on the projector until it is answered', () => {
+  it('hides hints on the way to it and while it is open, and on the projector until it is answered', () => {
     const hints = (all: readonly StopView[]) => all.map(({ hidden }) => hidden.hints);
     expect(hints(views(lesson))).toEqual([true, false, false, false]);
     expect(hints(views(lesson, {}, projected))).toEqual([true, true, false, false]);
-    expect(hints(views(lesson, moving, projected))).toEqual([false, true, true, false]);
+    expect(hints(views(lesson, moving))).toEqual([true, false, false, false]);
+    expect(hints(views(lesson, moving, projected))).toEqual([true, true, true, false]);
   });
 
   it('names the violations of a what-if, but never the rules that fired', () => {

@@ -153,7 +153,9 @@ export function stopView(
   const question = questionAt(asks ?? askedBefore(stops, index));
   const isOpen = question?.state === 'open';
   const isUnanswered = question !== undefined && question.state !== 'answered';
-  const hints = isProjected ? isUnanswered : isOpen && !isWhatIf;
+  // What the animation shows on its way to a question would answer that too.
+  const isAhead = isMoving && stop.asks !== undefined;
+  const hints = isAhead || (isProjected ? isUnanswered : isOpen && !isWhatIf);
   const challenge = challengeAt(step, stop);
   const hasAnswersAhead =
     challenge !== undefined || answersIn(stops.slice(index + 1)).some((block) => block < to);

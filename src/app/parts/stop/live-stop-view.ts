@@ -63,15 +63,12 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
   const scripted = view.origin ?? view;
   const move = invitation ?? lessonPlayer.skippedMove();
   const target = move && targetOf(move);
-  // The picture rests at a move, so it must not answer the question that follows.
-  const asksNext = lessonPlayer.currentStop().asks !== undefined;
-  const hints = view.hidden.hints || (invitation !== undefined && asksNext);
   const own = {
     ...stopMarks(scripted, lessonPlayer, stopIndex),
     // The highlights are about what the move brings about.
     ...(move && {
       ...NO_MARKS,
-      hidesHints: scripted.hidden.hints || asksNext,
+      hidesHints: scripted.hidden.hints,
       invited: isWaiting ? target : undefined,
     }),
   };
@@ -81,13 +78,12 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
   const offered = [pickable?.nodes ?? [], target?.nodes ?? [], ...(target?.groups ?? [])].flat();
   const hasLeft = view.isWhatIf || topic !== undefined;
   const marks = hasLeft
-    ? { ...keptMarks(own, lessonPlayer, offered), hidesHints: hints && !view.isWhatIf }
+    ? { ...keptMarks(own, lessonPlayer, offered), hidesHints: view.hidden.hints && !view.isWhatIf }
     : own;
   // The note stays in a what-if, so that the picture keeps its size.
   const runName = view.isWhatIf ? RUN_NOTES.reader : RUN_NOTES.lesson;
   return {
     ...view,
-    hidden: { ...view.hidden, hints },
     move: invitation && { ...moveWords(lessonPlayer.player, invitation), isWaiting },
     runNote:
       view.challenge && isGuarded(stageOf({ run }))

@@ -125,9 +125,13 @@ export function holdingsScene(
       : [];
   });
   const shown = new Set(shapes.flatMap(({ slots }) => slots.flatMap(({ cell }) => cell?.marks ?? [])));
+  const key = (Object.entries(names) as [CellMark, string][]).filter(([mark]) => shown.has(mark));
+  // Frames that merely vanished would look like an undone commit.
+  if (hidesHints && names.committed && columns.length > 0)
+    key.unshift(['committed', `${names.committed}: hidden for now`]);
   return {
     shapes,
-    key: (Object.entries(names) as [CellMark, string][]).filter(([mark]) => shown.has(mark)),
+    key,
     footprints: shapes.map(footprintOf),
     notes: labeled.flatMap(({ node, indexes, label }, i) => {
       const shape = shapes.find(({ id }) => id === node);

@@ -90,7 +90,8 @@ export function heldLogs(
     }),
   );
   const correct = [...logs].flatMap(([id, log]) => (id in world.byzantine ? [] : log));
-  const decided = hidesHints ? undefined : viewModel.decided?.(world, moment.history);
+  const whole = viewModel.decided?.(world, moment.history);
+  const decided = hidesHints ? undefined : whole;
   const recent: Subject['deletions'] =
     subject?.deletions ?? (branch ? deletionsIn(facts, branch, now - LINGER, now) : []);
   const deletions = recent
@@ -202,7 +203,7 @@ export function heldLogs(
 
   const names = {
     violation: 'violation',
-    committed: decided?.word,
+    committed: whole?.word,
     known: correct[0]?.commitName ?? 'known here',
   };
   const labeled = reached ? [...reached.entries, ...deletions] : [];
