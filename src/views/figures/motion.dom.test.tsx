@@ -53,6 +53,17 @@ it.each([
   expect(seenAgain).toBeGreaterThan(10);
 });
 
+it('draws a reported value above the promises that report none', async () => {
+  const props = (await framesOf('paxos/four-phases')).find(({ moment, viewModel }) =>
+    /cat.*none/.test(
+      moment.world.inFlight.map((one) => viewModel.messageDisplay(one, moment.world).label).join(),
+    ),
+  )!;
+  await show(<NetworkView {...props} />);
+  expect(texts('.flight .value-cell')).toContain('none');
+  expect(new Set(texts('.flight-carrying .value-cell'))).toEqual(new Set(['cat @ 1']));
+});
+
 it('draws each arrowhead toward the receiver', async () => {
   const props = (await framesOf('raft/replication')).find(({ moment }) => moment.world.inFlight.length > 3)!;
   await show(<NetworkView {...props} />);

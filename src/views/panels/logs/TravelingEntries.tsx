@@ -22,8 +22,6 @@ function arrives({ id, lost, to }: Message, { moments }: Branch, { index, world 
 interface Props {
   readonly branch: Branch;
   readonly moment: Moment;
-  /** The id of the message that the picture is about, if it is about one. */
-  readonly only: number | undefined;
   readonly viewModel: ViewModel;
   /** In the order of their rows. */
   readonly ids: readonly NodeId[];
@@ -33,15 +31,16 @@ interface Props {
 }
 
 export function TravelingEntries(props: Props): ReactElement {
-  const { branch, moment, only, viewModel, ids, heights, columns, playhead } = props;
+  const { branch, moment, viewModel, ids, heights, columns, playhead } = props;
   const { world } = moment;
   const { names, first, widths } = columns;
   const fontSize = heights.isTall ? 17 : 13;
   const entries = world.inFlight.flatMap((message) => {
-    if (only !== undefined && only !== message.id) return [];
     const [from, to] = [message.from, message.to].map((id) => heights.rows[ids.indexOf(id)]);
     // Rows are adjacent, so an entry that ended on the way would seem to land in another log.
     if (!from || !to || from === to || !arrives(message, branch, moment)) return [];
+    // It ends at the row's edge, because one that waited in its place would look stored.
+    const edge = to.top + (to.top < from.top ? to.height : 0);
     return (viewModel.messageDisplay(message, world).cells ?? []).flatMap((cell) => {
       const column = (cell.index ?? 0) - first;
       const room = widths[column];
@@ -53,7 +52,7 @@ export function TravelingEntries(props: Props): ReactElement {
           {...{ message, playhead }}
           cell={cellShapeOf(cell, { fontSize, room, firstEpoch: viewModel.firstEpoch })}
           from={{ x, y: from.top + from.height / 2 }}
-          to={{ x, y: to.top + to.height / 2 }}
+          to={{ x, y: edge }}
         />
       );
     });

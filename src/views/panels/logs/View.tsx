@@ -266,11 +266,10 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
                 left={right}
               />
             )}
-            {heights && props.isPlaying && props.playhead && (
+            {heights && !ends && props.isPlaying && props.playhead && (
               <TravelingEntries
                 {...{ moment, viewModel, ids, heights, columns }}
                 branch={props.branch}
-                only={ends && request?.message.id}
                 playhead={props.playhead}
               />
             )}

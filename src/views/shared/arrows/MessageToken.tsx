@@ -1,7 +1,7 @@
 /** A message in flight, or several: a token that shows what it carries, with an arrowhead toward its receiver. */
 import { type ReactElement, type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
 import type { Playhead } from '../../../simulator/timeline/playhead.ts';
-import { hueOfTone, hueStyle } from '../drawing/epoch.ts';
+import { hueOfTone, hueStyle, NEUTRAL } from '../drawing/epoch.ts';
 import { moved, pathThrough, type Point } from '../drawing/geometry.ts';
 import { memoByShape } from '../drawing/memo.ts';
 import { lengthOf } from '../drawing/path.ts';
@@ -149,6 +149,7 @@ function MessageTokenView({ at, shift, playhead, earlier, ...props }: Props): Re
     crowd.every((one) => one.isDelayed) && 'flight-delayed',
     crowd.length > 1 && 'flight-counted',
     at ? 'flight-resting' : (face.cells !== undefined || face.width > 2 * face.height) && 'flight-named',
+    !at && face.cells?.some(({ hue }) => hue.ink !== NEUTRAL.ink) && 'flight-carrying',
   ];
   return (
     <div

@@ -11,14 +11,14 @@ export interface Hue {
 
 const COLOURS = 8;
 
+export const NEUTRAL: Hue = { tint: 'var(--panel)', ink: 'var(--mute)', hatched: false };
+
 /** Their places in the palette. */
 const NAMED: Readonly<Record<NamedHue, number>> = { violet: 2, amber: 3, teal: 4, olive: 6, indigo: 7 };
 
 /** An epoch's hue; neutral for none, or for one before the first. */
 export function hueOf(epoch: number | undefined, first = 1): Hue {
-  if (epoch === undefined || epoch < first) {
-    return { tint: 'var(--panel)', ink: 'var(--mute)', hatched: false };
-  }
+  if (epoch === undefined || epoch < first) return NEUTRAL;
   const n = ((epoch - first) % COLOURS) + 1;
   return { tint: `var(--epoch-${n}-tint)`, ink: `var(--epoch-${n}-ink)`, hatched: epoch - first >= COLOURS };
 }
