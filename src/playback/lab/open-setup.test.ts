@@ -35,6 +35,12 @@ test('a link carries the state, the options and the network', () => {
   expect(writeProtocolOptions(raft, scenario, options)).toBe(text);
 });
 
+test.each([', ', ' ,', ': ', ' : '])('a link’s options may be typed with %j', (typed) => {
+  const text = 'preVote:true,checkQuorum:true,lab.latency:5-9,lab.loss:0.1,lab.cut:S1>S2';
+  const { warnings, options } = open(raft, text.replaceAll(typed.trim(), typed));
+  expect([warnings, options]).toEqual([[], open(raft, text).options]);
+});
+
 test.each<readonly [string, Protocol, string]>([
   ['lab.state:1/x/1', raft, 'Log of S2'],
   ['lab.state:1;2;3/1/1', raft, 'Status of S1'],

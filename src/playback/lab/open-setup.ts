@@ -18,7 +18,8 @@ export interface OpenSetup extends OpenScenario {
 
 /** Parses the options of a link. The lab's own stay text until the setup is opened. */
 export function readSetup(protocol: Protocol, text: string): Options {
-  const parts = text.split(',');
+  // An address that was typed may have spaces around its commas and colons.
+  const parts = text.split(',').map((part) => part.trim().replace(/\s*:\s*/, ':'));
   const own = parts.map((part) => LAB_OPTION.exec(part)).filter((match) => match !== null);
   return {
     ...readProtocolOptions(protocol, parts.filter((part) => !LAB_OPTION.test(part)).join(',')),
