@@ -81,6 +81,22 @@ it.each([
   expect(gradebooksOf(files)).toHaveLength(tables);
 });
 
+it.each([
+  ['Raft', 1],
+  ['Raft lecture', 2],
+])('takes only a ready-made lecture for itself, whatever it asks: %s', async (title, tables) => {
+  const [one] = (await read({ zoe })).submissions;
+  const files = ['raft-figure-8/safe', 'raft-diverging-logs/nap'].map((name) => ({
+    ...one!,
+    results: {
+      ...one!.results,
+      assignment: { id: 'raft-lecture', title },
+      exercises: [{ name, label: name, outOf: 1, score: 1 }],
+    },
+  }));
+  expect(gradebooksOf(files)).toHaveLength(tables);
+});
+
 it('reads a file that an editor saved again', async () => {
   const { submissions, errors } = await read({
     'windows.txt': `\ufeff${zoe.replaceAll('\n', '\r\n')}`,

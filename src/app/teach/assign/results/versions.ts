@@ -1,6 +1,7 @@
 /** Decides whether two results files are for the same assignment, although an update of Parley changed its questions. */
 import { questionChanges } from 'virtual:question-changes';
 import { currentQuestion } from '../../../../course/compat/redirects.ts';
+import { idFrom } from '../../../../course/lesson/ids/id.ts';
 import { isKindId } from '../../../../course/practice/catalog.ts';
 import { entryOf } from '../../../parts/course/load-lesson.ts';
 import { isBundled } from '../editions/bundled.ts';
@@ -43,10 +44,14 @@ const hasAddedSteps = (earlier: readonly string[], later: readonly string[]): bo
   includesAll(later, earlier) &&
   later.every((name) => earlier.includes(name) || isFromCourse(name));
 
+/** A lecture file called “Raft lecture” gets the id of a ready-made lecture from its title. */
+const isFromParley = ({ assignment: { id, title } }: StudentResults): boolean =>
+  isBundled(id) && id !== idFrom(title);
+
 /** The id does not suffice, because that of a lecture file defaults to its title, and two may be called “Quiz”. */
 export function isSameAssignment(a: StudentResults, b: StudentResults): boolean {
   if (a.assignment.id !== b.assignment.id) return false;
-  if (isBundled(a.assignment.id)) return true;
+  if (isFromParley(a) && isFromParley(b)) return true;
   const [ofA, ofB] = [namesIn(a), namesIn(b)];
   return (
     a.assignment.title === b.assignment.title &&
