@@ -67,6 +67,12 @@ it('fills the main picture with the columns that a step will use, and one more',
   expect(late!.isRoomy).toBe(true);
 });
 
+it('gives up the empty column where brackets have their own room', () => {
+  const runs = [{ ...shown('a b c d'), reach: 4 }];
+  expect(columnsOf(runs, 400, undefined, true).widths).toHaveLength(5);
+  expect(columnsOf(runs, 400, undefined, true, 500).widths).toHaveLength(4);
+});
+
 it('gives two runs the same columns, which reach the end of the longer log', () => {
   const runs = [shown('x=1 y=2 z=3 w=4 v=5'), shown('x=1 y=2 z=3 empty')];
   const { first, widths } = columnsOf(runs, HALF_PROJECTOR);

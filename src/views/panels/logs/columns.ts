@@ -17,7 +17,7 @@ const LAYOUTS = {
   close: { names: 24, margins: 11, least: 22, cell: 38, most: 64, frame: 15, reserved: 4 },
   // In the main picture the epoch is above the text, so a cell needs no width for it.
   large: { names: 136, margins: 32, least: 40, cell: 68, most: 168, frame: 12, reserved: 8 },
-  slender: { names: 52, margins: 14, least: 26, cell: 40, most: 72, frame: 4, reserved: 8 },
+  slender: { names: 52, margins: 14, least: 26, cell: 40, most: 112, frame: 4, reserved: 8 },
   tight: { names: 24, margins: 6, least: 19, cell: 38, most: 64, frame: 12, reserved: 4 },
 };
 /** The font size of a cell in px, and the room to allow between its characters in em. */
@@ -107,14 +107,16 @@ export function columnsOf(
       : width < 520
         ? ['narrow', 'close']
         : ['usual'];
-  const choices = layouts.map((layout) => columnsIn(layout, runs, floor, width, from));
+  // Brackets and notes that have their own room need no empty column.
+  const spare = Number(width >= figureWidth);
+  const choices = layouts.map((layout) => columnsIn(layout, runs, floor, width, from, spare));
   // Narrower cells are worth it only if the whole log then fits, or if hardly any of it would otherwise.
   const best =
     choices.find(({ newest }) => newest === floor) ??
     choices.find(({ widths }) => widths.length >= FEW_COLUMNS) ??
     choices[0]!;
   if (best.layout !== 'slender' || width < WORDY_TABLE) return best;
-  const wordy = columnsIn('slender', runs, floor, width, from, WORDY_NAMES);
+  const wordy = columnsIn('slender', runs, floor, width, from, spare, WORDY_NAMES);
   return wordy.newest === floor ? wordy : best;
 }
 
@@ -125,13 +127,14 @@ export const fitsOneLine = (
 ): boolean =>
   ONE_LINE_FRAME + textWidth(`${finder ?? epoch}${text}`, 'mono', CELL_FONTS.slender.size) <= width;
 
-/** `floor` is the lowest index that any of the runs can show. */
+/** `floor` is the lowest index that any of the runs can show. `spare` empty columns follow the last that a step uses. */
 function columnsIn(
   layout: Layout,
   runs: readonly ShownRun[],
   floor: number,
   width: number,
   from: number,
+  spare: number,
   leastNames = LAYOUTS[layout].names,
 ): Columns {
   const { margins, least, cell, most, frame, reserved } = LAYOUTS[layout];
@@ -182,10 +185,10 @@ function columnsIn(
   const needs = [needAt(first, true)];
   for (let index = first + 1; index <= last && fits([...needs, needAt(index)]); index++)
     needs.push(needAt(index));
-  // Empty columns keep the widths steady while a short log grows. If its reach is known, one more is enough, for notes.
+  // Empty columns keep the widths steady while a short log grows.
   const reach = Math.max(last, ...runs.map((run) => run.reach ?? Infinity));
   const planned = Number.isFinite(reach)
-    ? Math.max(FEW_COLUMNS, reach - first + 1) + 1
+    ? Math.max(FEW_COLUMNS, reach - first + 1) + spare
     : Math.max(reserved, Math.ceil(needs.length / 4) * 4);
   const wanted = first + needs.length > last ? planned : 0;
   while (needs.length < wanted && fits([...widened(needs, cell), cell])) needs.push(least);
