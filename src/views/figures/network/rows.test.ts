@@ -255,5 +255,7 @@ it('leaves a projected figure room for a value between proposers and acceptors',
   const { places } = rowsLayout(320, 190, rows, true);
   const [proposer, acceptor] = [places.get('P2')!, places.get('A2')!];
   expect(places.get('L1')!.at.y).toBe(proposer.at.y);
+  // Two outlines pass below the acceptors.
+  expect(190 - acceptor.at.y - acceptor.radius).toBeGreaterThanOrEqual(18);
   expect(acceptor.at.y - acceptor.radius - proposer.at.y - proposer.radius).toBeGreaterThan(50);
 });

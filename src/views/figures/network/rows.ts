@@ -86,7 +86,7 @@ export function rowsLayout(
     height -
     top -
     heights.reduce((sum, h) => sum + h, 0) -
-    (rows[last]?.cards ? under + OUTLINE_MARGIN : isCramped ? 2 : END);
+    (rows[last]?.cards ? Math.max(under, UNDER_COMPACT_CARDS) + OUTLINE_MARGIN : isCramped ? 2 : END);
   // Leave room below cards for quorum labels.
   const gaps = rows.slice(1).map((_, i): number => (rows[i]?.cards ? under : 0));
   const more = Math.max(0, free - gaps.reduce((sum, gap) => sum + gap, 0));
