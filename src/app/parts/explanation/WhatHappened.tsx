@@ -43,8 +43,7 @@ export function WhatHappened({
       if (item)
         element.scrollTop = item.offsetTop - Math.max(0, element.clientHeight - item.offsetHeight) / 2;
     };
-    reveal();
-    // An explanation that appears above the list takes most of its height.
+    // The first call comes after the frame's layout, and so forces none. An explanation above the list causes another.
     const observer = new ResizeObserver(reveal);
     observer.observe(element);
     return () => observer.disconnect();
