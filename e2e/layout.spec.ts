@@ -23,7 +23,7 @@ const SCREENS = [
 /** Opens a lesson without painting it, and waits for its first stop to show `picture`. Runs in the page. */
 async function switchLesson([id, picture]: readonly [string, string]): Promise<void> {
   document.documentElement.style.opacity = '0';
-  location.hash = `#/lesson/${id}${'embed' in document.documentElement.dataset ? '.latest' : ''}`;
+  location.hash = `#/lesson/${id}${location.search.includes('embed') ? '.latest' : ''}`;
   const isOpen = (): boolean =>
     location.hash.startsWith(`#/lesson/${id}/`) &&
     !document.querySelector('.figure-panels:empty') &&
