@@ -1,6 +1,7 @@
 /** What the servers show beside them tells a lesson's story, and answers none of its questions. */
 import { expect, it } from 'vitest';
 import { liveStopView } from '../../src/app/parts/stop/live-stop-view.ts';
+import { workloadOf } from '../../src/playback/lab/workload.ts';
 import { openScenario } from '../../src/playback/player/scenario.ts';
 import { advance, type Run } from '../../src/simulator/drivers/run.ts';
 import { layoutWithLogs } from '../../src/views/figures/network/holdings/layout.ts';
@@ -62,6 +63,18 @@ it('keeps what is committed apart from what a server knows', () => {
   const { says } = stops('vr-primary/enough').at(-2)!;
   expect(says[0]).toContain('2: X=2, committed, commit-number');
   expect(says[1]).toMatch(/2: X=2, committed$/);
+});
+
+it('says so while an entry is committed and no server knows it', () => {
+  const raft = protocols.raft!;
+  const { run } = openScenario(raft, raft.scenarios[0]!);
+  advance(run, Infinity, 60, workloadOf(raft));
+  const scenes = run.branch.moments.map(({ index }) => heldIn(run, index));
+  const ahead = scenes.filter(({ unknown }) => unknown === 'X=1 is committed, but no server knows yet');
+  expect(ahead).not.toEqual([]);
+  expect(ahead).toEqual(
+    scenes.filter(({ says }) => /X=1, committed/.test(says.join()) && !/commitIndex/.test(says.join())),
+  );
 });
 
 it('shows the value that each server would answer to a read', () => {

@@ -106,9 +106,12 @@ interface Props {
   readonly em: number;
 }
 
-export function Holdings({ scene: { shapes, key }, playhead, corner, em }: Props): ReactElement {
-  const widthUpTo = (count: number): number =>
-    key.slice(0, count).reduce((sum, [, text]) => sum + widthOf({ text }, em) + SAMPLE, 0);
+export function Holdings({ scene, playhead, corner, em }: Props): ReactElement {
+  const { shapes, unknown } = scene;
+  const fits = (some: HoldingsScene['key']): boolean =>
+    some.reduce((sum, [, text]) => sum + widthOf({ text }, em) + SAMPLE, 0) <= corner;
+  const fuller = scene.key.map(([mark, name]) => [mark, (mark === 'committed' && unknown) || name] as const);
+  const key = fits(fuller) ? fuller : scene.key;
   return (
     <>
       {shapes.map((shape) => (
@@ -116,7 +119,7 @@ export function Holdings({ scene: { shapes, key }, playhead, corner, em }: Props
       ))}
       <p className="held-key" aria-hidden="true">
         {key
-          .filter((_, i) => widthUpTo(i + 1) <= corner)
+          .filter((_, i) => fits(key.slice(0, i + 1)))
           .map(([mark, name]) => (
             <span key={name}>
               <i className="value-cell" data-marks={mark} />

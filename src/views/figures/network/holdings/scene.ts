@@ -31,6 +31,8 @@ export interface HoldingsScene {
   readonly shapes: readonly HoldingsShape[];
   /** The marks in the picture, with their names. */
   readonly key: readonly (readonly [mark: CellMark, name: string])[];
+  /** What to call the frame, if there is room, while it is ahead of every server's count. */
+  readonly unknown: string | undefined;
   /** The author's labels for entries. */
   readonly notes: Annotations['notes'];
   readonly footprints: readonly Footprint[];
@@ -129,9 +131,14 @@ export function holdingsScene(
   // Frames that merely vanished would look like an undone commit.
   if (hidesHints && names.committed && columns.length > 0)
     key.unshift(['committed', `${names.committed}: hidden for now`]);
+  const framed = shapes.flatMap(({ slots }) => slots.filter(({ cell }) => cell?.marks.includes('committed')));
+  const ahead = framed.find(({ index }) =>
+    [...logs.values()].every((log) => index > log.commit && !cellAt(log, index)?.known),
+  );
   return {
     shapes,
     key,
+    unknown: ahead && `${ahead.cell!.text} is ${names.committed}, but no server knows yet`,
     footprints: shapes.map(footprintOf),
     notes: labeled.flatMap(({ node, indexes, label }, i) => {
       const shape = shapes.find(({ id }) => id === node);
