@@ -77,6 +77,14 @@ function matrixOf(style: CSSStyleDeclaration): DOMMatrix {
   return matrix;
 }
 
+/** The rotation or scaling of a pseudo-element about its center, as an SVG attribute; undefined if it has none. */
+export function turnAbout(box: PaintedBox, style: CSSStyleDeclaration): string | undefined {
+  const matrix = matrixOf(style);
+  if (!isTurned(matrix)) return undefined;
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  return `translate(${x} ${y}) matrix(${[matrix.a, matrix.b, matrix.c, matrix.d].join(' ')} 0 0) translate(${-x} ${-y})`;
+}
+
 /**
  * An element's rotation or scaling as an SVG attribute, with the resulting frame; undefined if it has none.
  */

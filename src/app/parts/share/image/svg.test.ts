@@ -42,7 +42,7 @@ it('grows each side by its own amount, never below nothing', () => {
     [9, 6],
     [7, 6],
     [0, 0],
-    [9, 0],
+    [0, 0],
   ]);
 });
 
@@ -61,4 +61,9 @@ it('outlines clockwise, and scales down radii that overlap', () => {
 it('reads CSS lists and lengths', () => {
   expect(splitList('a(b, c(d, e)) 1, f,')).toEqual(['a(b, c(d, e)) 1', 'f']);
   expect([px('1.5px'), px('auto'), short(1.236)]).toEqual([1.5, 0, '1.24']);
+});
+
+it('squares the inner corners beside a border that is wider than their radius', () => {
+  const round = Array.from({ length: 4 }, () => [4, 4] as const);
+  expect(expandedCorners(round, [-2, -2, -5, -2]).join(' ')).toBe('2,2 2,2 0,0 0,0');
 });

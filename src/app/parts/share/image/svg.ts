@@ -70,13 +70,14 @@ export const expandedBox = (box: PaintedBox, [t, r, b, l]: SideWidths): PaintedB
   height: Math.max(box.height + t + b, 0),
 });
 
-/** The radii after expanding a box. Square corners stay square. */
+/** The radii after expanding a box. Square corners stay square, and one that loses either radius becomes so. */
 export const expandedCorners = (corners: Corners, [t, r, b, l]: SideWidths): Corners => {
   const across = [l, r, r, l];
   const down = [t, t, b, b];
-  return corners.map(([x, y], i) =>
-    x <= 0 || y <= 0 ? [0, 0] : [Math.max(x + across[i]!, 0), Math.max(y + down[i]!, 0)],
-  );
+  return corners.map(([x, y], i) => {
+    const radii = [x + across[i]!, y + down[i]!] as const;
+    return Math.min(x, y, ...radii) <= 0 ? [0, 0] : radii;
+  });
 };
 
 /** The outline of a box as path data. */

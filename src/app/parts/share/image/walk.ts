@@ -5,7 +5,15 @@
 import { copyDrawing } from './copy-svg.ts';
 import { decorate, ellipsed, runsOf, setRun } from './text.ts';
 import { bordersOf, cornersOf, paintBox } from './paint.ts';
-import { boxesOf, inner, magnificationOf, rotationOf, toFrame, type DrawContext } from './geometry.ts';
+import {
+  boxesOf,
+  inner,
+  magnificationOf,
+  rotationOf,
+  toFrame,
+  turnAbout,
+  type DrawContext,
+} from './geometry.ts';
 import {
   type SideWidths,
   expandedBox,
@@ -169,8 +177,14 @@ export function walk(
     const height = size.height + extra[0] + extra[2];
     if (style.position === 'absolute') {
       const own = { x: around.x + px(style.left), y: around.y + px(style.top), width, height };
-      paintBox(place.target, style, own, definitions);
-      if (text !== '') setRun(place.target, { text, box: own }, style);
+      const shape = clipShape(style.clipPath, own);
+      const group = svg('g', {
+        transform: turnAbout(own, style),
+        'clip-path': shape && `url(#${clip(shape)})`,
+      });
+      place.target.append(group);
+      paintBox(group, style, own, definitions);
+      if (text !== '') setRun(group, { text, box: own }, style);
     } else if (text !== '' && px(of.fontSize) === 0 && box.height === 0) {
       // An abbreviation stands on the baseline of the text that it replaces.
       setRun(place.target, { text, box: { ...box, y: box.y - px(style.fontSize), width: 0 } }, style);
