@@ -285,7 +285,8 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
             <p className="logs-notes">
               {below.filter(isDue).map((note) => (
                 <span key={note.node} className="row-note">
-                  {note.node} <NoteText note={note} />
+                  <span translate="no">{note.node} </span>
+                  <NoteText note={note} />
                 </span>
               ))}
             </p>
