@@ -67,7 +67,8 @@ test('every node shows its name, role and term without color', async ({ open: pa
   }
   const crowns = page.locator('.network .node-crown');
   await expect(crowns).toHaveCount(1);
-  await expect(crowns).toContainText(/leader/i);
+  await expect(crowns.locator('.mark-crown')).toBeVisible();
+  await expect(node(page, id)).toHaveAccessibleName(/leader/);
   await expect(crowns.locator('[data-node]')).toHaveAttribute('data-node', id);
   // A message's kind can be read from its label, which appears at the latest when it has the focus.
   const tokens = await page.locator('.network [data-message]').all();

@@ -288,10 +288,13 @@ test('a screen reader hears the first leader and a fault, but not the workload',
   await expect(heldAt(page, 'S1')).toContainText(/X=[4-9]/);
   expect(await heard()).toEqual([]);
   await page.locator('body').press('c');
-  // The first announcement is emptied, because it is no longer true. That is not spoken.
+  // An announcement is emptied when it is no longer true, which is not spoken. The outcome is told once it has come.
   await expect
-    .poll(heard)
-    .toEqual(['', expect.stringMatching(/^You crashed S4\. S\d takes over from S4\..* wins term 2 /)]);
+    .poll(async () => (await heard()).filter(Boolean))
+    .toEqual([
+      'You crashed S4.',
+      expect.stringMatching(/^You crashed S4\. S\d takes over from S4\..* wins term 2 /),
+    ]);
 });
 
 for (const [width, height] of [
