@@ -11,7 +11,7 @@ import { cellAt } from '../../src/views/figures/network/holdings/window.ts';
 import { networkLayout } from '../../src/views/figures/network/layout.ts';
 import { rowsLayout } from '../../src/views/figures/network/rows.ts';
 import { restingTokens } from '../../src/views/shared/arrows/resting.ts';
-import { faceOnLink } from '../../src/views/shared/arrows/token-face.ts';
+import { faceOnLink, headingsOf } from '../../src/views/shared/arrows/token-face.ts';
 import { direction } from '../../src/views/shared/drawing/geometry.ts';
 import { cellShapeOf } from '../../src/views/shared/value/cell-shape.ts';
 import { protocols } from '../release/test-support.ts';
@@ -74,7 +74,8 @@ it.each(inNetwork.flatMap((id) => [[id, 876, 520] as const, [id, 390, 354] as co
           if ((faces.get(token.id) ?? look) !== look) faults.add(`changes: ${token.says}`);
           faces.set(token.id, look);
           const { x, y } = direction(at, layout.places.get(token.to)!.at);
-          if (x * heading.x + y * heading.y < Math.SQRT1_2) faults.add(`points elsewhere: ${token.says}`);
+          const arrow = headingsOf(crowd, at, heading).get(token.to)!;
+          if (x * arrow.x + y * arrow.y < Math.SQRT1_2) faults.add(`points elsewhere: ${token.says}`);
         }
     }
     expect(faces.size).toBeGreaterThan(0);

@@ -28,7 +28,7 @@ function carrying(
 const MESSAGES: MessageTable<PaxosBody> = {
   Prepare: ({ n }) => ({
     label: `Prepare ${n}`,
-    glyph: `P${n}`,
+    glyph: `${n}?`,
     says: `Prepare. Promise to accept no ballot below ${n}.`,
   }),
   Promise: ({ n, na, va }, _, world) => ({

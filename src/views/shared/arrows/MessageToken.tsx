@@ -8,7 +8,7 @@ import { lengthOf } from '../drawing/path.ts';
 import type { NetworkInput } from '../input/network-input.ts';
 import { useVirtualAnimation } from '../motion/motion.ts';
 import { arrowhead } from './arrow-paths.ts';
-import { HEAD, tipOf, type TokenFace } from './token-face.ts';
+import { HEAD, headingsOf, tipOf, type TokenFace } from './token-face.ts';
 import type { TokenShape } from './token-shape.ts';
 import { Cell } from '../value/Cell.tsx';
 
@@ -60,15 +60,11 @@ function describe({ says, lost, isDelayed, isForged }: TokenShape): string {
   return notes.length > 0 ? `${says} (${notes.join(', ')})` : says;
 }
 
-function BodyView({
-  crowd,
-  face,
-  heading,
-  selected,
-  isTabStop,
-  onPress,
-  onDrop,
-}: Omit<Props, 'at' | 'shift' | 'playhead' | 'earlier'>): ReactElement {
+interface BodyProps extends Omit<Props, 'at' | 'shift' | 'heading' | 'playhead' | 'earlier'> {
+  readonly headings: readonly Point[];
+}
+
+function BodyView({ crowd, face, headings, selected, isTabStop, onPress, onDrop }: BodyProps): ReactElement {
   const { id, label, hue, isInvited } = crowd[0]!;
   const { width, height, lines, address, cells } = face;
   const isCounted = crowd.length > 1;
@@ -79,13 +75,16 @@ function BodyView({
     ...{ width, height, left: -width / 2, top: -height / 2 },
   };
   const center = { x: width / 2, y: height / 2 };
-  const tip = moved(tipOf(face, center, heading), heading, -1);
+  const arrows = headings.map((heading) => {
+    const tip = moved(tipOf(face, center, heading), heading, -1);
+    return pathThrough([center, moved(tip, heading, -HEAD / 2)]) + arrowhead(tip, heading, HEAD / 2, 0.55);
+  });
   const drawing = (
     <>
       <svg className="flight-head" width={width} height={height} aria-hidden="true">
-        <path
-          d={pathThrough([center, moved(tip, heading, -HEAD / 2)]) + arrowhead(tip, heading, HEAD / 2, 0.55)}
-        />
+        {arrows.map((d, i) => (
+          <path key={i} d={d} />
+        ))}
       </svg>
       <span translate="no" className={cells ? 'flight-face with-cells' : 'flight-face'}>
         {(lines[0] !== '' || address) && (
@@ -127,9 +126,9 @@ function BodyView({
 }
 
 /** A seek moves most tokens without changing them. */
-const Body = memoByShape(BodyView, 'crowd', 'face', 'heading');
+const Body = memoByShape(BodyView, 'crowd', 'face', 'headings');
 
-function MessageTokenView({ at, shift, playhead, earlier, ...props }: Props): ReactElement {
+function MessageTokenView({ at, shift, heading, playhead, earlier, ...props }: Props): ReactElement {
   const { crowd, face } = props;
   const { id, path, shape, lost, sentAt, endsAt } = crowd[0]!;
   const layer = useRef<HTMLDivElement>(null);
@@ -157,7 +156,7 @@ function MessageTokenView({ at, shift, playhead, earlier, ...props }: Props): Re
       className={names.filter(Boolean).join(' ')}
       style={at ? { left: at.x, top: at.y } : shift && { translate: `${shift.x}px ${shift.y}px` }}
     >
-      <Body {...props} />
+      <Body {...props} headings={[...headingsOf(crowd, at, heading).values()]} />
     </div>
   );
 }

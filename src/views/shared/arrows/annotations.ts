@@ -126,6 +126,7 @@ export function annotationsOf(
     ];
   });
   const isSelective = subject.isNamed && now === subject.at && !subject.keepsOthers;
+  const isUnnamed = !subject.isNamed && now === marks.stop?.to;
   // A few entries on their way are still part of the story.
   const hasRoom = tokens.length <= FEW && !marks.hidesHints;
   return {
@@ -137,7 +138,9 @@ export function annotationsOf(
       !(hasRoom && token.wording.cells?.[0]!.corner) &&
       !subject.messages.some(({ message }) => message.id === token.id)
         ? { ...token, isIrrelevant: true }
-        : token,
+        : isUnnamed && !token.isInvited
+          ? { ...token, isOptional: true }
+          : token,
     ),
     notes: [...new Set(subject.nodes.map(({ node }) => node))].flatMap((node) => {
       const [text, at] = [nodeLabel(marks, now, node), centerOf(node)];

@@ -62,7 +62,7 @@ function* onLink(token: TokenShape, face: TokenFace, time: number, frame: Size):
     }
 }
 
-/** A token keeps its face. If its link has no room, it joins an equal one to the same receiver, or else stands aside. */
+/** A token keeps its face. If its link has no room, it joins an equal one of the same receiver or sender, or else stands aside. */
 export function restingTokens(
   tokens: readonly TokenShape[],
   time: number,
@@ -71,26 +71,36 @@ export function restingTokens(
   trails: readonly Footprint[] = [],
 ): readonly PlacedToken[] {
   const keyOf = (token: TokenShape): unknown =>
-    token.isInvited
-      ? token.id
-      : [token.to, token.name, marked(token, inWords(token.wording)), token.lost].join();
-  const crowds = groupsOf(tokens, (token) => [token.from, keyOf(token)].join())
+    token.isInvited ? token.id : [token.name, marked(token, inWords(token.wording)), token.lost].join();
+  const crowds = groupsOf(tokens, (token) => [token.from, token.to, keyOf(token)].join())
     .flatMap((group) => (group.length > QUEUE ? [group] : group.map((one) => [one])))
     .map((crowd) => ({ crowd: [...crowd], face: faceOnLink(crowd[0]!, em) }));
   const placed = new Map<TokenShape, TokenPlace & { readonly crowd: TokenShape[] }>();
-  for (const { crowd, face } of crowds.sort((a, b) => b.face.width - a.face.width)) {
-    const token = crowd[0]!;
+  /** Whether the crowd has found a place on its link. */
+  const put = ({ crowd, face }: (typeof crowds)[number]): boolean => {
     const candidates = (isTight: boolean): Iterable<TokenPlace> =>
-      onLink(token, { ...face, isTight }, time, room.frame);
+      onLink(crowd[0]!, { ...face, isTight }, time, room.frame);
     const found = place(room, [
       { candidates: trails.length > 0 ? candidates(false) : [], avoided: trails },
       { candidates: candidates(false) },
       { candidates: candidates(true) },
     ]);
-    const host = !found && [...placed].find(([other]) => keyOf(other) === keyOf(token))?.[1];
-    if (host) host.crowd.push(...crowd);
-    else
-      placed.set(token, { ...(found ?? placeAnywhere(room, face, pointAt(token, time), token.aim)), crowd });
+    if (found) placed.set(crowd[0]!, { ...found, crowd });
+    return found !== undefined;
+  };
+  const hostOf = (token: TokenShape, end: 'from' | 'to'): TokenShape[] | undefined =>
+    [...placed].find(([other]) => other[end] === token[end] && keyOf(other) === keyOf(token))?.[1].crowd;
+  // One message of each broadcast gets room before the second of any.
+  const homeless = crowds
+    .sort((a, b) => b.face.width - a.face.width)
+    .filter((one) => hostOf(one.crowd[0]!, 'from') ?? !put(one))
+    .filter((one) => !put(one));
+  for (const { crowd, face } of homeless) {
+    const token = crowd[0]!;
+    const host = hostOf(token, 'to') ?? hostOf(token, 'from');
+    if (host) host.push(...crowd);
+    else if (!token.isOptional)
+      placed.set(token, { ...placeAnywhere(room, face, pointAt(token, time), token.aim), crowd });
   }
   return tokens.flatMap((token) => placed.get(token) ?? []);
 }

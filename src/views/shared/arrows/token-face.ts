@@ -1,4 +1,5 @@
 /** What is written on a message's token, and the room that it takes with its arrowhead. Lengths are in px. */
+import type { NodeId } from '../../../engine/world.ts';
 import { clamp } from '../../ui/clamp.ts';
 import { direction, moved, type Point } from '../drawing/geometry.ts';
 import type { Size } from '../drawing/size.ts';
@@ -85,6 +86,14 @@ export const halfAcross = ({ width, height }: Size, { x, y }: Point): number =>
 /** The tip of the arrowhead. */
 export const tipOf = (face: TokenFace, at: Point, heading: Point): Point =>
   moved(at, heading, face.isTight ? toEdge(face, heading) + HEAD / 2 : toEdge(face, heading, HEAD));
+
+/** The directions of a token's arrowheads, by receiver. A stack that stands for a broadcast has several. */
+export const headingsOf = (
+  crowd: readonly TokenShape[],
+  at: Point | undefined,
+  heading: Point,
+): ReadonlyMap<NodeId, Point> =>
+  new Map(crowd.map(({ to, aim }) => [to, at && to !== crowd[0]!.to ? direction(at, aim) : heading]));
 
 /** The token as near to `wanted` as the frame allows. */
 export function tokenAt(face: TokenFace, wanted: Point, heading: Point, frame: Size): TokenPlace {

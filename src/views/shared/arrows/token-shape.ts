@@ -26,6 +26,8 @@ export interface TokenShape {
   readonly isForged: boolean;
   /** The picture is about other messages, so it leaves when that rests. */
   readonly isIrrelevant?: boolean;
+  /** A stop that rests leaves it out if its link has no room. */
+  readonly isOptional?: boolean;
   /** The reader is invited to act on it. */
   readonly isInvited?: boolean;
   /** The point inside its receiver at which it points. */

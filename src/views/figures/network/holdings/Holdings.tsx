@@ -114,9 +114,6 @@ export function Holdings({ scene, playhead, corner, em }: Props): ReactElement {
   const key = fits(fuller) ? fuller : scene.key;
   return (
     <>
-      {shapes.map((shape) => (
-        <NodeHoldings key={shape.id} {...{ shape, playhead }} />
-      ))}
       <p className="held-key" aria-hidden="true">
         {key
           .filter((_, i) => fits(key.slice(0, i + 1)))
@@ -127,6 +124,9 @@ export function Holdings({ scene, playhead, corner, em }: Props): ReactElement {
             </span>
           ))}
       </p>
+      {shapes.map((shape) => (
+        <NodeHoldings key={shape.id} {...{ shape, playhead }} />
+      ))}
     </>
   );
 }
