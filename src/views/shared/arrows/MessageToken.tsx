@@ -75,8 +75,8 @@ function BodyView({ crowd, face, headings, selected, isTabStop, onPress, onDrop 
     ...{ width, height, left: -width / 2, top: -height / 2 },
   };
   const center = { x: width / 2, y: height / 2 };
-  const arrows = headings.map((heading) => {
-    const tip = moved(tipOf(face, center, heading), heading, -1);
+  const arrows = headings.map((heading, i) => {
+    const tip = moved(tipOf(i > 0 ? { ...face, isTight: true } : face, center, heading), heading, -1);
     return pathThrough([center, moved(tip, heading, -HEAD / 2)]) + arrowhead(tip, heading, HEAD / 2, 0.55);
   });
   const drawing = (

@@ -4,10 +4,12 @@ import { direction, moved, type Point } from '../drawing/geometry.ts';
 import { lengthOf, poseAt } from '../drawing/path.ts';
 import type { Size } from '../drawing/size.ts';
 import { inWords } from './wording.ts';
-import { type Footprint, place, type Room } from './placement.ts';
+import { type Footprint, overlaps, place, type Room } from './placement.ts';
 import {
   faceOnLink,
   halfAcross,
+  HEAD,
+  toEdge,
   marked,
   type PlacedToken,
   placeAnywhere,
@@ -62,6 +64,8 @@ function* onLink(token: TokenShape, face: TokenFace, time: number, frame: Size):
     }
 }
 
+type Stack = TokenPlace & { readonly crowd: TokenShape[] };
+
 /** A token keeps its face. If its link has no room, it joins an equal one of the same receiver or sender, or else stands aside. */
 export function restingTokens(
   tokens: readonly TokenShape[],
@@ -75,7 +79,7 @@ export function restingTokens(
   const crowds = groupsOf(tokens, (token) => [token.from, token.to, keyOf(token)].join())
     .flatMap((group) => (group.length > QUEUE ? [group] : group.map((one) => [one])))
     .map((crowd) => ({ crowd: [...crowd], face: faceOnLink(crowd[0]!, em) }));
-  const placed = new Map<TokenShape, TokenPlace & { readonly crowd: TokenShape[] }>();
+  const placed = new Map<TokenShape, Stack>();
   /** Whether the crowd has found a place on its link. */
   const put = ({ crowd, face }: (typeof crowds)[number]): boolean => {
     const candidates = (isTight: boolean): Iterable<TokenPlace> =>
@@ -88,17 +92,31 @@ export function restingTokens(
     if (found) placed.set(crowd[0]!, { ...found, crowd });
     return found !== undefined;
   };
-  const hostOf = (token: TokenShape, end: 'from' | 'to'): TokenShape[] | undefined =>
-    [...placed].find(([other]) => other[end] === token[end] && keyOf(other) === keyOf(token))?.[1].crowd;
+  const hostsOf = (token: TokenShape, end: 'from' | 'to'): readonly Stack[] =>
+    [...placed].flatMap(([other, stack]) =>
+      other[end] === token[end] && keyOf(other) === keyOf(token) ? stack : [],
+    );
+  /** Whether a stack has found room for one more arrowhead. */
+  const branch = ({ face, at, x, y }: Stack, { aim }: TokenShape): boolean => {
+    const heading = direction(at, aim);
+    const head = {
+      ...moved(at, heading, toEdge(face, heading) + HEAD / 4),
+      width: HEAD / 2,
+      height: HEAD / 2,
+    };
+    const isFree = room.taken.every((other) => (other.x === x && other.y === y) || !overlaps(head, other));
+    if (isFree) room.taken.push(head);
+    return isFree;
+  };
   // One message of each broadcast gets room before the second of any.
   const homeless = crowds
     .sort((a, b) => b.face.width - a.face.width)
-    .filter((one) => hostOf(one.crowd[0]!, 'from') ?? !put(one))
+    .filter((one) => hostsOf(one.crowd[0]!, 'from').length > 0 || !put(one))
     .filter((one) => !put(one));
   for (const { crowd, face } of homeless) {
     const token = crowd[0]!;
-    const host = hostOf(token, 'to') ?? hostOf(token, 'from');
-    if (host) host.push(...crowd);
+    const host = hostsOf(token, 'to')[0] ?? hostsOf(token, 'from').find((stack) => branch(stack, token));
+    if (host) host.crowd.push(...crowd);
     else if (!token.isOptional)
       placed.set(token, { ...placeAnywhere(room, face, pointAt(token, time), token.aim), crowd });
   }
