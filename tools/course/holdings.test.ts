@@ -73,7 +73,9 @@ it('says so while an entry is committed and no server knows it', () => {
   const ahead = scenes.filter(({ unknown }) => unknown === 'X=1 is committed, but no server knows yet');
   expect(ahead).not.toEqual([]);
   expect(ahead).toEqual(
-    scenes.filter(({ says }) => /X=1, committed/.test(says.join()) && !/commitIndex/.test(says.join())),
+    scenes.filter(
+      ({ says }) => says.join().includes('X=1, committed') && !says.join().includes('commitIndex'),
+    ),
   );
 });
 
@@ -134,7 +136,7 @@ it.each(['five-servers', 'vr-primary', 'pbft-three-phases'])(
 
 it('says that the frames are hidden while it asks, whether or not an entry is committed', () => {
   const asking = stops('five-servers').filter(
-    ({ marks, says }) => marks.hidesHints && /X=/.test(says.join()),
+    ({ marks, says }) => marks.hidesHints && says.join().includes('X='),
   );
   expect(asking.length).toBeGreaterThan(1);
   for (const { key } of asking) expect(key[0]).toEqual(['committed', 'committed: hidden for now']);
