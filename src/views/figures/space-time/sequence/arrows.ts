@@ -11,6 +11,9 @@ import type { Trace, TracedMessage } from './trace.ts';
 
 export type ArrowNote = 'forged' | 'delayed' | 'duplicate';
 
+/** An arrow does not tell what a liar should have said. */
+const asReceived = ({ original: _, ...display }: MessageDisplay): MessageDisplay => display;
+
 export interface SequenceArrow {
   readonly id: number;
   readonly state: MessageEnd | 'in flight';
@@ -162,7 +165,7 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
       emphasis: isOwn ? 'stop' : named || isLeftBehind || (end && isEarlier) ? 'earlier' : 'plain',
       isRoutine: routine && !named?.has(message.id),
       notes,
-      display,
+      display: asReceived(display),
       label: label ?? display.label,
       isValue: !named && display.value !== undefined,
       isTitled:
