@@ -11,6 +11,8 @@ export interface ProtocolCard {
   readonly group?: Group;
   /** The id of the scenario that the lab opens by default. */
   readonly scenario: string;
+  /** The options, as a link writes them, with which the lab starts a new run that has no script. Links to runs name them, so older ones are unaffected. */
+  readonly options?: string;
   /** Imports only what a lesson needs in order to start. */
   readonly load: () => Promise<Protocol>;
 }
@@ -24,7 +26,7 @@ const card = (group: Group, title: string, scenario: string, load: ProtocolCard[
 
 // prettier-ignore
 const registry: Record<string, ProtocolCard> = {
-  raft: card('main', 'Raft', 'two-clients', async () => (await import('./raft/raft.ts')).raft),
+  raft: { ...card('main', 'Raft', 'two-clients', async () => (await import('./raft/raft.ts')).raft), options: 'skipRetries:true' },
   paxos: card('main', 'Paxos', 'three', async () => (await import('./paxos/paxos.ts')).paxos),
   'multi-paxos': card('main', 'Multi-Paxos', 'two-clients', async () => (await import('./multi-paxos/multi-paxos.ts')).multiPaxos),
   vr: card('main', 'Viewstamped Replication', 'three', async () => (await import('./vr/vr.ts')).vr),

@@ -169,7 +169,8 @@ export function movesOf(
   seed: number,
   scenario = protocols[protocol.id]!.scenario,
 ): readonly Move[] {
-  const { run, start } = openRun(protocol, { protocol: protocol.id, scenario, options: '', userActions: '' });
+  const { options = '' } = protocols[protocol.id]!;
+  const { run, start } = openRun(protocol, { protocol: protocol.id, scenario, options, userActions: '' });
   const [workload, below] = [workloadOf(protocol), diceOf(seed, title)];
   const world = (): World => latest(run).world;
   const moves: Move[] = [];

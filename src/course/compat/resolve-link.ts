@@ -12,7 +12,7 @@ import type { LessonSource } from './lesson-source.ts';
 import { currentLessonId } from './moved-lessons.ts';
 import { currentStop } from './redirects.ts';
 import { momentCheck } from './revision.ts';
-import { withoutFencing } from './run-options.ts';
+import { withoutAddedOptions } from './run-options.ts';
 
 /** The parts of a link that depend on the version of the lesson. */
 export interface LessonLink {
@@ -73,7 +73,7 @@ const stopHash = (played: Played, stop: LessonStop): number =>
   hashOf(
     worldsAt(played, stop).map((world) => ({
       ...world,
-      setup: { ...world.setup, options: withoutFencing(world.setup.options) },
+      setup: { ...world.setup, options: withoutAddedOptions(world.setup.options) },
     })),
   );
 

@@ -1,5 +1,5 @@
 /** The options by which a lesson's run is compared with that of a release. */
 import type { Options } from '../../engine/world.ts';
 
-/** Fencing affects only writes with a token, which no script had before the option existed. */
-export const withoutFencing = ({ fencing: _, ...others }: Options): Options => others;
+/** These came after some release, and change no script that was written before them. */
+export const withoutAddedOptions = ({ fencing: _, skipRetries: __, ...others }: Options): Options => others;

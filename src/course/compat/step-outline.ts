@@ -5,7 +5,7 @@ import { actionsIn } from '../lesson/ids/action-script.ts';
 import { digest } from '../lesson/ids/digest.ts';
 import { allSteps, type Block, type Lesson } from '../lesson/lesson.ts';
 import { questionsOf } from '../lesson/questions.ts';
-import { withoutFencing } from './run-options.ts';
+import { withoutAddedOptions } from './run-options.ts';
 
 export interface StepOutline {
   readonly id: string;
@@ -38,7 +38,7 @@ const runHash = ({ protocol, cluster }: Lesson, blocks: readonly Block[]): strin
     JSON.stringify([
       protocol,
       cluster.nodes,
-      withoutFencing(cluster.options),
+      withoutAddedOptions(cluster.options),
       actionsIn(blocks).flatMap(([, ...lines]) => lines),
       ...blocks
         .flatMap((block) => (block.kind === 'challenge' ? [...block.begin, ...block.claims] : []))

@@ -79,6 +79,12 @@ function indexOfRequest({ log }: ServerState, client: string, seq: number): numb
   return 0;
 }
 
+/** The index at which the leader has appended a request in its own term and not yet applied it; 0 if there is none. */
+function pendingIndex(self: ServerState, client: string, seq: number): number {
+  const index = indexOfRequest(self, client, seq);
+  return index > self.lastApplied && self.log.at(index)!.term === self.currentTerm ? index : 0;
+}
+
 /** Requests during a leadership transfer. */
 export const duringTransferRules = {
   'CL.1t': onMessage('ClientRequest', {
@@ -120,6 +126,16 @@ export const requestRules = {
             }),
           ]),
       note('found', { about: from, at: indexOfRequest(self, from, message.seq) }),
+    ],
+  }),
+
+  // The leader replies once it applies that entry. One from an earlier term does not count, because only a new entry can commit it.
+  'CL.5r': onMessage('ClientRequest', {
+    cite: 'Variant of Raft §8',
+    when: ({ self, options, from, message }) =>
+      options.skipRetries === true && self.role === 'leader' && pendingIndex(self, from, message.seq) > 0,
+    then: ({ self, from, message }) => [
+      note('found', { about: from, at: pendingIndex(self, from, message.seq) }),
     ],
   }),
 

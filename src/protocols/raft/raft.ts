@@ -126,6 +126,11 @@ export const raft = defineProtocol({
       // No workload writes a token.
       tries: [],
     },
+    skipRetries: {
+      label: 'Skip retries',
+      says: 'The leader does not append a request again while it awaits its commit. In the paper it does, and sessions skip the copy.',
+      value: false,
+    },
   },
   network: { latencyMin: 10, latencyMax: 24, loss: 0, duplication: 0 },
   switches,

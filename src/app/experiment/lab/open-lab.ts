@@ -113,16 +113,14 @@ export function* openingLab(
   { history, onRestore }: LabSeries = { history: createHistory() },
 ): Replay<Lab> {
   // A link to a run keeps the first scenario, in which it was made. One that names only a protocol opens as its menu does.
-  const isBare =
-    !route.scenario &&
-    !route.userActions &&
-    !route.options &&
-    !route.mode &&
-    (route.at ?? route.seed) === undefined;
-  const scenario = isBare ? (protocols[protocol.id]?.scenario ?? '') : route.scenario;
+  const isNew = !route.userActions && !route.options && !route.mode && (route.at ?? route.seed) === undefined;
+  const card = isNew ? protocols[protocol.id] : undefined;
+  const scenario = route.scenario || (card?.scenario ?? '');
+  const isScripted = protocol.scenarios.find(({ id }) => id === scenario)?.script !== undefined;
+  const options = (!isScripted && card?.options) || route.options;
   const { warnings: runWarnings, ...opened } = yield* openingPlayer(
     protocol,
-    { ...route, scenario },
+    { ...route, scenario, options },
     {
       history,
       isSetup: ({ kind }): boolean => kind === 'switch' && lab.player.store.getState().mode === 'manual',

@@ -8,6 +8,9 @@ import type { ServerState } from '../state.ts';
 const appends = (id: NodeId, command: string, { log, currentTerm }: ServerState): string =>
   `${id} appends ${command} at index ${log.length} in term ${currentTerm} and sends AppendEntries.`;
 
+const finds = (id: string, command: string, client: string, index: number | undefined): string =>
+  `${id} finds ${command} from ${client} at index ${index} and does not append it again.`;
+
 export const duringTransferText: RuleText<typeof duringTransferRules> = {
   'CL.1t': {
     says: 'During a transfer, the leader rejects requests.',
@@ -19,8 +22,11 @@ export const duringTransferText: RuleText<typeof duringTransferRules> = {
 export const requestText: RuleText<typeof requestRules> = {
   'CL.5f': {
     says: 'The leader does not append a request that is already in its log.',
-    narrate: ({ id, message: { from, body }, fired }) =>
-      `${id} finds ${body.command} from ${from} at index ${fired.notes[0]?.at} and does not append it again.`,
+    narrate: ({ id, message: { from, body }, fired }) => finds(id, body.command, from, fired.notes[0]?.at),
+  },
+  'CL.5r': {
+    says: 'The leader does not append a retry while the request’s entry from its own term awaits its commit.',
+    narrate: ({ id, message: { from, body }, fired }) => finds(id, body.command, from, fired.notes[0]?.at),
   },
   'SRV.L2': {
     says: 'The leader appends a client’s command, replicates it, and replies after applying it.',
