@@ -6,6 +6,7 @@ import { type DueAction, latest, type Run, type Workload } from '../../simulator
 import { type Leader, leadersOf, newestOf } from '../../engine/facts.ts';
 import { isActive } from '../../engine/node-faults.ts';
 import type { Protocol } from '../../engine/protocol.ts';
+import type { IssuedCommands } from '../../engine/workload.ts';
 import { nodeOf, type World } from '../../engine/world.ts';
 import { freshCommand, issuedCommands, requestsIn } from './commands.ts';
 
@@ -26,6 +27,10 @@ const awaitsFirstLeader = ({ protocol, branch }: Run, world: World): boolean =>
   issuedCommands(branch).last === undefined &&
   !leaderIn(protocol, world);
 
+/** A liar needs two requests at once in order to tell two stories, so a request on its way to one is joined by another. */
+const joinsRequest = ({ byzantine, inFlight }: World, last: IssuedCommands['last']): boolean =>
+  inFlight.some(({ from, to, sentAt }) => from === last?.node && sentAt === last.at && to in byzantine);
+
 function nextCommand(run: Run): DueAction | undefined {
   const { protocol, branch } = run;
   const { world } = latest(run);
@@ -44,9 +49,8 @@ function nextCommand(run: Run): DueAction | undefined {
   const { node } = free.find((one) => last && index.get(one.node)! > index.get(last.node)!) ?? free[0] ?? {};
   if (node === undefined) return undefined;
   const delay = Math.max(1, world.network.latencyMax);
-  // A liar can tell two stories only if it has two requests before it is found out.
-  const isHeldBack = waiting.length > 0 && Object.keys(world.byzantine).length === 0;
-  const earliest = last ? last.at + delay * (isHeldBack ? PATIENCE : INTERVAL) : 0;
+  const pause = joinsRequest(world, last) ? 0 : delay * (waiting.length > 0 ? PATIENCE : INTERVAL);
+  const earliest = last ? last.at + pause : 0;
   const action = { kind: 'command', node, command: freshCommand(run, world, node)! } as const;
   return { at: Math.max(earliest, world.now), action };
 }
