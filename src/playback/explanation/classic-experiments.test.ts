@@ -6,66 +6,67 @@ import { EXPERIMENTS, type Move, movesOf } from '../../../tools/testing/experime
 import { partitionLinks } from '../../engine/action.ts';
 import { allProtocols } from '../../protocols/index.ts';
 import { act, advance, latest } from '../../simulator/drivers/run.ts';
-import { schedule } from '../../simulator/timeline/schedule.ts';
 import { openRun } from '../lab/open-run.ts';
 import { leaderIn } from '../lab/workload.ts';
+import type { ExplainedOutcome } from './outcomes/outcome.ts';
 import { outcomeAt } from './situation.ts';
-import { isStale } from './staleness.ts';
+import { decidingMessages, stretchTo, wayToOutcome } from './way-to-outcome.ts';
 
 const protocols = await allProtocols();
 
 /** Of so many runs, at least so many must contain the point. */
 const [RUNS, MOST] = [20, 16];
-/** The median wait for a headline at a lesson's pace, in real ms. The lab hurries through part of it. */
-const LONGEST_WAIT = 20_000;
+/** In real ms: the longest way to an outcome, and the bounds for the flight of a message that the explanation rests on. */
+const LONGEST_WAY = 15_000;
+const [QUICKEST, SLOWEST] = [849, 2000];
 
-/** Returns the wait for the headline, or nothing if the run does not contain the point. */
-function check(move: Move, seed: number): readonly number[] {
+/** The outcome comes soon, and the messages behind it can be followed. */
+function checkPace(explained: ExplainedOutcome, name: string): void {
+  const stretch = stretchTo(explained);
+  const way = wayToOutcome([stretch]);
+  expect.soft(way.ms, name).toBeLessThanOrEqual(LONGEST_WAY);
+  const start = stretch.branch.moments[stretch.from]!.world.now;
+  for (const { message, ended } of [...stretch.cited, ...decidingMessages(stretch)]) {
+    if (!ended || ended.index > stretch.to || message.sentAt < start) continue;
+    const legs = way.legs.filter(({ from, to }) => from >= message.sentAt && to <= ended.world.now);
+    const ms = legs.reduce((sum, leg) => sum + leg.ms, 0);
+    expect.soft(ms, `${name}: ${message.body.type}`).toBeGreaterThan(QUICKEST);
+    expect.soft(ms, `${name}: ${message.body.type}`).toBeLessThan(SLOWEST);
+  }
+}
+
+/** Returns whether the run contains the point. */
+function check(move: Move, seed: number): boolean {
   const explained = outcomeAt({ ...move, index: move.from });
-  const { headline, reasons, subject, since: completedAt = subject.at, opening, outcome } = explained;
+  const { headline, reasons, subject, since: completedAt = subject.at, opening } = explained;
   const since = opening?.scene.index ?? completedAt;
   const name = `${move.name}, seed ${seed}: ${headline}`;
   expect.soft(falseClaims(explained, move), name).toEqual([]);
+  checkPace(explained, name);
   const point = pointOf(move);
-  if (!point) return [];
+  if (!point) return false;
   expect.soft(headline, name).toMatch(new RegExp(point.headline));
   for (const reason of point.reasons) expect.soft(reasons.join(' '), name).toMatch(new RegExp(reason));
   if (point.shownAt !== undefined) expect.soft(since, name).toBe(point.shownAt);
   expect.soft(completedAt, name).toBe(point.completedAt ?? since);
   expect.soft(subject.at, name).toBeGreaterThanOrEqual(completedAt);
-  const { legs } = schedule({ ...outcome.forecast.run, from: move.from, to: since }, 0, undefined, Infinity);
-  return [legs.slice(1).reduce((sum, { ms, rest }) => sum + ms + rest, 0)];
+  return true;
 }
 
 describe.each(EXPERIMENTS)('$title', (experiment) => {
   it('makes its point in one run', () => {
     for (const move of movesOf(experiment, protocols[experiment.protocols[0]!]!, 0))
-      expect(check(move, 0), move.name).toHaveLength(1);
+      expect(check(move, 0), move.name).toBe(true);
   });
 
   for (const id of experiment.protocols)
     it(`makes its point at random moments in ${id}`, { tags: 'slow' }, () => {
       const runs = Array.from({ length: RUNS }, (_, i) => movesOf(experiment, protocols[id]!, i + 1));
       for (const [n, { name }] of runs[0]!.entries()) {
-        const waits = runs.flatMap((moves, i) => check(moves[n]!, i + 1)).sort((a, b) => a - b);
-        expect.soft(waits.length, name).toBeGreaterThanOrEqual(MOST);
-        expect.soft(waits[waits.length >> 1], name).toBeLessThan(LONGEST_WAIT);
+        const withPoint = runs.filter((moves, i) => check(moves[n]!, i + 1));
+        expect.soft(withPoint.length, name).toBeGreaterThanOrEqual(MOST);
       }
     });
-});
-
-it('a stall stays news, and its end does so only until the workload has moved on', () => {
-  const staleness = movesOf(EXPERIMENTS[1]!, protocols.raft!, 1).map((move) => {
-    const explained = outcomeAt({ ...move, index: move.from });
-    advance(move.run, Infinity, 400, move.workload);
-    return [explained.subject.at + 20, latest(move.run).index].map((index) =>
-      isStale({ ...move, index }, explained),
-    );
-  });
-  expect(staleness).toEqual([
-    [false, false],
-    [false, true],
-  ]);
 });
 
 it('Heal names an entry that is still on its way to the old leader', () => {
@@ -131,4 +132,18 @@ it('a lying primary’s headline waits until a correct replica shows the commit'
     );
   expect(headline).toContain('only X=2 is committed');
   expect([subject.at - 1, subject.at].map(isShownAt)).toEqual([false, true]);
+});
+
+it.each(['pbft', 'tangaroa'])('a lying leader of %s sends both stories before either has arrived', (id) => {
+  const told = Array.from({ length: 5 }, (_, seed) => {
+    const move = movesOf(EXPERIMENTS[7]!, protocols[id]!, seed)[0]!;
+    const { headline, subject } = outcomeAt({ ...move, index: move.from });
+    const sent = subject.messages.map(({ message }) => message.sentAt);
+    const { latencyMin, latencyMax } = latest(move.run).world.network;
+    return [
+      headline.includes('two stories'),
+      Math.max(...sent) - Math.min(...sent) <= latencyMax - latencyMin,
+    ];
+  });
+  expect(told).toEqual(told.map(() => [true, true]));
 });

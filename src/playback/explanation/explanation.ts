@@ -52,7 +52,7 @@ export interface Explanation {
   readonly isLaterEvent?: boolean | undefined;
   /** The evidence, for the figure. */
   readonly subject: Subject;
-  /** In the order of time. The figure keeps these while the run goes on. */
+  /** In the order of time. The figure shows these on the way to the evidence. */
   readonly labels?: readonly LastingLabel[] | undefined;
   /** What the headlines, the reasons, the safety and the advice assert. */
   readonly claims: readonly Claim[];

@@ -27,6 +27,13 @@ export const notableActions = (branch: Branch, start: number, index: number): re
 export const lastAction = (branch: Branch, start: number, index: number): Moment | undefined =>
   notableActions(branch, start, index).at(-1);
 
+/** Whether the user has ended a message's flight, instead of the clock. That is described, and nothing is forecast. */
+export const isByHand = ({ action }: Moment): boolean =>
+  action!.kind === 'deliver' || action!.kind === 'lose';
+
+/** Whether the action sets the network's delay or loss. The lab runs on under these, as under its setup. */
+export const isSetting = ({ action }: Moment): boolean => action!.kind === 'network';
+
 /** The actions whose effect is explained: the last, and those like it that came just before. */
 export function comparedActions(branch: Branch, start: number, index: number): readonly Moment[] {
   const last = lastAction(branch, start, index);

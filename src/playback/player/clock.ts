@@ -7,7 +7,7 @@ export interface Clock extends Playhead {
   pause(): void;
   /** Moves to a virtual time without starting or stopping playback. */
   seek(t: number): void;
-  setRate(rate: number): void;
+  setRate(rate: number, isSkip?: boolean): void;
   /** A held clock may still be playing, at a rate of 0. Figures rearrange at a pause, and nothing should move under the pointer. */
   setHeld(isHeld: boolean): void;
 }
@@ -30,6 +30,7 @@ export function createClock(
   let since = 0;
   let playing = false;
   let isHeld = false;
+  let isSkip = false;
   /** Cancels the pending callback. */
   let stop = (): void => undefined;
 
@@ -69,6 +70,9 @@ export function createClock(
     get rate() {
       return isHeld ? 0 : rate;
     },
+    get isSkipping() {
+      return isSkip && playing && !isHeld;
+    },
     onChange(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);
@@ -96,9 +100,9 @@ export function createClock(
       isHeld = next;
       if (playing) notify();
     },
-    setRate(next) {
+    setRate(next, skips = false) {
       anchor(read());
-      rate = next;
+      [rate, isSkip] = [next, skips];
       notify();
     },
   };

@@ -8,6 +8,8 @@ export interface Playhead {
   readonly playing: boolean;
   /** Virtual ms per real ms while it plays. */
   readonly rate: number;
+  /** It is passing over a wait, in which no message matters. */
+  readonly isSkipping?: boolean;
   /** Subscribes to seeks, play, pause and rate changes. Returns an unsubscribe function. */
   onChange(listener: () => void): () => void;
 }

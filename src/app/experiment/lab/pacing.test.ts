@@ -1,16 +1,17 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { type FakeTime, fakeTime } from '../../../../tools/testing/fake-time.ts';
 import { atOnce } from '../../../simulator/drivers/replay.ts';
-import { startRun } from '../../../simulator/drivers/run.ts';
+import type { Action } from '../../../engine/action.ts';
+import { nodeOf } from '../../../engine/world.ts';
+import { advance, latest, startRun } from '../../../simulator/drivers/run.ts';
 import { setupOf } from '../../../simulator/drivers/setup.ts';
 import { issuedCommands } from '../../../playback/lab/commands.ts';
-import { leaderIn } from '../../../playback/lab/workload.ts';
+import { leaderIn, workloadOf } from '../../../playback/lab/workload.ts';
 import { createPlayer, type Player } from '../../../playback/player/player.ts';
 import { allProtocols, protocolCalled } from '../../../protocols/index.ts';
 import { type LabPacing, labPacing, MAX_UNATTENDED_EVENTS } from './pacing.ts';
 import { openingLab } from './open-lab.ts';
 import { outcomeAt } from '../../../playback/explanation/situation.ts';
-import { isStale } from '../../../playback/explanation/staleness.ts';
 import { adversaryOf } from '../../../engine/equivocation.ts';
 import { partitionAction } from '../../parts/workbench/partition.ts';
 import { suggestedPartition } from '../../../playback/lab/suggested-partition.ts';
@@ -105,7 +106,7 @@ it.each(['raft', 'multi-paxos', 'vr', 'pbft', 'tangaroa'])(
       player.act({ kind: 'crash', node: leaderOf(player)!.id });
       const takeover = timeUntil(() => leaderOf(player) !== undefined);
       expect(takeover).toBeGreaterThan(2000);
-      expect(takeover).toBeLessThanOrEqual(8000);
+      expect(takeover).toBeLessThanOrEqual(10_000);
       player.close();
     }
   },
@@ -198,45 +199,127 @@ it.each([
   expect(lineEnd(player)).toBeGreaterThan(end);
 });
 
-it.each(['raft', 'multi-paxos', 'vr', 'pbft'])(
-  '%s shows the outcomes of a partition and of its end within seconds',
-  (id) => {
-    for (const wait of [4000, 9000, 15_000]) {
-      const player = opened(id);
-      const start = player.moment().index;
-      player.play();
-      time.pass(wait);
-      const { world } = player.moment();
-      for (const action of [
-        partitionAction(world, suggestedPartition(player.protocol, world)),
-        { kind: 'heal' } as const,
-      ]) {
-        player.act(action);
-        const { index, workload } = player.store.getState();
-        const { since, subject } = outcomeAt({ run: player.run(), index, start, workload });
-        expect(timeUntil(() => player.moment().index >= (since ?? subject.at))).toBeLessThanOrEqual(11_000);
-        time.pass(5000);
-      }
-      player.close();
-    }
-  },
-);
+/** Acts, and expects the lab to come to rest on the evidence of the outcome. */
+function expectRestAfter(player: Player, start: number, action: Action): void {
+  player.act(action);
+  const { index, workload } = player.store.getState();
+  const { subject } = outcomeAt({ run: player.run(), index, start, workload });
+  expect(timeUntil(() => !player.store.getState().playing)).toBeLessThanOrEqual(15_100);
+  time.pass(20_000);
+  expect([player.moment().index, player.position().time]).toEqual([subject.at, 'idle']);
+}
 
-it.each(['pbft', 'tangaroa'])('%s shows a lie within seconds, for as long as it takes to read', (id) => {
+it.each(['raft', 'multi-paxos', 'vr', 'pbft'])('%s rests on a partition, and on its end', (id) => {
+  for (const wait of [4000, 9000, 15_000]) {
+    const player = opened(id);
+    const start = player.moment().index;
+    player.play();
+    time.pass(wait);
+    const { world } = player.moment();
+    expectRestAfter(player, start, partitionAction(world, suggestedPartition(player.protocol, world)));
+    expectRestAfter(player, start, { kind: 'heal' });
+    const { index } = player.moment();
+    player.play();
+    time.pass(30_000);
+    expect([player.moment().index > index, player.position().time]).toEqual([true, 'playing']);
+    player.close();
+  }
+});
+
+it.each(['pbft', 'tangaroa'])('%s rests on a lie, also one that follows another outcome', (id) => {
   for (const wait of [4000, 9000]) {
     const player = opened(id);
     const start = player.moment().index;
     player.play();
     time.pass(wait);
+    if (wait > 4000) expectRestAfter(player, start, { kind: 'command', node: 'C1', command: 'Y=1' });
     const node = leaderOf(player)!.id;
     const ways = adversaryOf(player.protocol).ways(node, player.moment().world.setup);
-    player.act({ kind: 'turn', node, way: ways.find(({ text }) => text.startsWith('equivocates'))!.text });
-    const position = () => ({ ...player.store.getState(), run: player.run(), start });
-    const outcome = outcomeAt(position());
-    expect(timeUntil(() => player.moment().index >= outcome.subject.at)).toBeLessThanOrEqual(8000);
-    const shownFor = timeUntil(() => isStale(position(), outcome));
-    expect(shownFor).toBeGreaterThan(12_000);
-    expect(shownFor).toBeLessThan(18_000);
+    expectRestAfter(player, start, { kind: 'turn', node, way: ways.find((one) => one.isUsualLie)!.text });
     player.close();
   }
+});
+
+/** A running Raft lab whose leader has just crashed. */
+function leaderless(): Player {
+  const player = opened('raft');
+  player.play();
+  time.pass(6000);
+  player.act({ kind: 'crash', node: leaderOf(player)!.id });
+  return player;
+}
+
+it('skips the wait for a timeout, but not the election, and shows its messages to whoever interrupts', () => {
+  const player = leaderless();
+  expect(timeUntil(() => player.head.isSkipping === true)).toBeLessThan(2500);
+  const release = player.hold();
+  expect(player.head.isSkipping).toBe(false);
+  release();
+  const isVoting = () => player.moment().world.inFlight.some(({ body }) => body.type === 'RequestVote');
+  expect(timeUntil(isVoting)).toBeLessThanOrEqual(1100);
+  expect(timeUntil(() => player.head.isSkipping === true || !isVoting())).toBeGreaterThan(800);
+});
+
+it('rests at the same moment after a pause, a replay from the start, and with reduced motion', () => {
+  const player = leaderless();
+  time.pass(1000);
+  player.pause();
+  player.play();
+  time.pass(20_000);
+  const { index } = player.moment();
+  player.toStart();
+  player.play();
+  time.pass(40_000);
+  expect([player.moment().index, player.position().time]).toEqual([index, 'idle']);
+  const still = opened('raft');
+  still.play();
+  time.pass(6000);
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
+  still.act({ kind: 'crash', node: leaderOf(still)!.id });
+  expect([still.moment().index, still.position().time]).toEqual([index, 'idle']);
+});
+
+it('runs on when its delay or loss changes', () => {
+  const player = opened('raft');
+  player.play();
+  time.pass(6000);
+  player.act({ kind: 'network', loss: 0.2 });
+  time.pass(60_000);
+  expect(player.position().time).toBe('playing');
+});
+
+it.each(['raft', 'multi-paxos', 'vr', 'pbft', 'tangaroa'])(
+  'a leader of %s that is cut off with a client holds no request twice',
+  (id) => {
+    const player = opened(id);
+    player.play();
+    time.pass(9000);
+    const [{ world }, { id: leader }] = [player.moment(), leaderOf(player)!];
+    player.act(partitionAction(world, suggestedPartition(player.protocol, world)));
+    player.finish();
+    advance(player.run(), latest(player.run()).world.now + 1500, Infinity, workloadOf(player.protocol));
+    const log = player.protocol.facts.log(nodeOf(latest(player.run()).world, leader))!;
+    const values = Array.from({ length: log.last - log.first + 1 }, (_, i) =>
+      JSON.stringify(log.entry(log.first + i)?.value),
+    );
+    expect(player.protocol.waiting!(latest(player.run()).world)).not.toEqual([]);
+    expect(values).toEqual([...new Set(values)]);
+  },
+);
+
+it('leaves Raft as published in a link that names a run', () => {
+  const route = {
+    page: 'lab',
+    protocol: 'raft',
+    scenario: 'two-clients',
+    options: '',
+    userActions: '',
+  } as const;
+  const optionsOf = (named: object) => atOnce(openingLab(raft, { ...route, ...named })).options;
+  expect([{}, { seed: 42 }, { at: 50 }, { userActions: '3.0.crash.S1' }].map(optionsOf)).toEqual([
+    { skipRetries: true },
+    {},
+    {},
+    {},
+  ]);
 });

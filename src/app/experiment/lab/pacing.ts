@@ -1,6 +1,6 @@
 /**
- * The lab's pace: messages move as in lessons, and idle time is skipped. It looks ahead on a hidden
- * branch, so the visible one holds only what was shown and user actions apply at its end.
+ * The lab's pace: messages move as in lessons, and after an action it plays to the outcome and rests. It looks ahead on a
+ * hidden branch, so the visible one holds only what was shown and user actions apply at its end.
  */
 import {
   advance,
@@ -13,15 +13,23 @@ import {
 } from '../../../simulator/drivers/run.ts';
 import type { Action } from '../../../engine/action.ts';
 import { issuedCommands } from '../../../playback/lab/commands.ts';
-import { leaderIn, MOST_COMMANDS } from '../../../playback/lab/workload.ts';
+import { decidesOnce, leaderIn, MOST_COMMANDS } from '../../../playback/lab/workload.ts';
 import { LONGEST } from '../../../playback/player/cursor.ts';
 import type { Player, PlayerRules } from '../../../playback/player/player.ts';
 import { type Leg, reachedAt, type Schedule, schedule } from '../../../simulator/timeline/schedule.ts';
-import { clamp } from '../../../views/ui/clamp.ts';
 import { prefersReducedMotion } from '../../../views/ui/reduced-motion.ts';
 import { keyEventsOf } from '../../../simulator/timeline/key-events.ts';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { lastAction, outcomeAt } from '../../../playback/explanation/situation.ts';
+import type { ExplainedOutcome } from '../../../playback/explanation/outcomes/outcome.ts';
+import {
+  isByHand,
+  isSetting,
+  lastAction,
+  notableActions,
+  outcomeAt,
+} from '../../../playback/explanation/situation.ts';
+import { wayToOutcome } from '../../../playback/explanation/way-to-outcome.ts';
+import { playToOutcome } from '../../parts/explanation/play-to-outcome.ts';
 import { reportingFailure } from '../../parts/explanation/report-failure.ts';
 
 /** The lookahead in moments: during playback, and when searching for a key event. */
@@ -31,16 +39,8 @@ const FAR = 2000;
 /** The last legs of the lookahead are held back, because their wave of messages may be incomplete. */
 const OPEN_LEGS = 3;
 
-/** How long the wait for a leader should take, in real ms: when the lab opens, and after a fault. */
-const FIRST_ELECTION = 1800;
-const LATER_ELECTION = 4500;
-
-/** The same for the way to any other outcome of the user's action. */
-const TO_OUTCOME = 6000;
-
-/** An election is looked for this many moments ahead; either wait is played at most this many times faster. */
+/** A lab without a leader looks for one this many moments ahead. */
 const ELECTION_AHEAD = 150;
-const MOST_HURRY = 6;
 
 /** Playback pauses after this many events, because every one of them stays in memory. */
 export const MAX_UNATTENDED_EVENTS = 20_000;
@@ -56,6 +56,8 @@ const FAULTS: readonly Action['kind'][] = [
   'slow',
 ];
 
+const STIMULI: readonly Action['kind'][] = ['command', 'fire', 'turn'];
+
 export interface LabPacing extends Required<Pick<PlayerRules, 'pace' | 'aftermath'>> {
   /** The player's `version` at which no further key event was found. */
   readonly quietAt: StoreApi<number | undefined>;
@@ -68,45 +70,32 @@ export interface LabPacing extends Required<Pick<PlayerRules, 'pace' | 'aftermat
 
 const durationOf = (legs: readonly Leg[]): number => legs.reduce((sum, { ms, rest }) => sum + ms + rest, 0);
 
-/** Shortens legs evenly, so that they take about `ms` real ms. */
-function hurried(legs: readonly Leg[], ms: number): readonly Leg[] {
-  const factor = clamp(ms / durationOf(legs), 1 / MOST_HURRY, 1);
-  return legs.map((leg) => ({ ...leg, ms: leg.ms * factor, rest: leg.rest * factor }));
-}
-
-/**
- * The moment at which a new leader appears, if the viewer is waiting for one at moment `from`: because there is none,
- * or because of a fault just now. Extends `ahead` to find it.
- */
+/** The moment at which a leader appears, if there is none at moment `from`. Extends `ahead` to find it. */
 function electionAhead(ahead: Run, from: number, workload: Workload | undefined): number | undefined {
   const { protocol, branch } = ahead;
-  const { world, by, action } = branch.moments[from]!;
-  const old = leaderIn(protocol, world);
-  if (old && !(by === 'user' && FAULTS.includes(action!.kind))) return undefined;
+  if (leaderIn(protocol, branch.moments[from]!.world)) return undefined;
   for (let index = from + 1; index <= from + ELECTION_AHEAD; index++) {
     const moment = branch.moments[index] ?? tick(ahead, Infinity, workload);
-    if (!moment) return undefined;
-    if ((leaderIn(protocol, moment.world)?.epoch ?? -1) > (old?.epoch ?? -1)) return index;
+    if (!moment || moment.by === 'user') return undefined;
+    if (leaderIn(protocol, moment.world)) return index;
   }
   return undefined;
 }
 
-/** The moment at which the picture will show what the user's last action leads to. The explanation shares this forecast. */
-function outcomeAhead(player: Player, scriptEnd: number): number | undefined {
+/** What the user's last action leads to, if the lab rests there. The explanation shares this forecast. */
+function outcomeOfAction(player: Player, scriptEnd: number): ExplainedOutcome | undefined {
   const [run, { index, workload }] = [player.run(), player.store.getState()];
   const start = Math.min(scriptEnd, run.branch.firstFork ?? scriptEnd);
   const cause = lastAction(run.branch, start, index);
+  if (!cause || isByHand(cause) || isSetting(cause)) return undefined;
   const { hidden } = player.protocol.viewModel;
-  const outcome = cause && reportingFailure(() => outcomeAt({ run, index, start, workload, hidden }), cause);
-  if (!outcome || outcome.kind === 'open') return undefined;
-  const at = outcome.since ?? outcome.subject.at;
-  return at > index ? at : undefined;
+  const outcome = reportingFailure(() => outcomeAt({ run, index, start, workload, hidden }), cause);
+  // An open outcome is judged again from time to time, which is no reason to stop.
+  return outcome && run.branch.moments[outcome.outcome.forecast.from]!.by === 'user' ? outcome : undefined;
 }
 
 /** `start` is the last moment of the scenario's script. */
 export function labPacing(player: Player, start: number): LabPacing {
-  /** What the lab was last asked to do. It goes on with that after an action. */
-  let goal: 'play' | 'next-key-event' = 'play';
   const quietAt = createStore<number | undefined>(() => undefined);
 
   const workload = (): Workload | undefined => player.store.getState().workload;
@@ -148,27 +137,28 @@ export function labPacing(player: Player, start: number): LabPacing {
   const play = (limit = player.store.getState().index + MAX_UNATTENDED_EVENTS): boolean => {
     const { index } = player.store.getState();
     if (stopsAt(index, limit)) return true;
+    if (playToOutcome({ player, outcome: outcomeOfAction(player, start) })) return true;
     const ahead = lookAhead();
-    const [elected, outcome] = [electionAhead(ahead, index, workload()), outcomeAhead(player, start)];
-    // An election on the way to an outcome shares that outcome's time.
-    const election = (outcome ?? 0) > (elected ?? 0) ? undefined : elected;
-    const to = election ?? outcome ?? index + AHEAD;
+    const elected = electionAhead(ahead, index, workload());
+    // A recorded action ends the stretch, because the way to its outcome has its own pace.
+    const action = notableActions(ahead.branch, index, latest(ahead).index)[0];
+    const to = elected ?? Math.min(index + AHEAD, action?.index ?? Infinity);
     while (latest(ahead).index < to && tick(ahead, Infinity, workload()));
     const last = Math.min(latest(ahead).index, to);
-    goal = 'play';
     if (last === index || last >= LONGEST) return last === index;
-    const whole = schedule(
-      { protocol: player.protocol, branch: ahead.branch, from: index, to: last },
-      0,
-      undefined,
-      Infinity,
+    const stretch = { protocol: player.protocol, branch: ahead.branch, from: index, to: last };
+    const whole =
+      elected === undefined
+        ? schedule(stretch, 0, undefined, Infinity)
+        : wayToOutcome([{ ...stretch, events: [elected], cited: [] }]);
+    // There is nothing to read first, and a new run opens on its first timeout.
+    const legs = whole.legs.slice(1).filter(({ isSkip, from }) => !isSkip || from > 0);
+    const isOpen = last === index + AHEAD && elected === undefined && legs.length > OPEN_LEGS;
+    playOut(
+      { ...whole, legs: isOpen ? legs.slice(0, -OPEN_LEGS) : legs },
+      ahead,
+      () => play(limit) || player.play(),
     );
-    // Skip the initial reading pause.
-    let legs: readonly Leg[] = whole.legs.slice(1);
-    if (election !== undefined) legs = hurried(legs, index === 0 ? FIRST_ELECTION : LATER_ELECTION);
-    else if (outcome !== undefined) legs = hurried(legs, TO_OUTCOME);
-    else if (last === to && legs.length > OPEN_LEGS) legs = legs.slice(0, -OPEN_LEGS);
-    playOut({ ...whole, legs }, ahead, () => play(limit) || player.play());
     return true;
   };
 
@@ -190,7 +180,6 @@ export function labPacing(player: Player, start: number): LabPacing {
       const next = events.find((event) => event.index > index);
       if (next) {
         const whole = schedule({ protocol, branch: ahead.branch, from: index, to: next.index }, 0);
-        goal = 'next-key-event';
         playOut({ ...whole, legs: whole.legs.slice(1) }, ahead);
         return true;
       }
@@ -208,14 +197,20 @@ export function labPacing(player: Player, start: number): LabPacing {
     quietAt,
     playToNext,
     pace(cause, before) {
-      const goesToNext = before.time === 'playing' ? goal === 'next-key-event' : prefersReducedMotion();
-      if (cause === 'play' || !goesToNext) return play();
+      const outcome = outcomeOfAction(player, start);
+      if (playToOutcome({ player, outcome }) || (cause === 'act' && outcome)) return true;
+      if (cause === 'play' || before.time === 'playing' || !prefersReducedMotion()) return play();
       playToNext();
       return true;
     },
-    // An idle lab shows a fault, a repair, and anything that sets a finished run in motion again.
+    // An idle lab shows a fault and a repair. One that has finished or rests on an outcome also shows what else sets it in motion.
     aftermath: ({ kind }) => ({
-      plays: FAULTS.includes(kind) || ((kind === 'command' || kind === 'fire') && !canContinue(player)),
+      plays:
+        FAULTS.includes(kind) ||
+        (STIMULI.includes(kind) &&
+          ((kind !== 'turn' && !canContinue(player)) ||
+            (!decidesOnce(player.protocol) &&
+              outcomeOfAction(player, start)?.subject.at === player.moment().index))),
     }),
     showConsequence() {
       const now = player.position();

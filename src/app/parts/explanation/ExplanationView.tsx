@@ -15,8 +15,10 @@ interface ExplanationViewProps {
   /** What it is about, such as one of two runs. */
   readonly label?: string | undefined;
   readonly Heading?: 'h1' | 'h2';
-  /** Set where the run does not stop at the evidence or go on after a repair by itself. */
+  /** Set outside a lesson, where the run may pass the evidence and need not go on after a repair by itself. */
   readonly onRepaired?: (() => void) | undefined;
+  /** The screen has its own Heal button. */
+  readonly hasHeal?: boolean | undefined;
 }
 
 /** The button is about to disappear. */
@@ -39,9 +41,12 @@ const Rule = ({ says, cite, step }: CitedRule): ReactElement => (
 );
 
 export const ExplanationView = memo(function ExplanationView(props: ExplanationViewProps): ReactElement {
-  const { player, current, label, Heading = 'h2', onRepaired } = props;
-  const { explanation, action, isAnswer, isAhead, isDrawn } = current;
-  const { kind, headline, reasons, safety, offer, advice, rule, subject } = explanation;
+  const { player, current, label, Heading = 'h2', onRepaired, hasHeal } = props;
+  const { explanation, action, isAnswer, isAhead, interim, isDrawn } = current;
+  const { kind, headline, reasons, safety, advice, rule, subject } = explanation;
+  const isHeal =
+    explanation.offer?.from === undefined && explanation.offer?.actions.every((one) => one.kind === 'heal');
+  const offer = hasHeal && isHeal ? undefined : explanation.offer;
   const pressed =
     (then: () => void) =>
     (event: MouseEvent): void => {
@@ -60,14 +65,14 @@ export const ExplanationView = memo(function ExplanationView(props: ExplanationV
     .world.off.map((id) => player.protocol.switches[id]!)
     .find(({ rules }) => rules.includes(rule?.id ?? ''));
   const ruleName = kind === 'violated' ? 'Property' : weakening ? 'The rule as published' : 'Rule';
-  // A running lab shows the outcome before it says it. Whoever pauses gets the forecast.
-  if (onRepaired && isAhead && playing)
+  // The picture shows the outcome before the text explains it. Whoever pauses gets the forecast.
+  if (interim !== undefined)
     return (
       <div className="explanation" lang="en">
         <div className="explanation-about">
-          <p>{action}</p>
+          <p>{[label, action].filter(Boolean).join(' · ')}</p>
         </div>
-        <Heading>{current.opening ?? 'What will happen?'}</Heading>
+        <Heading>{interim}</Heading>
       </div>
     );
   return (

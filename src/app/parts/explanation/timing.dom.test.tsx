@@ -1,5 +1,5 @@
 // @vitest-environment dom
-/** The lab's headline comes when the figure shows it, and leaves when the run has moved on. */
+/** The lab's headline comes when the figure shows it, and stays until the next action. */
 import { expect, it } from 'vitest';
 import { eventually, text, withCleanPage } from '../../../../tools/testing/dom.ts';
 import { EXPERIMENTS, movesOf } from '../../../../tools/testing/experiments.ts';
@@ -16,7 +16,7 @@ withCleanPage();
 it.each([
   [0, /Coming up:.*takes over/],
   [60, /^(?!.*Coming up).*takes over/],
-  [400, /^$/],
+  [400, /^(?!.*Coming up).*takes over/],
 ])('%i events after a leader’s crash, the explanation matches %s', async (events, expected) => {
   const { run, start, from, workload } = movesOf(EXPERIMENTS[0]!, (await protocolCalled('raft'))!, 1)[0]!;
   advance(run, Infinity, events, workload);
@@ -59,9 +59,9 @@ it('offers only one button that lets the timers run', async () => {
   expect(text('.lab-narration')).not.toContain('Resume timers');
 });
 
-it('the network goes on showing who was told what, and the text does not run ahead of it', async () => {
+it('the network shows who was told what, and the text does not run ahead of it', async () => {
   const move = movesOf(EXPERIMENTS[7]!, (await protocolCalled('pbft'))!, 1)[0]!;
-  const at = outcomeAt({ ...move, index: move.from }).subject.at + 2;
+  const at = outcomeAt({ ...move, index: move.from }).subject.at - 1;
   advance(move.run, Infinity, at - move.from, move.workload);
   const userActions = writeScenarioActions(move.run.branch, move.start);
   await openPage(

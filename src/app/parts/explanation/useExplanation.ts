@@ -9,12 +9,13 @@ import { inheritedFaults } from '../../../playback/explanation/outcomes/inherite
 import { answerTo } from '../../../playback/explanation/answers/questions.ts';
 import {
   comparedActions,
+  isByHand,
   isOvertaken,
+  isSetting,
   lastAction,
   outcomeAt,
   type RunPosition,
 } from '../../../playback/explanation/situation.ts';
-import { isStale } from '../../../playback/explanation/staleness.ts';
 import { decidesOnce } from '../../../playback/lab/workload.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import type { Subject } from '../../../simulator/timeline/subject.ts';
@@ -34,7 +35,7 @@ import { equivocates } from '../../../playback/explanation/claims/lies.ts';
 
 /**
  * What is explained besides the user's questions. `lab`: the user's actions, and a script's lie, duel, stall or violation once it has
- * come, until that is stale. `what-if`: always something.
+ * come. `what-if`: always something.
  */
 export type ExplanationScope = 'lab' | 'what-if' | 'questions';
 
@@ -45,8 +46,8 @@ export interface CurrentExplanation {
   readonly isAnswer: boolean;
   /** The run has not reached the outcome yet. */
   readonly isAhead: boolean;
-  /** The part of the headline that has come true on the way there. */
-  readonly opening?: string | undefined;
+  /** While the run plays toward the evidence, this line stands for the text. It tells only what has come true. */
+  readonly interim?: string | undefined;
   /** The figure shows its evidence. */
   readonly isDrawn: boolean;
 }
@@ -65,20 +66,25 @@ function actionsInWords({ protocol, branch }: Run, start: number, last: Moment):
   ].join(' ');
 }
 
-function explanationIn(situation: RunPosition, scope: ExplanationScope): Explanation | undefined {
+function explanationIn(
+  situation: RunPosition,
+  scope: ExplanationScope,
+  isManual: boolean,
+): Explanation | undefined {
   const { run, index, start, workload, hidden } = situation;
   if (scope === 'questions') return undefined;
-  const cause = lastAction(run.branch, start, index)?.action?.kind;
-  if (cause === 'deliver' || cause === 'lose' || (!cause && scope === 'what-if'))
-    return explainPresent(run, index, Math.min(start, index), hidden);
+  const cause = lastAction(run.branch, start, index);
+  const present = (): Explanation => explainPresent(run, index, Math.min(start, index), hidden);
+  if (cause ? isManual || isByHand(cause) : scope === 'what-if') return present();
   if (cause) {
     const forecast = outcomeAt(situation);
-    if (scope === 'lab' && isStale(situation, forecast)) return undefined;
-    return isOvertaken(run, index, forecast.subject.at)
-      ? explainPresent(run, index, Math.min(start, index), hidden)
-      : forecast;
+    const { kind, subject } = forecast;
+    // A setting is news only once it has harmed the run.
+    if (scope === 'lab' && isSetting(cause))
+      return kind !== 'recovers' && kind !== 'unchanged' && index >= subject.at ? forecast : undefined;
+    return isOvertaken(run, index, subject.at) ? present() : forecast;
   }
-  if (index < start) return undefined;
+  if (index < start || isManual) return undefined;
   const { world, broken } = run.branch.moments[index]!;
   const hasLinkFault = world.cuts.some(Boolean);
   // Setup can take away a leader's quorum before the run starts.
@@ -95,7 +101,7 @@ function explanationIn(situation: RunPosition, scope: ExplanationScope): Explana
   if (!isOver && !hasFault && !hasLiar && !hasRivals && broken.length === 0) return undefined;
   const found = outcomeAt(situation);
   if (claimOf(equivocates, found.claims) ?? claimOf(duel, found.claims))
-    return index >= found.subject.at && !isStale(situation, found) ? found : undefined;
+    return index >= found.subject.at ? found : undefined;
   const isShown =
     found.kind === 'violated' ? broken.length > 0 : found.kind === 'stuck' && index >= found.subject.at;
   return isShown ? found : undefined;
@@ -140,8 +146,9 @@ export function useExplanation(
   { isLasting = false, topic }: ExplanationOptions = {},
 ): CurrentExplanation | undefined {
   useTeaching(player.protocol);
-  const { runs, current, index: now, playing, workload, why } = usePlayer(player, TEXT_THROTTLE_MS);
+  const { runs, current, index: now, playing, mode, workload, why } = usePlayer(player, TEXT_THROTTLE_MS);
   const { protocol } = player;
+  const isManual = mode === 'manual';
   const shownRun = runs[current]!;
   const position = useMemo(() => [shownRun, now, start] as const, [shownRun, now, start]);
   // A forecast takes longer than a frame, so a seek is drawn first. That costs a second render, which playback is spared.
@@ -157,10 +164,10 @@ export function useExplanation(
   const outcome = useMemo(
     () =>
       reportingFailure(
-        () => explanationIn({ run, index, start: first, workload, hidden, topic }, scope),
+        () => explanationIn({ run, index, start: first, workload, hidden, topic }, scope, isManual),
         lastAction(run.branch, first, index) ?? run.branch,
       ),
-    [run, index, first, workload, hidden, topic, scope],
+    [run, index, first, workload, hidden, topic, scope, isManual],
   );
   const explanation = answer ?? outcome;
   const cause = answer || !outcome || outcome.isLaterEvent ? undefined : lastAction(run.branch, first, index);
@@ -199,14 +206,23 @@ export function useExplanation(
       .filter(Boolean)
       .join(' ');
   // An outcome that is on its way is spoken once, when it has come.
-  const interim = isAhead && playing ? (opening ?? action ?? '') : undefined;
+  const spokenInterim = isAhead && playing ? (opening ?? action ?? '') : undefined;
+  const interim =
+    explanation && playing && now < explanation.subject.at
+      ? isAhead
+        ? (opening ?? 'What will happen?')
+        : explanation.headline
+      : undefined;
   const reasons = explanation?.reasons.join(' ');
   // A quorum that happens to form at this moment is not the one that the text counts.
   const isAboutReach =
     explanation?.kind === 'stuck' || (explanation?.kind === 'unchanged' && !decidesOnce(protocol));
   const store = shownExplanationOf(player);
   const keepsPicture = explanation?.kind === 'unchanged';
-  const tagged = useTags(scope === 'lab' ? explanation?.labels : undefined, now);
+  const tagged = useTags(
+    scope === 'lab' && subject && now <= subject.at ? explanation.labels : undefined,
+    now,
+  );
   const resumesTimers = explanation?.offer?.actions.some(({ kind }) => kind === 'hold');
   useLayoutEffect(() => {
     const { ids } = shownRun.branch.moments[0]!.world.setup.cluster;
@@ -220,7 +236,7 @@ export function useExplanation(
         : undefined;
     store.setState({
       announcement,
-      interim,
+      interim: spokenInterim,
       reasons,
       resumesTimers,
       evidence: evidence ?? tagged,
@@ -234,7 +250,7 @@ export function useExplanation(
     store,
     tagged,
     resumesTimers,
-    interim,
+    spokenInterim,
     announcement,
     reasons,
     subject,
@@ -245,7 +261,7 @@ export function useExplanation(
     shownRun,
   ]);
   return useMemo(
-    () => explanation && { explanation, action, isAnswer, isAhead, opening, isDrawn },
-    [explanation, action, isAnswer, isAhead, opening, isDrawn],
+    () => explanation && { explanation, action, isAnswer, isAhead, interim, isDrawn },
+    [explanation, action, isAnswer, isAhead, interim, isDrawn],
   );
 }

@@ -5,6 +5,7 @@ import type { AnnotatedFigure } from '../../shared/arrows/annotations.ts';
 import { cross } from '../../shared/arrows/arrow-paths.ts';
 import { lengthOf, poseAt } from '../../shared/drawing/path.ts';
 import type { NetworkProps } from '../../shared/input/network-input.ts';
+import { useSkipping } from '../../shared/motion/motion.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
 
 /** How many events a cross stays at most. */
@@ -13,10 +14,14 @@ const LINGER = 12;
 export function Losses({
   branch,
   moment,
+  playhead,
   figure,
-}: Pick<NetworkProps, 'branch' | 'moment'> & { readonly figure: AnnotatedFigure }): ReactElement | null {
+}: Pick<NetworkProps, 'branch' | 'moment' | 'playhead'> & {
+  readonly figure: AnnotatedFigure;
+}): ReactElement | null {
   const { stop, subject } = useMarks();
   const { index, world } = moment;
+  if (useSkipping(playhead)) return null;
   const crosses = branch?.moments
     .slice(Math.max(index - LINGER, stop?.from ?? 0) + 1, index + 1)
     .flatMap((one) => {

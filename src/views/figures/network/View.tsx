@@ -258,7 +258,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
           )}
           {overlay && !resting && (
             <overlay.Losses
-              {...{ branch, moment }}
+              {...{ branch, moment, playhead }}
               figure={networkFigure(viewModel, layout, scene.partitionLines)}
             />
           )}

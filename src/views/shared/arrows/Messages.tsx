@@ -1,7 +1,7 @@
 /** The messages of a figure: tokens for those in flight, and the trails that stay. */
 import { type ReactElement, useLayoutEffect, useRef } from 'react';
 import { direction } from '../drawing/geometry.ts';
-import { usePlaying } from '../motion/motion.ts';
+import { usePlaying, useSkipping } from '../motion/motion.ts';
 import type { NetworkInput, NetworkProps } from '../input/network-input.ts';
 import type { Annotations } from './annotations.ts';
 import type { ArrangedFigure } from './arrangement.ts';
@@ -36,7 +36,8 @@ export function Messages({
   pressMessage,
   dropMessage,
 }: Props): ReactElement {
-  const { tokens } = annotations;
+  const isSkipping = useSkipping(playhead);
+  const tokens = isSkipping ? [] : annotations.tokens;
   const playing = usePlaying(playhead);
   const earlier = useRef(tokens);
   useLayoutEffect(() => {
@@ -63,6 +64,11 @@ export function Messages({
   return (
     <div className="flights">
       {corner > 0 && <WaveNames waves={wavesOf(named, corner, em)} />}
+      {isSkipping && (
+        <p className="flights-skipping" aria-hidden="true">
+          Skipping ahead »
+        </p>
+      )}
       <Trails
         {...annotations}
         trails={resting?.trails ?? annotations.trails}

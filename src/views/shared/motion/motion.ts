@@ -91,6 +91,15 @@ export function usePlaying(playhead: Playhead): boolean {
   );
 }
 
+/** Whether it is passing over a wait. */
+export function useSkipping(playhead: Playhead): boolean {
+  return useSyncExternalStore(
+    (listener) => playhead.onChange(listener),
+    () => playhead.isSkipping === true,
+    () => false,
+  );
+}
+
 /** A video is rendered from paused frames, in which messages must move as if it played. */
 export const IsVideo = createContext(false);
 

@@ -1,0 +1,81 @@
+/** The way from a fault to its outcome, as the lab and a lesson's what-if play it. */
+import { type Highlights, highlightSchedule } from '../../simulator/timeline/highlights.ts';
+import { endOf, type MessageRecord, messagesUpTo } from '../../simulator/timeline/messages.ts';
+import type { Schedule, Stretch } from '../../simulator/timeline/schedule.ts';
+import { TURNING_POINTS } from './analysis/forecast.ts';
+import { explainKeyEvent } from './answers/step.ts';
+import { isHeartbeat } from './display-text.ts';
+import type { ExplainedOutcome } from './outcomes/outcome.ts';
+
+/** In real ms at speed 1. A longer way loses its earliest causes, and is never played faster. */
+const LONGEST_WAY = 15_000;
+/** A message is traced back through this many that led to it. */
+const MOST_CAUSES = 4;
+
+/** A stretch, and what an explanation says about it. */
+export interface ExplainedStretch extends Stretch {
+  /** The moments that the text is about. */
+  readonly events: readonly number[];
+  /** The messages that it draws. */
+  readonly cited: readonly MessageRecord[];
+}
+
+export function stretchTo({ outcome, subject, claims, since, opening }: ExplainedOutcome): ExplainedStretch {
+  const { run, from, events: keyEvents } = outcome.forecast;
+  const told = [...claims, ...(opening ? [opening] : [])].map(({ scene }) => scene.index);
+  // A change of leader explains the picture even where the text takes it for granted.
+  const turn = keyEvents.findLast(({ kind, index }) => TURNING_POINTS.includes(kind) && index <= subject.at);
+  const events = [...new Set([...told, since ?? subject.at, subject.at, turn?.index ?? from])];
+  return {
+    ...{ ...run, from, to: subject.at },
+    events: events.filter((index) => index > from && index <= subject.at),
+    cited: subject.messages,
+  };
+}
+
+/** The messages that the explanation rests on. */
+export function decidingMessages(stretch: ExplainedStretch): readonly MessageRecord[] {
+  const { branch, from, to, events, cited } = stretch;
+  const evidence = events.flatMap((index) => explainKeyEvent(stretch, index)?.subject.messages ?? []);
+  const ids = new Set([...cited, ...evidence].map(({ message }) => message.id));
+  return messagesUpTo(branch, to).filter(
+    ({ message, ended }) =>
+      (ended?.index ?? Infinity) > from && (ids.has(message.id) || events.includes(ended?.index ?? -1)),
+  );
+}
+
+/** What lets the eye follow: the messages that were moving when the user acted, the first that the fault stops, and those that an event sends. */
+function context({ protocol, branch, from, to, events }: ExplainedStretch): readonly MessageRecord[] {
+  const { now, network } = branch.moments[from]!.world;
+  const ending = messagesUpTo(branch, to).filter(({ ended }) => ended && ended.index > from);
+  const lost = ending.find((one) => endOf(one.ended!) === 'lost' && !isHeartbeat(protocol, one));
+  return ending.filter(
+    (one) =>
+      one === lost ||
+      events.includes(one.sent.index) ||
+      (one.sent.index <= from && one.ended!.world.now <= now + network.latencyMax),
+  );
+}
+
+/** From the most essential to the least. */
+function tiersOf(stretch: ExplainedStretch): readonly (readonly MessageRecord[])[] {
+  const tiers = [decidingMessages(stretch)];
+  while (tiers.length <= MOST_CAUSES) tiers.push(tiers.at(-1)!.flatMap(({ cause }) => cause ?? []));
+  return tiers.toSpliced(2, 0, context(stretch));
+}
+
+/** `stretches` are the run, and then any run beside it. The first must last at least as long. */
+export function wayToOutcome(stretches: readonly [ExplainedStretch, ...ExplainedStretch[]]): Schedule {
+  const all = stretches.map(tiersOf);
+  const rests = stretches.flatMap(({ branch, events }) => events.map((i) => branch.moments[i]!.world.now));
+  const upTo = (count: number): Highlights => ({
+    rests,
+    flights: all
+      .flatMap((tiers) => tiers.slice(0, count).flat())
+      .map(({ message: { sentAt, endsAt }, ended }) => ({ sentAt, endsAt: ended?.world.now ?? endsAt })),
+  });
+  for (let count = all[0]!.length; ; count--) {
+    const way = highlightSchedule(stretches[0], upTo(count));
+    if (way.ms <= LONGEST_WAY || count === 1) return way;
+  }
+}
