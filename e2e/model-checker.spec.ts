@@ -208,6 +208,7 @@ test('adversary mode works by keyboard, waits for each move, and supports undo',
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'paxos/three?mode=adversary&goal=X1');
   const score = panel(page).locator('.checker-score');
+  await panel(page).getByRole('button', { name: 'List available moves' }).press('Enter');
   await panel(page)
     .getByRole('button', { name: /^Submit .* to P1/ })
     .press('Enter');
@@ -228,8 +229,8 @@ test('adversary mode works by keyboard, waits for each move, and supports undo',
     .and(page.getByRole('button', { name: /P1 to A3/ }))
     .press('Enter');
   await expect(score).toContainText('3 steps used');
-  await panel(page).getByRole('button', { name: 'Undo' }).press('Enter');
-  await panel(page).getByRole('button', { name: 'Undo' }).press('Enter');
+  await page.getByRole('button', { name: 'Undo' }).press('Enter');
+  await page.getByRole('button', { name: 'Undo' }).press('Enter');
   await expect(score).toContainText('1 step used');
   // A different move creates a branch.
   await panel(page).getByRole('button', { name: 'Crash A1' }).press('Enter');

@@ -236,7 +236,7 @@ export const PAGES = {
     readonly at?: number | undefined;
     /** The id of a question about that moment; see `explanation/answers/questions.ts`. */
     readonly why?: string | undefined;
-    /** The tool to open: `find` for the model checker, `adversary`, `setup` or `ask`; or `paused`. Empty for none. */
+    /** The tool to open: `find` for the model checker, `adversary`, `setup` or `ask`; or `paused` or `by-hand`. Empty for none. */
     readonly mode?: string;
     /** `on` or `off`. By default, only a lab that opens running has a workload. */
     readonly workload?: string | undefined;

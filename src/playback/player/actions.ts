@@ -62,7 +62,10 @@ export function withActions(
   const drafts = shown.map((one, i): Draft => ({ ...one, track: cutAt(at.tracks[i]!, one.moment.index) }));
   if (!drafts[side]) return { notice: undefined };
   const isManual = at.mode === 'manual';
-  let t = Math.max(at.t, ...shown.map(({ moment }) => moment.world.now));
+  // The actions of a manual move share one time, so a broadcast takes no longer than its slowest message.
+  const t = isManual
+    ? Math.max(...actions.map((action) => momentFor(action, drafts[side]!.moment.world)))
+    : Math.max(at.t, ...shown.map(({ moment }) => moment.world.now));
   let notice: string | undefined;
   const add = (to: number, action: Action, prefix = ''): Draft | undefined =>
     ifPossible(
@@ -74,7 +77,6 @@ export function withActions(
     const { protocol, moment } = drafts[side];
     const isMidRound = isManual && action.kind === 'fire' && !mayHappen(protocol, moment.world, action);
     if (isMidRound) return { notice: ROUND_NOT_OVER };
-    if (isManual) t = momentFor(action, moment.world);
     if (!add(side, action)) return { notice };
     const other = rules.isMirrored?.() === false ? undefined : drafts[1 - side];
     const copy = other && mirrored(action, moment.world, other.moment.world);

@@ -3,6 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { createBatchedStore } from './batch.ts';
 import { cutAt, isIntervention, isOffScript, type PlayerPosition, type Track } from './position.ts';
 import type { Action } from '../../engine/action.ts';
+import type { UserAction } from '../../simulator/timeline/user-actions.ts';
 
 const MAX_ENTRIES = 200;
 /** Each keeps its whole run in memory. */
@@ -48,6 +49,14 @@ export function travel(
   entry.restore({ ...position, time });
 }
 
+/** By hand, the messages that were delivered or dropped at one time are one move. */
+function firstOfMove({ actions }: Track, last: UserAction): UserAction {
+  const isPart = (one: UserAction | undefined): boolean => one?.at === last.at && 'message' in one.action;
+  let first = actions.indexOf(last);
+  while (isPart(last) && isPart(actions[first - 1])) first--;
+  return actions[first]!;
+}
+
 /** A link, a reload or another window brings a position without its history. Its actions tell what came before it. */
 export function beforeLastAction(
   at: PlayerPosition,
@@ -59,7 +68,8 @@ export function beforeLastAction(
   if (!last || isSetup?.(last.action)) return undefined;
   const tracks = at.tracks.map((track, side): Track => {
     const own = lasts[side];
-    if (own?.at === last.at && own.action.kind === last.action.kind) return cutAt(track, own.after);
+    if (own?.at === last.at && own.action.kind === last.action.kind)
+      return cutAt(track, (at.mode === 'manual' ? firstOfMove(track, own) : own).after);
     // The action was not repeated in this run, which goes back to its own last one.
     return track.fork === undefined
       ? track

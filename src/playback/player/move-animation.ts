@@ -18,10 +18,15 @@ export function animateMove(
   if (to <= from || globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches) return;
   const { branch } = run();
   const t = branch.moments[from]!.world.now;
+  // What the reader did at one time, such as delivering a broadcast, is drawn as one event.
+  const isAtOnce = branch.moments
+    .slice(from + 1, to + 1)
+    .every(({ by, world }) => by === 'user' && world.now === branch.moments[to]!.world.now);
+  const events = isAtOnce ? 1 : to - from;
   transport.moveTo(from, t);
   transport.playOut(
     isStory || branch.moments[from + 1]!.by === 'clock'
       ? schedule({ ...run(), from, to }, 0)
-      : uniformSchedule(branch, t, to, Math.min(MOVE_SECONDS, EVENT_SECONDS * (to - from))),
+      : uniformSchedule(branch, t, to, Math.min(MOVE_SECONDS, EVENT_SECONDS * events)),
   );
 }

@@ -37,7 +37,7 @@ export function LabAddress({ player, labStart, mode, goal }: LabAddressProps): n
     () =>
       player.store.subscribe((now, before) => {
         const isAction = now.version !== before.version && player.moment().by === 'user';
-        if (isAction || now.workload !== before.workload) countAction();
+        if (isAction || now.workload !== before.workload || now.mode !== before.mode) countAction();
       }),
     [player],
   );

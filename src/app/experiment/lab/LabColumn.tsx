@@ -28,6 +28,8 @@ export interface LabColumnProps {
   /** Returns to "What happened". */
   readonly onBack: () => void;
   readonly explanation: ReactNode;
+  /** The moves of a run by hand. They come first, so that the text does not move them. */
+  readonly moves: ReactNode;
   /** The contents of "What happened". */
   readonly events: ReactNode;
   /** The checker panel. Once opened it stays mounted, so a search continues while it is hidden. */
@@ -77,6 +79,7 @@ export function LabColumn(props: LabColumnProps): ReactElement {
       {panel === 'ask' && questions}
       {panel === 'events' && (
         <div className="lab-narration explanation-compact">
+          {props.moves}
           {props.explanation}
           <h1 className="label" tabIndex={-1}>
             What happened

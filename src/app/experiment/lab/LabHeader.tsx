@@ -17,7 +17,7 @@ interface LabHeaderProps {
   readonly lab: Lab;
   readonly player: Player;
   readonly page: PageState;
-  /** The mode of the checker if it is open, which another protocol keeps. */
+  /** The mode of the checker or of a run by hand, which another protocol keeps. */
   readonly mode: string;
   /** The items of the Tools menu. */
   readonly tools: ReactNode;

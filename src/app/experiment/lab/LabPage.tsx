@@ -55,7 +55,7 @@ function LabSwitcher({ lab, series, onOpen }: LabSwitcherProps): ReactElement {
   }, [key]);
   useEffect(() => () => present(false), []);
   const open = ({ scenario, seed, options, by }: LabChange): void => {
-    // Keep the checker mode.
+    // The checker stays open, and a run by hand stays so.
     const labStart = readRoute(window.location.hash);
     const mode = (labStart.page === 'lab' && labStart.mode) || '';
     const { playing, workload } = lab.player.store.getState();

@@ -25,6 +25,8 @@ interface LabPresentationProps {
   readonly figure: Pick<RunFigureProps, 'view' | 'selection' | 'onSelect'>;
   /** The menu of what is selected. */
   readonly menu: ReactNode;
+  /** The moves of a run by hand. */
+  readonly moves: ReactNode;
   /** The playback bar. */
   readonly children: ReactNode;
 }
@@ -58,7 +60,13 @@ function Sentence({
   );
 }
 
-export function LabPresentation({ figure, menu, children, ...sentence }: LabPresentationProps): ReactElement {
+export function LabPresentation({
+  figure,
+  menu,
+  moves,
+  children,
+  ...sentence
+}: LabPresentationProps): ReactElement {
   const root = useRef<HTMLElement>(null);
   const size = useSize(root);
   const magnified = magnificationOf(size);
@@ -95,6 +103,7 @@ export function LabPresentation({ figure, menu, children, ...sentence }: LabPres
       <div className="lab-magnified scaled">
         <Figure {...figure} view={{ player, focus: choice.main, show: NETWORK_ALONE }} isPresented />
       </div>
+      {moves}
       {children}
       <OverlayScale value={magnified}>{menu}</OverlayScale>
     </main>

@@ -2,7 +2,7 @@
 import { type ReactElement, use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario } from '../../../engine/protocol.ts';
-import { findInFlight, type Options } from '../../../engine/world.ts';
+import type { Options } from '../../../engine/world.ts';
 import { promptsOf } from '../../../playback/lab/prompts.ts';
 import { leaderIn } from '../../../playback/lab/workload.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
@@ -11,7 +11,7 @@ import { stateModelOf } from '../../../protocols/kit/states/model.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { prefersReducedMotion } from '../../../views/ui/reduced-motion.ts';
-import type { Selection } from '../../../views/shared/input/selection.ts';
+import { Switch } from '../../../views/ui/Switch.tsx';
 import { labShortcuts } from '../../parts/controls/lab-shortcuts.ts';
 import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
 import { usePage } from '../../parts/controls/usePage.ts';
@@ -21,6 +21,8 @@ import { exerciseOfProtocol } from '../../shell/exercises.ts';
 import { useShortcuts } from '../../shell/keyboard.ts';
 import { present, presentingStore } from '../../shell/presenting.ts';
 import { Announcer } from '../../parts/workbench/Announcer.tsx';
+import { FateButtons } from '../../parts/workbench/by-hand/FateButtons.tsx';
+import { HandMoves } from '../../parts/workbench/by-hand/HandMoves.tsx';
 import { Figure } from '../../parts/workbench/Figure.tsx';
 import { useTitle } from '../../parts/workbench/hooks.ts';
 import { PlaybackControls } from '../../parts/workbench/PlaybackControls.tsx';
@@ -78,26 +80,20 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     }),
     [protocol, scenario, seed, options, start],
   );
-  const panels = useLabPanels(lab, labStart);
-  const { panel, checker, setChecker, onPanel, onChecker } = panels;
-  const goal = checker?.mode === 'adversary' ? checker.goal : '';
-  const isManual = goal !== '';
-  const mode = panel === 'checker' || isManual ? (checker?.mode ?? '') : '';
-  useLayoutEffect(() => {
-    player.dispatch({ kind: 'set-mode', mode: isManual ? 'manual' : 'lab' });
-  }, [player, isManual]);
+  const panels = useLabPanels(lab);
+  const { panel, checker, isByHand, goal, mode, onChecker } = panels;
   const showsPointers = usePointerChoice()?.isShown;
   const quietAt = useStore(pacing.quietAt);
   const onNext = (): void => {
-    if (!isManual) pacing.playToNext();
+    if (!isByHand) pacing.playToNext();
   };
   // Only these flags are selected, so that a seek does not rerender the whole page.
   const isResting = useStore(player.store, ({ playing, index }) => !playing && index !== start);
   // The last event is often not among the evidence that the figure shows.
-  const isNarrated = !useShownExplanation(player, 'evidence')?.subject && isResting && !isManual;
+  const isNarrated = !useShownExplanation(player, 'evidence')?.subject && isResting && !isByHand;
   const isQuiet = useStore(player.store, ({ version }) => version === quietAt);
   const page = usePage(player);
-  const { selection } = page;
+  const { selection, onSelect } = page;
   const { presenting } = useStore(presentingStore);
   const [arranging, setArranging] = useState(lab.tool === 'setup');
   const [hasDiagram, setDiagram] = useState(false);
@@ -119,28 +115,26 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     wasPresenting.current = presenting;
   }, [presenting]);
 
-  const onSelect = (next: Selection | undefined): void => {
-    // In the adversary game, clicking a message delivers it.
-    const message =
-      isManual && next?.kind === 'message' && !next.crowd
-        ? findInFlight(player.moment().world, next.id)
-        : undefined;
-    if (message) player.act({ kind: message.lost === '' ? 'deliver' : 'lose', message: message.id });
-    else page.onSelect(next);
+  const onByHand = (isOn: boolean): void => {
+    panels.setByHand(isOn);
+    const goesOn = !isOn && player.position().time === 'idle' && !prefersReducedMotion();
+    if (goesOn) player.play();
+  };
+  const onToggle = (): void => {
+    if (!isByHand) player.toggle();
+    else if (goal === '') {
+      panels.setByHand(false);
+      player.play();
+    }
   };
   const onSetup = (): void => setArranging(true);
   const takeMoment = (): string => {
     player.stop();
     return writeRoute(momentRoute(player, labStart));
   };
-  const onBack = (): void => {
-    // The adversary game stops the clock, so leaving its panel ends it.
-    if (isManual && panel === 'checker') setChecker({ mode: 'adversary', goal: '' });
-    onPanel('events');
-  };
   const onReset = (): void => {
-    page.onSelect(undefined);
-    if (isManual) player.dispatch({ kind: 'continue-from', index: baseOf(player.run().branch, start) });
+    onSelect(undefined);
+    if (goal !== '') player.dispatch({ kind: 'continue-from', index: baseOf(player.run().branch, start) });
     else open({ scenario, seed, options, by: 'reset' });
   };
   const onCrashLeader = (): void => {
@@ -153,6 +147,8 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     labShortcuts({
       ...page.handlers,
       ...(exerciseOfProtocol(protocol.id) === undefined && { onChecker }),
+      onToggle,
+      onByHand: () => onByHand(!isByHand),
       onReset,
       onNext,
       onCrashLeader,
@@ -165,7 +161,10 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     <PlaybackControls
       player={player}
       kind="lab"
-      onToggle={() => player.toggle()}
+      onToggle={onToggle}
+      modeSwitch={<Switch on={isByHand} label="By hand" onSwitch={onByHand} />}
+      moves={isByHand && <FateButtons player={player} />}
+      isGame={goal !== ''}
       onPartition={page.handlers.onPartition}
       onNextKeyEvent={onNext}
       aside={
@@ -196,11 +195,12 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
           title={isCustom(lab) ? protocol.title : `${protocol.title}: ${scenario.title}`}
           figure={figure}
           menu={menu}
+          moves={isByHand && <HandMoves player={player} />}
         >
           {playback}
         </LabPresentation>
       ) : (
-        <div className="lab" data-narrated={isNarrated || undefined}>
+        <div className="lab" data-narrated={isNarrated || undefined} data-by-hand={isByHand || undefined}>
           <LabHeader
             lab={lab}
             player={player}
@@ -229,7 +229,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
               startsWithoutPanel={!showsPointers && needsNoTable(lab)}
               narratesWhenPaused
               hint={
-                isManual ? (
+                isByHand ? (
                   'Choose a message to deliver it, or a node to act on it.'
                 ) : (
                   <FaultHint player={player} />
@@ -238,14 +238,15 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
             />
             <LabColumn
               {...{ player, selection, warning, panel }}
-              onBack={onBack}
+              onBack={panels.onBack}
               notice={request && <lectures.Request request={request} takeMoment={takeMoment} />}
               explanation={
                 <>
                   <LabExplanation player={player} start={start} onRepaired={pacing.showConsequence} />
-                  <RunPrompt {...{ player, start, isQuiet }} onGo={onNext} />
+                  {!isByHand && <RunPrompt {...{ player, start, isQuiet }} onGo={onNext} />}
                 </>
               }
+              moves={isByHand && <HandMoves player={player} />}
               events={
                 <>
                   <WhatHappened
@@ -255,19 +256,12 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
                     isNumbered={hasDiagram}
                   />
                   <FaultsInEffect player={player} />
-                  <TryThis prompts={promptsOf(protocol, scenario, isCustom(lab))} />
+                  {!isByHand && <TryThis prompts={promptsOf(protocol, scenario, isCustom(lab))} />}
                 </>
               }
               questions={stateModelOf(protocol) && <AskPanel lab={lab} />}
               checker={
-                checker && (
-                  <CheckerPane
-                    player={player}
-                    labStart={labStart}
-                    {...checker}
-                    onMode={(mode, wanted) => setChecker({ mode, goal: wanted })}
-                  />
-                )
+                checker && <CheckerPane player={player} labStart={labStart} {...checker} onMode={onChecker} />
               }
             />
             <section className="lab-timeline" aria-label="The timeline">

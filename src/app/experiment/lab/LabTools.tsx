@@ -40,7 +40,7 @@ export function LabTools({
   onAddToLecture,
 }: LabToolsProps): ReactElement {
   const { protocol, seed, player, pacing } = lab;
-  const { onPanel, onChecker, onAdversary } = panels;
+  const { onPanel, onChecker } = panels;
   const workload = useStore(player.store, (state) => state.workload);
   const available = workloadOf(protocol);
   const pointers = usePointerChoice();
@@ -61,7 +61,7 @@ export function LabTools({
           <MenuItem onClick={() => onChecker('find')} kbd="X">
             Model checker
           </MenuItem>
-          <MenuItem onClick={onAdversary} kbd="V">
+          <MenuItem onClick={() => onChecker('adversary')} kbd="V">
             Be the adversary
           </MenuItem>
           <MenuItem href={writeRoute(besideOf(lab))}>Side by side</MenuItem>

@@ -5,6 +5,7 @@ import {
   all,
   click,
   eventually,
+  field,
   fill,
   press,
   text,
@@ -72,12 +73,17 @@ it('goes from key event to key event, through a reply and every recovery', async
   }
 });
 
-it('starts adversary mode with a suggested goal', async () => {
+it('switches a rule off only if a game asks for that, and only while the game lasts', async () => {
   await openLab();
   await click('Tools', /^Be the adversary/);
+  expect([field(/^Rules/).value, texts('.figure-weakened')]).toEqual(['', []]);
+  await fill(/^Rules/, 'SW-VOTE1');
+  await click('Start');
   expect(text('.checker-title')).toBe('Violate: Election safety');
   expect(text('.checker')).toContain('With a rule off: A server can vote more than once per term');
   expect(text('.checker')).not.toContain('SW-');
+  expect(texts('.figure-weakened')).toHaveLength(1);
   await click(/Back to what happened/);
-  expect(texts('.listed-event')).toEqual([expect.stringContaining('You switched a rule off')]);
+  expect([texts('.figure-weakened'), field('By hand').checked]).toEqual([[], true]);
+  expect(texts('.listed-event').join()).toContain('You switched a rule off');
 });

@@ -239,16 +239,14 @@ describe('the tools', () => {
 
   it('lets the adversary choose every event, and counts and undoes the steps', async () => {
     await openPage(RAFT);
+    const first = leader();
     await press('v');
     await click('Start');
-    expect([text('.checker-title'), button('Undo').disabled]).toEqual([
-      expect.stringMatching(/^Violate: /),
-      true,
-    ]);
+    expect([event(), leader()]).toEqual([30, first]);
+    await click('Change goal', 'Start from the beginning');
+    expect(text('.checker-title')).toMatch(/^Reach: /);
     expect([text('.checker-score'), button('Play').disabled]).toEqual(['0 steps used', true]);
-    await click(
-      all('[aria-label="Moves for S2"] button').find((move) => /timer|times out/.test(move.textContent))!,
-    );
+    await click('Fire election timer: S2', 'List available moves');
     expect([text('.checker-score'), texts('.node-question .node-name')]).toEqual(['1 step used', ['S2']]);
     await click(all('.choices-message button')[0]!);
     expect(text('.checker-score')).toBe('2 steps used');

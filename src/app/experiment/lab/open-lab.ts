@@ -22,6 +22,9 @@ export type LabRoute = Extract<Route, { page: 'lab' }>;
 /** The modes that open Setup and the questions about the state. */
 const TOOLS = ['setup', 'ask'] as const;
 
+/** The mode in which only the user's moves extend the run. The adversary's is the same with a goal. */
+export const BY_HAND = 'by-hand';
+
 /** A lab ready to play. */
 export interface Lab {
   readonly protocol: Protocol;
@@ -132,20 +135,23 @@ export function* openingLab(
   const tool = TOOLS.find((name) => name === route.mode && (name !== 'ask' || stateModelOf(protocol)));
   const { checker, warnings: modeWarnings } = readCheckerSettings(
     protocol,
-    tool || route.mode === 'paused' ? { ...route, mode: '' } : route,
+    tool || route.mode === 'paused' || route.mode === BY_HAND ? { ...route, mode: '' } : route,
   );
   const warnings = [...runWarnings, ...modeWarnings];
   const isFresh =
     route.userActions === '' &&
     route.at === undefined &&
-    !route.mode &&
+    (!route.mode || route.mode === BY_HAND) &&
     !hasOwnState(opened) &&
     !opened.scenario.held &&
     !opened.scenario.awaitsUser;
   if (route.workload === 'on' || (isFresh && route.workload !== 'off'))
     opened.player.store.setState({ workload: workloadOf(protocol) });
   // A lab that was paused stays so, and the checker and the questions are about the state on screen.
-  if (route.mode === 'paused' || checker || tool === 'ask' || opened.origin) opened.player.pause();
+  if (route.mode === 'paused' || checker?.mode === 'find' || tool === 'ask' || opened.origin)
+    opened.player.pause();
+  const isByHand = route.mode === BY_HAND || checker?.mode === 'adversary';
+  if (isByHand) opened.player.dispatch({ kind: 'set-mode', mode: 'manual' });
   const lab: Lab = {
     protocol,
     ...opened,
@@ -153,7 +159,7 @@ export function* openingLab(
     checker,
     tool,
     // A protocol that decides once would be over before the user could cause a fault.
-    opensRunning: isFresh && !decidesOnce(protocol),
+    opensRunning: isFresh && !isByHand && !decidesOnce(protocol),
     warning: warnings.length > 0 ? warnings.join(' ') : undefined,
   };
   return lab;

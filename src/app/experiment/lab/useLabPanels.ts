@@ -1,46 +1,69 @@
-/** State of the lab's side column: the open panel and the model checker's mode. */
+/** State of the lab's side column: the open panel, and the checker's mode and goal. A goal lasts only while the run is by hand. */
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import type { CheckerMode } from '../../parts/checker/CheckerColumn.tsx';
-import type { LabStart } from '../../parts/checker/lab-start.ts';
-import { beginWithout, suggestedGoalOf } from '../../parts/checker/suggested-goals.ts';
+import { endGame } from '../../parts/checker/adversary-game.ts';
 import type { LabPanel } from './LabColumn.tsx';
-import type { CheckerSettings, Lab } from './open-lab.ts';
+import { BY_HAND, type CheckerSettings, type Lab } from './open-lab.ts';
 
 export interface LabPanels {
   readonly panel: LabPanel;
   readonly checker: CheckerSettings | undefined;
-  readonly setChecker: (next: CheckerSettings) => void;
+  readonly isByHand: boolean;
+  /** The adversary's goal; empty if there is none. */
+  readonly goal: string;
+  /** As the address names it. */
+  readonly mode: string;
   readonly onPanel: (next: LabPanel) => void;
-  readonly onChecker: (mode: CheckerMode) => void;
-  /** The first game starts with a rule switched off, so that there is something to find. Later visits resume. */
-  readonly onAdversary: () => void;
+  /** Without a goal, a mode that is already open keeps its own. */
+  readonly onChecker: (mode: CheckerMode, goal?: string) => void;
+  readonly setByHand: (isOn: boolean) => void;
+  /** Returns to "What happened". */
+  readonly onBack: () => void;
 }
 
 /** The checker keeps its mode and goal while another panel is open. */
-export function useLabPanels(lab: Lab, place: LabStart): LabPanels {
-  const { protocol, player } = lab;
+export function useLabPanels(lab: Lab): LabPanels {
+  const { player, start } = lab;
   const [checker, setChecker] = useState(lab.checker);
   const [panel, setPanel] = useState<LabPanel>(
     lab.checker ? 'checker' : lab.origin || lab.tool === 'ask' ? 'ask' : 'events',
   );
-  const onPanel = (next: LabPanel): void => {
-    if (next === 'checker') setChecker((before) => before ?? { mode: 'find', goal: '' });
-    if (next === 'ask') player.pause();
-    setPanel(next);
+  const isByHand = useStore(player.store, ({ mode }) => mode === 'manual');
+  const goal = isByHand && checker?.mode === 'adversary' ? checker.goal : '';
+
+  const leaveGoal = (): void => {
+    if (goal === '') return;
+    endGame(player, start);
+    setChecker({ mode: 'adversary', goal: '' });
   };
-  const onChecker = (mode: CheckerMode): void => {
-    player.pause();
-    setChecker((before) => (before?.mode === mode ? before : { mode, goal: '' }));
-    setPanel('checker');
+  const setMode = (isOn: boolean): void => {
+    // A move that is still being drawn has been made.
+    if (isByHand) player.finish();
+    player.dispatch({ kind: 'set-mode', mode: isOn ? 'manual' : 'lab' });
   };
-  const onAdversary = (): void => {
-    const suggestion = checker ? undefined : suggestedGoalOf(protocol);
-    if (!suggestion) onChecker('adversary');
-    else {
-      beginWithout(player, place, suggestion.rule);
-      setChecker({ mode: 'adversary', goal: suggestion.property });
+  const onBack = (): void => {
+    if (panel === 'checker') leaveGoal();
+    setPanel('events');
+  };
+  return {
+    ...{ panel, checker, isByHand, goal, onBack },
+    mode: goal !== '' || panel === 'checker' ? checker!.mode : isByHand ? BY_HAND : '',
+    onPanel(next) {
+      if (next === 'ask') player.pause();
+      setPanel(next);
+    },
+    onChecker(mode, wanted = mode === 'adversary' ? goal : '') {
+      if (wanted !== goal) leaveGoal();
+      setMode(mode === 'adversary');
+      if (mode === 'find') player.pause();
+      setChecker({ mode, goal: wanted });
       setPanel('checker');
-    }
+    },
+    setByHand(isOn) {
+      leaveGoal();
+      setMode(isOn);
+      if (isOn || panel === 'checker') setPanel('events');
+    },
   };
-  return { panel, checker, setChecker, onPanel, onChecker, onAdversary };
 }

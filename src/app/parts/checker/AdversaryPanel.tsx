@@ -1,4 +1,4 @@
-/** The adversary game: the student chooses every event in order to reach a goal. */
+/** The adversary game: a run by hand, with a goal, hints and a score. */
 import { type ReactElement, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { latest } from '../../../simulator/drivers/run.ts';
 import type { Action } from '../../../engine/action.ts';
@@ -7,12 +7,11 @@ import type { Player } from '../../../playback/player/player.ts';
 import type { Branch } from '../../../simulator/timeline/timeline.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { usePlayer } from '../workbench/hooks.ts';
-import { beginWithout } from './suggested-goals.ts';
-import { ChoiceList } from '../workbench/ChoiceList.tsx';
+import { HandMoves } from '../workbench/by-hand/HandMoves.tsx';
 import { choiceInWords } from '../workbench/choices.ts';
 import { asLineOf } from './counterexample-run.ts';
-import { baseOf, gameAt } from './adversary-game.ts';
-import { type Goal, goalOf, goalsOf } from './goal.ts';
+import { baseOf, beginGame, gameAt } from './adversary-game.ts';
+import { type Goal, goalOf, goalsOf, isReached } from './goal.ts';
 import { ScopeDetails } from './SearchScope.tsx';
 import { describeCoverage } from './NoViolationView.tsx';
 import { describeLostWorkers } from './Searching.tsx';
@@ -24,7 +23,6 @@ import { watch } from './play-counterexample.ts';
 import { Select } from '../../../views/ui/Select.tsx';
 import { rulesOffInWords, rulesToChoose } from './SearchForm.tsx';
 import { plural } from '../../../engine/words.ts';
-import { UndoButtons } from '../workbench/UndoButtons.tsx';
 import './checker.css';
 
 const hintText = (choice: string, left: number): string =>
@@ -75,9 +73,13 @@ function ChooseGoal({
   const [off, setOff] = useState(() => player.moment().world.off[0] ?? '');
   const named = protocol.switches[off]?.breaks[0];
   const [chosen, setChosen] = useState<string>();
-  const picked = chosen ?? named ?? violations[0]?.id ?? '';
-  const begin = (): void => {
-    beginWithout(player, labStart, off);
+  const { moment, index } = usePlayer(player, Infinity);
+  const isOpen = (one: Goal): boolean => !isReached(protocol, one, moment);
+  const picked = chosen ?? named ?? (warmUps.find(isOpen) ?? violations[0])?.id ?? '';
+  const goal = goalOf(protocol, picked);
+  const isLate = goal !== undefined && !isOpen(goal);
+  const begin = (from: number): void => {
+    beginGame(player, labStart.start, from, off);
     onGoal(picked);
   };
   return (
@@ -86,14 +88,14 @@ function ChooseGoal({
         Be the adversary
       </h1>
       <p className="prose-text">
-        You control every event: which messages are delivered, which timers fire, which nodes crash and what
-        clients request.
+        Reach a goal by hand, in as few steps as you can. You decide which messages are delivered, which
+        timers fire, which nodes crash and what clients request.
       </p>
       <form
         className="checker-form stack"
         onSubmit={(event) => {
           event.preventDefault();
-          begin();
+          begin(isLate ? labStart.start : index);
         }}
       >
         <label className="checker-field stack">
@@ -107,7 +109,9 @@ function ChooseGoal({
             ]}
             onChoose={setOff}
           />
-          {off !== '' && <span className="checker-rule-says">{protocol.switches[off]?.says}</span>}
+          <span key={off} className="checker-rule-says">
+            {protocol.switches[off]?.says ?? 'To find out why a rule is needed, switch it off for this game.'}
+          </span>
         </label>
         <label className="checker-field stack">
           <span className="label">Goal</span>
@@ -118,26 +122,31 @@ function ChooseGoal({
           >
             {warmUps.length > 0 && (
               <optgroup label="Warm-up goals">
-                {warmUps.map((goal) => (
-                  <option key={goal.id} value={goal.id}>
-                    {goal.label}
+                {warmUps.map((one) => (
+                  <option key={one.id} value={one.id}>
+                    {one.label}
                   </option>
                 ))}
               </optgroup>
             )}
             <optgroup label="Properties to violate">
-              {violations.map((goal) => (
-                <option key={goal.id} value={goal.id}>
-                  {goalInWords(goal)}
+              {violations.map((one) => (
+                <option key={one.id} value={one.id}>
+                  {goalInWords(one)}
                 </option>
               ))}
             </optgroup>
           </select>
-          <span className="checker-rule-says">{goals.find((goal) => goal.id === picked)?.says}</span>
+          <span className="checker-rule-says">{goal?.says}</span>
         </label>
         <Button type="submit" variant="primary" size="large" icon="play" className="checker-find">
-          Start
+          {isLate ? 'Start from the beginning' : 'Start'}
         </Button>
+        {index > labStart.start && !isLate && (
+          <Button variant="quiet" onClick={() => begin(labStart.start)}>
+            Start from the beginning
+          </Button>
+        )}
       </form>
     </section>
   );
@@ -248,7 +257,7 @@ function Play({
   }, [wonAt]);
 
   const root = useRef<HTMLElement>(null);
-  usePreservedFocus(root, game.won === undefined ? '.choices h2' : 'h1', `${here} ${said?.at ?? ''}`);
+  usePreservedFocus(root, game.won === undefined ? '.hand-moves h2' : 'h1', `${here} ${said?.at ?? ''}`);
 
   const next = said?.solution && said.at !== 'check' ? nextOf(said.solution, branch, index) : undefined;
   const isSaidHere = said !== undefined && (said.at === here || said.at === 'check' || next !== undefined);
@@ -294,10 +303,6 @@ function Play({
         />
       )}
       <div className="flow">
-        <UndoButtons player={player} />
-        <Button icon="restart" onClick={restart} disabled={index <= game.base}>
-          Reset
-        </Button>
         {game.won === undefined && (
           <Button onClick={() => void hint()} disabled={isSearching}>
             Hint
@@ -340,7 +345,7 @@ function Play({
       {!isSearching && game.won === undefined && isSaidHere && said.result && (
         <ScopeDetails protocol={protocol} result={said.result} />
       )}
-      {game.won === undefined && <ChoiceList player={player} />}
+      {game.won === undefined && <HandMoves player={player} />}
     </section>
   );
 }

@@ -8,19 +8,25 @@ export function labShortcuts(
     readonly onReset: () => void;
     /** Opens the model checker or adversary game, if the page has them. */
     readonly onChecker?: (mode: 'find' | 'adversary') => void;
+    /** Replaces the player's own toggle. */
+    readonly onToggle?: () => void;
+    /** Switches By hand on or off, if the page has it. */
+    readonly onByHand?: () => void;
     /** Plays to the next key event, if the page has them. */
     readonly onNext?: () => void;
     /** Crashes the leader, if the page offers it. */
     readonly onCrashLeader?: () => void;
   },
 ): readonly Shortcut[] {
-  const { player, onSelect, onReset, onChecker, onNext, onCrashLeader, selection } = handlers;
+  const { player, onSelect, onReset, onChecker, onNext, onCrashLeader, selection, onByHand } = handlers;
+  const { onToggle = player.toggle } = handlers;
   const select = (n: number) => () => {
     const id = player.moment().world.setup.cluster.ids[n - 1];
     if (id) onSelect({ kind: 'node', id });
   };
   return [
-    { keys: ['Space', 'K'], does: 'Play or pause', run: () => player.toggle() },
+    { keys: ['Space', 'K'], does: 'Play or pause', run: () => onToggle() },
+    ...(onByHand ? [{ keys: ['H'], does: 'By hand, on or off', run: onByHand }] : []),
     ...(onNext ? [{ keys: ['N'], does: 'Next key event', run: onNext }] : []),
     {
       keys: ['PageDown', '→', ...(onNext ? [] : ['N'])],

@@ -45,7 +45,7 @@ export function MainPicture({
 }: MainPictureProps): ReactElement {
   const { player, selection, pickable, viewpoint, isPresented } = picture;
   const { facts, viewModel } = player.protocol;
-  const { moment, runs, current, mode } = usePlayer(player);
+  const { moment, runs, current, mode, why } = usePlayer(player);
   const marks = useMarks();
   const { subject, hidesQuorums } = marks;
   const formed = useQuorums(player);
@@ -68,6 +68,8 @@ export function MainPicture({
   const { act } = player;
   const select = (pressed: Selection | undefined): void => picture.onSelect(press(player, pressed));
   const may = movesAllowedBy(player);
+  // By hand, every move is explained, and the messages must still be there for the next one.
+  const showsEvidence = subject?.isNamed === true && (may !== undefined || why !== undefined);
   const links: PartitionInput =
     locksLinks || (may && !LINK_MOVES.some(may))
       ? {}
@@ -90,7 +92,7 @@ export function MainPicture({
       {...{ moment, facts, viewModel, selection, quorums, pickable, viewpoint, isPresented, hasLogsPanel }}
       branch={runs[current]!.branch}
       playhead={player.head}
-      isManual={mode === 'manual' && !subject?.isNamed}
+      isManual={mode === 'manual' && !showsEvidence}
       isTask={may !== undefined}
       onSelect={select}
       onAct={act}

@@ -11,6 +11,7 @@ import { replacementsFor } from './byzantine-messages.ts';
 import { InvitedChoice } from './InvitedChoice.tsx';
 import { messageActionsOf } from './network-actions.ts';
 import { lieIn } from './liar.ts';
+import { pressedMove } from './task-input.ts';
 
 const TamperForm = lazyPart(async () => (await import('./ByzantineMenu.tsx')).TamperForm);
 
@@ -114,8 +115,9 @@ function Crowd({
       {messages.map((message) => {
         const { id, from, to } = message;
         const { main, isEditable } = offersFor(props, message);
-        // Where a task leaves one thing to do, the button says so and does it.
-        const only = props.allows && main.length === 1 && !isEditable ? main[0] : undefined;
+        // Where a task leaves one thing to do, or a press would deliver it, the button says so and does it.
+        const isOnly = props.allows ? main.length === 1 && !isEditable : pressedMove(player, message);
+        const only = isOnly ? main[0] : undefined;
         const name = `${player.protocol.viewModel.messageDisplay(message, world).label} from ${from} to ${to}`;
         return (
           <Button key={id} variant="quiet" onClick={() => (only ? act(...only.actions) : onChoose(id))}>

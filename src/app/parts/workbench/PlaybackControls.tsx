@@ -19,6 +19,12 @@ export interface PlaybackControlsProps {
   readonly onNextKeyEvent?: (() => void) | undefined;
   /** In a lesson, Home and End belong to its steps, and Next is the only primary button. */
   readonly kind: 'lab' | 'lesson';
+  /** Follows Play. */
+  readonly modeSwitch?: ReactNode;
+  /** Take the place of Step and the speed while the run is by hand. Play then ends that. */
+  readonly moves?: ReactNode;
+  /** Only the user's moves may extend the run, so Play is off. */
+  readonly isGame?: boolean;
   readonly aside?: ReactNode;
 }
 
@@ -61,7 +67,7 @@ function BranchMenu({ player }: { readonly player: Player }): ReactElement | nul
 
 /** The bar under the figure. */
 export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
-  const { player, onPartition, onToggle, onNextKeyEvent, kind, aside } = props;
+  const { player, onPartition, onToggle, onNextKeyEvent, kind, modeSwitch, moves, isGame, aside } = props;
   const manual = useStore(player.store, ({ mode }) => mode === 'manual');
   const [isExpanded, setExpanded] = useState(false);
   const hasHistory = useHasHistory(player);
@@ -99,22 +105,27 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
           variant={kind === 'lab' ? 'primary' : 'default'}
           className="playback-play"
           onClick={onToggle}
-          disabled={manual || (isStuck && !playing)}
+          disabled={manual ? isGame || !moves : isStuck && !playing}
           icon={playing ? 'pause' : 'play'}
           aria-keyshortcuts="K"
         >
           {playing ? 'Pause' : 'Play'}
         </Button>
-        <Button onClick={() => player.stepEvent(1)} disabled={isStuck}>
-          Step
-        </Button>
-        <Select
-          aria-label="Speed"
-          className="playback-speed"
-          value={String(speed)}
-          choices={SPEEDS.map((known) => ({ value: String(known), label: `${known}×` }))}
-          onChoose={(chosen) => player.setSpeed(Number(chosen))}
-        />
+        {modeSwitch}
+        {moves || (
+          <>
+            <Button className="playback-step" onClick={() => player.stepEvent(1)} disabled={isStuck}>
+              Step
+            </Button>
+            <Select
+              aria-label="Speed"
+              className="playback-speed"
+              value={String(speed)}
+              choices={SPEEDS.map((known) => ({ value: String(known), label: `${known}×` }))}
+              onChoose={(chosen) => player.setSpeed(Number(chosen))}
+            />
+          </>
+        )}
         <IconButton
           name="More playback controls"
           icon="more"
@@ -171,7 +182,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
           )}
         </div>
         <span className="playback-gap" />
-        {kind === 'lab' && !manual && hasHistory && <UndoButtons player={player} isCompact />}
+        {kind === 'lab' && hasHistory && <UndoButtons player={player} isCompact />}
         <Button
           aria-keyshortcuts={isParted ? undefined : 'J'}
           onClick={isParted ? () => player.act({ kind: 'heal' }) : onPartition}

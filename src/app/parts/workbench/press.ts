@@ -3,7 +3,7 @@ import type { Invitation, ScriptedMove } from '../../../course/lesson/playback/i
 import { isLie, joins } from '../../../playback/player/invited-move.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { deliversAtOnce } from './task-input.ts';
+import { pressedMove } from './task-input.ts';
 import { findInFlight } from '../../../engine/world.ts';
 
 /** The move that acts on what the reader has pressed. */
@@ -16,20 +16,19 @@ export const moveOn = ({ moves }: Invitation, pressed: Selection): ScriptedMove 
         : pressed.kind === 'message' && 'message' in move && move.message === pressed.id,
   );
 
-function pressInTask(player: Player, pressed: Selection): Selection | undefined {
+function pressInManual(player: Player, pressed: Selection): Selection | undefined {
   player.finish();
-  const message =
-    pressed.kind === 'message' && !pressed.crowd
-      ? findInFlight(player.moment().world, pressed.id)
-      : undefined;
-  if (message?.lost !== '' || !deliversAtOnce(player.task())) return pressed;
-  player.act({ kind: 'deliver', message: message.id });
+  const { world } = player.moment();
+  const message = pressed.kind === 'message' && !pressed.crowd ? findInFlight(world, pressed.id) : undefined;
+  const move = message && pressedMove(player, message);
+  if (!move) return pressed;
+  player.act(move);
   return undefined;
 }
 
 /** Pressing the target of an invited move makes that move. Returns what is selected otherwise. */
 export function press(player: Player, pressed: Selection | undefined): Selection | undefined {
-  if (pressed && player.task()) return pressInTask(player, pressed);
+  if (pressed && player.store.getState().mode === 'manual') return pressInManual(player, pressed);
   const invitation = player.invitation();
   const move = pressed && invitation && moveOn(invitation, pressed);
   if (!move) return pressed;

@@ -1,5 +1,8 @@
-/** What the figure and its menus offer while a player is in a task. */
+/** What the figure and its menus offer while a player is in a task, or run by hand. */
 import { allows, type Move } from '../../../course/lesson/task/moves.ts';
+import type { Action } from '../../../engine/action.ts';
+import { isWaiting } from '../../../engine/node-faults.ts';
+import type { Message } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { refusalOf, type TaskScene } from '../../../playback/player/task-transition.ts';
 import { stageOf } from '../../../playback/player/position.ts';
@@ -20,6 +23,17 @@ export const deliversAtOnce = (scene: TaskScene | undefined): boolean =>
   scene !== undefined &&
   !hasMessageMenus(scene) &&
   refusalOf(scene, { kind: 'deliver', message: 0 }) === undefined;
+
+/** What a press on a waiting message does instead of opening its menu. By hand, a traitor's message keeps the menu for its lies. */
+export function pressedMove(player: Player, message: Message): Action | undefined {
+  const [scene, { world }] = [player.task(), player.moment()];
+  const isAtOnce = scene
+    ? message.lost === '' && deliversAtOnce(scene)
+    : player.store.getState().mode === 'manual' &&
+      !(message.from in world.byzantine) &&
+      !isWaiting(world, message);
+  return isAtOnce ? { kind: message.lost === '' ? 'deliver' : 'lose', message: message.id } : undefined;
+}
 
 export const playMove = (player: Player, move: Move): boolean =>
   move.kind === 'settle' ? player.dispatch(move) : player.act(move);
