@@ -44,23 +44,31 @@ export function decidingMessages(stretch: ExplainedStretch): readonly MessageRec
   );
 }
 
-/** What lets the eye follow: the messages that were moving when the user acted, the first that the fault stops, and those that an event sends. */
-function context({ protocol, branch, from, to, events }: ExplainedStretch): readonly MessageRecord[] {
+/** What lets the eye follow: the messages that were moving when the user acted, and those that an event sends. */
+function context({ branch, from, to, events }: ExplainedStretch): readonly MessageRecord[] {
   const { now, network } = branch.moments[from]!.world;
-  const ending = messagesUpTo(branch, to).filter(({ ended }) => ended && ended.index > from);
-  const lost = ending.find((one) => endOf(one.ended!) === 'lost' && !isHeartbeat(protocol, one));
-  return ending.filter(
-    (one) =>
-      one === lost ||
-      events.includes(one.sent.index) ||
-      (one.sent.index <= from && one.ended!.world.now <= now + network.latencyMax),
+  return messagesUpTo(branch, to).filter(
+    ({ sent, ended }) =>
+      ended &&
+      ended.index > from &&
+      (events.includes(sent.index) || (sent.index <= from && ended.world.now <= now + network.latencyMax)),
   );
 }
 
+/** The first message that the fault stops. */
+const firstLost = ({ protocol, branch, from, to }: Stretch): MessageRecord | undefined =>
+  messagesUpTo(branch, to).find(
+    (one) => one.ended && one.ended.index > from && endOf(one.ended) === 'lost' && !isHeartbeat(protocol, one),
+  );
+
+const causesOf = (messages: readonly MessageRecord[]): readonly MessageRecord[] =>
+  messages.flatMap(({ cause }) => cause ?? []);
+
 /** From the most essential to the least. */
 function tiersOf(stretch: ExplainedStretch): readonly (readonly MessageRecord[])[] {
-  const tiers = [decidingMessages(stretch)];
-  while (tiers.length <= MOST_CAUSES) tiers.push(tiers.at(-1)!.flatMap(({ cause }) => cause ?? []));
+  const [deciding, lost] = [decidingMessages(stretch), firstLost(stretch)];
+  const tiers = [deciding, [...causesOf(deciding), ...(lost ? [lost] : [])]];
+  while (tiers.length <= MOST_CAUSES) tiers.push(causesOf(tiers.at(-1)!));
   return tiers.toSpliced(2, 0, context(stretch));
 }
 

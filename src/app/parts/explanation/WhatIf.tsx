@@ -55,7 +55,7 @@ function RunExplanation({
         label={side ? `${side} run` : 'What-if'}
         Heading={isMain ? 'h1' : 'h2'}
       />
-      {isOff && form === 'column' && !side && (
+      {isOff && form === 'column' && !side && current.interim === undefined && (
         <>
           <h2 className="label">What happened</h2>
           <WhatHappened player={player} start={start} placeholder="No key event yet." />
