@@ -120,13 +120,18 @@ export function arrangeFigure(
   const taken = [...texts, ...cuts, ...waiting, ...parts.nodes.map(coreOf)];
   const tokens = [...waiting, ...restingTokens(onLinks, time, { frame, taken }, em, lines)];
   room.taken.push(...tokens);
+  // A message that is left out takes its guide with it.
+  const isLeftOut = ({ id }: ArrowTrail): boolean =>
+    onLinks.some((token) => token.id === id) &&
+    tokens.every(({ crowd }) => crowd.every((one) => one.id !== id));
+  const kept = trails.filter((trail) => !isLeftOut(trail));
   return {
     moves,
     em,
     resting: {
       tokens,
-      trails,
-      labels: labelsOf({ ...annotations, trails }, tokens, room, em, parts.dividers),
+      trails: kept,
+      labels: labelsOf({ ...annotations, trails: kept }, tokens, room, em, parts.dividers),
     },
   };
 }
