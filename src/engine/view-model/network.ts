@@ -16,6 +16,8 @@ export interface ValueDisplay {
 /** A value as a cell, which looks the same in a message and in a log. */
 export interface ValueCell {
   readonly text: string;
+  /** What a message in a small figure shows instead. */
+  readonly brief?: string;
   /** Its position in the log, once it has one. */
   readonly index?: number;
   /** The epoch that wrote it: hue and number in the corner. */

@@ -21,7 +21,7 @@ function carrying(
   return {
     label: `${face.replace(':', ' ·')} ${text}`,
     face,
-    cells: [{ text, hue: hueOf(setup.options, ballot) }],
+    cells: [{ text, brief: short(value), hue: hueOf(setup.options, ballot) }],
   };
 }
 

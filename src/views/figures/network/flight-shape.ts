@@ -35,7 +35,7 @@ const CELL_ROOM = 64;
 /** With less room than that, the value travels alone, in its ballot's color. */
 const withBareValues = (display: MessageDisplay): MessageDisplay => ({
   ...display,
-  cells: (display.cells ?? []).map((cell) => ({ ...cell, text: cell.text.replace(/ @ .*/, '') })),
+  cells: (display.cells ?? []).map((cell) => ({ ...cell, text: cell.brief ?? cell.text })),
 });
 
 /** How the network lays out and words a message. */
