@@ -37,11 +37,15 @@ function reply(protocol: Protocol, { after, before, message }: RunEvent, id: str
     (flight) => flight.from === id && flight.to === message.from && !flight.signed && !old.has(flight.id),
   );
   if (!answer) return undefined;
+  const [asked, answered] = [message, answer].map(({ body }) => displayName(protocol.viewModel, body.type));
   switch (protocol.viewModel.messageDisplay(answer, after).shape) {
     case 'refusal':
-      return `${id} rejects ${message.from}’s ${displayName(protocol.viewModel, message.body.type)}`;
+      return `${id} rejects ${message.from}’s ${asked}`;
     case 'success':
-      return `${id} accepts ${message.from}’s ${displayName(protocol.viewModel, message.body.type)}`;
+      // A reply with a name of its own, such as Promise, need not mean that anything is accepted.
+      return answer.body.type.startsWith(message.body.type)
+        ? `${id} accepts ${message.from}’s ${asked}`
+        : `${id} answers ${message.from}’s ${asked} with ${answered}`;
     case 'request':
     case 'heartbeat':
       return undefined;

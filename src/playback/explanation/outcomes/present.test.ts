@@ -17,6 +17,7 @@ it.each([
     'raft/two-clients?seed=42&do=0.0.fire.S1.election~1.0.deliver.S1%3ES2%230~2.0.deliver.S1%3ES3%230~3.0.deliver.S2%3ES1%230~4.0.deliver.S3%3ES1%230~5.0.command.S1.X%3D1~6.0.deliver.S1%3ES2%232~7.0.crash.S1~8.0.fire.S5.election~9.0.fire.S5.election~10.0.deliver.S5%3ES3%231~11.0.deliver.S5%3ES4%231~12.0.deliver.S3%3ES5%230~13.0.deliver.S4%3ES5%230~14.0.command.S5.X%3D2~15.0.crash.S5~16.0.restart.S1~17.0.fire.S1.election~18.0.fire.S1.election~19.0.deliver.S1%3ES2%234~20.0.deliver.S1%3ES3%234~21.0.deliver.S2%3ES1%232~22.0.deliver.S3%3ES1%231~23.0.deliver.S1%3ES3%235~24.0.deliver.S3%3ES1%232~25.0.deliver.S1%3ES3%236&at=26&mode=paused&rev=6',
   ],
   ['A2 accepts P2’s Accept', 'A2 accepts dog @ 2.', PAXOS],
+  ['A2 answers P2’s Prepare with Promise', 'A2 promises', PAXOS.replace(/~8\.0.*?&at=13/, '&at=8')],
 ])('a delivery after a rejection reads “%s”', (title, reason, link) => {
   const { run, from, start } = linkedWhatIf(link);
   const { headline, reasons, isLaterEvent } = explainPresent(run, from, start);
