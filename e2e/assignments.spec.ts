@@ -21,7 +21,7 @@ const score = (view: View): Locator => view.getByRole('button', { name: /^Result
 const assign = (page: Page): Promise<void> => page.getByRole('link', { name: 'Assign', exact: true }).click();
 
 /** The labels of the button that leads on. */
-const ONWARD = /^(Next|Skip|See what happens|Check answer|Show answer)$/;
+const ONWARD = /^(Next|Skip|Continue reading|See what happens|Check answer|Show answer)$/;
 
 async function goToItem(view: View, n: number): Promise<void> {
   await score(view).click();

@@ -118,7 +118,7 @@ const walk = (
         const goesDeeper = all('.lesson-end').length > 0;
         if (goesDeeper) for (const key of deeperKeys) await press(key);
         let stop = i > 0 && !skip && !goesDeeper ? await press('PageDown') : await settle();
-        for (let k = 0; k < 10 && (button(/^Skip$/) ?? all('.your-move')[0]); k++)
+        for (let k = 0; k < 10 && (button(/^(Skip|Continue reading)$/) ?? all('.your-move')[0]); k++)
           stop = await press('PageDown');
         for (const number of chosen) stop = await press(String(number));
         there.push(stop);

@@ -33,6 +33,9 @@ test(
     await openLesson(page, 'raft-log-repair/electable?stop=ask-electable');
     for (const name of ['S1', 'S3']) await page.locator('.option').getByRole('checkbox', { name }).click();
     await page.getByRole('button', { name: /Check answer|See what happens/ }).click();
+    await expect(page.locator('.question-why')).toBeVisible();
+    await expect(page.getByRole('checkbox', { name: 'S4' })).toHaveCount(0);
+    await page.getByRole('button', { name: 'Show all options' }).click();
     await expect(page.locator('.option [role=checkbox]')).toHaveText(
       [/S1✓ Your answer, correct$/, /S2Missed$/, /S3✕ Your answer, incorrect$/, /S4$/, /S5Missed$/],
       { timeout: 60_000 },

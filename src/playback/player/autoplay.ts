@@ -1,25 +1,36 @@
 /** Presses Next for the reader, after time to read, until a question, a challenge or an ending. Anything that the reader does ends it. */
 import type { LessonPlayer } from './lesson-player-types.ts';
 import { isOffScript } from './position.ts';
-import { wordCount } from './stop-animation.ts';
+import { cueOf, leadTells } from './stop-cue.ts';
+import { currentStopView, isText } from './stop-view.ts';
+import { plain, plainProse } from '../../course/lesson/lesson.ts';
+import { countWords } from '../../engine/segments.ts';
 import { isEnding } from '../../course/lesson/stops.ts';
 
 /** The pause after an animation, in ms: a base and an amount per word. */
 const READ = 700;
 const READ_WORD = 220;
 
-/** The words that came with the wait, since those before an animation were read during it. */
+/** The words that appeared when the picture came to rest. */
 function unreadWords(lessonPlayer: LessonPlayer): number {
-  const { lesson, script, store } = lessonPlayer;
-  const { mode, stopIndex } = store.getState();
+  const { mode, stopIndex } = lessonPlayer.store.getState();
   const stop = lessonPlayer.currentStop();
-  const {
-    blocks: [from, to],
-    after,
-  } = stop;
-  if (mode === 'awaiting-move') return wordCount(lesson, stop, from, after);
-  return wordCount(lesson, stop, script.isAnimated(stopIndex) ? after : from, to);
+  const { step, revealed } = currentStopView(lessonPlayer);
+  // The lead was read before the reader's move or, if it is one short line, during the animation.
+  const isLeadRead = stop.invitations
+    ? mode !== 'awaiting-move'
+    : lessonPlayer.script.isAnimated(stopIndex) && !leadTells(step, stop) && !cueOf(step, stop);
+  const texts = revealed.map(({ block, isCurrent, isLead, question }) => {
+    if (!isCurrent || (isLead && isLeadRead)) return '';
+    if (question?.state === 'answered') return plain(question.prediction.why);
+    return isText(block) ? plainProse(block.prose) : '';
+  });
+  return countWords(texts.join(' '));
 }
+
+/** How long the text that has just appeared takes to read, in ms. */
+export const readingTime = (lessonPlayer: LessonPlayer): number =>
+  READ + unreadWords(lessonPlayer) * READ_WORD;
 
 /** Runs until `controller` is aborted, which it also does itself. */
 export function autoplay(lessonPlayer: LessonPlayer, controller: AbortController): void {
@@ -41,7 +52,7 @@ export function autoplay(lessonPlayer: LessonPlayer, controller: AbortController
       controller.abort();
     else if (state.playing || state.isHeld) return;
     else if (isInterrupted(lessonPlayer)) controller.abort();
-    else timer = setTimeout(advance, READ + unreadWords(lessonPlayer) * READ_WORD);
+    else timer = setTimeout(advance, readingTime(lessonPlayer));
   });
   controller.signal.addEventListener('abort', () => {
     clearTimeout(timer);

@@ -17,10 +17,17 @@ import type { Schedule } from '../../simulator/timeline/schedule.ts';
  */
 export type Audience = 'nobody' | 'reader' | 'class';
 
+/**
+ * Watching and reading take turns. The reader is `watching` until the stop's picture first rests, has `glanced` at its text in a
+ * pause or before a move, and has `read` it once the stop has ended. Text that has appeared stays, also during a replay.
+ */
+export type ReadingTurn = 'watching' | 'glanced' | 'read';
+
 /** What the lesson's text renders from. It repeats the parts of the position that do not change with each event. */
 export interface LessonState extends Pick<PlayerPosition, 'stopIndex' | 'run' | 'mode'> {
   /** The move that the animation is heading for, or has stopped at. */
   readonly invitation: Invitation | undefined;
+  readonly turn: ReadingTurn;
   /** The options picked, by `step.block`. */
   readonly picks: Readonly<Record<string, readonly number[]>>;
   readonly audience: Audience;
@@ -80,7 +87,7 @@ export interface LessonPlayer {
   /** Jumps to the next step end without animation. `previousStep` jumps to the previous step start. */
   nextStep(this: void): void;
   previousStep(this: void): void;
-  /** Goes to a stop, animating its actions if `motion` is set. */
+  /** Goes to a stop. With `motion`, it plays as if for the first time. */
   go(stopIndex: number, motion?: boolean): void;
   goToStep(this: void, step: number): void;
   /** Picks or unpicks an option of the open question. */

@@ -15,6 +15,7 @@ import {
   type LessonState,
   type LessonSurroundings,
   pickKey,
+  type ReadingTurn,
 } from './lesson-player-types.ts';
 import { lessonScript } from './lesson-script.ts';
 import type { PlayCause } from './player-types.ts';
@@ -55,6 +56,11 @@ export function createLessonPlayer(
   return playRecording(lesson, playback, protocol);
 }
 
+function turnAt({ mode, time }: PlayerPosition, before: ReadingTurn): ReadingTurn {
+  if (mode === 'resting' || before === 'read') return 'read';
+  return mode === 'animating' && time === 'playing' ? before : 'glanced';
+}
+
 /** Creates a player for the stops of a recorded run. They need not cover every step of the lesson. */
 export function playRecording(
   lesson: Lesson,
@@ -77,6 +83,7 @@ export function playRecording(
     run: undefined,
     mode: 'resting',
     invitation: undefined,
+    turn: 'read',
     picks: {},
     audience: 'nobody',
   });
@@ -102,7 +109,8 @@ export function playRecording(
 
   function onShow(position: PlayerPosition): void {
     const { stopIndex, run, mode } = position;
-    const next = { ...state(), stopIndex, run, mode, invitation: invitationAt(script, position) };
+    const turn = turnAt(position, stopIndex === state().stopIndex ? state().turn : 'watching');
+    const next = { ...state(), stopIndex, run, mode, turn, invitation: invitationAt(script, position) };
     if (!shallow(next, state())) store.setState(next);
   }
 
@@ -167,7 +175,11 @@ export function playRecording(
       if (self.canEndWhatIf()) self.endWhatIf();
       else if (!surroundings?.turn(-1)) navigate({ kind: 'back' });
     },
-    go: (stopIndex, isAnimated = false) => navigate({ kind: 'go', stopIndex, isAnimated }),
+    go: (stopIndex, isAnimated = false) =>
+      batch(() => {
+        if (isAnimated && stops[stopIndex]) store.setState({ turn: 'watching' });
+        navigate({ kind: 'go', stopIndex, isAnimated });
+      }),
     stop: () => navigate({ kind: 'stop' }),
     replayStop: () => navigate({ kind: 'replay' }),
     pick(option) {

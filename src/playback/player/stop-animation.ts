@@ -1,20 +1,17 @@
-/** The pace of a stop: its animation, and the time that its text takes to read. */
-import { type Lesson, plainProse } from '../../course/lesson/lesson.ts';
+/** The animation of a stop. It begins with a pause for the line that stands by it. */
+import { plain, plainProse } from '../../course/lesson/lesson.ts';
 import type { Invitation } from '../../course/lesson/playback/invitation.ts';
 import type { LessonStop } from '../../course/lesson/stops.ts';
 import { countWords } from '../../engine/segments.ts';
 import { reachedAt, type Schedule, schedule } from '../../simulator/timeline/schedule.ts';
 import type { LessonPlayer } from './lesson-player-types.ts';
+import { cueOf, leadOf, leadTells } from './stop-cue.ts';
 
-export const wordCount = ({ steps }: Lesson, { step }: LessonStop, from: number, to: number): number =>
-  countWords(
-    plainProse(
-      steps[step]!.blocks.slice(from, to).flatMap((block) => (block.kind === 'prose' ? block.prose : [])),
-    ),
-  );
+/** An animation of fewer ms than this, including its shortest pause, is one change in which no message travels. */
+const BRIEF = 1500;
 
-/** The animation of a stop, or of its part between two of the reader's moves. */
-export function stopSchedule(
+function scheduleAfter(
+  words: number,
   { lesson, script: { own }, playback: { beside } }: LessonPlayer,
   stop: LessonStop,
   made?: Invitation,
@@ -23,12 +20,36 @@ export function stopSchedule(
   const also = !lesson.steps[stop.step]!.hidesBeside && stop.beside;
   return schedule(
     { ...own, from: made?.to ?? stop.from, to: coming?.from ?? stop.to },
-    made ? 0 : wordCount(lesson, stop, stop.blocks[0], stop.after),
+    words,
     also && beside
       ? { ...beside, from: made?.beside!.to ?? also.from, to: coming?.beside!.from ?? also.to }
       : undefined,
   );
 }
+
+/** Whether the picture rests again before a cue could be read. The stop then has none, and its text comes sooner. */
+export function isBrief(lessonPlayer: LessonPlayer, stop: LessonStop): boolean {
+  const { script } = lessonPlayer;
+  const move = stop.invitations?.[0];
+  const hasRuns = !move && script.comparison(script.stops.indexOf(stop)) !== undefined;
+  return !hasRuns && scheduleAfter(0, lessonPlayer, stop, undefined, move).ms < BRIEF;
+}
+
+/** How many new words stand by the picture when it starts to move. */
+function wordsAtStart(lessonPlayer: LessonPlayer, stop: LessonStop): number {
+  const step = lessonPlayer.lesson.steps[stop.step]!;
+  const cue = cueOf(step, stop);
+  if (cue) return isBrief(lessonPlayer, stop) ? 0 : countWords(plain(cue));
+  return leadTells(step, stop) ? 0 : countWords(plainProse(leadOf(step, stop)));
+}
+
+/** The animation of a stop, or of its part between two of the reader's moves. */
+export const stopSchedule = (
+  lessonPlayer: LessonPlayer,
+  stop: LessonStop,
+  made?: Invitation,
+  coming?: Invitation,
+): Schedule => scheduleAfter(made ? 0 : wordsAtStart(lessonPlayer, stop), lessonPlayer, stop, made, coming);
 
 /** Plays from the moment on screen to the reader's next move, or else to the end of the run. */
 export function animateStop(lessonPlayer: LessonPlayer): void {

@@ -66,7 +66,9 @@ Next step.
   it('shows an outcome only after its animation', () => {
     const said = ({ text }: StopView) => text.map(({ prose }) => plainProse(prose));
     expect(said(views(lesson)[2]!)).toEqual(['Last.', 'Outcome.', 'The point.']);
-    expect(said(views(lesson, moving)[2]!)).toEqual(['Last.']);
+    expect(said(views(lesson, moving)[1]!)).toEqual(['During.']);
+    expect(said(views(lesson, moving)[2]!)).toEqual([]);
+    expect(said(views(lesson, { ...moving, turn: 'read' })[2]!)).toEqual(['Last.']);
     expect(plainProse(views(lesson)[2]!.lead)).toBe('Last.');
   });
 
@@ -83,10 +85,24 @@ Next step.
     expect(hints(views(lesson, moving, projected))).toEqual([true, true, true, false]);
   });
 
+  it('hides the caption while the answer plays', () => {
+    expect(views(lesson, moving).map(({ hidden }) => hidden.caption)).toEqual([true, true, true, false]);
+  });
+
   it('names the violations of a what-if, but never the rules that fired', () => {
     const whatIf = { isWhatIf: true };
-    expect(views(lesson)[0]!.hidden).toEqual({ hints: true, violations: true, firedRules: true });
-    expect(views(lesson, whatIf)[0]!.hidden).toEqual({ hints: false, violations: false, firedRules: true });
+    expect(views(lesson)[0]!.hidden).toEqual({
+      hints: true,
+      caption: true,
+      violations: true,
+      firedRules: true,
+    });
+    expect(views(lesson, whatIf)[0]!.hidden).toEqual({
+      hints: false,
+      caption: false,
+      violations: false,
+      firedRules: true,
+    });
     expect(views(lesson, whatIf, projected)[0]!.hidden).toMatchObject({ hints: true, violations: false });
   });
 

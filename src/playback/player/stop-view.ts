@@ -14,9 +14,11 @@ import {
   type ChallengeBlock,
 } from '../../course/lesson/lesson.ts';
 import { picturedStop, type StopOutline, challengeAt } from '../../course/lesson/stops.ts';
-import { type LessonPlayer, pickKey } from './lesson-player-types.ts';
+import { type LessonPlayer, pickKey, type ReadingTurn } from './lesson-player-types.ts';
 import { pictureOf, type StopPicture } from './stop-picture.ts';
 import { isOffScript, isUnderWay } from './position.ts';
+import { isBrief } from './stop-animation.ts';
+import { type CuedStop, cueOf, isTelling, leadOf, leadTells } from './stop-cue.ts';
 import { taskPicture } from '../../course/lesson/task/task.ts';
 
 /** A place in a list of stops. */
@@ -24,6 +26,10 @@ export interface StopPosition {
   readonly index: number;
   /** The animation that leads to the stop is playing. */
   readonly isMoving?: boolean;
+  /** How much of the stop the reader has had time to read. Without it, the picture counts as paused. */
+  readonly turn?: ReadingTurn;
+  /** The animation ends before a cue could be read. */
+  readonly isBrief?: boolean;
   readonly isWhatIf?: boolean;
   /** The what-if began instead of an invited move, so the stop's outcome is still unknown. */
   readonly isUnfinished?: boolean;
@@ -41,6 +47,8 @@ export interface StopScreen {
   readonly hasOnePicture?: boolean;
   /** A table of words is a figure by itself. */
   readonly isPrinted?: boolean;
+  /** The reader has asked for reduced motion, so the text need not wait for the picture. */
+  readonly isStill?: boolean;
 }
 
 /** `open`: it awaits an answer. `pending`: the run that answers it is under way. */
@@ -69,14 +77,19 @@ export interface RevealedBlock {
 /** A passage or a key point. */
 export type TextBlock = Extract<Block, { readonly prose: Prose }>;
 
+export const isText = (block: Block): block is TextBlock =>
+  block.kind === 'prose' || (block.kind === 'note' && block.note === 'key');
+
 export interface StopView extends StopPicture {
   readonly step: Step;
   readonly isMoving: boolean;
   readonly isWhatIf: boolean;
   /** In a what-if, the view in which the reader acted. Its picture stays. */
   readonly origin: StopView | undefined;
-  /** The stop's own text. During the animation, only the part that precedes it. */
+  /** The stop's own text. During the animation, only the part that precedes it, and none that could announce an answer. */
   readonly text: readonly TextBlock[];
+  /** While this is set, `text` is only for a screen reader, and screens show this line instead. It may be empty. */
+  readonly cue: readonly Inline[] | undefined;
   /** The stop in one sentence, for the projector. One that gives an answer or the outcome of a what-if waits for the animation. */
   readonly headline: readonly Inline[] | undefined;
   /** The text that describes the animation. */
@@ -94,6 +107,8 @@ export interface StopView extends StopPicture {
   readonly hidden: {
     /** The caption, and the marks in the figure that judge its state. */
     readonly hints: boolean;
+    /** The caption also waits for the picture to rest, and for an answer that is playing. */
+    readonly caption: boolean;
     /** The names of violated properties. They are also left out beside an argument that has moved on from the run. */
     readonly violations: boolean;
     readonly firedRules: boolean;
@@ -125,13 +140,13 @@ export const wordsOf = (block: Block): string =>
 
 export function stopView(
   lesson: Pick<Lesson, 'steps' | 'beside'>,
-  stops: readonly StopOutline[],
+  stops: readonly CuedStop[],
   position: StopPosition,
   screen: StopScreen = {},
 ): StopView {
   const { steps, beside } = lesson;
   const { index, isMoving = false, isWhatIf = false, isUnfinished = false, isOwnRun = isMoving } = position;
-  const { isProjected = false, hasOnePicture = false, isPrinted = false } = screen;
+  const { isProjected = false, hasOnePicture = false, isPrinted = false, isStill = false } = screen;
   const stop = stops[index]!;
   const step = steps[stop.step]!;
   const [from, to] = stop.blocks;
@@ -148,7 +163,10 @@ export function stopView(
   const proseUpTo = (end: number) => step.blocks.slice(from, end).filter((block) => block.kind === 'prose');
 
   // Outcomes and questions appear only after the animation.
-  const visible = step.blocks.slice(0, isUntold ? stop.after : to);
+  const isWithheld = isUntold && leadTells(step, stop) && position.turn !== 'read';
+  const visible = step.blocks.slice(0, isWithheld ? from : isUntold ? stop.after : to);
+  const isWatched = isMoving && position.turn === 'watching' && !isStill;
+  const cue = isWatched ? cueOf(step, stop) : undefined;
   const asks = isUntold ? undefined : stop.asks;
   const question = questionAt(asks ?? askedBefore(stops, index));
   const isOpen = question?.state === 'open';
@@ -189,21 +207,17 @@ export function stopView(
     figure?.form === 'runs' ||
     (table?.focus === 'argument' &&
       !step.blocks.slice(from, to).some((block) => block.kind === 'do' && block.lines.length > 0));
-  const isTelling = stop.answers.length > 0 || (step.whatIf !== undefined && stop.stopNumber > 0);
-  const headline = step.headlines?.[stop.stopNumber - (isUntold && isTelling ? 1 : 0)];
+  const headline = step.headlines?.[stop.stopNumber - (isUntold && isTelling(step, stop) ? 1 : 0)];
 
   return {
     step,
     isMoving,
     isWhatIf,
     origin,
-    text: visible
-      .slice(from)
-      .flatMap((block) =>
-        block.kind === 'prose' || (block.kind === 'note' && block.note === 'key') ? [block] : [],
-      ),
+    text: visible.slice(from).filter(isText),
+    cue: cue && position.isBrief ? [] : cue,
     headline: headline?.length ? headline : undefined,
-    lead: proseUpTo(stop.after).flatMap(({ prose }) => prose),
+    lead: leadOf(step, stop),
     revealed: visible.map((block, i) => ({
       block,
       isCurrent: i >= from || stop.answers.includes(i),
@@ -216,6 +230,7 @@ export function stopView(
     followsChallenge: stops[index - 1]?.challenge !== undefined,
     hidden: {
       hints,
+      caption: hints || isWatched || (isMoving && isUnanswered),
       violations: (hints || isAside || challenge !== undefined) && !isWhatIf,
       firedRules: isMoving || isOpen || challenge !== undefined,
     },
@@ -264,9 +279,12 @@ export function previewStop(
 export function currentPosition(lessonPlayer: LessonPlayer): StopPosition {
   const position = lessonPlayer.player.position();
   const { to } = lessonPlayer.figureRun() ?? lessonPlayer.currentStop();
+  const { turn } = lessonPlayer.store.getState();
   return {
     index: position.stopIndex,
     isMoving: isUnderWay(position),
+    turn,
+    isBrief: turn === 'watching' && isBrief(lessonPlayer, lessonPlayer.currentStop()),
     isWhatIf: isOffScript(position),
     isUnfinished: lessonPlayer.skippedMove() !== undefined,
     isInterrupted: (position.tracks[0]!.fork ?? to) < to,

@@ -83,7 +83,7 @@ export function LessonPage({
   }, [lessonPlayer]);
   // Play the opening animation unless the URL names a step.
   useEffect(() => {
-    if (route.step === undefined) lessonPlayer.replayStop();
+    if (route.step === undefined) lessonPlayer.go(lessonPlayer.store.getState().stopIndex, true);
   }, [route.step, lessonPlayer]);
 
   useEffect(() => {

@@ -17,6 +17,7 @@ import { Header } from '../../shell/Header.tsx';
 import { useTitle } from '../../parts/workbench/hooks.ts';
 import { Workbench } from '../../parts/workbench/Workbench.tsx';
 import { useStopView } from '../../parts/stop/useStopView.ts';
+import { READ_ON, readOnOr, useHasUnread } from '../../parts/stop/read-on.ts';
 import { StopAnnouncer } from '../../parts/stop/StopAnnouncer.tsx';
 import { isUnderWay } from '../../../playback/player/position.ts';
 import { undoShortcuts } from '../../parts/workbench/undo.ts';
@@ -121,12 +122,14 @@ function Question({
     else lessonPlayer.next();
   };
   useShortcuts([
-    { keys: ['PageDown', '→', 'Enter', 'Space', 'N'], does: 'Next', run: next },
+    { keys: ['PageDown', '→', 'Enter', 'Space', 'N'], does: 'Next', run: () => readOnOr(next) },
     ...undoShortcuts(player, onSelect),
     ...[1, 2, 3, 4, 5].map((n) => ({ keys: [String(n)], run: () => lessonPlayer.pick(n - 1) })),
   ]);
   const prose = useRef<HTMLElement>(null);
   useRevealStop(lessonPlayer, prose);
+  const hasUnread = useHasUnread();
+  const onward = isOver && number === count ? 'Finish' : nextLabel(lessonPlayer);
   return (
     <Workbench
       view={view}
@@ -144,12 +147,8 @@ function Question({
             </article>
           </div>
           <nav className="lesson-nav" aria-label="Steps" data-step-controls>
-            <Button variant="primary" onClick={next}>
-              {hasSkippedMove
-                ? 'End what-if'
-                : isOver && number === count
-                  ? 'Finish'
-                  : nextLabel(lessonPlayer)}
+            <Button variant="primary" onClick={() => readOnOr(next)}>
+              {hasSkippedMove ? 'End what-if' : hasUnread ? READ_ON : onward}
             </Button>
           </nav>
           <StopAnnouncer lessonPlayer={lessonPlayer} />

@@ -6,6 +6,7 @@ import { blackOut, isPresenting, present, toggleFullscreen } from '../../shell/p
 import type { Shortcut } from '../../shell/keyboard.ts';
 import { toggleTheme } from '../../shell/theme.ts';
 import { nextSpeed } from '../workbench/PlaybackControls.tsx';
+import { readOnOr } from '../stop/read-on.ts';
 import { undoShortcuts } from '../workbench/undo.ts';
 import { isOffScript } from '../../../playback/player/position.ts';
 
@@ -110,10 +111,11 @@ export function lessonShortcuts(
   },
 ): readonly Shortcut[] {
   const { lesson, onOverview, onNext } = handlers;
+  const next = (): void => readOnOr(onNext);
   return [
     pauseShortcut(lesson),
-    { keys: ['PageDown', '→', 'Space', 'N'], does: 'Next (or skip the animation)', run: onNext },
-    { keys: ['Enter'], run: onNext },
+    { keys: ['PageDown', '→', 'Space', 'N'], does: 'Next (or skip the animation)', run: next },
+    { keys: ['Enter'], run: next },
     { keys: ['PageUp', '←', 'Backspace', 'P'], does: 'Back', run: () => lesson.back() },
     { keys: ['Shift Space'], run: () => lesson.back() },
     {

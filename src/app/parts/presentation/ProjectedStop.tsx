@@ -12,6 +12,7 @@ import { useSize } from '../../../views/shared/drawing/size.ts';
 import { RoomFor } from '../../../views/ui/RoomFor.tsx';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { InlineText, ProseView } from '../stop/ProseView.tsx';
+import { StopCue } from '../stop/StopCue.tsx';
 import { useStopView } from '../stop/useStopView.ts';
 import { ViolationBanner } from '../workbench/ViolationBanner.tsx';
 import { FittedText } from './FittedText.tsx';
@@ -44,11 +45,12 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
   const { lessonPlayer, presentation } = props;
   const { lesson, player } = lessonPlayer;
   const { stopIndex } = useStore(lessonPlayer.store);
+  const { stopNumber } = lessonPlayer.currentStop();
   const view = useStopView(lessonPlayer, { isProjected: true });
   const { beside, step, show, question, hidden, marks, move, isMoving, isExplained } = view;
-  // While an answer plays without a sentence of its own, the one that led to the question stays.
+  // While an answer plays or a written what-if plays, the text that led to it stays.
   const text =
-    view.text.length === 0 && question?.state === 'pending' && stopIndex > 0
+    view.text.length === 0 && (question?.state === 'pending' || (isMoving && stopNumber > 0)) && stopIndex > 0
       ? stopView(lesson, lessonPlayer.playback.stops, { index: stopIndex - 1 }).text
       : view.text;
   const { picture, showsText } = useStore(presentation);
@@ -65,7 +67,8 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
   const violated =
     hasBanner && !headline && !isMoving && !view.isWhatIf && propertyToExplain(lessonPlayer, marks.stepText);
   const isAside = main === 'argument' || marks.argument?.kind === 'runs';
-  const narration = isAside || move || scene ? <></> : <ProjectedNarration lessonPlayer={lessonPlayer} />;
+  const narration =
+    isAside || move || scene || view.cue?.length ? <></> : <ProjectedNarration lessonPlayer={lessonPlayer} />;
   // The narration labels what the network has no room for. Beside another picture, the algorithm says more.
   const hasCode = !headline && main !== 'network' && !isAside && !beside && show.includes('algorithm');
   const comment: ReactNode = violated ? (
@@ -101,9 +104,14 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
       </header>
       <FittedText key={stopIndex} lang={lesson.lang} footer={!isCommentBelow && comment} isMoving={isMoving}>
         {isExplained && <ProjectedWhatIf lessonPlayer={lessonPlayer} showsText={showsText} />}
+        {hasProse && view.cue && <StopCue cue={view.cue} />}
         {hasProse &&
           text.map((block) => (
-            <div key={block.line} className={block.kind === 'note' ? 'presentation-key' : undefined}>
+            <div
+              key={block.line}
+              className={block.kind === 'note' ? 'presentation-key' : undefined}
+              data-waiting={view.cue && true}
+            >
               <ProseView prose={block.prose} />
             </div>
           ))}

@@ -19,15 +19,17 @@ import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { useStopView } from './useStopView.ts';
 import type { RevealedBlock } from '../../../playback/player/stop-view.ts';
-import { StopAnnouncer } from './StopAnnouncer.tsx';
 import { isUnderWay, isGuarded, stageOf } from '../../../playback/player/position.ts';
 import { givesUp, nextTaskLabel } from './task/next-label.ts';
 import { hasMoves } from '../workbench/task-input.ts';
 import { isEnding } from '../../../course/lesson/stops.ts';
 import { StepMarks } from './StepMarks.tsx';
+import { StopCue } from './StopCue.tsx';
+import { READ_ON, readOnOr, useHasUnread } from './read-on.ts';
 
 const RulesView = lazyPart(async () => (await import('../../../views/panels/rules/View.tsx')).RulesView);
 const StopAlgorithm = lazyPart(async () => (await import('./StopAlgorithm.tsx')).StopAlgorithm);
+const StopAnnouncer = lazyPart(async () => (await import('./StopAnnouncer.tsx')).StopAnnouncer);
 const Challenge = lazyPart(async () => (await import('./task/Challenge.tsx')).Challenge);
 const WordTable = lazyPart(async () => (await import('./WordTable.tsx')).WordTable);
 const StepNotes = lazyPart(async () => (await import('./StepNotes.tsx')).StepNotes, {
@@ -78,6 +80,8 @@ export function LessonColumn({
   }, [isExplained, why]);
   const prose = useRef<HTMLElement>(null);
   useRevealStop(lessonPlayer, prose, isExplained);
+  const hasUnread = useHasUnread() && !playing;
+  const isOver = isLast && !moving && !hasUnread;
   // On the scripted branch, show the event that the sentence describes; otherwise the latest.
   const point =
     !isWhatIf && !moving && !lessonPlayer.figureRun() && here.to > here.from
@@ -159,22 +163,22 @@ export function LessonColumn({
           <Button variant="primary" aria-keyshortcuts="R" onClick={() => lessonPlayer.endWhatIf()}>
             Return to the {lectureProgress ? 'lecture' : 'lesson'}
           </Button>
-        ) : isLast && !moving && onFinish ? (
+        ) : isOver && onFinish ? (
           <Button variant="primary" className="lesson-end" onClick={onFinish}>
             Finish
           </Button>
-        ) : isLast && !moving ? (
+        ) : isOver ? (
           <a className="button button-primary lesson-end" href={endOf(lesson)} onKeyDown={clickOnSpace}>
             {lesson.task && !step.isOptional ? 'Your turn' : 'Finish'}
           </a>
         ) : (
           <Button
             variant="primary"
-            data-subdued={givesUp(player.task()) || undefined}
+            data-subdued={(givesUp(player.task()) && !hasUnread) || undefined}
             aria-keyshortcuts="ArrowRight"
-            onClick={onNext}
+            onClick={() => readOnOr(onNext)}
           >
-            {nextLabel(lessonPlayer)}
+            {hasUnread ? READ_ON : nextLabel(lessonPlayer)}
           </Button>
         )}
       </nav>
@@ -222,7 +226,7 @@ export function StepBlocks({
   /** Shows the checked claims, for authors and instructors. */
   readonly withClaims?: boolean | undefined;
 }): ReactElement {
-  const { revealed, marks, move, table, hidden, challenge } = useStopView(lessonPlayer);
+  const { revealed, text, cue, marks, move, table, hidden, challenge } = useStopView(lessonPlayer);
   // The passage above a challenge describes the design without its rule.
   const isOutdated = challenge !== undefined && isGuarded(stageOf(lessonPlayer.store.getState()));
   return (
@@ -234,6 +238,7 @@ export function StepBlocks({
           </div>
         ) : one.block.kind === 'check' && !withClaims ? null : (
           <MarksContext key={i} value={one.isLead ? marks : NO_MARKS}>
+            {cue && one.block === text[0] && <StopCue cue={cue} />}
             {/* While a move is awaited, its question has been read, and a phone needs the room for the invitation. */}
             <BlockView
               {...one}
@@ -242,6 +247,7 @@ export function StepBlocks({
                 !(move?.isWaiting && one.question) &&
                 !(isOutdated && one.block !== challenge)
               }
+              isWaiting={cue !== undefined && one.isLead}
               lessonPlayer={lessonPlayer}
             />
           </MarksContext>
@@ -257,8 +263,12 @@ function BlockView({
   block,
   question,
   isCurrent,
+  isWaiting,
   lessonPlayer,
-}: RevealedBlock & { readonly lessonPlayer: LessonPlayer }): ReactElement | null {
+}: RevealedBlock & {
+  readonly isWaiting: boolean;
+  readonly lessonPlayer: LessonPlayer;
+}): ReactElement | null {
   switch (block.kind) {
     case 'prose':
       return (
@@ -266,13 +276,18 @@ function BlockView({
         <div
           className={isCurrent ? 'narration' : 'narration-history'}
           data-current={(isCurrent && !hasMoves(lessonPlayer.player)) || undefined}
+          data-waiting={isWaiting || undefined}
         >
           <ProseView prose={block.prose} />
         </div>
       );
     case 'note':
       return block.note === 'key' ? (
-        <div className="lesson-key" data-current={isCurrent || undefined}>
+        <div
+          className="lesson-key"
+          data-current={isCurrent || undefined}
+          data-waiting={isWaiting || undefined}
+        >
           <ProseView prose={block.prose} />
         </div>
       ) : null;

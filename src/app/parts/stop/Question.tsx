@@ -1,14 +1,13 @@
 /** A question on the lesson page: its options and, once it is answered, the verdict and the explanation. Later stops fold it away. */
-import type { ReactElement } from 'react';
+import { type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
 import { isPoll, isReasoned, type Prediction, takesMany } from '../../../course/lesson/lesson.ts';
 import { type LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
-import { optionListOf, type OptionState, questionLabel } from './option-mark.ts';
+import { optionListOf, type OptionState, optionStates, questionLabel, verdictOn } from './option-mark.ts';
 import { InlineText } from './ProseView.tsx';
 import { QuestionOptions } from './QuestionOptions.tsx';
 import type { StopQuestion } from '../../../playback/player/stop-view.ts';
-import { verdictOn } from './spoken-stop.ts';
 import { Feedback } from './Feedback.tsx';
 
 const OptionRunButton = lazyPart(async () => (await import('./OptionRunButton.tsx')).OptionRunButton);
@@ -50,6 +49,12 @@ export function Question({
   const picked = useStore(lessonPlayer.store).picks[key] ?? [];
   const isAnswered = state === 'answered';
   const poll = isPoll(prediction);
+  const list = { ...optionListOf(prediction, isAnswered), picked };
+  // These have neither a verdict nor a run to offer, and the explanation needs their room.
+  const irrelevant = optionStates(list).flatMap(({ index, verdict }) =>
+    verdict === 'other' && !prediction.options[index]!.possible ? index : [],
+  );
+  const [showsAll, setShowsAll] = useState(false);
   const feedbackOn = ({ index, isPicked }: OptionState): ReactElement => {
     const option = prediction.options[index]!;
     const verdict = option.right ? (isPicked ? 'Correct' : 'You should select this') : 'Why not';
@@ -79,13 +84,24 @@ export function Question({
       <h2 className="label" lang="en">
         {headingOf(prediction)}
       </h2>
+      {irrelevant.length > 0 && (
+        <button
+          type="button"
+          className="question-unfold"
+          lang="en"
+          aria-expanded={showsAll}
+          onClick={() => setShowsAll(!showsAll)}
+        >
+          {showsAll ? 'Hide other options' : 'Show all options'}
+        </button>
+      )}
       <p className="question-text">
         <InlineText text={prediction.question} />
       </p>
       <QuestionOptions
         variant="page"
-        {...optionListOf(prediction, isAnswered)}
-        picked={picked}
+        {...list}
+        folded={showsAll ? [] : irrelevant}
         onPick={state === 'open' ? (option) => lessonPlayer.pick(option) : undefined}
         detail={(option) => isAnswered && feedbackOn(option)}
       />

@@ -8,6 +8,8 @@ export interface QuestionOptionsProps extends OptionList {
   readonly variant: 'page' | 'projector' | 'phone' | 'paper';
   /** Absent if the choice cannot be changed. */
   readonly onPick?: ((option: number) => void) | undefined;
+  /** The options to leave out. */
+  readonly folded?: readonly number[];
   /** What accompanies an option, such as its feedback or its votes. */
   readonly detail?: (option: OptionState) => ReactNode;
 }
@@ -124,9 +126,16 @@ const OPTION_VIEWS = {
   paper: PaperOption,
 };
 
-export function QuestionOptions({ variant, onPick, detail, ...list }: QuestionOptionsProps): ReactElement {
+export function QuestionOptions({
+  variant,
+  onPick,
+  folded,
+  detail,
+  ...list
+}: QuestionOptionsProps): ReactElement {
   const OptionView = OPTION_VIEWS[variant];
-  const options = optionStates(list).map((option) => (
+  const shown = optionStates(list).filter(({ index }) => !folded?.includes(index));
+  const options = shown.map((option) => (
     <OptionView
       key={option.index}
       option={option}

@@ -1,5 +1,11 @@
 /** The state and the label of each option of a question, wherever it is shown. */
-import { type Inline, isPoll, type Prediction, takesMany } from '../../../course/lesson/lesson.ts';
+import {
+  type Inline,
+  isCorrectAnswer,
+  isPoll,
+  type Prediction,
+  takesMany,
+} from '../../../course/lesson/lesson.ts';
 
 export interface OptionList {
   readonly options: readonly (readonly Inline[])[];
@@ -30,6 +36,9 @@ export function optionMark(isCorrect: boolean, isPicked: boolean, couldMiss: boo
   if (!isCorrect) return undefined;
   return couldMiss ? 'Missed' : 'Correct answer';
 }
+
+export const verdictOn = (prediction: Prediction, picked: readonly number[]): string =>
+  isCorrectAnswer(prediction, picked) ? 'Correct.' : 'Not quite.';
 
 /** What kind of question it is, in one word. */
 export const questionLabel = (prediction: Prediction): string =>

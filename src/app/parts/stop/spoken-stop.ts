@@ -1,18 +1,9 @@
 /** What a screen reader says at a stop. It comes from the stop's view, and so hides what the screen hides. */
 import { readTable } from '../../../course/lesson/figure/table.ts';
-import {
-  isCorrectAnswer,
-  isPoll,
-  plain,
-  plainProse,
-  type Prediction,
-  takesMany,
-} from '../../../course/lesson/lesson.ts';
+import { isPoll, plain, plainProse, takesMany } from '../../../course/lesson/lesson.ts';
 import type { StopQuestion, StopView } from '../../../playback/player/stop-view.ts';
 import type { SpokenLine } from './LiveLines.tsx';
-
-export const verdictOn = (prediction: Prediction, picked: readonly number[]): string =>
-  isCorrectAnswer(prediction, picked) ? 'Correct.' : 'Not quite.';
+import { verdictOn } from './option-mark.ts';
 
 function spokenQuestion(
   { prediction, state }: StopQuestion,

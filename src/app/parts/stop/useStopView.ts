@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { StopScreen } from '../../../playback/player/stop-view.ts';
+import { useReducedMotion } from '../../../views/ui/reduced-motion.ts';
 import { explainedTopic, liveStopView, type LiveStopView } from './live-stop-view.ts';
 
 /** The result changes with the stop, not with each event of its animation. */
@@ -11,7 +12,8 @@ export function useStopView(
   { isProjected = false, hasOnePicture = false }: StopScreen = {},
 ): LiveStopView {
   const { player, beside = player } = lessonPlayer;
-  const { stopIndex, mode, invitation, run } = useStore(lessonPlayer.store);
+  const { stopIndex, mode, invitation, run, turn } = useStore(lessonPlayer.store);
+  const isStill = useReducedMotion();
   const fork = useStore(player.store, () => player.position().tracks[0]!.fork);
   // Either run can start an explanation.
   useStore(beside.store, () => explainedTopic(lessonPlayer));
@@ -19,8 +21,22 @@ export function useStopView(
   const scene = useStore(player.store, () => player.task());
   const hint = useStore(player.store, (state) => state.hint);
   return useMemo(
-    () => liveStopView(lessonPlayer, { isProjected, hasOnePicture }),
+    () => liveStopView(lessonPlayer, { isProjected, hasOnePicture, isStill }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the view reads these values from the stores
-    [lessonPlayer, stopIndex, mode, invitation, run, fork, topic, scene, hint, isProjected, hasOnePicture],
+    [
+      lessonPlayer,
+      stopIndex,
+      mode,
+      invitation,
+      run,
+      turn,
+      fork,
+      topic,
+      scene,
+      hint,
+      isProjected,
+      hasOnePicture,
+      isStill,
+    ],
   );
 }

@@ -116,6 +116,7 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     <div
       className={`workbench workbench-${kind}`}
       data-asking={asking || undefined}
+      data-uncaptioned={hidden?.caption || undefined}
       data-told={narrated || undefined}
     >
       <MarksContext value={marks}>{header}</MarksContext>

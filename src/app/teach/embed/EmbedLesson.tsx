@@ -34,6 +34,8 @@ import { SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
 import { keepAddress } from '../../shell/address.ts';
 import { useStopView } from '../../parts/stop/useStopView.ts';
 import { isOffScript, isUnderWay } from '../../../playback/player/position.ts';
+import { useRevealStop } from '../../parts/stop/reveal-stop.ts';
+import { READ_ON, readOnOr, unreadStore, useHasUnread } from '../../parts/stop/read-on.ts';
 import { StopAnnouncer } from '../../parts/stop/StopAnnouncer.tsx';
 import { UndoButtons } from '../../parts/workbench/UndoButtons.tsx';
 import { undoShortcuts, useHasExperimented } from '../../parts/workbench/undo.ts';
@@ -92,9 +94,10 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
     onSelect(undefined);
     connection.turn('next');
   };
-  const onward = nextLabel(lessonPlayer);
+  const hasUnread = useHasUnread() && !playing;
+  const onward = hasUnread ? READ_ON : nextLabel(lessonPlayer);
   const screenScale = presentationZoom(size ?? { width: 1280, height: 720 });
-  const canGoOn = !isOver || isDeck(host);
+  const canGoOn = !isOver || hasUnread || isDeck(host);
 
   return (
     <div
@@ -147,12 +150,12 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
           ))}
         <Button
           variant="primary"
-          data-subdued={givesUp(player.task()) || undefined}
-          onClick={next}
+          data-subdued={(givesUp(player.task()) && !hasUnread) || undefined}
+          onClick={() => readOnOr(next)}
           disabled={!canGoOn}
           aria-label={onward}
         >
-          {isNarrow ? '' : `${onward} `}▸
+          {`${isNarrow ? '' : `${onward} `}${hasUnread ? '▾' : '▸'}`}
         </Button>
       </FrameNav>
       {look === 'page' && (
@@ -184,23 +187,19 @@ function StepText({
   readonly inside: RefObject<HTMLElement | null>;
 }): ReactElement {
   const { lesson, playback, player } = lessonPlayer;
-  const { stopIndex, mode } = useStore(lessonPlayer.store);
-  const moving = isUnderWay({ mode });
-  const { beside, marks, question, move, hidden, isExplained, isWhatIf: isOff } = useStopView(lessonPlayer);
+  const { stopIndex } = useStore(lessonPlayer.store);
+  const { beside, marks, hidden, isExplained, isWhatIf: isOff } = useStopView(lessonPlayer);
   const hasExperimented = useHasExperimented(player);
   const scroller = useRef<HTMLDivElement>(null);
   const [box, text] = [useSize(scroller), useSize(inside)];
-  const isLaidOut = box !== undefined && text !== undefined;
   const scrolls = box !== undefined && text !== undefined && text.height > box.height;
   const here = playback.stops[stopIndex]!;
-  const asks = question?.state === 'open' && !isExplained;
+  useRevealStop(lessonPlayer, inside, isExplained);
   useEffect(() => {
-    // Scroll only inside the frame, never the host page.
-    const element = scroller.current;
-    element?.scrollTo({ top: here.stopNumber === 0 || isExplained ? 0 : element.scrollHeight });
-    // In a short frame, figure and text scroll together: show the animation, then the question.
-    element?.parentElement?.scrollTo({ top: asks ? element.offsetTop : 0 });
-  }, [here.stopNumber, moving, move?.isWaiting, asks, isLaidOut, isExplained]);
+    // In a short frame, figure and text scroll together.
+    if (isExplained)
+      for (const part of [scroller.current!, scroller.current!.parentElement!]) part.scrollTop = 0;
+  }, [isExplained]);
   return (
     <div className="embed-words" ref={scroller} {...(scrolls && { tabIndex: 0 })}>
       <article className="lesson-prose" lang={lesson.lang} ref={inside}>
@@ -251,7 +250,10 @@ function lessonKeys(
   const state = () => store.getState();
   const isGuided = (): boolean => state().audience === 'class' && isOffScript(player.store.getState());
   const hasNext = (): boolean =>
-    state().stopIndex < playback.stops.length - 1 || isUnderWay(state()) || isGuided();
+    state().stopIndex < playback.stops.length - 1 ||
+    isUnderWay(state()) ||
+    isGuided() ||
+    unreadStore.getState().hasUnread;
   const hasBack = (): boolean => state().stopIndex > 0 || isGuided() || hasMoves(player);
   const next = (): void => {
     onSelect(undefined);
@@ -260,7 +262,7 @@ function lessonKeys(
   return [
     pauseShortcut(lessonPlayer),
     ...undoShortcuts(player, onSelect),
-    { keys: ['PageDown', '→', 'Enter', 'Space', 'N'], when: hasNext, run: next },
+    { keys: ['PageDown', '→', 'Enter', 'Space', 'N'], when: hasNext, run: () => readOnOr(next) },
     { keys: ['PageUp', '←', 'Shift Space', 'Backspace', 'P'], when: hasBack, run: () => lessonPlayer.back() },
     {
       keys: ['↓'],

@@ -1,0 +1,99 @@
+/** What a reader who only presses Next and picks first options gets to see. */
+export interface LessonReading {
+  readonly stops: number;
+  readonly animations: number;
+  /** The addresses at which an animation started beside more than one short line of new text. */
+  readonly crowded: readonly string[];
+  /** The addresses that Next left although a line of their text had never been in sight, and that line. */
+  readonly skipped: readonly string[];
+  readonly keyPoints: number;
+  readonly skippedKeyPoints: number;
+  /** The addresses at which Next scrolled, once for each press. */
+  readonly scrolled: readonly string[];
+}
+
+/** Follows the open lesson to its last main stop. Runs in the page, and judges by what lies on top at each line of text. */
+export async function readLesson(): Promise<LessonReading> {
+  /** The longest headline, which is a theorem. */
+  const LINE_WORDS = 24;
+  const all = (selector: string): HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
+  const button = (): HTMLButtonElement =>
+    document.querySelector(':is(.lesson-nav, .embed-nav) .button-primary')!;
+  const says = (label: string): boolean => (button().ariaLabel ?? button().textContent).startsWith(label);
+  const press = async (key: string): Promise<void> => {
+    window.dispatchEvent(new KeyboardEvent('keydown', { key, code: key, bubbles: true, cancelable: true }));
+    await Promise.resolve();
+  };
+  const layout = (): string =>
+    all('.lesson-prose, .lesson-prose ~ *')
+      .map((part) => JSON.stringify(part.getBoundingClientRect()))
+      .join();
+  const settle = async (): Promise<void> => {
+    for (let still = 0; still < 3;) {
+      const before = layout();
+      await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+      const isLoading = all('.step-notes-waiting, .lesson-prose [aria-busy], .panels:empty').length > 0;
+      still = before === layout() && !isLoading ? still + 1 : 0;
+    }
+  };
+  const seen = new Set<string>();
+  /** Notes the lines that are in sight, and returns those in these blocks that have never been. */
+  const unseen = (selector: string): string[] =>
+    all(selector).flatMap((block) => {
+      const texts = document.createTreeWalker(block, NodeFilter.SHOW_TEXT);
+      const lines: string[] = [];
+      while (texts.nextNode()) {
+        const { parentElement, textContent } = texts.currentNode;
+        if (
+          !textContent!.trim() ||
+          parentElement!.closest('.visually-hidden, .task-bar > .flow, .question-unfold, .katex')
+        )
+          continue;
+        const range = document.createRange();
+        range.selectNode(texts.currentNode);
+        for (const [i, { x, y, width, height }] of [...range.getClientRects()].entries()) {
+          const line = `line ${i + 1} of “${textContent}”`;
+          const isOnTop = (part: number): boolean =>
+            block.contains(document.elementFromPoint(x + width / 2, y + part * height));
+          if (isOnTop(0.25) && isOnTop(0.75)) seen.add(line);
+          if (width > 0 && !seen.has(line)) lines.push(line);
+        }
+      }
+      return lines;
+    });
+  const newWords = (): number =>
+    all('.stop-cue, .narration, .lesson-key[data-current]')
+      .filter((block) => getComputedStyle(block).opacity !== '0')
+      .flatMap(({ textContent }) => textContent.match(/\S*\w\S*/g) ?? []).length;
+
+  const [crowded, skipped, scrolled]: [string[], string[], string[]] = [[], [], []];
+  let [stops, animations, keyPoints, skippedKeyPoints, isNewStop] = [0, 0, 0, 0, true];
+  // A transparent page is laid out but not painted, which is faster.
+  document.documentElement.style.opacity = '0';
+  for (let presses = 0; presses < 500; presses++) {
+    if (says('Skip')) {
+      // After a move, and in a challenge, the text has been read.
+      if (isNewStop && all('.challenge').length === 0) {
+        animations++;
+        if (newWords() > LINE_WORDS) crowded.push(location.hash);
+      }
+      await press('PageDown');
+      continue;
+    }
+    await settle();
+    const lines = unseen('.lesson-prose > [data-current], .step-explanation');
+    if (says('Continue reading')) scrolled.push(location.hash);
+    else {
+      if (all('[data-own-arrows]').length > 0) await press('1');
+      stops++;
+      if (lines.length > 0) skipped.push(`${location.hash}: ${lines[0]}`);
+      keyPoints += all('.lesson-key[data-current]').length;
+      if (unseen('.lesson-key[data-current]').length > 0) skippedKeyPoints++;
+      if (button().matches('.lesson-end, :disabled'))
+        return { stops, animations, crowded, skipped, keyPoints, skippedKeyPoints, scrolled };
+    }
+    isNewStop = all('.your-move').length === 0;
+    await press('PageDown');
+  }
+  throw new Error(`Next does not lead on from ${location.hash}`);
+}

@@ -1,0 +1,89 @@
+/** Watching and reading take turns, and Next skips no text that was not on screen. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
+import { openLesson, settled, test } from './helpers.ts';
+import { readLesson } from './read-lesson.ts';
+
+const PHONE = { width: 390, height: 844 };
+const mainButton = (page: Page): Locator => page.locator(':is(.lesson-nav, .embed-nav) .button-primary');
+
+test('a paragraph takes the place of its headline without moving anything, and stays during a replay', async ({
+  page,
+}) => {
+  await page.setViewportSize(PHONE);
+  await openLesson(page, 'paxos-four-phases/howdy');
+  await settled(page);
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  const paragraph = page.locator('.narration');
+  const boxes = (): Promise<unknown> =>
+    Promise.all([paragraph, page.locator('.figure-main')].map((part) => part.boundingBox()));
+  await page.keyboard.press('PageDown');
+  await page.clock.runFor(600);
+  await expect(page.locator('.stop-cue')).toContainText('No acceptor has a pet to report.');
+  await expect(paragraph).toHaveCSS('opacity', '0');
+  await expect(page.getByTestId('spoken')).toContainText('Each acceptor reports');
+  const before = await boxes();
+  await page.keyboard.press('PageDown');
+  await expect(paragraph).toHaveCSS('opacity', '1');
+  await expect(page.locator('.stop-cue')).toHaveCount(0);
+  expect(await boxes()).toEqual(before);
+  await page.keyboard.press('r');
+  await expect(mainButton(page)).toHaveText('Skip');
+  await expect(paragraph).toHaveCSS('opacity', '1');
+});
+
+test('Next shows the rest of a stop first, unless the reader has scrolled there @ci', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 640 });
+  const answer = async (): Promise<void> => {
+    await openLesson(page, 'five-servers/command?beat=1');
+    await settled(page);
+    await expect(mainButton(page)).toHaveText('Continue reading');
+  };
+  await answer();
+  await mainButton(page).click();
+  await settled(page);
+  await expect(page).toHaveURL(/five-servers\/command/);
+  const [point, buttons] = await Promise.all(
+    ['.lesson-key', '.lesson-nav'].map((part) => page.locator(part).boundingBox()),
+  );
+  expect(point!.y + point!.height).toBeLessThanOrEqual(buttons!.y);
+  await expect(mainButton(page)).toHaveText('Next');
+
+  await page.goto('about:blank');
+  await answer();
+  await expect(async () => {
+    await page.evaluate(() => scrollBy(0, 100));
+    await expect(mainButton(page)).toHaveText('Next', { timeout: 100 });
+  }).toPass({ intervals: [0] });
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.keyboard.press('PageDown');
+  await expect(page).toHaveURL(/five-servers\/promise/);
+});
+
+const lessons = lessonsOnFile().map(({ id }) => id);
+/** Each screen reads a third of the course. */
+for (const [i, { name, size }] of [
+  { name: 'phone', size: PHONE },
+  { name: 'laptop', size: { width: 1366, height: 650 } },
+  { name: 'frame', size: { width: 390, height: 640 } },
+].entries())
+  test(`on a ${name}, no animation competes with a paragraph, and every line comes into sight`, async ({
+    page,
+  }) => {
+    test.slow();
+    await page.setViewportSize(size);
+    const faults: string[] = [];
+    let [animations, scrolls] = [0, 0];
+    for (const id of lessons.filter((_, n) => n % 3 === i)) {
+      const place = `#/lesson/${id}${name === 'frame' ? '.latest' : ''}`;
+      await page.goto(`./${name === 'frame' ? '?embed=1' : ''}${place}`);
+      await page.waitForFunction((start) => location.hash.startsWith(`${start}/`), place);
+      const reading = await page.evaluate(readLesson);
+      faults.push(...reading.crowded, ...reading.skipped);
+      animations += reading.animations;
+      scrolls += reading.scrolled.length;
+    }
+    expect(faults).toEqual([]);
+    expect(Math.min(animations, scrolls)).toBeGreaterThan(0);
+  });

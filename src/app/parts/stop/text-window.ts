@@ -1,0 +1,44 @@
+/** Finds the part of the screen in which a lesson's text can be read, and the pieces of text that belong to the stop. */
+
+/** The space kept above and below the text, in px. */
+export const MARGIN = 4;
+
+export interface TextWindow {
+  /** The text's column or frame or, on a phone, the page. */
+  readonly scroller: Element;
+  /** In px from the top of the viewport. */
+  readonly top: number;
+  readonly bottom: number;
+  /** On a phone, where the last picture that scrolls with the text ends. */
+  readonly pictureEnd?: number;
+}
+
+export const boxOf = (element: Element): DOMRect => element.getBoundingClientRect();
+
+/** On a phone the page scrolls between a pinned picture and the buttons. */
+export function textWindowOf(article: Element): TextWindow {
+  for (let outer = article.parentElement; outer && outer !== document.body; outer = outer.parentElement)
+    if (getComputedStyle(outer).overflowY === 'auto') {
+      const { top, bottom } = boxOf(outer);
+      return { scroller: outer, top, bottom };
+    }
+  let [top, bottom, pictureEnd] = [0, innerHeight, -Infinity];
+  for (const part of document.querySelectorAll(
+    '.figure-main, .figure-panels, .lesson-nav, .workbench-violations',
+  )) {
+    const style = getComputedStyle(part);
+    const box = boxOf(part);
+    if (style.position === 'fixed') bottom = Math.min(bottom, box.top);
+    else if (style.position === 'sticky') top = Math.max(top, parseFloat(style.top) + box.height);
+    else if (box.height > 0) pictureEnd = Math.max(pictureEnd, box.bottom);
+  }
+  return { scroller: document.documentElement, top, bottom, pictureEnd };
+}
+
+/** In reading order. Folded notes, the algorithm and a challenge's buttons are there to be looked up, and do not count. */
+export const textOfStop = (article: Element): readonly Element[] =>
+  [
+    ...article.parentElement!.querySelectorAll(
+      '[data-current] > :not(button, .task-bar), .task-says > *, .step-explanation > *',
+    ),
+  ].filter((piece) => boxOf(piece).height > 0);
