@@ -95,9 +95,35 @@ test('a fault plays its consequence in a paused lab, and jumps to it with reduce
     await openLab(page, 'raft/five?at=30');
     await expect(button(page, 'Play')).toBeVisible();
     await (await menuOf(page, 'S4')).getByRole('button', { name: 'Crash S4' }).click();
-    await expectTakeover(page);
     await expect(button(page, reducedMotion === 'reduce' ? 'Play' : 'Pause')).toBeVisible();
+    await expectTakeover(page);
   }
+});
+
+test('a partition skips its waits, rests on the outcome, and keeps its text', async ({ open: page }) => {
+  await openLab(page, 'raft/two-clients?at=60&workload=on');
+  await button(page, 'Partition').click();
+  const seen = await page.evaluateHandle(() => {
+    const counts = { skips: 0, messagesInSkips: 0, earlyReasons: 0 };
+    new MutationObserver(() => {
+      const count = (selector: string) => document.querySelectorAll(selector).length;
+      counts.skips += count('.flights-skipping');
+      counts.messagesInSkips += count('.flights-skipping ~ .flight');
+      if (document.querySelector('.playback-play')!.textContent === 'Pause')
+        counts.earlyReasons += count('.explanation-reasons');
+    }).observe(document.body, { subtree: true, childList: true });
+    return counts;
+  });
+  await page.getByRole('button', { name: /^Cut \d/ }).click();
+  const reasons = page.locator('.explanation-reasons').first();
+  await expect(reasons).toContainText('A commit takes 3 of the 5 servers', { timeout: 60_000 });
+  await expect(button(page, 'Play')).toBeVisible();
+  const { skips, ...faults } = await seen.jsonValue();
+  expect([skips > 0, faults]).toEqual([true, { messagesInSkips: 0, earlyReasons: 0 }]);
+  await expect(page.getByRole('button', { name: /^Heal/ })).toHaveCount(1);
+  await button(page, 'Play').click();
+  await expect(button(page, 'Pause')).toBeVisible();
+  await expect(reasons).toBeVisible();
 });
 
 test('a message holds still while its menu is open, and playback resumes when it is dropped', async ({

@@ -53,6 +53,14 @@ it.each([
   await eventually(() => expect(text('.explanation')).toMatch(expected));
 });
 
+it.each([
+  ['paused', /Coming up:/],
+  ['by-hand', /^You crashed S4\.(?!.*(Coming up|takes over))/],
+])('after a crash, the text of a lab that is %s matches %s', async (mode, expected) => {
+  await openPage(`#/lab/raft/five?do=15.229.crash.S4&at=16&mode=${mode}`);
+  await eventually(() => expect(text('.explanation')).toMatch(expected));
+});
+
 it('offers only one button that lets the timers run', async () => {
   await openLab('paxos/duel?at=100');
   await eventually(() => expect(text('.explanation')).toContain('Let the timers run'));
