@@ -1,7 +1,7 @@
 /** What an embedded lesson draws. `layout.spec.ts` checks every stop, and `embedding.spec.ts` the hosts. */
 import { expect, type Page } from '@playwright/test';
 import { faultsOf, hiddenContent } from './checks.ts';
-import { menuOf, node, sentence, test } from './helpers.ts';
+import { menuOf, node, pressUntil, sentence, test } from './helpers.ts';
 
 async function embed(page: Page, place: string, width = 390, height = 640): Promise<void> {
   await page.setViewportSize({ width, height });
@@ -19,7 +19,7 @@ test('a small frame shows the panel that a stop is about, and lets the reader sw
   await expect(table).toHaveCount(0);
 
   // The choice lasts for one stop.
-  await page.keyboard.press('PageDown');
+  await pressUntil(page, 'PageDown', '.question-why');
   await expect(page.locator('.question-why')).toBeVisible();
   await page.getByRole('button', { name: 'Back' }).click();
   await expect(table).toBeVisible();
@@ -39,7 +39,9 @@ test('names a violation, but not during a question', async ({ page }) => {
   await embed(page, 'leader-collects/known?stop=ask-known');
   await expect(page.locator('.question')).toBeVisible();
   await expect(page.locator('.violation-banner')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Show answer' }).click();
+  // The question does not fit, so Next first scrolls to its end.
+  await expect(page.getByRole('button', { name: 'Continue reading' })).toBeVisible();
+  await pressUntil(page, 'PageDown', '.question-why');
   await expect(page.locator('.violation-banner')).toContainText('Agreement');
 
   // Of several, it names the one that the step is about.

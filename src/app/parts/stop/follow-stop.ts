@@ -24,7 +24,7 @@ function scrollToStop(article: Element, reading: Reading, isNewStep: boolean): v
   const offsetOf = (element: Element): number => boxOf(element).top - top - MARGIN;
   const showing = (end: number) => (offset: number) => end + MARGIN - offset <= bottom + 1;
   const last = marked.at(-1) ?? first;
-  const textEnd = boxOf(textOfStop(article).at(-1) ?? last).bottom;
+  const textEnd = Math.max(...[last, ...textOfStop(article)].map((part) => boxOf(part).bottom));
   const showsBlocks = showing(boxOf(last).bottom);
   const opening = offsetOf(isNewStep ? blocks[0]! : first);
   const algorithm = article.parentElement!.querySelector('.stop-algorithm');
