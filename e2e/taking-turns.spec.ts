@@ -1,7 +1,7 @@
 /** Watching and reading take turns, and Next skips no text that was not on screen. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
-import { openLesson, settled, test } from './helpers.ts';
+import { arrive, openLesson, settled, test } from './helpers.ts';
 import { readLesson } from './read-lesson.ts';
 
 const PHONE = { width: 390, height: 844 };
@@ -77,8 +77,8 @@ for (const [i, { name, size }] of [
     let [animations, scrolls] = [0, 0];
     for (const id of lessons.filter((_, n) => n % 3 === i)) {
       const place = `#/lesson/${id}${name === 'frame' ? '.latest' : ''}`;
-      await page.goto(`./${name === 'frame' ? '?embed=1' : ''}${place}`);
-      await page.waitForFunction((start) => location.hash.startsWith(`${start}/`), place);
+      await arrive(page, `${name === 'frame' ? '?embed=1' : ''}${place}`);
+      await expect(mainButton(page)).toBeVisible();
       const reading = await page.evaluate(readLesson);
       faults.push(...reading.crowded, ...reading.skipped);
       animations += reading.animations;
