@@ -94,12 +94,8 @@ test('a message can be altered in flight', async ({ open: page }) => {
 
 test('network faults lead to the default order, and are kept in the link', async ({ open: page }) => {
   await openLab(page, 'generals/play-four');
-  await page.keyboard.press('j');
-  const dialog = page.getByRole('dialog', { name: 'Partition the network' });
-  await dialog.getByRole('textbox', { name: /Loss/ }).fill('200');
-  await expect(dialog.getByRole('button', { name: 'Apply' })).toBeDisabled();
-  await dialog.getByRole('textbox', { name: /Loss/ }).fill('100');
-  await dialog.getByRole('button', { name: 'Apply' }).click();
+  await page.getByRole('slider', { name: 'Loss' }).press('End');
+  await page.getByRole('slider', { name: 'Loss' }).blur();
   await expect(page.getByTestId('sentence')).toContainText('100 % of messages are lost');
   for (const again of [false, true]) {
     if (again) await page.reload();

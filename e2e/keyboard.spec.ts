@@ -44,7 +44,7 @@ test('crashes, partitions, heals and rewinds by keyboard', async ({ open: page }
   await tabTo(page, 'dialog .button-primary');
   await tabTo(page, 'dialog .button-default');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: 'Heal the network' })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: 'Heal', exact: true })).toHaveCount(0);
   await expect(page).toHaveURL(/\.heal/);
   await tabTo(page, 'input[aria-label=Time]');
   await page.keyboard.press('Home');

@@ -109,7 +109,7 @@ test(
     await page.mouse.move(s2.x + 50, height, { steps: 4 });
     await page.mouse.up();
     expect(stage.y).toBeLessThan(height);
-    await expect(page.locator('.network').getByRole('button', { name: 'Heal the network' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Heal', exact: true })).toBeVisible();
     await page.keyboard.press('j');
     // The client stands above the line too.
     for (const id of ['S1', 'C1'])
@@ -118,7 +118,7 @@ test(
       await expect(sides(page).getByRole('radio', { name: `${id} on side B` })).toBeChecked();
     }
     await sides(page).getByRole('button', { name: 'Heal all links' }).click();
-    await expect(page.getByRole('button', { name: 'Heal the network' })).toHaveCount(0);
+    await expect(page.getByRole('button', { name: 'Heal', exact: true })).toHaveCount(0);
   },
 );
 

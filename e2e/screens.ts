@@ -68,6 +68,11 @@ export const screens: Readonly<Record<string, ScreenSpec>> = {
     prose: ['.summary-main', 'en'],
   },
   lab: { at: `#/lab/${withLeader}`, sign: '.network [data-node]' },
+  'run by hand': {
+    at: '#/lab/pbft/four?mode=by-hand',
+    enter: (page) => page.getByRole('button', { name: 'Deliver all' }).click(),
+    sign: '.hand-move .fate-buttons',
+  },
   'menu of a node': {
     at: `#/lab/${withLeader}`,
     enter: (page) => menuOf(page, 'S1'),

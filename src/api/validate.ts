@@ -119,6 +119,10 @@ const option = v.looseObject(
 const number = v.number('must be a number');
 const list = <S extends v.GenericSchema>(schema: S) =>
   v.pipe(v.array(schema, 'must be an array'), v.minLength(1, 'needs at least one entry'));
+const prompt = v.union(
+  [text, object({ text, steps: list(text) })],
+  'must be a string, or have text and steps',
+);
 const phrases = v.optional(v.array(v.looseObject({ pattern: text }, 'is missing'), 'must be an array'));
 
 const names = v.optional(v.union([text, texts], 'must be a string or an array of strings'));
@@ -163,7 +167,7 @@ const teaching = object({
   isBlockedBy: optionalCallback,
   majorityIsNotEnough: v.optional(rationale),
   rules: v.optional(byName(rationale)),
-  lab: v.optional(object({ scenarios: texts, prompts: list(text) })),
+  lab: v.optional(object({ scenarios: texts, prompts: list(prompt) })),
 } satisfies Record<keyof Teaching, unknown>);
 
 const definition = object({

@@ -50,8 +50,14 @@ export interface Teaching {
   /** By rule id. Several ids, separated by spaces, share one. */
   readonly rules?: Readonly<Record<string, Rationale>>;
   /** What the lab suggests trying in these scenarios, with their own cluster and options. */
-  readonly lab?: { readonly scenarios: readonly string[]; readonly prompts: readonly string[] };
+  readonly lab?: { readonly scenarios: readonly string[]; readonly prompts: readonly LabPrompt[] };
 }
+
+/**
+ * One with `steps` gives way to the next once they have happened in this order. A step is a kind of key event or of the
+ * user's actions. An action may name its node's kind, or whether it leads: `elected`, `heal`, `crash acceptor`, `crash leader`, `crash follower`.
+ */
+export type LabPrompt = string | { readonly text: string; readonly steps: readonly string[] };
 
 /** Two of one sender conflict if they differ only in their value. */
 export interface SentProposal {

@@ -23,8 +23,14 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['four'],
     prompts: [
-      'Drop two of N1’s three messages. Then crash N1. Who gets the value?',
-      'Drop all three before you crash N1. Is it a violation that nobody else gets the value?',
+      {
+        text: 'Drop two of N1’s three messages. Then crash N1. Who gets the value?',
+        steps: ['drop', 'drop', 'crash'],
+      },
+      {
+        text: 'Drop all three before you crash N1. Is it a violation that nobody else gets the value?',
+        steps: ['drop', 'drop', 'drop', 'crash'],
+      },
     ],
   },
 };

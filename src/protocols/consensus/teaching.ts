@@ -50,7 +50,10 @@ export const consensus: Teaching = {
   lab: {
     scenarios: ['five', 'same'],
     prompts: [
-      'Click each process and make it decide. Can you get them all to agree?',
+      {
+        text: 'Click each process and make it decide. Can you get them all to agree?',
+        steps: ['decided', 'decided', 'decided'],
+      },
       'Make one process decide and halt before it has heard from the others. What must they decide now?',
     ],
   },
@@ -92,8 +95,8 @@ export const leader: Teaching = {
   lab: {
     scenarios: ['three'],
     prompts: [
-      'Crash P1 before it decides. What do the others do?',
-      'Isolate P1 just after it decides. Do the others decide the same?',
+      { text: 'Crash P1 before it decides. What do the others do?', steps: ['crash'] },
+      { text: 'Isolate P1 just after it decides. Do the others decide the same?', steps: ['cut'] },
     ],
   },
 };
@@ -116,7 +119,7 @@ export const benOr: Teaching = {
   lab: {
     scenarios: ['coin'],
     prompts: [
-      'Crash one process. Do the other two decide?',
+      { text: 'Crash one process. Do the other two decide?', steps: ['crash'] },
       'Choose another seed in Setup. How many rounds do the coins need this time?',
     ],
   },

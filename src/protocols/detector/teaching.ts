@@ -33,9 +33,9 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['one', 'three'],
     prompts: [
-      'Crash P. How long does it take until P is suspected?',
-      'Isolate P instead. Can a watcher tell the difference?',
-      'Reconnect P after it was wrongly suspected. What happens to the timeout?',
+      { text: 'Crash P. How long does it take until P is suspected?', steps: ['crash'] },
+      { text: 'Isolate P instead. Can a watcher tell the difference?', steps: ['cut'] },
+      { text: 'Reconnect P after it was wrongly suspected. What happens to the timeout?', steps: ['heal'] },
     ],
   },
 };

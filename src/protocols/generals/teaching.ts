@@ -66,9 +66,15 @@ export const generals: Teaching = {
   lab: {
     scenarios: ['four', 'lieutenant', 'loyal'],
     prompts: [
-      'Let a traitorous commander send different orders. How do the lieutenants still agree?',
-      'Choose the lies of one traitor. Can you make two loyal lieutenants disagree?',
-      'Try again with two traitors.',
+      {
+        text: 'Let a traitorous commander send different orders. How do the lieutenants still agree?',
+        steps: ['turn commander'],
+      },
+      {
+        text: 'Choose the lies of one traitor. Can you make two loyal lieutenants disagree?',
+        steps: ['turn', 'decided'],
+      },
+      { text: 'Try again with two traitors.', steps: ['turn', 'turn', 'decided'] },
     ],
   },
 };
@@ -130,8 +136,14 @@ export const signed: Teaching = {
   lab: {
     scenarios: ['three', 'loyal'],
     prompts: [
-      'Choose the lies of a traitorous commander. Can you make two loyal lieutenants disagree?',
-      'Have a traitorous lieutenant change the order that it relays. Who believes it?',
+      {
+        text: 'Choose the lies of a traitorous commander. Can you make two loyal lieutenants disagree?',
+        steps: ['turn commander'],
+      },
+      {
+        text: 'Have a traitorous lieutenant change the order that it relays. Who believes it?',
+        steps: ['turn lieutenant'],
+      },
     ],
   },
 };

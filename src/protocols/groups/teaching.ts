@@ -100,8 +100,11 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['five'],
     prompts: [
-      'Crash a member. Do the others deliver the same messages before the next view?',
-      'Cut two members off from the other three. Which side installs a new view?',
+      {
+        text: 'Crash a member. Do the others deliver the same messages before the next view?',
+        steps: ['crash'],
+      },
+      { text: 'Cut two members off from the other three. Which side installs a new view?', steps: ['cut'] },
     ],
   },
   limitation,

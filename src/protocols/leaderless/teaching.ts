@@ -81,8 +81,8 @@ export const leaderless: Teaching = {
   lab: {
     scenarios: ['four', 'seven'],
     prompts: [
-      'Crash any one server. Does it matter which?',
-      'Make a server Byzantine. Do the correct servers still agree?',
+      { text: 'Crash any one server. Does it matter which?', steps: ['crash'] },
+      { text: 'Make a server Byzantine. Do the correct servers still agree?', steps: ['turn'] },
     ],
   },
   limitation,
@@ -104,8 +104,8 @@ export const byzantinePaxos: Teaching = {
   lab: {
     scenarios: ['four', 'seven'],
     prompts: [
-      'Crash the leader of the first ballot. Who leads the next one?',
-      'Make that leader Byzantine instead. Do the correct servers still agree?',
+      { text: 'Crash the leader of the first ballot. Who leads the next one?', steps: ['crash'] },
+      { text: 'Make that leader Byzantine instead. Do the correct servers still agree?', steps: ['turn'] },
     ],
   },
   limitation,

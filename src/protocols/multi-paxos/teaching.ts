@@ -112,10 +112,22 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['five', 'two-clients', 'three', 'every-slot', 'everybody-counts'],
     prompts: [
-      'Crash the leader. What does its successor ask the others before it proposes anything?',
-      'Cut the leader and a client off from the majority. Can it still get a command chosen? Once the others have a new leader, heal the network and watch its log.',
-      'Crash a follower, wait for a few commands and restart it. How does it learn what it missed?',
-      'Crash one follower after another. When are commands no longer chosen? Then restart one.',
+      {
+        text: 'Crash the leader. What does its successor ask the others before it proposes anything?',
+        steps: ['crash leader'],
+      },
+      {
+        text: 'Cut the leader and a client off from the majority. Can it still get a command chosen? Once the others have a new leader, heal the network and watch its log.',
+        steps: ['cut', 'heal'],
+      },
+      {
+        text: 'Crash a follower, wait for a few commands and restart it. How does it learn what it missed?',
+        steps: ['crash follower', 'restart'],
+      },
+      {
+        text: 'Crash one follower after another. When are commands no longer chosen? Then restart one.',
+        steps: ['crash follower', 'crash follower', 'restart'],
+      },
     ],
   },
   limitation,

@@ -31,9 +31,15 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['four'],
     prompts: [
-      'Crash three of the four miners. Does the chain still grow?',
-      'Cut only the link between M1 and M4. How do their blocks reach each other?',
-      'Cut M1 off until it has found two blocks, and then heal the network. What becomes of them?',
+      {
+        text: 'Crash three of the four miners. Does the chain still grow?',
+        steps: ['crash', 'crash', 'crash'],
+      },
+      { text: 'Cut only the link between M1 and M4. How do their blocks reach each other?', steps: ['cut'] },
+      {
+        text: 'Cut M1 off until it has found two blocks, and then heal the network. What becomes of them?',
+        steps: ['cut', 'heal'],
+      },
     ],
   },
 };

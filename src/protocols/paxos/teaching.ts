@@ -121,11 +121,20 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['three'],
     prompts: [
-      'P1 wants a cat, and P2 wants a dog. Start the run. Why does P2 end up proposing a cat?',
-      'Start a duel: have P2 propose its dog while P1’s Prepare messages are on their way. Whose Accept is refused?',
+      {
+        text: 'P1 wants a cat, and P2 wants a dog. Start the run. Why does P2 end up proposing a cat?',
+        steps: ['chosen', 'proposed'],
+      },
+      {
+        text: 'Start a duel: have P2 propose its dog while P1’s Prepare messages are on their way. Whose Accept is refused?',
+        steps: ['command proposer'],
+      },
       'Can a duel go on forever? Choose the scenario “Dueling proposers: livelock” in the menu above.',
-      'Crash P1 before it sends Accept. Which animal is chosen now?',
-      'Crash one acceptor. Then try two. How many does Paxos need?',
+      { text: 'Crash P1 before it sends Accept. Which animal is chosen now?', steps: ['crash proposer'] },
+      {
+        text: 'Crash one acceptor. Then try two. How many does Paxos need?',
+        steps: ['crash acceptor', 'crash acceptor'],
+      },
     ],
   },
 };

@@ -120,11 +120,23 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['four', 'seven'],
     prompts: [
-      'Crash the primary. Who notices, and how does the next view begin?',
-      'Make the primary Byzantine, so that it tells two stories. Can it get two correct replicas to execute different requests?',
-      'Crash one backup after another. When do requests stop being executed? Then restart one.',
-      'Cut the primary and a client off from the others. Once the next view has begun, heal the network. What has the old primary missed?',
-      'Crash a backup, wait for a few requests and restart it. How does it catch up?',
+      { text: 'Crash the primary. Who notices, and how does the next view begin?', steps: ['crash leader'] },
+      {
+        text: 'Make the primary Byzantine, so that it tells two stories. Can it get two correct replicas to execute different requests?',
+        steps: ['turn leader'],
+      },
+      {
+        text: 'Crash one backup after another. When do requests stop being executed? Then restart one.',
+        steps: ['crash follower', 'crash follower', 'restart'],
+      },
+      {
+        text: 'Cut the primary and a client off from the others. Once the next view has begun, heal the network. What has the old primary missed?',
+        steps: ['cut', 'heal'],
+      },
+      {
+        text: 'Crash a backup, wait for a few requests and restart it. How does it catch up?',
+        steps: ['crash follower', 'restart'],
+      },
     ],
   },
 };

@@ -243,13 +243,31 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['five', 'two-clients', 'three'],
     prompts: [
-      'Crash the leader. Who takes over, and is any committed entry lost?',
-      'Cut the leader and a client off from the majority. Can it still commit? Once the others have a new leader, heal the network and watch its log.',
-      'Crash a follower, wait for a few commands and restart it. How does it catch up?',
-      'Crash one follower after another. When does the cluster stop committing? Then restart one.',
-      'Pause the leader, and resume it after the next election. What does it believe at first?',
-      'Select a follower, choose More, and make its clock 10 times too fast. Can the leader stay?',
-      'Select a follower, choose More, and let its disk reply before fsync. Wait, and crash it. What is lost?',
+      { text: 'Crash the leader. Who takes over, and is any committed entry lost?', steps: ['crash leader'] },
+      {
+        text: 'Cut the leader and a client off from the majority. Can it still commit? Once the others have a new leader, heal the network and watch its log.',
+        steps: ['cut', 'heal'],
+      },
+      {
+        text: 'Crash a follower, wait for a few commands and restart it. How does it catch up?',
+        steps: ['crash follower', 'restart'],
+      },
+      {
+        text: 'Crash one follower after another. When does the cluster stop committing? Then restart one.',
+        steps: ['crash follower', 'crash follower', 'restart'],
+      },
+      {
+        text: 'Pause the leader, and resume it after the next election. What does it believe at first?',
+        steps: ['pause leader', 'resume'],
+      },
+      {
+        text: 'Select a follower, choose More, and make its clock 10 times too fast. Can the leader stay?',
+        steps: ['clock'],
+      },
+      {
+        text: 'Select a follower, choose More, and let its disk reply before fsync. Wait, and crash it. What is lost?',
+        steps: ['disk', 'crash'],
+      },
     ],
   },
   limitation,

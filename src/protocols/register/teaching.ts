@@ -44,8 +44,11 @@ export const register: Teaching = {
   lab: {
     scenarios: ['three', 'five'],
     prompts: [
-      'Have a client read X. Why does a read also write?',
-      'Crash one replica after another. When do operations stop completing?',
+      { text: 'Have a client read X. Why does a read also write?', steps: ['command client'] },
+      {
+        text: 'Crash one replica after another. When do operations stop completing?',
+        steps: ['crash follower', 'crash follower'],
+      },
     ],
   },
 };
@@ -126,8 +129,14 @@ export const twoPhases: Teaching = {
   lab: {
     scenarios: ['three', 'five'],
     prompts: [
-      'Crash a client between the two phases of its write. What happens to its locks?',
-      'Crash one replica after another. When do writes stop completing?',
+      {
+        text: 'Crash a client between the two phases of its write. What happens to its locks?',
+        steps: ['crash client'],
+      },
+      {
+        text: 'Crash one replica after another. When do writes stop completing?',
+        steps: ['crash follower', 'crash follower'],
+      },
     ],
   },
 };

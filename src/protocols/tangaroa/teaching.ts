@@ -90,11 +90,26 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['four', 'seven'],
     prompts: [
-      'Crash the leader. What must its successor show before the others follow it?',
-      'Make the leader Byzantine, so that it tells two stories. Can it get two correct servers to commit different entries?',
-      'Cut the leader and a client off from the others. Once they have a new leader, heal the network. What happens to the old leader’s log?',
-      'Crash a follower, wait for a few commands and restart it. How does it catch up?',
-      'Crash one follower after another. When does the cluster stop committing? Then restart one.',
+      {
+        text: 'Crash the leader. What must its successor show before the others follow it?',
+        steps: ['crash leader'],
+      },
+      {
+        text: 'Make the leader Byzantine, so that it tells two stories. Can it get two correct servers to commit different entries?',
+        steps: ['turn leader'],
+      },
+      {
+        text: 'Cut the leader and a client off from the others. Once they have a new leader, heal the network. What happens to the old leader’s log?',
+        steps: ['cut', 'heal'],
+      },
+      {
+        text: 'Crash a follower, wait for a few commands and restart it. How does it catch up?',
+        steps: ['crash follower', 'restart'],
+      },
+      {
+        text: 'Crash one follower after another. When does the cluster stop committing? Then restart one.',
+        steps: ['crash follower', 'crash follower', 'restart'],
+      },
     ],
   },
   limitation,

@@ -33,8 +33,14 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['two', 'three'],
     prompts: [
-      'Have Ana and Ben request seat 12 at different machines. Who gets it?',
-      'Crash M2 and restart it. Then try M1, which orders the requests. What is the difference?',
+      {
+        text: 'Have Ana and Ben request seat 12 at different machines. Who gets it?',
+        steps: ['command', 'command'],
+      },
+      {
+        text: 'Crash M2 and restart it. Then try M1, which orders the requests. What is the difference?',
+        steps: ['crash', 'restart', 'crash'],
+      },
     ],
   },
 };

@@ -64,9 +64,12 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['three'],
     prompts: [
-      'Crash C while the votes are on their way. Can the participants decide without it? Then restart it.',
-      'Have P2 vote no. What do the others decide?',
-      'Crash a participant before it votes. How long does C wait?',
+      {
+        text: 'Crash C while the votes are on their way. Can the participants decide without it? Then restart it.',
+        steps: ['crash coordinator', 'restart'],
+      },
+      { text: 'Have P2 vote no. What do the others decide?', steps: ['command participant'] },
+      { text: 'Crash a participant before it votes. How long does C wait?', steps: ['crash participant'] },
     ],
   },
 };

@@ -127,10 +127,19 @@ export const teaching: Teaching = {
   lab: {
     scenarios: ['three', 'five'],
     prompts: [
-      'Crash the primary. There is no election, so who takes over?',
-      'Crash a backup, wait for a few commands and restart it. It has no disk. Where does its log come from?',
-      'Cut the primary and a client off from the others. Once the next view has begun, heal the network. What happens to the old primary’s log?',
-      'Pause one backup after another. When does the primary stop committing? Then resume one.',
+      { text: 'Crash the primary. There is no election, so who takes over?', steps: ['crash leader'] },
+      {
+        text: 'Crash a backup, wait for a few commands and restart it. It has no disk. Where does its log come from?',
+        steps: ['crash follower', 'restart'],
+      },
+      {
+        text: 'Cut the primary and a client off from the others. Once the next view has begun, heal the network. What happens to the old primary’s log?',
+        steps: ['cut', 'heal'],
+      },
+      {
+        text: 'Pause one backup after another. When does the primary stop committing? Then resume one.',
+        steps: ['pause follower', 'pause follower', 'resume'],
+      },
     ],
   },
   limitation,

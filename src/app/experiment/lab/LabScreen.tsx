@@ -3,7 +3,6 @@ import { type ReactElement, use, useEffect, useLayoutEffect, useMemo, useRef, us
 import { useStore } from 'zustand';
 import type { Scenario } from '../../../engine/protocol.ts';
 import type { Options } from '../../../engine/world.ts';
-import { promptsOf } from '../../../playback/lab/prompts.ts';
 import { leaderIn } from '../../../playback/lab/workload.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
@@ -43,6 +42,7 @@ import { RunPrompt } from './RunPrompt.tsx';
 import { RunStrip } from './RunStrip.tsx';
 import { TryThis } from './TryThis.tsx';
 import { useLabPanels } from './useLabPanels.ts';
+import { useSuggestion } from './useSuggestion.ts';
 import '../../parts/workbench/workbench.css';
 import './lab.css';
 import { reportingFailure } from '../../parts/explanation/report-failure.ts';
@@ -82,6 +82,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
   );
   const panels = useLabPanels(lab);
   const { panel, checker, isByHand, goal, mode, onChecker } = panels;
+  const suggestion = useSuggestion(lab);
   const showsPointers = usePointerChoice()?.isShown;
   const quietAt = useStore(pacing.quietAt);
   const onNext = (): void => {
@@ -165,6 +166,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
       modeSwitch={<Switch on={isByHand} label="By hand" onSwitch={onByHand} />}
       moves={isByHand && <FateButtons player={player} />}
       isGame={goal !== ''}
+      showsSliders={!presenting && !isByHand}
       onPartition={page.handlers.onPartition}
       onNextKeyEvent={onNext}
       aside={
@@ -200,7 +202,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
           {playback}
         </LabPresentation>
       ) : (
-        <div className="lab" data-narrated={isNarrated || undefined} data-by-hand={isByHand || undefined}>
+        <div className="lab" data-narrated={isNarrated || undefined}>
           <LabHeader
             lab={lab}
             player={player}
@@ -228,6 +230,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
               switchScope=""
               startsWithoutPanel={!showsPointers && needsNoTable(lab)}
               narratesWhenPaused
+              omitsHeal
               hint={
                 isByHand ? (
                   'Choose a message to deliver it, or a node to act on it.'
@@ -256,7 +259,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
                     isNumbered={hasDiagram}
                   />
                   <FaultsInEffect player={player} />
-                  {!isByHand && <TryThis prompts={promptsOf(protocol, scenario, isCustom(lab))} />}
+                  {!isByHand && <TryThis {...suggestion} />}
                 </>
               }
               questions={stateModelOf(protocol) && <AskPanel lab={lab} />}

@@ -1,10 +1,12 @@
 /** Suggests one experiment at a time. */
 import { type ReactElement, useId, useState } from 'react';
 import { Button } from '../../../views/ui/Button.tsx';
+import type { ShownSuggestion } from './useSuggestion.ts';
 
-export function TryThis({ prompts }: { readonly prompts: readonly string[] }): ReactElement {
-  const [shown, setShown] = useState(0);
+export function TryThis({ text, onAnother }: ShownSuggestion): ReactElement {
   const heading = useId();
+  // A suggestion that gives way by itself would be spoken over the explanation.
+  const [isAsking, setAsking] = useState(false);
   return (
     <section className="try-this" aria-labelledby={heading}>
       <h2 id={heading} className="label">
@@ -14,11 +16,13 @@ export function TryThis({ prompts }: { readonly prompts: readonly string[] }): R
         variant="quiet"
         size="small"
         aria-label="Another suggestion"
-        onClick={() => setShown((shown + 1) % prompts.length)}
+        onFocus={() => setAsking(true)}
+        onBlur={() => setAsking(false)}
+        onClick={onAnother}
       >
         Another ›
       </Button>
-      <p aria-live="polite">{prompts[shown]}</p>
+      <p aria-live={isAsking ? 'polite' : 'off'}>{text}</p>
     </section>
   );
 }

@@ -69,9 +69,9 @@ describe('faults', () => {
     await click(`Crash ${id}`);
     expect([crashed(), all('.node-menu')]).toEqual([[id], []]);
     await click(node(id), `Restart ${id}`, node('S1'), 'Isolate');
-    expect([crashed(), texts('.heal-button')]).toEqual([[], ['Heal the network']]);
+    expect([crashed(), texts('button').filter((name) => name.startsWith('Heal'))]).toEqual([[], ['Heal']]);
     await click(node('S1'), 'Reconnect');
-    expect(all('.heal-button')).toEqual([]);
+    expect(texts('button')).not.toContain('Heal');
     await click(node('S2'), 'Crash S2', 'Reset');
     expect(crashed()).toEqual([]);
   });
@@ -124,16 +124,11 @@ describe('faults', () => {
     expect(inFlight()).toBe('2');
   });
 
-  it('partitions the network, cuts one link, and refuses impossible latencies', async () => {
+  it('partitions the network, cuts one link, and sets the loss', async () => {
     await openPage(RAFT);
     await click('Partition');
     await click(...['S1', 'S2', 'S3', 'C1'].map((id) => field(`${id} on side A`)));
     expect([button('Cut 3').disabled, button('Heal all links').disabled]).toEqual([true, true]);
-    await fill(/^Min. latency/, '1999');
-    expect([button('Apply').disabled, text('#roads-help')]).toEqual([
-      true,
-      'The minimum latency must not exceed the maximum.',
-    ]);
     await click(field('S2 on side B'), 'Cut 2 | 1');
     await press('j');
     expect(['S1', 'S2', 'S3'].map((id) => field(`${id} on side B`).checked)).toEqual([false, true, false]);
@@ -141,11 +136,8 @@ describe('faults', () => {
     await fill('to', 'S3');
     await click('Cut one way');
     expect([cutLinks(), all('.checker-arrow').length]).toEqual([['S1 S3'], 1]);
-    await press('j');
-    await fill(/^Loss/, '25');
-    await click('Apply');
-    await press('j');
-    expect(field(/^Loss/).value).toBe('25');
+    await fill('Loss', '4');
+    await eventually(() => expect(text('.faults-in-effect li')).toContain('20 % of the messages are lost.'));
   });
 
   it('makes a replica Byzantine, and refuses a message that it cannot construct', async () => {

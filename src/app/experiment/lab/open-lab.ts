@@ -115,8 +115,9 @@ export function* openingLab(
   route: LabRoute,
   { history, onRestore }: LabSeries = { history: createHistory() },
 ): Replay<Lab> {
+  const isPlain = !route.mode || route.mode === BY_HAND;
   // A link to a run keeps the first scenario, in which it was made. One that names only a protocol opens as its menu does.
-  const isNew = !route.userActions && !route.options && !route.mode && (route.at ?? route.seed) === undefined;
+  const isNew = !route.userActions && !route.options && isPlain && (route.at ?? route.seed) === undefined;
   const card = isNew ? protocols[protocol.id] : undefined;
   const scenario = route.scenario || (card?.scenario ?? '');
   const isScripted = protocol.scenarios.find(({ id }) => id === scenario)?.script !== undefined;
@@ -141,7 +142,7 @@ export function* openingLab(
   const isFresh =
     route.userActions === '' &&
     route.at === undefined &&
-    (!route.mode || route.mode === BY_HAND) &&
+    isPlain &&
     !hasOwnState(opened) &&
     !opened.scenario.held &&
     !opened.scenario.awaitsUser;

@@ -27,6 +27,7 @@ export interface MainPictureProps extends SequenceFigureProps {
   readonly of: string | undefined;
   readonly compact: boolean | undefined;
   readonly locksLinks: boolean | undefined;
+  readonly omitsHeal?: boolean | undefined;
   readonly hasLogsPanel?: boolean;
 }
 
@@ -40,6 +41,7 @@ export function MainPicture({
   of,
   compact,
   locksLinks,
+  omitsHeal,
   hasLogsPanel,
   ...picture
 }: MainPictureProps): ReactElement {
@@ -75,7 +77,8 @@ export function MainPicture({
       ? {}
       : {
           onPartition: (groups) => act(partitionAction(moment.world, groups)),
-          onHeal: isPresented && !marks.invited?.heals ? undefined : () => act({ kind: 'heal' }),
+          onHeal:
+            (isPresented || omitsHeal) && !marks.invited?.heals ? undefined : () => act({ kind: 'heal' }),
         };
   if (overlap) {
     const run = { ...links, moment, viewModel, selection, pickable, onSelect: select, onAct: act };
@@ -97,6 +100,7 @@ export function MainPicture({
       onSelect={select}
       onAct={act}
       onPartition={links.onPartition}
+      omitsHeal={!links.onHeal}
       compact={isPresented === true || (compact === true && viewModel.scenery === 'camp')}
     />
   );

@@ -1,5 +1,5 @@
-/** The network dialog: partitions, single links, latency, loss and duplication. */
-import { type FormEvent, type ReactElement, useState } from 'react';
+/** The network dialog: partitions and single links. */
+import { type ReactElement, useState } from 'react';
 import type { Action } from '../../../engine/action.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { commonQuorum } from '../../../engine/quorum.ts';
@@ -8,20 +8,14 @@ import type { Player } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
-import { linkActionsOf, NETWORK_SETTINGS } from './network-actions.ts';
+import { linkActionsOf } from './network-actions.ts';
 import { partitionAction, partsOf } from './partition.ts';
 import { suggestedPartition } from '../../../playback/lab/suggested-partition.ts';
 import { Select } from '../../../views/ui/Select.tsx';
 import { HoldTime } from './hold-time.ts';
 
-const LABELS = {
-  says: 'Messages between the sides are lost until you heal the partition. In the figure, you can also drag a node away, circle nodes or draw a line.',
-  latencyMin: 'Min. latency',
-  latencyMax: 'Max. latency',
-  loss: 'Loss',
-  duplication: 'Duplication',
-  mayBreak: 'A protocol that assumes synchrony may fail if its timing bounds are exceeded.',
-};
+const INTRODUCTION =
+  'Messages between the sides are lost until you heal the partition. In the figure, you can also drag a node away, circle nodes or draw a line.';
 
 const LINK_LABELS = { there: 'Cut one way', both: 'Cut both ways', slow: 'Make slow', heal: 'Heal link' };
 
@@ -61,7 +55,7 @@ export function PartitionDialog({ player, onClose }: PartitionDialogProps): Reac
   return (
     <Dialog title="Partition the network" onClose={onClose}>
       <HoldTime player={player} />
-      <p>{LABELS.says}</p>
+      <p>{INTRODUCTION}</p>
       <table className="partition-table">
         <thead>
           <tr>
@@ -109,7 +103,6 @@ export function PartitionDialog({ player, onClose }: PartitionDialogProps): Reac
         </Button>
       </p>
       <OneLink world={world} act={act} protocol={player.protocol} />
-      <NetworkSettings world={world} act={act} />
     </Dialog>
   );
 }
@@ -149,61 +142,5 @@ function OneLink({
         );
       })}
     </fieldset>
-  );
-}
-
-/** Sets latency, loss and duplication for future messages. */
-function NetworkSettings({
-  world,
-  act,
-}: {
-  readonly world: World;
-  readonly act: (action: Action) => void;
-}): ReactElement {
-  const [said, setSaid] = useState(() =>
-    NETWORK_SETTINGS.map(([field, , , units]) => String(Math.round(world.network[field] * units))),
-  );
-  const wrong = NETWORK_SETTINGS.map(
-    ([, , most], i) => !/^\d{1,4}$/.test(said[i]!) || Number(said[i]) > most,
-  );
-  const isBackwards = Number(said[0]) > Number(said[1]);
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
-    if (wrong.includes(true) || isBackwards) return;
-    const settings = Object.fromEntries(
-      NETWORK_SETTINGS.map(([field, , , units], i) => [field, Number(said[i]) / units]),
-    );
-    act({ kind: 'network', ...settings });
-  };
-  return (
-    <form onSubmit={submit}>
-      <fieldset className="one-link flow">
-        <legend>Network conditions</legend>
-        {NETWORK_SETTINGS.map(([field, unit], i) => (
-          <label key={field}>
-            {LABELS[field]}{' '}
-            <input
-              inputMode="numeric"
-              value={said[i]}
-              maxLength={4}
-              aria-invalid={wrong[i] ?? false}
-              aria-describedby="roads-help"
-              onChange={(event) => setSaid(said.map((word, k) => (k === i ? event.target.value : word)))}
-            />{' '}
-            {unit}
-          </label>
-        ))}
-        <Button type="submit" disabled={wrong.includes(true) || isBackwards}>
-          Apply
-        </Button>
-        <p id="roads-help" className="setup-help">
-          {isBackwards
-            ? 'The minimum latency must not exceed the maximum.'
-            : wrong.includes(true)
-              ? 'Enter whole numbers, up to 2000 ms and 100%.'
-              : LABELS.mayBreak}
-        </p>
-      </fieldset>
-    </form>
   );
 }

@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/shallow';
 import { upcoming } from '../../../simulator/drivers/run.ts';
 import { type Player, SPEEDS } from '../../../playback/player/player.ts';
 import { Button, IconButton } from '../../../views/ui/Button.tsx';
-import { Notice } from './lazy-parts.ts';
+import { NetworkSliders, Notice } from './lazy-parts.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
 import { Select } from '../../../views/ui/Select.tsx';
 import { UndoButtons } from './UndoButtons.tsx';
@@ -25,6 +25,8 @@ export interface PlaybackControlsProps {
   readonly moves?: ReactNode;
   /** Only the user's moves may extend the run, so Play is off. */
   readonly isGame?: boolean;
+  /** Where there is room, the sliders for delay and loss need not wait for the further controls. */
+  readonly showsSliders?: boolean;
   readonly aside?: ReactNode;
 }
 
@@ -67,7 +69,18 @@ function BranchMenu({ player }: { readonly player: Player }): ReactElement | nul
 
 /** The bar under the figure. */
 export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
-  const { player, onPartition, onToggle, onNextKeyEvent, kind, modeSwitch, moves, isGame, aside } = props;
+  const {
+    player,
+    onPartition,
+    onToggle,
+    onNextKeyEvent,
+    kind,
+    modeSwitch,
+    moves,
+    isGame,
+    showsSliders,
+    aside,
+  } = props;
   const manual = useStore(player.store, ({ mode }) => mode === 'manual');
   const [isExpanded, setExpanded] = useState(false);
   const hasHistory = useHasHistory(player);
@@ -181,6 +194,11 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
             </Button>
           )}
         </div>
+        {(showsSliders || isExpanded) && (
+          <div className="playback-network" role="group" aria-label="Network conditions">
+            <NetworkSliders player={player} />
+          </div>
+        )}
         <span className="playback-gap" />
         {kind === 'lab' && hasHistory && <UndoButtons player={player} isCompact />}
         <Button

@@ -69,6 +69,8 @@ export interface RunFigureProps {
   readonly narratesWhenPaused?: boolean | undefined;
   /** Uses the presentation layout, with fewer labels. */
   readonly isPresented?: boolean | undefined;
+  /** The playback bar has the Heal button. */
+  readonly omitsHeal?: boolean | undefined;
   /** Disables cutting and healing links. */
   readonly locksLinks?: boolean | undefined;
 }
@@ -166,7 +168,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
     other: beside,
     of: name,
   };
-  const picture = { ...panel, onSelect, compact, locksLinks };
+  const picture = { ...panel, onSelect, compact, locksLinks, omitsHeal: props.omitsHeal };
   const viewpointMenu = viewers.length > 0 && (
     <ViewpointMenu viewers={viewers} value={through} onChoose={setViewpoint} />
   );

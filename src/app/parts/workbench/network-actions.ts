@@ -1,4 +1,4 @@
-/** Lists what can be done with a message, a link and the whole network. */
+/** Lists what can be done with a message and a link. */
 import { type Action, linksBetween } from '../../../engine/action.ts';
 import { isWaiting } from '../../../engine/node-faults.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
@@ -44,11 +44,3 @@ export function linkActionsOf(
     item('heal', 'Heal', { kind: 'heal', links }, !there && !back && !isSlow),
   ];
 }
-
-/** The network's conditions: field, display unit, maximum and display factor. */
-export const NETWORK_SETTINGS = [
-  ['latencyMin', 'ms', 2000, 1],
-  ['latencyMax', 'ms', 2000, 1],
-  ['loss', '%', 100, 100],
-  ['duplication', '%', 100, 100],
-] as const;

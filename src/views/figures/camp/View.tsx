@@ -97,7 +97,11 @@ export function CampView(props: CampViewProps): ReactElement {
   const hasCityName = layout?.named === true && scene?.more === 0 && !hasTrails;
   const hasBound =
     scene?.bound !== undefined && !isPresented && !(scene.bound.holds && marks.hidesOtherProperties);
-  const hasHeal = world.cuts.some(Boolean) && viewpoint === undefined && props.onPartition !== undefined;
+  const hasHeal =
+    world.cuts.some(Boolean) &&
+    viewpoint === undefined &&
+    props.onPartition !== undefined &&
+    !props.omitsHeal;
   const partsOf = useCallback<PartsOf>(
     (fonts, time) =>
       layout &&

@@ -164,7 +164,8 @@ export function NetworkView(props: NetworkProps): ReactElement {
         : layout && sets?.setOutlinesScene({ ...viewModel, ...lazyModel }.membership?.(world), world, layout),
     [sets, viewModel, lazyModel, world, layout, comparesQuorums],
   );
-  const canHeal = (!props.compact || marks.invited?.heals === true) && onPartition !== undefined;
+  const canHeal =
+    (!props.compact || marks.invited?.heals === true) && onPartition !== undefined && !props.omitsHeal;
   const partsOf = useCallback<PartsOf>(
     (fonts, time) => {
       if (!layout || !scene) return undefined;

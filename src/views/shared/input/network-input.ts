@@ -35,6 +35,8 @@ export interface NetworkProps {
   readonly onAct: (...actions: readonly Action[]) => void;
   /** Called with the groups that a drag separates. Omit it to disable dragging. */
   readonly onPartition?: ((groups: readonly (readonly NodeId[])[]) => void) | undefined;
+  /** The picture has no Heal button. */
+  readonly omitsHeal?: boolean | undefined;
   /** The reader controls delivery, so messages wait at their receivers. */
   readonly isManual?: boolean | undefined;
   /** A task counts each action as a move, and has its own controls. */

@@ -21,7 +21,7 @@ import { PartitionLines } from './PartitionLines.tsx';
 
 export type PlacedNodes = Pick<PartitionedFigure, 'width' | 'height' | 'places'>;
 
-interface Props extends Pick<NetworkProps, 'moment' | 'onAct' | 'onPartition' | 'compact'> {
+interface Props extends Pick<NetworkProps, 'moment' | 'onAct' | 'onPartition' | 'compact' | 'omitsHeal'> {
   /** The figure, which must already be on the page. */
   readonly root: RefObject<HTMLElement | null>;
   /** It must change its identity when the nodes move. */
@@ -50,6 +50,7 @@ export function Partition({
   isHidden,
   healStyle,
   compact,
+  omitsHeal,
   onAct,
   onPartition,
   onPress,
@@ -80,7 +81,7 @@ export function Partition({
         </svg>
       )}
       <FigureStrokes {...{ root, world, figure, onPartition, onPress }} />
-      {isCut && onPartition && (!compact || invited?.heals) && (
+      {isCut && onPartition && !omitsHeal && (!compact || invited?.heals) && (
         <HealButton style={healStyle} onHeal={() => onAct({ kind: 'heal' })} />
       )}
     </>

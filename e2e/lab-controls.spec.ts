@@ -1,0 +1,83 @@
+/** The lab's sliders, its suggestions, and what a phone has in view. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { expandPlayback, menuOf, openLab, placeOf, settled, test, visitLab } from './helpers.ts';
+
+const slider = (page: Page, name: string): Locator => page.getByRole('slider', { name });
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const changes = (page: Page): number => placeOf(page).split('.network').length - 1;
+
+test('a drag of a slider is one action, and the run plays on', async ({ page }) => {
+  await visitLab(page, 'raft');
+  const box = (await slider(page, 'Loss').boundingBox())!;
+  const y = box.y + box.height / 2;
+  await page.mouse.move(box.x + 8, y);
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width, y, { steps: 12 });
+  await page.mouse.move(box.x + box.width / 2, y, { steps: 6 });
+  await expect(slider(page, 'Loss')).toHaveAttribute('aria-valuetext', '40 %');
+  await page.mouse.up();
+  await expect.poll(() => changes(page)).toBe(1);
+  await expect(page.locator('.faults-in-effect')).toContainText('40 % of the messages are lost');
+  await expect(button(page, 'Pause')).toBeVisible();
+  await button(page, 'Undo').click();
+  await expect(slider(page, 'Loss')).toHaveAttribute('aria-valuetext', '0 %');
+  await expect(button(page, 'Undo')).toBeDisabled();
+});
+
+test('the sliders start from a link’s options, and the keys return to them', async ({ page }) => {
+  await openLab(page, 'raft/five?o=lab.latency:30-40,lab.loss:0.25');
+  await expect(slider(page, 'Loss')).toHaveAttribute('aria-valuetext', '25 %');
+  await slider(page, 'Delay').press('End');
+  await expect.poll(() => changes(page)).toBe(1);
+  await expect(slider(page, 'Delay')).toHaveAttribute('aria-valuetext', /–2000 ms/);
+  for (let notches = 0; notches < 9; notches++) await page.keyboard.press('ArrowLeft');
+  await expect(slider(page, 'Delay')).toHaveAttribute('aria-valuetext', '30–40 ms');
+});
+
+test('there is one Heal button, and a suggestion gives way and stays away after Reset', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLab(page, 'raft/two-clients?at=40');
+  const suggestion = page.getByRole('region', { name: 'Try this' });
+  await expect(suggestion).toContainText('Crash the leader');
+  await page.locator('body').press('c');
+  await expect(suggestion).toContainText('Cut the leader');
+  await button(page, 'Partition').click();
+  await page.getByRole('button', { name: /^Cut \d/ }).click();
+  await settled(page);
+  await expect(page.getByRole('button', { name: /^Heal/ })).toHaveCount(1);
+  await button(page, 'Heal').click();
+  await expect(suggestion).toContainText('Crash a follower');
+  await button(page, 'Reset').click();
+  await expect(suggestion).toContainText('Crash a follower');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  async function expectAboveBar(page: Page, part: Locator): Promise<void> {
+    await expect(part).toBeVisible();
+    await settled(page);
+    const [box, bar] = [(await part.boundingBox())!, (await page.locator('.playback').boundingBox())!];
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+    expect(box.y + box.height).toBeLessThanOrEqual(bar.y);
+  }
+
+  for (const [protocol, id, waits] of [
+    ['raft', 'S2', false],
+    ['pbft', 'S1', false],
+    ['paxos', 'A2', true],
+    ['two-phase-commit', 'C', true],
+    ['generals', 'L1', true],
+  ] as const)
+    test(`${protocol} has its main control and its headline in view`, async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await visitLab(page, protocol);
+      if (waits) await expectAboveBar(page, button(page, 'Start the run'));
+      await (await menuOf(page, id)).getByRole('button', { name: `Crash ${id}` }).click();
+      await expectAboveBar(page, page.locator('.explanation h2'));
+      expect((await page.locator('.playback').boundingBox())!.height).toBeLessThan(60);
+      await expandPlayback(page);
+      await expect(slider(page, 'Loss')).toBeInViewport();
+      await expectAboveBar(page, page.locator('.figure-main [data-node]').last());
+    });
+});
