@@ -6,11 +6,13 @@ import { upcoming } from '../../../simulator/drivers/run.ts';
 import { type Player, SPEEDS } from '../../../playback/player/player.ts';
 import { Button, IconButton } from '../../../views/ui/Button.tsx';
 import { NetworkSliders, Notice } from './lazy-parts.ts';
-import { TEXT_THROTTLE_MS, usePlayer } from './hooks.ts';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { Select } from '../../../views/ui/Select.tsx';
 import { UndoButtons } from './UndoButtons.tsx';
 import { useHasHistory } from './undo.ts';
 import './playback-controls.css';
+
+const FurtherControls = lazyPart(async () => (await import('./FurtherControls.tsx')).FurtherControls);
 
 export interface PlaybackControlsProps {
   readonly player: Player;
@@ -34,37 +36,6 @@ export interface PlaybackControlsProps {
 export function nextSpeed(speed: number, direction: 1 | -1): number {
   const at = SPEEDS.findIndex((known) => known === speed);
   return SPEEDS[Math.min(Math.max(at + direction, 0), SPEEDS.length - 1)] ?? 1;
-}
-
-/** The current time and event number. */
-function Now({ player }: { readonly player: Player }): ReactElement {
-  const { index, moment } = usePlayer(player, TEXT_THROTTLE_MS);
-  return (
-    <span translate="no" className="playback-time" data-testid="time">
-      {`${Math.round(moment.world.now).toLocaleString('en').replaceAll(',', ' ')} ms · event ${index}`}
-    </span>
-  );
-}
-
-/** Switches between the original run and its what-ifs. */
-function BranchMenu({ player }: { readonly player: Player }): ReactElement | null {
-  const { runs, current } = usePlayer(player, Infinity);
-  if (runs.length === 1) return null;
-  return (
-    <Select
-      aria-label="Branch"
-      value={String(current)}
-      data-testid="lines"
-      choices={runs.map(({ branch: { forked } }, i) => ({
-        value: String(i),
-        label: forked ? `What if ${i}, from event ${forked.index}` : 'Original run',
-      }))}
-      onChoose={(chosen) => {
-        const to = Number(chosen);
-        player.goTo(to, runs[to < current ? current : to]?.branch.forked?.index);
-      }}
-    />
-  );
 }
 
 /** The bar under the figure. */
@@ -147,52 +118,9 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
           onClick={() => setExpanded(!isExpanded)}
         />
         <div id={rest} className="playback-rest" hidden={!isExpanded}>
-          <IconButton
-            name="Go to start"
-            kbd={kind === 'lab' ? 'Home' : undefined}
-            icon="to-start"
-            onClick={() => player.toStart()}
-            disabled={isStart}
+          <FurtherControls
+            {...{ player, kind, onPartition, onNextKeyEvent, manual, isStart, isEnd, isStuck, isParted }}
           />
-          <IconButton
-            name="Back one message"
-            kbd="["
-            icon="message-back"
-            onClick={() => player.stepMessage(-1)}
-            disabled={isStart}
-          />
-          <IconButton
-            name="Previous event"
-            icon="step-back"
-            onClick={() => player.stepEvent(-1)}
-            disabled={isStart}
-          />
-          <IconButton
-            name="Forward one message"
-            kbd="]"
-            icon="message-forward"
-            onClick={() => player.stepMessage(1)}
-            disabled={isStuck}
-          />
-          <IconButton
-            name="Go to end"
-            kbd={kind === 'lab' ? 'End' : undefined}
-            icon="to-end"
-            onClick={() => player.toEnd()}
-            disabled={isEnd}
-          />
-          {onNextKeyEvent && (
-            <Button variant="quiet" kbd="N" onClick={onNextKeyEvent} disabled={manual}>
-              Next key event
-            </Button>
-          )}
-          <Now player={player} />
-          <BranchMenu player={player} />
-          {isParted && (
-            <Button variant="quiet" kbd="J" onClick={onPartition}>
-              Partition
-            </Button>
-          )}
         </div>
         {(showsSliders || isExpanded) && (
           <div className="playback-network" role="group" aria-label="Network conditions">
