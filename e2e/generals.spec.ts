@@ -94,6 +94,7 @@ test('a message can be altered in flight', async ({ open: page }) => {
 
 test('network faults lead to the default order, and are kept in the link', async ({ open: page }) => {
   await openLab(page, 'generals/play-four');
+  await page.getByRole('button', { name: 'More playback controls' }).click();
   await page.getByRole('slider', { name: 'Loss' }).press('End');
   await page.getByRole('slider', { name: 'Loss' }).blur();
   await expect(page.getByTestId('sentence')).toContainText('100 % of messages are lost');

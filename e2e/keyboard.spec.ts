@@ -75,7 +75,7 @@ test('Escape closes each dialog and menu and restores the focus', async ({ open:
 test('single-key shortcuts can be disabled, and stay off after a reload', async ({ open: page }) => {
   await openLab(page, withLeader);
   await page.keyboard.press('?');
-  await page.getByRole('checkbox').or(page.getByRole('switch')).first().uncheck({ force: true });
+  await page.getByRole('checkbox', { name: /single-key shortcuts/ }).uncheck();
   await page.keyboard.press('Escape');
   for (let round = 0; round < 2; round++) {
     const before = await figureSnapshot(page);

@@ -159,7 +159,7 @@ test('the protocol menu leads to every lab, which runs or offers to start', asyn
     const first = await event(page);
     if (decidesOnce(await load())) await button(page, 'Play').click();
     const hasMoved = async (): Promise<boolean> =>
-      (await event(page)) > first || (first > 0 && (await button(page, 'Step').isDisabled()));
+      (await event(page)) > first || (first > 0 && (await page.locator('.playback-step').isDisabled()));
     await expect.poll(hasMoved, { message: title }).toBe(true);
   }
   expect(mistakes).toEqual([]);

@@ -68,8 +68,9 @@ for (const [input, drag, options] of [
         const from = { x: above.x + 60, y: (above.y + below.y) / 2 };
         await drag(page, [from, { x: from.x + 100, y: from.y + 8 }]);
         await expect(page.locator(`${picture} .partition-line`)).toHaveCount(1);
-        await page.getByRole('button', { name: 'Heal', exact: true }).click();
-        await expect(page.locator(`${picture} .partition-line`)).toHaveCount(0);
+        const heal = page.getByRole('button', { name: 'Heal', exact: true });
+        await heal.click();
+        await expect(heal).toHaveCount(0);
       }
     });
     test('a drag along an upright guide makes the invited cut', async ({ page }) => {

@@ -27,7 +27,7 @@ export interface PlaybackControlsProps {
   readonly moves?: ReactNode;
   /** Only the user's moves may extend the run, so Play is off. */
   readonly isGame?: boolean;
-  /** Where there is room, the sliders for delay and loss need not wait for the further controls. */
+  /** Once the user has acted, the sliders for delay and loss stay in the bar, if it has room. */
   readonly showsSliders?: boolean;
   readonly aside?: ReactNode;
 }
@@ -76,7 +76,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
     }),
   );
   return (
-    <footer className="playback" aria-label="Time">
+    <footer className="playback" aria-label="Time" data-untouched={(playing && !hasHistory) || undefined}>
       {notice !== undefined && (
         <div className="playback-notice" data-testid="notice">
           <Notice tone="gold" onDismiss={() => player.dismissNotice()}>
@@ -117,16 +117,17 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
           aria-controls={rest}
           onClick={() => setExpanded(!isExpanded)}
         />
+        {/* They come first, because the time changes its width while they are dragged. */}
+        {((showsSliders && hasHistory) || isExpanded) && (
+          <div className="playback-network" role="group" aria-label="Network conditions">
+            <NetworkSliders player={player} />
+          </div>
+        )}
         <div id={rest} className="playback-rest" hidden={!isExpanded}>
           <FurtherControls
             {...{ player, kind, onPartition, onNextKeyEvent, manual, isStart, isEnd, isStuck, isParted }}
           />
         </div>
-        {(showsSliders || isExpanded) && (
-          <div className="playback-network" role="group" aria-label="Network conditions">
-            <NetworkSliders player={player} />
-          </div>
-        )}
         <span className="playback-gap" />
         {kind === 'lab' && hasHistory && <UndoButtons player={player} isCompact />}
         <Button
