@@ -72,17 +72,23 @@ export async function readLesson(): Promise<LessonReading> {
   document.documentElement.style.opacity = '0';
   for (let presses = 0; presses < 500; presses++) {
     if (says('Skip')) {
+      // A challenge is drawn by a part that loads on demand.
+      if (newWords() > LINE_WORDS) {
+        await Promise.all(all('[rel=modulepreload]').map((link) => import((link as HTMLLinkElement).href)));
+        await settle();
+      }
       // After a move, and in a challenge, the text has been read.
       if (isNewStop && all('.challenge').length === 0) {
         animations++;
         if (newWords() > LINE_WORDS) crowded.push(location.hash);
       }
-      await press('PageDown');
+      if (says('Skip')) await press('PageDown');
       continue;
     }
     await settle();
     const lines = unseen('.lesson-prose > [data-current], .step-explanation');
-    if (says('Continue reading')) scrolled.push(location.hash);
+    const scrolls = says('Continue reading');
+    if (scrolls) scrolled.push(location.hash);
     else {
       if (all('[data-own-arrows]').length > 0) await press('1');
       stops++;
@@ -93,7 +99,11 @@ export async function readLesson(): Promise<LessonReading> {
         return { stops, animations, crowded, skipped, keyPoints, skippedKeyPoints, scrolled };
     }
     isNewStop = all('.your-move').length === 0;
+    // A smooth scroll can take several frames to start.
+    const hasScrolled =
+      scrolls && new Promise((done) => addEventListener('scrollend', done, { capture: true, once: true }));
     await press('PageDown');
+    await Promise.race([hasScrolled, new Promise((later) => setTimeout(later, 3000))]);
   }
   throw new Error(`Next does not lead on from ${location.hash}`);
 }
