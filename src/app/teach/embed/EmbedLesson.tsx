@@ -202,40 +202,43 @@ function StepText({
   }, [isExplained]);
   return (
     <div className="embed-words" ref={scroller} {...(scrolls && { tabIndex: 0 })}>
-      <article className="lesson-prose" lang={lesson.lang} ref={inside}>
-        <EditionNote of={lesson.steps[here.step]!} />
-        {warning !== undefined && (
-          <p className="lesson-warning" role="alert">
-            {warning}
-          </p>
-        )}
-        {isExplained ? (
-          <WhatIf lessonPlayer={lessonPlayer} form="compact" />
-        ) : (
-          <LinkedTerms lesson={lessonPlayer.lesson}>
-            <StepBlocks lessonPlayer={lessonPlayer} />
-          </LinkedTerms>
-        )}
-        {hasExperimented && (
-          <p className="flow" lang="en">
-            <UndoButtons player={player} />
-            {isOff && (
-              <Button onClick={() => lessonPlayer.endWhatIf()} kbd="R">
-                End what-if
-              </Button>
-            )}
-          </p>
-        )}
-        {!hidden.violations && !isExplained && (
-          <MarksContext value={marks}>
-            <ViolationBanner player={player} side={beside && 'left'} />
-            {beside && <ViolationBanner player={beside} side="right" />}
-          </MarksContext>
-        )}
-      </article>
-      <LinkedTerms lesson={lessonPlayer.lesson}>
-        {!isExplained && <NotesSoFar lessonPlayer={lessonPlayer} />}
-      </LinkedTerms>
+      {/* It grows when the notes load, which `useRevealStop` must notice. */}
+      <div>
+        <article className="lesson-prose" lang={lesson.lang} ref={inside}>
+          <EditionNote of={lesson.steps[here.step]!} />
+          {warning !== undefined && (
+            <p className="lesson-warning" role="alert">
+              {warning}
+            </p>
+          )}
+          {isExplained ? (
+            <WhatIf lessonPlayer={lessonPlayer} form="compact" />
+          ) : (
+            <LinkedTerms lesson={lessonPlayer.lesson}>
+              <StepBlocks lessonPlayer={lessonPlayer} />
+            </LinkedTerms>
+          )}
+          {hasExperimented && (
+            <p className="flow" lang="en">
+              <UndoButtons player={player} />
+              {isOff && (
+                <Button onClick={() => lessonPlayer.endWhatIf()} kbd="R">
+                  End what-if
+                </Button>
+              )}
+            </p>
+          )}
+          {!hidden.violations && !isExplained && (
+            <MarksContext value={marks}>
+              <ViolationBanner player={player} side={beside && 'left'} />
+              {beside && <ViolationBanner player={beside} side="right" />}
+            </MarksContext>
+          )}
+        </article>
+        <LinkedTerms lesson={lessonPlayer.lesson}>
+          {!isExplained && <NotesSoFar lessonPlayer={lessonPlayer} />}
+        </LinkedTerms>
+      </div>
     </div>
   );
 }
