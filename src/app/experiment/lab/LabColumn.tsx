@@ -12,7 +12,7 @@ import type { Selection } from '../../../views/shared/input/selection.ts';
 import { titleOf } from '../../../views/narration/title.ts';
 import { RuleCard } from '../../parts/workbench/RuleCard.tsx';
 import { TEXT_THROTTLE_MS, usePlayer, useNarration } from '../../parts/workbench/hooks.ts';
-import { usePreservedFocus } from '../../parts/checker/usePreservedFocus.ts';
+import { usePreservedFocus } from '../../parts/workbench/usePreservedFocus.ts';
 
 const RunningAlgorithm = lazyPart(async () => (await import('./RunningAlgorithm.tsx')).RunningAlgorithm);
 

@@ -17,7 +17,7 @@ import { describeCoverage } from './NoViolationView.tsx';
 import { describeLostWorkers } from './Searching.tsx';
 import type { PoolOutcome } from './search-pool.ts';
 import { startAtMoment, type LabStart } from './lab-start.ts';
-import { usePreservedFocus } from './usePreservedFocus.ts';
+import { usePreservedFocus } from '../workbench/usePreservedFocus.ts';
 import { useSolution, type Solution } from './useSolution.ts';
 import { watch } from './play-counterexample.ts';
 import { Select } from '../../../views/ui/Select.tsx';

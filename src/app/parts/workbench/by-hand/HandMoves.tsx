@@ -2,7 +2,7 @@
 import { type ReactElement, useMemo, useRef, useState } from 'react';
 import type { Player } from '../../../../playback/player/player.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
-import { usePreservedFocus } from '../../checker/usePreservedFocus.ts';
+import { usePreservedFocus } from '../usePreservedFocus.ts';
 import { ChoiceList } from '../ChoiceList.tsx';
 import { usePlayer } from '../hooks.ts';
 import { FateButtons } from './FateButtons.tsx';
