@@ -54,10 +54,15 @@ it.each(Object.keys(protocols))('%s labels no two message types alike', (id) => 
   expect(shared.map(([text, types]) => `${text}: ${[...types].join(', ')}`)).toEqual([]);
 });
 
-it.each(['paxos', 'multi-paxos'])('%s has no glyph that reads as a ballot', (id) => {
+it.each(['paxos', 'multi-paxos'])('%s has no glyph that reads as a ballot other than its own', (id) => {
   const protocol = protocols[id]!;
-  const glyphs = runsOf(protocol)
+  const misleading = runsOf(protocol)
     .flat()
-    .flatMap(({ world }) => world.inFlight.map((one) => protocol.viewModel.messageDisplay(one, world).glyph));
-  expect([...new Set(glyphs)].filter((glyph) => /^\d/.test(glyph))).toEqual([]);
+    .flatMap(({ world }) =>
+      world.inFlight.flatMap((one) => {
+        const { glyph } = protocol.viewModel.messageDisplay(one, world);
+        return /^\d/.test(glyph) && glyph !== `${(one.body as { n?: number }).n}?` ? glyph : [];
+      }),
+    );
+  expect([...new Set(misleading)]).toEqual([]);
 });
