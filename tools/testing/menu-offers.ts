@@ -3,8 +3,11 @@ import { finerFaultsIn } from '../../src/app/experiment/lab/finer-faults.ts';
 import { replacementsFor } from '../../src/app/parts/workbench/byzantine-messages.ts';
 import { offersStrategies } from '../../src/app/parts/workbench/fault-choices.ts';
 import type { MenuItem } from '../../src/app/parts/workbench/menu-item.ts';
-import { linkActionsOf, messageActionsOf } from '../../src/app/parts/workbench/network-actions.ts';
-import { networkScales } from '../../src/app/parts/workbench/network-scales.ts';
+import {
+  linkActionsOf,
+  messageActionsOf,
+  NETWORK_SETTINGS,
+} from '../../src/app/parts/workbench/network-actions.ts';
 import { nodeActionsOf } from '../../src/app/parts/workbench/node-actions.ts';
 import { nodeSettingsOf } from '../../src/app/parts/workbench/node-fault-actions.ts';
 import { partitionAction } from '../../src/app/parts/workbench/partition.ts';
@@ -108,6 +111,7 @@ function networkOffers(world: World, ids: readonly NodeId[], below: Dice): reado
   const groups = [0, 1, 2]
     .map((side) => ids.filter((_, i) => sides[i] === side))
     .filter(({ length }) => length > 0);
+  const { latencyMin, latencyMax, loss, duplication } = world.network;
   return [
     ...(groups.length > 1
       ? [
@@ -120,12 +124,12 @@ function networkOffers(world: World, ids: readonly NodeId[], below: Dice): reado
         ]
       : []),
     ...(world.cuts.some(Boolean) || world.network.slow ? [offer({ kind: 'heal' }, '')] : []),
-    ...networkScales([world.setup.network]).map(({ label, notches, inWords }) => {
-      const change = pick(notches, below);
-      return offer({ kind: 'network', ...change }, `${label} ${inWords(change)}`, label.toLowerCase());
+    ...NETWORK_SETTINGS.map(([field, , most, units]) => {
+      const value = Math.round(most * pick([0.01, 0.05, 0.1, 0.3, 1], below)) / units;
+      const settings = { latencyMin, latencyMax, loss, duplication, [field]: value };
+      settings.latencyMax = Math.max(settings.latencyMin, settings.latencyMax);
+      return offer({ kind: 'network', ...settings }, `${field} ${settings[field]}`, field);
     }),
-    // Setup and links can set this.
-    offer({ kind: 'network', duplication: pick([0.01, 0.05, 0.1, 0.3, 1], below) }, '', 'duplication'),
   ];
 }
 

@@ -58,7 +58,8 @@ function context({ branch, from, to, events }: ExplainedStretch): readonly Messa
 /** The first message that the fault stops. */
 const firstLost = ({ protocol, branch, from, to }: Stretch): MessageRecord | undefined =>
   messagesUpTo(branch, to).find(
-    (one) => one.ended && one.ended.index > from && endOf(one.ended) === 'lost' && !isHeartbeat(protocol, one),
+    (one) =>
+      one.ended && one.ended.index > from && endOf(one.ended) === 'lost' && !isHeartbeat(protocol, one),
   );
 
 const causesOf = (messages: readonly MessageRecord[]): readonly MessageRecord[] =>
@@ -72,11 +73,12 @@ function tiersOf(stretch: ExplainedStretch): readonly (readonly MessageRecord[])
   return tiers.toSpliced(2, 0, context(stretch));
 }
 
-/** `stretches` are the run, and then any run beside it. The first must last at least as long. */
+/** `stretches` are the run, and then any run beside it. The first must have all its events up to the end of the others. */
 export function wayToOutcome(stretches: readonly [ExplainedStretch, ...ExplainedStretch[]]): Schedule {
   const all = stretches.map(tiersOf);
   const rests = stretches.flatMap(({ branch, events }) => events.map((i) => branch.moments[i]!.world.now));
   const upTo = (count: number): Highlights => ({
+    end: Math.max(...stretches.map(({ branch, to }) => branch.moments[to]!.world.now)),
     rests,
     flights: all
       .flatMap((tiers) => tiers.slice(0, count).flat())

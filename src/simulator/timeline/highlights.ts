@@ -12,13 +12,18 @@ const REST = 550;
 
 /** What is to be seen of a stretch. All times are virtual. */
 export interface Highlights {
+  /** The schedule lasts until then, which may be after the stretch's last event. */
+  readonly end: number;
   readonly flights: readonly { readonly sentAt: number; readonly endsAt: number }[];
   /** The times of the events at which the picture pauses. */
   readonly rests: readonly number[];
 }
 
-export function highlightSchedule({ branch, from, to }: Stretch, { flights, rests }: Highlights): Schedule {
-  const [{ now: start, network }, { now: end }] = [branch.moments[from]!.world, branch.moments[to]!.world];
+export function highlightSchedule(
+  { branch, from, to }: Stretch,
+  { end, flights, rests }: Highlights,
+): Schedule {
+  const { now: start, network } = branch.moments[from]!.world;
   const average = Math.max(1, (network.latencyMin + network.latencyMax) / 2);
   const slowness = ({ sentAt, endsAt }: Highlights['flights'][number]): number =>
     Math.min(SLOWEST, Math.max(QUICKEST, ((endsAt - sentAt) * FLIGHT) / average)) / (endsAt - sentAt);
