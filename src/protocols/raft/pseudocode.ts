@@ -176,7 +176,7 @@ export const pseudocode: readonly Procedure[] = [
       {
         text: '  raise matchIndex and nextIndex',
         values: ({ after: { role, matchIndex, nextIndex }, message: { from } }) =>
-          role === 'leader' ? `${matchIndex[from]} and ${nextIndex[from]}` : '',
+          role === 'leader' && from in matchIndex ? `${matchIndex[from]} and ${nextIndex[from]}` : '',
       },
       { text: '  send any entries from nextIndex on', rule: 'SRV.L3' },
       {
