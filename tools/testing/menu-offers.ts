@@ -3,11 +3,7 @@ import { finerFaultsIn } from '../../src/app/experiment/lab/finer-faults.ts';
 import { replacementsFor } from '../../src/app/parts/workbench/byzantine-messages.ts';
 import { offersStrategies } from '../../src/app/parts/workbench/fault-choices.ts';
 import type { MenuItem } from '../../src/app/parts/workbench/menu-item.ts';
-import {
-  linkActionsOf,
-  messageActionsOf,
-  NETWORK_SETTINGS,
-} from '../../src/app/parts/workbench/network-actions.ts';
+import { linkActionsOf, messageActionsOf } from '../../src/app/parts/workbench/network-actions.ts';
 import { nodeActionsOf } from '../../src/app/parts/workbench/node-actions.ts';
 import { nodeSettingsOf } from '../../src/app/parts/workbench/node-fault-actions.ts';
 import { partitionAction } from '../../src/app/parts/workbench/partition.ts';
@@ -104,6 +100,14 @@ const linkOffers = (protocol: Protocol, world: World, from: NodeId, to: NodeId):
     offer(action, `${from} ${{ there: '→', back: '←' }[key] ?? '↔'} ${to}`, key, `${action.kind} link`),
   );
 
+/** What the sliders and released links can set: field, maximum and units. */
+const NETWORK_SETTINGS = [
+  ['latencyMin', 2000, 1],
+  ['latencyMax', 2000, 1],
+  ['loss', 100, 100],
+  ['duplication', 100, 100],
+] as const;
+
 /** The network dialog is a form, so the dice fill it in. */
 function networkOffers(world: World, ids: readonly NodeId[], below: Dice): readonly Offer[] {
   const first = pick(ids, below);
@@ -124,7 +128,7 @@ function networkOffers(world: World, ids: readonly NodeId[], below: Dice): reado
         ]
       : []),
     ...(world.cuts.some(Boolean) || world.network.slow ? [offer({ kind: 'heal' }, '')] : []),
-    ...NETWORK_SETTINGS.map(([field, , most, units]) => {
+    ...NETWORK_SETTINGS.map(([field, most, units]) => {
       const value = Math.round(most * pick([0.01, 0.05, 0.1, 0.3, 1], below)) / units;
       const settings = { latencyMin, latencyMax, loss, duplication, [field]: value };
       settings.latencyMax = Math.max(settings.latencyMin, settings.latencyMax);
