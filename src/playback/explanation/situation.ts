@@ -40,6 +40,19 @@ export function comparedActions(branch: Branch, start: number, index: number): r
   return last ? actionsEndingAt(branch, start, last) : [];
 }
 
+/** A move by hand that ends in this action. One click can deliver or drop several messages of a kind, all at one time. */
+export function moveEndingAt({ moments }: Branch, start: number, last: Moment): readonly Moment[] {
+  const isPart = ({ by, world, message, action }: Moment): boolean =>
+    by === 'user' &&
+    world.now === last.world.now &&
+    action!.kind === last.action!.kind &&
+    message !== undefined &&
+    message.body.type === last.message?.body.type;
+  let first = last.index;
+  while (first - 1 > start && isPart(moments[first - 1]!)) first--;
+  return moments.slice(first, last.index + 1);
+}
+
 /** Whether the recorded run has another action before moment `until`, so that a forecast from `index` would not come true. */
 export const isOvertaken = ({ branch }: Run, index: number, until: number): boolean =>
   notableActions(branch, index, Math.min(until, branch.moments.length - 1)).length > 0;

@@ -116,8 +116,21 @@ function predicateOf(protocol: Protocol, event: RunEvent): Predicate | undefined
   }
 }
 
+/** Deliveries or drops of one type from several senders are counted instead of listed. */
+function waveInWords({ viewModel }: Protocol, events: readonly RunEvent[]): string | undefined {
+  const { action, message } = events[0]!;
+  const isAlike = (one: RunEvent): boolean =>
+    one.action.kind === action.kind && one.message?.body.type === message?.body.type;
+  const verb = action.kind === 'deliver' ? 'delivered' : action.kind === 'drop' ? 'dropped' : undefined;
+  return verb && message && events.every(isAlike) && new Set(events.map((one) => one.message!.from)).size > 2
+    ? `You ${verb} ${events.length} ${displayName(viewModel, message.body.type)} messages.`
+    : undefined;
+}
+
 /** The user's actions in one sentence, addressed to the user, and then what else must be said of them. */
 export function userActionsInWords(protocol: Protocol, events: readonly RunEvent[]): string {
+  const wave = events.length > 0 ? waveInWords(protocol, events) : undefined;
+  if (wave) return wave;
   const groups: { readonly stem: string; readonly nodes: NodeId[] }[] = [];
   for (const predicate of events.map((event) => predicateOf(protocol, event))) {
     if (predicate === undefined) continue;

@@ -1,7 +1,7 @@
 // @vitest-environment dom
 /** The lab's headline comes when the figure shows it, and stays until the next action. */
 import { expect, it } from 'vitest';
-import { eventually, text, withCleanPage } from '../../../../tools/testing/dom.ts';
+import { click, eventually, text, withCleanPage } from '../../../../tools/testing/dom.ts';
 import { EXPERIMENTS, movesOf } from '../../../../tools/testing/experiments.ts';
 import { openLab } from '../../../../tools/testing/lab-page.ts';
 import { openPage } from '../../../../tools/testing/pages.tsx';
@@ -59,6 +59,18 @@ it.each([
 ])('after a crash, the text of a lab that is %s matches %s', async (mode, expected) => {
   await openPage(`#/lab/raft/five?do=15.229.crash.S4&at=16&mode=${mode}`);
   await eventually(() => expect(text('.explanation')).toMatch(expected));
+});
+
+it('explains a move by hand by what the whole of it did', async () => {
+  await openPage('#/lab/raft/five?do=0.0.fire.S1.election&mode=by-hand');
+  await eventually(() => expect(text('.explanation')).toContain('You fired'));
+  await click('Deliver all');
+  await eventually(() =>
+    expect(text('.explanation')).toMatch(/^You delivered S1’s RequestVote to S\d, S\d, S\d and S\d/),
+  );
+  await click('Deliver all');
+  await eventually(() => expect(text('.explanation h2')).toMatch(/^S1 (is elected|leads|becomes)/));
+  expect(text('.explanation')).toContain('You delivered 4 RequestVoteReply messages.');
 });
 
 it('offers only one button that lets the timers run', async () => {

@@ -13,6 +13,7 @@ import {
   isOvertaken,
   isSetting,
   lastAction,
+  moveEndingAt,
   outcomeAt,
   type RunPosition,
 } from '../../../playback/explanation/situation.ts';
@@ -57,8 +58,8 @@ export const headlineSentence = ({ headline }: Explanation): string =>
   headline.endsWith('?') ? headline : `${headline}.`;
 
 /** Names the actions whose effect is explained, after the faults that are part of both futures. */
-function actionsInWords({ protocol, branch }: Run, start: number, last: Moment): string {
-  const compared = comparedActions(branch, start, last.index);
+function actionsInWords({ protocol, branch }: Run, start: number, last: Moment, isManual: boolean): string {
+  const compared = isManual ? moveEndingAt(branch, start, last) : comparedActions(branch, start, last.index);
   const events = compared.map(({ index }) => eventAt(branch, index)!);
   return [
     ...inheritedFaults(branch, start, compared[0]!.index - 1),
@@ -74,7 +75,7 @@ function explanationIn(
   const { run, index, start, workload, hidden } = situation;
   if (scope === 'questions') return undefined;
   const cause = lastAction(run.branch, start, index);
-  const present = (): Explanation => explainPresent(run, index, Math.min(start, index), hidden);
+  const present = (): Explanation => explainPresent(run, index, Math.min(start, index), hidden, isManual);
   if (cause ? isManual || isByHand(cause) : scope === 'what-if') return present();
   if (cause) {
     const forecast = outcomeAt(situation);
@@ -171,7 +172,10 @@ export function useExplanation(
   );
   const explanation = answer ?? outcome;
   const cause = answer || !outcome || outcome.isLaterEvent ? undefined : lastAction(run.branch, first, index);
-  const action = useMemo(() => cause && actionsInWords(run, first, cause), [run, first, cause]);
+  const action = useMemo(
+    () => cause && actionsInWords(run, first, cause, isManual),
+    [run, first, cause, isManual],
+  );
 
   const isAnswer = answer !== undefined;
   // Esc closes a menu or a dialog first.

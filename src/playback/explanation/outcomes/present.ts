@@ -15,22 +15,23 @@ import { type Outline, type Explanation, worded } from '../explanation.ts';
 import { blockageOutline } from './stuck.ts';
 import { violationOutline } from './violation.ts';
 import { alsoViolated } from '../claims/safety.ts';
-import { lastAction } from '../situation.ts';
+import { lastAction, moveEndingAt } from '../situation.ts';
 
 /** How many moments back the latest key event is sought. */
 const LOOKBACK = 500;
 
-/** Only the user's last action and what came after it count, or else what came after moment `start`. */
+/** Only the user's last action and what came after it count, or else what came after moment `start`. By hand, that is the whole move. */
 export function explainPresent(
   run: Run,
   index: number,
   start: number,
   hidden: readonly string[] = [],
+  isByHand = false,
 ): Explanation {
   const scene = sceneOf(run, index);
   const { protocol, branch, world } = scene;
   const action = lastAction(branch, start, index);
-  const since = action ? action.index - 1 : start;
+  const since = action ? (isByHand ? moveEndingAt(branch, start, action)[0]! : action).index - 1 : start;
   const safety = alsoViolated(scene, { hidden, since });
   const drawnNow = ({ subject, ...rest }: Outline): Explanation =>
     worded({
