@@ -3,6 +3,7 @@
  * link replays them without it.
  */
 import { type DueAction, latest, type Run, type Workload } from '../../simulator/drivers/run.ts';
+import { isClient } from '../../engine/equivocation.ts';
 import { type Leader, leadersOf, newestOf } from '../../engine/facts.ts';
 import { isActive } from '../../engine/node-faults.ts';
 import type { Protocol } from '../../engine/protocol.ts';
@@ -27,9 +28,12 @@ const awaitsFirstLeader = ({ protocol, branch }: Run, world: World): boolean =>
   issuedCommands(branch).last === undefined &&
   !leaderIn(protocol, world);
 
-/** A liar needs two requests at once in order to tell two stories, so a request on its way to one is joined by another. */
-const joinsRequest = ({ byzantine, inFlight }: World, last: IssuedCommands['last']): boolean =>
-  inFlight.some(({ from, to, sentAt }) => from === last?.node && sentAt === last.at && to in byzantine);
+/** A liar needs two requests at once in order to tell two stories, so a client's request to one is joined by another. */
+const joinsRequest = ({ byzantine, inFlight, setup }: World, last: IssuedCommands['last']): boolean =>
+  inFlight.some(
+    ({ from, to, sentAt }) =>
+      from === last?.node && sentAt === last.at && to in byzantine && isClient(from, setup),
+  );
 
 function nextCommand(run: Run): DueAction | undefined {
   const { protocol, branch } = run;
@@ -49,7 +53,9 @@ function nextCommand(run: Run): DueAction | undefined {
   const { node } = free.find((one) => last && index.get(one.node)! > index.get(last.node)!) ?? free[0] ?? {};
   if (node === undefined) return undefined;
   const delay = Math.max(1, world.network.latencyMax);
-  const pause = joinsRequest(world, last) ? 0 : delay * (waiting.length > 0 ? PATIENCE : INTERVAL);
+  // A liar is soon found out, so nobody is held back then.
+  const isHeldBack = waiting.length > 0 && Object.keys(world.byzantine).length === 0;
+  const pause = joinsRequest(world, last) ? 0 : delay * (isHeldBack ? PATIENCE : INTERVAL);
   const earliest = last ? last.at + pause : 0;
   const action = { kind: 'command', node, command: freshCommand(run, world, node)! } as const;
   return { at: Math.max(earliest, world.now), action };
