@@ -83,7 +83,7 @@ test('an untouched form reproduces every scenario', async () => {
           ...networkOptionsOf(draft, lab.player.moment().world),
         }),
         name,
-      ).toBe('');
+      ).toBe(writeProtocolOptions(protocol, scenario, lab.options));
     }
 });
 

@@ -12,13 +12,13 @@ import { reachedAt } from '../../../simulator/timeline/schedule.ts';
 import { indexAt } from '../../../simulator/timeline/timeline.ts';
 import { prefersReducedMotion } from '../../../views/ui/reduced-motion.ts';
 
-export interface RunOutcome {
+export interface PlayerOutcome {
   readonly player: Player;
   readonly outcome: ExplainedOutcome | undefined;
 }
 
 /** The way to a run's outcome, unless the picture has reached it. */
-export function stretchAhead({ player, outcome }: RunOutcome): ExplainedStretch | undefined {
+export function stretchAhead({ player, outcome }: PlayerOutcome): ExplainedStretch | undefined {
   const [run, { index }] = [player.run(), player.moment()];
   // A later action on this branch ends the forecast, so playback is free until it gets there.
   const isSuperseded = lastAction(run.branch, index, latest(run).index) !== undefined;
@@ -37,7 +37,7 @@ function lasting(player: Player, own: ExplainedStretch | undefined, until: numbe
 }
 
 /** Returns whether an outcome was still ahead. */
-export function playToOutcome(first: RunOutcome, second?: RunOutcome): boolean {
+export function playToOutcome(first: PlayerOutcome, second?: PlayerOutcome): boolean {
   const { player } = first;
   const [own, other] = [stretchAhead(first), second && stretchAhead(second)];
   const main = other ? lasting(player, own, endOf(other)) : own;

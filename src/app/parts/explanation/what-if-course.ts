@@ -8,10 +8,10 @@ import { shownBeside } from '../../../playback/player/shown-beside.ts';
 import { topicOf } from '../../../playback/player/stop-topic.ts';
 import { lastShared, type Moment } from '../../../simulator/timeline/timeline.ts';
 import { takeOffer } from './moves.ts';
-import { playToOutcome, type RunOutcome, stretchAhead } from './play-to-outcome.ts';
+import { playToOutcome, type PlayerOutcome, stretchAhead } from './play-to-outcome.ts';
 import { reportingFailure } from './report-failure.ts';
 
-interface Side extends RunOutcome {
+interface Side extends PlayerOutcome {
   /** The user's last action. */
   readonly cause: Moment | undefined;
 }

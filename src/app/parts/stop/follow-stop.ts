@@ -1,7 +1,7 @@
 /** Scrolls a lesson so that the current stop can be read, and watches how much of it has been in sight. */
 import { unreadStore } from './read-on.ts';
 import { boxOf, MARGIN, textOfStop, textWindowOf } from './text-window.ts';
-import { noteSight, type Reading, scrollToUnread } from './unread-text.ts';
+import { noteSight, type TextSeen, scrollToUnread } from './unread-text.ts';
 
 /** After any of these the reader controls the scroll position. */
 const INPUTS = ['wheel', 'touchmove', 'pointerdown', 'click', 'keydown'];
@@ -15,7 +15,7 @@ const isOutdated = ({ target, borderBoxSize }: ResizeObserverEntry): boolean =>
  * Scrolls to the earliest block from which the text of the stop fits, preferably with the picture or the algorithm that
  * follows. A text that is too long is shown from its start. `isNewStep`: the heading belongs to it.
  */
-function scrollToStop(article: Element, reading: Reading, isNewStep: boolean): void {
+function scrollToStop(article: Element, reading: TextSeen, isNewStep: boolean): void {
   const { scroller, top, bottom, pictureEnd } = textWindowOf(article);
   const blocks = [...article.children];
   const marked = blocks.filter((block) => block.matches('[data-current]'));
@@ -65,7 +65,7 @@ export interface FollowedStop {
 /** Returns the function that ends it. */
 export function followStop(
   article: Element,
-  reading: Reading,
+  reading: TextSeen,
   { isNewStep, isResting, isPlaying }: FollowedStop,
 ): () => void {
   let [isReadersTurn, frame] = [false, 0];

@@ -5,7 +5,7 @@ import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { isOffScript } from '../../../playback/player/position.ts';
 import { hasMoves } from '../workbench/task-input.ts';
 import type { followStop } from './follow-stop.ts';
-import type { Reading } from './unread-text.ts';
+import type { TextSeen } from './unread-text.ts';
 
 let loaded: typeof followStop | undefined;
 
@@ -19,7 +19,7 @@ export function useRevealStop(
   const { stopIndex, mode } = useStore(lessonPlayer.store);
   const here = lessonPlayer.playback.stops[stopIndex]!;
   const isPlayed = useStore(player.store, () => hasMoves(player));
-  const [reading] = useState<Reading>(() => new Map());
+  const [reading] = useState<TextSeen>(() => new Map());
   const [follow, setFollow] = useState(() => loaded);
   useEffect(() => {
     import('./follow-stop.ts').then(

@@ -9,10 +9,10 @@ const SLACK = 4;
 const OVERLAP = 32;
 
 /** The fraction of each piece that has been on screen, from its start. A piece whose words change is a new one. */
-export type Reading = Map<string, number>;
+export type TextSeen = Map<string, number>;
 
 /** Notes what is in sight after scrolling by `offset` px, and returns the first piece that is still unread. */
-export function noteSight(article: Element, reading: Reading, offset = 0): Element | undefined {
+export function noteSight(article: Element, reading: TextSeen, offset = 0): Element | undefined {
   const { top, bottom } = textWindowOf(article);
   const unread = textOfStop(article).filter((piece) => {
     const { y, height } = boxOf(piece);
@@ -28,7 +28,7 @@ export function noteSight(article: Element, reading: Reading, offset = 0): Eleme
 }
 
 /** Scrolls by at most one window, and returns whether anything was unread. */
-export function scrollToUnread(article: Element, reading: Reading): boolean {
+export function scrollToUnread(article: Element, reading: TextSeen): boolean {
   const piece = noteSight(article, reading);
   if (!piece) return false;
   const { scroller, top, bottom } = textWindowOf(article);

@@ -3,14 +3,14 @@ import type { ReactElement } from 'react';
 import type { Player } from '../../../../playback/player/player.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { usePlayer } from '../hooks.ts';
-import { actionsOn, type MessageFate, type MessageGroup } from './waiting-messages.ts';
+import { actionsOn, type MessageFate, type WaitingGroup } from './waiting-messages.ts';
 
 const LABELS = { deliver: ['Deliver', 'Deliver all'], drop: ['Drop', 'Drop all'] } as const;
 
 interface FateButtonsProps {
   readonly player: Player;
   /** By default, all that are waiting. */
-  readonly group?: MessageGroup;
+  readonly group?: WaitingGroup;
 }
 
 export function FateButtons({ player, group }: FateButtonsProps): ReactElement {

@@ -7,7 +7,7 @@ import type { Message, World } from '../../../../engine/world.ts';
 
 export type MessageFate = 'deliver' | 'drop';
 
-export interface MessageGroup {
+export interface WaitingGroup {
   /** It stays the same while the group shrinks. */
   readonly key: string;
   /** Such as `S1’s RequestVote to S2 and S3`. */
@@ -43,7 +43,7 @@ function nameOf(viewModel: ViewModel, world: World, messages: readonly Message[]
 }
 
 /** A broadcast is what one node sent to several at once. The other messages are grouped by type and receiver. */
-export function messageGroupsOf(viewModel: ViewModel, world: World): readonly MessageGroup[] {
+export function messageGroupsOf(viewModel: ViewModel, world: World): readonly WaitingGroup[] {
   const messages = oldestFirst(world.inFlight);
   const sendingOf = ({ from, sentAt, body }: Message): string => `${body.type} from ${from} at ${sentAt}`;
   const sendings = groupedBy(messages, sendingOf);
