@@ -35,6 +35,8 @@ async function clicksFor(page: Page, ...moves: readonly (string | RegExp)[]): Pr
   for (const move of moves) {
     await (typeof move === 'string' ? button(page, move) : message(page, move)).click();
     await settled(page);
+    // Playwright clicks what is transparent, too.
+    await expect(page.locator('.figure-main .network')).toHaveCSS('opacity', '1');
   }
   await expect(page.getByTestId('notice')).toHaveCount(0);
   return clicks.evaluate(({ count }) => count);

@@ -110,7 +110,7 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
             <div
               key={block.line}
               className={block.kind === 'note' ? 'presentation-key' : undefined}
-              data-waiting={view.cue && true}
+              data-untold={view.cue && true}
             >
               <ProseView prose={block.prose} />
             </div>

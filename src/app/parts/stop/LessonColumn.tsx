@@ -276,7 +276,7 @@ function BlockView({
         <div
           className={isCurrent ? 'narration' : 'narration-history'}
           data-current={(isCurrent && !hasMoves(lessonPlayer.player)) || undefined}
-          data-waiting={isWaiting || undefined}
+          data-untold={isWaiting || undefined}
         >
           <ProseView prose={block.prose} />
         </div>
@@ -286,7 +286,7 @@ function BlockView({
         <div
           className="lesson-key"
           data-current={isCurrent || undefined}
-          data-waiting={isWaiting || undefined}
+          data-untold={isWaiting || undefined}
         >
           <ProseView prose={block.prose} />
         </div>

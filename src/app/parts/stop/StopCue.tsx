@@ -5,7 +5,7 @@ import { TermsContext } from './LinkedTerms.tsx';
 import { InlineText } from './ProseView.tsx';
 import './stop-cue.css';
 
-/** It lies over the blocks after it that are marked `data-waiting`. A screen reader reads those instead. */
+/** It lies over the blocks after it that are marked `data-untold`. A screen reader reads those instead. */
 export function StopCue({ cue }: { readonly cue: readonly Inline[] }): ReactElement {
   return (
     <span className="stop-cue" inert>
