@@ -8,7 +8,6 @@ const changes = (page: Page): number => placeOf(page).split('.network').length -
 
 test('a drag of a slider is one action, and the run plays on', async ({ page }) => {
   await visitLab(page, 'raft');
-  await expandPlayback(page);
   const box = (await slider(page, 'Loss').boundingBox())!;
   const y = box.y + box.height / 2;
   await page.mouse.move(box.x + 8, y);

@@ -221,7 +221,9 @@ test('the workload writes distinct commands, and links reproduce its run', async
   await expect(page).not.toHaveURL(new RegExp(`workload|X%3D${written + 1}`));
 });
 
-test('the opening screen has at most twenty controls', async ({ open: page }) => {
+test('the opening screen has By hand, the two sliders and at most twenty other controls', async ({
+  open: page,
+}) => {
   await visitLab(page);
   await expect(crown(page)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Sequence' })).toBeVisible();
@@ -238,7 +240,9 @@ test('the opening screen has at most twenty controls', async ({ open: page }) =>
     return [...new Set(counted)].map((one) => one.getAttribute('aria-label') ?? one.textContent);
   });
   expect(controls).toEqual(expect.arrayContaining(['Pause', 'Partition', 'Reset', 'Present', 'Tools']));
-  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(20);
+  await expect(page.getByRole('switch', { name: 'By hand' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Network conditions' }).getByRole('slider')).toHaveCount(2);
+  expect(controls.length - 3, controls.join(', ')).toBeLessThanOrEqual(20);
 });
 
 for (const [width, height] of [

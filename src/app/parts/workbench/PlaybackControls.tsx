@@ -27,7 +27,7 @@ export interface PlaybackControlsProps {
   readonly moves?: ReactNode;
   /** Only the user's moves may extend the run, so Play is off. */
   readonly isGame?: boolean;
-  /** Once the user has acted, the sliders for delay and loss stay in the bar, if it has room. */
+  /** The sliders for delay and loss stand in the bar, instead of among its further controls. */
   readonly showsSliders?: boolean;
   readonly aside?: ReactNode;
 }
@@ -76,7 +76,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
     }),
   );
   return (
-    <footer className="playback" aria-label="Time" data-untouched={(playing && !hasHistory) || undefined}>
+    <footer className="playback" aria-label="Time">
       {notice !== undefined && (
         <div className="playback-notice" data-testid="notice">
           <Notice tone="gold" onDismiss={() => player.dismissNotice()}>
@@ -118,7 +118,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
           onClick={() => setExpanded(!isExpanded)}
         />
         {/* They come first, because the time changes its width while they are dragged. */}
-        {((showsSliders && hasHistory) || isExpanded) && (
+        {(showsSliders || isExpanded) && (
           <div className="playback-network" role="group" aria-label="Network conditions">
             <NetworkSliders player={player} />
           </div>
