@@ -34,7 +34,14 @@ export function falseClaims(
     advance(copy, Infinity, LONG, workload);
     return copy;
   };
-  const evidence = { fork, withAction: once(() => continued(from)), without: once(() => continued(fork)) };
+  // A link holds the commands of the workload of its day, which today's need not repeat.
+  const next = moments.slice(from + 1).find(({ by }) => by === 'user')?.index;
+  const recorded = moments.slice(from + 1, next).findLast(({ by }) => by === 'workload')?.index ?? from;
+  const evidence = {
+    fork,
+    withAction: once(() => continued(recorded)),
+    without: once(() => continued(fork)),
+  };
   return claims
     .filter((claim, i) => !DEFINITIONS.get(claim.kind)!(claim, { ...evidence, previous: claims[i - 1] }))
     .map(({ kind, text }) => `${kind}: ${text}`);
