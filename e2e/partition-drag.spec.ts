@@ -142,7 +142,7 @@ for (const [input, drag, options] of [
         const isOnSideA = (id: string) => page.getByRole('radio', { name: `${id} on side A` }).isChecked();
         expect(await isOnSideA(one)).toBe(!(await isOnSideA(other)));
         await page.keyboard.press('Escape');
-        await page.locator('.figure-main').getByRole('button', { name: /^Heal/ }).click();
+        await page.getByRole('button', { name: 'Heal', exact: true }).click();
         await expect(partitionLines).toHaveCount(0);
       });
   });
