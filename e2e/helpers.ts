@@ -160,6 +160,8 @@ export const showPanel = (page: Page, id: string): Promise<unknown> =>
 
 /** Takes a snapshot of the figure. */
 export async function figureSnapshot(page: Page): Promise<Picture> {
+  // The bar's further controls, which have the time, load on demand.
+  await expect(page.locator('.playback-rest:not(:has([data-testid="time"]))')).toHaveCount(0);
   return await page.evaluate(() => {
     const labels = (selector: string): string[] =>
       [...document.querySelectorAll(selector)].map((element) => element.getAttribute('aria-label') ?? '');
