@@ -26,7 +26,13 @@ export function Announcer({
   const happened = useNarration(player, Infinity)?.happened;
   const { playing, moment, notice, mode } = usePlayer(player, Infinity);
   const isAtStop = useShownExplanation(player, 'describedMoment') === moment.index && !isOffScript({ mode });
-  const narration = isAtStop || player.task() ? '' : happened;
+  // Where the lab rests on an outcome, its explanation says what happened.
+  const isAtOutcome =
+    useShownExplanation(player, 'evidence')?.subject !== undefined &&
+    mode === 'lab' &&
+    moment.by !== 'user' &&
+    player.position().time === 'idle';
+  const narration = isAtStop || isAtOutcome || player.task() ? '' : happened;
   const announcement = useShownExplanation(player, 'announcement');
   const interim = useShownExplanation(player, 'interim');
   const [said, setSaid] = useState('');
