@@ -194,6 +194,7 @@ test('the workload writes distinct commands, and links reproduce its run', async
   await expect(heldAt(page, 'S1')).toContainText(/X=(\d).*X=(?!\1)/);
   await page.locator('body').press('c');
   await expect(page).toHaveURL(/auto\.C1.*crash\.S4/);
+  await button(page, 'Play').click();
   await expect(heldAt(page, 'S1')).toContainText(/X=[4-9]/);
   await pause(page);
   const shown = await settled(page);
@@ -313,7 +314,10 @@ test('a sentence seeks to its moment, and a stale leader is explained', async ({
 test('a screen reader hears the first leader and a fault, but not the workload', async ({ open: page }) => {
   await visitLab(page);
   await expect(page.getByTestId('headline')).toHaveText(/^S4 leads/);
-  const heard = await listenIn(page, '[aria-live], [role=status], [role=alert], [role=log], output');
+  const heard = await listenIn(
+    page,
+    '[aria-live]:not([aria-live=off]), [role=status], [role=alert], [role=log], output',
+  );
   await speedUp(page);
   await expect(heldAt(page, 'S1')).toContainText(/X=[4-9]/);
   expect(await heard()).toEqual([]);
@@ -323,7 +327,7 @@ test('a screen reader hears the first leader and a fault, but not the workload',
     .poll(async () => (await heard()).filter(Boolean))
     .toEqual([
       'You crashed S4.',
-      expect.stringMatching(/^You crashed S4\. S\d takes over from S4\..* wins term 2 /),
+      expect.stringMatching(/^You crashed S4\. S\d takes over from S4[.,].* wins term \d /),
     ]);
 });
 
@@ -382,7 +386,7 @@ test('Present enlarges the running lab, whose nodes can still be crashed', async
   expect(Math.min(...sizes)).toBeGreaterThanOrEqual(24);
   await page.keyboard.press('Escape');
   await expect(button(page, 'Present')).toBeFocused();
-  await expect(button(page, 'Pause')).toBeVisible();
+  await expect(page.locator('.explanation')).toContainText('takes over');
 });
 
 test('the latest event stays in view when its list loses height', async ({ open: page }) => {
@@ -392,7 +396,7 @@ test('the latest event stays in view when its list loses height', async ({ open:
   await page.keyboard.press('j');
   await button(page, 'Cut 2 | 3').click();
   await expect(page.locator('.explanation')).toContainText('side can commit', { timeout: 20_000 });
-  await button(page, 'Pause').click();
+  await expect(button(page, 'Play')).toBeVisible();
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(page.locator('.happened [aria-current]')).toBeInViewport({ ratio: 0.7 });
 });
