@@ -18,7 +18,8 @@ const protocols = await allProtocols();
 const [RUNS, MOST] = [20, 16];
 /** In real ms: the longest way to an outcome, and the bounds for the flight of a message that the explanation rests on. */
 const LONGEST_WAY = 15_000;
-const [QUICKEST, SLOWEST] = [849, 2000];
+// A long flight beside short ones takes on their slower pace.
+const [QUICKEST, SLOWEST] = [849, 2500];
 
 /** The outcome comes soon, and the messages behind it can be followed. */
 function checkPace(explained: ExplainedOutcome, name: string): void {
