@@ -2,11 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import { addressOf, type LessonRoute, openLesson } from '../../src/app/parts/course/open-lesson.ts';
 import { playMove } from '../../src/app/parts/workbench/task-input.ts';
-import { plainSentences, taskWords } from '../../src/app/parts/stop/task/task-words.ts';
+import { moveInWords, plainSentences, taskWords } from '../../src/app/parts/stop/task/task-words.ts';
 import { readClaim } from '../../src/course/lesson/language/claim-expression.ts';
-import { plain } from '../../src/course/lesson/lesson.ts';
+import { type ChallengeBlock, plain } from '../../src/course/lesson/lesson.ts';
 import { adviceFor } from '../../src/course/lesson/task/advice.ts';
 import { replayAttack } from '../../src/course/lesson/task/challenge.ts';
+import { valueColumns } from '../../src/course/lesson/task/compared-values.ts';
+import { nodeLabels } from '../../src/course/lesson/task/remarks.ts';
 import { makeMove, moveEnds, movesIn } from '../../src/course/lesson/task/moves.ts';
 import { attemptStatus, type OpenTask } from '../../src/course/lesson/task/task.ts';
 import { readRoute } from '../../src/playback/links/route.ts';
@@ -46,7 +48,7 @@ function solutionFrom(open: OpenTask, seed: number) {
 
 describe.each(courseChallenges())('$id', ({ id, lesson, stopIndex, challenge }) => {
   const { weak, guarded, rule } = challenge;
-  const [harm, turn, result] = TRUTHS[id]!;
+  const { visible, harm, turn, result } = TRUTHS[id]!;
 
   function expectTrueText(attack: Run) {
     const moves = movesOf(weak, attack);
@@ -60,6 +62,11 @@ describe.each(courseChallenges())('$id', ({ id, lesson, stopIndex, challenge }) 
           story,
         ).toBe(true);
     }
+    const { harm: marks = [] } = weak.task as ChallengeBlock;
+    expect(
+      nodeLabels(marks, attack, weak.base, latest(attack).index),
+      `the harm is marked after ${story}`,
+    ).not.toEqual([]);
     if (!guarded) return;
     const { run, blocked, turningPoint } = replayAttack(challenge, moves);
     expect(
@@ -67,7 +74,38 @@ describe.each(courseChallenges())('$id', ({ id, lesson, stopIndex, challenge }) 
       story,
     ).toEqual([undefined, true, true]);
     expect(plain(blocked ?? []), story).toMatch(/^[^{}]*this time[^{}]*$/i);
+    const valuesOf = (one: Run, { base }: OpenTask) =>
+      valueColumns(rule!.ending!.values, one, base).map(({ cell }) => cell?.text);
+    expect(valuesOf(run, guarded), `the two runs look different after ${story}`).not.toEqual(
+      valuesOf(attack, weak),
+    );
   }
+
+  function expectFairJudgment(seed: number) {
+    const storyOf = (open: OpenTask, run: Run) =>
+      movesOf(open, run)
+        .map((move) => moveInWords(run, move))
+        .join('. ');
+    const attempt = randomAttempt(weak, seed, 12);
+    const { ends, solvedAt } = statusOf(weak, attempt);
+    expect(solvedAt, `it wins exactly when the harm is visible: ${storyOf(weak, attempt)}`).toBe(
+      ends.find((end) => holds(visible, attempt, end) === true),
+    );
+    if (solvedAt !== undefined) expectTrueText(attempt);
+    // The next challenge breaks a flawed fix.
+    if (!guarded || rule!.flaws) return;
+    const retry = randomAttempt(guarded, seed, 12);
+    expect(statusOf(guarded, retry).solvedAt, storyOf(guarded, retry)).toBeUndefined();
+    const { run, blocked, turningPoint } = replayAttack(challenge, movesOf(guarded, retry), false);
+    if (blocked)
+      expect(holds(turn!, run, turningPoint), `${plain(blocked)} After: ${storyOf(guarded, retry)}`).toBe(
+        true,
+      );
+  }
+
+  it('judges random moves from the menus fairly', () => {
+    for (let seed = 0; seed < 5; seed++) expectFairJudgment(seed);
+  });
 
   it('has hints that lead from random moves to a solution, which is replayed with true text', () => {
     for (let seed = 0; seed < 5; seed++) expectTrueText(solutionFrom(weak, seed));
@@ -78,11 +116,7 @@ describe.each(courseChallenges())('$id', ({ id, lesson, stopIndex, challenge }) 
     { tags: 'slow' },
     () => {
       for (let seed = 5; seed < 100; seed++) expectTrueText(solutionFrom(weak, seed));
-      for (let seed = 0; seed < 1000; seed++) {
-        const run = randomAttempt(weak, seed, 12);
-        if (statusOf(weak, run).solvedAt !== undefined) expectTrueText(run);
-        if (guarded) expect(statusOf(guarded, randomAttempt(guarded, seed, 12)).solvedAt).toBeUndefined();
-      }
+      for (let seed = 5; seed < 1000; seed++) expectFairJudgment(seed);
     },
   );
 
@@ -122,6 +156,8 @@ describe.each(courseChallenges())('$id', ({ id, lesson, stopIndex, challenge }) 
       expect(words()).toMatch(/this time/i);
       own.next();
       expect(words()).toContain(plain(rule.result));
+    }
+    if (rule && !rule.flaws) {
       own.player.dispatch({ kind: 'retry' });
       const stillOff = own.player.moment().world.off.filter((one) => rule.switches.includes(one));
       expect([words(), stillOff]).toEqual(['', []]);

@@ -1,7 +1,7 @@
 /** The course's challenges, and random attempts at them. */
 import { playLesson } from '../../src/course/lesson/playback/playback.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
-import { availableMoves } from '../../src/course/lesson/task/available-moves.ts';
+import { taskOffers } from '../testing/task-offers.ts';
 import type { OpenChallenge } from '../../src/course/lesson/task/challenge.ts';
 import { repeatMove } from '../../src/course/lesson/task/moves.ts';
 import { attemptStatus, attemptWith, type OpenTask } from '../../src/course/lesson/task/task.ts';
@@ -14,7 +14,7 @@ import { stepHref } from '../../src/app/learn/reference/step-link.ts';
 const protocols = await allProtocols();
 
 export interface CourseChallenge {
-  /** `lesson/step`. */
+  /** `lesson/step`, followed by `/2` for the step's second round. */
   readonly id: string;
   readonly href: string;
   readonly lesson: Lesson;
@@ -30,9 +30,12 @@ export const courseChallenges = (): readonly CourseChallenge[] =>
     const { stops, branch } = playLesson(lesson, protocol, protocols[lesson.beside?.protocol ?? '']);
     return stops.flatMap((stop, stopIndex) => {
       const challenge = challengeOf(lesson, stop, { protocol, branch });
+      const round = stops
+        .slice(0, stopIndex + 1)
+        .filter((one) => one.step === stop.step && one.challenge !== undefined).length;
       return challenge
         ? {
-            id: `${lesson.id}/${lesson.steps[stop.step]!.id}`,
+            id: `${lesson.id}/${lesson.steps[stop.step]!.id}${round > 1 ? `/${round}` : ''}`,
             href: stepHref(lesson, lesson.steps[stop.step]!, stop.stopNumber),
             lesson,
             stopIndex,
@@ -42,15 +45,15 @@ export const courseChallenges = (): readonly CourseChallenge[] =>
     });
   });
 
-/** Makes at most that many moves. It draws a kind of move first, so that a traitor's many lies do not crowd out the rest. */
+/** Makes at most that many of the moves that the menus offer. It draws a kind of move first, so that a traitor's many lies do not crowd out the rest. */
 export function randomAttempt(open: OpenTask, seed: number, most: number): Run {
   let state = Math.imul(seed + 1, 0x9e3779b1) >>> 1 || 1;
-  const pick = <T>(list: readonly T[]): T | undefined =>
-    list[Math.floor(((state = (state * 48271) % 2147483647) / 2147483647) * list.length)];
+  const below = (n: number): number => Math.floor(((state = (state * 48271) % 2147483647) / 2147483647) * n);
+  const pick = <T>(list: readonly T[]): T | undefined => list[below(list.length)];
   const run = attemptWith(open);
   for (let i = 0; i < most && !attemptStatus(open, run.branch, latest(run).index).isOver; i++) {
     const { world } = latest(run);
-    const moves = availableMoves(open, world);
+    const moves = taskOffers(open, run, below);
     const kind = pick([...new Set(moves.map((one) => one.kind))]);
     const move = pick(moves.filter((one) => one.kind === kind));
     if (move) repeatMove(open, run, { in: world, move });

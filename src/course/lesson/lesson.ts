@@ -341,6 +341,8 @@ export interface TaskBlock {
   readonly claims: readonly TaskClaim[];
   /** An attempt fails once any of these has been true. */
   readonly never?: readonly TaskClaim[];
+  /** A move that would make one of these true is not offered. */
+  readonly forbidden?: readonly TaskClaim[];
   readonly cases?: readonly TaskCase[];
   readonly hints: readonly (readonly Inline[])[];
   /** A reference solution, which proves the task solvable and supplies move hints. */
@@ -357,22 +359,47 @@ export interface TaskBlock {
   readonly moves?: number;
   /** The allowed moves. Default: all. */
   readonly only?: readonly MoveKind[];
+  /** The nodes or timers to which a kind of move is limited. */
+  readonly targets?: Readonly<Partial<Record<MoveKind, readonly string[]>>>;
   /** The types of the messages that deliver themselves, or `all`. */
   readonly routine?: readonly string[];
   /** Actions that follow every move, where they are possible. */
   readonly sequel?: readonly ScriptLine[];
 }
 
+/** A value that a challenge's last picture shows for both runs. Its text is a claim with the value in braces. */
+export interface ComparedValue extends ScriptLine {
+  /** Each gets a column. A value of the whole system has none. */
+  readonly nodes: readonly string[];
+  readonly label: string;
+  /** It is the first value that the run had, instead of its last. */
+  readonly isFirst: boolean;
+}
+
+/** How a replay finishes, and what it is then compared on. */
+export interface ChallengeEnding {
+  readonly values: readonly ComparedValue[];
+  /** Labels the run with the rule. */
+  readonly cure: readonly Inline[];
+  /** They follow the attack's last move, where they are possible. */
+  readonly actions: readonly ScriptLine[];
+}
+
 /** The rule that defeats a challenge's attacks. */
 export interface ChallengeRule {
   /** They are off during the attack. */
   readonly switches: readonly string[];
+  /** Set for a tempting fix, which the next challenge breaks: the switches that are off during the replay. */
+  readonly flaws?: readonly string[];
   readonly text: readonly Inline[];
   /** The replay rests at the first event of which one holds. Claim and feedback may name its `{node}` and `{sender}`. */
   readonly blocked: readonly TaskClaim[];
   /** What is true at the end of any replay. */
   readonly result: readonly Inline[];
+  readonly ending?: ChallengeEnding;
 }
+
+export const ruleHeading = ({ flaws }: ChallengeRule): string => (flaws ? 'Proposed fix:' : 'New rule:');
 
 /** A task in the middle of a lesson. It is a stop of its own, and leaves the lesson's run alone. */
 export interface ChallengeBlock extends Omit<TaskBlock, 'kind'> {
@@ -383,6 +410,10 @@ export interface ChallengeBlock extends Omit<TaskBlock, 'kind'> {
   readonly remarks?: readonly TaskClaim[];
   /** Names the harm, in place of the sentence of a violated property. */
   readonly solved?: readonly Inline[];
+  /** Each `{node}` is labeled by the first that holds for it. */
+  readonly labels?: readonly TaskClaim[];
+  /** The same once the attack has won. */
+  readonly harm?: readonly TaskClaim[];
   readonly rule?: ChallengeRule;
 }
 

@@ -139,10 +139,20 @@ export function tooLarge(lesson: Lesson): readonly Problem[] {
       if (block.kind === 'prose' || block.kind === 'note') pieces += piecesOf(block.prose);
       if (block.kind === 'challenge') {
         const { begin, solution, sequel = [], never = [], remarks = [], rule, hints, solved = [] } = block;
-        const stated = [...block.claims, ...never, ...remarks, ...(rule?.blocked ?? [])];
-        actions += begin.length + solution.length + sequel.length;
-        claims += stated.length;
-        const texts = [block.text, block.more, block.why, solved, rule?.text, rule?.result, ...hints];
+        const { forbidden = [], labels = [], harm = [] } = block;
+        const { values = [], actions: finish = [], cure } = rule?.ending ?? {};
+        const stated = [
+          ...block.claims,
+          ...never,
+          ...forbidden,
+          ...labels,
+          ...harm,
+          ...remarks,
+          ...(rule?.blocked ?? []),
+        ];
+        actions += begin.length + solution.length + sequel.length + finish.length;
+        claims += stated.length + values.flatMap(({ text }) => text.split('|')).length;
+        const texts = [block.text, block.more, block.why, solved, rule?.text, rule?.result, cure, ...hints];
         for (const text of [...texts, ...stated.map(({ feedback }) => feedback)]) pieces += count(text ?? []);
       }
       if (block.kind === 'predict') {
@@ -170,7 +180,7 @@ export function tooLarge(lesson: Lesson): readonly Problem[] {
   const { task } = lesson;
   if (task) {
     actions += task.begin.length + task.solution.length;
-    claims += task.claims.length;
+    claims += task.claims.length + (task.forbidden?.length ?? 0);
     const pieces = [task.text, task.more, task.why, ...task.hints].reduce(
       (sum, text) => sum + count(text),
       0,

@@ -7,6 +7,7 @@ import {
   type Lesson,
   type Step,
   type ChallengeBlock,
+  ruleHeading,
   type Inline,
 } from './lesson.ts';
 import { picturedStop, type StopOutline, stopOutlinesOf, challengeAt } from './stops.ts';
@@ -118,7 +119,7 @@ function challengeParts(
     { kind: 'printed', stop, caption: 'The challenge starts from this state.' },
     passage(1, [words(`${solution} `), ...solved]),
     { kind: 'printed', stop, caption: 'The end of that solution.', isSolution: true },
-    passage(2, why, rule ? [strong(words('New rule: ')), ...rule.text, ...result] : []),
+    passage(2, why, rule ? [strong(words(`${ruleHeading(rule)} `)), ...rule.text, ...result] : []),
   ];
 }
 

@@ -1,5 +1,6 @@
 /** What the reader's input does in a task. A lesson's last task is a challenge that has no rule. */
 import type { OpenChallenge } from '../../course/lesson/task/challenge.ts';
+import { plain } from '../../course/lesson/lesson.ts';
 import { allows, canSettle, isSameMove, makeMove, type Move } from '../../course/lesson/task/moves.ts';
 import { attemptStatus, attemptWith } from '../../course/lesson/task/task.ts';
 import { mayHappen } from '../../engine/enabled.ts';
@@ -27,7 +28,9 @@ export function refusalOf({ challenge, at, run }: TaskScene, move: Move): string
   if (!allows(open.task, run.protocol, move)) return 'This task does not allow that move.';
   const { isOver, solvedAt } = attemptStatus(open, run.branch, index);
   const amendsLast = solvedAt === undefined && isSameMove(run.branch.moments[index]!.action, move);
-  return isOver && !amendsLast ? 'This attempt has ended. Undo a move to go on.' : undefined;
+  if (isOver && !amendsLast) return 'This attempt has ended. Undo a move to go on.';
+  const reason = open.forbids(run.branch, index, move)?.feedback;
+  return reason && plain(reason);
 }
 
 /** If one of the moves is refused, none is made. */

@@ -60,7 +60,12 @@ function scriptToken(stream: StringStream, part: State['part'], begins: boolean)
   if (!isAsked && stream.match(/^#.*/)) return 'comment';
   if (isAsked) {
     if (begins && stream.match(/^-\s*\[[xX]\]/)) return 'strong';
-    if (begins && stream.match(/^(-\s*\[ ?\]|(Why|Hint|Never|Then|When|Solved|Rule|Blocked|Result):|=>)/))
+    if (
+      begins &&
+      stream.match(
+        /^(-\s*\[ ?\]|(Why|Hint|Never|Forbid|Then|When|Label|Solved|Harm|Rule|Blocked|Finally|Result|Compare|Cure):|=>)/,
+      )
+    )
       return 'keyword';
     if (stream.match(/^:=.*/)) return 'string';
     if (!stream.match(/^[^:]+/)) stream.next();

@@ -2,7 +2,7 @@
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { messageOf } from '../../../engine/words.ts';
-import { moveKinds, type Lesson, type TaskBlock } from '../lesson.ts';
+import { moveKinds, type Lesson, type ScriptLine, type TaskBlock } from '../lesson.ts';
 import { isOverBudget } from '../limits.ts';
 import type { Playback } from '../playback/playback.ts';
 import { inOrder, type Problem, problemAt, type Report } from '../problem.ts';
@@ -33,6 +33,7 @@ export function checkTask(
 
 export function checkOpenTask(open: OpenTask, report: Report): void {
   checkFollowUp(open, report);
+  checkTargets(open, report);
   checkSolution(open, report);
   for (const one of open.task.cases ?? []) {
     reportingFailure(one.line, report, () => checkCase(open, one, report));
@@ -43,7 +44,6 @@ export function checkOpenTask(open: OpenTask, report: Report): void {
 
 function checkFollowUp({ task, run }: OpenTask, report: Report): void {
   const { protocol } = run;
-  const nodes = latest(run).world.setup.cluster.ids;
   const types = Object.values(protocol.kinds).flatMap(({ rules }) =>
     Object.values(rules).flatMap(({ stimulus }) =>
       stimulus.on === 'message' ? stimulus.types : stimulus.on === 'enough' ? stimulus.type : [],
@@ -58,8 +58,37 @@ function checkFollowUp({ task, run }: OpenTask, report: Report): void {
         `${protocol.title} has no message "${word}"`,
         didYouMean(word, names) ?? `use one of: ${names.join(' ')}`,
       );
-  for (const { line, column, text } of task.sequel ?? []) {
-    const action = languageOf(protocol).action(text.replaceAll('{node}', nodes[0]!), { nodes });
+  checkActionLines(task.sequel ?? [], run, report);
+}
+
+function checkTargets({ task, run }: OpenTask, report: Report): void {
+  const { kinds, names } = run.protocol;
+  const { ids } = latest(run).world.setup.cluster;
+  const timers = Object.values(kinds).flatMap(({ rules }) =>
+    Object.values(rules).flatMap(({ stimulus }) => (stimulus.on === 'timer' ? stimulus.timer : [])),
+  );
+  for (const [kind, targets] of Object.entries(task.targets ?? {})) {
+    const known = [
+      ...new Set([...ids, ...(kind === 'timeout' ? timers.flatMap((one) => [one, names[one] ?? one]) : [])]),
+    ];
+    const stranger = targets.find((name) => !known.includes(name));
+    if (['deliver', 'drop', 'duplicate', 'cut', 'slow', 'settle'].includes(kind))
+      report(task.line, 1, `"${kind}" is not a move on a node`, 'limit it with a Forbid: line instead');
+    else if (stranger !== undefined)
+      report(
+        task.line,
+        1,
+        `there is no node or timer "${stranger}"`,
+        didYouMean(stranger, known) ?? `use one of: ${known.join(' ')}`,
+      );
+  }
+}
+
+/** Checks actions that may name each `{node}`. */
+export function checkActionLines(lines: readonly ScriptLine[], run: Run, report: Report): void {
+  const nodes = latest(run).world.setup.cluster.ids;
+  for (const { line, column, text } of lines) {
+    const action = languageOf(run.protocol).action(text.replaceAll('{node}', nodes[0]!), { nodes });
     if (!action.ok) report(line, column, action.message, action.hint);
   }
 }

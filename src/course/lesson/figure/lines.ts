@@ -36,7 +36,7 @@ const PHRASES = Object.entries(PATTERNS).flatMap(([kind, patterns]) =>
 );
 
 /** A label names a thing. The sentence belongs in the text. */
-const LONGEST_LABEL = 32;
+export const LONGEST_LABEL = 32;
 
 export interface FigureLine {
   readonly kind: LineKind;

@@ -29,9 +29,30 @@ export function actionsOf(step: Step): {
   };
 }
 
+/** What decides the effect of a challenge's moves. Released hashes leave challenges out, so only one with `Harm:` counts. */
+function challengesOf({ blocks }: Step): readonly unknown[] {
+  return blocks.flatMap((block) => {
+    if (block.kind !== 'challenge' || !block.harm) return [];
+    const {
+      nodes,
+      only,
+      targets,
+      routine,
+      rule,
+      begin,
+      claims,
+      never = [],
+      forbidden = [],
+      sequel = [],
+    } = block;
+    const lines = [begin, claims, never, forbidden, sequel].map((part) => part.map(({ text }) => text));
+    return [nodes, only, targets, routine, rule?.switches, rule?.flaws, lines];
+  });
+}
+
 /** A hash that changes when a stop is added, moved or given other actions, but not when text is reworded. */
 export function scriptHash({ protocol, cluster, beside, steps }: Lesson): string {
   const second = beside && [beside.protocol, beside.nodes, beside.options, beside.off];
-  const script = steps.map((step) => [step.id, step.stops, actionsOf(step)]);
+  const script = steps.map((step) => [step.id, step.stops, actionsOf(step), ...challengesOf(step)]);
   return digest(JSON.stringify([protocol, Object.entries(cluster).sort(), second, script]), 5);
 }

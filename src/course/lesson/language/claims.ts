@@ -43,6 +43,11 @@ export function genericClaims(protocol: Protocol): readonly ClaimSpec[] {
       test: ({ world }, { node }) => (node as string) in world.byzantine || 'it is correct',
     },
     {
+      pattern: '{node} is one of {nodes}',
+      says: 'S1 is one of S1 S2',
+      test: (_, { node, nodes }) => typeof nodes !== 'object' || (nodes as string[]).includes(node as string),
+    },
+    {
       pattern: 'messages in flight are {number}',
       aliases: ['messages under way are {number}'],
       says: 'messages in flight are 0',

@@ -26,7 +26,7 @@ const attributesOf: Readonly<Record<FenceKind, readonly string[]>> = {
   given: ['impossible'],
   figure: ['focus'],
   task: ['moves', 'only', 'show', 'focus', 'beside', 'routine'],
-  challenge: ['moves', 'only', 'show', 'focus', 'routine', 'rule', 'nodes'],
+  challenge: ['moves', 'only', 'show', 'focus', 'routine', 'rule', 'flaw', 'nodes'],
 };
 
 /** Reads a fenced block of the lesson language. */

@@ -1,14 +1,50 @@
 /** Parses a `challenge` block: a task, and the rule that defeats its solutions. */
-import type { ChallengeBlock, Inline, ScriptLine, Step, TaskClaim } from '../lesson.ts';
+import type {
+  ChallengeBlock,
+  ChallengeEnding,
+  ChallengeRule,
+  ComparedValue,
+  Inline,
+  ScriptLine,
+  Step,
+  TaskClaim,
+} from '../lesson.ts';
 import type { Report } from '../problem.ts';
 import { challengeAt, stopOutlinesOf } from '../stops.ts';
-import { type Attributes, listIn } from './attributes.ts';
+import { type Attribute, type Attributes, listIn } from './attributes.ts';
 import type { ParseContext } from './context.ts';
 import { lineOfProse } from './inline.ts';
-import { afterPrefix, readTask, withFeedback } from './task.ts';
+import { afterPrefix, explainedClaim, readTask } from './task.ts';
+import { UNKNOWN_VALUE } from '../task/compared-values.ts';
 import { plainScript } from './typography.ts';
 
 const OWN_LINE = /^(when|solved|rule|blocked|result)\s?[:：]/i;
+/** Above the goal, a line that starts with one of these words is part of the instruction. */
+const LINE_BELOW_GOAL = /^(label|harm|compare|cure|finally)\s?[:：]/i;
+
+/** Reads `S1 S2 "entry 2" entry 2 of {node} is {value}`. */
+function readComparedValue(written: ScriptLine, report: Report): readonly ComparedValue[] {
+  const [, nodes = '', label = '', first, claim = ''] =
+    /^([^"“”„«]*)["“”„«]([^"“”»]*)["“”»]\s*(first\s)?(.*)$/i.exec(written.text) ?? [];
+  const text = plainScript(claim).trim();
+  if (UNKNOWN_VALUE.test(text))
+    return [
+      {
+        ...written,
+        text,
+        nodes: nodes.match(/[^\s,]+/g) ?? [],
+        label: label.trim(),
+        isFirst: first !== undefined,
+      },
+    ];
+  report(
+    written.line,
+    written.column,
+    'this line needs a label in quotation marks, and a claim with its value in braces',
+    'write, for example: Compare: S1 S2 "entry 2" entry 2 of {node} is {value}',
+  );
+  return [];
+}
 
 export function readChallenge(
   lines: readonly ScriptLine[],
@@ -17,10 +53,13 @@ export function readChallenge(
   context: ParseContext,
 ): ChallengeBlock {
   const { report } = context;
-  const { rule, nodes } = named;
+  const { rule, flaw, nodes } = named;
+  const goalLine = lines.find(({ text }) => text.startsWith(':='))?.line ?? Infinity;
+  const prefixOf = (one: ScriptLine): RegExpExecArray | null =>
+    OWN_LINE.exec(one.text) ?? (one.line > goalLine ? LINE_BELOW_GOAL.exec(one.text) : null);
   const labeled = (name: string): readonly ScriptLine[] =>
     lines.flatMap((one) => {
-      const [prefix, label] = OWN_LINE.exec(one.text) ?? [];
+      const [prefix, label] = prefixOf(one) ?? [];
       return label?.toLowerCase() === name ? afterPrefix(one, prefix!) : [];
     });
   const proseOf = (name: string): readonly Inline[] => {
@@ -28,33 +67,58 @@ export function readChallenge(
     if (second) report(second.line, 1, 'this challenge already has such a line', 'join the two lines');
     return first ? lineOfProse(first.text, first.line, context) : [];
   };
-  const [solved, text, result] = [proseOf('solved'), proseOf('rule'), proseOf('result')];
   const claimsOf = (name: string): readonly TaskClaim[] =>
-    labeled(name).map((one) => {
-      const claim = withFeedback(one, context);
-      if (!claim.feedback)
+    labeled(name).map((one) => explainedClaim(one, context));
+
+  function readEnding(): ChallengeEnding | undefined {
+    const [first] = ['compare', 'cure', 'finally'].flatMap(labeled);
+    if (!first) return undefined;
+    for (const name of ['Compare', 'Harm', 'Cure'])
+      if (labeled(name.toLowerCase()).length === 0)
         report(
-          one.line,
-          one.column,
-          'this line needs a claim and a sentence',
-          'write the claim, then ; and then the sentence',
+          first.line,
+          1,
+          'the picture of both runs is incomplete',
+          `add a line that starts with ${name}:`,
         );
-      return { ...claim, text: plainScript(claim.text) };
-    });
-  const [remarks, blocked] = [claimsOf('when'), claimsOf('blocked')];
-  const [stray] = ['rule', 'blocked', 'result'].flatMap(labeled);
-  if (stray && !rule)
+    return {
+      values: labeled('compare').flatMap((one) => readComparedValue(one, report)),
+      cure: proseOf('cure'),
+      actions: labeled('finally').map((one) => ({ ...one, text: plainScript(one.text) })),
+    };
+  }
+
+  function readRule({ column }: Attribute): ChallengeRule {
+    const text = proseOf('rule');
+    const ending = readEnding();
+    if (text.length === 0)
+      report(line, column, 'this challenge does not state its rule', 'add a line that starts with Rule:');
+    return {
+      switches: rule ? listIn(rule.value) : [],
+      ...(flaw && { flaws: listIn(flaw.value) }),
+      text,
+      blocked: claimsOf('blocked'),
+      result: proseOf('result'),
+      ...(ending && { ending }),
+    };
+  }
+
+  const fix = rule ?? flaw;
+  const [stray] = ['rule', 'blocked', 'result', 'compare', 'cure', 'finally'].flatMap(labeled);
+  if (stray && !fix)
     report(
       stray.line,
       stray.column,
       'this challenge names no rule',
       'add rule= and the id of its switch after ```challenge',
     );
-  if (rule && text.length === 0)
-    report(line, rule.column, 'this challenge does not state its rule', 'add a line that starts with Rule:');
+  const solved = proseOf('solved');
+  const remarks = claimsOf('when');
+  const labels = claimsOf('label');
+  const harm = claimsOf('harm');
   return {
     ...readTask(
-      lines.filter((one) => !OWN_LINE.test(one.text)),
+      lines.filter((one) => !prefixOf(one)),
       named,
       line,
       context,
@@ -62,8 +126,10 @@ export function readChallenge(
     kind: 'challenge',
     ...(solved.length > 0 && { solved }),
     ...(remarks.length > 0 && { remarks }),
+    ...(labels.length > 0 && { labels }),
+    ...(harm.length > 0 && { harm }),
     ...(nodes && { nodes: listIn(nodes.value) }),
-    ...(rule && { rule: { switches: listIn(rule.value), text, blocked, result } }),
+    ...(fix && { rule: readRule(fix) }),
   };
 }
 
@@ -78,6 +144,14 @@ export function reportMisplacedChallenges(step: Step, report: Report): void {
       report(line, 1, 'this challenge ends its step', 'add a passage below it that says what it shows');
     else if (line && unanswered > 0)
       report(line, 1, 'this challenge comes before the answer to a question', 'start a new step above it');
+    const isBrokenLater = stops.slice(stop.stopNumber + 1).some((one) => one.challenge !== undefined);
+    if (line && challengeAt(step, stop)?.rule?.flaws && !isBrokenLater)
+      report(
+        line,
+        1,
+        'nothing breaks this flawed fix',
+        'add a second challenge to the step, or remove flaw=',
+      );
     unanswered += Number(stop.asks !== undefined) - stop.answers.length;
   }
 }

@@ -31,6 +31,7 @@ export function readTask(
   const begin: ScriptLine[] = [];
   const claims: TaskClaim[] = [];
   const never: TaskClaim[] = [];
+  const forbidden: TaskClaim[] = [];
   const cases: (TaskCase & { readonly moves: ScriptLine[] })[] = [];
   const solution: ScriptLine[] = [];
   const sequel: ScriptLine[] = [];
@@ -40,6 +41,7 @@ export function readTask(
     const [, part, words = ''] = /^(hint|why)\s?[:：]\s*(.*)$/i.exec(said.text) ?? [];
     const [label = ''] = /^(never|accepts|rejects)\s?[:：]/i.exec(said.text) ?? [];
     const [then] = /^then\s?[:：]/i.exec(said.text) ?? [];
+    const [forbid] = /^forbid\s?[:：]/i.exec(said.text) ?? [];
     if (said.text.startsWith('=>')) {
       const move = afterPrefix(said, '=>');
       if (move.text !== '') (claims.length === 0 ? begin : (cases.at(-1)?.moves ?? solution)).push(move);
@@ -59,6 +61,7 @@ export function readTask(
     else if (part?.toLowerCase() === 'why') why = lineOfProse(words, said.line, context);
     else if (part) hints.push(lineOfProse(words, said.line, context));
     else if (begin.length + claims.length + hints.length === 0) text.push(said);
+    else if (forbid) forbidden.push(explainedClaim(afterPrefix(said, forbid), context));
     else if (then) sequel.push(afterPrefix({ ...said, text: plainScript(said.text) }, then));
     else
       report(
@@ -87,6 +90,7 @@ export function readTask(
     begin,
     claims,
     ...(never.length > 0 && { never }),
+    ...(forbidden.length > 0 && { forbidden }),
     ...(cases.length > 0 && { cases }),
     hints,
     solution,
@@ -95,16 +99,29 @@ export function readTask(
     ...(most !== undefined && { moves: most }),
     ...(routine && { routine: listIn(routine.value) }),
     ...(sequel.length > 0 && { sequel }),
-    ...(only && { only: readMoveKinds(only, line, report) }),
+    ...(only && readAllowedMoves(only, line, report)),
   };
 }
 
 /** Reads `CLAIM ; feedback`. */
-export function withFeedback(written: ScriptLine, context: ParseContext): TaskClaim {
+function withFeedback(written: ScriptLine, context: ParseContext): TaskClaim {
   const [, text, feedback] = /^(.*?)\s*[;；]\s*(.+)$/.exec(written.text) ?? [];
   return text && feedback
     ? { ...written, text, feedback: lineOfProse(feedback, written.line, context) }
     : written;
+}
+
+/** The same, where the feedback is required. */
+export function explainedClaim(written: ScriptLine, context: ParseContext): TaskClaim {
+  const claim = withFeedback(written, context);
+  if (!claim.feedback)
+    context.report(
+      written.line,
+      written.column,
+      'this line needs a claim and a sentence',
+      'write the claim, then ; and then the sentence',
+    );
+  return { ...claim, text: plainScript(claim.text) };
 }
 
 function readMoves({ value, column }: Attribute, line: number, report: Report): number | undefined {
@@ -114,8 +131,15 @@ function readMoves({ value, column }: Attribute, line: number, report: Report): 
   return undefined;
 }
 
-function readMoveKinds({ value, column }: Attribute, line: number, report: Report): readonly MoveKind[] {
-  return listIn(value).flatMap((word) => {
+/** Reads `deliver,crash:A1+A2,timeout:election`. */
+function readAllowedMoves(
+  { value, column }: Attribute,
+  line: number,
+  report: Report,
+): Pick<TaskBlock, 'only' | 'targets'> {
+  const targets: Partial<Record<MoveKind, readonly string[]>> = {};
+  const only = listIn(value).flatMap((item) => {
+    const [word = '', ...names] = item.split(/[:+]/);
     const move = moveSpellings.idOf(word);
     if (!move)
       report(
@@ -124,6 +148,8 @@ function readMoveKinds({ value, column }: Attribute, line: number, report: Repor
         `unknown move "${word}"`,
         didYouMean(word, moveSpellings.names) ?? `use one of: ${moveSpellings.names.join(' ')}`,
       );
+    else if (names.length > 0) targets[move] = [...(targets[move] ?? []), ...names];
     return move ?? [];
   });
+  return { only, ...(Object.keys(targets).length > 0 && { targets }) };
 }

@@ -5,7 +5,7 @@ import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import type { ChallengeBlock, ChallengeRule, Inline, Lesson } from '../lesson.ts';
 import { setupOfLesson } from '../playback/setup.ts';
 import type { Report } from '../problem.ts';
-import { type KnownMove, repeatMove } from './moves.ts';
+import { finishRun, type KnownMove, repeatMove } from './moves.ts';
 import { attemptWith, type OpenTask, openTask } from './task.ts';
 import { remarkOn } from './remarks.ts';
 
@@ -33,11 +33,15 @@ export function openChallenge(
       protocol,
       (_, ...problem) => report(line, ...problem),
     );
-  const open = (on: boolean): OpenTask | undefined => {
+  const open = (hasRule: boolean): OpenTask | undefined => {
     const run = setup ? startRun(protocol, setup) : forkRun(own, at, 0);
-    for (const one of rule?.switches ?? [])
-      if (latest(run).world.off.includes(one) === on) act(run, { kind: 'switch', rule: one, on });
-    const task = openTask(on ? { ...block, solution: [], cases: [] } : block, run, report);
+    const set = (switches: readonly string[] | undefined, on: boolean): void => {
+      for (const one of switches ?? [])
+        if (latest(run).world.off.includes(one) === on) act(run, { kind: 'switch', rule: one, on });
+    };
+    set(rule?.switches, hasRule);
+    if (hasRule) set(rule?.flaws, false);
+    const task = openTask(hasRule ? { ...block, solution: [], cases: [] } : block, run, report);
     // It is a script of its own, and no what-if.
     return (
       task && {
@@ -52,7 +56,9 @@ export function openChallenge(
 }
 
 export interface AttackReplay {
-  /** The attack's moves, made with the rule on. */
+  /** The attack itself. */
+  readonly attack: Run;
+  /** Its moves, made with the rule on. */
   readonly run: Run;
   /** The moment at which the rule makes the difference. */
   readonly turningPoint: number;
@@ -65,19 +71,23 @@ export interface AttackReplay {
 const stateOf = (moment: Moment | undefined): number | undefined =>
   moment && fingerprint({ ...moment.world, off: [] });
 
-/** The challenge must have a rule. */
+/** The challenge must have a rule. Unless the attack `isComplete`, the replay stops at its last move. */
 export function replayAttack(
   { rule, weak, guarded }: OpenChallenge,
   moves: readonly KnownMove[],
+  isComplete = true,
 ): AttackReplay {
   const [attack, run] = [attemptWith(weak), attemptWith(guarded!)];
   for (const move of moves) repeatMove(weak, attack, move);
   const missed = moves.filter((move) => !repeatMove(guarded!, run, move));
+  if (isComplete && rule!.ending) finishRun(guarded!, run, rule!.ending.actions);
   const moments = run.branch.moments.slice(guarded!.base);
-  // If the runs never differ, this leaves the last moment.
-  const parted = moments.slice(
-    moments.findIndex((moment, i) => stateOf(moment) !== stateOf(attack.branch.moments[weak.base + i])),
+  const parting = moments.findIndex(
+    (moment, i) => stateOf(moment) !== stateOf(attack.branch.moments[weak.base + i]),
   );
+  // If the runs never differ, this leaves the last moment.
+  const parted = moments.slice(parting);
   const point = parted.find((moment) => remarkOn(rule!.blocked, run, moment)) ?? parted[0]!;
-  return { run, missed, turningPoint: point.index, blocked: remarkOn(rule!.blocked, run, point) };
+  const blocked = isComplete || parting >= 0 ? remarkOn(rule!.blocked, run, point) : undefined;
+  return { attack, run, missed, turningPoint: point.index, blocked };
 }

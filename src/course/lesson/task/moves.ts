@@ -11,7 +11,7 @@ import { act, latest, type Run, tick } from '../../../simulator/drivers/run.ts';
 import { createScriptDriver } from '../../../simulator/drivers/script.ts';
 import type { Branch, Moment } from '../../../simulator/timeline/timeline.ts';
 import { languageOf } from '../language/script.ts';
-import type { AnyTask, MoveKind } from '../lesson.ts';
+import type { AnyTask, MoveKind, ScriptLine } from '../lesson.ts';
 
 /** One student move. `settle` delivers all messages, including replies, or completes all rounds. */
 export type Move = Action | { readonly kind: 'settle' };
@@ -46,20 +46,22 @@ const NAMED_ONLY: readonly (MoveKind | undefined)[] = ['pause', 'clock', 'disk',
 export const hasFollowUp = ({ routine, sequel }: Pick<AnyTask, 'routine' | 'sequel'>): boolean =>
   (routine ?? sequel) !== undefined;
 
-/** Whether the task allows a move. */
+/** Whether the task allows a move. One with an empty name for its node stands for its whole kind. */
 export function allows(
-  task: Pick<AnyTask, 'only' | 'routine' | 'sequel'>,
+  task: Pick<AnyTask, 'only' | 'targets' | 'routine' | 'sequel'>,
   protocol: Protocol,
   move: Move,
 ): boolean {
-  const { only } = task;
+  const { only, targets } = task;
   if (move.kind === 'settle' && hasFollowUp(task)) return false;
   const kind = MOVE_KINDS[move.kind];
   if (kind === undefined || !only) return kind !== undefined && !NAMED_ONLY.includes(kind);
-  return (
-    only.includes(kind) ||
-    (move.kind === 'command' && only.includes('ask') && !protocol.isOrder?.(move.command))
-  );
+  const isTarget = (name: string): boolean =>
+    !('node' in move) ||
+    [name, ''].includes(move.node ?? '') ||
+    (move.kind === 'fire' && [move.timer, protocol.names[move.timer]].includes(name));
+  const covers = (one: MoveKind): boolean => only.includes(one) && (targets?.[one]?.some(isTarget) ?? true);
+  return covers(kind) || (move.kind === 'command' && covers('ask') && !protocol.isOrder?.(move.command));
 }
 
 /** Whether synchronous rounds advance automatically. */
@@ -121,9 +123,9 @@ function deliverRoutine(board: TaskBoard, run: Run): void {
 }
 
 /** A line with `{node}` is tried for every node. */
-function playSequel({ task, base }: TaskBoard, run: Run): void {
+function playWherePossible(lines: readonly ScriptLine[], { base }: TaskBoard, run: Run): void {
   const nodes = latest(run).world.setup.cluster.ids;
-  for (const { text } of task.sequel ?? [])
+  for (const { text } of lines)
     for (const line of new Set(nodes.map((node) => text.replaceAll('{node}', node)))) {
       const action = languageOf(run.protocol).action(line, { nodes });
       if (action.ok) ifPossible(() => readingInput(() => action.play(run, base)));
@@ -134,8 +136,18 @@ function playSequel({ task, base }: TaskBoard, run: Run): void {
 export function makeMove(board: TaskBoard, run: Run, move: Move): void {
   if (move.kind === 'settle') settle(run);
   else act(run, move, 'user', momentFor(move, latest(run).world));
-  playSequel(board, run);
+  playWherePossible(board.task.sequel ?? [], board, run);
   deliverRoutine(board, run);
+}
+
+/** Delivers whatever the moves have held back, and then plays each of the lines to its end. */
+export function finishRun(board: TaskBoard, run: Run, lines: readonly ScriptLine[]): void {
+  const unattended = { ...board, task: { ...board.task, routine: ['all'] } };
+  deliverRoutine(unattended, run);
+  for (const line of lines) {
+    playWherePossible([line], board, run);
+    deliverRoutine(unattended, run);
+  }
 }
 
 /** The move that begins with a moment. Consecutive events of the clock are one `settle`, unless they follow a move by themselves. */

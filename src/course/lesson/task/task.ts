@@ -1,6 +1,7 @@
 /** The rules of a task, independent of the interface: setup, goals and the reference solution. */
 import { act, forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
+import { ifPossible } from '../../../engine/impossible.ts';
 import { messageOf } from '../../../engine/words.ts';
 import type { Branch, Moment } from '../../../simulator/timeline/timeline.ts';
 import type { AnyTask, Lesson, Panel, Step, TaskBlock, ScriptLine, TaskClaim } from '../lesson.ts';
@@ -14,6 +15,7 @@ import {
   hasFollowUp,
   type KnownMove,
   makeMove,
+  type Move,
   moveEnds,
   settle,
   type TaskBoard,
@@ -29,6 +31,8 @@ export interface OpenTask extends TaskBoard {
   unmet(branch: Branch, index: number): readonly TaskClaim[];
   /** The first `Never:` rule that was violated up to that moment. */
   violated(branch: Branch, index: number): TaskClaim | undefined;
+  /** The `Forbid:` rule that a move after that moment would violate. */
+  forbids(branch: Branch, index: number, move: Move): TaskClaim | undefined;
 }
 
 /** How an attempt stands at a moment. */
@@ -105,7 +109,9 @@ export function openTask(task: AnyTask, lesson: Run, report: Report): OpenTask |
   if (!isSetUp) return undefined;
   const base = latest(run).index;
   const expressions = new Map<TaskClaim, ClaimExpression>();
-  const { claims: goals, never = [] } = task;
+  const { claims: goals, forbidden = [] } = task;
+  // A link may hold a move that no menu offers.
+  const never = [...forbidden, ...(task.never ?? [])];
   for (const claim of [...goals, ...never]) {
     const found = readClaim(claim.text, [{ run, since: base }]);
     if (found.ok) expressions.set(claim, found);
@@ -120,15 +126,15 @@ export function openTask(task: AnyTask, lesson: Run, report: Report): OpenTask |
       return messageOf(error);
     }
   };
-  const forbidden = new WeakMap<Moment, TaskClaim | undefined>();
+  const violations = new WeakMap<Moment, TaskClaim | undefined>();
   const violated: OpenTask['violated'] = (branch, index) => {
     for (const moment of branch.moments.slice(base, index + 1)) {
-      if (!forbidden.has(moment))
-        forbidden.set(
+      if (!violations.has(moment))
+        violations.set(
           moment,
           never.find((claim) => test(claim, branch, moment.index) === true),
         );
-      if (forbidden.get(moment)) return forbidden.get(moment);
+      if (violations.get(moment)) return violations.get(moment);
     }
     return undefined;
   };
@@ -144,9 +150,16 @@ export function openTask(task: AnyTask, lesson: Run, report: Report): OpenTask |
   };
   const isDone: OpenTask['isDone'] = (branch, index) =>
     unmet(branch, index).length === 0 && !violated(branch, index);
+  const forbids: OpenTask['forbids'] = (branch, index, move) => {
+    const isWholeKind = 'node' in move && move.node === '';
+    if (forbidden.length === 0 || move.kind === 'settle' || isWholeKind) return undefined;
+    const trial = forkRun({ protocol, branch }, index, branch.id);
+    ifPossible(() => act(trial, move));
+    return forbidden.find((claim) => test(claim, trial.branch, latest(trial).index) === true);
+  };
   const board = { task, run, base, isDone };
   const solution = movesFor(task.solution, board, report);
-  return solution && { ...board, solution, violated, unmet };
+  return solution && { ...board, solution, violated, unmet, forbids };
 }
 
 /** The single-line form of a `given` block: `given S1 S2 follower term 2 : 1 1 2`. */
