@@ -117,15 +117,15 @@
     In Paxos, three votes in one **ballot** choose a value. `owl @ 3` is a vote in ballot 3, and Accept requests one.
     An acceptor answers Prepare by reporting its last vote, and **promising** to reject lower ballots. After three reports, P3 proposes the reported value with the highest ballot.
   proves: Votes from different ballots do not add up. Paxos protects a value only once a majority has accepted it in one ballot.
-- id: three-conspirators
-  title: Three conspirators
+- id: one-true-order
+  title: One true order
   level: hard
   lesson: generals-signed
-  teaser: The two loyal generals tell each other everything. Split them anyway.
+  teaser: The commander is loyal, and nobody can forge its order. Split the army anyway.
   story: >-
-    **SM(2)** has three rounds. C signs an order, and lieutenants countersign and relay each new one in the next round. Whoever ends with exactly one order obeys it, and the rest retreat.
-    You choose what C, L1 and L2, who share their keys, say in rounds 1 and 2. In round 3, L2 sends nothing to L4.
-  proves: Signatures stop forgery, but each traitor can keep an order hidden for one round. Tolerating m traitors takes m + 1 rounds.
+    C has sent a signed ATTACK in round 1. Whoever gets it relays it to the other lieutenants in round 2, the last. A lieutenant attacks if it ends with that order, and otherwise retreats.
+    You choose what the traitor L1 says, and may drop two of C's messages before you run the rounds.
+  proves: Signatures stop forgery, but the generals still depend on every loyal message arriving in its round.
 - id: two-witnesses
   title: Two witnesses
   level: hard
@@ -206,3 +206,13 @@
     In Paxos, a value is **chosen** when three of the five acceptors accept it in the same numbered **ballot**; `owl @ 3` is the owl in ballot 3. P1 has sent Prepare for ballot 4.
     Each acceptor answers with a **promise** that reports what it last accepted. After three promises, P1 must propose the reported value with the highest ballot.
   proves: Votes from different ballots do not add up. Paxos protects a value only once a majority has accepted it in one ballot.
+- id: three-conspirators
+  title: Three conspirators
+  level: hard
+  lesson: generals-signed
+  edition: 1.1.0
+  teaser: The two loyal generals tell each other everything. Split them anyway.
+  story: >-
+    **SM(2)** has three rounds. C signs an order, and lieutenants countersign and relay each new one in the next round. Whoever ends with exactly one order obeys it, and the rest retreat.
+    You choose what C, L1 and L2, who share their keys, say in rounds 1 and 2. In round 3, L2 sends nothing to L4.
+  proves: Signatures stop forgery, but each traitor can keep an order hidden for one round. Tolerating m traitors takes m + 1 rounds.

@@ -7,12 +7,8 @@
   stops:
     - worlds
     - eyes
-    - not-enough
     - not-enough/same-for-l2:
-        headline: On the right, L2 cannot rule out a loyal C either, so it must obey and retreat.
-        figure: ['beside: messages C L1 -> L2', 'beside: L2 "must retreat"']
-    - not-enough/finish:
-        headline: On the right, L1 attacks and L2 retreats. With unsigned **oral messages**, three generals cannot tolerate a traitor.
+        headline: L2 must obey C too, so they split. With unsigned **oral messages**, three generals cannot tolerate a traitor.
         figure: ['both: messages C -> L1 L2', 'both: L1 "attacks"', 'beside: L2 "retreats"']
   question: forced
   why: On the left, C is loyal and must be obeyed, and L1 can never rule that run out. So L1 must follow the order that it got from C, whatever L2 says.
@@ -46,7 +42,7 @@
   setup: Loyal lieutenants must act together, although one general is a traitor. Suppose that they simply obey the commander, C.
   stops:
     - traitor
-    - algorithm/start:
+    - traitor/algorithm:
         figure:
           - start reset
           - run begin then finish "The oral message algorithm"

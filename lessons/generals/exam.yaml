@@ -5,7 +5,7 @@
     L3 substitutes the default RETREAT for its missing order, and relays that. All three lieutenants are loyal, so each ends with the
     same values: ATTACK, EAT and RETREAT. No value has a majority, so each decides on the default, RETREAT. IC1 holds because they
     agree. IC2 holds vacuously, because it applies only to a loyal commander.
-  steps: [generals-camp/algorithm, generals-camp/why]
+  steps: [generals-camp/traitor, generals-camp/why]
   runs:
     - protocol: generals
       nodes: [C, L1, L2, L3]
@@ -61,7 +61,7 @@
     The code computes the majority whenever there is one, but without a majority it falls back on the lieutenant's own order, which
     differs from one lieutenant to the next. A traitorous commander sends ATTACK, EAT and NAP. Each lieutenant sees two different
     relayed values and obeys its own order, so all three disagree. If v, a and b all differ, every lieutenant must use the same default.
-  steps: [generals-camp/algorithm, generals-camp/why]
+  steps: [generals-camp/traitor, generals-camp/why]
   runs:
     - protocol: generals
       nodes: [C, L1, L2, L3]
@@ -168,7 +168,7 @@
   answer: |
     L3 relays the default, RETREAT, so each loyal lieutenant ends with three ATTACKs and three RETREATs. All retreat, which violates IC2.
     The theorem assumes that every message is delivered. A failed link counts as one more faulty general, which makes three.
-  steps: [generals-camp/algorithm, generals-signed/hearsay, generals-seven/fault]
+  steps: [generals-camp/traitor, generals-signed/hearsay, generals-seven/fault]
   runs:
     - protocol: generals
       nodes: [C, L1, L2, L3, L4, L5, L6]

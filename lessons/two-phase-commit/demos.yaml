@@ -2,7 +2,7 @@
   title: One crash in two-phase commit
   summary: A participant that has voted yes cannot decide alone, so two-phase commit blocks while its coordinator is down.
   lesson: two-phase-commit-blocks
-  minutes: 4
+  minutes: 5
   setup: A trip needs a flight, a hotel and a car. In **two-phase commit**, the coordinator C books all three or none.
   stops:
     - trip/problem
@@ -22,9 +22,10 @@
   names: blocking, coordinator failure, coordinator fails, coordinator crash, two-phase commit, 2PC, termination protocol
   phrases: block, wait, crash, fail, voted yes, timeout, uncertain, forever
   what-if:
-    ask: What if P1 gives up waiting and aborts, and C then restarts?
-    before: [P1 "aborts?"]
-    do: [switch off TSW-WAIT, P1 times out, restart C, settle]
-    outcome: C had logged a commit, so the customer gets a hotel and a car, but no flight.
-    after: [P1 "no flight", Commit C -> P2 P3]
-    check: [P1 aborted, P2 P3 committed, Agreement is violated]
+    start: [reset, switch off TSW-HOPE, P2 votes no, begin, collect votes, drop all, crash C]
+    ask: On the next trip, the hotel is full, and C crashes. What if participants commit on a timeout?
+    before: [P1 "commits?", P2 "voted no"]
+    do: [P1 times out]
+    outcome: The customer gets a flight, but no hotel. Neither guess is safe.
+    after: [P1 "flight booked", P2 "no hotel"]
+    check: [P1 committed, P2 aborted, Agreement is violated]

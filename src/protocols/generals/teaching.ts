@@ -39,7 +39,7 @@ export const generals: Teaching = {
       'A loyal commander sends everyone the same order, so all loyal lieutenants start from the same value.',
     ],
     'OM.2': [
-      'generals-camp/algorithm',
+      'generals-camp/traitor',
       'Any sender may be lying, so a lieutenant only records each report, and decides after the last round.',
     ],
     'OM.2s': [
@@ -55,7 +55,7 @@ export const generals: Teaching = {
       'Each report counts once, so a traitor gains no vote by repeating or changing one.',
     ],
     'OM.4': [
-      'generals-camp/algorithm',
+      'generals-camp/traitor',
       'A traitor may tell each lieutenant something different, so the lieutenants compare what they were told.',
     ],
     'OM.5': [

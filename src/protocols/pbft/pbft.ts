@@ -12,7 +12,7 @@ import { client } from './client.ts';
 import { optimizedReplica } from './replica.ts';
 import { viewModel } from './view-model.ts';
 import { toleratedFaults } from '../kit/lies.ts';
-import { askVerb, clientClaims, machineClaim, requestsOf, withConflictingReads } from '../kit/replicas.ts';
+import { clientClaims, machineClaim, requestsOf, withConflictingReads } from '../kit/replicas.ts';
 import { history } from './history.ts';
 import { propertiesOf } from './properties.ts';
 import { scenarios } from './scenarios.ts';
@@ -24,6 +24,7 @@ import { refusesClient } from '../kit/client-facts.ts';
 import { fieldClaims } from '../kit/field-claims.ts';
 import { keyEvent, replicaFacts, valueOf, quorum } from './facts.ts';
 import { fields, fieldValues } from './fields.ts';
+import { verbs } from './verbs.ts';
 
 const cite = 'Castro & Liskov 1999';
 
@@ -111,7 +112,7 @@ export const pbft = defineProtocol({
     messagesWere('Prepare'),
     ...fieldClaims(fields, fieldValues),
   ],
-  verbs: [askVerb],
+  verbs,
   pseudocode,
   ruleGroups: {
     RQ: 'Requests',

@@ -57,6 +57,15 @@ const doneClaim = claim<{ node: NodeId; choice: 'read' | 'written'; text: string
 
 export const clientClaims = [
   doneClaim,
+  claim<{ number: number; node: NodeId; word: string }>(
+    'operation {number} of {node} completed with {word}',
+    'operation 1 of C2 completed with 7',
+    ({ history }, { number, node, word }) => {
+      const operation = (history as RegisterHistory).asked.filter(({ client }) => client === node)[number - 1];
+      if (!operation || operation.to === Infinity) return 'it has not completed';
+      return unless(operation.value === word, `its value is ${operation.value}`);
+    },
+  ),
   claim('the history is sequentially consistent', 'the history is sequentially consistent', ({ history }) =>
     unless(
       sequentialOrder((history as RegisterHistory).asked) !== undefined,

@@ -33,7 +33,7 @@ export const teaching: Teaching = {
     ],
     'TP.3': ['two-phase-commit-blocks/all', 'There is only one decision, and every participant adopts it.'],
     'TP.5 TP.6n TP.7': [
-      'two-phase-commit-blocks/impatient',
+      'two-phase-commit-blocks/gone',
       'The coordinator may already have decided either way, so any guess could contradict another node.',
     ],
     'TC.1 TC.1t': [

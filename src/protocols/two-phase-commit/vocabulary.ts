@@ -65,6 +65,7 @@ export const claims: readonly ClaimSpec[] = [
         },
         decidedInWords,
       ),
+    ['{nodes} is committed|aborted'],
   ),
   valueClaim(members, '{nodes} decided nothing', 'P1 P2 decided nothing', nodeFact('decision')),
   claim<{ choice: string }>('nobody committed|aborted', 'nobody committed', ({ world }, { choice }) => {
@@ -164,6 +165,9 @@ export const verbs: readonly VerbSpec[] = [
     ['{nodes} loses|lose patience'],
   ),
   crashAfterReaching,
+  verb('lose messages of crashed nodes', 'Drops whatever a crashed node still has in flight.', (driver) =>
+    driver.dropAll(({ from }) => !memberAt(driver.world, from).up),
+  ),
 ];
 
 /** The commands in a node's menu. */

@@ -1,6 +1,6 @@
 /** Viewstamped Replication: Oki and Liskov 1988, as revisited by Liskov and Cowling in 2012. */
 import { nextWrite } from '../../engine/workload.ts';
-import { type Node, type NodeId, nodeOf } from '../../engine/world.ts';
+import { type Node, type NodeId, nodeOf, nodesOf } from '../../engine/world.ts';
 import { quorumClientOf } from '../kit/client-kinds.ts';
 import { waiting } from '../kit/client.ts';
 import { entriesOf } from '../kit/decided.ts';
@@ -36,6 +36,28 @@ const isPrimary = claim<{ node: NodeId; number: number }>(
     const { status, view, members } = state;
     if (status !== 'normal' || view !== number) return `${node} has status ${status} in view ${view}`;
     return unless(primaryOf(view, members) === node, `${node} is a backup`);
+  },
+);
+
+/** The first request to be committed there, even if a later view has lost it. */
+const isCommitted = claim<{ word: string; number: number }>(
+  '{word} is committed at {number}',
+  'X=1 is committed at 1',
+  ({ world, history }, { word, number }) => {
+    const found = committedLog(world, history).at(number)?.command;
+    return unless(found === word, `${found ?? 'no request'} is committed there`);
+  },
+);
+
+const isLogged = claim<{ word: string; number: number }>(
+  'the latest view has {word} at {number}',
+  'the latest view has X=1 at 1',
+  ({ world }, { word, number }) => {
+    const [latest] = (nodesOf(world, 'server') as readonly Node<ReplicaState>[])
+      .map(({ state }) => state)
+      .sort((a, b) => b.epoch - a.epoch || b.lastNormal - a.lastNormal || b.log.length - a.log.length);
+    const found = latest!.log.at(number)?.command;
+    return unless(found === word, `it has ${found ?? 'no request'} there`);
   },
 );
 
@@ -150,6 +172,8 @@ export const vr = defineProtocol({
       : requestsOf(world),
   claims: [
     isPrimary,
+    isCommitted,
+    isLogged,
     membersAre,
     machineClaim,
     ...clientClaims,

@@ -9,6 +9,7 @@ export const foundations: RedirectTable = {
     'consensus-problem/works': 'deciding-in-rounds/works',
     'consensus-problem/crash': 'deciding-in-rounds/crash',
     'consensus-problem/one-round': 'deciding-in-rounds/one-round',
+    'never-decides/ever': 'never-decides/post',
   },
   stops: {
     'two-machines/one/ben-asks': 'two-machines/one/ana-asks',
@@ -24,8 +25,12 @@ export const foundations: RedirectTable = {
     'same-order/fall/crash-m2': 'same-order/fall/crash-m1',
     'same-order/fall/restart-m2': 'same-order/fall/crash-m1',
     'two-machines/yours/start': 'two-machines/silent/answer-silent',
-    'never-decides/ever/answer-ever': 'never-decides/ever/answer-crashes',
+    'never-decides/ever/answer-ever': 'never-decides/post/answer-crashes',
     'never-decides/theorem/pause': 'flp-proof/cases/pause',
+    'never-decides/post/p1-hears': 'never-decides/post/waste-a-round',
+    'never-decides/post/p1-hears-2': 'never-decides/post/forever',
+    'never-decides/ever/p1-hears': 'never-decides/post/forever',
+    'never-decides/ever/answer-crashes': 'never-decides/post/answer-crashes',
   },
   options: {
     'consensus-problem/correct/c': null,

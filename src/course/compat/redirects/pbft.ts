@@ -104,6 +104,7 @@ export const pbft: RedirectTable = {
     'pbft-two-faces/letters/every-node': 'pbft-overlap/behind/settle',
     'pbft-two-faces/letters/every-node-2': 'pbft-overlap/behind/settle',
     'pbft-two-faces/letters/tell-c1': 'pbft-overlap/behind/ask-behind',
+    'pbft-three-phases/committed/s3-receives': 'pbft-three-phases/committed/definition',
   },
   questions: {
     'pbft-answers/accomplice': null,

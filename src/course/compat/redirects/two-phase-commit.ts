@@ -4,6 +4,7 @@ export const twoPhaseCommit: RedirectTable = {
   steps: {
     'two-phase-commit-blocks/ends': 'two-phase-commit-blocks/around',
     'two-phase-commit-blocks/no': 'two-phase-commit-blocks/others',
+    'two-phase-commit-blocks/impatient': 'two-phase-commit-blocks/gone',
   },
   stops: {
     'two-phase-commit-blocks/around/crash-c': 'two-phase-commit-blocks/around/p2-p3',
@@ -18,6 +19,10 @@ export const twoPhaseCommit: RedirectTable = {
     'two-phase-commit-blocks/consensus/spanner': 'two-phase-commit-blocks/shards/spanner',
     'two-phase-commit-blocks/consensus/ask-shard-down': 'two-phase-commit-blocks/shards/ask-shard-down',
     'two-phase-commit-blocks/consensus/answer-shard-down': 'two-phase-commit-blocks/shards/answer-shard-down',
+    'two-phase-commit-blocks/gone/locks': 'two-phase-commit-blocks/gone/p1-loses',
+    'two-phase-commit-blocks/impatient/crash-c': 'two-phase-commit-blocks/gone/timeouts',
+    'two-phase-commit-blocks/impatient/p1-loses': 'two-phase-commit-blocks/gone/timeouts',
+    'two-phase-commit-blocks/impatient/same-silence': 'two-phase-commit-blocks/gone/p1-loses',
   },
   questions: {
     'two-phase-commit-blocks/ends': null,
