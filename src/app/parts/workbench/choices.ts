@@ -1,6 +1,8 @@
 /** Lists the adversary's available moves, grouped by node. */
 import { isPaused } from '../../../engine/node-faults.ts';
-import type { Action } from '../../../engine/action.ts';
+import { type Action, partitionLinks } from '../../../engine/action.ts';
+import { groupsOf } from '../../../engine/groups.ts';
+import { listInWords } from '../../../engine/words.ts';
 import { enabled, mayHappen, faultActions } from '../../../engine/enabled.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { findInFlight, nodeOf, type Message, type NodeId, type World } from '../../../engine/world.ts';
@@ -76,6 +78,20 @@ export function choicesAt(
   });
 }
 
+function cutInWords({ setup: { cluster } }: World, links: Extract<Action, { kind: 'cut' }>['links']): string {
+  const isCut = (a: NodeId, b: NodeId): boolean => links.some(([from, to]) => from === a && to === b);
+  const ends = cluster.ids.filter((id) => links.some((link) => link.includes(id)));
+  const groups = groupsOf(ends, (a, b) => !isCut(a, b) || !isCut(b, a)).toSorted(
+    (a, b) => a.length - b.length,
+  );
+  if (groups.length < 2 || partitionLinks(groups).length !== links.length)
+    return `Cut ${links.map(([a, b]) => `${a} → ${b}`).join(', ')}`;
+  const isIsolation = groups.length === 2 && groups[0]!.length === 1 && ends.length === cluster.ids.length;
+  return isIsolation
+    ? `Isolate ${groups[0]![0]}`
+    : `Separate ${groups.map((group) => listInWords(group)).join(' from ')}`;
+}
+
 /** Labels a move in the imperative: `Deliver S2’s RequestVote to S3`. */
 export function choiceInWords(protocol: Protocol, world: World, action: Action): string {
   const message = messageOf(world, action);
@@ -104,7 +120,7 @@ export function choiceInWords(protocol: Protocol, world: World, action: Action):
     case 'restart':
       return `Restart ${action.node}`;
     case 'cut':
-      return `Cut ${action.links.map(([a, b]) => `${a} → ${b}`).join(', ')}`;
+      return cutInWords(world, action.links);
     case 'heal':
       return 'Heal the network';
     case 'turn':

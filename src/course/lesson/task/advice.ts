@@ -2,8 +2,9 @@
 import { fingerprint } from '../../../engine/fingerprint.ts';
 import { forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import { availableMoves } from './available-moves.ts';
-import { type KnownMove, type Move, moveEnds, repeatMove } from './moves.ts';
-import { attemptStatus, type OpenTask } from './task.ts';
+import { type KnownMove, type Move, moveEnds, movesIn, repeatMove } from './moves.ts';
+import { remaindersOf } from './renamed-solutions.ts';
+import { attemptStatus, listedSolutions, type OpenTask } from './task.ts';
 
 export type TaskAdvice =
   /** `left` more moves follow it. */
@@ -32,10 +33,10 @@ function winningPart(open: OpenTask, start: Run, moves: Plan): Plan | undefined 
   return undefined;
 }
 
-/** The shortest end of the author's solution that works from here. */
-function restOfSolution(open: OpenTask, run: Run): Plan | undefined {
-  for (let from = open.solution.length - 1; from >= 0; from--) {
-    const plan = winningPart(open, run, open.solution.slice(from));
+/** The shortest end of a solution that works from here. */
+function winningEnd(open: OpenTask, run: Run, solution: Plan): Plan | undefined {
+  for (let from = solution.length - 1; from >= 0; from--) {
+    const plan = winningPart(open, run, solution.slice(from));
     if (plan) return plan;
   }
   return undefined;
@@ -76,20 +77,38 @@ function planFrom(open: OpenTask, run: Run, maySearch: boolean): Plan | undefine
   const along = open.solution.findLastIndex((known) => fingerprint(known.in) === fingerprint(world));
   const own = along < 0 ? undefined : winningPart(open, run, open.solution.slice(along));
   if (own) return own;
-  const known = restOfSolution(open, run);
+  const made = movesIn(open, run.branch, index);
+  const [known] = listedSolutions(open)
+    .flatMap((solution) => [
+      winningEnd(open, run, solution),
+      ...remaindersOf(solution, made).map((left) => winningPart(open, run, left)),
+    ])
+    .filter((plan) => plan !== undefined)
+    .sort((a, b) => a.length - b.length);
   // A reader who is close to a solution of their own should not be sent to the author's.
   return (maySearch ? searched(open, run, known?.length ?? Infinity) : undefined) ?? known;
 }
 
-/** For an unsolved attempt at a task that has a solution. */
-export function adviceFor(open: OpenTask, run: Run, index: number): TaskAdvice {
-  const earlier = [open.base, ...moveEnds(open, run.branch, index)].reverse();
-  for (const [count, at] of earlier.entries()) {
-    const plan = planFrom(open, forkRun(run, at, 0), count <= 1);
-    if (plan)
-      return count === 0
-        ? { kind: 'move', move: plan[0]!.move, left: plan.length - 1 }
-        : { kind: 'undo', index: at, count };
+/** The moves that win from moment `index`, which lies `undone` of the reader's moves back. */
+export interface Continuation {
+  readonly index: number;
+  readonly undone: number;
+  readonly plan: Plan;
+}
+
+/** For an unsolved attempt at a task that has a solution. It keeps as many of the reader's moves as it can. */
+export function continuationOf(open: OpenTask, run: Run, end: number): Continuation {
+  const ends = moveEnds(open, run.branch, end).toReversed();
+  for (const [undone, index] of ends.entries()) {
+    const plan = planFrom(open, forkRun(run, index, 0), undone <= 1);
+    if (plan) return { index, undone, plan };
   }
-  return { kind: 'undo', index: open.base, count: earlier.length - 1 };
+  return { index: open.base, undone: ends.length, plan: open.solution };
+}
+
+export function adviceFor(open: OpenTask, run: Run, end: number): TaskAdvice {
+  const { index, undone, plan } = continuationOf(open, run, end);
+  return undone === 0
+    ? { kind: 'move', move: plan[0]!.move, left: plan.length - 1 }
+    : { kind: 'undo', index, count: undone };
 }

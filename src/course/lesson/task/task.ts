@@ -88,14 +88,17 @@ export function taskPicture(
   return { show: panels.map((panel) => (panel.includes(':') ? 'network' : panel)), focus };
 }
 
-/** The length of the shortest solution that the task lists. */
+/** The reference solution, and each `Accepts:` case. */
+export const listedSolutions = (open: OpenTask): readonly (readonly KnownMove[])[] => [
+  open.solution,
+  ...(open.task.cases ?? []).flatMap(({ accepted, moves }) => {
+    const solution = accepted && movesFor(moves, open, () => undefined);
+    return solution ? [solution] : [];
+  }),
+];
+
 export const fewestMoves = (open: OpenTask): number =>
-  Math.min(
-    open.solution.length,
-    ...(open.task.cases ?? []).flatMap(({ accepted, moves }) =>
-      accepted ? (movesFor(moves, open, () => undefined)?.length ?? []) : [],
-    ),
-  );
+  Math.min(...listedSolutions(open).map(({ length }) => length));
 
 /** Sets up a task at the end of a lesson's run. Reports errors and returns undefined on failure. */
 export function openTask(task: AnyTask, lesson: Run, report: Report): OpenTask | undefined {
