@@ -125,7 +125,11 @@ async function follow(link: LessonLink, source: LessonSource): Promise<LinkedSte
 }
 
 /** Without an edition to compare with, the checksum in the link's revision identifies its moment. */
-function resolveByChecksum(link: LessonLink, { current, stops, named }: LinkedStep): ResolvedLink {
+function resolveByChecksum(
+  link: LessonLink,
+  { current, stops, named }: LinkedStep,
+  isReleased: boolean,
+): ResolvedLink {
   const { rev, forks, stopNumber = 0 } = link;
   const stop = named ?? stops[stopNumber] ?? stops[0];
   // The page reports a step that does not exist.
@@ -136,6 +140,9 @@ function resolveByChecksum(link: LessonLink, { current, stops, named }: LinkedSt
   const isSameScript = script === current.lesson.script;
   if (rev === undefined || (isSameScript && editionIn(current.lesson.id)))
     return resolved(current, stop, true, corrected);
+  // The same moves mean something else in a challenge with other rules, even if it starts from the same state.
+  if (stop.challenge !== undefined && link.run !== undefined && !isSameScript && isReleased)
+    return resolved(current, stop, false, CHANGED);
   const isLinked = (index: number): boolean => {
     const moment = current.branch.moments[index];
     return moment !== undefined && momentCheck(moment.world) === check;
@@ -171,6 +178,10 @@ async function resolveByEdition(
   const notice = isConfirmed ? undefined : noticeFor(old, link.rev, linked);
   const wanted = stopHash(old, linked);
   // A challenge shows a run of its own, and so may a figure, which can change while the lesson's run stays the same.
+  if (linked.challenge !== undefined)
+    return mayBeEarlier
+      ? resolved(old, linked, true, notice)
+      : resolved(current, nearest, false, notice ?? CHANGED);
   const same = [nearest, ...stops].find(
     (stop) => stop.challenge === undefined && stopHash(current, stop) === wanted,
   );
@@ -194,7 +205,7 @@ export async function resolveLink(
 ): Promise<ResolvedLink | undefined> {
   const found = await follow(link, source);
   if (!found) return undefined;
-  const simple = resolveByChecksum(link, found);
+  const simple = resolveByChecksum(link, found, loadEdition !== undefined);
   const isSameScript = link.rev?.split('.')[1] === simple.lesson.script;
   const isExact = isSameScript && !simple.notice && !link.lesson.includes('~');
   // Neither a lesson that was only reworded nor a student who resumes needs the download.

@@ -34,7 +34,14 @@ export async function translateRoute(
   // The checksum covers the first run's fork. Other moments are only numbers, which another script gives another meaning.
   const isSameScript = route.rev === undefined || route.rev.split('.')[1] === lesson.script;
   const branches = !isKept
-    ? { from: undefined, userActions: '', at: undefined, beside: undefined, also: '' }
+    ? {
+        from: undefined,
+        userActions: '',
+        at: undefined,
+        beside: undefined,
+        also: '',
+        ...(route.run !== undefined && { run: undefined, move: undefined }),
+      }
     : !isSameScript && {
         beside: undefined,
         at: (route.from ?? route.run) === undefined ? undefined : route.at,
