@@ -28,7 +28,14 @@ export function onScreen(lessonPlayer: LessonPlayer): object {
       why: player.store.getState().why,
     };
   });
-  return { stopIndex, run, mode, move: invitation?.from, runs };
+  return {
+    stopIndex,
+    run,
+    stage: lessonPlayer.player.position().stage?.name,
+    mode,
+    move: invitation?.from,
+    runs,
+  };
 }
 
 /** Gives the player its audience, and waits for what its what-ifs need. */

@@ -113,7 +113,10 @@ export const PAGES = {
     readonly run?: string | undefined;
     /** The same for the second run. Without it, a what-if is repeated there. */
     readonly beside?: WrittenTrack | undefined;
-    /** The number of the stop's move that the reader has yet to make, from 1. One beyond the last marks a paused animation. */
+    /**
+     * The number of the stop's move that the reader has yet to make, from 1. One beyond the last marks a paused animation.
+     * In a challenge's replay that is paused, it is the next moment.
+     */
     readonly move?: number | undefined;
     /** The what-if is the run of a question's option. */
     readonly isOptionRun?: boolean;

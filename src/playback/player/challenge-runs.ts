@@ -6,8 +6,6 @@ import type { OpenTask } from '../../course/lesson/task/task.ts';
 import type { Run } from '../../simulator/drivers/run.ts';
 import { type ComparedRun, emptySubject } from '../../simulator/timeline/subject.ts';
 import { hideMarks } from './hide-marks.ts';
-import { TASK_STAGES } from './position.ts';
-import { taskAt } from './task-positions.ts';
 
 /** Undefined if the stop has no challenge. */
 export function challengeOf(lesson: Lesson, stop: LessonStop, own: Run): OpenChallenge | undefined {
@@ -21,9 +19,9 @@ export function challengeOf(lesson: Lesson, stop: LessonStop, own: Run): OpenCha
 /** Tracks know their script by identity. */
 const scripts = new WeakMap<OpenTask, ComparedRun>();
 
-/** The script of the stage with that number. Undefined if the challenge has no such stage. */
-export function stageRun(challenge: OpenChallenge, number: number): ComparedRun | undefined {
-  const open = TASK_STAGES[number] && taskAt(challenge, TASK_STAGES[number]);
+/** The setup without the rule is run 0, and that with the rule is run 1. */
+export function challengeRun({ weak, guarded }: OpenChallenge, number: number): ComparedRun | undefined {
+  const open = [weak, guarded][number];
   if (!open) return undefined;
   const { run, base } = open;
   if (!scripts.has(open))

@@ -4,15 +4,23 @@ import { batch } from './batch.ts';
 import type { Cursor } from './cursor.ts';
 import { beforeLastAction, createHistory, forget, remember, travel, type UndoEntry } from './history.ts';
 import type { ScriptPlace } from './lesson-script.ts';
-import { animateMove } from './move-animation.ts';
+import { animateMove, drawTask } from './move-animation.ts';
 import type { PlayCause, PlayerControls, PlayerRules } from './player-types.ts';
-import { isOffScript, type PlayerPosition, stopped, type TimeState, partingOf } from './position.ts';
+import {
+  isOffScript,
+  isReplayed,
+  type TaskPosition,
+  type PlayerPosition,
+  stopped,
+  type TimeState,
+  partingOf,
+} from './position.ts';
 import { invitationAt, modeOfStopped } from './script-positions.ts';
 import { createTracks } from './tracks.ts';
 import type { Intent, PlayerTransition } from './intent.ts';
 import { transition } from './transition.ts';
 import { createTransport, type FollowingRun, type Transport } from './transport.ts';
-import { drawnFrom, stepBack } from './task-positions.ts';
+import { stepBack } from './task-positions.ts';
 import type { TaskScene } from './task-transition.ts';
 
 export interface PlayerController {
@@ -30,6 +38,7 @@ export interface PlayerController {
 export const hasSameRuns = (a: PlayerPosition, b: PlayerPosition): boolean =>
   a.stopIndex === b.stopIndex &&
   a.run === b.run &&
+  a.stage?.name === b.stage?.name &&
   a.tracks.every((track, side) => partingOf(track, b.tracks[side]!) === Infinity);
 
 /** Undo covers what the reader did to the run, and the end of a what-if. Back and the timeline cover the rest. */
@@ -37,9 +46,14 @@ const isUndoable = ({ kind }: Intent, before: PlayerPosition, to: PlayerPosition
   kind === 'act' ||
   kind === 'continue-from' ||
   kind === 'reset' ||
-  (to.mode === 'manual' && (before.run !== to.run || before.tracks[0]!.index !== to.tracks[0]!.index)) ||
+  (to.mode === 'manual' &&
+    (before.stage?.name !== to.stage?.name || before.tracks[0]!.index !== to.tracks[0]!.index)) ||
   (kind === 'next' && before.mode === 'awaiting-move') ||
   isOffScript(before) !== isOffScript(to);
+
+/** Where a task's position comes to rest once it has been drawn. */
+const destinationOf = (at: TaskPosition): TaskPosition =>
+  isReplayed(at.stage) && at.time === 'playing' ? { ...at, stage: { ...at.stage, moment: undefined } } : at;
 
 export function createController(cursors: readonly Cursor[], rules: PlayerRules): PlayerController {
   const { script, history = createHistory() } = rules;
@@ -60,9 +74,14 @@ export function createController(cursors: readonly Cursor[], rules: PlayerRules)
   const shown = (): readonly Cursor[] => (follower ? cursors : [first]);
 
   function position(): PlayerPosition {
-    const { mode, playing } = first.state();
+    const { mode, playing, index } = first.state();
     const time = playing ? 'playing' : standstill;
-    if (taskScene) return { ...taskScene.at, time };
+    if (taskScene) {
+      const { at } = taskScene;
+      return isReplayed(at.stage) && index < at.tracks[0]!.index
+        ? { ...at, time, t: transport.shownTime(), stage: { ...at.stage, moment: index } }
+        : { ...at, time };
+    }
     return { ...place, mode, time, t: transport.shownTime(), tracks: tracks.map((one) => one.shown()) };
   }
 
@@ -77,7 +96,7 @@ export function createController(cursors: readonly Cursor[], rules: PlayerRules)
   }
 
   function show(to: PlayerPosition, cause: PlayCause, before: PlayerPosition): string | undefined {
-    const { stopIndex, run, mode, time } = to;
+    const { stopIndex, run, stage, mode, time } = to;
     transport.stop();
     [place, standstill, follower] = [{ stopIndex, run }, stopped(time), followerAt(to)];
     const scripts = script?.runs(to);
@@ -87,25 +106,26 @@ export function createController(cursors: readonly Cursor[], rules: PlayerRules)
     const t = Math.max(to.t, ...shown().map(({ moment }) => moment().world.now));
     if (t !== transport.clock.t) transport.clock.seek(t);
     const challenge = rules.challenge ?? script?.challenge(stopIndex);
-    taskScene = challenge && { challenge, at: to, run: first.run() };
-    if (challenge) attempts.set(stopIndex, { ...to, time: 'idle' });
+    const scene = challenge && stage && { challenge, at: { ...to, stage }, run: first.run() };
+    taskScene = scene && { ...scene, at: destinationOf(scene.at) };
+    if (taskScene) attempts.set(stopIndex, { ...taskScene.at, time: stopped(time) });
     rules.onShow?.(to);
     const failure = failures.find(Boolean);
-    if (failure || time !== 'playing') return failure;
-    if (challenge)
-      animateMove(first, transport, drawnFrom(challenge, to, first.run()), to.attack !== undefined);
-    else if (!rules.pace?.(cause, before)) transport.playFreely();
+    if (failure) return failure;
+    if (scene) drawTask(first, transport, scene);
+    else if (time === 'playing' && !rules.pace?.(cause, before)) transport.playFreely();
     return undefined;
   }
 
   function consider(intent: Intent, at = position()): PlayerTransition {
     const runs = shown().map(({ run, moment }) => ({ protocol: run().protocol, moment: moment() }));
-    return transition(at, intent, { shown: runs, rules }, script, taskScene && { ...taskScene, at });
+    const scene = taskScene && at.stage && { ...taskScene, at: { ...at, stage: at.stage } };
+    return transition(at, intent, { shown: runs, rules }, script, scene);
   }
 
   /** A manual move counts from the click on, although it takes a moment to draw. */
   function positionAfterMoves(): PlayerPosition {
-    if (first.state().mode === 'manual') transport.finish();
+    if (first.state().mode === 'manual' && !isReplayed(taskScene?.at.stage)) transport.finish();
     return position();
   }
 
@@ -120,8 +140,13 @@ export function createController(cursors: readonly Cursor[], rules: PlayerRules)
       if (!to) return false;
       if (to.stopIndex !== before.stopIndex) forget(history);
       else if (isUndoable(intent, before, to)) remember(history, { position: before, restore });
-      const returns = to.stopIndex !== before.stopIndex && intent.kind !== 'next';
-      show((returns && attempts.get(to.stopIndex)) || to, intent.kind, before);
+      const left = to.stopIndex === before.stopIndex ? undefined : attempts.get(to.stopIndex);
+      // Next starts a challenge afresh once its solution has been shown or replayed.
+      show(
+        left && (intent.kind !== 'next' || left.stage?.name === 'attempt') ? left : to,
+        intent.kind,
+        before,
+      );
       if (isMove && to.mode === 'manual' && !taskScene)
         animateMove(first, transport, before.tracks[0]!.index);
       return true;

@@ -14,6 +14,8 @@ export type Intent =
   | LessonIntent
   /** Only in a task. `retry` starts a challenge again with its rule on. */
   | { readonly kind: 'settle' | 'show-solution' | 'retry' }
+  /** Moves through a challenge's replay by that many events. */
+  | { readonly kind: 'step'; readonly by: number }
   | { readonly kind: 'play' | 'pause' | 'stop' }
   | { readonly kind: 'act'; readonly side: number; readonly actions: readonly Action[] }
   /** Forgets the actions after a moment, as Reset does in a task. */

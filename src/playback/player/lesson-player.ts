@@ -203,7 +203,7 @@ export function playRecording(
     toggle() {
       const { playing, isHeld } = player.store.getState();
       if (autoplaying?.signal.aborted === false) return player.pause();
-      if (playing || isHeld) return player.toggle();
+      if (playing || isHeld || player.task()) return player.toggle();
       if (surroundings?.isOpenEnded) player.dispatch({ kind: 'run-on' });
       const now = player.position();
       if (isOffScript(now)) player.play();

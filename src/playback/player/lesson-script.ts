@@ -8,7 +8,7 @@ import type { ComparedRun, RunComparison } from '../../simulator/timeline/subjec
 import { comparisonAt, longestRun, numberedRun, scriptOf } from './figure-runs.ts';
 import type { PlayerPosition } from './position.ts';
 import type { OpenChallenge } from '../../course/lesson/task/challenge.ts';
-import { challengeOf, stageRun } from './challenge-runs.ts';
+import { challengeOf, challengeRun } from './challenge-runs.ts';
 
 /** A stop, and which of its runs is shown. */
 export type ScriptPlace = Pick<PlayerPosition, 'stopIndex' | 'run'>;
@@ -63,7 +63,7 @@ export function lessonScript(lesson: Lesson, { stops, beside }: Playback, own: R
     },
     figureRun({ stopIndex, run }) {
       const challenge = script.challenge(stopIndex);
-      if (challenge) return stageRun(challenge, run ?? 0);
+      if (challenge) return challengeRun(challenge, run ?? 0);
       const comparison = run === undefined ? undefined : script.comparison(stopIndex);
       return comparison && numberedRun(comparison, run!);
     },

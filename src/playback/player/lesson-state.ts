@@ -4,9 +4,10 @@ import { batch } from './batch.ts';
 import { hasSameRuns } from './controller.ts';
 import type { LessonPlayer } from './lesson-player.ts';
 import { SPEEDS } from './player.ts';
-import { isUnderWay, type PlayerPosition, type WrittenTrack } from './position.ts';
+import { isReplayed, isUnderWay, type PlayerPosition, type WrittenTrack } from './position.ts';
 import { invitationAt, restingAt } from './script-positions.ts';
 import { between, readAs, short, upTo } from './validation.ts';
+import { writtenRun } from './written-stage.ts';
 import { readPosition, writeTracks } from './written-position.ts';
 
 /**
@@ -38,8 +39,10 @@ const stateSchema = v.object({
   besideWhy: v.optional(short(80)),
   besideWhatIf: v.optional(whatIf),
   besideIndex: v.optional(upTo(1e7)),
-  /** The number of the figure's run that is shown, if one is. */
+  /** The number of the figure's run that is shown, or of a challenge's stage. */
   run: v.optional(upTo(100)),
+  /** How far a challenge's replay has come. */
+  replayed: v.optional(upTo(1e7)),
   optionRun: v.optional(v.boolean()),
   paused: v.optional(v.boolean()),
   /** During playback, this tells a jump from the passing of time. */
@@ -53,7 +56,8 @@ const savedWhatIf = ({ from, userActions = '' }: WrittenTrack): SavedLessonState
 /** Captures the current state. */
 export function saveLessonState({ player, script, store }: LessonPlayer): SavedLessonState {
   const position = player.position();
-  const { stopIndex, run, mode, time, t } = position;
+  const { stopIndex, stage, mode, time, t } = position;
+  const run = writtenRun(position);
   const { speed, isHeld, transitions } = player.store.getState();
   const [own, beside] = writeTracks(script, position);
   // The class's picture waits for the presenter's menu too.
@@ -72,6 +76,7 @@ export function saveLessonState({ player, script, store }: LessonPlayer): SavedL
     ...(beside?.from !== undefined && { besideWhatIf: savedWhatIf(beside)! }),
     ...(beside && { besideIndex: beside.at }),
     ...(run !== undefined && { run }),
+    ...(isReplayed(stage) && stage.moment !== undefined && { replayed: stage.moment }),
     ...(mode === 'option-run' && { optionRun: true }),
     ...(time === 'paused' && { paused: true }),
     ...(playing && { transitions }),
@@ -79,8 +84,8 @@ export function saveLessonState({ player, script, store }: LessonPlayer): SavedL
 }
 
 /** A key for change detection. It ignores the moments during playback. */
-export function lessonStateKey({ index, besideIndex, t, ...rest }: SavedLessonState): string {
-  return JSON.stringify(rest.playing ? rest : { index, besideIndex, t, ...rest });
+export function lessonStateKey({ index, besideIndex, replayed, t, ...rest }: SavedLessonState): string {
+  return JSON.stringify(rest.playing ? rest : { index, besideIndex, replayed, t, ...rest });
 }
 
 /** Validates an untrusted state for a lesson with `cues` stops; undefined if it is invalid. */
@@ -99,6 +104,7 @@ function positionIn({ script }: LessonPlayer, state: SavedLessonState): PlayerPo
   try {
     return readPosition(script, {
       ...{ stopIndex, run, t },
+      replayed: state.replayed,
       mode: state.optionRun ? 'option-run' : moving ? 'animating' : 'resting',
       time: state.playing ? 'playing' : state.paused ? 'paused' : 'idle',
       own: { from: whatIf?.from, userActions: whatIf?.deeds, at: index, why },

@@ -1,5 +1,10 @@
 /** Draws manual moves that have already been made. */
-import { schedule } from '../../simulator/timeline/schedule.ts';
+import { reachedAt, schedule } from '../../simulator/timeline/schedule.ts';
+import { plain } from '../../course/lesson/lesson.ts';
+import { countWords } from '../../engine/segments.ts';
+import { isReplayed } from './position.ts';
+import { drawnFrom } from './task-positions.ts';
+import type { TaskScene } from './task-transition.ts';
 import type { Cursor } from './cursor.ts';
 import type { Transport } from './transport.ts';
 import { uniformSchedule } from './uniform-schedule.ts';
@@ -7,15 +12,12 @@ import { uniformSchedule } from './uniform-schedule.ts';
 /** The longest animation of one event, and of a move with all that follows it. */
 const [EVENT_SECONDS, MOVE_SECONDS] = [0.6, 3];
 
-/** Plays from moment `from` to the one on screen. A `story` lingers at the events that matter. */
-export function animateMove(
-  { run, moment }: Cursor,
-  transport: Transport,
-  from: number,
-  isStory = false,
-): void {
+const isMotionReduced = (): boolean => globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
+
+/** Plays from moment `from` to the one on screen. */
+export function animateMove({ run, moment }: Cursor, transport: Transport, from: number): void {
   const { index: to } = moment();
-  if (to <= from || globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches) return;
+  if (to <= from || isMotionReduced()) return;
   const { branch } = run();
   const t = branch.moments[from]!.world.now;
   // What the reader did at one time, such as delivering a broadcast, is drawn as one event.
@@ -25,8 +27,26 @@ export function animateMove(
   const events = isAtOnce ? 1 : to - from;
   transport.moveTo(from, t);
   transport.playOut(
-    isStory || branch.moments[from + 1]!.by === 'clock'
+    branch.moments[from + 1]!.by === 'clock'
       ? schedule({ ...run(), from, to }, 0)
       : uniformSchedule(branch, t, to, Math.min(MOVE_SECONDS, EVENT_SECONDS * events)),
   );
+}
+
+/** Shows a task's position in time. The cursor must be at the end of its track. */
+export function drawTask(cursor: Cursor, transport: Transport, { challenge, at, run }: TaskScene): void {
+  const { stage, time } = at;
+  const from = drawnFrom(challenge, at, run);
+  if (!isReplayed(stage)) return time === 'playing' ? animateMove(cursor, transport, from) : undefined;
+  const { index: to } = cursor.moment();
+  const { moment = from } = stage;
+  if (time === 'playing' ? moment >= to || isMotionReduced() : stage.moment === undefined) return;
+  const timeOf = (index: number): number => run.branch.moments[Math.min(index, to)]!.world.now;
+  const t = Math.max(timeOf(moment), stage.moment === undefined ? 0 : Math.min(at.t, timeOf(moment + 1)));
+  transport.moveTo(moment, t);
+  if (time !== 'playing') return;
+  // The rule has just appeared, so the picture waits while it is read.
+  const words = stage.name === 'replay' ? countWords(plain(challenge.rule?.text ?? [])) : 0;
+  const story = schedule({ ...run, from, to }, words);
+  transport.playOut(story, undefined, reachedAt(story, t));
 }

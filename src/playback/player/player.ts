@@ -42,13 +42,15 @@ export function createPlayers(
         dispatch({ kind });
       });
 
-  const stepping = (step: Player['stepEvent']): Player['stepEvent'] =>
-    browsing('pause', (direction: 1 | -1) => {
+  function stepping(step: Player['stepEvent']): Player['stepEvent'] {
+    const stepInRun = browsing('pause', (direction: 1 | -1) => {
       const isAtEnd = shown().every(({ state, lineEnd }) => state().index === lineEnd());
       if (script && direction === 1 && isAtEnd && shown().some(({ run }) => upcoming(run())))
         dispatch({ kind: 'run-on' });
       step(direction);
     });
+    return (by) => (controls.task() ? void dispatch({ kind: 'step', by }) : stepInRun(by));
+  }
 
   return cursors.map((cursor, side): Player => {
     const { store, state, run, moment } = cursor;

@@ -45,10 +45,10 @@ export interface WrittenTrack {
 export interface PlayerPosition {
   /** It is 0 outside a lesson. */
   readonly stopIndex: number;
-  /** The number of the figure's run that takes the place of the lesson's own or, in a task, that of its stage. */
+  /** The number of the figure's run that takes the place of the lesson's own. A challenge has run 0 without its rule, and run 1 with it. */
   readonly run: number | undefined;
-  /** The attack that a challenge is replaying. The first track follows from it. */
-  readonly attack?: Track | undefined;
+  /** Set in a task or a challenge. */
+  readonly stage?: TaskStage | undefined;
   readonly mode: PlayerMode;
   readonly time: TimeState;
   /** In virtual ms. It may lie between two moments. */
@@ -57,16 +57,42 @@ export interface PlayerPosition {
   readonly tracks: readonly Track[];
 }
 
-/**
- * The reader's `attempt` at a task, and the author's `solution`. A challenge goes on with its rule: the `replay` up to the turning
- * point, its `outcome`, and a `retry`. Links store a stage by its place in this list.
- */
-export const TASK_STAGES = ['attempt', 'solution', 'replay', 'outcome', 'retry'] as const;
-export type TaskStage = (typeof TASK_STAGES)[number];
+/** What the stages after a win remember of it. */
+export interface Win {
+  readonly attack: Track;
+  /** If Show me finished the attack, what the reader had done by then. */
+  readonly attempt?: Track | undefined;
+}
 
-export const stageOf = ({ run = 0 }: Pick<PlayerPosition, 'run'>): TaskStage => TASK_STAGES[run]!;
-export const isReplayed = (stage: TaskStage): boolean => stage === 'replay' || stage === 'outcome';
-export const isGuarded = (stage: TaskStage): boolean => isReplayed(stage) || stage === 'retry';
+/** The attack's moves with the rule on: the `replay` up to the turning point, and from there its `outcome`. */
+export interface ReplayStage extends Win {
+  readonly name: 'replay' | 'outcome';
+  /** The moment on screen, until the stage has been played to its end. */
+  readonly moment?: number | undefined;
+}
+
+/** Each stage holds the moves that led to it, so that Back can return to them. */
+export type TaskStage =
+  | { readonly name: 'attempt' }
+  /** Show me, which goes on from the reader's attempt. */
+  | { readonly name: 'solution'; readonly attempt: Track }
+  | ReplayStage
+  /** A further attempt, against the rule. */
+  | ({ readonly name: 'retry' } & Win);
+
+export interface TaskPosition extends PlayerPosition {
+  readonly stage: TaskStage;
+}
+
+export const isReplayed = (stage: TaskStage | undefined): stage is ReplayStage =>
+  stage?.name === 'replay' || stage?.name === 'outcome';
+
+/** Whether a replay has been played to its very end. */
+export const isConcluded = ({ stage, time }: PlayerPosition): boolean =>
+  stage?.name === 'outcome' && stage.moment === undefined && time !== 'playing';
+
+/** Whether the challenge's rule is on. */
+export const isGuarded = (stage: TaskStage | undefined): boolean => stage !== undefined && 'attack' in stage;
 
 type WithMode = Pick<PlayerPosition, 'mode'>;
 

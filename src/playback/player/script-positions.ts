@@ -2,7 +2,7 @@
 import type { Invitation } from '../../course/lesson/playback/invitation.ts';
 import type { LessonScript, ScriptPlace } from './lesson-script.ts';
 import { isIntervention, isOffScript, isUnderWay, type PlayerMode, type PlayerPosition } from './position.ts';
-import { atStage } from './task-positions.ts';
+import { atStage, ATTEMPT } from './task-positions.ts';
 
 /** Both runs at one end of a move or, without one, of the stop. */
 function placed(
@@ -25,7 +25,7 @@ function placed(
     tracks: moments.map(({ index }) => ({ actions: [], index })),
   };
   const challenge = script.challenge(stopIndex);
-  return challenge ? atStage(challenge, position, 'attempt') : position;
+  return challenge ? atStage(challenge, position, ATTEMPT) : position;
 }
 
 export const restingIn = (script: LessonScript, place: ScriptPlace): PlayerPosition =>

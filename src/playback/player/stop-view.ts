@@ -16,7 +16,7 @@ import {
 import { picturedStop, type StopOutline, challengeAt } from '../../course/lesson/stops.ts';
 import { type LessonPlayer, pickKey, type ReadingTurn } from './lesson-player-types.ts';
 import { pictureOf, type StopPicture } from './stop-picture.ts';
-import { isOffScript, isUnderWay } from './position.ts';
+import { isConcluded, isOffScript, isUnderWay } from './position.ts';
 import { isBrief } from './stop-animation.ts';
 import { type CuedStop, cueOf, isTelling, leadOf, leadTells } from './stop-cue.ts';
 import { taskPicture } from '../../course/lesson/task/task.ts';
@@ -37,6 +37,8 @@ export interface StopPosition {
   readonly isInterrupted?: boolean;
   /** The lesson's own run is on screen, even if the figure has others. */
   readonly isOwnRun?: boolean;
+  /** A challenge's replay is over. */
+  readonly isConcluded?: boolean;
 }
 
 /** How a screen differs from the lesson page. */
@@ -227,7 +229,7 @@ export function stopView(
     notes: isUntold || hasAnswersAhead ? [] : visible.filter(isStudyNote),
     question,
     challenge,
-    followsChallenge: stops[index - 1]?.challenge !== undefined,
+    followsChallenge: !challenge && stops[index - 1]?.challenge !== undefined,
     hidden: {
       hints,
       caption: hints || isWatched || (isMoving && isUnanswered),
@@ -244,6 +246,7 @@ export function stopView(
     ...pictureOf({ beside, step, stop, figure, question: question?.prediction, topics }),
     ...(challenge && {
       ...taskPicture(challenge, step),
+      ...(position.isConcluded && challenge.rule?.ending && { focus: 'argument', show: ['network'] }),
       mainPanels: [],
     }),
     ...(origin && { focus: origin.focus, mainPanels: origin.mainPanels }),
@@ -289,6 +292,7 @@ export function currentPosition(lessonPlayer: LessonPlayer): StopPosition {
     isUnfinished: lessonPlayer.skippedMove() !== undefined,
     isInterrupted: (position.tracks[0]!.fork ?? to) < to,
     isOwnRun: !lessonPlayer.figureRun(),
+    isConcluded: isConcluded(position),
   };
 }
 

@@ -1,51 +1,55 @@
 /** The positions of a task or a challenge. One that is `playing` already has its last move, which is being drawn. */
+import { type Continuation, continuationOf } from '../../course/lesson/task/advice.ts';
 import { type AttackReplay, type OpenChallenge, replayAttack } from '../../course/lesson/task/challenge.ts';
-import { allows, hasFollowUp, movesIn } from '../../course/lesson/task/moves.ts';
+import { allows, hasFollowUp, makeMove, movesIn } from '../../course/lesson/task/moves.ts';
 import { attemptStatus, attemptWith, type OpenTask } from '../../course/lesson/task/task.ts';
 import { atOnce, growing, MOST_AT_ONCE, replay } from '../../simulator/drivers/replay.ts';
-import { latest, type Run } from '../../simulator/drivers/run.ts';
+import { forkRun, latest, type Run } from '../../simulator/drivers/run.ts';
 import { userActionsOf } from '../../simulator/timeline/user-actions.ts';
 import {
   cutAt,
   isGuarded,
   isReplayed,
+  partingOf,
   type PlayerPosition,
-  stageOf,
-  TASK_STAGES,
+  type ReplayStage,
+  type TaskPosition,
   type TaskStage,
   type Track,
-  partingOf,
+  type Win,
 } from './position.ts';
 
+export const ATTEMPT: TaskStage = { name: 'attempt' };
+
 /** The task that a stage is played on. */
-export const taskAt = ({ weak, guarded }: OpenChallenge, stage: TaskStage): OpenTask | undefined =>
+export const taskAt = ({ weak, guarded = weak }: OpenChallenge, stage: TaskStage): OpenTask =>
   isGuarded(stage) ? guarded : weak;
+
+/** The moves of an attempt up to a moment. Without a run, there are none. */
+export const trackOf = ({ base, run: setup }: OpenTask, run = setup, index = latest(run).index): Track =>
+  cutAt({ fork: base, actions: userActionsOf(run.branch, base), index }, index);
 
 /** A stage, at rest at a moment of an attempt. */
 export function atStage(
   challenge: OpenChallenge,
   { stopIndex, tracks }: PlayerPosition,
   stage: TaskStage,
-  run = attemptWith(taskAt(challenge, stage)!),
+  run = taskAt(challenge, stage).run,
   index = latest(run).index,
-): PlayerPosition {
-  const { base } = taskAt(challenge, stage)!;
+): TaskPosition {
   return {
     stopIndex,
-    run: TASK_STAGES.indexOf(stage),
+    run: Number(isGuarded(stage)),
+    stage,
     mode: 'manual',
     time: 'idle',
     t: run.branch.moments[index]!.world.now,
-    tracks: tracks.with(0, cutAt({ fork: base, actions: userActionsOf(run.branch, base), index }, index)),
+    tracks: tracks.with(0, trackOf(taskAt(challenge, stage), run, index)),
   };
 }
 
-/** At the end of the author's solution. */
-export const solutionShown = (challenge: OpenChallenge, at: PlayerPosition): PlayerPosition =>
-  atStage(challenge, at, 'solution', attemptWith(challenge.weak, challenge.weak.solution));
-
 /** Simulates a track from elsewhere. Throws a user-facing error if it is no attempt at this task. */
-function attemptOf(open: OpenTask, track: Track): Run {
+export function attemptOf(open: OpenTask, track: Track): Run {
   const run = attemptWith(open);
   const { actions, index } = cutAt(track, Math.min(track.index, open.base + MOST_AT_ONCE));
   const failure = replay(run, actions) ?? atOnce(growing(run, index));
@@ -57,58 +61,147 @@ function attemptOf(open: OpenTask, track: Track): Run {
   return run;
 }
 
-const replays = new WeakMap<Track, AttackReplay>();
-
-/** Throws a user-facing error if the attack is none. */
-export function replayOf(challenge: OpenChallenge, attack: Track): AttackReplay {
-  if (!replays.has(attack)) {
-    const { weak } = challenge;
-    const run = attemptOf(weak, attack);
-    const { solvedAt } = attemptStatus(weak, run.branch, latest(run).index);
-    if (solvedAt === undefined) throw new Error('its moves do not solve the challenge');
-    replays.set(attack, replayAttack(challenge, movesIn(weak, run.branch, solvedAt)));
-  }
-  return replays.get(attack)!;
-}
-
-/** A stage of a track: the track itself, or its replay. Throws a user-facing error if they do not fit. */
-export function stageFrom(
-  challenge: OpenChallenge,
-  at: PlayerPosition,
-  stage: TaskStage,
-  track: Track,
-): PlayerPosition {
-  if (!isReplayed(stage)) return atStage(challenge, at, stage, attemptOf(taskAt(challenge, stage)!, track));
-  const { run, turningPoint } = replayOf(challenge, track);
-  return {
-    ...atStage(challenge, at, stage, run, stage === 'replay' ? turningPoint : undefined),
-    attack: track,
+/** Keeps the last result for each challenge. Another window sends the same track again with every key. */
+function remembered<T>(compute: (challenge: OpenChallenge, track: Track) => T): typeof compute {
+  const results = new WeakMap<OpenChallenge, { readonly track: Track; readonly result: T }>();
+  return (challenge, track) => {
+    const last = results.get(challenge);
+    if (last?.track.index === track.index && partingOf(last.track, track) === Infinity) return last.result;
+    const result = compute(challenge, track);
+    results.set(challenge, { track, result });
+    return result;
   };
 }
 
-/** The moment from which a position is drawn: before its last move, or before its part of the replay. */
-export function drawnFrom(challenge: OpenChallenge, at: PlayerPosition, { branch }: Run): number {
-  const stage = stageOf(at);
-  const open = taskAt(challenge, stage)!;
-  if (stage === 'outcome') return replayOf(challenge, at.attack!).turningPoint;
+/** What Show me plays. */
+interface ShownSolution extends Continuation {
+  readonly run: Run;
+  /** The moment at which each move of the plan ends. */
+  readonly ends: readonly number[];
+}
+
+export const solutionAfter = remembered(({ weak }, attempt): ShownSolution => {
+  const own = attemptOf(weak, attempt);
+  const end = latest(own).index;
+  const continuation = weak.isDone(own.branch, end)
+    ? { index: end, undone: 0, plan: [] }
+    : continuationOf(weak, own, end);
+  const run = forkRun(own, continuation.index, 0);
+  const ends = continuation.plan.map(({ move }) => {
+    makeMove(weak, run, move);
+    return latest(run).index;
+  });
+  return { ...continuation, run, ends };
+});
+
+/** Throws a user-facing error if the attack is none. */
+export const replayOf = remembered((challenge, attack): AttackReplay => {
+  const { weak } = challenge;
+  const run = attemptOf(weak, attack);
+  const { solvedAt } = attemptStatus(weak, run.branch, latest(run).index);
+  if (solvedAt === undefined) throw new Error('its moves do not solve the challenge');
+  return replayAttack(challenge, movesIn(weak, run.branch, solvedAt));
+});
+
+/** Whether Show me, pressed after `attempt`, passes through the end of `track`. */
+export function leadsTo(challenge: OpenChallenge, attempt: Track, track: Track): boolean {
+  const { run, ends } = solutionAfter(challenge, attempt);
   return (
-    (stage === 'replay' ? undefined : movesIn(open, branch, at.tracks[0]!.index).at(-1)?.from) ?? open.base
+    ends.includes(track.index) && partingOf(trackOf(challenge.weak, run, track.index), track) === Infinity
   );
 }
 
+/** Show me at the end of a track. If `attempt` does not lead there, it goes on from the track itself. */
+export function atSolution(
+  challenge: OpenChallenge,
+  at: PlayerPosition,
+  track: Track,
+  attempt = trackOf(challenge.weak),
+): TaskPosition {
+  const stage: TaskStage = {
+    name: 'solution',
+    attempt: leadsTo(challenge, attempt, track) ? attempt : track,
+  };
+  return atStage(challenge, at, stage, attemptOf(challenge.weak, track));
+}
+
+export const atAttempt = (challenge: OpenChallenge, at: PlayerPosition, track: Track): TaskPosition =>
+  atStage(challenge, at, ATTEMPT, attemptOf(challenge.weak, track));
+
+export const authorsAttack = ({ weak }: OpenChallenge): Track =>
+  trackOf(weak, attemptWith(weak, weak.solution));
+
+/** At the end of one part of the replay. */
+export function atReplay(
+  challenge: OpenChallenge,
+  at: PlayerPosition,
+  name: ReplayStage['name'],
+  { attack, attempt }: Win,
+): TaskPosition {
+  const { run, turningPoint } = replayOf(challenge, attack);
+  return atStage(challenge, at, { name, attack, attempt }, run, name === 'replay' ? turningPoint : undefined);
+}
+
+/** The places that a replay can be stepped to. They are its moments, and then its conclusion. */
+export function replayRange(
+  challenge: OpenChallenge,
+  stage: ReplayStage,
+): { readonly first: number; readonly shown: number; readonly last: number } {
+  const { run, turningPoint } = replayOf(challenge, stage.attack);
+  const last = latest(run).index + 1;
+  return {
+    first: taskAt(challenge, stage).base,
+    shown: stage.moment ?? (stage.name === 'replay' ? turningPoint : last),
+    last,
+  };
+}
+
+/** Paused at one of those places. */
+export function withinReplay(
+  challenge: OpenChallenge,
+  at: PlayerPosition,
+  stage: ReplayStage,
+  place: number,
+): TaskPosition {
+  const { first, last } = replayRange(challenge, stage);
+  const { turningPoint } = replayOf(challenge, stage.attack);
+  const moment = Math.min(Math.max(place, first), last);
+  const name = moment > turningPoint ? 'outcome' : 'replay';
+  const end = atReplay(challenge, at, name, stage);
+  return moment === turningPoint || moment === last
+    ? end
+    : { ...end, stage: { ...stage, name, moment }, time: 'paused', t: 0 };
+}
+
+/** The moment from which a position is drawn: before its last move, or before its part of the replay. */
+export function drawnFrom(
+  challenge: OpenChallenge,
+  { stage, tracks }: TaskPosition,
+  { branch }: Run,
+): number {
+  const open = taskAt(challenge, stage);
+  if (isReplayed(stage))
+    return stage.name === 'replay' ? open.base : replayOf(challenge, stage.attack).turningPoint;
+  return movesIn(open, branch, tracks[0]!.index).at(-1)?.from ?? open.base;
+}
+
 /** The position before the last move, or before this stage. Undefined at the start. */
-export function stepBack(challenge: OpenChallenge, at: PlayerPosition, run: Run): PlayerPosition | undefined {
-  const stage = stageOf(at);
-  if (stage === 'outcome') return stageFrom(challenge, at, 'replay', at.attack!);
-  if (stage === 'replay') {
-    const solved = solutionShown(challenge, at);
-    return partingOf(solved.tracks[0]!, at.attack!) === Infinity
-      ? solved
-      : stageFrom(challenge, at, 'attempt', at.attack!);
-  }
-  const { base } = taskAt(challenge, stage)!;
-  if (at.tracks[0]!.index === base)
-    return stage === 'attempt' ? undefined : atStage(challenge, at, 'attempt');
-  const from = drawnFrom(challenge, at, run);
-  return atStage(challenge, at, stage === 'solution' && from === base ? 'attempt' : stage, run, from);
+export function stepBack(challenge: OpenChallenge, at: TaskPosition, run: Run): TaskPosition | undefined {
+  const { stage } = at;
+  const { index } = at.tracks[0]!;
+  if (stage.name === 'outcome') return atReplay(challenge, at, 'replay', stage);
+  if (stage.name === 'replay')
+    return stage.attempt
+      ? atSolution(challenge, at, stage.attack, stage.attempt)
+      : atAttempt(challenge, at, stage.attack);
+  if (index === taskAt(challenge, stage).base)
+    return stage.name === 'retry' ? atReplay(challenge, at, 'outcome', stage) : undefined;
+  if (stage.name !== 'solution') return atStage(challenge, at, stage, run, drawnFrom(challenge, at, run));
+  const { ends } = solutionAfter(challenge, stage.attempt);
+  const shown = ends.indexOf(index);
+  if (shown > 0) return atStage(challenge, at, stage, run, ends[shown - 1]);
+  // Without the attempt, as after a reload of a task's page, there are only the moves to go by.
+  return shown === 0
+    ? atAttempt(challenge, at, stage.attempt)
+    : stepBack(challenge, { ...at, stage: ATTEMPT }, run);
 }

@@ -2,29 +2,41 @@
 import type { OpenChallenge } from '../../course/lesson/task/challenge.ts';
 import { plain } from '../../course/lesson/lesson.ts';
 import { allows, canSettle, isSameMove, makeMove, type Move } from '../../course/lesson/task/moves.ts';
-import { attemptStatus, attemptWith } from '../../course/lesson/task/task.ts';
+import { attemptStatus } from '../../course/lesson/task/task.ts';
 import { mayHappen } from '../../engine/enabled.ts';
 import { ifPossible } from '../../engine/impossible.ts';
 import { forkRun, latest, type Run } from '../../simulator/drivers/run.ts';
 import { ROUND_NOT_OVER, sentence } from './actions.ts';
-import { isReplayed, type PlayerPosition, stageOf } from './position.ts';
-import { atStage, stageFrom, stepBack, taskAt } from './task-positions.ts';
+import { isReplayed, type ReplayStage, type TaskPosition, type TaskStage } from './position.ts';
+import {
+  atReplay,
+  atStage,
+  ATTEMPT,
+  replayRange,
+  solutionAfter,
+  stepBack,
+  taskAt,
+  withinReplay,
+} from './task-positions.ts';
 import type { Intent, PlayerTransition } from './intent.ts';
 
 /** A position in a task, with its run. */
 export interface TaskScene {
   readonly challenge: OpenChallenge;
-  readonly at: PlayerPosition;
+  readonly at: TaskPosition;
   readonly run: Run;
 }
 
-const drawn = (to: PlayerPosition): PlayerTransition => ({ to: { ...to, time: 'playing' } });
+const drawn = (to: TaskPosition): PlayerTransition => ({ to: { ...to, time: 'playing' } });
+
+/** The stage in which the reader's own moves are made. Acting takes over from Show me, and leaves the rule as it is. */
+const readersStage = ({ stage }: TaskPosition): TaskStage => (stage.name === 'retry' ? stage : ATTEMPT);
 
 /** Why the task does not take a move of this kind now. */
 export function refusalOf({ challenge, at, run }: TaskScene, move: Move): string | undefined {
-  const open = taskAt(challenge, stageOf(at))!;
+  const open = taskAt(challenge, at.stage);
   const { index } = at.tracks[0]!;
-  if (isReplayed(stageOf(at))) return 'A replay only repeats the earlier moves.';
+  if (isReplayed(at.stage)) return 'A replay only repeats the earlier moves.';
   if (!allows(open.task, run.protocol, move)) return 'This task does not allow that move.';
   const { isOver, solvedAt } = attemptStatus(open, run.branch, index);
   const amendsLast = solvedAt === undefined && isSameMove(run.branch.moments[index]!.action, move);
@@ -36,14 +48,14 @@ export function refusalOf({ challenge, at, run }: TaskScene, move: Move): string
 /** If one of the moves is refused, none is made. */
 function withMoves(scene: TaskScene, moves: readonly Move[]): PlayerTransition {
   const { challenge, at } = scene;
-  const stage = stageOf(at) === 'retry' ? 'retry' : 'attempt';
+  const stage = readersStage(at);
   const run = forkRun(scene.run, at.tracks[0]!.index, 0);
   for (const move of moves) {
     const isMidRound = move.kind === 'fire' && !mayHappen(run.protocol, latest(run).world, move);
     let notice = refusalOf(scene, move) ?? (isMidRound ? ROUND_NOT_OVER : undefined);
     if (notice === undefined)
       ifPossible(
-        () => makeMove(taskAt(challenge, stage)!, run, move),
+        () => makeMove(taskAt(challenge, stage), run, move),
         (why) => (notice = sentence(why)),
       );
     if (notice !== undefined) return { notice };
@@ -53,67 +65,100 @@ function withMoves(scene: TaskScene, moves: readonly Move[]): PlayerTransition {
   return latest(run).action?.kind === 'turn' ? { to } : drawn(to);
 }
 
-/** The author's solution, one move further than it is shown. */
+/** One more move of the solution that continues the reader's attempt. */
 function withSolution({ challenge, at }: TaskScene): PlayerTransition {
-  const { weak } = challenge;
-  const shown = stageOf(at) === 'solution' ? at.tracks[0]!.index : weak.base;
-  const run = attemptWith(weak);
-  for (const { move } of weak.solution) if (latest(run).index <= shown) makeMove(weak, run, move);
-  return drawn(atStage(challenge, at, 'solution', run));
+  const track = at.tracks[0]!;
+  const shown = at.stage.name === 'solution' ? at.stage : undefined;
+  const attempt = shown?.attempt ?? track;
+  const { run, ends } = solutionAfter(challenge, attempt);
+  const end = ends[shown ? ends.indexOf(track.index) + 1 : 0];
+  return end === undefined ? {} : drawn(atStage(challenge, at, { name: 'solution', attempt }, run, end));
 }
 
 /** What Next does. */
-export function nextInTask(scene: TaskScene): 'solution' | 'settle' | 'replay' | 'outcome' | 'leave' {
+export function nextInTask(
+  scene: TaskScene,
+): 'solution' | 'settle' | 'replay' | 'skip' | 'outcome' | 'leave' {
   const { challenge, at, run } = scene;
-  const stage = stageOf(at);
-  if (isReplayed(stage)) return stage === 'replay' ? 'outcome' : 'leave';
+  const { stage } = at;
+  if (isReplayed(stage))
+    return stage.moment !== undefined ? 'skip' : stage.name === 'replay' ? 'outcome' : 'leave';
   const { world, index } = run.branch.moments[at.tracks[0]!.index]!;
-  const { ends, solvedAt } = attemptStatus(taskAt(challenge, stage)!, run.branch, index);
-  const isPrepared = stage !== 'solution' && ends.length > 0 && canSettle(run.protocol, world);
+  const { ends, solvedAt } = attemptStatus(taskAt(challenge, stage), run.branch, index);
+  const isPrepared = stage.name !== 'solution' && ends.length > 0 && canSettle(run.protocol, world);
   if (isPrepared && refusalOf(scene, { kind: 'settle' }) === undefined) return 'settle';
-  if (stage === 'retry') return 'leave';
+  if (stage.name === 'retry') return 'leave';
   return solvedAt === undefined ? 'solution' : challenge.guarded ? 'replay' : 'leave';
 }
 
-/** Undefined if the intent leads out of the task. */
-export function taskTransition(scene: TaskScene, intent: Intent): PlayerTransition | undefined {
+/** While moves are being made, by the reader or by Show me. */
+function whileMoving(scene: TaskScene, intent: Intent): PlayerTransition | undefined {
   const { challenge, at, run } = scene;
-  const stage = stageOf(at);
+  const { stage } = at;
   const finished: PlayerTransition = { to: { ...at, time: 'idle' } };
   switch (intent.kind) {
-    case 'act':
-      return withMoves(scene, intent.actions);
-    case 'settle':
-      return withMoves(scene, [{ kind: 'settle' }]);
     case 'show-solution':
-      return withSolution(scene);
-    case 'retry':
-      return { to: challenge.guarded && atStage(challenge, at, 'retry') };
+      return stage.name === 'retry' ? {} : withSolution(scene);
     case 'continue-from':
-      return isReplayed(stage)
-        ? {}
-        : { to: atStage(challenge, at, stage === 'retry' ? stage : 'attempt', run, intent.index) };
+      return { to: atStage(challenge, at, readersStage(at), run, intent.index) };
     case 'next': {
       if (at.time === 'playing') return finished;
       const next = nextInTask(scene);
       if (next === 'leave') return undefined;
       if (next === 'settle') return withMoves(scene, [{ kind: next }]);
-      return next === 'solution'
-        ? withSolution(scene)
-        : drawn(stageFrom(challenge, at, next, at.attack ?? at.tracks[0]!));
+      if (next === 'solution') return withSolution(scene);
+      return drawn(atReplay(challenge, at, 'replay', { ...stage, attack: at.tracks[0]! }));
     }
+    case 'replay':
+      return drawn(at);
+    case 'pause':
+    case 'stop':
+    case 'step':
+      return finished;
+    default:
+      return {};
+  }
+}
+
+function inReplay(scene: TaskScene, stage: ReplayStage, intent: Intent): PlayerTransition | undefined {
+  const { challenge, at } = scene;
+  const next = at.time === 'playing' ? 'skip' : nextInTask(scene);
+  const end = atReplay(challenge, at, stage.name, stage);
+  const playOutcome = (): PlayerTransition => drawn(atReplay(challenge, at, 'outcome', stage));
+  switch (intent.kind) {
+    case 'next':
+      return next === 'leave' ? undefined : next === 'skip' ? { to: end } : playOutcome();
+    case 'play':
+      return next === 'leave' ? {} : next === 'skip' ? drawn(at) : playOutcome();
+    case 'pause':
+    case 'stop':
+      return { to: stage.moment === undefined ? end : { ...at, time: 'paused' } };
+    case 'step':
+      return { to: withinReplay(challenge, at, stage, replayRange(challenge, stage).shown + intent.by) };
+    case 'replay':
+      return drawn(atReplay(challenge, at, 'replay', stage));
+    case 'retry':
+      return { to: atStage(challenge, at, { name: 'retry', attack: stage.attack, attempt: stage.attempt }) };
+    default:
+      return {};
+  }
+}
+
+/** Undefined if the intent leads out of the task. */
+export function taskTransition(scene: TaskScene, intent: Intent): PlayerTransition | undefined {
+  const { challenge, at, run } = scene;
+  switch (intent.kind) {
+    case 'act':
+      return withMoves(scene, intent.actions);
+    case 'settle':
+      return withMoves(scene, [{ kind: 'settle' }]);
     case 'back': {
       const to = stepBack(challenge, at, run);
       return to && { to };
     }
     case 'go':
       return undefined;
-    case 'replay':
-      return drawn(at);
-    case 'pause':
-    case 'stop':
-      return finished;
     default:
-      return {};
+      return isReplayed(at.stage) ? inReplay(scene, at.stage, intent) : whileMoving(scene, intent);
   }
 }

@@ -64,6 +64,7 @@ export function transition(
     case 'settle':
     case 'show-solution':
     case 'retry':
+    case 'step':
       return {};
     default:
       return { to: script && inLesson(script, at, intent) };

@@ -1,28 +1,32 @@
 /** A lesson's position as links and saved states write it. Whatever they leave out is taken from the script. */
+import type { OpenTask } from '../../course/lesson/task/task.ts';
 import { ifPossible } from '../../engine/impossible.ts';
 import { atOnce, growing, MOST_AT_ONCE, replay } from '../../simulator/drivers/replay.ts';
 import { act, advance, forkRun, latest, type Run } from '../../simulator/drivers/run.ts';
 import { indexAt } from '../../simulator/timeline/timeline.ts';
 import { readUserActions, userActionsOf, writeUserActions } from '../../simulator/timeline/user-actions.ts';
-import type { LessonScript } from './lesson-script.ts';
+import type { LessonScript, ScriptPlace } from './lesson-script.ts';
 import { mirrored } from './mirror.ts';
-import {
-  isOffScript,
-  type PlayerPosition,
-  stopped,
-  type Track,
-  type WrittenTrack,
-  stageOf,
-} from './position.ts';
-import { modeOfStopped, restingIn } from './script-positions.ts';
-import { stageFrom } from './task-positions.ts';
+import { isOffScript, type PlayerPosition, stopped, type Track, type WrittenTrack } from './position.ts';
+import { modeOfStopped, restingAt, restingIn } from './script-positions.ts';
+import { readStage, runOfStage, tracksOfStage } from './written-stage.ts';
+import type { ComparedRun } from '../../simulator/timeline/subject.ts';
 
-interface WrittenPosition extends Omit<PlayerPosition, 'tracks' | 'mode'> {
+interface WrittenPosition extends Omit<PlayerPosition, 'tracks' | 'mode' | 'stage'> {
   /** The tracks tell the other modes apart. */
   readonly mode: 'resting' | 'animating' | 'option-run';
   readonly own: WrittenTrack;
   readonly beside: WrittenTrack | undefined;
+  /** How far a challenge's replay has come. */
+  readonly replayed?: number | undefined;
 }
+
+/** The figure's run that a written number stands for. */
+export const runNumbered = (
+  script: LessonScript,
+  { stopIndex, run = 0 }: ScriptPlace,
+): ComparedRun | undefined =>
+  script.figureRun({ stopIndex, run: script.challenge(stopIndex) ? runOfStage(run) : run });
 
 export const writeTrack = (script: Run, { fork, actions, index, why }: Track): WrittenTrack => ({
   from: fork,
@@ -47,10 +51,11 @@ export function writeTracks(
   script: LessonScript,
   at: PlayerPosition,
 ): readonly [WrittenTrack, WrittenTrack?] {
-  const [own, beside] = script
-    .runs(at)
-    .map((run, side) => writeTrack(run, (side === 0 && at.attack) || at.tracks[side]!));
-  return script.isPaired(at) ? [own!, beside!] : [own!];
+  const runs = script.runs(at);
+  const [own, beside] = at.stage
+    ? tracksOfStage(at.stage, at.tracks[0]!).map((track) => writeTrack(runs[0]!, track))
+    : runs.slice(0, script.isPaired(at) ? 2 : 1).map((run, side) => writeTrack(run, at.tracks[side]!));
+  return beside ? [own!, beside] : [own!];
 }
 
 /** Up to 1.0.0, only the first run's actions were written. This repeats them in the second, from its moment `fork`. */
@@ -93,14 +98,23 @@ function besideTrack(script: LessonScript, written: WrittenPosition, own: Track)
 /** Throws a user-facing error if it cannot be read. */
 export function readPosition(script: LessonScript, written: WrittenPosition): PlayerPosition {
   const { stopIndex, run, time, t } = written;
-  if (run !== undefined && !script.figureRun(written))
+  if (run !== undefined && !runNumbered(script, written))
     throw new Error('the figure in which it began has changed');
   const challenge = script.challenge(stopIndex);
   if (challenge) {
-    const stage = stageOf(written);
-    const { run: board, base } = stage === 'retry' ? challenge.guarded! : challenge.weak;
-    const track = readTrack(board, { ...written.own, from: base, why: undefined });
-    const position = stageFrom(challenge, restingIn(script, written), stage, track);
+    const reader = (track: WrittenTrack) => (open: OpenTask) =>
+      readTrack(open.run, { ...track, from: open.base, why: undefined });
+    const { own, beside, replayed } = written;
+    const position = readStage(
+      challenge,
+      { ...restingAt(script, stopIndex), t },
+      {
+        number: run ?? 0,
+        own: reader(own),
+        earlier: beside?.from === undefined ? undefined : reader(beside),
+        moment: replayed,
+      },
+    );
     return time === 'playing' ? { ...position, time } : position;
   }
   const usual = restingIn(script, written).tracks;

@@ -25,7 +25,6 @@ import { undoShortcuts } from '../../parts/workbench/undo.ts';
 import { useShortcuts } from '../../shell/keyboard.ts';
 import { useStore } from 'zustand';
 import { canSettle } from '../../../course/lesson/task/moves.ts';
-import { stageOf } from '../../../playback/player/position.ts';
 import { currentAdvice, taskMarks } from '../../parts/stop/task/task-marks.ts';
 import { useTaskScene } from '../../parts/stop/task/useTaskScene.ts';
 import { AttemptPanel } from '../../parts/stop/task/AttemptPanel.tsx';
@@ -88,7 +87,7 @@ function Game({ open, controller, lesson, introduction, conclusion, footer }: Ga
   const used = done === undefined ? ends.length : ends.indexOf(done) + 1;
   // A solution that came with a link may be someone else's.
   const [linked] = useState(() => branch.moments[done ?? -1]);
-  const isOwn = branch.moments[done ?? -1] !== linked && stageOf(scene.at) === 'attempt';
+  const isOwn = branch.moments[done ?? -1] !== linked && scene.at.stage.name === 'attempt';
   const solvedIn = done === undefined ? undefined : used;
   useEffect(() => {
     if (solvedIn !== undefined && isOwn) noteSolved(lesson, solvedIn);
@@ -98,7 +97,7 @@ function Game({ open, controller, lesson, introduction, conclusion, footer }: Ga
   const { by, message, world } = branch.moments[index]!;
   const hasSettled = used > 0 && (by === 'clock' || message !== undefined) && !canSettle(protocol, world);
   const hasFailed =
-    done === undefined && !isDrawing && stageOf(scene.at) === 'attempt' && (isOver || hasSettled);
+    done === undefined && !isDrawing && scene.at.stage.name === 'attempt' && (isOver || hasSettled);
 
   return (
     <section className="task" aria-labelledby={heading}>

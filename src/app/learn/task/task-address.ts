@@ -6,11 +6,10 @@ import { messageOf } from '../../../engine/words.ts';
 import type { TaskMoves } from '../../../playback/links/pages.ts';
 import { readRoute, type RouteOf, writeRoute } from '../../../playback/links/route.ts';
 import type { Player } from '../../../playback/player/player.ts';
-import { stageOf } from '../../../playback/player/position.ts';
 import { readTrack, writeTrack } from '../../../playback/player/written-position.ts';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
 import { keepAddress } from '../../shell/address.ts';
-import { stageFrom } from '../../../playback/player/task-positions.ts';
+import { atAttempt, atSolution } from '../../../playback/player/task-positions.ts';
 
 export function taskRoute(): RouteOf<'end' | 'puzzles'> | undefined {
   const route = readRoute(location.hash);
@@ -26,7 +25,7 @@ export function writeMoves(open: OpenTask, player: Player): TaskMoves | undefine
   const track = player.position().tracks[0]!;
   const { index } = track;
   const { userActions = '' } = writeTrack(open.run, track);
-  const isShown = stageOf(player.position()) === 'solution';
+  const isShown = player.position().stage?.name === 'solution';
   return index > open.base ? { userActions, at: index, setup: setupOf(open), isShown } : undefined;
 }
 
@@ -37,8 +36,8 @@ export function openMoves(open: OpenTask, player: Player, moves: TaskMoves): voi
   try {
     if (moves.setup !== setupOf(open)) throw new Error('the task has changed');
     const track = readTrack(run, { ...moves, from: base });
-    const stage = moves.isShown ? 'solution' : 'attempt';
-    failure = player.open(stageFrom(player.task()!.challenge, player.position(), stage, track));
+    const positionAt = moves.isShown ? atSolution : atAttempt;
+    failure = player.open(positionAt(player.task()!.challenge, player.position(), track));
   } catch (error) {
     failure = messageOf(error);
   }

@@ -1,7 +1,7 @@
 /** A player in manual mode, restricted to the moves that a task allows. */
 import { type OpenTask, attemptWith } from '../../../course/lesson/task/task.ts';
 import { createPlayer, type Player } from '../../../playback/player/player.ts';
-import { atStage } from '../../../playback/player/task-positions.ts';
+import { atStage, ATTEMPT } from '../../../playback/player/task-positions.ts';
 
 /** Creates a player at the start of the task. */
 export function taskPlayerFor(open: OpenTask): Player {
@@ -13,6 +13,6 @@ export function taskPlayerFor(open: OpenTask): Player {
     present: () => protocol,
     challenge,
   });
-  player.open(atStage(challenge, player.position(), 'attempt'));
+  player.open(atStage(challenge, player.position(), ATTEMPT));
   return player;
 }

@@ -10,10 +10,16 @@ import {
   type StepRange,
 } from '../../../playback/player/lesson-player.ts';
 import { type Route, writeRoute } from '../../../playback/links/route.ts';
-import { isOffScript, type PlayerPosition, isUnderWay } from '../../../playback/player/position.ts';
+import {
+  isOffScript,
+  isReplayed,
+  type PlayerPosition,
+  isUnderWay,
+} from '../../../playback/player/position.ts';
 import { invitationAt, nextWait } from '../../../playback/player/script-positions.ts';
 import type { StopView } from '../../../playback/player/stop-view.ts';
-import { readPosition, writeTracks } from '../../../playback/player/written-position.ts';
+import { writtenRun } from '../../../playback/player/written-stage.ts';
+import { readPosition, runNumbered, writeTracks } from '../../../playback/player/written-position.ts';
 
 /** The warning for a link to a missing step. */
 export const unknownStepWarning = (step: string): string =>
@@ -33,7 +39,7 @@ export type LessonRoute = Extract<Route, { page: 'lesson' }>;
 
 /** A figure is no part of the script that a link's revision covers, so the number of its run comes with a checksum of how that ends. */
 function runName(lessonPlayer: LessonPlayer, number: number): string | undefined {
-  const run = lessonPlayer.script.figureRun({ ...lessonPlayer.store.getState(), run: number });
+  const run = runNumbered(lessonPlayer.script, { ...lessonPlayer.store.getState(), run: number });
   return run && `${number}.${momentCheck(run.branch.moments[run.to]!.world)}`;
 }
 
@@ -87,6 +93,7 @@ function linkedPosition(lessonPlayer: LessonPlayer, route: LessonRoute): PlayerP
     t: 0,
     own: { from, userActions, at, why: why === '' ? undefined : why },
     beside,
+    replayed: route.move === undefined ? undefined : route.move - 1,
   });
 }
 
@@ -96,7 +103,9 @@ export function addressOf(lessonPlayer: LessonPlayer): string {
   const now = player.position();
   const wait = nextWait(script, now);
   const position = now.mode === 'animating' && now.time === 'playing' ? wait : now;
-  const { stopIndex, run, mode, time, tracks } = position;
+  const { stopIndex, stage, mode, time, tracks } = position;
+  const run = writtenRun(position);
+  const pausedAt = isReplayed(stage) && time !== 'playing' ? stage.moment : undefined;
   const isAtWait =
     !isOffScript(position) &&
     run === wait.run &&
@@ -127,7 +136,9 @@ export function addressOf(lessonPlayer: LessonPlayer): string {
     beside,
     move: isUnderWay(position)
       ? (invitation ? invitations.indexOf(invitation) : invitations.length) + 1
-      : undefined,
+      : pausedAt === undefined
+        ? undefined
+        : pausedAt + 1,
     isOptionRun: mode === 'option-run',
   });
 }

@@ -1,7 +1,7 @@
 /** Which words stand above a stop's picture. The projector and the phones show the same. */
-import { type Inline, plain, plainProse } from '../../../course/lesson/lesson.ts';
+import { type Inline, plain, plainProse, ruleHeading } from '../../../course/lesson/lesson.ts';
 import type { LiveStopView } from '../stop/live-stop-view.ts';
-import { type TaskSentence, taskWords } from '../stop/task/task-words.ts';
+import { ASK_FOR_FIX, type TaskSentence, taskWords } from '../stop/task/task-words.ts';
 
 export interface ProjectedWords {
   /** The stop's text is shown, because it has no headline or the presenter has asked for the text. */
@@ -22,11 +22,13 @@ export function projectedWords(view: LiveStopView, showsText: boolean): Projecte
     const { text, why, rule } = view.challenge;
     const { state, news } = taskWords(scene, view.player.store.getState().playing);
     const isStart = news.length === 0;
+    const stated = rule ? [ruleHeading(rule), rule.text] : [];
     const aims: Readonly<Record<typeof state, readonly TaskSentence[]>> = {
       open: ['Challenge:', text],
       'dead-end': ['Dead end.', 'Go back a move.'],
-      solved: rule ? ['Which rule would stop this attack?'] : ['Why:', why],
-      replayed: ['New rule:', rule?.text ?? []],
+      solved: rule ? [ASK_FOR_FIX] : ['Why:', why],
+      replayed: stated,
+      held: stated,
     };
     return {
       hasProse: hasProse && isStart,

@@ -12,7 +12,7 @@ import { moveWords, type MoveWords } from '../workbench/move-words.ts';
 import { pickableOf } from './pickable.ts';
 import { longestNoteOfStep, RUN_NOTES } from './run-notes.ts';
 import { keptMarks, stopMarks } from './stop-marks.ts';
-import { isGuarded, stageOf } from '../../../playback/player/position.ts';
+import { isGuarded } from '../../../playback/player/position.ts';
 
 /** In a lesson without prerequisites, this many steps say how to cause faults. */
 const OPENING_STEPS = 2;
@@ -82,15 +82,15 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
     : own;
   // The note stays in a what-if, so that the picture keeps its size.
   const runName = view.isWhatIf ? RUN_NOTES.reader : RUN_NOTES.lesson;
+  // A flawed fix has the note of a weakened protocol, and the picture of both runs has titles.
+  const hasNewRule =
+    isGuarded(lessonPlayer.player.task()?.at.stage) &&
+    !view.challenge?.rule?.flaws &&
+    view.focus !== 'argument';
   return {
     ...view,
     move: invitation && { ...moveWords(lessonPlayer.player, invitation), isWaiting },
-    runNote:
-      view.challenge && isGuarded(stageOf({ run }))
-        ? RUN_NOTES.guarded
-        : view.followsChallenge
-          ? runName
-          : undefined,
+    runNote: view.followsChallenge ? runName : hasNewRule ? RUN_NOTES.guarded : undefined,
     reservedNote: longestNoteOfStep(lessonPlayer),
     runChoice:
       run === undefined || view.challenge

@@ -11,6 +11,7 @@ import { type StopView, wordsOf } from '../../../playback/player/stop-view.ts';
 import { defaultSubject } from '../../../views/shared/subject/default-subject.ts';
 import { type Marks, marksOf, NO_MARKS, type PictureOrigin } from '../../../views/shared/subject/marks.ts';
 import { besideMarks } from '../workbench/figure-view.ts';
+import { bothRunsOf } from './task/both-runs.ts';
 import { currentAdvice, taskMarks } from './task/task-marks.ts';
 
 /** The moments of a stop and of its step. `stops` includes those of the step. */
@@ -94,7 +95,9 @@ export function figureMarks(
   stop = lessonPlayer.currentStop(),
 ): Marks {
   const scene = view.challenge && lessonPlayer.player.task();
-  if (scene) return taskMarks(scene, currentAdvice(lessonPlayer.player));
+  if (scene && view.focus === 'argument') return { ...NO_MARKS, argument: bothRunsOf(scene) };
+  if (scene)
+    return taskMarks(scene, currentAdvice(lessonPlayer.player), lessonPlayer.player.store.getState().playing);
   if (view.origin) return keptMarks(figureMarks(view.origin, lessonPlayer, stop), lessonPlayer);
   if (view.figure?.form === 'runs')
     return { ...NO_MARKS, argument: lessonPlayer.comparison(), hidesHints: view.hidden.hints };

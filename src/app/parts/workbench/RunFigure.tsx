@@ -14,7 +14,14 @@ import { GlideStage } from '../../../views/shared/motion/GlideStage.tsx';
 import { useEarlierMoment } from './earlier-moment.ts';
 import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer } from './hooks.ts';
-import { PanelMenu, PictureSwitch, PropertyStatus, TableFigure, ViewpointMenu } from './lazy-figure-parts.ts';
+import {
+  BothRunsView,
+  PanelMenu,
+  PictureSwitch,
+  PropertyStatus,
+  TableFigure,
+  ViewpointMenu,
+} from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
 import { Sentence } from './Sentence.tsx';
 import './figure.css';
@@ -178,6 +185,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
       className={names.join(' ')}
       aria-label={name ?? 'The figure'}
       data-main={main}
+      data-harm={marks.isHarm || undefined}
       onPointerDownCapture={(event) => holdWhilePressed(props.view.player, event)}
       data-side={props.side}
       style={{ '--title': JSON.stringify(title) } as CSSProperties}
@@ -219,6 +227,8 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
           <ComparedRuns {...picture} comparison={comparison} runChoice={props.view.runChoice} />
         ) : shownArgument?.kind === 'table' ? (
           <TableFigure table={shownArgument} firstEpoch={player.protocol.viewModel.firstEpoch} />
+        ) : shownArgument?.kind === 'both-runs' ? (
+          <BothRunsView picture={shownArgument} firstEpoch={player.protocol.viewModel.firstEpoch} />
         ) : shownArgument && shownArgument.kind !== 'runs' ? (
           <MainPicture {...picture} overlap={shownArgument} />
         ) : quorumSystem ? (

@@ -24,3 +24,7 @@ export const TableFigure = lazyPart(
 export const ValleyView = lazyPart(
   async () => (await import('../../../views/figures/camp/valley/View.tsx')).ValleyView,
 );
+
+export const BothRunsView = lazyPart(
+  async () => (await import('../../../views/figures/both-runs/View.tsx')).BothRunsView,
+);

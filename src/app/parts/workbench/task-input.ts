@@ -5,7 +5,6 @@ import { isWaiting } from '../../../engine/node-faults.ts';
 import type { Message } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { refusalOf, type TaskScene } from '../../../playback/player/task-transition.ts';
-import { stageOf } from '../../../playback/player/position.ts';
 
 /** Whether the task takes a move of that kind now. Undefined outside a task. */
 export function movesAllowedBy(player: Player): ((move: Move) => boolean) | undefined {
@@ -43,6 +42,6 @@ export function hasMoves(player: Player): boolean {
   const scene = player.task();
   return (
     scene !== undefined &&
-    (stageOf(scene.at) !== 'attempt' || scene.at.tracks[0]!.index > scene.challenge.weak.base)
+    (scene.at.stage.name !== 'attempt' || scene.at.tracks[0]!.index > scene.challenge.weak.base)
   );
 }

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { nodeOf } from '../../../engine/world.ts';
 import { short, upTo } from '../../../playback/player/validation.ts';
 import { messagesUpTo } from '../../../simulator/timeline/messages.ts';
-import type { Argument, Subject } from '../../../simulator/timeline/subject.ts';
+import type { Subject } from '../../../simulator/timeline/subject.ts';
 import type { Branch } from '../../../simulator/timeline/timeline.ts';
 import { type Marks, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 
@@ -16,6 +16,51 @@ const cell = v.object({
   text: short(400),
   epoch: v.optional(count),
   mark: v.optional(v.picklist(['highlighted', 'deleted'])),
+});
+
+const color = v.pipe(short(40), v.regex(/^var\(--[\w-]+\)$/));
+const token = v.object({
+  id: node,
+  says: short(400),
+  epochs: list(short(80)),
+  hue: v.object({ tint: color, ink: color, hatched: v.boolean() }),
+  mark: v.picklist(['none', 'crown', 'question', 'mask', 'client']),
+  ...v.entriesFromList(['up', 'isPlain', 'isPaused', 'isClient', 'isFaultyLeader'], v.boolean()),
+});
+const valueCell = v.object({
+  text: short(400),
+  epoch: v.optional(v.number()),
+  hue: v.optional(
+    v.union([
+      count,
+      v.picklist([
+        'plain',
+        'accent',
+        'ok',
+        'bad',
+        'gold',
+        'epoch',
+        'amber',
+        'violet',
+        'teal',
+        'indigo',
+        'olive',
+      ]),
+    ]),
+  ),
+});
+const runEnding = v.object({
+  title: short(200),
+  verdict: short(200),
+  isBroken: v.boolean(),
+  columns: list(
+    v.object({
+      token: v.optional(token),
+      label: short(200),
+      cell: v.optional(valueCell),
+      isHarmed: v.boolean(),
+    }),
+  ),
 });
 
 const subjectSchema = v.object({
@@ -52,17 +97,19 @@ const marksSchema = v.object({
         faulty: v.optional(upTo(9)),
       }),
       v.object({ kind: v.literal('table'), rows: list(list(cell)) }),
+      v.object({ kind: v.literal('both-runs'), runs: list(runEnding) }),
     ]),
   ),
+  isHarm: flag,
   hidesQuorums: flag,
   hidesOtherProperties: flag,
 });
 
 /** `index` is the last moment that the phones get. */
 export function writeMarks(marks: Marks, index: number): object {
-  const { subject, stop, invited, argument, hidesQuorums, hidesOtherProperties } = marks;
+  const { subject, stop, invited, argument, isHarm, hidesQuorums, hidesOtherProperties } = marks;
   return {
-    ...{ invited, hidesQuorums, hidesOtherProperties },
+    ...{ invited, isHarm, hidesQuorums, hidesOtherProperties },
     nodes: [...marks.nodes],
     texts: [...marks.texts],
     stop: stop && { from: Math.min(stop.from, index), to: Math.min(stop.to, index) },
@@ -103,7 +150,7 @@ export function readMarks(data: unknown, branch: Branch): Marks {
       nodes: new Set(sent.nodes),
       texts: new Set(sent.texts),
       subject: subject && subjectIn(branch, subject),
-      argument: argument as Argument | undefined,
+      argument: argument as Marks['argument'],
     };
   } catch {
     return NO_MARKS;

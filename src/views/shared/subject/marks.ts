@@ -2,6 +2,7 @@
 import { createContext, useContext } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
 import type { Argument, MoveTarget, Subject } from '../../../simulator/timeline/subject.ts';
+import type { BothRuns } from './both-runs.ts';
 import type { Branch } from '../../../simulator/timeline/timeline.ts';
 
 /** Two indexes of moments in a branch. */
@@ -41,7 +42,9 @@ export interface Marks {
   readonly invited?: MoveTarget | undefined;
   /** The logs begin here if they are too long to fit, instead of showing their newest entries. */
   readonly firstLogIndex?: number;
-  readonly argument?: Argument | undefined;
+  readonly argument?: Argument | BothRuns | undefined;
+  /** The highlights mark the harm of an attack, and are red. */
+  readonly isHarm?: boolean;
   /** A view that chooses its nodes or its form by the marks keeps the choice that it made there. */
   readonly origin?: PictureOrigin | undefined;
   /** The nodes that the text of a what-if names. Only they may be added to the picture. */

@@ -18,7 +18,7 @@ import { topicOf } from '../../../../playback/player/stop-topic.ts';
 import { currentStopView } from '../../../../playback/player/stop-view.ts';
 import { shownBeside } from '../../../../playback/player/shown-beside.ts';
 import { forPrint, argumentOf } from '../../workbench/figure-view.ts';
-import { solutionShown } from '../../../../playback/player/task-positions.ts';
+import { atSolution, authorsAttack } from '../../../../playback/player/task-positions.ts';
 import { plainSentences, taskWords } from '../../stop/task/task-words.ts';
 
 /** A rendered figure. */
@@ -91,7 +91,7 @@ export function drawStop(lessonPlayer: LessonPlayer, index: number, isSolution =
   lessonPlayer.go(index);
   if (isSolution) {
     const { challenge, at } = player.task()!;
-    player.open(solutionShown(challenge, at));
+    player.open(atSolution(challenge, at, authorsAttack(challenge)));
   }
   return drawCurrent(lessonPlayer);
 }

@@ -5,13 +5,14 @@ import { adviceFor, type TaskAdvice } from '../../../../course/lesson/task/advic
 import { allows, canSettle } from '../../../../course/lesson/task/moves.ts';
 import { plural } from '../../../../engine/words.ts';
 import type { Player } from '../../../../playback/player/player.ts';
-import { isGuarded, stageOf } from '../../../../playback/player/position.ts';
+import { isGuarded, isReplayed } from '../../../../playback/player/position.ts';
 import { taskAt } from '../../../../playback/player/task-positions.ts';
 import { refusalOf, type TaskScene } from '../../../../playback/player/task-transition.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { pressNode, pressVerb, pressAnyNode, dragHint } from '../../workbench/fault-hints.ts';
 import { UndoButtons } from '../../workbench/UndoButtons.tsx';
 import { settleLabel } from './next-label.ts';
+import { ReplayControls } from './ReplayControls.tsx';
 import { Sentences } from './Sentences.tsx';
 import { deliversAtOnce, hasMessageMenus, playMove } from '../../workbench/task-input.ts';
 import { currentAdvice } from './task-marks.ts';
@@ -68,8 +69,8 @@ function Advice({ player, advice }: { readonly player: Player; readonly advice: 
 
 export function AttemptPanel({ player, scene, isDrawing, lang, children }: AttemptPanelProps): ReactElement {
   const { challenge, at, run } = scene;
-  const stage = stageOf(at);
-  const open = taskAt(challenge, stage)!;
+  const { stage } = at;
+  const open = taskAt(challenge, stage);
   const { task, base } = open;
   const { index, world } = run.branch.moments[at.tracks[0]!.index]!;
   const notice = useStore(player.store, (state) => state.notice);
@@ -97,7 +98,9 @@ export function AttemptPanel({ player, scene, isDrawing, lang, children }: Attem
   }, [hasNews, scene, ideas, advice]);
   const how = [
     // The sentence on messages, if it stood alone, would suggest the next move.
-    (index === base && !at.attack) || deliversAtOnce(scene) ? instruction(player, scene, index === base) : '',
+    (index === base && !isReplayed(stage)) || deliversAtOnce(scene)
+      ? instruction(player, scene, index === base)
+      : '',
     deliversAtOnce(scene) && world.inFlight.length > 0 ? `${pressVerb()} a message to deliver it.` : '',
   ];
 
@@ -118,7 +121,7 @@ export function AttemptPanel({ player, scene, isDrawing, lang, children }: Attem
           <Advice player={player} advice={advice} />
         ) : (
           isSearching &&
-          stage === 'attempt' &&
+          stage.name === 'attempt' &&
           ideas > 0 && <Sentences of={[task.hints[ideas - 1]!]} lang={lang} className="task-hint" />
         )}
       </div>
@@ -136,10 +139,11 @@ export function AttemptPanel({ player, scene, isDrawing, lang, children }: Attem
           </Button>
         )}
         {isSearching && <Button onClick={hint}>Hint</Button>}
-        {stage === 'outcome' && !isDrawing && (
+        {isReplayed(stage) && <ReplayControls {...{ player, challenge, stage }} />}
+        {stage.name === 'outcome' && stage.moment === undefined && !isDrawing && !challenge.rule?.flaws && (
           <Button onClick={() => player.dispatch({ kind: 'retry' })}>Try another attack</Button>
         )}
-        {!at.attack && (
+        {!isReplayed(stage) && (
           <>
             <UndoButtons player={player} />
             <Button
@@ -152,10 +156,10 @@ export function AttemptPanel({ player, scene, isDrawing, lang, children }: Attem
         )}
         {!hasNext && isSearching && (
           <Button
-            variant={stage === 'solution' ? 'default' : 'quiet'}
+            variant={stage.name === 'solution' ? 'default' : 'quiet'}
             onClick={() => player.dispatch({ kind: 'show-solution' })}
           >
-            {stage === 'solution' ? 'Next move' : 'Show me'}
+            {stage.name === 'solution' ? 'Next move' : 'Show me'}
           </Button>
         )}
       </div>

@@ -1,13 +1,13 @@
 /** A challenge in a lesson's text. */
 import type { ReactElement } from 'react';
-import type { ChallengeBlock } from '../../../../course/lesson/lesson.ts';
+import { type ChallengeBlock, ruleHeading } from '../../../../course/lesson/lesson.ts';
 import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
-import { isGuarded, stageOf } from '../../../../playback/player/position.ts';
+import { isGuarded } from '../../../../playback/player/position.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { AttemptPanel } from './AttemptPanel.tsx';
 import { MoveList } from './MoveList.tsx';
 import { Sentences } from './Sentences.tsx';
-import { taskWords } from './task-words.ts';
+import { ASK_FOR_FIX, taskWords } from './task-words.ts';
 import { useTaskScene } from './useTaskScene.ts';
 import { hasMoves } from '../../workbench/task-input.ts';
 
@@ -25,7 +25,7 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
   } = lessonPlayer;
   const { scene, isDrawing } = useTaskScene(player);
   const rule = block.rule && (
-    <Sentences of={['New rule:', block.rule.text]} lang={lang} className="task-rule" />
+    <Sentences of={[ruleHeading(block.rule), block.rule.text]} lang={lang} className="task-rule" />
   );
   if (!isCurrent || !scene)
     return (
@@ -35,16 +35,16 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
         {rule}
       </div>
     );
-  const stage = stageOf(scene.at);
+  const { stage } = scene.at;
   const { state } = taskWords(scene, isDrawing);
-  const isOpen = state === 'open' || state === 'dead-end';
+  const isOpen = state !== 'solved' && state !== 'replayed';
   return (
     <>
       <div className="challenge" data-current={!hasMoves(player) || undefined}>
         {isGuarded(stage) && rule}
         {state !== 'replayed' && (
           <Sentences
-            of={[stage === 'retry' ? 'Try again:' : 'Challenge:', block.text]}
+            of={[stage.name === 'retry' ? 'Try again:' : 'Challenge:', block.text]}
             lang={lang}
             className="task-goal"
           />
@@ -53,7 +53,9 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
       </div>
       <div className="challenge" data-current>
         <AttemptPanel {...{ player, scene, isDrawing, lang }}>
-          {state === 'solved' && !isGuarded(stage) && rule}
+          {state === 'solved' && !isGuarded(stage) && rule && (
+            <Sentences of={[ASK_FOR_FIX]} lang={lang} className="task-rule" />
+          )}
         </AttemptPanel>
       </div>{' '}
       {isOpen && (

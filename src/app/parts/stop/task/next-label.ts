@@ -1,6 +1,5 @@
 /** The labels of the buttons that move a task on. */
 import { advancesRounds } from '../../../../course/lesson/task/moves.ts';
-import { stageOf } from '../../../../playback/player/position.ts';
 import { nextInTask, type TaskScene } from '../../../../playback/player/task-transition.ts';
 import { latest, type Run } from '../../../../simulator/drivers/run.ts';
 
@@ -9,19 +8,23 @@ export const settleLabel = (run: Run): string =>
 
 /** Whether Next would do the reader's thinking. It is then not the most prominent button. */
 export const givesUp = (scene: TaskScene | undefined): boolean =>
-  scene !== undefined && stageOf(scene.at) === 'attempt' && nextInTask(scene) === 'solution';
+  scene !== undefined && scene.at.stage.name === 'attempt' && nextInTask(scene) === 'solution';
 
 export function nextTaskLabel(scene: TaskScene): string {
+  const isFlawed = scene.challenge.rule?.flaws !== undefined;
   switch (nextInTask(scene)) {
     case 'solution':
       return givesUp(scene) ? 'Show me' : 'Next move';
     case 'settle':
       return settleLabel(scene.run);
     case 'replay':
-      return 'Add the rule and replay';
+      return isFlawed ? 'Try a fix and replay' : 'Add the rule and replay';
+    case 'skip':
+      return 'Skip';
     case 'outcome':
       return 'See how it ends';
     case 'leave':
-      return 'Continue the lesson';
+      if (isFlawed) return 'Try to break this fix';
+      return scene.at.stage.name === 'retry' ? 'See why the rule holds' : 'Continue the lesson';
   }
 }

@@ -1,10 +1,10 @@
 /** What a task's picture points at: the traces of the last move, the turning point of a replay, or a hinted move. */
 import type { TaskAdvice } from '../../../../course/lesson/task/advice.ts';
-import { actorAt } from '../../../../course/lesson/task/remarks.ts';
+import { actorAt, type NodeLabel, nodeLabels } from '../../../../course/lesson/task/remarks.ts';
 import { movesIn } from '../../../../course/lesson/task/moves.ts';
 import type { OpenTask } from '../../../../course/lesson/task/task.ts';
 import type { Player } from '../../../../playback/player/player.ts';
-import { stageOf } from '../../../../playback/player/position.ts';
+import { isReplayed } from '../../../../playback/player/position.ts';
 import { taskAt } from '../../../../playback/player/task-positions.ts';
 import type { Run } from '../../../../simulator/drivers/run.ts';
 import type { MoveTarget } from '../../../../simulator/timeline/subject.ts';
@@ -43,13 +43,26 @@ function isOutdated(
   const { world } = branch.moments[index]!;
   const [then, now] = [sent.world, world].map((one) => facts.node(nodeOf(one, from), one));
   const isDeposed = then!.leads === true && !now!.leads && now!.epoch !== then!.epoch;
-  return isDeposed || (isCut(world, from, to) && !isCut(ended!.world, from, to));
+  return isDeposed || (isCut(world, from, to) && !isCut((ended ?? sent).world, from, to));
 }
+
+/** The most arrows in the picture of a win. */
+const MOST_CAUSES = 3;
+
+/** The nodes that a winning attack has harmed. */
+export const harmAt = (open: OpenTask, run: Run, index: number): readonly NodeLabel[] =>
+  open.task.kind === 'challenge' && open.isDone(run.branch, index)
+    ? nodeLabels(open.task.harm ?? [], run, open.base, index)
+    : [];
+
+const labelsAt = ({ task, base }: OpenTask, run: Run, index: number): readonly NodeLabel[] =>
+  task.kind === 'challenge' ? nodeLabels(task.labels ?? [], run, base, index) : [];
 
 /** While there are moves to make, the waiting messages have the room. After that, the arrows that mattered take their place. */
 export function attemptMarks(open: OpenTask, run: Run, to: number, isOver: boolean): Marks {
   const step = { from: open.base, to };
-  const move = { from: movesIn(open, run.branch, to).at(-1)?.from ?? open.base, to };
+  const moves = movesIn(open, run.branch, to);
+  const move = { from: moves.at(-1)?.from ?? open.base, to };
   const stop = isOver ? step : move;
   const usual = defaultSubject({ ...run, ...stop }, !isOver);
   const { only, routine, sequel } = open.task;
@@ -61,8 +74,23 @@ export function attemptMarks(open: OpenTask, run: Run, to: number, isOver: boole
   const messages = isAboutNodes
     ? soleReply(run, move.from, to)
     : usual.messages.filter((one) => !(one.ended && (isWaiting || isOutdated(run, one, to))));
-  const subject = { ...usual, messages, isNamed: isOver || isAboutNodes };
-  return { ...NO_MARKS, step, stop, subject, hidesQuorums: !isOver, hidesOtherProperties: true };
+  const subject = { ...usual, messages, nodes: labelsAt(open, run, to), isNamed: isOver || isAboutNodes };
+  const marks = { ...NO_MARKS, step, stop, subject, hidesQuorums: !isOver, hidesOtherProperties: true };
+  const harm = isOver ? harmAt(open, run, to) : [];
+  if (harm.length === 0) return marks;
+  // Only the reader's own doing stays beside the harm.
+  const handled = new Set(moves.map(({ move: one }) => 'message' in one && one.message));
+  const own = messagesUpTo(run.branch, to).filter(
+    (one) => handled.has(one.message.id) && !isOutdated(run, one, to),
+  );
+  const cause = own.length > 0 ? own.slice(-MOST_CAUSES) : soleReply(run, move.from, to);
+  return {
+    ...marks,
+    nodes: new Set(harm.map(({ node }) => node)),
+    subject: { ...subject, nodes: harm, changed: [], messages: cause },
+    hidesQuorums: true,
+    isHarm: true,
+  };
 }
 
 /** What the traitors sent. If that is too much to draw, it is what contradicts the first of it, or else nothing. */
@@ -75,35 +103,50 @@ function traitorsMessages({ protocol, branch }: Run, index: number): readonly Me
   return [all, differing].find(({ length }) => length <= MOST_ARROWS) ?? [];
 }
 
-export function taskMarks({ challenge, at, run }: TaskScene, advice: TaskAdvice | undefined): Marks {
-  const stage = stageOf(at);
-  const open = taskAt(challenge, stage)!;
-  const moment = run.branch.moments[at.tracks[0]!.index]!;
-  const marks = attemptMarks(
-    open,
-    run,
-    moment.index,
-    at.attack !== undefined || open.isDone(run.branch, moment.index),
-  );
-  const node = stage === 'replay' ? actorAt(moment) : undefined;
-  // Of a whole round, the reader wants to see the lies that they chose.
-  const isRoundOver = !at.attack && run.protocol.inRounds && moment.world.inFlight.length === 0;
-  const lies = isRoundOver ? traitorsMessages(run, moment.index) : [];
-  if (lies[0]) {
-    const others = marks.subject!.messages.filter(
-      ({ message }) => !(message.from in moment.world.byzantine) && lies.length === 1,
-    );
-    const subject = { ...marks.subject!, messages: [...others, ...lies] };
-    return { ...marks, subject, invited: hintedTarget(advice) };
-  }
-  if (node === undefined) return { ...marks, invited: hintedTarget(advice) };
-  const messages = messagesUpTo(run.branch, moment.index).filter(
+/** One event of a replay: what its node received, and what it sent. */
+function eventMarks(open: OpenTask, run: Run, index: number, isTurningPoint: boolean): Marks {
+  const marks = attemptMarks(open, run, index, true);
+  const moment = run.branch.moments[index]!;
+  const node = index > open.base ? actorAt(moment) : undefined;
+  if (node === undefined) return marks;
+  const messages = messagesUpTo(run.branch, index).filter(
     ({ sent, ended }) => sent === moment || ended === moment,
   );
+  const labels = labelsAt(open, run, index);
+  const needsLabel = isTurningPoint && !labels.some((one) => one.node === node);
   const subject = {
     ...marks.subject!,
     ...(messages[0] && { messages }),
-    nodes: [{ node, label: 'follows the new rule' }],
+    nodes: needsLabel ? [{ node, label: 'follows the new rule' }, ...labels] : labels,
   };
   return { ...marks, nodes: new Set([node]), subject, hidesQuorums: true };
+}
+
+export function taskMarks(scene: TaskScene, advice: TaskAdvice | undefined, isDrawing = false): Marks {
+  const marks = restingMarks(scene, advice);
+  // A highlight would tell how the move ends.
+  return isDrawing ? { ...marks, nodes: NO_MARKS.nodes, isHarm: false } : marks;
+}
+
+function restingMarks({ challenge, at, run }: TaskScene, advice: TaskAdvice | undefined): Marks {
+  const { stage } = at;
+  const open = taskAt(challenge, stage);
+  const { index, world } = run.branch.moments[at.tracks[0]!.index]!;
+  if (isReplayed(stage)) {
+    if (stage.moment !== undefined) return eventMarks(open, run, stage.moment, false);
+    return stage.name === 'replay'
+      ? eventMarks(open, run, index, true)
+      : attemptMarks(open, run, index, true);
+  }
+  const marks = {
+    ...attemptMarks(open, run, index, open.isDone(run.branch, index)),
+    invited: hintedTarget(advice),
+  };
+  // Of a whole round, the reader wants to see the lies that they chose.
+  const lies = run.protocol.inRounds && world.inFlight.length === 0 ? traitorsMessages(run, index) : [];
+  if (lies.length === 0) return marks;
+  const others = marks.subject!.messages.filter(
+    ({ message }) => !(message.from in world.byzantine) && lies.length === 1,
+  );
+  return { ...marks, subject: { ...marks.subject!, messages: [...others, ...lies] } };
 }

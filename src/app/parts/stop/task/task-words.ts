@@ -1,14 +1,15 @@
 /** What is said about an attempt. The lesson, the task's page, the projector and the phones all take their words from here. */
 import { type Inline, plain, type TaskClaim } from '../../../../course/lesson/lesson.ts';
+import { replayAttack } from '../../../../course/lesson/task/challenge.ts';
 import { type KnownMove, movesIn } from '../../../../course/lesson/task/moves.ts';
 import { attemptStatus, fewestMoves, type OpenTask } from '../../../../course/lesson/task/task.ts';
 import { displayName } from '../../../../engine/view-model.ts';
 import { plural } from '../../../../engine/words.ts';
 import { findInFlight } from '../../../../engine/world.ts';
-import { stageOf } from '../../../../playback/player/position.ts';
-import { replayOf, taskAt } from '../../../../playback/player/task-positions.ts';
+import { isReplayed, type ReplayStage, type Track } from '../../../../playback/player/position.ts';
+import { replayOf, solutionAfter, taskAt } from '../../../../playback/player/task-positions.ts';
 import type { TaskScene } from '../../../../playback/player/task-transition.ts';
-import type { Run } from '../../../../simulator/drivers/run.ts';
+import { latest, type Run } from '../../../../simulator/drivers/run.ts';
 import { keyEventsOf, type RunKeyEvent } from '../../../../simulator/timeline/key-events.ts';
 import { eventAt } from '../../../../simulator/timeline/timeline.ts';
 import { keyEventText } from '../../../../views/narration/key-event-text.ts';
@@ -21,7 +22,8 @@ import { remarkOn } from '../../../../course/lesson/task/remarks.ts';
 export type TaskSentence = string | readonly Inline[];
 
 export interface TaskWords {
-  readonly state: 'open' | 'dead-end' | 'solved' | 'replayed';
+  /** `held`: the rule has stopped a further attempt. */
+  readonly state: 'open' | 'dead-end' | 'solved' | 'replayed' | 'held';
   /** What has just happened. The projector shows only this. */
   readonly news: readonly TaskSentence[];
   readonly details: readonly TaskSentence[];
@@ -86,7 +88,7 @@ const compareWithSolution = (n: number, known: number): string =>
 function solvedWords({ at, run }: TaskScene, open: OpenTask, used: number, last: number): TaskWords {
   const { kind, why } = open.task;
   const { index } = at.tracks[0]!;
-  const stage = stageOf(at);
+  const stage = at.stage.name;
   const harm = harmIn(open, run, index);
   const effects = harm === undefined ? effectsOf(open, run, last, index) : [harm];
   if (stage === 'retry')
@@ -117,24 +119,59 @@ function missedWords(run: Run, missed: readonly KnownMove[]): string {
   return `The chance for ${plural(missed.length, 'later move')} never comes, because ${reason}.`;
 }
 
-function replayWords({ challenge, at, run }: TaskScene, isDrawing: boolean): TaskWords {
-  const { turningPoint, blocked, missed } = replayOf(challenge, at.attack!);
+function replayWords({ challenge, at, run }: TaskScene, stage: ReplayStage, isDrawing: boolean): TaskWords {
+  const { turningPoint, blocked, missed } = replayOf(challenge, stage.attack);
+  const open = taskAt(challenge, stage);
+  const told = (news: readonly TaskSentence[], details: readonly TaskSentence[] = []): TaskWords => ({
+    state: 'replayed',
+    news,
+    details,
+  });
   const turn = blocked ?? `Here the rule makes the difference. ${narrationOf(run, turningPoint)}`;
-  const isStart = stageOf(at) === 'replay';
-  const state = 'replayed';
-  if (isStart || isDrawing)
-    return {
-      state,
-      news: [isStart && isDrawing ? 'The same moves are made again, with the rule on.' : turn],
-      details: [],
-    };
-  if (attemptStatus(challenge.guarded!, run.branch, at.tracks[0]!.index).solvedAt !== undefined)
-    return { state, news: ['This attack beats the rule too.'], details: [] };
-  return {
-    state,
-    news: ['The same moves no longer work.', challenge.rule!.result],
-    details: [missedWords(run, missed), 'Could another attack work?'],
-  };
+  if (stage.moment === open.base || (isDrawing && stage.name === 'replay'))
+    return told(['The same moves are made again.']);
+  if (stage.moment !== undefined) return told([narrationOf(run, stage.moment)]);
+  if (stage.name === 'replay' || isDrawing) return told([turn]);
+  if (attemptStatus(open, run.branch, at.tracks[0]!.index).solvedAt !== undefined)
+    return told(['This attack beats the rule too.']);
+  return told(
+    ['The same moves no longer work.', challenge.rule!.result],
+    [missedWords(run, missed), 'Could another attack work?'],
+  );
+}
+
+const NO_PROOF = 'Failed attacks prove nothing, so the lesson now gives the reason why all of them fail.';
+
+/** In a further attempt, once the rule has acted: in the last move, which began after moment `from`, or on the way to its end. */
+function heldWords(
+  { challenge }: TaskScene,
+  moves: readonly KnownMove[],
+  from: number,
+  isOver: boolean,
+): TaskWords | undefined {
+  const { attack, blocked, turningPoint } = replayAttack(challenge, moves, false);
+  const wouldWin = attemptStatus(challenge.weak, attack.branch, latest(attack).index).solvedAt !== undefined;
+  if (!wouldWin && !(blocked && (isOver || turningPoint > from))) return undefined;
+  const verdict = wouldWin ? 'Without the rule, these moves would have won.' : '';
+  return { state: 'held', news: [blocked ?? '', verdict], details: [NO_PROOF] };
+}
+
+/** The first move of Show me also says what became of the reader's own. */
+function shownMoveWords(
+  { challenge, at, run }: TaskScene,
+  attempt: Track,
+  moves: readonly KnownMove[],
+): readonly string[] {
+  const { run: whole, ends, undone, index } = solutionAfter(challenge, attempt);
+  const total = movesIn(challenge.weak, whole.branch, latest(whole).index).length;
+  const start =
+    undone > 0
+      ? `This solution does without your last ${undone === 1 ? 'move' : `${undone} moves`}.`
+      : index > challenge.weak.base && 'Your start can win.';
+  return [
+    ...(start && at.tracks[0]!.index === ends[0] ? [start] : []),
+    `Move ${moves.length} of ${total}: ${moveInWords(run, moves.at(-1)!)}.`,
+  ];
 }
 
 const feedbackOn = ({ text, feedback }: TaskClaim, label: string): TaskSentence =>
@@ -143,18 +180,17 @@ const feedbackOn = ({ text, feedback }: TaskClaim, label: string): TaskSentence 
 /** While a move `isDrawing`, its outcome is not told yet. */
 export function taskWords(scene: TaskScene, isDrawing: boolean): TaskWords {
   const { challenge, at, run } = scene;
-  if (at.attack) return replayWords(scene, isDrawing);
-  const open = taskAt(challenge, stageOf(at))!;
+  const { stage } = at;
+  if (isReplayed(stage)) return replayWords(scene, stage, isDrawing);
+  const open = taskAt(challenge, stage);
   const { branch } = run;
   const { index } = at.tracks[0]!;
   const moves = movesIn(open, branch, index);
   const last = moves.at(-1);
   if (!last) return { state: 'open', news: [], details: [] };
   const { moves: limit, kind } = open.task;
-  const isShown = stageOf(at) === 'solution';
-  const shown = isShown
-    ? [`Move ${moves.length} of ${open.solution.length}: ${moveInWords(run, last)}.`]
-    : [];
+  const isShown = stage.name === 'solution';
+  const shown = isShown ? shownMoveWords(scene, stage.attempt, moves) : [];
   const count = limit
     ? `${moves.length} of ${plural(limit, 'move')} used.`
     : kind === 'task'
@@ -171,6 +207,8 @@ export function taskWords(scene: TaskScene, isDrawing: boolean): TaskWords {
     const solved = solvedWords(scene, open, ends.indexOf(solvedAt) + 1, last.from);
     return { ...solved, news: [...shown, ...solved.news] };
   }
+  const held = stage.name === 'retry' && heldWords(scene, moves, last.from, isOver);
+  if (held) return held;
   const news = [...shown, ...effectsOf(open, run, last.from, index)];
   // Choosing a traitor and taking it back is a single move, whose last step counts.
   const isTakenBack = last.move.kind === 'turn' && last.move.way === '';
@@ -184,6 +222,8 @@ export function taskWords(scene: TaskScene, isDrawing: boolean): TaskWords {
   const missing = violated
     ? [feedbackOn(violated, 'Not allowed')]
     : unmet.slice(0, MOST_NAMED).map((one) => feedbackOn(one, 'Not true yet'));
+  if (isOver && stage.name === 'retry')
+    return { state: 'held', news: [...news, ...missing], details: [NO_PROOF] };
   return {
     state: isOver ? 'dead-end' : 'open',
     news: isOver ? [...news, ...missing] : news,
@@ -196,3 +236,6 @@ export const plainSentences = (sentences: readonly TaskSentence[]): string =>
     .map((one) => (typeof one === 'string' ? one : plain(one)))
     .filter(Boolean)
     .join(' ');
+
+/** Follows a win, so that the reader thinks of a fix before Next tells one. */
+export const ASK_FOR_FIX = 'How would you stop this attack?';

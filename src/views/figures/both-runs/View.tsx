@@ -1,0 +1,80 @@
+/** The ends of two runs, with the harm framed in red and its cure in green. */
+import { Fragment, type ReactElement, useRef } from 'react';
+import { useSize } from '../../shared/drawing/size.ts';
+import { NodeToken } from '../../shared/node/NodeToken.tsx';
+import type { BothRuns, RunEnding } from '../../shared/subject/both-runs.ts';
+import { Cell } from '../../shared/value/Cell.tsx';
+import { cellShapeOf } from '../../shared/value/cell-shape.ts';
+import { type BothRunsLayout, differsFromPrevious, labelSpans, layoutOf, NODE } from './layout.ts';
+import './view.css';
+
+interface BothRunsViewProps {
+  readonly picture: BothRuns;
+  /** The protocol's first term, ballot or view, which has the first color. */
+  readonly firstEpoch: number | undefined;
+}
+
+const inWords = ({ title, verdict, columns }: RunEnding): string =>
+  [
+    `${title}: ${verdict}.`,
+    ...columns.map(
+      ({ token, label, cell }) => `${token ? `${token.id}, ` : ''}${label}: ${cell?.text ?? 'none'}.`,
+    ),
+  ].join(' ');
+
+interface EndingProps extends BothRunsLayout, Pick<BothRunsViewProps, 'firstEpoch'> {
+  readonly run: RunEnding;
+}
+
+function Ending({ run, fontSize, column, firstEpoch }: EndingProps): ReactElement {
+  const { title, columns, isBroken, verdict } = run;
+  const box = { width: NODE * fontSize, height: NODE * fontSize, fontSize, indent: 0 };
+  const size = { width: column * fontSize, height: 2 * fontSize };
+  return (
+    <div className="ending" role="img" aria-label={inWords(run)} data-broken={isBroken || undefined}>
+      <p className="ending-title">{title}</p>
+      <div className="ending-row" style={{ gridTemplateColumns: `repeat(${columns.length}, ${column}em)` }}>
+        <div className="ending-frame" />
+        {columns.map(({ token, cell, isHarmed }, i) => (
+          <Fragment key={i}>
+            <div className="ending-node" style={{ gridColumn: i + 1 }}>
+              {token && <NodeToken token={token} box={box} />}
+            </div>
+            <div className="ending-value" style={{ gridColumn: i + 1 }} data-harmed={isHarmed || undefined}>
+              {differsFromPrevious(columns, i) && <b className="ending-differs">≠</b>}
+              {cell ? (
+                <Cell cell={{ ...cellShapeOf(cell, { fontSize, room: Infinity, firstEpoch }), ...size }} />
+              ) : (
+                <span className="ending-none" style={size} />
+              )}
+            </div>
+          </Fragment>
+        ))}
+        {labelSpans(columns).map(({ label, start, count }) => (
+          <p key={start} className="ending-label" style={{ gridColumn: `${start + 1} / span ${count}` }}>
+            {label}
+          </p>
+        ))}
+      </div>
+      <p className="ending-verdict">{`${isBroken ? '✕' : '✓'} ${verdict}`}</p>
+    </div>
+  );
+}
+
+/** Fills its container. */
+export function BothRunsView({ picture, firstEpoch }: BothRunsViewProps): ReactElement {
+  const root = useRef<HTMLDivElement>(null);
+  const size = useSize(root);
+  const layout = size && layoutOf(picture, size);
+  return (
+    <div
+      ref={root}
+      className="both-runs"
+      data-stacked={layout?.isStacked || undefined}
+      style={{ fontSize: layout?.fontSize }}
+    >
+      {layout &&
+        picture.runs.map((run, i) => <Ending key={i} {...layout} run={run} firstEpoch={firstEpoch} />)}
+    </div>
+  );
+}
