@@ -26,7 +26,12 @@ export interface Valency {
   readonly hasCoin: boolean;
   readonly coin: string;
   /** The awaited messages, each with the decisions reachable if it is delivered next. */
-  readonly choices: readonly { readonly message: number; readonly reachable: readonly string[] }[];
+  readonly choices: readonly {
+    readonly message: number;
+    readonly reachable: readonly string[];
+    /** What its receiver would do, such as `propose 1`. A task shows this, and leaves the valency to the reader. */
+    readonly effect?: string | undefined;
+  }[];
   /** Messages that are no longer awaited. */
   readonly late: readonly number[];
 }

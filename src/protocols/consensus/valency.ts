@@ -1,9 +1,9 @@
 /** What the valency figure shows of a configuration of Ben-Or’s algorithm. */
 import { fingerprintOf } from '../../engine/fingerprint.ts';
 import { isEnabledAt, isWaiting } from '../../engine/node-faults.ts';
-import { initialWorld } from '../../engine/perform.ts';
+import { initialWorld, perform } from '../../engine/perform.ts';
 import type { Valency } from '../../engine/view-model.ts';
-import type { Message, World } from '../../engine/world.ts';
+import { type Message, nodeOf, type World } from '../../engine/world.ts';
 import {
   afterDelivery,
   afterFirstRound,
@@ -69,6 +69,15 @@ function beginningOf({ nodes }: World): readonly Value[] {
     : [];
 }
 
+/** What the receiver of an awaited message does next. */
+function effectOf(world: World, { id, to }: Message): string | undefined {
+  const before = stateOf(nodeOf(world, to));
+  const after = stateOf(nodeOf(perform(rulesOnly, world, { kind: 'deliver', message: id }).world, to));
+  if (after.decisions.length > 0) return `decide ${after.decisions[0]}`;
+  if (after.round > before.round) return `prefer ${after.says}`;
+  return after.waitsFor === before.waitsFor ? undefined : `propose ${after.proposed}`;
+}
+
 const byLink = (a: Message, b: Message): number => a.to.localeCompare(b.to, 'en') || a.id - b.id;
 
 /** Defined for three processes only. With a coin or a Byzantine process, the schedule does not determine the outcome. */
@@ -99,6 +108,7 @@ export function valency(world: World): Valency | undefined {
       .filter(({ from, to }, i, all) => from !== all[i - 1]?.from || to !== all[i - 1]?.to)
       .map((message) => ({
         message: message.id,
+        effect: isSearched ? effectOf(world, message) : undefined,
         reachable: isSearched ? (reachableFrom(afterDelivery(configuration, message)) ?? []) : decided,
       })),
   };

@@ -61,7 +61,9 @@ export const clientClaims = [
     'operation {number} of {node} completed with {word}',
     'operation 1 of C2 completed with 7',
     ({ history }, { number, node, word }) => {
-      const operation = (history as RegisterHistory).asked.filter(({ client }) => client === node)[number - 1];
+      const operation = (history as RegisterHistory).asked.filter(({ client }) => client === node)[
+        number - 1
+      ];
       if (!operation || operation.to === Infinity) return 'it has not completed';
       return unless(operation.value === word, `its value is ${operation.value}`);
     },

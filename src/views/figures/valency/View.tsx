@@ -68,12 +68,16 @@ export function ValencyView(props: NetworkProps): ReactElement {
 
   const messageShapes =
     layout && valency
-      ? valency.choices.map(({ message, reachable }) => {
+      ? valency.choices.map(({ message, reachable, effect }) => {
           const letter = findInFlight(world, message)!;
           const look = viewModel.messageDisplay(letter, world);
+          const action = isTask ? effect : undefined;
+          const fate = valencyOf(valency.isDecided || action ? [] : reachable);
           return {
             message,
-            fate: valencyOf(valency.isDecided ? [] : reachable),
+            fate,
+            caption: action ? `→ ${action}` : INTO[fate],
+            spoken: action ? `${letter.to} will ${action}` : INTO[fate] && `the result is ${INTO[fate]}`,
             look,
             from: letter.from,
             ...messagePlace(layout, letter.from, letter.to),
@@ -164,6 +168,7 @@ export function ValencyView(props: NetworkProps): ReactElement {
                   : undefined
               : 'crashed';
             const lines = display.card?.map(({ text }) => text) ?? [];
+            const label = isTask ? marks.subject?.nodes.find((one) => one.node === id)?.label : undefined;
             return (
               <button
                 key={id}
@@ -171,24 +176,25 @@ export function ValencyView(props: NetworkProps): ReactElement {
                 data-node={id}
                 className={names.join(' ')}
                 style={{ ...at(layout.people.get(id)!), '--size': `${layout.person * 2}px` } as CSSProperties}
-                aria-label={[id, ...lines, fault].filter(Boolean).join(', ')}
+                aria-label={[id, ...lines, fault, label].filter(Boolean).join(', ')}
                 tabIndex={id === stop ? 0 : -1}
                 onClick={() => press(id)}
                 onKeyDown={(event) => walk(id, event)}
               >
                 <b translate="no">{id}</b>
                 <span>{fault ?? (display.decision ? lines[1] : lines[0])}</span>
+                {label && <span className="valency-label">{label}</span>}
               </button>
             );
           })}
-          {messageShapes.map(({ message, fate, look, from, place }) => (
+          {messageShapes.map(({ message, fate, caption, spoken, look, from, place }) => (
             <button
               key={message}
               type="button"
               data-message={message}
               className={`valency-message valency-${fate}`}
               style={at(place)}
-              aria-label={[look.says.replace(/\.$/, ''), INTO[fate]].filter(Boolean).join('; the result is ')}
+              aria-label={[look.says.replace(/\.$/, ''), spoken].filter(Boolean).join('; ')}
               onClick={() => deliver(message)}
             >
               <svg width="44" height="30" viewBox="0 0 44 30" aria-hidden="true">
@@ -196,7 +202,7 @@ export function ValencyView(props: NetworkProps): ReactElement {
                 <path className="valency-flap" d="M1.5 1.5 22 17 42.5 1.5" />
               </svg>
               <b>{layout.isRoomy ? look.glyph : `${from}: ${look.glyph}`}</b>
-              <span>{INTO[fate]}</span>
+              <span>{caption}</span>
             </button>
           ))}
           <Partition {...props} {...{ root, layout }} />
