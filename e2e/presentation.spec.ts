@@ -544,7 +544,7 @@ test('the pseudocode comes back with the full text, and a hidden run is never na
   await expect(page.locator('.presentation-code, .presentation-sentence')).toHaveCount(0);
   await page.keyboard.press(',');
   await expect(page.locator('.presentation-code')).toBeVisible();
-  await page.goto('./#/lesson/generals-camp/traitor?stop=finish');
+  await page.goto('./#/lesson/generals-camp/commander?stop=finish');
   await expect(page.locator('.presentation-sentence')).toHaveText(/^(?!Left|Right)\S/);
 });
 
