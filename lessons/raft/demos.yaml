@@ -137,8 +137,8 @@
   setup: Crashes have left Raft's logs different. Each entry holds a command and the term that created it.
   stops:
     - differ/problem
-    - append/attack: First try three servers, whose followers just append whatever the leader thinks they need.
-    - append/lengths: Among our five servers, S3 has a sixth entry. Only its term shows that it is wrong.
+    - append/attack: Earlier, S4 fell behind. Suppose that followers just append, and new leaders assume equal logs.
+    - append/lengths: Back in the present, S3 has a sixth entry. Only its term shows that it is wrong.
     - probe
     - probe/guess: 'The leader, S1, sends entry 7 and names the one before it: **prevLogIndex** 6, **prevLogTerm** 3.'
     - probe/heartbeat-s1: S5 has that preceding entry, so it passes the **consistency check** and appends `Z=6`.

@@ -8,10 +8,10 @@ export const raft: ChallengeClaims = {
     result: 'at most one leader per term',
   },
   'raft-log-repair/append': {
-    visible: 'entry 2 of S3 is Z=6 and entry 2 of S1 S2 is Y=8',
-    harm: 'entry 2 of S3 is Z=6 and entry 2 of S1 S2 is Y=8',
-    turn: 'commands of S3 are X=3 and not rejections of S3 are 0',
-    result: 'entry 2 of every node is Y=8',
+    visible: 'not (commands of S4 are X=3 Y=8 N=9 P=6 or entry 5 of S4 is L=0)',
+    harm: 'entry 5 of S1 S2 S3 S5 is L=0 and not entry 5 of S4 is L=0 and not timeouts were 0 and not term of S4 is 2',
+    turn: 'commands of S4 are X=3 Y=8 N=9 P=6 and not rejections of S4 are 0',
+    result: 'entry 5 of every node is L=0',
   },
   'raft-best-leader/s1': {
     visible: 'entry 4 of every node is x',

@@ -27,9 +27,16 @@ export function notedColumns(
 ): NotedColumns {
   const whole = columnsOf(runs, width, from, isMain, figureWidth);
   if (notes.length === 0) return { columns: whole, inRows: [], below: [], overhang: 0 };
-  const lasts = new Map(
-    logsOf(runs[0]!.moment.world, runs[0]!.viewModel).map(({ id, log }) => [id, log.last]),
-  );
+  const { moment, viewModel } = runs[0]!;
+  const lasts = new Map(logsOf(moment.world, viewModel).map(({ id, log }) => [id, log.last]));
+  // A row also takes the room up to a nextIndex that lies beyond its log.
+  const endOf = (node: string): number =>
+    Math.max(
+      lasts.get(node)!,
+      ...viewModel
+        .pointers(moment.world)
+        .flatMap(({ kind, on, index }) => (kind === 'next' && on === node ? index - 1 : [])),
+    );
   const own = notes.filter(({ node }) => lasts.has(node));
   // Two runs side by side must keep the same columns, and a slender table has none to spare.
   for (const less of runs.length > 1 || whole.layout === 'slender' ? [0] : NARROWINGS) {
@@ -39,7 +46,7 @@ export function notedColumns(
     if (columns.widths.length === 1 && columns.widths[0]! < whole.widths[0]!) break;
     const inRows = own.map((note) => ({
       ...note,
-      left: sum(columns.widths.slice(0, Math.max(0, lasts.get(note.node)! - columns.first + 1))),
+      left: sum(columns.widths.slice(0, Math.max(0, endOf(note.node) - columns.first + 1))),
     }));
     const right = Math.max(0, ...inRows.map((note) => note.left + note.width));
     const isInView = own.every(({ node }) => lasts.get(node) === 0 || lasts.get(node)! >= columns.first);
