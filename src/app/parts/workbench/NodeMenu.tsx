@@ -15,6 +15,7 @@ import type { MenuItem } from './menu-item.ts';
 import { nodeActionsOf } from './node-actions.ts';
 import { isFocusFree } from '../../shell/focus.ts';
 import { LieChoices } from './LieChoices.tsx';
+import { whyNoMoves } from './task-input.ts';
 import { liarActions, liarInTask } from './liar.ts';
 
 const NodeFaultsMenu = lazyPart(async () => (await import('./NodeFaultsMenu.tsx')).NodeFaultsMenu);
@@ -66,8 +67,11 @@ export function NodeMenu({
   const { power, resume, network, others, suggestion } = nodeActionsOf(player.run(), world, node);
   const adversary = adversaryOf(protocol);
   const isByzantine = id in world.byzantine;
-  const mayTurn =
-    may({ kind: 'turn', node: id, way: '' }) && offersStrategies(protocol, world, id, allows !== undefined);
+  const turns: readonly Action[] = [
+    { kind: 'turn', node: id, way: '' },
+    ...(allows && !isByzantine ? liarInTask(adversary, world, id) : []),
+  ];
+  const mayTurn = turns.every(may) && offersStrategies(protocol, world, id, allows !== undefined);
   const isTurnMain =
     mayTurn &&
     (isByzantine ||
@@ -99,11 +103,14 @@ export function NodeMenu({
       </Button>
     );
   const rest = others.filter(({ key, action }) => may(action) && !main.some((one) => one.key === key));
+  const listed = [power, network, ...(resume ? [resume] : []), ...others].map(({ action }) => action);
+  const hasMoves = mayTurn || listed.some(may);
   return (
     <div ref={root} tabIndex={-1} className={view === 'short' ? 'node-menu' : 'node-menu node-menu-expanded'}>
       <h2>
         <b>{id}</b> {resume ? `paused ${role}` : role}
       </h2>
+      {!hasMoves && <NoMoves reason={whyNoMoves(player, id, [...listed, ...turns])} />}
       {view === 'short' && <InvitedChoice player={player} selection={{ kind: 'node', id }} act={act} />}
       {(view === 'short' || view === 'more') && (
         <>
@@ -174,6 +181,9 @@ export function NodeMenu({
     </div>
   );
 }
+
+const NoMoves = ({ reason }: { readonly reason: string | undefined }): ReactNode =>
+  reason && <p className="menu-says">{reason}</p>;
 
 function CommandForm({
   node,

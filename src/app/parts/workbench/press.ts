@@ -2,6 +2,7 @@
 import type { Invitation, ScriptedMove } from '../../../course/lesson/playback/invitation.ts';
 import { isLie, joins } from '../../../playback/player/invited-move.ts';
 import type { Player } from '../../../playback/player/player.ts';
+import { isReplayed } from '../../../playback/player/position.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { pressedMove } from './task-input.ts';
 import { findInFlight } from '../../../engine/world.ts';
@@ -17,7 +18,9 @@ export const moveOn = ({ moves }: Invitation, pressed: Selection): ScriptedMove 
   );
 
 function pressInManual(player: Player, pressed: Selection): Selection | undefined {
-  player.finish();
+  // A replay takes no moves, so the reader wants a closer look.
+  if (isReplayed(player.position().stage)) player.pause();
+  else player.finish();
   const { world } = player.moment();
   const message = pressed.kind === 'message' && !pressed.crowd ? findInFlight(world, pressed.id) : undefined;
   const move = message && pressedMove(player, message);

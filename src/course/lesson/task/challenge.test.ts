@@ -20,7 +20,9 @@ it.each([
   ['from Windows', `\uFEFF${SAMPLE.replaceAll('\n', ' \r\n')}`],
   ['from a word processor', SAMPLE.replaceAll('=>', '⇒').replaceAll('->', '→').replaceAll(': ', ':\u00A0')],
   ['with other capitals', SAMPLE.replace('Rule:', 'RULE :').replace('```challenge', '```Challenge')],
-  ['without its optional lines', SAMPLE.replace(/^(Hint|Why|Blocked|Result).*\n/gm, '')],
+  ['with curly quotes', SAMPLE.replace('"role"', '“role”')],
+  ['with an instruction that starts like a label', SAMPLE.replace(':= E', 'Compare: who votes?\n:= E')],
+  ['without its optional lines', SAMPLE.replace(/^(Hint|Why|Blocked|Result|Harm|Compare|Cure).*\n/gm, '')],
 ])('accepts the sample %s', async (_, text) => {
   expect(await problemsOf(text)).toEqual([]);
 });
@@ -43,6 +45,19 @@ it.each([
   [/^Rule.*\n/m, '', /does not state its rule/],
   ['rule=SW-VOTE1 ', '', /names no rule/],
   ['Hint:', 'Then: wiat 5ms\nHint:', /wait/],
+  [':election', ':elektion', /no node or timer "elektion"; did you mean "election"/],
+  [',deliver', ',deliver:S1', /not a move on a node/],
+  ['Hint:', 'Forbid: S1 timed out\nHint:', /needs a claim and a sentence/],
+  ['Hint:', 'Forbid: S1 timed out ; No.\nHint:', /the solution violates this rule/],
+  ['is leader ; two', 'is down ; two', /no Harm: claim holds/],
+  ['; two leaders', '; two leaders, both of them in the same term', /more than 32 characters/],
+  [/^Cure.*\n/m, '', /add a line that starts with Cure:/],
+  ['{leader}', 'leader', /its value in braces/],
+  ['{leader}', '{king}', /holds for no value/],
+  ['{leader}', '{up}', /the same values/],
+  ['S3 "role"', 'S9 "role"', /no node "S9"/],
+  ['Cure:', 'Finally: wiat 5ms\nCure:', /wait/],
+  ['nodes=', 'flaw=SW-VOTE-DISK nodes=', /nothing breaks this flawed fix/],
   [/\n\nAny two.*/, '', /ends its step/],
 ])('reports if %s becomes %j', async (right, wrong, message) => {
   expect(await problemsOf(SAMPLE.replace(right, wrong))).toContainEqual(expect.stringMatching(message));
