@@ -27,6 +27,9 @@ test.describe('on a phone', () => {
     await expect(page).toHaveURL(/run=2/);
     await page.reload();
     await expect(says).toContainText('This time A3 rejects the cat');
+    await button(page, 'See how it ends').tap();
+    for (const name of [/^Your attack, without the rule.*cat.*dog/, /^Your attack, with the rule.*none.*dog/])
+      await expect(page.getByRole('img', { name })).toBeInViewport({ ratio: 0.99 });
   });
 });
 
@@ -57,8 +60,50 @@ for (const [place, address] of [
     await expect(says).toContainText('This time S1 refuses S2');
   });
 
+test('a replay pauses and steps, and a further attempt is told what stopped it', async ({ page }) => {
+  await page.clock.install();
+  await navigate(page, '#/lesson/raft-log-repair/append');
+  const says = page.locator('.task-says');
+  const move = async (id: string, name: RegExp) => {
+    await node(page, id).click();
+    await page.locator('.popover').getByRole('button', { name }).click();
+  };
+  await move('S2', /^Fire election timer/);
+  await expect(page.locator('.figure-main')).toContainText('assumed to have L=0');
+  await button(page, 'Show me').click();
+  await expect(says).toContainText('Your start can win. Move 2 of 3');
+  await button(page, 'Next move').click();
+  await expect(says).toContainText('How would you stop this attack?');
+  await expect(page.locator('.lesson-prose')).not.toContainText('New rule');
+
+  await page.clock.pauseAt(Date.now() + 600_000);
+  await button(page, 'Add the rule and replay').click();
+  await page.keyboard.press('k');
+  await page.clock.resume();
+  const events = page.getByRole('slider', { name: 'Event' });
+  for (const [key, event] of [
+    [']', 1],
+    [']', 2],
+    ['[', 1],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expect(events).toHaveAttribute('aria-valuetext', new RegExp(`^${event} of`));
+  }
+  await button(page, 'Play the replay').click();
+  await expect(says).toContainText('lacks the entry that S2 names');
+  await expect(page.locator('.figure-main')).toContainText('no entry 5');
+  await events.press('End');
+  await expect(page.locator('.ending')).toHaveCount(2);
+
+  await button(page, 'Try another attack').click();
+  await move('S5', /^Fire election timer/);
+  await move('S4', /^Restart/);
+  await expect(says).toContainText('lacks the entry that S5 names');
+  await expect(button(page, 'See why the rule holds')).toBeVisible();
+});
+
 test('a what-if after a challenge is not called the lesson’s run', async ({ page }) => {
-  await navigate(page, '#/lesson/raft-one-leader/rivals');
+  await navigate(page, '#/lesson/raft-log-repair/append');
   await button(page, 'Skip challenge').click();
   await expect(page.locator('.figure-note')).toContainText('Lesson’s run');
   await node(page, 'S2').click();
@@ -81,7 +126,7 @@ for (const {
       '· Show me',
       ...weak.solution.map((_, i) => `Move ${i + 1} of`),
       ...(rule ? [/this time/i, plain(rule.result)] : []),
-      'Lesson’s run',
+      rule?.flaws ? '· Show me' : 'Lesson’s run',
     ];
     for (const [key, order] of [
       ['PageDown', texts],

@@ -69,7 +69,8 @@ for (const lessons of batches.toReversed())
         : '.figure-main :is([data-node], .table-figure), [data-shown=panel] .panels';
       for (const { id, file } of lessons) {
         const moves = readFileSync(file, 'utf8').match(/^(=> )?your move/gm)?.length ?? 0;
-        const challenges = readFileSync(file, 'utf8').match(/^```challenge/gm)?.length ?? 0;
+        // A flawed fix and its second round count as one.
+        const challenges = readFileSync(file, 'utf8').match(/^```challenge(?!.* flaw=)/gm)?.length ?? 0;
         // Presentation mode persists between lessons.
         await page.evaluate(switchLesson, [id, picture] as const);
         found.push(...(await page.evaluate(walk, [...size, isPresented, moves, challenges] as const)));

@@ -127,6 +127,16 @@ export const screens: Readonly<Record<string, ScreenSpec>> = {
     within: '.lab-column',
   },
   challenge: { at: '#/lesson/paxos-four-phases/forbids', sign: '.task-bar' },
+  'both runs of a challenge': {
+    at: '#/lesson/paxos-four-phases/forbids',
+    async enter(page) {
+      await page.locator('.task-bar').waitFor();
+      const next = page.locator('.lesson-nav .button-primary');
+      while (!(await next.textContent())?.includes('See how it ends')) await next.click();
+      await next.click();
+    },
+    sign: '.ending',
+  },
   'earlier edition': { at: '#/lesson/raft-old-leaders.0.10.0', sign: '.edition-note' },
   answer: { at: '#/lesson/raft-log-repair/short?stop=run-until-2', sign: '.question-why' },
   'quorum progress': {

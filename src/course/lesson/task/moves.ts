@@ -188,15 +188,16 @@ export function movesIn(
 export const moveEnds = (board: TaskBoard, branch: Branch, index: number): readonly number[] =>
   movesIn(board, branch, index).map((_, i, moves) => moves[i + 1]?.from ?? index);
 
-/** The same move in another state. Its message is one with the same link and type, and if possible the same content. */
+/** The same move in another state. Its message is one with the same link and type, and if possible the same content or place. */
 function translated({ move, in: there }: KnownMove, { inFlight }: World): Move | undefined {
   if (!('message' in move)) return move;
   const meant = findInFlight(there, move.message)!;
-  const similar = inFlight.filter(
-    ({ from, to, body }) => from === meant.from && to === meant.to && body.type === meant.body.type,
-  );
+  const isSimilar = ({ from, to, body }: Message): boolean =>
+    from === meant.from && to === meant.to && body.type === meant.body.type;
+  const similar = inFlight.filter(isSimilar);
+  const place = there.inFlight.filter(isSimilar).indexOf(meant);
   const equal = similar.filter(({ body }) => sameContent(body, meant.body));
-  const match = equal.find(({ id }) => id === meant.id) ?? equal[0] ?? similar[0];
+  const match = equal.find(({ id }) => id === meant.id) ?? equal[0] ?? similar[place] ?? similar[0];
   return match && { ...move, message: match.id };
 }
 

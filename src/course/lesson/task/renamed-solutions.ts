@@ -41,10 +41,10 @@ function gistOf({ move, in: world }: KnownMove, names: Renaming = {}): string {
     .join()}`;
 }
 
-/** Of the state before the move, only its own message is renamed, since `repeatMove` reads nothing else. */
+/** Of the state before the move, only the messages are renamed, since `repeatMove` reads nothing else. */
 function renamedMove({ move, in: world }: KnownMove, names: Renaming): KnownMove {
   const renamed = <T>(data: T): T => JSON.parse(renameIn(JSON.stringify(data), names)) as T;
-  const inFlight = 'message' in move ? [renamed(findInFlight(world, move.message)!)] : [];
+  const inFlight = 'message' in move ? renamed(world.inFlight) : [];
   return { move: renamed(move), in: { ...world, inFlight } };
 }
 
