@@ -4,7 +4,7 @@ export const paxos: ChallengeClaims = {
   'paxos-four-phases/forbids': {
     visible: 'Agreement is violated',
     harm: 'cat is chosen at 1 and dog is chosen at 2 and A2 reported nothing for 2 and A3 reported nothing for 2',
-    turn: 'not cat is chosen and (A2 promised 2 or A3 promised 2)',
+    turn: '(A2 refused P1 and A2 promised 2) or (A3 refused P1 and A3 promised 2)',
     result: 'dog is chosen and not cat is chosen',
   },
   'paxos-already-chosen/witness': {
@@ -22,7 +22,7 @@ export const paxos: ChallengeClaims = {
   'vr-primary-fails/which-log': {
     visible:
       '(b is committed at 1 and the latest view has a at 1) or (a is committed at 1 and the latest view has b at 1)',
-    harm: 'Durability is violated and (op-number of S1 is 2 or op-number of S2 is 2 or op-number of S3 is 2) and not commit-number of S1 is 2',
+    harm: 'Durability is violated and (op-number of S1 is 2 or op-number of S2 is 2 or op-number of S3 is 2) and b is committed at 1 and the latest view has a at 1',
     turn: 'Durability and not (lastNormal of S2 is 0 and lastNormal of S3 is 0)',
     result: 'Durability and Agreement',
   },
