@@ -48,7 +48,7 @@ function press(own: LessonPlayer, keys: string) {
     },
   };
   for (const key of keys.split(' ').filter(Boolean)) {
-    const message = player.moment().world.inFlight.find(({ from, to }) => from[1]! + to[1]! === key);
+    const message = player.moment().world.inFlight.find(({ from, to }) => `${from[1]}${to[1]}` === key);
     if (buttons[key]) buttons[key]();
     else
       player.act(
@@ -70,7 +70,7 @@ function shown({ player }: LessonPlayer) {
   const { index, world } = player.moment();
   const moves = movesIn(taskAt(challenge, at.stage), run.branch, index).map(({ move, in: before }) => {
     const message = 'message' in move ? findInFlight(before, move.message) : undefined;
-    return 'node' in move ? move.node![1] : message!.from[1]! + message!.to[1]!;
+    return 'node' in move ? move.node[1] : message!.from[1]! + message!.to[1]!;
   });
   const paused = player.position().time === 'paused' ? ['paused'] : [];
   return [at.stage.name + (world.off.length === 0 ? '+rule' : ''), ...moves.slice(0, 4), ...paused].join(' ');

@@ -8,7 +8,7 @@ export const settleLabel = (run: Run): string =>
 
 /** Whether Next would do the reader's thinking. It is then not the most prominent button. */
 export const givesUp = (scene: TaskScene | undefined): boolean =>
-  scene !== undefined && scene.at.stage.name === 'attempt' && nextInTask(scene) === 'solution';
+  scene?.at.stage.name === 'attempt' && nextInTask(scene) === 'solution';
 
 export function nextTaskLabel(scene: TaskScene): string {
   const isFlawed = scene.challenge.rule?.flaws !== undefined;
