@@ -105,6 +105,8 @@ export const generals: RedirectTable = {
     'generals-camp/worlds/begin': 'generals-camp/worlds/next-round',
     'generals-camp/not-enough/finish': 'generals-camp/not-enough/same-for-l2',
     'generals-signed/round/finish': 'generals-signed/conspire/next-round',
+    'generals-three/one/begin': 'generals-camp/worlds/next-round',
+    'generals-three/rule/finish': 'generals-camp/not-enough/same-for-l2',
   },
   questions: {
     'generals-camp/enough': null,
