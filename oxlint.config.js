@@ -45,6 +45,7 @@ const presenters = [
   'src/node/cli/{commands/explore,project/diagnose}.ts',
   // They quote the figure, pace it, or warn an author about it.
   'src/playback/explanation/display-text.ts',
+  'src/course/lesson/task/compared-values.ts',
   'src/simulator/timeline/schedule.ts',
   'src/course/lesson/checks/{lint,missing-panels}.ts',
 ];

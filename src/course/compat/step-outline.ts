@@ -33,6 +33,7 @@ export interface LessonOutline extends TimedLesson {
   readonly steps: readonly (StepOutline & TimedLesson['steps'][number])[];
 }
 
+/** The released hashes leave out what follows a move, so that counts only in a challenge with `Harm:`. */
 const runHash = ({ protocol, cluster }: Lesson, blocks: readonly Block[]): string =>
   digest(
     JSON.stringify([
@@ -41,7 +42,11 @@ const runHash = ({ protocol, cluster }: Lesson, blocks: readonly Block[]): strin
       withoutAddedOptions(cluster.options),
       actionsIn(blocks).flatMap(([, ...lines]) => lines),
       ...blocks
-        .flatMap((block) => (block.kind === 'challenge' ? [...block.begin, ...block.claims] : []))
+        .flatMap((block) =>
+          block.kind === 'challenge'
+            ? [...block.begin, ...block.claims, ...((block.harm && block.sequel) ?? [])]
+            : [],
+        )
         .map(({ text }) => text),
     ]),
     4,

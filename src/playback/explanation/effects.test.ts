@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { falseClaims } from '../../../tools/testing/claims/verify.ts';
 import { bundledLesson } from '../../../tools/testing/what-ifs.ts';
+import { readActions } from '../../course/lesson/language/claim-expression.ts';
 import { type Action, linksBetween } from '../../engine/action.ts';
 import { act, advance, forkRun, latest, type Run, tick, type Workload } from '../../simulator/drivers/run.ts';
 import { nodeOf } from '../../engine/world.ts';
@@ -280,10 +281,16 @@ describe('an effect is not hidden', () => {
   });
 
   it('when it averts a violation', () => {
-    const restarts = stopsOf('two-phase-commit-blocks/impatient')
-      .filter((run) => !latest(run).world.nodes[0]!.up)
-      .map((run) => after(run, [{ kind: 'restart', node: 'C' }]).safety?.says);
-    expect(restarts).toContain('Agreement would be violated without C’s restart.');
+    const [run] = stopsOf('two-phase-commit-blocks/gone');
+    const sides = [{ run: run!, since: 0 }];
+    const script = readActions(
+      'reset then switch off TSW-WAIT then begin then collect votes then crash C after reaching P3 then settle',
+      sides,
+    );
+    if (script.ok) script.play(sides);
+    expect(after(run!, [{ kind: 'restart', node: 'C' }]).safety?.says).toBe(
+      'Agreement would be violated without C’s restart.',
+    );
   });
 });
 

@@ -14,7 +14,7 @@ export interface ValueColumn extends Pick<ComparedValue, 'label' | 'isFirst'> {
   readonly cell: ValueCell | undefined;
 }
 
-/** How each value last looked from moment `since` on. Its look in a log takes precedence over that in a message. */
+/** How each value has looked since moment `since`: as its entry of the latest epoch, or else as in its last message. */
 function cellsIn({ protocol: { viewModel }, branch }: Run, since: number): ReadonlyMap<string, ValueCell> {
   const worlds = branch.moments.slice(since).map(({ world }) => world);
   const sent = worlds.flatMap((world) =>
@@ -30,7 +30,7 @@ function cellsIn({ protocol: { viewModel }, branch }: Run, since: number): Reado
       : [];
   });
   return new Map(
-    [...sent, ...stored].flatMap((cell) => [
+    [...sent, ...stored.sort((a, b) => a.epoch - b.epoch)].flatMap((cell) => [
       [cell.brief ?? cell.text, cell],
       [cell.text, cell],
     ]),
