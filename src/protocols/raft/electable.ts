@@ -6,7 +6,7 @@ import { isCut, type NodeId, type World } from '../../engine/world.ts';
 import { isMember, isQuorum, mayCampaign } from './configuration.ts';
 import { needsAt } from './facts.ts';
 import { type Server, serversOf } from './history.ts';
-import { isUpToDate, lastTerm, type Members, termAt } from './state.ts';
+import { acceptsLog, isUpToDate, lastTerm, type Members, termAt } from './state.ts';
 
 /** A server and voters that suffice to elect it. */
 export interface Winner {
@@ -41,7 +41,9 @@ function answerOf(world: World, candidate: Server, voter: Server): PredictedVote
   if (!voter.up) return 'down';
   if (voter.id === candidate.id) return 'yes';
   if (isCut(world, candidate.id, voter.id) || isCut(world, voter.id, candidate.id)) return 'cut';
-  return asSwitchedAt(world, voter.id).off.includes('SW-UPTODATE') || wouldVote(candidate, voter)
+  const { off } = asSwitchedAt(world, voter.id);
+  const { log } = candidate.state;
+  return acceptsLog(lastTerm(log), log.length, voter.state.log, (rule) => !off.includes(rule))
     ? 'yes'
     : 'log';
 }

@@ -102,7 +102,7 @@ export const pseudocode: readonly Procedure[] = [
       {
         text: 'if own log is more up to date: deny',
         rule: 'RV.2b',
-        switch: 'SW-UPTODATE',
+        switch: ['SW-UPTODATE', 'SW-LAST-TERM'],
         returns: true,
         condition: ({ message: { body }, before: { log } }) => {
           const byTerm = lastTerm(log) !== body.lastLogTerm;

@@ -278,6 +278,17 @@ export function isUpToDate(lastLogTerm: number, lastLogIndex: number, log: Log<E
   return lastLogTerm > mine || (lastLogTerm === mine && lastLogIndex >= log.length);
 }
 
+/** The election restriction as a voter applies it, given its switches. */
+export function acceptsLog(
+  lastLogTerm: number,
+  lastLogIndex: number,
+  log: Log<Entry>,
+  isEnabled: (rule: string) => boolean,
+): boolean {
+  if (!isEnabled('SW-UPTODATE')) return true;
+  return isEnabled('SW-LAST-TERM') ? isUpToDate(lastLogTerm, lastLogIndex, log) : lastLogIndex >= log.length;
+}
+
 /** The first index of the run of entries that share the term at `index`. */
 export function firstOfTerm(log: Log<Entry>, index: number): number {
   const term = log.at(index)?.term;

@@ -13,6 +13,11 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     breaks: ['I1', 'I6'],
   },
   'SW-UPTODATE': { says: 'Voters do not compare logs.', rules: ['RV.2b'], breaks: ['I4', 'I5'] },
+  'SW-LAST-TERM': {
+    says: 'Voters compare only the lengths of logs.',
+    rules: ['RV.2b'],
+    breaks: ['I4', 'I5'],
+  },
   'SW-COMMIT-TERM': {
     says: 'Leaders commit entries from earlier terms by counting replicas.',
     rules: ['SRV.L4'],

@@ -4,6 +4,7 @@ import type { Electability } from '../../engine/view-model.ts';
 import type { ClaimContext, ClaimSpec, ScriptDriver, VerbSpec } from '../../engine/protocol.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
 import { committedEntries, type RaftHistory, type Server, serversOf } from './history.ts';
+import { attackClaims } from './attack-claims.ts';
 import { lockCommands } from './lock-commands.ts';
 import type { StorageState } from './storage.ts';
 import { properties } from './properties.ts';
@@ -141,6 +142,7 @@ export const claims: readonly ClaimSpec[] = [
     ({ state }) => state.highestToken,
   ),
   ...clientClaims,
+  ...attackClaims,
   claim<{ node: NodeId; text: string }>(
     '{node} refused to change because {text}',
     'S1 refused to change because own term',

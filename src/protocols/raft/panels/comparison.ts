@@ -45,6 +45,8 @@ function electionRestriction(body: RequestVote | PreVote, self: ServerState, bec
   if (because === 'vote') return bad(`already voted for ${votedFor}`);
   if (because === 'leader') return bad('a leader is active');
   const own = lastTerm(log);
+  // Only a voter that ignores terms refuses a higher one.
+  if (because === 'log' && lastLogTerm > own) return bad(`shorter: index ${lastLogIndex} < ${log.length}`);
   if (isUpToDate(lastLogTerm, lastLogIndex, log))
     return ok(
       lastLogTerm > own
