@@ -108,6 +108,15 @@
     Three **replicas** must execute requests in the same order. S1 numbers each request as it arrives, and proposes it in a **PRE-PREPARE**.
     Any two replicas are enough to execute it. You decide which messages arrive, and may crash one replica, which restarts with an empty disk.
   proves: Two majorities always share a server, but that helps only if it remembers what it said. A server that forgets can do the same harm as one that lies.
+- id: shut-out
+  title: Shut out the favorite
+  level: medium
+  lesson: raft-figure-8
+  teaser: Everybody would vote for this server. Change their minds without touching its log.
+  story: >-
+    Each entry shows its **term**. A server whose timer fires runs for the next term, and needs three votes. Nobody votes for a log that ends in a lower term than their own.
+    The winner overwrites the logs of running servers with its own, and appends any command that you send it. Logs survive crashes.
+  proves: No number of copies protects an entry from an earlier term. Raft therefore commits by counting copies only for entries of the leader's own term.
 - id: five-owls
   title: Five owls and a fox
   level: hard
@@ -135,15 +144,6 @@
     S1 proposes `X=1` as number 1. Once three replicas, counting S1, have that proposal, they get a **certificate** and execute it. A replica that times out leaves **view** 0, and reports its certificates in a **VIEW-CHANGE**.
     S2 takes over with its own report and one other, keeping whatever they show. S1's report denies everything.
   proves: An honest witness is no help if it saw nothing. That is why PBFT's new primary needs reports from 2f + 1 replicas, and not only from f + 1.
-- id: lose-a-majority
-  title: Lose an entry that a majority holds
-  level: hard
-  lesson: raft-figure-8
-  teaser: Remove one rule from Raft, and a committed entry disappears.
-  story: >-
-    Each entry shows its **term**. A server whose timer fires runs for the next term, and needs three votes. Servers vote once per term, never for a log that ends in a lower term than theirs.
-    The winner overwrites the logs that it reaches, and **commits** and **applies** whatever three servers store. Logs survive crashes.
-  proves: A majority of copies does not protect an entry from an earlier term. Raft therefore commits by counting copies only for entries of the leader's own term.
 
 # Replaced puzzles. Their links play the task of that edition.
 - id: catch-the-messenger
@@ -206,3 +206,13 @@
     In Paxos, a value is **chosen** when three of the five acceptors accept it in the same numbered **ballot**; `owl @ 3` is the owl in ballot 3. P1 has sent Prepare for ballot 4.
     Each acceptor answers with a **promise** that reports what it last accepted. After three promises, P1 must propose the reported value with the highest ballot.
   proves: Votes from different ballots do not add up. Paxos protects a value only once a majority has accepted it in one ballot.
+- id: lose-a-majority
+  title: Lose an entry that a majority holds
+  level: hard
+  lesson: raft-figure-8
+  edition: 1.1.0
+  teaser: Remove one rule from Raft, and a committed entry disappears.
+  story: >-
+    Each entry shows its **term**. A server whose timer fires runs for the next term, and needs three votes. Servers vote once per term, never for a log that ends in a lower term than theirs.
+    The winner overwrites the logs that it reaches, and **commits** and **applies** whatever three servers store. Logs survive crashes.
+  proves: A majority of copies does not protect an entry from an earlier term. Raft therefore commits by counting copies only for entries of the leader's own term.

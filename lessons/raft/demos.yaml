@@ -199,22 +199,21 @@
     - two
     - three
     - trap
-  question: fourth-copy
+    - ending/write-d: S1 appends `d` in its own term, 4, and lives to replicate it.
+    - ending/rep-s1
+  question: when
+  why: S5 can win until three logs end in term 4. From then on, any winner must have `d`, and every log with `d` has `b` before it.
   notes:
     two/elect-s1: 'This is Figure 8 of the Raft paper, which shows five still pictures. This run also plays the elections between them.'
-    trap/waits: 'Have the class vote, discuss and vote again.'
+    ending/write-d: 'Have the class vote, discuss and vote again.'
   cover: trap/waits
   names: figure 8, fig 8, earlier term, previous term, old term, commit rule, commitment rule
   phrases: figure 8, earlier term, previous term, overwrite, overwritten, safely committed, leader’s term, counting replicas, majority, elected
   what-if:
     attributes: focus=logs show=logs beside=no
-    ask: What if S1 gets a new entry, `d`, to a majority before it crashes?
-    before: [S1 "appends d in term 4", S2 S3 "will store d"]
+    ask: What if S1 crashes now, and S5 returns with `c`?
+    before: [S1 "crashes?", entry 2 of S5 "returns?"]
     do:
-      - write d to S1
-      - replicate S1 -> S2
-      - replicate S1 -> S3
-      - drop all
       - crash S1
       - restart S5
       - timeout S5
@@ -322,8 +321,8 @@
   question: quorums
   notes:
     machines/start: 'Ask how the class would do it. The usual answer is to edit the configuration file on one machine after another.'
-    stride/timeout-s1: 'The partition only makes the problem easy to see. Delayed messages have the same effect.'
-  cover: stride/timeout-s1
+    stride/attack: 'A partition only makes the problem easy to see. Delayed messages have the same effect.'
+  cover: stride/old-majority
   names: configuration change, membership, joint consensus, reconfiguration, change configuration
   phrases: joint consensus, switch directly, conflicting majorities, disjoint, new configuration, majority, Cnew
   what-if:

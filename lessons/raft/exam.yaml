@@ -77,7 +77,7 @@
     No. If S1 crashes, S5 can win a later term with the votes of S2, S3 and S4, because its last term, 3, is higher than theirs. It then overwrites entry 2, and applies a different command at that index.
 
     S1 must first replicate an entry from term 4, such as a no-op, on a majority. Every later candidate needs a vote from that majority, so its log must contain that entry, or end with one from a later leader, which by induction had it. By Log Matching, it then contains entry 2 as well.
-  steps: [raft-figure-8/copies, raft-figure-8/why, raft-figure-8/ending]
+  steps: [raft-figure-8/trap, raft-figure-8/why, raft-figure-8/ending]
   runs:
     - protocol: raft
       nodes: [S1, S2, S3, S4, S5]

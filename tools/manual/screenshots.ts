@@ -104,7 +104,7 @@ export const screenshots: readonly Screenshot[] = [
       await recorder.click(requestFrom('S3'));
       await recorder.recordUntil(feedback('both elected in term 1'));
       await recorder.hold(3000);
-      await recorder.click(button(page, 'Add the rule and replay'));
+      await recorder.click(button(page, 'Try a fix and replay'));
       await recorder.recordUntil(feedback('This time S2 refuses S3'));
       await recorder.hold(4500);
       return recorder.finish();

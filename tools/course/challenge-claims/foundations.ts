@@ -2,7 +2,7 @@ import type { ChallengeClaims } from './claims.ts';
 
 export const foundations: ChallengeClaims = {
   'five-servers/bear': {
-    visible: `exactly 2 of (S2 is down) (S3 is down) (S4 is down) (S5 is down)`,
+    visible: 'exactly 0 of (electable S2) (electable S3) (electable S4) (electable S5)',
     harm: `exactly 2 of (S2 is down) (S3 is down) (S4 is down) (S5 is down)`,
   },
   'same-order/order': {

@@ -49,16 +49,17 @@ it('keeps the ids that are in links', () => {
       "three-crowns raft-one-leader",
       "out-of-doubt two-phase-commit-blocks",
       "honest-liar pbft-one-lies amnesia",
+      "shut-out raft-figure-8 shut-out",
       "five-owls paxos-already-chosen five-owls",
       "three-conspirators generals-signed three-traitors",
       "two-witnesses pbft-new-view two-reports",
-      "lose-a-majority raft-figure-8",
       "catch-the-messenger two-generals 1.0.0",
       "point-of-no-return raft-replication 1.0.0",
       "vanishing-write quorums-reading 1.0.0",
       "signed-and-sealed generals-signed 1.0.0",
       "two-stories pbft-overlap 1.0.0",
       "fox-and-owls paxos-already-chosen 1.0.0",
+      "lose-a-majority raft-figure-8 1.1.0",
     ]
   `);
 });
@@ -94,7 +95,8 @@ it('says when a puzzle can no longer be solved', async () => {
 });
 
 it('explains the latest attempt, and not a violation that an earlier one needed', async () => {
-  await openPage('#/end/raft-figure-8');
+  await openPage('#/puzzles/lose-a-majority');
+  await eventually(() => expect(text()).toContain('List available moves'));
   await click(/List available moves/, 'Crash S2', 'Fire S4’s election timer', 'Deliver all messages');
   await click(/^Why\? .*Commit rule/);
   await eventually(() => expect(text('.explanation')).toContain('Commit rule is violated'));

@@ -2,7 +2,7 @@
 /** The page that ends a lesson shows its task, the solution, and any missed question. */
 import { expect, it } from 'vitest';
 import { lessonsOnFile } from '../../../../tools/course/lessons-on-file.ts';
-import { all, click, show, text, texts, withCleanPage } from '../../../../tools/testing/dom.ts';
+import { all, click, eventually, show, text, texts, withCleanPage } from '../../../../tools/testing/dom.ts';
 import { openPage } from '../../../../tools/testing/pages.tsx';
 import { gradedQuestionsOf } from '../../../course/lesson/questions.ts';
 import { createLessonPlayer } from '../../../playback/player/lesson-player.ts';
@@ -14,8 +14,9 @@ withCleanPage();
 /** Its first figure runs another protocol. */
 const QUICK = 'leaderless-together';
 
-async function showSolution(lesson: string): Promise<void> {
-  await openPage(`#/end/${lesson}`);
+async function showSolution(id: string, page = 'end'): Promise<void> {
+  await openPage(`#/${page}/${id}`);
+  await eventually(() => expect(text()).toContain('Show me'));
   await click('Show me');
   while (text('.task-bar').includes('Next move')) await click('Next move');
 }
@@ -59,7 +60,7 @@ it('draws no vote across a later cut', async () => {
 });
 
 it('draws no message of a leader that has since been deposed', async () => {
-  await showSolution('raft-figure-8');
+  await showSolution('lose-a-majority', 'puzzles');
   expect(text('.figure-main')).toContain('deleted');
   expect(text('.figure-main')).not.toContain('AppendEntries 2–4');
 });

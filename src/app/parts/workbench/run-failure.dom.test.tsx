@@ -68,7 +68,7 @@ it.each([
 
 it.each([
   ['the lab', '#/lab/raft/five?mode=paused'],
-  ['a task', '#/puzzles/skeleton-crew'],
+  ['a task', '#/puzzles/kingmaker'],
 ])('does not take a bug for an impossible action in %s', async (_, address) => {
   await openPage(address);
   throwWhen(({ action }) => action.kind === 'crash');

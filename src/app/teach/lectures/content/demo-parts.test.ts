@@ -38,7 +38,7 @@ it('takes its own time or the lecturer’s, and scores its question once, under 
   const { items } = await load('## {demo=figure-8}\n\n## {demo=figure-8 time=7m}');
   expect(totalSeconds(items)).toBeCloseTo(60 * (5 + 7));
   expect(new Set(items.map(({ item }) => item.id)).size).toBe(items.length);
-  expect(resultsOf(items).map(({ name }) => name)).toEqual(['raft-figure-8/fourth-copy']);
+  expect(resultsOf(items).map(({ name }) => name)).toEqual(['raft-figure-8/when']);
 });
 
 it('names the nearest id for a misspelled one', async () => {
