@@ -108,6 +108,15 @@
     Three **replicas** must execute requests in the same order. S1 numbers each request as it arrives, and proposes it in a **PRE-PREPARE**.
     Any two replicas are enough to execute it. You decide which messages arrive, and may crash one replica, which restarts with an empty disk.
   proves: Two majorities always share a server, but that helps only if it remembers what it said. A server that forgets can do the same harm as one that lies.
+- id: shut-out
+  title: Shut out the favorite
+  level: medium
+  lesson: raft-figure-8
+  teaser: Everybody would vote for this server. Change their minds without touching its log.
+  story: >-
+    Each entry shows its **term**. A server whose timer fires runs for the next term, and needs three votes. Nobody votes for a log that ends in a lower term than their own.
+    The winner overwrites the logs of running servers with its own, and appends any command that you send it. Logs survive crashes.
+  proves: No number of copies protects an entry from an earlier term. Raft therefore commits by counting copies only for entries of the leader's own term.
 - id: five-owls
   title: Five owls and a fox
   level: hard
@@ -135,15 +144,6 @@
     S1 proposes `X=1` as number 1. Once three replicas, counting S1, have that proposal, they get a **certificate** and execute it. A replica that times out leaves **view** 0, and reports its certificates in a **VIEW-CHANGE**.
     S2 takes over with its own report and one other, keeping whatever they show. S1's report denies everything.
   proves: An honest witness is no help if it saw nothing. That is why PBFT's new primary needs reports from 2f + 1 replicas, and not only from f + 1.
-- id: lose-a-majority
-  title: Lose an entry that a majority holds
-  level: hard
-  lesson: raft-figure-8
-  teaser: Remove one rule from Raft, and a committed entry disappears.
-  story: >-
-    Each entry shows its **term**. A server whose timer fires runs for the next term, and needs three votes. Servers vote once per term, never for a log that ends in a lower term than theirs.
-    The winner overwrites the logs that it reaches, and **commits** and **applies** whatever three servers store. Logs survive crashes.
-  proves: A majority of copies does not protect an entry from an earlier term. Raft therefore commits by counting copies only for entries of the leader's own term.
 
 # Replaced puzzles. Their links play the task of that edition.
 - id: catch-the-messenger
@@ -216,3 +216,13 @@
     **SM(2)** has three rounds. C signs an order, and lieutenants countersign and relay each new one in the next round. Whoever ends with exactly one order obeys it, and the rest retreat.
     You choose what C, L1 and L2, who share their keys, say in rounds 1 and 2. In round 3, L2 sends nothing to L4.
   proves: Signatures stop forgery, but each traitor can keep an order hidden for one round. Tolerating m traitors takes m + 1 rounds.
+- id: lose-a-majority
+  title: Lose an entry that a majority holds
+  level: hard
+  lesson: raft-figure-8
+  edition: 1.1.0
+  teaser: Remove one rule from Raft, and a committed entry disappears.
+  story: >-
+    Each entry shows its **term**. A server whose timer fires runs for the next term, and needs three votes. Servers vote once per term, never for a log that ends in a lower term than theirs.
+    The winner overwrites the logs that it reaches, and **commits** and **applies** whatever three servers store. Logs survive crashes.
+  proves: A majority of copies does not protect an entry from an earlier term. Raft therefore commits by counting copies only for entries of the leader's own term.
