@@ -31,7 +31,9 @@ const RulesView = lazyPart(async () => (await import('../../../views/panels/rule
 const StopAlgorithm = lazyPart(async () => (await import('./StopAlgorithm.tsx')).StopAlgorithm);
 const StopAnnouncer = lazyPart(async () => (await import('./StopAnnouncer.tsx')).StopAnnouncer);
 const Challenge = lazyPart(async () => (await import('./task/Challenge.tsx')).Challenge);
-const WordTable = lazyPart(async () => (await import('./WordTable.tsx')).WordTable);
+const WordTable = lazyPart(async () => (await import('./WordTable.tsx')).WordTable, {
+  waiting: <span aria-busy="true" />,
+});
 const StepNotes = lazyPart(async () => (await import('./StepNotes.tsx')).StepNotes, {
   waiting: <div className="step-notes-waiting" />,
 });

@@ -70,7 +70,8 @@ export function followStop(
 ): () => void {
   let [isReadersTurn, frame] = [false, 0];
   const look = (): void => {
-    if (isResting) noteSight(article, reading);
+    // A part that is still loading will push away the text below it before that can be read.
+    if (isResting) noteSight(article, article.querySelector('[aria-busy]') ? new Map(reading) : reading);
   };
   const place = (): void => {
     if (!isReadersTurn) scrollToStop(article, reading, isNewStep);
