@@ -47,6 +47,8 @@ test('a node that skips fsync shows what is not on disk, and loses it in a crash
   await expect(tags(page)).toHaveText(['no fsync']);
   await showPanel(page, 'logs');
   const unsynced = page.locator(`.logs [data-entry^="${id} "][aria-label*="not on disk"]`);
+  // The lab rests on the outcome, and the next write comes after that.
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(unsynced.first()).toBeVisible();
   await pause(page);
   const entry = await unsynced.last().getAttribute('data-entry');

@@ -71,6 +71,8 @@ for (const [input, drag, options] of [
         const heal = page.getByRole('button', { name: 'Heal', exact: true });
         await heal.click();
         await expect(heal).toHaveCount(0);
+        // The sequence diagram keeps the line for the time that the partition lasted.
+        if (name === 'Logs') await expect(page.locator(`${picture} .partition-line`)).toHaveCount(0);
       }
     });
     test('a drag along an upright guide makes the invited cut', async ({ page }) => {
