@@ -9,17 +9,17 @@ import { isWorkerEntry, modulesOfWorkers } from './shared-workers.ts';
 /** What a lesson needs, whatever its protocol: the engine, timeline, players and workbench. */
 const WORKBENCH = new RegExp(
   [
-    '/src/(engine|simulator/timeline)/(?!evidence|waits)',
+    '/src/(engine|simulator/timeline)/(?!evidence|waits|highlights|faulty)',
     '/src/simulator/drivers/(run|replay|setup|script)\\.ts',
     '/src/playback/player/(player|clock|cursor|transport|navigation|branching)\\.ts',
     // Small helpers that nearly all protocols use.
     '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims)\\.ts',
     // Helpers that only panels use are left to load with the panels.
-    '/src/views/(shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model|latest-votes|glide)[\\w-]+\\.ts|narration/(?!key-event-text|title))',
+    '/src/views/(shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model|latest-votes|glide|entrance|kept-messages)[\\w-]+\\.ts|narration/summary)',
     // Every figure draws messages and partitions.
     '/src/views/shared/(arrows/(Messages|useArrangement|annotations)|partition/(cuts|partition-line)|node/(appearance|NodeMark))\\.ts',
-    '/src/views/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy|Select)\\.',
-    '/src/app/parts/workbench/(Figure|Workbench|PlaybackControls|RunFigure|figure-view|partition|Announcer|lazy-parts|lazy-figure-parts)\\.',
+    '/src/views/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy)\\.',
+    '/src/app/parts/workbench/(Figure|Workbench|RunFigure|figure-view|partition|lazy-parts|lazy-figure-parts)\\.',
     '/src/app/(shell/(Header|keyboard)|parts/controls/(usePage|PageDialogs|shortcuts)|parts/course/(progress|open-lesson))\\.',
     '/src/course/lesson/(lesson|stops|playback/setup|playback/playback|problem)\\.ts',
     '/src/playback/player/lesson-player\\.ts',

@@ -11,7 +11,8 @@ import { RulesView } from '../../../views/panels/rules/View.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { titleOf } from '../../../views/narration/title.ts';
 import { RuleCard } from '../../parts/workbench/RuleCard.tsx';
-import { TEXT_THROTTLE_MS, usePlayer, useNarration } from '../../parts/workbench/hooks.ts';
+import { TEXT_THROTTLE_MS, usePlayer } from '../../parts/workbench/hooks.ts';
+import { useNarration } from '../../parts/workbench/useNarration.ts';
 import { usePreservedFocus } from '../../parts/workbench/usePreservedFocus.ts';
 
 const RunningAlgorithm = lazyPart(async () => (await import('./RunningAlgorithm.tsx')).RunningAlgorithm);

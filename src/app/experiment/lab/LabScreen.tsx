@@ -50,12 +50,6 @@ import { baseOf } from '../../parts/checker/adversary-game.ts';
 import { HoldTime } from '../../parts/workbench/hold-time.ts';
 import { usePointerChoice } from '../../../views/panels/logs/PointersOnRequest.tsx';
 
-// The playback bar needs these at once. A failure is reported where they are rendered.
-void Promise.allSettled([
-  import('../../parts/workbench/FurtherControls.tsx'),
-  import('../../parts/workbench/NetworkSliders.tsx'),
-]);
-
 const CheckerPane = lazyPart(
   async () => (await import('../../parts/checker/CheckerColumn.tsx')).CheckerColumn,
 );

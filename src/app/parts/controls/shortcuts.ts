@@ -1,14 +1,19 @@
 /** The lesson's shortcuts, and those shared with the lab. */
-import type { Player } from '../../../playback/player/player.ts';
+import { type Player, SPEEDS } from '../../../playback/player/player.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { blackOut, isPresenting, present, toggleFullscreen } from '../../shell/presenting.ts';
 import type { Shortcut } from '../../shell/keyboard.ts';
 import { toggleTheme } from '../../shell/theme.ts';
-import { nextSpeed } from '../workbench/PlaybackControls.tsx';
 import { readOnOr } from '../stop/read-on.ts';
 import { undoShortcuts } from '../workbench/undo.ts';
 import { isOffScript } from '../../../playback/player/position.ts';
+
+/** Slower or faster by one notch. */
+function nextSpeed(speed: number, direction: 1 | -1): number {
+  const at = SPEEDS.findIndex((known) => known === speed);
+  return SPEEDS[Math.min(Math.max(at + direction, 0), SPEEDS.length - 1)] ?? 1;
+}
 
 /** What both modes share. */
 export interface CommonActions {

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { Player } from '../../../playback/player/player.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { summary } from '../../../views/narration/narration.ts';
+import { summary } from '../../../views/narration/summary.ts';
 import { useLines } from '../share/link/useLines.ts';
 import type { CommonActions } from './shortcuts.ts';
 

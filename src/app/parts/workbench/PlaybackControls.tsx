@@ -5,14 +5,13 @@ import { useShallow } from 'zustand/shallow';
 import { upcoming } from '../../../simulator/drivers/run.ts';
 import { type Player, SPEEDS } from '../../../playback/player/player.ts';
 import { Button, IconButton } from '../../../views/ui/Button.tsx';
-import { NetworkSliders, Notice } from './lazy-parts.ts';
-import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { Notice } from './lazy-parts.ts';
+import { FurtherControls } from './FurtherControls.tsx';
+import { NetworkSliders } from './NetworkSliders.tsx';
 import { Select } from '../../../views/ui/Select.tsx';
 import { UndoButtons } from './UndoButtons.tsx';
 import { useHasHistory } from './undo.ts';
 import './playback-controls.css';
-
-const FurtherControls = lazyPart(async () => (await import('./FurtherControls.tsx')).FurtherControls);
 
 export interface PlaybackControlsProps {
   readonly player: Player;
@@ -30,12 +29,6 @@ export interface PlaybackControlsProps {
   /** The sliders for delay and loss stand in the bar, instead of among its further controls. */
   readonly showsSliders?: boolean;
   readonly aside?: ReactNode;
-}
-
-/** Slower or faster by one notch. */
-export function nextSpeed(speed: number, direction: 1 | -1): number {
-  const at = SPEEDS.findIndex((known) => known === speed);
-  return SPEEDS[Math.min(Math.max(at + direction, 0), SPEEDS.length - 1)] ?? 1;
 }
 
 /** The bar under the figure. */

@@ -16,7 +16,6 @@ import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer } from './hooks.ts';
 import { PanelMenu, PictureSwitch, PropertyStatus, TableFigure, ViewpointMenu } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
-import { Sentence } from './Sentence.tsx';
 import './figure.css';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { press } from './press.ts';
@@ -27,6 +26,10 @@ import { holdWhilePressed } from './hold-time.ts';
 
 const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
   waiting: <div className="figure-panels" />,
+});
+
+const Sentence = lazyPart(async () => (await import('./Sentence.tsx')).Sentence, {
+  isWanted: ({ isHidden }) => !isHidden,
 });
 
 const ComparedRuns = lazyPart(async () => (await import('./ComparedRuns.tsx')).ComparedRuns);

@@ -1,9 +1,10 @@
 /** The sentence below a figure, which narrates the current event. */
-import { memo, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import type { RunEvent } from '../../../engine/view-model.ts';
 import type { NodeId } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
-import { usePlayer, useNarration } from './hooks.ts';
+import { usePlayer } from './hooks.ts';
+import { useNarration } from './useNarration.ts';
 
 interface SentenceProps {
   readonly player: Player;
@@ -40,7 +41,7 @@ function isElsewhere({ action, message, fired }: RunEvent, viewpoint: NodeId): b
   }
 }
 
-export const Sentence = memo(function Sentence(props: SentenceProps): ReactElement {
+export function Sentence(props: SentenceProps): ReactElement {
   const { player, viewpoint, isHidden, waitsForPause } = props;
   const throttleMs = waitsForPause ? Infinity : 0;
   const { event } = usePlayer(player, throttleMs);
@@ -52,4 +53,4 @@ export const Sentence = memo(function Sentence(props: SentenceProps): ReactEleme
         : (narration?.happened ?? 'Nothing has happened yet.')}
     </p>
   );
-});
+}

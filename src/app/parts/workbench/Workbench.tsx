@@ -6,9 +6,7 @@ import { useStore } from 'zustand';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { Announcer } from './Announcer.tsx';
 import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx';
-import { PlaybackControls } from './PlaybackControls.tsx';
 import { ViolationBanner } from './ViolationBanner.tsx';
 import './workbench.css';
 import './phone-lesson.css';
@@ -26,6 +24,8 @@ import { type FigureView, titlesOf } from './figure-view.ts';
 import type { StopView } from '../../../playback/player/stop-view.ts';
 import { LessonUndo } from './UndoButtons.tsx';
 
+const Announcer = lazyPart(async () => (await import('./Announcer.tsx')).Announcer);
+const PlaybackControls = lazyPart(async () => (await import('./PlaybackControls.tsx')).PlaybackControls);
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
 
 /** As in phone-lesson.css. */

@@ -3,11 +3,9 @@ import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
-import type { Run } from '../../../simulator/drivers/run.ts';
 import type { RunEvent, Quorum } from '../../../engine/view-model.ts';
 import { eventAt, type Moment } from '../../../simulator/timeline/timeline.ts';
 import type { Player, PlayerState } from '../../../playback/player/player.ts';
-import { type Narration, narrate } from '../../../views/narration/narration.ts';
 import { quorumsAt } from '../../../views/shared/subject/quorums-at.ts';
 import { readRoute, type Route } from '../../../playback/links/route.ts';
 import { HOME_TITLE } from '../../../playback/links/static-page.ts';
@@ -62,25 +60,6 @@ export function usePlayer(
   const moment = branch.moments[state.index]!;
   const event = eventAt(branch, moment.index);
   return { ...state, moment, event };
-}
-
-const narrations = new WeakMap<RunEvent, Narration>();
-
-/** The cached narration of a moment, or of the last event if only time has passed; undefined at the start. */
-export function narrationAt({ protocol, branch }: Run, moment: number): Narration | undefined {
-  let event = eventAt(branch, moment);
-  for (let index = moment; index > 1 && event?.action.kind === 'wait'; index--)
-    event = eventAt(branch, index - 1);
-  if (!event) return undefined;
-  let narration = narrations.get(event);
-  if (!narration) narrations.set(event, (narration = narrate(protocol, event)));
-  return narration;
-}
-
-/** The narration of the current moment. */
-export function useNarration(player: Player, throttleMs = 0): Narration | undefined {
-  const { runs, current, index } = usePlayer(player, throttleMs);
-  return narrationAt(runs[current]!, index);
 }
 
 /** A navigation. A page's own updates to the URL do not count. */

@@ -9,8 +9,6 @@ export const SelectionMenu = lazyPart(async () => (await import('./SelectionMenu
 
 export const PartitionDialog = lazyPart(async () => (await import('./PartitionDialog.tsx')).PartitionDialog);
 
-export const NetworkSliders = lazyPart(async () => (await import('./NetworkSliders.tsx')).NetworkSliders);
-
 export const HelpDialog = lazyPart(async () => (await import('../../shell/HelpDialog.tsx')).HelpDialog);
 
 export const RuleCard = lazyPart(async () => (await import('./RuleCard.tsx')).RuleCard);

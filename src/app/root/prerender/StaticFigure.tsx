@@ -16,7 +16,7 @@ import {
   taskPictures,
 } from '../../learn/reference/article/figure-pictures.ts';
 import { stepHref } from '../../learn/reference/step-link.ts';
-import { narrationAt } from '../../parts/workbench/hooks.ts';
+import { narrationAt } from '../../parts/workbench/useNarration.ts';
 import type { PlayedScript } from '../../parts/stop/still-views.ts';
 import { argumentOf, noteOn, type StillView } from '../../parts/workbench/figure-view.ts';
 

@@ -4,7 +4,7 @@ import { createPlayer } from '../../../../playback/player/player.ts';
 import type { Schedule } from '../../../../simulator/timeline/schedule.ts';
 import { AssumedSize } from '../../../../views/shared/drawing/size.ts';
 import { Figure } from '../../../parts/workbench/Figure.tsx';
-import { useNarration } from '../../../parts/workbench/hooks.ts';
+import { useNarration } from '../../../parts/workbench/useNarration.ts';
 import { SpaceTimeDiagram } from '../../../parts/workbench/SpaceTimeDiagram.tsx';
 import { argumentOf, forPrint, noteOn, type StillView } from '../../../parts/workbench/figure-view.ts';
 import type { RunFigureProps } from '../../../parts/workbench/RunFigure.tsx';
