@@ -1,6 +1,6 @@
 /** The lab's sliders, its suggestions, and what a phone has in view. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { expandPlayback, menuOf, openLab, placeOf, settled, test, visitLab } from './helpers.ts';
+import { expandPlayback, menuOf, openLab, openLesson, placeOf, settled, test, visitLab } from './helpers.ts';
 
 const slider = (page: Page, name: string): Locator => page.getByRole('slider', { name });
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
@@ -51,6 +51,20 @@ test('there is one Heal button, and a suggestion gives way and stays away after 
   await expect(suggestion).toContainText('Crash a follower');
   await button(page, 'Reset').click();
   await expect(suggestion).toContainText('Crash a follower');
+});
+
+test('a lesson’s playback bar takes Heal from the picture and the explanation', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLesson(page, 'paxos-four-phases/howdy');
+  await (await menuOf(page, 'P1')).getByRole('button', { name: /^Isolate/ }).click();
+  const heal = page.getByRole('button', { name: /^Heal/ });
+  await expect(page.locator('.figure-main').locator(heal)).toBeVisible();
+  await button(page, 'Show timeline').click();
+  await expect(page.locator('.playback').locator(heal)).toBeVisible();
+  await expect(page.locator('.explanation-reasons').first()).toBeVisible();
+  await expect(heal).toHaveCount(1);
+  await heal.click();
+  await expect(heal).toHaveCount(0);
 });
 
 test.describe('on a phone', () => {

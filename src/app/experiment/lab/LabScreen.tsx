@@ -49,6 +49,7 @@ import { reportingFailure } from '../../parts/explanation/report-failure.ts';
 import { baseOf } from '../../parts/checker/adversary-game.ts';
 import { HoldTime } from '../../parts/workbench/hold-time.ts';
 import { usePointerChoice } from '../../../views/panels/logs/PointersOnRequest.tsx';
+import { HealInBar } from '../../parts/workbench/heal-in-bar.ts';
 
 const CheckerPane = lazyPart(
   async () => (await import('../../parts/checker/CheckerColumn.tsx')).CheckerColumn,
@@ -189,7 +190,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     />
   );
   return (
-    <>
+    <HealInBar value>
       {presenting ? (
         <LabPresentation
           player={player}
@@ -230,7 +231,6 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
               switchScope=""
               startsWithoutPanel={!showsPointers && needsNoTable(lab)}
               narratesWhenPaused
-              omitsHeal
               hint={
                 isByHand ? (
                   'Choose a message to deliver it, or a node to act on it.'
@@ -294,6 +294,6 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
           onClose={() => setArranging(false)}
         />
       )}
-    </>
+    </HealInBar>
   );
 }

@@ -87,7 +87,6 @@ export function RunColumn(props: Props): ReactElement {
         title={protocol.title}
         name={sideName(protocol.title, side)}
         compact
-        omitsHeal
       />
       <dl className="beside-tally" aria-label={`${protocol.title} statistics`}>
         {tallyOf(protocol, moment).map(({ name, value }) => (

@@ -34,6 +34,7 @@ import './side-by-side.css';
 import { RuleCard, SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
 import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
 import { keepAddress } from '../../shell/address.ts';
+import { HealInBar, useCanHeal } from '../../parts/workbench/heal-in-bar.ts';
 
 type BesideRoute = Extract<Route, { page: 'beside' }>;
 
@@ -155,7 +156,9 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
     }),
   );
 
-  return (
+  // The bar acts on the left run.
+  const barHeals = useCanHeal(left) && mirror;
+  const screen = (
     <div className="workbench workbench-beside">
       <Header
         crumbs={['Side by side']}
@@ -228,6 +231,7 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
       <Announcer player={right} title={sideName(right.protocol.title, 'right')} />
     </div>
   );
+  return <HealInBar value={barHeals}>{screen}</HealInBar>;
 }
 
 function visit(route: Route): void {

@@ -1,5 +1,5 @@
 /** An explanation as text: the outcome first, then the reason, then what would help. */
-import { memo, type MouseEvent, type ReactElement } from 'react';
+import { memo, type MouseEvent, type ReactElement, use } from 'react';
 import { useStore } from 'zustand';
 import type { CitedRule } from '../../../playback/explanation/explanation.ts';
 import type { Player } from '../../../playback/player/player.ts';
@@ -7,6 +7,7 @@ import { Button } from '../../../views/ui/Button.tsx';
 import { closeAnswer } from '../workbench/shown-explanation.ts';
 import { goToMoment, takeOffer } from './moves.ts';
 import type { CurrentExplanation } from './useExplanation.ts';
+import { HealInBar } from '../workbench/heal-in-bar.ts';
 import './explanation.css';
 
 interface ExplanationViewProps {
@@ -17,8 +18,6 @@ interface ExplanationViewProps {
   readonly Heading?: 'h1' | 'h2';
   /** Set outside a lesson, where the run may pass the evidence and need not go on after a repair by itself. */
   readonly onRepaired?: (() => void) | undefined;
-  /** The screen has its own Heal button. */
-  readonly hasHeal?: boolean | undefined;
 }
 
 /** The button is about to disappear. */
@@ -41,12 +40,12 @@ const Rule = ({ says, cite, step }: CitedRule): ReactElement => (
 );
 
 export const ExplanationView = memo(function ExplanationView(props: ExplanationViewProps): ReactElement {
-  const { player, current, label, Heading = 'h2', onRepaired, hasHeal } = props;
+  const { player, current, label, Heading = 'h2', onRepaired } = props;
   const { explanation, action, isAnswer, isAhead, interim, isDrawn } = current;
   const { kind, headline, reasons, safety, advice, rule, subject } = explanation;
   const isHeal =
     explanation.offer?.from === undefined && explanation.offer?.actions.every((one) => one.kind === 'heal');
-  const offer = hasHeal && isHeal ? undefined : explanation.offer;
+  const offer = use(HealInBar) && isHeal ? undefined : explanation.offer;
   const pressed =
     (then: () => void) =>
     (event: MouseEvent): void => {

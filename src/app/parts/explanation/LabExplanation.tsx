@@ -10,21 +10,10 @@ interface LabExplanationProps {
   readonly start: number;
   /** Shows what a repair leads to. By default, the run plays. */
   readonly onRepaired?: () => void;
-  /** The playback bar, which has the Heal button, is on screen. */
-  readonly hasPlaybackBar?: boolean;
 }
 
-export function LabExplanation({
-  player,
-  start,
-  onRepaired,
-  hasPlaybackBar = true,
-}: LabExplanationProps): ReactElement | undefined {
+export function LabExplanation({ player, start, onRepaired }: LabExplanationProps): ReactElement | undefined {
   const current = useExplanation(player, start, 'lab');
   const play = useCallback(() => player.position().time === 'idle' && player.play(), [player]);
-  return (
-    current && (
-      <ExplanationView {...{ player, current }} onRepaired={onRepaired ?? play} hasHeal={hasPlaybackBar} />
-    )
-  );
+  return current && <ExplanationView {...{ player, current }} onRepaired={onRepaired ?? play} />;
 }

@@ -1,5 +1,5 @@
 /** Draws a player's moment as the network, the sequence diagram or a table, and hands the reader's input to that player. */
-import { type ReactElement, useMemo } from 'react';
+import { type ReactElement, use, useMemo } from 'react';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import type { Quorum } from '../../../engine/view-model.ts';
 import type { Player } from '../../../playback/player/player.ts';
@@ -16,6 +16,7 @@ import type { SequenceFigureProps } from './SequenceFigure.tsx';
 import { press } from './press.ts';
 import { movesAllowedBy } from './task-input.ts';
 import { LINK_MOVES } from './sample-moves.ts';
+import { HealInBar } from './heal-in-bar.ts';
 
 export interface MainPictureProps extends SequenceFigureProps {
   readonly main: Picture;
@@ -27,7 +28,6 @@ export interface MainPictureProps extends SequenceFigureProps {
   readonly of: string | undefined;
   readonly compact: boolean | undefined;
   readonly locksLinks: boolean | undefined;
-  readonly omitsHeal?: boolean | undefined;
   readonly hasLogsPanel?: boolean;
 }
 
@@ -41,13 +41,13 @@ export function MainPicture({
   of,
   compact,
   locksLinks,
-  omitsHeal,
   hasLogsPanel,
   ...picture
 }: MainPictureProps): ReactElement {
   const { player, selection, pickable, viewpoint, isPresented } = picture;
   const { facts, viewModel } = player.protocol;
   const { moment, runs, current, mode, why } = usePlayer(player);
+  const omitsHeal = use(HealInBar);
   const marks = useMarks();
   const { subject, hidesQuorums } = marks;
   const formed = useQuorums(player);

@@ -1,5 +1,5 @@
 /** The playback bar: time controls and network-wide faults. */
-import { type ReactElement, type ReactNode, useId, useState } from 'react';
+import { type ReactElement, type ReactNode, use, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { upcoming } from '../../../simulator/drivers/run.ts';
@@ -11,6 +11,7 @@ import { NetworkSliders } from './NetworkSliders.tsx';
 import { Select } from '../../../views/ui/Select.tsx';
 import { UndoButtons } from './UndoButtons.tsx';
 import { useHasHistory } from './undo.ts';
+import { HealInBar, useCanHeal } from './heal-in-bar.ts';
 import './playback-controls.css';
 
 export interface PlaybackControlsProps {
@@ -48,9 +49,11 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
   const manual = useStore(player.store, ({ mode }) => mode === 'manual');
   const [isExpanded, setExpanded] = useState(false);
   const hasHistory = useHasHistory(player);
+  const heals = use(HealInBar);
+  const isParted = useCanHeal(player) && heals;
   const rest = useId();
   // Select only these values, so that most moments cause no render.
-  const { playing, speed, notice, isStart, isEnd, isStuck, isParted } = useStore(
+  const { playing, speed, notice, isStart, isEnd, isStuck } = useStore(
     player.store,
     useShallow((state) => {
       const { runs, current, index, workload } = state;
@@ -63,8 +66,6 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
         isStart: index === 0,
         isEnd: isLast,
         isStuck: isLast && (manual || !upcoming(runs[current]!, workload)),
-        isParted:
-          moments[index]!.world.cuts.some((bits) => bits !== 0) || 'slow' in moments[index]!.world.network,
       };
     }),
   );

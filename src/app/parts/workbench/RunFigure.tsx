@@ -72,8 +72,6 @@ export interface RunFigureProps {
   readonly narratesWhenPaused?: boolean | undefined;
   /** Uses the presentation layout, with fewer labels. */
   readonly isPresented?: boolean | undefined;
-  /** The playback bar has the Heal button. */
-  readonly omitsHeal?: boolean | undefined;
   /** Disables cutting and healing links. */
   readonly locksLinks?: boolean | undefined;
 }
@@ -171,7 +169,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
     other: beside,
     of: name,
   };
-  const picture = { ...panel, onSelect, compact, locksLinks, omitsHeal: props.omitsHeal };
+  const picture = { ...panel, onSelect, compact, locksLinks };
   const viewpointMenu = viewers.length > 0 && (
     <ViewpointMenu viewers={viewers} value={through} onChoose={setViewpoint} />
   );

@@ -23,6 +23,7 @@ import { Figure } from './Figure.tsx';
 import { type FigureView, titlesOf } from './figure-view.ts';
 import type { StopView } from '../../../playback/player/stop-view.ts';
 import { LessonUndo } from './UndoButtons.tsx';
+import { HealInBar, useCanHeal } from './heal-in-bar.ts';
 
 const Announcer = lazyPart(async () => (await import('./Announcer.tsx')).Announcer);
 const PlaybackControls = lazyPart(async () => (await import('./PlaybackControls.tsx')).PlaybackControls);
@@ -112,7 +113,9 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     />
   );
 
-  return (
+  // An invited move is made in the picture.
+  const barHeals = useCanHeal(player) && hasControls && !marks.invited?.heals;
+  const screen = (
     <div
       className={`workbench workbench-${kind}`}
       data-asking={asking || undefined}
@@ -170,4 +173,5 @@ export function Workbench(props: WorkbenchProps): ReactElement {
       {beside && <Announcer player={beside} title={titlesOf(view, { player: beside })[1]} />}
     </div>
   );
+  return <HealInBar value={barHeals}>{screen}</HealInBar>;
 }

@@ -122,7 +122,7 @@ function OpenLab({
           />
         </div>
         <div className="embed-words embed-explanation explanation-compact" {...{ tabIndex: 0 }}>
-          <LabExplanation player={player} start={start} hasPlaybackBar={false} />
+          <LabExplanation player={player} start={start} />
         </div>
       </main>
       <GradeNotice blocker={connection.blocker} onFirstAttempt={connection.assumeNoRecord} />
