@@ -92,7 +92,7 @@ test.describe('on a phone', () => {
       await (await menuOf(page, id)).getByRole('button', { name: `Crash ${id}` }).click();
       await expectAboveBar(page, page.locator('.explanation h2'));
       expect((await page.locator('.playback').boundingBox())!.height).toBeLessThan(60);
-      await expandPlayback(page);
+      await page.getByText('Delay, loss…').click();
       await expect(slider(page, 'Loss')).toBeInViewport();
       await expectAboveBar(page, page.locator('.figure-main [data-node]').last());
     });

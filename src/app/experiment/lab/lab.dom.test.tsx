@@ -36,7 +36,7 @@ describe('playback', () => {
   it('steps, seeks and changes speed', async () => {
     await openPage(RAFT);
     expect([event(), text('.lab-status')]).toEqual([30, 'No safety violation']);
-    await click('Step', 'More playback controls');
+    await click('Step', 'Delay, loss and more playback controls');
     expect([event(), all('.playback-rest[hidden]')]).toEqual([31, []]);
     await click('Previous event', 'Previous event');
     expect(event()).toBe(29);

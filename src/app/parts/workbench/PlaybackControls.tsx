@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { upcoming } from '../../../simulator/drivers/run.ts';
 import { type Player, SPEEDS } from '../../../playback/player/player.ts';
-import { Button, IconButton } from '../../../views/ui/Button.tsx';
+import { Button } from '../../../views/ui/Button.tsx';
 import { Notice } from './lazy-parts.ts';
 import { FurtherControls } from './FurtherControls.tsx';
 import { NetworkSliders } from './NetworkSliders.tsx';
@@ -12,7 +12,10 @@ import { Select } from '../../../views/ui/Select.tsx';
 import { UndoButtons } from './UndoButtons.tsx';
 import { useHasHistory } from './undo.ts';
 import { HealInBar, useCanHeal } from './heal-in-bar.ts';
+import { Tooltip } from '../../../views/ui/Tooltip.tsx';
 import './playback-controls.css';
+
+const MORE = 'Delay, loss and more playback controls';
 
 export interface PlaybackControlsProps {
   readonly player: Player;
@@ -104,13 +107,20 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
             />
           </>
         )}
-        <IconButton
-          name="More playback controls"
-          icon="more"
-          aria-expanded={isExpanded}
-          aria-controls={rest}
-          onClick={() => setExpanded(!isExpanded)}
-        />
+        <Tooltip words={MORE}>
+          <Button
+            variant="quiet"
+            className="playback-more"
+            icon="more"
+            aria-label={MORE}
+            data-has-sliders={!showsSliders || undefined}
+            aria-expanded={isExpanded}
+            aria-controls={rest}
+            onClick={() => setExpanded(!isExpanded)}
+          >
+            Delay, loss…
+          </Button>
+        </Tooltip>
         {/* They come first, because the time changes its width while they are dragged. */}
         {(showsSliders || isExpanded) && (
           <div className="playback-network" role="group" aria-label="Network conditions">
