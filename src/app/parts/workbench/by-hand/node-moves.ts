@@ -12,7 +12,20 @@ export interface NodeMove {
 }
 
 /** The moves that come and go most often are last, so that the others keep their places. */
-const ORDER: readonly Action['kind'][] = ['crash', 'fire', 'command', 'restart', 'resume'];
+const ORDER: readonly Action['kind'][] = ['crash', 'command', 'fire', 'restart', 'resume'];
+
+interface NodeOffer {
+  readonly label: string;
+  readonly action: Action;
+  readonly isClient: boolean;
+}
+
+/** The order of the timers does not depend on which node runs which. */
+const inOrder = (a: NodeOffer, b: NodeOffer): number =>
+  ORDER.indexOf(a.action.kind) - ORDER.indexOf(b.action.kind) ||
+  (a.action.kind === 'fire'
+    ? Number(a.isClient) - Number(b.isClient) || a.label.localeCompare(b.label, 'en')
+    : 0);
 
 export function nodeMovesOf(
   run: Run,
@@ -23,10 +36,14 @@ export function nodeMovesOf(
     .flatMap((node) => {
       const { power, resume, others } = nodeActionsOf(run, world, node);
       const usual = others.filter(({ isMain, action }) => isMain || action.kind === 'fire');
-      return [power, ...(resume ? [resume] : []), ...usual].map((item) => ({ ...item, id: node.id }));
+      return [power, ...(resume ? [resume] : []), ...usual].map((item) => ({
+        ...item,
+        id: node.id,
+        isClient: node.kind === 'client',
+      }));
     })
     .filter(({ action }) => ORDER.includes(action.kind) && accepts(action))
-    .sort((a, b) => ORDER.indexOf(a.action.kind) - ORDER.indexOf(b.action.kind));
+    .sort(inOrder);
   return [...new Set(offers.map(({ label }) => label))].map((label) => ({
     label,
     actions: new Map(offers.filter((offer) => offer.label === label).map(({ id, action }) => [id, action])),

@@ -4,6 +4,7 @@ import { openScenario } from '../../../../playback/player/scenario.ts';
 import { forget } from '../../../../playback/player/history.ts';
 import { protocolCalled } from '../../../../protocols/index.ts';
 import { actionsOn, type MessageFate, messageGroupsOf } from './waiting-messages.ts';
+import { nodeMovesOf } from './node-moves.ts';
 
 const raft = (await protocolCalled('raft'))!;
 
@@ -11,7 +12,7 @@ const raft = (await protocolCalled('raft'))!;
 beforeEach(() => void vi.stubGlobal('matchMedia', () => ({ matches: true })));
 afterEach(() => void vi.unstubAllGlobals());
 
-function candidate(): Player {
+function candidate(node = 'S1'): Player {
   const player = createPlayer(
     openScenario(
       raft,
@@ -20,7 +21,7 @@ function candidate(): Player {
     ).run,
   );
   player.dispatch({ kind: 'set-mode', mode: 'manual' });
-  player.act({ kind: 'fire', node: 'S1', timer: 'election' });
+  player.act({ kind: 'fire', node, timer: 'election' });
   return player;
 }
 
@@ -69,4 +70,12 @@ it('undoes a broadcast as one move, even without a history', () => {
   forget(player.history);
   player.undo();
   expect(names(player)).toEqual(replies);
+});
+
+it.each(['S1', 'S5'])('lists the timers last and in one order when %s leads', (leader) => {
+  const player = candidate(leader);
+  moveAll(player, 'deliver');
+  moveAll(player, 'deliver');
+  const labels = nodeMovesOf(player.run(), player.moment().world, () => true).map(({ label }) => label);
+  expect(labels.slice(-2)).toEqual(['Fire election timer', 'Fire heartbeat timer']);
 });
