@@ -37,6 +37,8 @@ async function clicksFor(page: Page, ...moves: readonly (string | RegExp)[]): Pr
     await settled(page);
     // Playwright clicks what is transparent, too.
     await expect(page.locator('.figure-main .network')).toHaveCSS('opacity', '1');
+    for (const text of await page.locator('.lab-column .explanation-reasons').all())
+      await expect(text).toBeInViewport({ ratio: 1 });
   }
   await expect(page.getByTestId('notice')).toHaveCount(0);
   return clicks.evaluate(({ count }) => count);

@@ -80,8 +80,10 @@ export function LabColumn(props: LabColumnProps): ReactElement {
       {panel === 'ask' && questions}
       {panel === 'events' && (
         <div className="lab-narration explanation-compact">
-          {props.moves}
-          {props.explanation}
+          <div className="lab-latest">
+            {props.moves}
+            {props.explanation}
+          </div>
           <h1 className="label" tabIndex={-1}>
             What happened
           </h1>
