@@ -40,8 +40,15 @@ const idsOf = (world: World, kind: string): readonly NodeId[] => nodesOf(world, 
 const keepsCommitting = ({ run, after }: Sequel): boolean =>
   committedIn(run).through > committedIn(run, after[after.length >> 1]).through;
 
-function firstCommitAfter({ run }: Sequel, index: number): number {
-  return eventsAfter(run, index).find(({ kind }) => kind === 'committed' || kind === 'executed')!.index;
+/** The moment at which the leader knows of the first commit after moment `index`. */
+function firstCommitAfter(sequel: Sequel, index: number): number {
+  const commit = eventsAfter(sequel.run, index).find(
+    ({ kind }) => kind === 'committed' || kind === 'executed',
+  )!;
+  const leader = leaderAt(sequel, sequel.run.branch.moments[index]!)!;
+  return sequel.after.find(
+    (one) => one.index >= commit.index && knownTo(sequel, one.world, leader) >= commit.position!,
+  )!.index;
 }
 
 function takeover(sequel: Sequel): Point | undefined {

@@ -4,14 +4,26 @@ import { listInWords, plural, withVerb } from '../../../engine/words.ts';
 import { type NodeId, nodeOf } from '../../../engine/world.ts';
 import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
 import type { Discard } from '../analysis/discards.ts';
-import { keyEventAt } from '../analysis/events.ts';
+import { type IndexedEvent, keyEventAt } from '../analysis/events.ts';
 import { type Forecast, waitingIn } from '../analysis/forecast.ts';
 import { pastOf, targetsOf } from '../analysis/guarantees.ts';
 import { committedText, committedWord, entryText, positionText } from '../display-text.ts';
 import { claimKind, type Scene } from './claim.ts';
 import type { Stake } from '../analysis/stake.ts';
 
-/** The scene is an election. The `old` leader is running without a quorum, and the winner’s side commits at moment `since`. */
+/** Until a leader has the replies, its picture counts too few copies of an entry that is committed. */
+function knownAt(
+  { run: { protocol, branch } }: Forecast,
+  leader: NodeId,
+  { index, position = 0 }: IndexedEvent,
+): number {
+  const known = branch.moments
+    .slice(index)
+    .find(({ world }) => (protocol.facts.log(nodeOf(world, leader))?.committed ?? 0) >= position);
+  return known?.index ?? index;
+}
+
+/** The scene is an election. The `old` leader is running without a quorum, and the winner knows of a commit on its side from moment `since`. */
 export const oneSideCommits = claimKind(
   'one side commits',
   (scene, { old, forecast }: { readonly old: NodeId; readonly forecast: Forecast }) => {
@@ -24,7 +36,7 @@ export const oneSideCommits = claimKind(
     return (
       short?.suffices === false &&
       full?.present.every((id) => !short.present.includes(id)) === true &&
-      commit && { leader, since: commit.index }
+      commit && { leader, since: knownAt(forecast, leader, commit) }
     );
   },
   ({ leader }) => `and only ${leader}’s side can commit`,
