@@ -148,3 +148,19 @@ it.each(['pbft', 'tangaroa'])('a lying leader of %s sends both stories before ei
   });
   expect(told).toEqual(told.map(() => [true, true]));
 });
+
+it('messages that were overdue get a second to land before they decide', () => {
+  const { run, start } = openRun(protocols.paxos!, {
+    protocol: 'paxos',
+    scenario: 'three',
+    options: '',
+    userActions: '',
+  });
+  act(run, { kind: 'command', node: 'P1', command: 'cat' });
+  while (!latest(run).world.inFlight.some(({ body }) => body.type === 'Accept')) advance(run, Infinity, 1);
+  const due = latest(run).world.inFlight.at(-1)!.endsAt;
+  const { index } = act(run, { kind: 'crash', node: 'P2' }, 'user', due);
+  const [opening] = wayToOutcome([stretchTo(outcomeAt({ run, start, index }))]).legs;
+  expect(opening!.landing).toHaveLength(2);
+  expect(opening!.rest).toBeGreaterThan(QUICKEST);
+});

@@ -77,9 +77,14 @@ function tiersOf(stretch: ExplainedStretch): readonly (readonly MessageRecord[])
 export function wayToOutcome(stretches: readonly [ExplainedStretch, ...ExplainedStretch[]]): Schedule {
   const all = stretches.map(tiersOf);
   const rests = stretches.flatMap(({ branch, events }) => events.map((i) => branch.moments[i]!.world.now));
+  const start = stretches[0].branch.moments[stretches[0].from]!.world.now;
+  const overdue = all[0]![0]!.flatMap(({ message, ended }) =>
+    ended?.world.now === start && endOf(ended) === 'delivered' ? message.id : [],
+  );
   const upTo = (count: number): Highlights => ({
     end: Math.max(...stretches.map(({ branch, to }) => branch.moments[to]!.world.now)),
     rests,
+    overdue,
     flights: all
       .flatMap((tiers) => tiers.slice(0, count).flat())
       .map(({ message: { sentAt, endsAt }, ended }) => ({ sentAt, endsAt: ended?.world.now ?? endsAt })),

@@ -1,5 +1,6 @@
 /** A playhead driven by the wall clock. */
 import type { Playhead } from '../../simulator/timeline/playhead.ts';
+import type { Leg } from '../../simulator/timeline/schedule.ts';
 
 /** A controllable playhead. */
 export interface Clock extends Playhead {
@@ -7,7 +8,8 @@ export interface Clock extends Playhead {
   pause(): void;
   /** Moves to a virtual time without starting or stopping playback. */
   seek(t: number): void;
-  setRate(rate: number, isSkip?: boolean): void;
+  /** `leg` is the part of a schedule that is played at this rate. */
+  setRate(rate: number, leg?: Leg): void;
   /** A held clock may still be playing, at a rate of 0. Figures rearrange at a pause, and nothing should move under the pointer. */
   setHeld(isHeld: boolean): void;
 }
@@ -30,7 +32,7 @@ export function createClock(
   let since = 0;
   let playing = false;
   let isHeld = false;
-  let isSkip = false;
+  let leg: Leg | undefined;
   /** Cancels the pending callback. */
   let stop = (): void => undefined;
 
@@ -71,7 +73,10 @@ export function createClock(
       return isHeld ? 0 : rate;
     },
     get isSkipping() {
-      return isSkip && playing && !isHeld;
+      return leg?.isSkip === true && rate > 0 && playing && !isHeld;
+    },
+    get landing() {
+      return playing && !isHeld ? leg?.landing : undefined;
     },
     onChange(listener) {
       listeners.add(listener);
@@ -100,9 +105,9 @@ export function createClock(
       isHeld = next;
       if (playing) notify();
     },
-    setRate(next, skips = false) {
+    setRate(next, nextLeg) {
       anchor(read());
-      [rate, isSkip] = [next, skips];
+      [rate, leg] = [next, nextLeg];
       notify();
     },
   };

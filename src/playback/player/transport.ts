@@ -93,13 +93,13 @@ export function createTransport(
   function onScheduledFrame(ms: number): number {
     if (!scheduled) return Infinity;
     const gap = batchMs(moment().world) * state().speed;
-    const { t, rate, index, next, isSkip } = positionAfter(scheduled.schedule, scheduled.branch, ms, gap);
+    const { t, rate, index, next, leg } = positionAfter(scheduled.schedule, scheduled.branch, ms, gap);
     if (next === Infinity) {
       finish();
       return Infinity;
     }
     const pace = rate * state().speed;
-    if (clock.rate !== pace) clock.setRate(pace, isSkip);
+    if (clock.rate !== pace) clock.setRate(pace, leg);
     if (Math.abs(clock.t - t) > 0.5) clock.seek(t);
     // Moments can share their time, so a schedule that is resumed may begin before the one on screen.
     show(Math.max(index, state().index));
@@ -183,9 +183,9 @@ export function createTransport(
     playOut(schedule, done, ms = 0, branch = run().branch) {
       if (ms >= schedule.ms) return complete({ schedule, done, branch });
       scheduled = { schedule, done, branch };
-      const { t, rate, isSkip } = positionAfter(schedule, branch, ms);
+      const { t, rate, leg } = positionAfter(schedule, branch, ms);
       clock.seek(t);
-      clock.setRate(rate * state().speed, isSkip);
+      clock.setRate(rate * state().speed, leg);
       scheduleClock.seek(ms);
       scheduleClock.setRate(state().speed);
       update({ playing: true, why: undefined });

@@ -1,6 +1,7 @@
 /** Schedules a stretch of which only some messages matter. They move at normal speed, and the time between them is skipped. */
 import type { Leg, Schedule, Stretch } from './schedule.ts';
 import { indexAt } from './timeline.ts';
+import { LANDING_MS } from './playhead.ts';
 
 /** In real ms at speed 1: the flight of an average message, and the bounds for any. */
 const FLIGHT = 1050;
@@ -15,13 +16,15 @@ export interface Highlights {
   /** The schedule lasts until then, which may be after the stretch's last event. */
   readonly end: number;
   readonly flights: readonly { readonly sentAt: number; readonly endsAt: number }[];
+  /** The messages that were due already, and are delivered before any time passes. */
+  readonly overdue: readonly number[];
   /** The times of the events at which the picture pauses. */
   readonly rests: readonly number[];
 }
 
 export function highlightSchedule(
   { branch, from, to }: Stretch,
-  { end, flights, rests }: Highlights,
+  { end, flights, overdue, rests }: Highlights,
 ): Schedule {
   const { now: start, network } = branch.moments[from]!.world;
   const average = Math.max(1, (network.latencyMin + network.latencyMax) / 2);
@@ -30,7 +33,8 @@ export function highlightSchedule(
   const times = [...new Set([start, end, ...rests, ...flights.flatMap((one) => [one.sentAt, one.endsAt])])]
     .filter((t) => t >= start && t <= end)
     .sort((a, b) => a - b);
-  const legs: Leg[] = [{ from: start, to: start, index: from, ms: 0, rest: REST }];
+  const opening = overdue.length > 0 ? { rest: LANDING_MS, landing: overdue } : { rest: REST };
+  const legs: Leg[] = [{ from: start, to: start, index: from, ms: 0, ...opening }];
   for (const [i, t] of times.entries()) {
     const before = times[i - 1] ?? t;
     const length = (t - before) / average;

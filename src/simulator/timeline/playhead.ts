@@ -10,9 +10,14 @@ export interface Playhead {
   readonly rate: number;
   /** It is passing over a wait, in which no message matters. */
   readonly isSkipping?: boolean;
+  /** Messages whose flight is over. They enter their receivers while the time stands still. */
+  readonly landing?: readonly number[] | undefined;
   /** Subscribes to seeks, play, pause and rate changes. Returns an unsubscribe function. */
   onChange(listener: () => void): () => void;
 }
+
+/** How long a landing takes, in real ms at speed 1. */
+export const LANDING_MS = 1050;
 
 /** A stationary playhead, for images and tests. */
 export function still(t: number): Playhead {

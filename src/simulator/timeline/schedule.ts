@@ -42,6 +42,8 @@ export interface Leg {
   readonly rest: number;
   /** It passes too quickly for its messages to be seen. */
   readonly isSkip?: boolean;
+  /** The overdue messages that are delivered when its pause ends. */
+  readonly landing?: readonly number[];
 }
 
 export interface Schedule {
@@ -182,14 +184,15 @@ export interface SchedulePosition {
   readonly index: number;
   /** The time of the next change, in real ms from the start; Infinity at the end. */
   readonly next: number;
-  readonly isSkip?: boolean;
+  /** Absent at the end. */
+  readonly leg?: Leg;
 }
 
 /** The position after `ms` real milliseconds. Within a leg, the next change is at least `gap` ms away. */
 export function positionAfter({ legs }: Schedule, branch: Branch, ms: number, gap = 1): SchedulePosition {
   let began = 0;
   for (const leg of legs) {
-    const { from, to, index, rest, isSkip = false } = leg;
+    const { from, to, index, rest } = leg;
     const [landed, over] = [began + leg.ms, began + leg.ms + rest];
     if (ms < landed) {
       const rate = (to - from) / leg.ms;
@@ -197,9 +200,9 @@ export function positionAfter({ legs }: Schedule, branch: Branch, ms: number, ga
       const here = Math.min(indexAt(branch, t), index);
       const following = branch.moments[here + 1];
       const next = following && here < index ? began + (following.world.now - from) / rate : landed;
-      return { t, rate, index: here, next: Math.min(Math.max(next, ms + gap), landed), isSkip };
+      return { t, rate, index: here, next: Math.min(Math.max(next, ms + gap), landed), leg };
     }
-    if (ms < over) return { t: to, rate: 0, index, next: over };
+    if (ms < over) return { t: to, rate: 0, index, next: over, leg };
     began = over;
   }
   const last = legs.at(-1)!;

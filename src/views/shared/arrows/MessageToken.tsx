@@ -1,6 +1,6 @@
 /** A message in flight, or several: a token that shows what it carries, with an arrowhead toward its receiver. */
 import { type ReactElement, type RefObject, useLayoutEffect, useMemo, useRef } from 'react';
-import type { Playhead } from '../../../simulator/timeline/playhead.ts';
+import { LANDING_MS, type Playhead } from '../../../simulator/timeline/playhead.ts';
 import { hueOfTone, hueStyle, NEUTRAL } from '../drawing/epoch.ts';
 import { moved, pathThrough, type Point } from '../drawing/geometry.ts';
 import { memoByShape } from '../drawing/memo.ts';
@@ -20,6 +20,8 @@ interface Props {
   /** How far it moves beside its path. */
   readonly shift: Point | undefined;
   readonly heading: Point;
+  /** It moves from the end of its path into its receiver. */
+  readonly isLanding: boolean;
   readonly playhead: Playhead;
   /** The messages of the previous render. */
   readonly earlier: RefObject<readonly TokenShape[]>;
@@ -60,7 +62,7 @@ function describe({ says, lost, isDelayed, isForged }: TokenShape): string {
   return notes.length > 0 ? `${says} (${notes.join(', ')})` : says;
 }
 
-interface BodyProps extends Omit<Props, 'at' | 'shift' | 'heading' | 'playhead' | 'earlier'> {
+interface BodyProps extends Omit<Props, 'at' | 'shift' | 'heading' | 'playhead' | 'earlier' | 'isLanding'> {
   readonly headings: readonly Point[];
 }
 
@@ -128,9 +130,17 @@ function BodyView({ crowd, face, headings, selected, isTabStop, onPress, onDrop 
 /** A seek moves most tokens without changing them. */
 const Body = memoByShape(BodyView, 'crowd', 'face', 'headings');
 
-function MessageTokenView({ at, shift, heading, playhead, earlier, ...props }: Props): ReactElement {
+function MessageTokenView({
+  at,
+  shift,
+  heading,
+  playhead,
+  earlier,
+  isLanding,
+  ...props
+}: Props): ReactElement {
   const { crowd, face } = props;
-  const { id, path, shape, lost, sentAt, endsAt } = crowd[0]!;
+  const { id, path, aim, shape, lost, sentAt, endsAt } = crowd[0]!;
   const layer = useRef<HTMLDivElement>(null);
   const wayKey = at ? '[]' : JSON.stringify(path);
   const keyframes = useMemo(() => keyframesAlong(JSON.parse(wayKey) as Point[], lost), [wayKey, lost]);
@@ -141,6 +151,12 @@ function MessageTokenView({ at, shift, heading, playhead, earlier, ...props }: P
     const start = translation({ x: path[0]!.x - at.x, y: path[0]!.y - at.y });
     layer.current?.animate({ transform: [start, 'none'] }, ARRIVAL);
   });
+  const target = isLanding && translation(aim);
+  useLayoutEffect(() => {
+    if (!target) return undefined;
+    const landing = layer.current?.animate({ transform: target }, { duration: LANDING_MS, fill: 'forwards' });
+    return () => landing?.cancel();
+  }, [target]);
 
   const names = [
     `flight flight-${crowd.every((one) => one.shape === shape) ? shape : 'request'}`,

@@ -1,7 +1,7 @@
 /** The messages of a figure: tokens for those in flight, and the trails that stay. */
 import { type ReactElement, useLayoutEffect, useRef } from 'react';
 import { direction } from '../drawing/geometry.ts';
-import { usePlaying, useSkipping } from '../motion/motion.ts';
+import { useLanding, usePlaying, useSkipping } from '../motion/motion.ts';
 import type { NetworkInput, NetworkProps } from '../input/network-input.ts';
 import type { Annotations } from './annotations.ts';
 import type { ArrangedFigure } from './arrangement.ts';
@@ -39,6 +39,7 @@ export function Messages({
   const isSkipping = useSkipping(playhead);
   const tokens = isSkipping ? [] : annotations.tokens;
   const playing = usePlaying(playhead);
+  const landing = useLanding(playhead);
   const earlier = useRef(tokens);
   useLayoutEffect(() => {
     earlier.current = tokens;
@@ -80,6 +81,7 @@ export function Messages({
           {...{ at, face, heading, crowd, playhead, earlier }}
           shift={at ? undefined : passingShift(crowd[0]!, face, tokens, width)}
           selected={crowd.find(({ id }) => selection?.kind === 'message' && selection.id === id)?.id}
+          isLanding={!at && landing?.includes(crowd[0]!.id) === true && crowd[0]!.endsAt <= playhead.t}
           isTabStop={!playing || at !== undefined}
           onPress={pressMessage}
           onDrop={dropMessage}

@@ -100,6 +100,14 @@ export function useSkipping(playhead: Playhead): boolean {
   );
 }
 
+export function useLanding(playhead: Playhead): Playhead['landing'] {
+  return useSyncExternalStore(
+    (listener) => playhead.onChange(listener),
+    () => playhead.landing,
+    () => undefined,
+  );
+}
+
 /** A video is rendered from paused frames, in which messages must move as if it played. */
 export const IsVideo = createContext(false);
 
