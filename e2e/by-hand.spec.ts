@@ -146,6 +146,11 @@ test('a broadcast is one move for the keyboard and for Undo, also after a reload
   await button(page, DROP).press('Enter');
   await expect(messages(page)).toHaveCount(0);
   await expect(button(page, DROP)).toBeFocused();
+  for (const name of ['Undo', DELIVER, 'Propose dog: P2', DELIVER]) {
+    await button(page, name).press('Enter');
+    await settled(page);
+  }
+  await expect(page.locator('.explanation-about')).toHaveText('You delivered 6 messages.');
 });
 
 test('a presentation has the same moves', async ({ page }) => {

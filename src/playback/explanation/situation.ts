@@ -5,6 +5,7 @@ import type { NodeId } from '../../engine/world.ts';
 import { actionsEndingAt } from './analysis/futures.ts';
 import { indexOfViolation } from './analysis/guarantees.ts';
 import { type ExplainedOutcome, explainOutcome } from './outcomes/outcome.ts';
+import { endOf } from '../../simulator/timeline/messages.ts';
 
 /** An outcome that is still open is judged again after this many events. */
 const REVIEW_EVERY = 500;
@@ -40,16 +41,12 @@ export function comparedActions(branch: Branch, start: number, index: number): r
   return last ? actionsEndingAt(branch, start, last) : [];
 }
 
-/** A move by hand that ends in this action. One click can deliver or drop several messages of a kind, all at one time. */
+/** A move by hand that ends in this action. One click can deliver or drop several messages, all at one time. */
 export function moveEndingAt({ moments }: Branch, start: number, last: Moment): readonly Moment[] {
-  const isPart = ({ by, world, message, action }: Moment): boolean =>
-    by === 'user' &&
-    world.now === last.world.now &&
-    action!.kind === last.action!.kind &&
-    message !== undefined &&
-    message.body.type === last.message?.body.type;
+  const isPart = (one: Moment): boolean =>
+    one.by === 'user' && one.world.now === last.world.now && endOf(one) !== undefined;
   let first = last.index;
-  while (first - 1 > start && isPart(moments[first - 1]!)) first--;
+  while (isPart(last) && first - 1 > start && isPart(moments[first - 1]!)) first--;
   return moments.slice(first, last.index + 1);
 }
 

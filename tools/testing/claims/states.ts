@@ -5,6 +5,7 @@ import { type NodeId, nodeOf, nodesOf } from '../../../src/engine/world.ts';
 import * as causes from '../../../src/playback/explanation/claims/causes.ts';
 import type { Scene } from '../../../src/playback/explanation/claims/claim.ts';
 import * as entries from '../../../src/playback/explanation/claims/entries.ts';
+import * as moves from '../../../src/playback/explanation/claims/moves.ts';
 import * as safety from '../../../src/playback/explanation/claims/safety.ts';
 import * as steps from '../../../src/playback/explanation/claims/steps.ts';
 import { allProtocols } from '../../../src/protocols/index.ts';
@@ -74,6 +75,16 @@ export const STATES: readonly Definition[] = [
       moment.action !== undefined && (rule === undefined || moment.fired.some((one) => one.rule === rule)),
   ),
   define(steps.stepTitle, (_, { index }) => index > 0),
+  define(moves.arrivals, (terms) => terms.steps.every((one) => endOf(one) === 'delivered')),
+  define(moves.furtherArrivals, (terms) => terms.steps.every(({ fired }) => fired.length > 0)),
+  define(moves.neverReceived, (terms) => terms.steps.every(({ fired }) => fired.length === 0)),
+  define(moves.likewise, (terms, { moment }) =>
+    terms.nodes.every((id) =>
+      terms.steps.some(({ fired }) =>
+        fired.some(({ node, rule }) => node === id && moment.fired.some((one) => one.rule === rule)),
+      ),
+    ),
+  ),
   define(steps.received, ({ node, type, senders }, scene) =>
     senders.every(
       (id) =>

@@ -116,20 +116,27 @@ function predicateOf(protocol: Protocol, event: RunEvent): Predicate | undefined
   }
 }
 
-/** Deliveries or drops of one type from several senders are counted instead of listed. */
+/** Deliveries or drops of more than one broadcast are counted instead of listed. */
 function waveInWords({ viewModel }: Protocol, events: readonly RunEvent[]): string | undefined {
-  const { action, message } = events[0]!;
-  const isAlike = (one: RunEvent): boolean =>
-    one.action.kind === action.kind && one.message?.body.type === message?.body.type;
-  const verb = action.kind === 'deliver' ? 'delivered' : action.kind === 'drop' ? 'dropped' : undefined;
-  return verb && message && events.every(isAlike) && new Set(events.map((one) => one.message!.from)).size > 2
-    ? `You ${verb} ${events.length} ${displayName(viewModel, message.body.type)} messages.`
+  const { kind } = events[0]!.action;
+  const verb = kind === 'deliver' ? 'delivered' : kind === 'drop' ? 'dropped' : undefined;
+  if (!verb || events.some(({ action, message }) => action.kind !== kind || !message)) return undefined;
+  const types = [...new Set(events.map(({ message }) => displayName(viewModel, message!.body.type)))];
+  return types.length > 1 || new Set(events.map(({ message }) => message!.from)).size > 1
+    ? `You ${verb} ${events.length} ${types.length === 1 ? `${types[0]} ` : ''}messages.`
     : undefined;
+}
+
+/** A move by hand. Its explanation tells which of its messages the network had lost already. */
+export function moveInWords(protocol: Protocol, events: readonly RunEvent[]): string {
+  const own = events.filter(({ action }) => action.kind !== 'lose');
+  return own.length > 0 ? (waveInWords(protocol, own) ?? userActionsInWords(protocol, own)) : '';
 }
 
 /** The user's actions in one sentence, addressed to the user, and then what else must be said of them. */
 export function userActionsInWords(protocol: Protocol, events: readonly RunEvent[]): string {
-  const wave = events.length > 0 ? waveInWords(protocol, events) : undefined;
+  const wave =
+    new Set(events.map(({ message }) => message?.from)).size > 2 ? waveInWords(protocol, events) : undefined;
   if (wave) return wave;
   const groups: { readonly stem: string; readonly nodes: NodeId[] }[] = [];
   for (const predicate of events.map((event) => predicateOf(protocol, event))) {

@@ -25,7 +25,7 @@ import { type Marks, NO_MARKS, nodesIn } from '../../../views/shared/subject/mar
 import { useShortcuts } from '../../shell/keyboard.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
 import { closeAnswer, shownExplanationOf } from '../workbench/shown-explanation.ts';
-import { userActionsInWords } from './event-list.ts';
+import { moveInWords, userActionsInWords } from './event-list.ts';
 import { withKeptPicture } from './kept-picture.ts';
 import { useTeaching } from './useTeaching.ts';
 import { reportingFailure } from './report-failure.ts';
@@ -61,6 +61,8 @@ export const headlineSentence = ({ headline }: Explanation): string =>
 function actionsInWords({ protocol, branch }: Run, start: number, last: Moment, isManual: boolean): string {
   const compared = isManual ? moveEndingAt(branch, start, last) : comparedActions(branch, start, last.index);
   const events = compared.map(({ index }) => eventAt(branch, index)!);
+  // By hand there are no futures to compare.
+  if (isManual) return moveInWords(protocol, events);
   return [
     ...inheritedFaults(branch, start, compared[0]!.index - 1),
     userActionsInWords(protocol, events),

@@ -16,6 +16,7 @@ import { blockageOutline } from './stuck.ts';
 import { violationOutline } from './violation.ts';
 import { alsoViolated } from '../claims/safety.ts';
 import { lastAction, moveEndingAt } from '../situation.ts';
+import { moveOutline } from './move.ts';
 
 /** How many moments back the latest key event is sought. */
 const LOOKBACK = 500;
@@ -31,7 +32,8 @@ export function explainPresent(
   const scene = sceneOf(run, index);
   const { protocol, branch, world } = scene;
   const action = lastAction(branch, start, index);
-  const since = action ? (isByHand ? moveEndingAt(branch, start, action)[0]! : action).index - 1 : start;
+  const move = action && isByHand ? moveEndingAt(branch, start, action) : undefined;
+  const since = action ? (move?.[0] ?? action).index - 1 : start;
   const safety = alsoViolated(scene, { hidden, since });
   const drawnNow = ({ subject, ...rest }: Outline): Explanation =>
     worded({
@@ -60,6 +62,8 @@ export function explainPresent(
     const stall = blockageOutline(scene, { blockage: blockageAt(run, index, unserved)!, unserved });
     return worded({ ...stall, reasons: [action?.message && step(own, { isBare: true }), ...stall.reasons] });
   }
+  const whole = move && own.index === index && moveOutline(scene, move);
+  if (whole) return drawnNow({ ...whole, safety });
   const event = keyEventsBetween(run, Math.max(since, index - LOOKBACK), index).at(-1);
   if (event)
     return drawnNow({ ...explainKeyEvent(run, event.index)!, safety, isLaterEvent: isLater(event.index) });

@@ -1,0 +1,87 @@
+/** Explains a move by hand as a whole. */
+import { entryAt } from '../../../engine/facts.ts';
+import type { KeyEventKind } from '../../../engine/key-event.ts';
+import { nodeOf } from '../../../engine/world.ts';
+import { eventAt, type Moment } from '../../../simulator/timeline/timeline.ts';
+import { sentencesOf } from '../../../views/narration/narration.ts';
+import { quorumsAt } from '../../../views/shared/subject/quorums-at.ts';
+import { keyEventAt } from '../analysis/events.ts';
+import { explainEntry } from '../answers/entry.ts';
+import { explainKeyEvent } from '../answers/step.ts';
+import { type Claim, claimOf, type Scene, sceneOf } from '../claims/claim.ts';
+import { type Cell, standingOf } from '../claims/entries.ts';
+import { arrivals, furtherArrivals, isArrival, likewise, neverReceived } from '../claims/moves.ts';
+import { step } from '../claims/steps.ts';
+import { messagesAt, pictureOf } from '../evidence-picture.ts';
+import type { Outline } from '../explanation.ts';
+import { present } from '../phrases.ts';
+
+/** Once the text has this many words, further steps are only counted. */
+const ENOUGH_WORDS = 40;
+
+/** These concern one receiver, and must not hide what the others did. */
+const MINOR: readonly KeyEventKind[] = ['refused', 'mismatched', 'caught up'];
+
+/** An entry that the step has put on a majority, or shown its leader to be there, and that still is not committed. */
+function uncommittedMajority(scene: Scene, { index, message }: Moment): Cell | undefined {
+  const { protocol, branch, world } = scene;
+  const node = message!.to;
+  const log = protocol.facts.log(nodeOf(world, node));
+  if (!log || !protocol.commitment?.countsOwnEpoch) return undefined;
+  const before = protocol.facts.log(nodeOf(branch.moments[index - 1]!.world, node));
+  const isOutlined = quorumsAt(protocol.viewModel, branch, index).some(({ decides }) => !decides);
+  for (let position = log.last; position > log.committed && position >= log.first; position--) {
+    const isNew = entryAt(before, position)?.epoch !== entryAt(log, position)!.epoch;
+    if ((isNew || isOutlined) && standingOf(scene, { node, position }).isOnQuorum) return { node, position };
+  }
+  return undefined;
+}
+
+/** Groups the steps that read the same but for their receiver, and leaves out those that have nothing to tell. */
+function alikeSteps({ protocol, branch }: Scene, steps: readonly Moment[]): readonly (readonly Moment[])[] {
+  const groups = new Map<string, readonly Moment[]>();
+  for (const one of steps) {
+    const key = sentencesOf(protocol, eventAt(branch, one.index)!)
+      .map((text) => (text.startsWith(one.message!.to) ? text.slice(one.message!.to.length) : text))
+      .join(' ');
+    if (key !== '') groups.set(key, [...(groups.get(key) ?? []), one]);
+  }
+  return [...groups.values()];
+}
+
+function narrated(scene: Scene, groups: readonly (readonly Moment[])[]): readonly Claim[] {
+  const claims: Claim[] = [];
+  for (const [i, steps] of groups.entries()) {
+    if (claims.flatMap(({ text }) => text.split(' ')).length >= ENOUGH_WORDS)
+      return [...claims, furtherArrivals(scene, { steps: groups.slice(i).flat() })!];
+    const first = sceneOf(scene, steps[0]!.index);
+    claims.push(...present<Claim>(step(first, { isBare: true }), likewise(first, { steps })));
+  }
+  return claims;
+}
+
+/** The scene is the move's last step. Undefined if that step says it all. */
+export function moveOutline(scene: Scene, move: readonly Moment[]): Outline | undefined {
+  const [arrived, lost] = [move.filter(isArrival), move.filter((one) => !isArrival(one))];
+  const events = arrived.flatMap(({ index }) => keyEventAt(scene, index) ?? []);
+  const major = events.findLast(({ kind }) => !MINOR.includes(kind));
+  const cell = !major && arrived.map((one) => uncommittedMajority(scene, one)).find(Boolean);
+  if (cell) return explainEntry(scene, cell);
+  if (move.length === 1) return undefined;
+  const groups = alikeSteps(scene, arrived);
+  const event = major ?? (groups.length === 1 ? events.at(-1) : undefined);
+  if (event) {
+    const [answer, own] = [explainKeyEvent(scene, event.index)!, sceneOf(scene, event.index)];
+    // A commit is told by its copies, which name the other receivers already.
+    const steps = claimOf(step, answer.how) && groups.find((group) => group.includes(own.moment));
+    return steps ? { ...answer, reasons: [...answer.how, likewise(own, { steps }), answer.why] } : answer;
+  }
+  return {
+    kind: 'open',
+    headline: [
+      arrivals(scene, { steps: arrived }) ?? neverReceived(scene, { steps: lost, isHeadline: true }),
+    ],
+    reasons: [...narrated(scene, groups), neverReceived(scene, { steps: lost })],
+    subject: pictureOf(scene.index, { messages: messagesAt(scene.branch, move) }),
+  };
+}
