@@ -105,7 +105,7 @@ test('opens a result in its own lab at the cause, and stays open for another pro
   await panel(page).locator('.checker-more select').selectOption('random');
   await panel(page).getByText('5 min').click();
   // The seed must give a run that repeats a write. A repeated read breaks no lemma, so it has no wrong step.
-  await panel(page).getByLabel('Random seed', { exact: true }).fill('1');
+  await panel(page).getByLabel('Random seed', { exact: true }).fill('2');
   await press(page, 'Start search');
   await expect(panel(page).getByRole('heading', { level: 1 })).toContainText('violated');
   await expect(page.locator('.figure-main')).toContainText('first wrong step');
