@@ -17,7 +17,7 @@ const receiversOf = (steps: readonly Moment[]): readonly NodeId[] =>
   [...new Set(steps.map(({ message }) => message!.to))].sort();
 
 function typesOf({ protocol }: Scene, steps: readonly Moment[]): readonly string[] {
-  return [...new Set(steps.map(({ message }) => displayName(protocol.viewModel, message!.body.type)))];
+  return [...new Set(steps.map(({ message }) => displayName(protocol, message!.body.type)))];
 }
 
 /** A headline: what all receivers do or, if that differs, what they receive. */

@@ -4,7 +4,6 @@ import type { KeyEventKind } from '../../../engine/key-event.ts';
 import { nodeOf } from '../../../engine/world.ts';
 import { eventAt, type Moment } from '../../../simulator/timeline/timeline.ts';
 import { sentencesOf } from '../../../views/narration/narration.ts';
-import { quorumsAt } from '../../../views/shared/subject/quorums-at.ts';
 import { keyEventAt } from '../analysis/events.ts';
 import { explainEntry } from '../answers/entry.ts';
 import { explainKeyEvent } from '../answers/step.ts';
@@ -22,17 +21,18 @@ const ENOUGH_WORDS = 40;
 /** These concern one receiver, and must not hide what the others did. */
 const MINOR: readonly KeyEventKind[] = ['refused', 'mismatched', 'caught up'];
 
-/** An entry that the step has put on a majority, or shown its leader to be there, and that still is not committed. */
+/** An entry on a majority that is not committed, if the step stores it or a leader hears from one of its holders. */
 function uncommittedMajority(scene: Scene, { index, message }: Moment): Cell | undefined {
   const { protocol, branch, world } = scene;
   const node = message!.to;
   const log = protocol.facts.log(nodeOf(world, node));
   if (!log || !protocol.commitment?.countsOwnEpoch) return undefined;
   const before = protocol.facts.log(nodeOf(branch.moments[index - 1]!.world, node));
-  const isOutlined = quorumsAt(protocol.viewModel, branch, index).some(({ decides }) => !decides);
+  const { leads } = protocol.facts.node(nodeOf(world, node), world);
   for (let position = log.last; position > log.committed && position >= log.first; position--) {
     const isNew = entryAt(before, position)?.epoch !== entryAt(log, position)!.epoch;
-    if ((isNew || isOutlined) && standingOf(scene, { node, position }).isOnQuorum) return { node, position };
+    const { isOnQuorum, holders } = standingOf(scene, { node, position });
+    if (isOnQuorum && (isNew || (leads && holders.includes(message!.from)))) return { node, position };
   }
   return undefined;
 }
