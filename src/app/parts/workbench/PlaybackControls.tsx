@@ -109,7 +109,6 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
         )}
         <Tooltip words={MORE}>
           <Button
-            variant="quiet"
             className="playback-more"
             icon="more"
             aria-label={MORE}
