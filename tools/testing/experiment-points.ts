@@ -46,8 +46,9 @@ function firstCommitAfter(sequel: Sequel, index: number): number {
     ({ kind }) => kind === 'committed' || kind === 'executed',
   )!;
   const leader = leaderAt(sequel, sequel.run.branch.moments[index]!)!;
+  const { through } = committedIn(sequel.run, sequel.run.branch.moments[commit.index]);
   return sequel.after.find(
-    (one) => one.index >= commit.index && knownTo(sequel, one.world, leader) >= commit.position!,
+    (one) => one.index >= commit.index && knownTo(sequel, one.world, leader) >= through,
   )!.index;
 }
 

@@ -4,7 +4,7 @@ import { listInWords, plural, withVerb } from '../../../engine/words.ts';
 import { type NodeId, nodeOf } from '../../../engine/world.ts';
 import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
 import type { Discard } from '../analysis/discards.ts';
-import { type IndexedEvent, keyEventAt } from '../analysis/events.ts';
+import { keyEventAt } from '../analysis/events.ts';
 import { type Forecast, waitingIn } from '../analysis/forecast.ts';
 import { pastOf, targetsOf } from '../analysis/guarantees.ts';
 import { committedText, committedWord, entryText, positionText } from '../display-text.ts';
@@ -12,11 +12,9 @@ import { claimKind, type Scene } from './claim.ts';
 import type { Stake } from '../analysis/stake.ts';
 
 /** Until a leader has the replies, its picture counts too few copies of an entry that is committed. */
-function knownAt(
-  { run: { protocol, branch } }: Forecast,
-  leader: NodeId,
-  { index, position = 0 }: IndexedEvent,
-): number {
+function knownAt({ run: { protocol, branch } }: Forecast, leader: NodeId, index: number): number {
+  const commit = branch.moments[index]!;
+  const position = protocol.commitment?.log(commit.world, commit.history).through ?? 0;
   const known = branch.moments
     .slice(index)
     .find(({ world }) => (protocol.facts.log(nodeOf(world, leader))?.committed ?? 0) >= position);
@@ -36,7 +34,7 @@ export const oneSideCommits = claimKind(
     return (
       short?.suffices === false &&
       full?.present.every((id) => !short.present.includes(id)) === true &&
-      commit && { leader, since: knownAt(forecast, leader, commit) }
+      commit && { leader, since: knownAt(forecast, leader, commit.index) }
     );
   },
   ({ leader }) => `and only ${leader}’s side can commit`,
