@@ -1,7 +1,7 @@
 /** Watching and reading take turns, and Next skips no text that was not on screen. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
-import { arrive, openLesson, settled, test } from './helpers.ts';
+import { arrive, openLab, openLesson, settled, test } from './helpers.ts';
 import { readLesson } from './read-lesson.ts';
 
 const PHONE = { width: 390, height: 844 };
@@ -59,6 +59,31 @@ test('Next shows the rest of a stop first, unless the reader has scrolled there 
   await page.evaluate(() => scrollTo(0, 0));
   await page.keyboard.press('PageDown');
   await expect(page).toHaveURL(/five-servers\/promise/);
+});
+
+test('a deciding message that is overdue moves into its receiver', async ({ page }) => {
+  // P2 crashes long after P1 has sent its Accepts, which are still in flight.
+  await openLab(
+    page,
+    'paxos/three?seed=9&do=0.0.command.P1.cat~1.0.deliver.P1%3EA1%230~2.0.deliver.P1%3EA2%230~3.0.deliver.A1%3EP1%230~4.0.deliver.A2%3EP1%230~5.0.drop.P1%3EA3%231~6.100.crash.P2&at=7&rev=6',
+  );
+  await settled(page);
+  const distances = await page.evaluateHandle(() => {
+    const seen: number[] = [];
+    const look = (): void => {
+      const [token, node] = [
+        '.flight:not(.flight-resting) [aria-label*="P1 to A2"]',
+        '.network [data-node=A2]',
+      ].map((part) => document.querySelector(part)?.getBoundingClientRect());
+      if (token) seen.push(node!.y - token.y);
+      requestAnimationFrame(look);
+    };
+    look();
+    return seen;
+  });
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await expect(page.locator('.figure-panels')).toContainText('cat is chosen');
+  expect(await distances.evaluate((seen) => seen[0]! - seen.at(-1)!)).toBeGreaterThan(0);
 });
 
 const lessons = lessonsOnFile().map(({ id }) => id);
