@@ -68,12 +68,14 @@ export function followStop(
   reading: TextSeen,
   { isNewStep, isResting, isPlaying }: FollowedStop,
 ): () => void {
-  let [isReadersTurn, frame] = [false, 0];
+  let [isReadersTurn, frame, placedHeight] = [false, 0, 0];
   const look = (): void => {
-    // A part that is still loading will push away the text below it before that can be read.
-    if (isResting) noteSight(article, article.querySelector('[aria-busy]') ? new Map(reading) : reading);
+    // A part that is loading, or has only just come, will move the text before that can be read.
+    const isFinal = !article.querySelector('[aria-busy]') && article.clientHeight === placedHeight;
+    if (isResting) noteSight(article, isFinal ? reading : new Map(reading));
   };
   const place = (): void => {
+    placedHeight = article.clientHeight;
     if (!isReadersTurn) scrollToStop(article, reading, isNewStep);
     // This layout may never be painted, so it sets the button's label, but nothing counts as read yet.
     if (isResting) noteSight(article, new Map(reading));
