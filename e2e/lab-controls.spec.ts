@@ -1,6 +1,6 @@
 /** The lab's sliders, its suggestions, and what a phone has in view. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { expandPlayback, menuOf, openLab, placeOf, settled, test, visitLab } from './helpers.ts';
+import { expandPlayback, menuOf, openLab, openLesson, placeOf, settled, test, visitLab } from './helpers.ts';
 
 const slider = (page: Page, name: string): Locator => page.getByRole('slider', { name });
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
@@ -53,6 +53,20 @@ test('there is one Heal button, and a suggestion gives way and stays away after 
   await expect(suggestion).toContainText('Crash a follower');
 });
 
+test('a lesson’s playback bar takes Heal from the picture and the explanation', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLesson(page, 'paxos-four-phases/howdy');
+  await (await menuOf(page, 'P1')).getByRole('button', { name: /^Isolate/ }).click();
+  const heal = page.getByRole('button', { name: /^Heal/ });
+  await expect(page.locator('.figure-main').locator(heal)).toBeVisible();
+  await button(page, 'Show timeline').click();
+  await expect(page.locator('.playback').locator(heal)).toBeVisible();
+  await expect(page.locator('.explanation-reasons').first()).toBeVisible();
+  await expect(heal).toHaveCount(1);
+  await heal.click();
+  await expect(heal).toHaveCount(0);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
@@ -78,7 +92,7 @@ test.describe('on a phone', () => {
       await (await menuOf(page, id)).getByRole('button', { name: `Crash ${id}` }).click();
       await expectAboveBar(page, page.locator('.explanation h2'));
       expect((await page.locator('.playback').boundingBox())!.height).toBeLessThan(60);
-      await expandPlayback(page);
+      await page.getByText('Delay, loss…').click();
       await expect(slider(page, 'Loss')).toBeInViewport();
       await expectAboveBar(page, page.locator('.figure-main [data-node]').last());
     });

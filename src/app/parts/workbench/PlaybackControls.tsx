@@ -1,18 +1,21 @@
 /** The playback bar: time controls and network-wide faults. */
-import { type ReactElement, type ReactNode, useId, useState } from 'react';
+import { type ReactElement, type ReactNode, use, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { upcoming } from '../../../simulator/drivers/run.ts';
 import { type Player, SPEEDS } from '../../../playback/player/player.ts';
-import { Button, IconButton } from '../../../views/ui/Button.tsx';
-import { NetworkSliders, Notice } from './lazy-parts.ts';
-import { lazyPart } from '../../../views/ui/lazy.tsx';
+import { Button } from '../../../views/ui/Button.tsx';
+import { Notice } from './lazy-parts.ts';
+import { FurtherControls } from './FurtherControls.tsx';
+import { NetworkSliders } from './NetworkSliders.tsx';
 import { Select } from '../../../views/ui/Select.tsx';
 import { UndoButtons } from './UndoButtons.tsx';
 import { useHasHistory } from './undo.ts';
+import { HealInBar, useCanHeal } from './heal-in-bar.ts';
+import { Tooltip } from '../../../views/ui/Tooltip.tsx';
 import './playback-controls.css';
 
-const FurtherControls = lazyPart(async () => (await import('./FurtherControls.tsx')).FurtherControls);
+const MORE = 'Delay, loss and more playback controls';
 
 export interface PlaybackControlsProps {
   readonly player: Player;
@@ -32,12 +35,6 @@ export interface PlaybackControlsProps {
   readonly aside?: ReactNode;
 }
 
-/** Slower or faster by one notch. */
-export function nextSpeed(speed: number, direction: 1 | -1): number {
-  const at = SPEEDS.findIndex((known) => known === speed);
-  return SPEEDS[Math.min(Math.max(at + direction, 0), SPEEDS.length - 1)] ?? 1;
-}
-
 /** The bar under the figure. */
 export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
   const {
@@ -55,9 +52,11 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
   const manual = useStore(player.store, ({ mode }) => mode === 'manual');
   const [isExpanded, setExpanded] = useState(false);
   const hasHistory = useHasHistory(player);
+  const heals = use(HealInBar);
+  const isParted = useCanHeal(player) && heals;
   const rest = useId();
   // Select only these values, so that most moments cause no render.
-  const { playing, speed, notice, isStart, isEnd, isStuck, isParted } = useStore(
+  const { playing, speed, notice, isStart, isEnd, isStuck } = useStore(
     player.store,
     useShallow((state) => {
       const { runs, current, index, workload } = state;
@@ -70,8 +69,6 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
         isStart: index === 0,
         isEnd: isLast,
         isStuck: isLast && (manual || !upcoming(runs[current]!, workload)),
-        isParted:
-          moments[index]!.world.cuts.some((bits) => bits !== 0) || 'slow' in moments[index]!.world.network,
       };
     }),
   );
@@ -110,13 +107,19 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
             />
           </>
         )}
-        <IconButton
-          name="More playback controls"
-          icon="more"
-          aria-expanded={isExpanded}
-          aria-controls={rest}
-          onClick={() => setExpanded(!isExpanded)}
-        />
+        <Tooltip words={MORE}>
+          <Button
+            className="playback-more"
+            icon="more"
+            aria-label={MORE}
+            data-has-sliders={!showsSliders || undefined}
+            aria-expanded={isExpanded}
+            aria-controls={rest}
+            onClick={() => setExpanded(!isExpanded)}
+          >
+            Delay, loss…
+          </Button>
+        </Tooltip>
         {/* They come first, because the time changes its width while they are dragged. */}
         {(showsSliders || isExpanded) && (
           <div className="playback-network" role="group" aria-label="Network conditions">

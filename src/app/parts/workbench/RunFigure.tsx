@@ -23,7 +23,6 @@ import {
   ViewpointMenu,
 } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
-import { Sentence } from './Sentence.tsx';
 import './figure.css';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { press } from './press.ts';
@@ -34,6 +33,10 @@ import { holdWhilePressed } from './hold-time.ts';
 
 const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
   waiting: <div className="figure-panels" />,
+});
+
+const Sentence = lazyPart(async () => (await import('./Sentence.tsx')).Sentence, {
+  isWanted: ({ isHidden }) => !isHidden,
 });
 
 const ComparedRuns = lazyPart(async () => (await import('./ComparedRuns.tsx')).ComparedRuns);
@@ -76,8 +79,6 @@ export interface RunFigureProps {
   readonly narratesWhenPaused?: boolean | undefined;
   /** Uses the presentation layout, with fewer labels. */
   readonly isPresented?: boolean | undefined;
-  /** The playback bar has the Heal button. */
-  readonly omitsHeal?: boolean | undefined;
   /** Disables cutting and healing links. */
   readonly locksLinks?: boolean | undefined;
 }
@@ -175,7 +176,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
     other: beside,
     of: name,
   };
-  const picture = { ...panel, onSelect, compact, locksLinks, omitsHeal: props.omitsHeal };
+  const picture = { ...panel, onSelect, compact, locksLinks };
   const viewpointMenu = viewers.length > 0 && (
     <ViewpointMenu viewers={viewers} value={through} onChoose={setViewpoint} />
   );

@@ -6,9 +6,7 @@ import { useStore } from 'zustand';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { Announcer } from './Announcer.tsx';
 import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx';
-import { PlaybackControls } from './PlaybackControls.tsx';
 import { ViolationBanner } from './ViolationBanner.tsx';
 import './workbench.css';
 import './phone-lesson.css';
@@ -25,7 +23,10 @@ import { Figure } from './Figure.tsx';
 import { type FigureView, titlesOf } from './figure-view.ts';
 import type { StopView } from '../../../playback/player/stop-view.ts';
 import { LessonUndo } from './UndoButtons.tsx';
+import { HealInBar, useCanHeal } from './heal-in-bar.ts';
 
+const Announcer = lazyPart(async () => (await import('./Announcer.tsx')).Announcer);
+const PlaybackControls = lazyPart(async () => (await import('./PlaybackControls.tsx')).PlaybackControls);
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
 
 /** As in phone-lesson.css. */
@@ -112,7 +113,9 @@ export function Workbench(props: WorkbenchProps): ReactElement {
     />
   );
 
-  return (
+  // An invited move is made in the picture.
+  const barHeals = useCanHeal(player) && hasControls && !marks.invited?.heals;
+  const screen = (
     <div
       className={`workbench workbench-${kind}`}
       data-asking={asking || undefined}
@@ -170,4 +173,5 @@ export function Workbench(props: WorkbenchProps): ReactElement {
       {beside && <Announcer player={beside} title={titlesOf(view, { player: beside })[1]} />}
     </div>
   );
+  return <HealInBar value={barHeals}>{screen}</HealInBar>;
 }

@@ -11,7 +11,17 @@ import { committedText, committedWord, entryText, positionText } from '../displa
 import { claimKind, type Scene } from './claim.ts';
 import type { Stake } from '../analysis/stake.ts';
 
-/** The scene is an election. The `old` leader is running without a quorum, and the winner’s side commits at moment `since`. */
+/** Until a leader has the replies, its picture counts too few copies of an entry that is committed. */
+function knownAt({ run: { protocol, branch } }: Forecast, leader: NodeId, index: number): number {
+  const commit = branch.moments[index]!;
+  const position = protocol.commitment?.log(commit.world, commit.history).through ?? 0;
+  const known = branch.moments
+    .slice(index)
+    .find(({ world }) => (protocol.facts.log(nodeOf(world, leader))?.committed ?? 0) >= position);
+  return known?.index ?? index;
+}
+
+/** The scene is an election. The `old` leader is running without a quorum, and the winner knows of a commit on its side from moment `since`. */
 export const oneSideCommits = claimKind(
   'one side commits',
   (scene, { old, forecast }: { readonly old: NodeId; readonly forecast: Forecast }) => {
@@ -24,7 +34,7 @@ export const oneSideCommits = claimKind(
     return (
       short?.suffices === false &&
       full?.present.every((id) => !short.present.includes(id)) === true &&
-      commit && { leader, since: commit.index }
+      commit && { leader, since: knownAt(forecast, leader, commit.index) }
     );
   },
   ({ leader }) => `and only ${leader}’s side can commit`,
