@@ -51,7 +51,7 @@ it('keeps the ids that are in links', () => {
       "honest-liar pbft-one-lies amnesia",
       "shut-out raft-figure-8 shut-out",
       "five-owls paxos-already-chosen five-owls",
-      "three-conspirators generals-signed three-traitors",
+      "one-true-order generals-signed captured-messengers",
       "two-witnesses pbft-new-view two-reports",
       "catch-the-messenger two-generals 1.0.0",
       "point-of-no-return raft-replication 1.0.0",
@@ -59,6 +59,7 @@ it('keeps the ids that are in links', () => {
       "signed-and-sealed generals-signed 1.0.0",
       "two-stories pbft-overlap 1.0.0",
       "fox-and-owls paxos-already-chosen 1.0.0",
+      "three-conspirators generals-signed three-traitors 1.1.0",
       "lose-a-majority raft-figure-8 1.1.0",
     ]
   `);

@@ -78,6 +78,10 @@ export function attemptMarks(open: OpenTask, run: Run, to: number, isOver: boole
   const marks = { ...NO_MARKS, step, stop, subject, hidesQuorums: !isOver, hidesOtherProperties: true };
   const harm = isOver ? harmAt(open, run, to) : [];
   if (harm.length === 0) return marks;
+  const deletions = subject.deletions.map((one) => ({
+    ...one,
+    label: harm.find(({ node }) => node === one.before.id)?.label,
+  }));
   // Only the reader's own doing stays beside the harm.
   const handled = new Set(moves.map(({ move: one }) => 'message' in one && one.message));
   const own = messagesUpTo(run.branch, to).filter(
@@ -87,7 +91,7 @@ export function attemptMarks(open: OpenTask, run: Run, to: number, isOver: boole
   return {
     ...marks,
     nodes: new Set(harm.map(({ node }) => node)),
-    subject: { ...subject, nodes: harm, changed: [], messages: cause },
+    subject: { ...subject, nodes: harm, changed: [], messages: cause, deletions },
     hidesQuorums: true,
     isHarm: true,
   };
