@@ -231,7 +231,7 @@ test('Next reaches the end without any answers @smoke', async ({ page }) => {
   const skip = nav.getByRole('button', { name: 'Skip' });
   const move = nav.getByRole('button', { name: /for me/ });
   for (const [i, { id, stopNumber }] of stopsOf({ ...lesson, steps: mainSteps(lesson) }).entries()) {
-    if (id === 'rivals' && stopNumber === 1)
+    if (id === 'rivals' && [1, 2].includes(stopNumber))
       await page.getByRole('button', { name: 'Skip challenge' }).click();
     else if (i > 0) await nav.getByRole('button', { name: /^(Next|See what happens|Show answer)/ }).click();
     // The first stop also plays automatically.

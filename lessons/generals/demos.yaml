@@ -50,8 +50,6 @@
           - messages L1 L2 L3 -> L1 L2 L3 "2. relay"
           - outcome L1 L2 L3 decide ATTACK "3. each obeys its majority"
     - lieutenant
-    - lieutenant/begin:
-        figure: [messages from C, caption "Round 1 brings the order."]
     - lieutenant/finish:
         figure: [messages to L1, L1 "two against one"]
     - commander

@@ -13,20 +13,20 @@ const WORKBENCH = new RegExp(
     '/src/simulator/drivers/(run|replay|setup|script)\\.ts',
     '/src/playback/player/(player|clock|cursor|transport|navigation|branching)\\.ts',
     // Small helpers that nearly all protocols use.
-    '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims)\\.ts',
+    '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims|client-kinds|leader-phrases)\\.ts',
     // Helpers that only panels use are left to load with the panels.
-    '/src/views/(shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model|latest-votes|glide|entrance|kept-messages)[\\w-]+\\.ts|narration/summary)',
+    '/src/views/shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model|latest-votes|glide|entrance|kept-messages)[\\w-]+\\.ts',
     // Every figure draws messages and partitions.
-    '/src/views/shared/(arrows/(Messages|useArrangement|annotations)|partition/(cuts|partition-line)|node/(appearance|NodeMark))\\.ts',
+    '/src/views/shared/(arrows/(Messages|useArrangement|annotations)|partition/(cuts|partition-line|PartitionLines)|node/(appearance|NodeMark))\\.ts',
     '/src/views/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy)\\.',
     '/src/app/parts/workbench/(Figure|Workbench|RunFigure|figure-view|partition|lazy-parts|lazy-figure-parts)\\.',
-    '/src/app/(shell/(Header|keyboard)|parts/controls/(usePage|PageDialogs|shortcuts)|parts/course/(progress|open-lesson))\\.',
+    '/src/app/(shell/(Header|keyboard)|parts/controls/(usePage|PageDialogs|shortcuts|LessonMenuItems)|parts/course/(progress|open-lesson))\\.',
     '/src/course/lesson/(lesson|stops|playback/setup|playback/playback|problem)\\.ts',
     '/src/playback/player/lesson-player\\.ts',
-    '/src/app/parts/stop/(LessonColumn|ProseView)\\.',
+    '/src/app/parts/stop/(LessonColumn|ProseView|audience)\\.',
     // Every page loads these as well, and one large file compresses better than two.
     '/src/protocols/index\\.ts',
-    '/src/app/(root/App|shell/address)\\.',
+    '/src/app/(root/App|shell/(address|focus|translation/react-writes))\\.',
     '/node_modules/(zustand|react-dom|scheduler)/',
   ].join('|'),
 );

@@ -52,7 +52,7 @@ it.each([
   ['a supposed violation as such', 'pbft-view-change', 10, 'crash', 'C1', /^Agreement would be violated/],
   ['a client’s count', 'majorities', 8, 'crash', 'S2', /^C1 cannot reach a quorum\. It needs 2 of 3/],
   ['a candidate’s count', 'raft-commit', 10, 'crash', 'S1', /needs 3 of 5 servers, but reaches only 2/],
-  ['why a run stalls anyway', 'two-phase-commit', 8, 'crash', 'P2', /learn the outcome\. .* C is down\.$/],
+  ['why a run stalls anyway', 'two-phase-commit', 7, 'crash', 'P2', /learn the outcome\. .* C is down\.$/],
   ['why a fault is too late', 'paxos-phases', 7, 'crash', 'A2', /cat had already been chosen\.$/],
   ['a long cause in short', 'paxos-phases', 1, 'crash', 'L1', /The cause is a weakened protocol\.$/],
   ['the real obstacle', 'adopting-a-value', 9, 'crash', 'P2', /^L1 gets no result\. .* P1 is down\.$/],

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import type { Player } from '../../../playback/player/player.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { summary } from '../../../views/narration/summary.ts';
 import { useLines } from '../share/link/useLines.ts';
 import type { CommonActions } from './shortcuts.ts';
 
@@ -39,8 +38,10 @@ export function usePage(player: Player, also?: string) {
     },
     onSay: () => {
       setSaid('');
-      requestAnimationFrame(() =>
-        setSaid(summary(player.protocol, player.moment().world, player.moment().history)),
+      const { world, history } = player.moment();
+      import('../../../views/narration/summary.ts').then(
+        ({ summary }) => requestAnimationFrame(() => setSaid(summary(player.protocol, world, history))),
+        () => setSaid('The description could not be loaded. Check your connection, and reload the page.'),
       );
     },
   };

@@ -15,7 +15,7 @@ import type { MenuItem } from './menu-item.ts';
 import { nodeActionsOf } from './node-actions.ts';
 import { isFocusFree } from '../../shell/focus.ts';
 import { LieChoices } from './LieChoices.tsx';
-import { whyNoMoves } from './task-input.ts';
+import { whyNoMoves } from './why-no-moves.ts';
 import { liarActions, liarInTask } from './liar.ts';
 
 const NodeFaultsMenu = lazyPart(async () => (await import('./NodeFaultsMenu.tsx')).NodeFaultsMenu);

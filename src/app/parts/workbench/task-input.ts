@@ -2,7 +2,7 @@
 import { allows, type Move } from '../../../course/lesson/task/moves.ts';
 import type { Action } from '../../../engine/action.ts';
 import { isWaiting } from '../../../engine/node-faults.ts';
-import type { Message, NodeId } from '../../../engine/world.ts';
+import type { Message } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { refusalOf, type TaskScene } from '../../../playback/player/task-transition.ts';
 
@@ -10,18 +10,6 @@ import { refusalOf, type TaskScene } from '../../../playback/player/task-transit
 export function movesAllowedBy(player: Player): ((move: Move) => boolean) | undefined {
   const scene = player.task();
   return scene && ((move) => refusalOf(scene, move) === undefined);
-}
-
-/** Why a node's menu offers none of these moves. Undefined if it may still have settings, such as a clock's speed. */
-export function whyNoMoves(player: Player, node: NodeId, moves: readonly Move[]): string | undefined {
-  const scene = player.task();
-  if (!scene) return undefined;
-  const { task } = scene.challenge.weak;
-  if (task.only?.some((kind) => ['clock', 'disk', 'switch'].includes(kind))) return undefined;
-  const reasons = moves
-    .filter((move) => allows(task, scene.run.protocol, move))
-    .map((move) => refusalOf(scene, move));
-  return reasons.find(Boolean) ?? `There is no move to make on ${node} now.`;
 }
 
 export const hasMessageMenus = ({ challenge, run }: TaskScene): boolean =>

@@ -44,6 +44,7 @@ export const generals: RedirectTable = {
     'generals-camp/algorithm': 'generals-camp/traitor',
   },
   stops: {
+    'generals-camp/lieutenant/begin': 'generals-camp/lieutenant/next-round',
     'generals-camp/commander/begin': 'generals-camp/commander/finish',
     'generals-camp/promises/answer-which-condition': 'generals-camp/disobey/answer-which-condition',
     'generals-camp/promises/ask-which-condition': 'generals-camp/disobey/ask-which-condition',
@@ -53,7 +54,7 @@ export const generals: RedirectTable = {
     'generals-camp/silence/begin': 'generals-seven/silence/river',
     'generals-loyal-commander/any/answer-any': 'generals-camp/lieutenant/finish',
     'generals-loyal-commander/any/ask-any': 'generals-camp/lieutenant/finish',
-    'generals-loyal-commander/attack/l3-turns': 'generals-camp/lieutenant/begin',
+    'generals-loyal-commander/attack/l3-turns': 'generals-camp/lieutenant/next-round',
     'generals-loyal-commander/eat/next-round': 'generals-camp/lieutenant/next-round',
     'generals-loyal-commander/eat/settle': 'generals-camp/lieutenant/next-round',
     'generals-loyal-commander/majority/ask-majority': 'generals-camp/lieutenant/next-round',

@@ -1,0 +1,16 @@
+import { allows, type Move } from '../../../course/lesson/task/moves.ts';
+import type { NodeId } from '../../../engine/world.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { refusalOf } from '../../../playback/player/task-transition.ts';
+
+/** Why a node's menu offers none of these moves. Undefined if it may still have settings, such as a clock's speed. */
+export function whyNoMoves(player: Player, node: NodeId, moves: readonly Move[]): string | undefined {
+  const scene = player.task();
+  if (!scene) return undefined;
+  const { task } = scene.challenge.weak;
+  if (task.only?.some((kind) => ['clock', 'disk', 'switch'].includes(kind))) return undefined;
+  const reasons = moves
+    .filter((move) => allows(task, scene.run.protocol, move))
+    .map((move) => refusalOf(scene, move));
+  return reasons.find(Boolean) ?? `There is no move to make on ${node} now.`;
+}
