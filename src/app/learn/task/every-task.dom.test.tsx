@@ -50,7 +50,7 @@ for (const { id } of lessonsOnFile()) {
 }
 
 it('draws the chain along which three traitors passed their order', async () => {
-  await showSolution('generals-signed');
+  await showSolution('three-conspirators', 'puzzles');
   expect(texts('.trail-label')).toEqual(['RETREAT:C:L1', 'RETREAT:C:L1:L2']);
 });
 

@@ -44,6 +44,7 @@ export function ByzantineMenu({
   const turn = (next: string): void => {
     player.act({ kind: 'turn', node: node.id, way: next });
   };
+  const mustLie = isTask && way !== undefined && !player.accepts({ kind: 'turn', node: node.id, way: '' });
   const syntax = adversary.forgery?.[node.kind === 'client' ? 'clientSyntax' : 'syntax'];
   const says = ways.find(({ text }) => text === way)?.says;
   return (
@@ -56,7 +57,14 @@ export function ByzantineMenu({
           isAction
           value={way ?? ''}
           choices={[
-            { value: '', label: way === undefined ? 'Choose a strategy' : 'none (follows the protocol)' },
+            ...(mustLie
+              ? []
+              : [
+                  {
+                    value: '',
+                    label: way === undefined ? 'Choose a strategy' : 'none (follows the protocol)',
+                  },
+                ]),
             ...ways.map(({ text }) => text),
             ...(way === undefined || ways.some(({ text }) => text === way)
               ? []

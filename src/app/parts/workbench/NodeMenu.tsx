@@ -16,7 +16,7 @@ import { nodeActionsOf } from './node-actions.ts';
 import { isFocusFree } from '../../shell/focus.ts';
 import { LieChoices } from './LieChoices.tsx';
 import { whyNoMoves } from './why-no-moves.ts';
-import { liarActions, liarInTask } from './liar.ts';
+import { firstLies, liarActions, liarInTask } from './liar.ts';
 
 const NodeFaultsMenu = lazyPart(async () => (await import('./NodeFaultsMenu.tsx')).NodeFaultsMenu);
 const WhyButton = lazyPart(async () => (await import('./WhyMenu.tsx')).WhyButton);
@@ -67,10 +67,7 @@ export function NodeMenu({
   const { power, resume, network, others, suggestion } = nodeActionsOf(player.run(), world, node);
   const adversary = adversaryOf(protocol);
   const isByzantine = id in world.byzantine;
-  const turns: readonly Action[] = [
-    { kind: 'turn', node: id, way: '' },
-    ...(allows && !isByzantine ? liarInTask(adversary, world, id) : []),
-  ];
+  const turns = allows ? firstLies(adversary, world, id) : [];
   const mayTurn = turns.every(may) && offersStrategies(protocol, world, id, allows !== undefined);
   const isTurnMain =
     mayTurn &&

@@ -124,6 +124,8 @@ export function choiceInWords(protocol: Protocol, world: World, action: Action):
     case 'heal':
       return 'Heal the network';
     case 'turn':
+      if (action.way !== '' && action.node in world.byzantine)
+        return `Change ${action.node}’s strategy to “${action.way}”`;
       return action.way === ''
         ? `Make ${action.node} correct`
         : `Make ${action.node} ${faultyWord(protocol)}: ${action.way}`;

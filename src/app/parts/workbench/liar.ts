@@ -73,3 +73,9 @@ export const liarInTask = (adversary: Adversary, world: World, node: NodeId): re
   adversary.ways(node, world.setup).some(({ text }) => text === 'honest') && adversary.worst
     ? [{ kind: 'turn', node, way: 'honest' }]
     : liarActions(adversary, world, node).filter(({ kind }) => kind === 'turn');
+
+/** A task must allow these before a node's menu offers any lie: becoming a liar, or staying one. */
+export const firstLies = (adversary: Adversary, world: World, node: NodeId): readonly Action[] => [
+  { kind: 'turn', node, way: world.byzantine[node] ?? '' },
+  ...(node in world.byzantine ? [] : liarInTask(adversary, world, node)),
+];

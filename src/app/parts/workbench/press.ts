@@ -4,7 +4,8 @@ import { isLie, joins } from '../../../playback/player/invited-move.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { isReplayed } from '../../../playback/player/position.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { pressedMove } from './task-input.ts';
+import { LINK_MOVES } from './sample-moves.ts';
+import { movesAllowedBy, pressedMove } from './task-input.ts';
 import { findInFlight } from '../../../engine/world.ts';
 
 /** The move that acts on what the reader has pressed. */
@@ -21,6 +22,8 @@ function pressInManual(player: Player, pressed: Selection): Selection | undefine
   // A replay takes no moves, so the reader wants a closer look.
   if (isReplayed(player.position().stage)) player.pause();
   else player.finish();
+  const may = movesAllowedBy(player);
+  if (pressed.kind === 'link' && may && !LINK_MOVES.some(may)) return undefined;
   const { world } = player.moment();
   const message = pressed.kind === 'message' && !pressed.crowd ? findInFlight(world, pressed.id) : undefined;
   const move = message && pressedMove(player, message);

@@ -21,7 +21,7 @@ const [FONT, PADDING] = [13, 14];
 
 /** Only the main picture takes the labels of nodes, which the network shows otherwise. */
 export function rowNotes(
-  { subject }: Marks,
+  { subject, isHarm }: Marks,
   viewModel: ViewModel,
   nodes: readonly NodeId[],
   isMain: boolean,
@@ -32,7 +32,8 @@ export function rowNotes(
     const own = [...subject.entries, ...(isMain ? subject.nodes : [])].find(
       (one) => one.node === node && one.label,
     );
-    const label = deletion ? (deletion.label ?? (deletion.isLost ? 'lost' : 'deleted')) : own?.label;
+    const label =
+      deletion && !(isHarm && own) ? (deletion.label ?? (deletion.isLost ? 'lost' : 'deleted')) : own?.label;
     if (label === undefined) return [];
     const log = deletion && viewModel.log(deletion.before);
     const texts =

@@ -64,7 +64,7 @@ export function Trails({
       {labels.map(({ id, text, cells, x, y, fontSize, hue }) => (
         <span
           translate={hue ? 'no' : undefined}
-          key={`${typeof id} ${id}`}
+          key={`${typeof id} ${id} ${hue ? '' : text}`}
           className={cells ? 'trail-label with-cells' : hue ? 'trail-label' : 'trail-label trail-note'}
           style={{ left: x, top: y, fontSize, ...(hue && hueStyle(hue)) }}
           aria-hidden="true"

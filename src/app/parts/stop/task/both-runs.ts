@@ -17,11 +17,14 @@ export function bothRunsOf({ challenge, at: { stage } }: TaskScene): BothRuns | 
   const endingOf = (open: OpenTask, run: Run, preposition: string): RunEnding => {
     const { world, index } = latest(run);
     const harm = harmAt(open, run, index);
+    const shown = harm.filter(({ node }) => values.some(({ nodes }) => nodes.includes(node)));
     const isBroken = open.isDone(run.branch, index);
     return {
       title: `${stage.attempt ? 'The' : 'Your'} attack, ${preposition} the ${rule.flaws ? 'fix' : 'rule'}`,
       isBroken,
-      verdict: isBroken ? (harm[0]?.label ?? '') : plain(cure),
+      verdict: isBroken
+        ? [...new Set((shown.length > 0 ? shown : harm).map(({ label }) => label))].join(', ')
+        : plain(cure),
       columns: valueColumns(values, run, open.base).map(({ node, label, cell, isFirst }) => ({
         token: node === undefined ? undefined : tokenOf(node, world, run.protocol.viewModel),
         label,

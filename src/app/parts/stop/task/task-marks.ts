@@ -46,6 +46,17 @@ function isOutdated(
   return isDeposed || (isCut(world, from, to) && !isCut((ended ?? sent).world, from, to));
 }
 
+/** The reply that rejected a message. The message's own arrow would look as if it had been accepted. */
+const refusalTo = (
+  { protocol, branch }: Run,
+  { ended }: MessageRecord,
+  index: number,
+): MessageRecord | undefined =>
+  messagesUpTo(branch, index).find(
+    ({ message, sent }) =>
+      sent === ended && protocol.viewModel.messageDisplay(message, sent.world).shape === 'refusal',
+  );
+
 /** The most arrows in the picture of a win. */
 const MOST_CAUSES = 3;
 
@@ -78,20 +89,19 @@ export function attemptMarks(open: OpenTask, run: Run, to: number, isOver: boole
   const marks = { ...NO_MARKS, step, stop, subject, hidesQuorums: !isOver, hidesOtherProperties: true };
   const harm = isOver ? harmAt(open, run, to) : [];
   if (harm.length === 0) return marks;
-  const deletions = subject.deletions.map((one) => ({
-    ...one,
-    label: harm.find(({ node }) => node === one.before.id)?.label,
-  }));
   // Only the reader's own doing stays beside the harm.
   const handled = new Set(moves.map(({ move: one }) => 'message' in one && one.message));
   const own = messagesUpTo(run.branch, to).filter(
     (one) => handled.has(one.message.id) && !isOutdated(run, one, to),
   );
-  const cause = own.length > 0 ? own.slice(-MOST_CAUSES) : soleReply(run, move.from, to);
+  const cause =
+    own.length > 0
+      ? own.slice(-MOST_CAUSES).map((one) => refusalTo(run, one, to) ?? one)
+      : soleReply(run, move.from, to);
   return {
     ...marks,
     nodes: new Set(harm.map(({ node }) => node)),
-    subject: { ...subject, nodes: harm, changed: [], messages: cause, deletions },
+    subject: { ...subject, nodes: harm, changed: [], messages: cause },
     hidesQuorums: true,
     isHarm: true,
   };

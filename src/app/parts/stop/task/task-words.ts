@@ -100,11 +100,11 @@ function solvedWords({ at, run }: TaskScene, open: OpenTask, used: number, last:
       ? [solved, compareWithSolution(used, fewestMoves(open))]
       : [harm === undefined ? solved : '✓ You broke it.', ...effects];
   // With a rule to add, a shorter attack would only be a detour.
-  const isCounted = open.task.kind === 'challenge' && !open.task.rule;
+  const isCounted = open.task.kind === 'challenge' && !open.task.rule && used > fewestMoves(open);
   return {
     state: 'solved',
     news,
-    details: [isCounted ? compareWithSolution(used, fewestMoves(open)) : '', why],
+    details: [why, isCounted ? `It can be done in ${plural(fewestMoves(open), 'move')}.` : ''],
   };
 }
 
