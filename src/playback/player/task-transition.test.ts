@@ -133,7 +133,7 @@ describe.each(Object.entries(COPIES))('in %s', (_, copy) => {
     );
     expect([shown(own), told(own)]).toEqual([
       'solution 2 3',
-      expect.stringContaining('without your last move. Move 2 of 4'),
+      expect.stringContaining('Your last move is undone. Move 2 of 4'),
     ]);
     expect(shown(press(own, 'back'))).toBe('attempt 2 21');
   });

@@ -68,6 +68,6 @@ export const raft: ChallengeClaims = {
     visible: 'leader completeness is violated and committed entry 2 of a leader is c',
     harm: `commit rule is violated and at least 3 of ${ofServers('entry 2 of # is c')}`,
     turn: `((at least 3 of ${ofServers('entry 2 of # is b')}) or (at least 3 of ${ofServers('entry 2 of # is c')})) and exactly 0 of ${ofServers('commitIndex of # is 2')}`,
-    result: `at least 3 of ${ofServers('entry 2 of # is c')} and commit rule and state machine safety`,
+    result: `at least 3 of ${ofServers('entry 2 of # is c')} and commit rule and state machine safety and exactly 0 of ${ofServers('commitIndex of # is 2')}`,
   },
 };

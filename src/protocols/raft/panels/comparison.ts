@@ -55,8 +55,8 @@ function electionRestriction(body: RequestVote | PreVote, self: ServerState, bec
     );
   const behind =
     lastLogTerm < own
-      ? `behind: term ${lastLogTerm} < ${own}`
-      : `behind: index ${lastLogIndex} < ${log.length}`;
+      ? `${body.candidateId} is behind: term ${lastLogTerm} < ${own}`
+      : `${body.candidateId} is behind: index ${lastLogIndex} < ${log.length}`;
   return bad(because === undefined ? `${behind}, but granted` : behind);
 }
 

@@ -57,7 +57,8 @@ export function layoutOf({ runs }: BothRuns, { width, height }: Size): BothRunsL
       ...[title, `✕ ${verdict}`].map((text) => ems(text, 'sans') + 1),
     ]),
   );
-  const beside = Math.min(width / runs.length / row, height / HEIGHT);
-  const stacked = Math.min(width / row, height / runs.length / HEIGHT);
+  const runHeight = HEIGHT - (runs.some(({ columns }) => columns.some(({ token }) => token)) ? 0 : NODE);
+  const beside = Math.min(width / runs.length / row, height / runHeight);
+  const stacked = Math.min(width / row, height / runs.length / runHeight);
   return { isStacked: stacked > beside, fontSize: Math.min(LARGEST_FONT, Math.max(beside, stacked)), column };
 }

@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { adviceFor, type TaskAdvice } from '../../../../course/lesson/task/advice.ts';
 import { allows, canSettle } from '../../../../course/lesson/task/moves.ts';
 import { plural } from '../../../../engine/words.ts';
+import { nodesOf } from '../../../../engine/world.ts';
 import type { Player } from '../../../../playback/player/player.ts';
 import { isGuarded, isReplayed } from '../../../../playback/player/position.ts';
 import { taskAt } from '../../../../playback/player/task-positions.ts';
@@ -29,10 +30,18 @@ export interface AttemptPanelProps {
 }
 
 function instruction(player: Player, scene: TaskScene, isStart: boolean): string {
-  const { only, moves } = scene.challenge.weak.task;
+  const { task } = scene.challenge.weak;
+  const { only, moves } = task;
   const hasNodeMoves =
     only?.some((kind) => !['deliver', 'drop', 'duplicate', 'settle'].includes(kind)) ?? true;
-  const hasClientMoves = only?.some((kind) => ['ask', 'tell', 'timeout'].includes(kind));
+  const hasClientMoves =
+    only &&
+    nodesOf(player.moment().world, 'client').some(({ id: node, timers }) =>
+      [
+        { kind: 'command', node, command: '' } as const,
+        ...Object.keys(timers).map((timer) => ({ kind: 'fire', node, timer }) as const),
+      ].some((move) => allows(task, player.protocol, move)),
+    );
   const target = hasNodeMoves
     ? `${(hasClientMoves ? pressAnyNode : pressNode)(player)}${hasMessageMenus(scene) ? ' or a message' : ''}`
     : hasMessageMenus(scene) && `${pressVerb()} a message`;

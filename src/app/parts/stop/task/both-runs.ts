@@ -29,7 +29,11 @@ export function bothRunsOf({ challenge, at: { stage } }: TaskScene): BothRuns | 
         token: node === undefined ? undefined : tokenOf(node, world, run.protocol.viewModel),
         label,
         cell,
-        isHarmed: !isFirst && harm.some((one) => one.node === node),
+        // If the picture has none of the harmed nodes, the harm is in the values of the whole system.
+        isHarmed:
+          isBroken &&
+          !isFirst &&
+          (shown.length > 0 ? shown.some((one) => one.node === node) : node === undefined),
       })),
     };
   };

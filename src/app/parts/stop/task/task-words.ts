@@ -166,7 +166,7 @@ function shownMoveWords(
   const total = movesIn(challenge.weak, whole.branch, latest(whole).index).length;
   const start =
     undone > 0
-      ? `This solution does without your last ${undone === 1 ? 'move' : `${undone} moves`}.`
+      ? `Your last ${undone === 1 ? 'move is' : `${undone} moves are`} undone.`
       : index > challenge.weak.base && 'Your start can win.';
   return [
     ...(start && at.tracks[0]!.index === ends[0] ? [start] : []),
