@@ -30,7 +30,9 @@ import { READ_ON, readOnOr, useHasUnread } from './read-on.ts';
 const RulesView = lazyPart(async () => (await import('../../../views/panels/rules/View.tsx')).RulesView);
 const StopAlgorithm = lazyPart(async () => (await import('./StopAlgorithm.tsx')).StopAlgorithm);
 const StopAnnouncer = lazyPart(async () => (await import('./StopAnnouncer.tsx')).StopAnnouncer);
-const Challenge = lazyPart(async () => (await import('./task/Challenge.tsx')).Challenge);
+const Challenge = lazyPart(async () => (await import('./task/Challenge.tsx')).Challenge, {
+  waiting: <span aria-busy="true" />,
+});
 const WordTable = lazyPart(async () => (await import('./WordTable.tsx')).WordTable, {
   waiting: <span aria-busy="true" />,
 });

@@ -55,8 +55,8 @@ function electionRestriction(body: RequestVote | PreVote, self: ServerState, bec
     );
   const behind =
     lastLogTerm < own
-      ? `${body.candidateId} is behind: term ${lastLogTerm} < ${own}`
-      : `${body.candidateId} is behind: index ${lastLogIndex} < ${log.length}`;
+      ? `sender behind: term ${lastLogTerm} < ${own}`
+      : `sender behind: index ${lastLogIndex} < ${log.length}`;
   return bad(because === undefined ? `${behind}, but granted` : behind);
 }
 

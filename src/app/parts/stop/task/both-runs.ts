@@ -32,8 +32,7 @@ export function bothRunsOf({ challenge, at: { stage } }: TaskScene): BothRuns | 
         // If the picture has none of the harmed nodes, the harm is in the values of the whole system.
         isHarmed:
           isBroken &&
-          !isFirst &&
-          (shown.length > 0 ? shown.some((one) => one.node === node) : node === undefined),
+          (shown.length > 0 ? shown.some((one) => one.node === node) : node === undefined && !isFirst),
       })),
     };
   };
