@@ -183,6 +183,8 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     await page.see('.task-says', 'You broke it');
     await page.click('.lesson-nav button', 'Add the rule and replay');
     await page.see('.task-says', 'This time nobody obeys at once');
+    await page.click('.lesson-nav button', 'See how it ends');
+    await page.see('.ending[data-broken]', 'the army splits');
   },
 
   'an earlier edition of a lesson plays': async ({ open }) => {

@@ -106,7 +106,10 @@ export const screenshots: readonly Screenshot[] = [
       await recorder.hold(3000);
       await recorder.click(button(page, 'Try a fix and replay'));
       await recorder.recordUntil(feedback('This time S2 refuses S3'));
-      await recorder.hold(4500);
+      await recorder.hold(3000);
+      await recorder.click(button(page, 'See how it ends'));
+      await recorder.recordUntil(page.locator('.ending[data-broken]'));
+      await recorder.hold(4000);
       return recorder.finish();
     },
   },
