@@ -93,3 +93,28 @@ it.each([1, 2, 3, 5, 12])(
     }
   },
 );
+
+it('puts no token on the link of another that waits at the same node', () => {
+  const ring = [
+    [440, 150],
+    [650, 350],
+    [440, 550],
+    [225, 350],
+  ].map(([x, y]) => ({ x: x!, y: y!, width: 92, height: 92 }));
+  const tokens = [0, 2, 3].map((i) => ({
+    ...send(`S${i + 1}`, 'S2', 'VIEW-CHANGE 1'),
+    path: [ring[i]!, ring[1]!],
+    aim: ring[1]!,
+  }));
+  const placed = waitingTokens(
+    { tokens, trails: [], notes: [] },
+    ring,
+    { frame: { width: 870, height: 600 }, taken: [...ring] },
+    12,
+  );
+  expect(placed.toSorted((a, b) => a.at.y - b.at.y).map(({ crowd }) => crowd[0]!.from)).toEqual([
+    'S1',
+    'S4',
+    'S3',
+  ]);
+});

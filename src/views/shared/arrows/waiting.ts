@@ -26,8 +26,8 @@ const MOST = 3;
 const SIDES = circlePoints({ at: { x: 0, y: 0 }, radius: 1 }, 32);
 /** The distances from the receiver that are tried. */
 const GAPS = Array.from({ length: 12 }, (_, i) => HEAD - 4 + 6 * i);
-/** What it costs to turn away from the sender, and to stand out of line with the receiver. A px of distance costs 1. */
-const COSTS = { turn: 30, askew: 30 };
+/** What it costs to turn away from the sender, to stand out of line with the receiver, and to stand on another token's link. A px of distance costs 1. */
+const COSTS = { turn: 30, askew: 30, wrongLink: 100 };
 
 const gapTo = (box: Footprint, { x, y }: Point): number =>
   Math.hypot(
@@ -89,21 +89,29 @@ const pitchOf = (node: Footprint, others: readonly Footprint[]): number =>
       .map(({ x }) => Math.abs(x - node.x)),
   );
 
-/** The places around a node, the best first. They face the `other` end of the link. */
+/** The places around a node, the best first. They face the `other` end of the link, rather than the `rivals`, where other tokens' links end. */
 function* around(
   node: Footprint,
   other: Point,
+  rivals: readonly Point[],
   face: TokenFace,
   frame: Size,
   isLeaving: boolean,
 ): Generator<TokenPlace> {
   const toOther = direction(node, other);
+  const wrongLinkCost = (side: Point): number =>
+    COSTS.wrongLink *
+    Math.max(0, ...rivals.map((end) => distance(side, toOther) - distance(side, direction(node, end))));
   const both = { width: node.width + face.width, height: node.height + face.height };
   const places = SIDES.flatMap((side, i) =>
     GAPS.map((gap) => ({
       side,
       gap: isLeaving ? gap - HEAD / 2 : gap,
-      cost: gap + COSTS.turn * distance(side, toOther) + (i % (SIDES.length / 4) ? COSTS.askew : 0),
+      cost:
+        gap +
+        COSTS.turn * distance(side, toOther) +
+        (i % (SIDES.length / 4) ? COSTS.askew : 0) +
+        wrongLinkCost(side),
     })),
   );
   for (const { side, gap } of places.sort((a, b) => a.cost - b.cost)) {
@@ -138,6 +146,7 @@ export function waitingTokens(
   function atNodes(crowds: readonly Crowd[], isLeaving = false): readonly PlacedToken[] | undefined {
     if (crowds.length > (isBusy ? MOST : FEW)) return undefined;
     const nodeOf = isLeaving ? senderOf : receiverOf;
+    const rivals = isLeaving ? [] : crowds.map(([first]) => first!.path[0]!);
     for (const neighbors of [nodes, oldestFirst.map(nodeOf)]) {
       const placed: PlacedToken[] = [];
       for (const crowd of crowds) {
@@ -151,7 +160,14 @@ export function waitingTokens(
           [...facesOf(crowd, em, isLeaving, isManual), ...count]
             .filter(({ width }) => width <= Math.min(frame.width, pitchOf(node, neighbors)) - 2)
             .map((face) => ({
-              candidates: around(node, isLeaving ? first.aim : first.path[0]!, face, frame, isLeaving),
+              candidates: around(
+                node,
+                isLeaving ? first.aim : first.path[0]!,
+                rivals,
+                face,
+                frame,
+                isLeaving,
+              ),
             })),
         );
         if (!found) break;
