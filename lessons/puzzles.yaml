@@ -115,8 +115,8 @@
   teaser: Everybody would vote for this server. Change their minds without touching its log.
   story: >-
     Each entry shows its **term**. A server whose timer fires runs for the next term, and needs three votes. Nobody votes for a log that ends in a lower term than their own.
-    The winner overwrites the logs of running servers with its own, and appends any command that you send it. Logs survive crashes.
-  proves: No number of copies protects an entry from an earlier term. Raft therefore commits by counting copies only for entries of the leader's own term.
+    The winner sends its entries to running servers, overwrites any that conflict, and appends any command that you send it. Logs survive crashes.
+  proves: A majority of copies does not protect an entry from an earlier term. Raft therefore commits by counting copies only for entries of the leader's own term.
 - id: five-owls
   title: Five owls and a fox
   level: hard

@@ -45,6 +45,7 @@ export const generals: RedirectTable = {
   },
   stops: {
     'generals-camp/lieutenant/begin': 'generals-camp/lieutenant/next-round',
+    'generals-loyal-commander/attack/begin': 'generals-camp/lieutenant/next-round',
     'generals-camp/commander/begin': 'generals-camp/commander/finish',
     'generals-camp/promises/answer-which-condition': 'generals-camp/disobey/answer-which-condition',
     'generals-camp/promises/ask-which-condition': 'generals-camp/disobey/ask-which-condition',
