@@ -26,7 +26,8 @@ test('from the home page, two clicks present Figure 8 to its end @smoke', async 
   for (const text of [
     /has been overwritten/,
     /does not commit it/,
-    /Could S5 still be elected/,
+    /b was never committed/,
+    /When does S5 lose its chance/,
     /What if/,
     /S5 cannot win/,
   ])

@@ -81,7 +81,7 @@ for (const [screen, place, change] of [
   ['page', 'paxos-four-phases/promise', 'a note appears'],
   ['page', 'generals-camp/lieutenant', 'a table grows'],
   ['page', 'shuttle/crack', 'a question asks for a node'],
-  ['page', 'raft-log-repair/differ', 'logs get labels'],
+  ['page', 'raft-log-repair.1.1.0/differ', 'logs get labels'],
   ['projector', 'paxos-four-phases/promise', 'a note appears'],
   ['projector', 'five-servers/promise', 'a question takes two lines'],
 ] as const)

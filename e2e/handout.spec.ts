@@ -29,9 +29,10 @@ test('a handout prints the article’s text and figures, and keeps the correct o
       ),
   );
   const sheets = page.locator('article');
-  expect(await sheets.count(), 'sheets for twelve steps, their notes and the answers').toBeLessThanOrEqual(
-    10,
-  );
+  expect(
+    await sheets.count(),
+    'sheets for twelve steps, two challenges, the notes and the answers',
+  ).toBeLessThanOrEqual(11);
   expect(
     await sheets.evaluateAll((all) => all.some((sheet) => sheet.scrollHeight > sheet.clientHeight + 1)),
   ).toBe(false);

@@ -76,7 +76,7 @@ test('a lecture with four protocols is built, given in two windows, and opened o
     'Raft',
   ]);
   await expect(page.locator('.builder-item .still')).toHaveCount(4);
-  await expect(page.getByText('6 items, 10 min')).toBeVisible();
+  await expect(page.getByText('6 items, 9 min')).toBeVisible();
 
   await button(page, 'Export').click();
   const html = await download(page, 'Offline page (.html)');

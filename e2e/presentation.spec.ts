@@ -615,7 +615,7 @@ test('a menu offers the presenter’s tools, and the arrow keys turn pages after
 
 test('the arrow keys turn pages after a click on a log entry or an answer', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('#/lectures/demo--figure-8/present/figure-8.trap/2');
+  await page.goto('#/lectures/demo--figure-8/present/figure-8.ending/1');
   const entry = page.locator('[data-entry="S5 2"]').first();
   await entry.click();
   await page.keyboard.press('Escape');
