@@ -173,12 +173,12 @@ test('the plan carries over with the clock from one lesson to the next', async (
   const presenter = await openPresenter(page);
   await expect(clock(presenter)).toContainText(/11:00 to 12:00.*Stop/);
   await page.goto('./#/lesson/pbft-three-phases');
-  await expect(clock(presenter)).toContainText(/of 24:00.*12:00 to 13:30/);
+  await expect(clock(presenter)).toContainText(/of 23:00.*12:00 to 13:00/);
   // The later of two simultaneous changes wins, so both windows must have finished opening the lesson.
   await settled(page);
   await settled(presenter);
   await button(presenter, 'Reset timer').click();
-  await expect(clock(presenter)).toContainText(/of 12:00.*0:00 to 1:30/);
+  await expect(clock(presenter)).toContainText(/of 11:00.*0:00 to 1:00/);
   await presenter.close();
 });
 

@@ -20,7 +20,7 @@ async function answerPersist(page: Page, isGranted: boolean): Promise<void> {
 async function importSlides(page: Page): Promise<void> {
   await page.goto('./#/lectures');
   await page.getByLabel('Import').setInputFiles(SLIDES);
-  await expect(page.getByText('3 items')).toBeVisible();
+  await expect(page.getByText(/\b3 items/)).toBeVisible();
 }
 
 test('a backup is offered for a lecture, a lesson and code that the browser may delete', async ({ page }) => {
