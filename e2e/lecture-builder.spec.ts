@@ -97,7 +97,7 @@ test('a lecture with four protocols is built, given in two windows, and opened o
     await expect(screenTitle(other)).toHaveText(title);
     await expect(other.locator('.presentation-screen [data-node]').first()).toBeVisible();
   }
-  await expect(presenter.locator('.presenter-clock')).toContainText(/of 9:45.*this step: 7:15 to 8:45/);
+  await expect(presenter.locator('.presenter-clock')).toContainText(/of 9:15.*this step: 6:45 to 8:15/);
   await expect(presenter.getByText('PRIVATE: wait for hands.')).toBeVisible();
   await expect(page.getByText('PRIVATE')).toHaveCount(0);
   await clickTo(presenter, 'Summary');
