@@ -20,7 +20,7 @@ it.each(courseChallenges())('$id can be solved from its menus', async ({ challen
       if (weak.isDone(player.run().branch, index)) break;
       if ('node' in move) {
         const act = vi.fn<(action: Action) => void>();
-        const props = { player, world, act, node: nodeOf(world, move.node!), allows: movesAllowedBy(player) };
+        const props = { player, world, act, node: nodeOf(world, move.node), allows: movesAllowedBy(player) };
         await show(<NodeMenu key={index} {...props} onAsk={undefined} onClose={vi.fn()} state={null} />);
         expect(all('.node-menu button:disabled')).toEqual([]);
         if (move.kind === 'turn') expect(text('.node-menu')).toMatch(/Make it lie|Choose its lies/);

@@ -71,6 +71,7 @@ it.each([
   ['a task', '#/puzzles/kingmaker'],
 ])('does not take a bug for an impossible action in %s', async (_, address) => {
   await openPage(address);
+  await eventually(() => expect(all('[data-node=S2]')).not.toEqual([]));
   throwWhen(({ action }) => action.kind === 'crash');
   await click(all('[data-node=S2]')[0]!, 'Crash S2');
   await reported();
