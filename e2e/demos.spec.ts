@@ -23,14 +23,10 @@ test('from the home page, two clicks present Figure 8 to its end @smoke', async 
   await expect(card(page, 'three-generals').locator('[data-node=L1]')).toBeInViewport();
   await card(page, 'figure-8').getByRole('link', { name: 'Present' }).click();
   await expect(screenTitle(page)).toContainText('Figure 8');
-  for (const text of [
-    /has been overwritten/,
-    /does not commit it/,
-    /b was never committed/,
-    /When does S5 lose its chance/,
-    /What if/,
-    /S5 cannot win/,
-  ])
+  for (const text of [/has been overwritten/, /does not commit it/, /no promise is broken/])
+    await advanceTo(page, text);
+  await expect(page.locator('.both-runs')).toContainText('b was never committed');
+  for (const text of [/When does S5 lose its chance/, /What if/, /S5 cannot win/])
     await advanceTo(page, text);
   await page.keyboard.press('Escape');
   await expect(headline(page)).toContainText('What if');
