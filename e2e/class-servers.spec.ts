@@ -1,11 +1,16 @@
-/** The built `parley class` loses no vote when a process is killed, and serves only the site. */
+/** The built `parley class` loses no vote or attack when a process is killed, and serves only the site. */
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
 import { expect as baseExpect } from '@playwright/test';
 import type { Phone } from '../src/playback/voting/phone.ts';
-import { openTestRoom, samplePoll as poll, simulatedPhone } from '../tools/testing/class-clients.ts';
+import {
+  openTestRoom,
+  sampleChallenge as challenge,
+  samplePoll as poll,
+  simulatedPhone,
+} from '../tools/testing/class-clients.ts';
 import { type ServerProcess, startClass, unusedPort } from '../tools/testing/processes.ts';
 import { startRedis } from '../tools/testing/redis.ts';
 import { test } from './helpers.ts';
@@ -25,19 +30,20 @@ async function running(starting: Promise<ServerProcess>) {
 const isCounted = ({ store }: Phone, round = 0) =>
   store.getState().votes[`q1/${round}`]?.status === 'counted';
 
-/** Sixty phones vote, and the server is killed at the first acknowledgment. */
+/** Sixty phones vote, 45 of them attack, and the server is killed at the first acknowledgment. */
 async function interruptedVote(port: number, victim: ServerProcess) {
   const url = `http://127.0.0.1:${port}/`;
   const lecturer = await openTestRoom(url);
   const phones = Array.from({ length: 60 }, () => simulatedPhone(url, lecturer.control.code));
   cleanups.push(() => [lecturer.socket, ...phones].forEach((client) => client.close()));
   await expect.poll(() => phones.every(({ store }) => store.getState().isJoined)).toBe(true);
-  await lecturer.show({ poll });
+  await lecturer.show({ poll, challenge });
   await expect.poll(() => phones.every(({ store }) => store.getState().screen.poll)).toBe(true);
   await new Promise((resolve) => {
     for (const [i, phone] of phones.slice(0, 45).entries()) {
       phone.store.subscribe(() => isCounted(phone) && resolve(victim.kill()));
       phone.vote(poll, [i % 3]);
+      phone.attack(challenge.id, 'crash.S1');
     }
   });
   for (const phone of phones.slice(45)) phone.vote(poll, [0]);
@@ -83,12 +89,14 @@ test('two servers share a room on Redis, and it survives one of them and a resta
   // The lecturer and half of the phones are on the first server.
   const { lecturer, phones } = await interruptedVote((balancer.address() as AddressInfo).port, servers[0]!);
   await expect.poll(lecturer.tally).toMatchObject({ voters: [60, 0] });
+  await expect.poll(() => lecturer.attacks()).toEqual([{ moves: 'crash.S1', phones: 45 }]);
   const second = { ...poll, round: 1 } as const;
   await lecturer.show({ poll: second });
   await expect.poll(() => phones.every(({ store }) => store.getState().screen.poll?.round === 1)).toBe(true);
 
   await redis.kill();
   for (const phone of phones) phone.vote(second, [2]);
+  for (const phone of phones.slice(30)) phone.attack(challenge.id, 'crash.S2');
   expect(await lecturer.tally()).toBeUndefined();
   expect(phones.some((phone) => isCounted(phone, 1))).toBe(false);
   await running(startRedis(redisPort, test.info().outputPath()));
@@ -98,6 +106,12 @@ test('two servers share a room on Redis, and it survives one of them and a resta
       [0, 0, 60],
     ],
   });
+  await expect
+    .poll(() => lecturer.attacks())
+    .toEqual([
+      { moves: 'crash.S1', phones: 45 },
+      { moves: 'crash.S2', phones: 15 },
+    ]);
 });
 
 test('the class server serves only the site, and explains why it cannot start', async () => {

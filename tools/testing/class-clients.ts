@@ -6,6 +6,7 @@ import {
   type Poll,
   type PollTally,
   type RequestOf,
+  type SentAttack,
 } from '../../src/playback/voting/messages.ts';
 import { joinRoom, type Phone } from '../../src/playback/voting/phone.ts';
 import { newSession } from '../../src/playback/player/channels.ts';
@@ -18,12 +19,16 @@ export const samplePoll: Poll = {
   options: ['S1', 'S2', 'S3'].map((text) => [{ kind: 'text', text }]),
 };
 
+/** The server reads neither a trace nor the moves. */
+export const sampleChallenge = { id: 'c1', trace: '', isOpen: true };
+
 export interface Lecturer {
   readonly socket: ReturnType<typeof connect>;
   readonly control: RequestOf<'status'>;
   readonly show: (screen: Partial<ClassScreen>) => Promise<void>;
   /** Undefined while the server is unavailable. */
   readonly tally: () => Promise<PollTally | undefined>;
+  readonly attacks: (challenge?: string) => Promise<readonly SentAttack[] | undefined>;
 }
 
 export async function openTestRoom(url: string): Promise<Lecturer> {
@@ -40,6 +45,10 @@ export async function openTestRoom(url: string): Promise<Lecturer> {
       if (!reply.ok) throw new Error(reply.message);
     },
     tally: () => request(socket, 'status', control).then((reply) => (reply.ok ? reply.tally : undefined)),
+    attacks: (challenge = sampleChallenge.id) =>
+      request(socket, 'attacks', { ...control, challenge }).then((reply) =>
+        reply.ok ? reply.attacks : undefined,
+      ),
   };
 }
 

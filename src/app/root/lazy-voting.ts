@@ -28,7 +28,7 @@ export const phoneVoting: PhoneVoting =
       }
     : {
         hasServer: false,
-        Layer: lazyPart(async () => (await offer()).OfferShortcut, optional),
+        Layer: lazyPart(async () => (await offer()).OfferLayer, optional),
         PresenterPanel: lazyPart(async () => (await offer()).OfferButton, optional),
         restartPolls: (): void => undefined,
       };

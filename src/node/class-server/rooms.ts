@@ -1,4 +1,4 @@
-/** The rules of a room: who may do what, and which votes count. */
+/** The rules of a room: who may do what, and which votes and attacks are kept. */
 import { createHash, randomInt } from 'node:crypto';
 import type { ClassLimits } from '../../playback/voting/limits.ts';
 import {
@@ -38,6 +38,7 @@ const MAX_LABEL = 300;
 
 export const hashOf = (key: string): string => createHash('sha256').update(key).digest('hex');
 const votesTable = (code: string, poll: string, round: number): TableId => [code, `votes:${poll}:${round}`];
+const attacksTable = (code: string, challenge: string): TableId => [code, `attacks:${challenge}`];
 /** A seat belongs to a connection, so the late end of an old one cannot free the seat of a phone that is back. */
 const seatOf = (phone: string, connection: string): string => `${phone} ${connection}`;
 const phoneIn = (seat: string): string => seat.split(' ')[0]!;
@@ -86,6 +87,8 @@ export class Rooms {
       };
       await this.#put([code, 'polls'], id, { version: value.correct ? 1 : 0, value }, 'polls');
     }
+    if (screen.challenge)
+      await this.#put([code, 'challenges'], screen.challenge.id, { version: 0, value: true }, 'challenges');
     // A repeated picture is not written again, and a new one replaces it.
     if (picture && picture.id !== (await this.picture({ code })).picture?.id)
       await this.#put([code, 'room'], 'picture', { version, value: picture });
@@ -99,15 +102,18 @@ export class Rooms {
 
   async status({ code, key }: Control): Promise<Omit<Replies['status'], 'url'>> {
     await this.#authorize({ code, key });
-    const { poll } = (await this.#screen(code)).screen;
+    const { poll, challenge } = (await this.#screen(code)).screen;
     const connected = new Set((await this.#store.seats(code)).map(phoneIn));
     const voters = poll ? await this.#store.fields(votesTable(code, poll.id, poll.round)) : [];
+    const attackers = challenge ? await this.#store.fields(attacksTable(code, challenge.id)) : [];
     return {
       phones: await this.#store.size([code, 'phones']),
       connected: connected.size,
-      participants: new Set([...connected, ...voters]).size,
+      participants: new Set([...connected, ...voters, ...attackers]).size,
       locked: await this.#isLocked(code),
       tally: poll && (await this.#tally(code, poll.id, poll.options.length)),
+      takesAttacks: true,
+      attacked: challenge && { challenge: challenge.id, phones: attackers.length },
     };
   }
 
@@ -183,6 +189,30 @@ export class Rooms {
     return { seq: version, choices: value };
   }
 
+  /** A phone's first attack stays. A late one is kept too, because the lecturer may return to the challenge. */
+  async attack({ code, phone, challenge, moves }: RequestOf<'attack'>): Promise<Replies['attack']> {
+    if (!(await this.#store.get([code, 'challenges'], challenge)))
+      throw (await this.exists(code))
+        ? new RequestRefusal('invalid', 'This room has not shown that challenge.')
+        : noRoom(code);
+    await this.#put(attacksTable(code, challenge), phone, { version: 0, value: moves }, 'voters');
+    return {};
+  }
+
+  /** If there is too much to send, the rarest and longest are left out. */
+  async attacks({ code, key, challenge }: RequestOf<'attacks'>): Promise<Replies['attacks']> {
+    await this.#authorize({ code, key });
+    const counts = new Map<string, number>();
+    for (const moves of await this.#store.values<string>(attacksTable(code, challenge)))
+      counts.set(moves, (counts.get(moves) ?? 0) + 1);
+    let room = this.#limits.attackText;
+    const attacks = [...counts]
+      .map(([moves, phones]) => ({ moves, phones }))
+      .sort((a, b) => b.phones - a.phones || a.moves.length - b.moves.length)
+      .filter(({ moves }) => (room -= moves.length) >= 0);
+    return { attacks };
+  }
+
   async #authorize({ code, key }: Control): Promise<void> {
     const stored = await this.#store.get<string>([code, 'room'], 'key');
     if (!stored) throw noRoom(code);
@@ -218,7 +248,7 @@ export class Rooms {
     table: TableId,
     field: string,
     stored: StoredValue,
-    limit: 'voters' | 'polls' | 'records' = 'records',
+    limit: 'voters' | 'polls' | 'challenges' | 'records' = 'records',
   ): Promise<void> {
     const result = await this.#store.put(table, field, stored, this.#limits[limit]);
     if (result === 'no-room') throw noRoom(table[0]);

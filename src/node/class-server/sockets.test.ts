@@ -5,10 +5,20 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { join } from '../files/paths.ts';
 import { connect, request } from '../../playback/voting/connection.ts';
 import { CLASS_LIMITS } from '../../playback/voting/limits.ts';
-import { EMPTY_SCREEN, MAX_PICTURE_LENGTH } from '../../playback/voting/messages.ts';
+import {
+  EMPTY_SCREEN,
+  MAX_ATTACK_LENGTH,
+  MAX_ATTACK_MOVES,
+  MAX_PICTURE_LENGTH,
+} from '../../playback/voting/messages.ts';
 import { newSession } from '../../playback/player/channels.ts';
 import { listen } from '../cli/site/server.ts';
-import { openTestRoom, samplePoll as poll, simulatedPhone } from '../../../tools/testing/class-clients.ts';
+import {
+  openTestRoom,
+  sampleChallenge as challenge,
+  samplePoll as poll,
+  simulatedPhone,
+} from '../../../tools/testing/class-clients.ts';
 import { unusedPort } from '../../../tools/testing/processes.ts';
 import { startRedis } from '../../../tools/testing/redis.ts';
 import { startRelay } from '../../../tools/testing/relay.ts';
@@ -67,7 +77,9 @@ function testRooms(name: keyof typeof backends) {
       const seat = { code: lecturer.control.code, phone };
       const vote = (choices: number[], seq = 1, round: 0 | 1 = 0) =>
         request(socket, 'vote', { ...seat, vote: { poll: poll.id, round, choices, seq } });
-      return { socket, seat, vote, joined: await request(socket, 'join', seat) };
+      const attack = (moves: string, id = challenge.id) =>
+        request(socket, 'attack', { ...seat, challenge: id, moves });
+      return { socket, seat, vote, attack, joined: await request(socket, 'join', seat) };
     }
     function withHeaders(extraHeaders: Record<string, string>) {
       const socket = io(url, {
@@ -103,6 +115,64 @@ function testRooms(name: keyof typeof backends) {
         [0, 1, 0],
       ],
     });
+  });
+
+  it('keeps the first attack of each phone, also a late one, and gives them only to the lecturer', async () => {
+    const { student, show, status, attacks, control } = await start();
+    const [a, b, c, gone] = [await student(), await student(), await student(), await student()];
+    await show({ challenge });
+    await gone.attack('crash.S2');
+    gone.socket.close();
+    await Promise.all([a.attack('crash.S1'), a.attack('crash.S1')]);
+    expect(await a.attack('crash.S3')).toEqual({ ok: true });
+    await b.attack('crash.S1');
+    expect(await status()).toMatchObject({
+      takesAttacks: true,
+      participants: 4,
+      attacked: { challenge: 'c1', phones: 3 },
+    });
+    await show({ poll });
+    await c.attack('crash.S1');
+    expect(await attacks()).toEqual([
+      { moves: 'crash.S1', phones: 3 },
+      { moves: 'crash.S2', phones: 1 },
+    ]);
+    const asked = await request(a.socket, 'attacks', { ...control, key: a.seat.phone, challenge: 'c1' });
+    expect(asked).toMatchObject({ error: 'wrong-key' });
+  });
+
+  it('refuses an attack that is malformed, oversized, on an unknown challenge or for another phone', async () => {
+    const { student, show, attacks } = await start();
+    await show({ challenge });
+    const [{ attack, socket, seat }, other] = [await student(), await student()];
+    const replies = [
+      ...[
+        '',
+        'crash S1',
+        '<b>',
+        'a'.repeat(MAX_ATTACK_LENGTH + 1),
+        `${'settle~'.repeat(MAX_ATTACK_MOVES)}settle`,
+        ['settle'],
+      ].map((moves) => attack(moves as string)),
+      attack('settle', 'c2'),
+      request(socket, 'attack', { ...seat, challenge: 'c1', moves: 'settle', name: 'Eve' } as never),
+    ];
+    for (const reply of await Promise.all(replies)) expect(reply).toMatchObject({ error: 'invalid' });
+    expect(
+      await request(socket, 'attack', { ...other.seat, challenge: 'c1', moves: 'settle' }),
+    ).toMatchObject({ ok: false });
+    expect(await attacks()).toEqual([]);
+  });
+
+  it('limits the challenges of a room, and leaves out the rarest and longest attacks', async () => {
+    const { student, show, attacks } = await start({ challenges: 1, attackText: 30 });
+    await show({ challenge });
+    await expect(show({ challenge: { ...challenge, id: 'c2' } })).rejects.toThrow(
+      'The limit is 1 challenges',
+    );
+    for (const moves of ['restart.S1~crash.S1', 'crash.S1~crash.S2', 'crash.S3', 'crash.S1~crash.S2'])
+      await (await student()).attack(moves);
+    expect((await attacks())!.map(({ moves }) => moves)).toEqual(['crash.S1~crash.S2', 'crash.S3']);
   });
 
   it('gives the latest picture to the phones of the room, and accepts only a small JPEG', async () => {

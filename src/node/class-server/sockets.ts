@@ -101,16 +101,17 @@ export function serveRooms(
         if (!socket.connected) freeSeat(socket);
       }
     },
-    picture(data, socket) {
-      if (admitted.has(socket) && isSeated(socket, data)) return rooms.picture(data);
-      throw new RequestRefusal('busy', 'Join the room first.');
-    },
-    vote(data, socket) {
-      if (admitted.has(socket) && isSeated(socket, data)) return rooms.vote(data);
-      // A vote that was buffered during a reconnection arrives before the new join, and is retried.
-      throw new RequestRefusal('busy', 'Join the room before voting.');
-    },
+    picture: (data, socket) => rooms.picture(fromJoinedPhone(data, socket)),
+    vote: (data, socket) => rooms.vote(fromJoinedPhone(data, socket)),
+    attack: (data, socket) => rooms.attack(fromJoinedPhone(data, socket)),
+    attacks: (data) => rooms.attacks(data),
   };
+
+  /** A request that was buffered during a reconnection arrives before the new join, and is retried. */
+  function fromJoinedPhone<T extends RequestOf<'join'>>(data: T, socket: Socket): T {
+    if (admitted.has(socket) && isSeated(socket, data)) return data;
+    throw new RequestRefusal('busy', 'Join the room first.');
+  }
 
   /** The room and phone that each connection has asked for, and the connections that were let in. */
   const seats = new WeakMap<Socket, RequestOf<'join'>>();

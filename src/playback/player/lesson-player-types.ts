@@ -8,7 +8,7 @@ import type { Playback } from '../../course/lesson/playback/playback.ts';
 import type { ComparedRun, RunComparison } from '../../simulator/timeline/subject.ts';
 import type { LessonScript } from './lesson-script.ts';
 import type { Player } from './player.ts';
-import type { PlayerPosition } from './position.ts';
+import type { PlayerPosition, Track } from './position.ts';
 import type { Schedule } from '../../simulator/timeline/schedule.ts';
 
 /**
@@ -31,6 +31,8 @@ export interface LessonState extends Pick<PlayerPosition, 'stopIndex' | 'run' | 
   /** The options picked, by `step.block`. */
   readonly picks: Readonly<Record<string, readonly number[]>>;
   readonly audience: Audience;
+  /** The most common winning attack of the class, on the challenge of that stop. */
+  readonly classAttack?: { readonly stopIndex: number; readonly attack: Track } | undefined;
   /** Explanations load after the lesson. Without them, a what-if plays freely. */
   readonly loadGuide?: () => Promise<WhatIfGuide>;
 }
@@ -82,6 +84,8 @@ export interface LessonPlayer {
   /** Skips the animation, makes the invited move, takes the what-if's next step, or advances one stop. */
   next(): void;
   nextInWhatIf(): WhatIfStep;
+  /** The class's attack, if Next would play it in place of the solution. */
+  nextAttack(): Track | undefined;
   /** Ends a what-if, or goes back one stop. */
   back(): void;
   /** Jumps to the next step end without animation. `previousStep` jumps to the previous step start. */

@@ -24,6 +24,7 @@ import { isOffScript, type PlayerPosition } from './position.ts';
 import { invitationAt, skippedMoveAt } from './script-positions.ts';
 import { animateStop, stopSchedule } from './stop-animation.ts';
 import type { Intent } from './intent.ts';
+import { isUntouched } from './task-transition.ts';
 import { uniformSchedule } from './uniform-schedule.ts';
 import { aftermathFor, playWhatIf, prepareWhatIfs, whatIfStep } from './what-if.ts';
 
@@ -166,10 +167,17 @@ export function playRecording(
         : currentStop().to > currentStop().from || self.comparison() !== undefined,
     skippedMove: () => skippedMoveAt(script, player.position()),
     nextInWhatIf: () => whatIfStep(self),
+    nextAttack() {
+      const [{ classAttack, stopIndex }, scene] = [state(), player.task()];
+      return classAttack?.stopIndex === stopIndex && scene && isUntouched(scene)
+        ? classAttack.attack
+        : undefined;
+    },
     next() {
       if (surroundings?.turn(1)) return;
+      const attack = self.nextAttack();
       if (isOffScript(state())) batch(continueWhatIf);
-      else navigate({ kind: 'next' });
+      else navigate(attack ? { kind: 'show-attack', attack } : { kind: 'next' });
     },
     back() {
       if (self.canEndWhatIf()) self.endWhatIf();

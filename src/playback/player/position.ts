@@ -74,7 +74,7 @@ export interface ReplayStage extends Win {
 /** Each stage holds the moves that led to it, so that Back can return to them. */
 export type TaskStage =
   | { readonly name: 'attempt' }
-  /** Show me, which goes on from the reader's attempt. */
+  /** Show me, which goes on from the reader's attempt, or repeats a student's that has won. */
   | { readonly name: 'solution'; readonly attempt: Track }
   | ReplayStage
   /** A further attempt, against the rule. */

@@ -1,7 +1,7 @@
 /** The positions of a task or a challenge. One that is `playing` already has its last move, which is being drawn. */
 import { type Continuation, continuationOf } from '../../course/lesson/task/advice.ts';
 import { type AttackReplay, type OpenChallenge, replayAttack } from '../../course/lesson/task/challenge.ts';
-import { allows, hasFollowUp, makeMove, movesIn } from '../../course/lesson/task/moves.ts';
+import { allows, hasFollowUp, makeMove, moveEnds, movesIn } from '../../course/lesson/task/moves.ts';
 import { attemptStatus, attemptWith, type OpenTask } from '../../course/lesson/task/task.ts';
 import { atOnce, growing, MOST_AT_ONCE, replay } from '../../simulator/drivers/replay.ts';
 import { forkRun, latest, type Run } from '../../simulator/drivers/run.ts';
@@ -74,20 +74,21 @@ function remembered<T>(compute: (challenge: OpenChallenge, track: Track) => T): 
 }
 
 /** What Show me plays. */
-interface ShownSolution extends Continuation {
+interface ShownSolution extends Omit<Continuation, 'plan'> {
   readonly run: Run;
-  /** The moment at which each move of the plan ends. */
+  /** The moment at which each of the moves to be shown ends. */
   readonly ends: readonly number[];
 }
 
+/** An attempt that has already won, such as a student's, is shown from its first move. */
 export const solutionAfter = remembered(({ weak }, attempt): ShownSolution => {
   const own = attemptOf(weak, attempt);
   const end = latest(own).index;
-  const continuation = weak.isDone(own.branch, end)
-    ? { index: end, undone: 0, plan: [] }
-    : continuationOf(weak, own, end);
+  if (weak.isDone(own.branch, end))
+    return { index: weak.base, undone: 0, run: own, ends: moveEnds(weak, own.branch, end) };
+  const { plan, ...continuation } = continuationOf(weak, own, end);
   const run = forkRun(own, continuation.index, 0);
-  const ends = continuation.plan.map(({ move }) => {
+  const ends = plan.map(({ move }) => {
     makeMove(weak, run, move);
     return latest(run).index;
   });
@@ -197,11 +198,10 @@ export function stepBack(challenge: OpenChallenge, at: TaskPosition, run: Run): 
   if (index === taskAt(challenge, stage).base)
     return stage.name === 'retry' ? atReplay(challenge, at, 'outcome', stage) : undefined;
   if (stage.name !== 'solution') return atStage(challenge, at, stage, run, drawnFrom(challenge, at, run));
-  const { ends } = solutionAfter(challenge, stage.attempt);
+  const { ends, index: start, undone } = solutionAfter(challenge, stage.attempt);
   const shown = ends.indexOf(index);
   if (shown > 0) return atStage(challenge, at, stage, run, ends[shown - 1]);
   // Without the attempt, as after a reload of a task's page, there are only the moves to go by.
-  return shown === 0
-    ? atAttempt(challenge, at, stage.attempt)
-    : stepBack(challenge, { ...at, stage: ATTEMPT }, run);
+  if (shown < 0) return stepBack(challenge, { ...at, stage: ATTEMPT }, run);
+  return atAttempt(challenge, at, undone > 0 ? stage.attempt : cutAt(stage.attempt, start));
 }

@@ -33,7 +33,7 @@ beforeEach(() => {
 });
 
 /** `2` fires the timer of S2, and `21` delivers its message to S1. */
-function press(own: LessonPlayer, keys: string) {
+function press(own: LessonPlayer, keys: string): LessonPlayer {
   const { player } = own;
   const buttons: Record<string, () => unknown> = {
     next: () => own.next(),
@@ -41,6 +41,8 @@ function press(own: LessonPlayer, keys: string) {
     undo: player.undo,
     play: () => own.toggle(),
     '[': () => player.stepMessage(-1),
+    // A student has won with other moves than the author's.
+    student: () => player.dispatch({ kind: 'show-attack', attack: after(WIN).player.position().tracks[0]! }),
     retry: () => player.dispatch({ kind: 'retry' }),
     reset() {
       const { challenge, at } = player.task()!;
@@ -94,6 +96,9 @@ const TABLE = [
   [WIN, `attempt ${WIN}`, [REPLAY, 'attempt 2 3 31', SAME, 'attempt', SAME, SAME, SAME]],
   ['2 3 31 next', `solution ${WIN}`, [REPLAY, 'attempt 2 3 31', SAME, 'attempt', SAME, SAME, SAME]],
   ['2 3 31 next next', REPLAY, [OUTCOME, `solution ${WIN}`, SAME, SAME, OUTCOME, 'replay+rule 2 3 31 paused', 'retry+rule']],
+  ['student', 'solution 2', ['solution 2 3', 'attempt', 'attempt 2 1', 'attempt', SAME, SAME, SAME]],
+  ['1 student next next', 'solution 2 3 31', [`solution ${WIN}`, 'solution 2 3', 'attempt 2 3 31 1', 'attempt', SAME, SAME, SAME]],
+  ['next next next next next student next next next next', REPLAY, [OUTCOME, `solution ${WIN}`, SAME, SAME, OUTCOME, 'replay+rule 2 3 31 paused', 'retry+rule']],
   [`${WIN} next [`, 'replay+rule 2 3 31 paused', [REPLAY, `attempt ${WIN}`, SAME, SAME, REPLAY, SAME, 'retry+rule']],
   [`${WIN} next next`, OUTCOME, ['lesson', REPLAY, SAME, SAME, SAME, `${OUTCOME} paused`, 'retry+rule']],
   [`${WIN} next next retry`, 'retry+rule', ['lesson', OUTCOME, 'retry+rule 1', SAME, SAME, SAME, SAME]],
@@ -145,6 +150,20 @@ it.each(TABLE.filter(([, position]) => !position.endsWith('paused')))(
     expect(shown(after(`${keys} next back`))).toBe(position);
   },
 );
+
+it('plays the attack of the class only in place of the whole solution, and only at its own stop', () => {
+  const attack = after(WIN).player.position().tracks[0]!;
+  const offered = (keys: string, stopIndex = 0) => {
+    const own = createLessonPlayer(sample, raft);
+    own.store.setState({ classAttack: { stopIndex, attack } });
+    return shown(press(own, keys));
+  };
+  expect([offered('next next next next'), offered('3 next'), offered('next', 1)]).toEqual([
+    `solution ${WIN}`,
+    'solution 3 1',
+    'solution 1',
+  ]);
+});
 
 it('pauses a replay where it is, in both windows, and plays on from there', () => {
   const own = after(WIN);

@@ -7,7 +7,7 @@ import { mayHappen } from '../../engine/enabled.ts';
 import { ifPossible } from '../../engine/impossible.ts';
 import { forkRun, latest, type Run } from '../../simulator/drivers/run.ts';
 import { ROUND_NOT_OVER, sentence } from './actions.ts';
-import { isReplayed, type ReplayStage, type TaskPosition, type TaskStage } from './position.ts';
+import { isReplayed, type ReplayStage, type TaskPosition, type TaskStage, type Track } from './position.ts';
 import {
   atReplay,
   atStage,
@@ -65,15 +65,24 @@ function withMoves(scene: TaskScene, moves: readonly Move[]): PlayerTransition {
   return latest(run).action?.kind === 'turn' ? { to } : drawn(to);
 }
 
-/** One more move of the solution that continues the reader's attempt. */
-function withSolution({ challenge, at }: TaskScene): PlayerTransition {
-  const track = at.tracks[0]!;
-  const shown = at.stage.name === 'solution' ? at.stage : undefined;
-  const attempt = shown?.attempt ?? track;
+/** The move of an attempt's solution that follows moment `after`. By default, the first. */
+function withShownMove({ challenge, at }: TaskScene, attempt: Track, after = -1): PlayerTransition {
   const { run, ends } = solutionAfter(challenge, attempt);
-  const end = ends[shown ? ends.indexOf(track.index) + 1 : 0];
+  const end = ends.find((one) => one > after);
   return end === undefined ? {} : drawn(atStage(challenge, at, { name: 'solution', attempt }, run, end));
 }
+
+/** One more move of the solution that continues the reader's attempt. */
+function withSolution(scene: TaskScene): PlayerTransition {
+  const { stage, tracks } = scene.at;
+  return stage.name === 'solution'
+    ? withShownMove(scene, stage.attempt, tracks[0]!.index)
+    : withShownMove(scene, tracks[0]!);
+}
+
+/** Whether nobody has made or been shown a move. */
+export const isUntouched = ({ challenge, at }: TaskScene): boolean =>
+  at.stage.name === 'attempt' && at.tracks[0]!.index === challenge.weak.base;
 
 /** What Next does. */
 export function nextInTask(
@@ -152,6 +161,8 @@ export function taskTransition(scene: TaskScene, intent: Intent): PlayerTransiti
       return withMoves(scene, intent.actions);
     case 'settle':
       return withMoves(scene, [{ kind: 'settle' }]);
+    case 'show-attack':
+      return withShownMove(scene, intent.attack);
     case 'back': {
       const to = stepBack(challenge, at, run);
       return to && { to };

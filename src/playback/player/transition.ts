@@ -63,6 +63,7 @@ export function transition(
       return at.mode === intent.mode ? {} : { to: { ...at, mode: intent.mode, time: stopped(at.time) } };
     case 'settle':
     case 'show-solution':
+    case 'show-attack':
     case 'retry':
     case 'step':
       return {};

@@ -13,16 +13,18 @@ export const MAX_TRACE_LENGTH = 36_000;
 export const MAX_PICTURE_LENGTH = 70_000;
 export const MAX_PICTURE_TEXT = 3000;
 export const MAX_SECRET_LENGTH = 200;
+export const MAX_ATTACK_LENGTH = 4000;
+export const MAX_ATTACK_MOVES = 60;
 const MAX_OPTIONS = 30;
 
-const list = <T extends v.GenericSchema>(item: T, max: number) =>
+export const list = <T extends v.GenericSchema>(item: T, max: number) =>
   v.pipe(v.array(item), v.maxLength(max), v.readonly());
 
 export const roomCode = v.pipe(v.string(), v.regex(new RegExp(`^[${CODE_LETTERS}]{${CODE_LENGTH}}$`)));
 /** 96 random bits. */
 export const token = v.pipe(v.string(), v.regex(/^[\da-f]{24}$/));
 const pollId = v.pipe(v.string(), v.regex(/^[\da-z]{1,24}$/));
-const panel = v.union([
+export const panel = v.union([
   v.pipe(v.string(), v.transform(currentPanelName), v.picklist(panels)),
   v.custom<Panel>((name) => typeof name === 'string' && QUORUM_DIAGRAM.test(name)),
 ]);
@@ -78,6 +80,7 @@ const poll = v.strictObject({
 });
 export type Poll = v.InferOutput<typeof poll>;
 
+const challengeId = pollId;
 const pictureId = pollId;
 /** Only a JPEG, which can neither run a script nor fetch anything. */
 const roomPicture = v.strictObject({
@@ -108,6 +111,10 @@ const screen = v.strictObject({
     v.strictObject({ id: v.optional(pictureId), aspect: between(0.1, 10), text: short(MAX_PICTURE_TEXT) }),
   ),
   poll: v.optional(poll),
+  /** Only for a server that `takesAttacks`. While it `isOpen`, the phones play it instead of following the projector. */
+  challenge: v.optional(
+    v.strictObject({ id: challengeId, trace: short(MAX_TRACE_LENGTH), isOpen: v.boolean() }),
+  ),
 });
 export type ClassScreen = v.InferOutput<typeof screen>;
 
@@ -131,6 +138,13 @@ export const phoneVote = v.strictObject({
 });
 export type PhoneVote = v.InferOutput<typeof phoneVote>;
 
+/** A list of moves, spelled as in a link. The server knows no protocol, so the lecturer's browser judges it. */
+const attackMoves = v.pipe(
+  short(MAX_ATTACK_LENGTH),
+  v.regex(/^[a-z][\w.~%>!'()*-]*$/),
+  v.check((moves) => moves.split('~').length <= MAX_ATTACK_MOVES),
+);
+
 const control = { code: roomCode, key: token };
 export const requestSchemas = {
   create: v.strictObject({ key: token, secret: v.optional(short(MAX_SECRET_LENGTH)) }),
@@ -142,6 +156,8 @@ export const requestSchemas = {
   join: v.strictObject({ code: roomCode, phone: token }),
   picture: v.strictObject({ code: roomCode, phone: token }),
   vote: v.strictObject({ code: roomCode, phone: token, vote: phoneVote }),
+  attack: v.strictObject({ code: roomCode, phone: token, challenge: challengeId, moves: attackMoves }),
+  attacks: v.strictObject({ ...control, challenge: challengeId }),
 };
 export type RequestName = keyof typeof requestSchemas;
 export type RequestOf<N extends RequestName> = v.InferOutput<(typeof requestSchemas)[N]>;
@@ -160,6 +176,12 @@ export interface PollResult extends PollTally {
   readonly correct?: readonly number[] | undefined;
 }
 
+/** An attack, and how many phones have sent exactly these moves. */
+export interface SentAttack {
+  readonly moves: string;
+  readonly phones: number;
+}
+
 export interface Replies {
   readonly create: { readonly code: string };
   readonly publish: object;
@@ -169,10 +191,14 @@ export interface Replies {
     /** The phones that have ever joined. */
     readonly phones: number;
     readonly connected: number;
-    /** The phones that are connected or have voted in the current round. */
+    /** The phones that are connected, or have voted in the current round or attacked the current challenge. */
     readonly participants: number;
     readonly locked: boolean;
     readonly tally: PollTally | undefined;
+    /** A server up to 1.1.0 does not, and refuses a screen with a challenge. */
+    readonly takesAttacks?: true;
+    /** How many phones have attacked the challenge on the screen. */
+    readonly attacked?: { readonly challenge: string; readonly phones: number } | undefined;
   };
   readonly lock: object;
   readonly results: { readonly polls: readonly PollResult[] };
@@ -182,6 +208,9 @@ export interface Replies {
   readonly picture: { readonly picture: RoomPicture | undefined };
   /** The vote that counts. */
   readonly vote: Pick<PhoneVote, 'choices' | 'seq'>;
+  readonly attack: object;
+  /** The most common first. */
+  readonly attacks: { readonly attacks: readonly SentAttack[] };
 }
 
 /** `busy`, `unavailable` and `version` are worth a retry, and so are `locked` and `full` for a phone that wants to join. */

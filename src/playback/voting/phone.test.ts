@@ -1,7 +1,12 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { openTestRoom, samplePoll as poll } from '../../../tools/testing/class-clients.ts';
+import {
+  openTestRoom,
+  sampleChallenge as challenge,
+  samplePoll as poll,
+} from '../../../tools/testing/class-clients.ts';
 import { startClassServer } from '../../../tools/testing/class-server.ts';
 import { request } from './connection.ts';
+import { MAX_ATTACK_MOVES } from './messages.ts';
 import { joinRoom, type Phone, type PhoneState, voteKey } from './phone.ts';
 
 const until = (phone: Phone, state: Partial<Record<keyof PhoneState, unknown>>) =>
@@ -45,6 +50,42 @@ it('sends a vote that a closed tab had saved, and changes it as the same voter',
   later.vote(poll, [1]);
   await untilVote(later, 'counted', [1]);
   expect(await counts()).toEqual([0, 1, 0]);
+});
+
+it('sends the first attack that a closed tab had saved, and keeps its votes', async () => {
+  const { openTab, show, attacks } = await classroom();
+  const offline = openTab();
+  offline.vote(poll, [1]);
+  await untilVote(offline, 'counted', [1]);
+  await show({ challenge });
+  offline.close();
+  offline.attack('c1', 'crash.S1');
+  const phone = openTab();
+  phone.attack('c1', 'crash.S2');
+  await until(phone, { attacks: { c1: { status: 'received' } } });
+  await untilVote(phone, 'counted', [1]);
+  expect(await attacks()).toEqual([{ moves: 'crash.S1', phones: 1 }]);
+});
+
+it('says that an attack is too long, and sends a shorter one', async () => {
+  const { openTab, show, attacks } = await classroom();
+  await show({ challenge });
+  const phone = openTab();
+  phone.attack('c1', `${'crash.S1~'.repeat(MAX_ATTACK_MOVES)}crash.S2`);
+  await until(phone, { attacks: { c1: { status: 'refused', reason: expect.stringContaining('too long') } } });
+  phone.attack('c1', 'crash.S2');
+  await until(phone, { attacks: { c1: { status: 'received' } } });
+  expect(await attacks()).toEqual([{ moves: 'crash.S2', phones: 1 }]);
+});
+
+it('keeps the id and the votes that 1.1.0 saved', () => {
+  const votes = { 'q1/0': { vote: { poll: 'q1', round: 0, choices: [1], seq: 1 }, status: 'counted' } };
+  const saved = { phone: 'a'.repeat(24), votes };
+  return startClassServer().then((url) => {
+    const phone = joinRoom(url, 'BCDFG', { read: () => saved, write: () => undefined });
+    phone.close();
+    expect(phone.store.getState()).toMatchObject({ ...saved, attacks: {} });
+  });
 });
 
 it('joins again on a new connection', async () => {

@@ -1,4 +1,4 @@
-/** A student's client. It saves each vote before sending it, and resends it until the server answers. */
+/** A student's client. It saves each vote and attack before sending it, and resends it until the server answers. */
 import * as v from 'valibot';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { newSession } from '../player/channels.ts';
@@ -6,6 +6,8 @@ import { readAs } from '../player/validation.ts';
 import { connect, isTemporary, request, UNREACHABLE } from './connection.ts';
 import {
   EMPTY_SCREEN,
+  MAX_ATTACK_LENGTH,
+  MAX_ATTACK_MOVES,
   phoneVote,
   type Poll,
   type RoomPicture,
@@ -14,6 +16,7 @@ import {
 } from './messages.ts';
 
 const RETRY_MS = 1500;
+const TOO_LONG = `It is too long. Reset the challenge, and win in at most ${MAX_ATTACK_MOVES} moves.`;
 
 const savedSchema = v.object({
   /** Random, and different in every room. */
@@ -27,9 +30,22 @@ const savedSchema = v.object({
       reason: v.optional(v.string()),
     }),
   ),
+  /** The first winning attack on each challenge, by its id. */
+  attacks: v.optional(
+    v.record(
+      v.string(),
+      v.object({
+        moves: v.string(),
+        status: v.picklist(['sending', 'received', 'refused']),
+        reason: v.optional(v.string()),
+      }),
+    ),
+    {},
+  ),
 });
 type Saved = v.InferOutput<typeof savedSchema>;
 export type SavedVote = Saved['votes'][string];
+export type SavedAttack = Saved['attacks'][string];
 
 export interface PhoneState extends ScreenUpdate, Saved {
   readonly isJoined: boolean;
@@ -44,6 +60,8 @@ export interface PhoneState extends ScreenUpdate, Saved {
 export interface Phone {
   readonly store: StoreApi<PhoneState>;
   vote(poll: Poll, choices: readonly number[]): void;
+  /** Only the first attack on a challenge is sent, unless that was refused. */
+  attack(challenge: string, moves: string): void;
   /** Replaces the connection, which may have died unnoticed while the phone slept. */
   reconnect(): void;
   close(): void;
@@ -58,7 +76,7 @@ export interface PhoneStorage {
 export const voteKey = ({ id, round }: Pick<Poll, 'id' | 'round'>): string => `${id}/${round}`;
 
 export function joinRoom(server: string, code: string, storage: PhoneStorage): Phone {
-  const first = readAs(savedSchema, storage.read()) ?? { phone: newSession(), votes: {} };
+  const first = readAs(savedSchema, storage.read()) ?? { phone: newSession(), votes: {}, attacks: {} };
   storage.write(first);
   const { phone } = first;
   const store = createStore<PhoneState>(() => ({
@@ -68,13 +86,21 @@ export function joinRoom(server: string, code: string, storage: PhoneStorage): P
     isJoined: false,
   }));
   const socket = connect(server);
-  const savedVotes = (): Saved['votes'] => (readAs(savedSchema, storage.read()) ?? store.getState()).votes;
 
-  function save(key: string, entry: SavedVote): void {
-    const votes = { ...savedVotes(), [key]: entry };
-    storage.write({ phone, votes });
-    store.setState({ votes });
+  function saved(): Omit<Saved, 'phone'> {
+    const { votes, attacks } = readAs(savedSchema, storage.read()) ?? store.getState();
+    return { votes, attacks };
   }
+
+  function write(change: Partial<Omit<Saved, 'phone'>>): void {
+    const all = { ...saved(), ...change };
+    storage.write({ phone, ...all });
+    store.setState(all);
+  }
+
+  const save = (key: string, entry: SavedVote): void => write({ votes: { ...saved().votes, [key]: entry } });
+  const saveAttack = (challenge: string, entry: SavedAttack): void =>
+    write({ attacks: { ...saved().attacks, [challenge]: entry } });
 
   function show({ version, screen }: ScreenUpdate): void {
     if (version > store.getState().version) store.setState({ version, screen });
@@ -113,11 +139,11 @@ export function joinRoom(server: string, code: string, storage: PhoneStorage): P
       return true;
     }
     const pending = Object.entries(votes).find(([, { status }]) => status === 'sending');
-    if (!pending) return false;
+    if (!pending) return sendAttack();
     const [key, { vote }] = pending;
     const reply = await request(socket, 'vote', { code, phone, vote });
     if (!reply.ok && isTemporary(reply)) return false;
-    const newest = savedVotes()[key];
+    const newest = saved().votes[key];
     if (newest && newest.vote.seq > vote.seq) save(key, newest);
     else if (reply.ok)
       save(key, {
@@ -125,6 +151,19 @@ export function joinRoom(server: string, code: string, storage: PhoneStorage): P
         status: reply.seq < vote.seq ? 'kept' : 'counted',
       });
     else save(key, { vote, status: 'refused', reason: reply.message });
+    return true;
+  }
+
+  async function sendAttack(): Promise<boolean> {
+    const pending = Object.entries(store.getState().attacks).find(([, { status }]) => status === 'sending');
+    if (!pending) return false;
+    const [challenge, { moves }] = pending;
+    const reply = await request(socket, 'attack', { code, phone, challenge, moves });
+    if (!reply.ok && isTemporary(reply)) return false;
+    saveAttack(
+      challenge,
+      reply.ok ? { moves, status: 'received' } : { moves, status: 'refused', reason: reply.message },
+    );
     return true;
   }
 
@@ -145,12 +184,21 @@ export function joinRoom(server: string, code: string, storage: PhoneStorage): P
   return {
     store,
     vote(poll, choices) {
-      const seq = (savedVotes()[voteKey(poll)]?.vote.seq ?? 0) + 1;
+      const seq = (saved().votes[voteKey(poll)]?.vote.seq ?? 0) + 1;
       save(voteKey(poll), { vote: { poll: poll.id, round: poll.round, choices, seq }, status: 'sending' });
       void flush();
     },
+    attack(challenge, moves) {
+      const earlier = saved().attacks[challenge];
+      if (earlier && (earlier.status !== 'refused' || earlier.moves === moves)) store.setState(saved());
+      // An oversized message would close the connection, again after every reconnection.
+      else if (moves.length > MAX_ATTACK_LENGTH || moves.split('~').length > MAX_ATTACK_MOVES)
+        saveAttack(challenge, { moves: '', status: 'refused', reason: TOO_LONG });
+      else saveAttack(challenge, { moves, status: 'sending' });
+      void flush();
+    },
     reconnect() {
-      store.setState({ votes: savedVotes() });
+      store.setState(saved());
       socket.disconnect().connect();
     },
     close() {

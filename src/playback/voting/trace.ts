@@ -35,13 +35,15 @@ interface Trace {
   readonly hidden?: readonly string[] | undefined;
   /** What the figure points at. It travels here because a released class server refuses any new field beside the trace. */
   readonly picture?: unknown;
+  /** The challenge that begins where the run ends. */
+  readonly challenge?: unknown;
 }
 
 /** Empty if the run is too long to send. */
 export function writeTrace(
   { protocol, branch: { moments } }: Run,
   index: number,
-  drawing: Pick<Trace, 'hidden' | 'picture'> = {},
+  drawing: Pick<Trace, 'hidden' | 'picture' | 'labels' | 'challenge'> = {},
 ): string {
   if (index > MAX_EVENTS) return '';
   const { cluster, seed, options, network, held, timeouts } = moments[0]!.world.setup;
@@ -84,6 +86,9 @@ export async function readTrace(
   for (const event of events) act(run, ...event);
   return run;
 }
+
+/** It is not checked yet. */
+export const challengeInTrace = (text: string): unknown => (decompressJson(text, FORMAT) as Trace).challenge;
 
 /** It is not checked yet. A trace from before 1.0.0 has none. */
 export const pictureInTrace = (text: string): unknown => (decompressJson(text, FORMAT) as Trace).picture;

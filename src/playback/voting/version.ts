@@ -1,6 +1,9 @@
 /** A site and its class server are updated separately, so a page names the version of the requests that it sends. */
 
-/** Raise it when a page may send what a released server refuses, or needs a reply that such a server does not give. */
+/**
+ * Raise it when a page may send what a released server refuses, or needs a reply that such a server does not give.
+ * A feature that the page uses only once `status` has announced it needs no new version.
+ */
 export const VOTING_VERSION = 1;
 
 /** Raise it when the server stops understanding the pages of a release. */

@@ -95,6 +95,16 @@ function wordsOf(cluster: Cluster, action: Action): readonly (string | number)[]
 const escaped = (word: string | number): string =>
   encodeURIComponent(String(word)).replaceAll('.', '%2E').replaceAll('~', '%7E').replaceAll('%3E', '>');
 
+/** An action without its place in a run: `crash.S1`. */
+export const writeAction = (cluster: Cluster, action: Action): string =>
+  wordsOf(cluster, action).map(escaped).join('.');
+
+/** Throws a user-facing error if the text is no action. */
+export function readAction(cluster: Cluster, text: string): Action {
+  const [kind = '', ...words] = text.split('.').map((word) => decodeURIComponent(word));
+  return actionFrom(cluster, kind, words);
+}
+
 /** Serializes user actions for a link. */
 export function writeUserActions(cluster: Cluster, userActions: readonly UserAction[]): string {
   return userActions

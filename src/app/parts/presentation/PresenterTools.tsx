@@ -15,7 +15,7 @@ import { useWhatIfCue } from './what-if-cue.ts';
 import { isUnderWay } from '../../../playback/player/position.ts';
 import { UndoButtons } from '../workbench/UndoButtons.tsx';
 import { useHasExperimented } from '../workbench/undo.ts';
-import { nextTaskLabel } from '../stop/task/next-label.ts';
+import { ANOTHER_ATTACK, anotherAttack, useChallengeLabel } from './projected-next.ts';
 import { hasMoves } from '../workbench/task-input.ts';
 
 export interface PresenterToolsProps {
@@ -36,6 +36,8 @@ export function PresenterTools(props: PresenterToolsProps): ReactElement {
   const { playing } = usePlayer(lessonPlayer.player);
   const { question, move, isWhatIf: isOff } = useStopView(lessonPlayer);
   const scene = lessonPlayer.player.task();
+  const challengeLabel = useChallengeLabel(lessonPlayer);
+  const another = !playing && anotherAttack(scene);
   const sequence = use(SequenceContext);
   const [showsMore, setShowsMore] = useState(false);
   const cue = useWhatIfCue(lessonPlayer);
@@ -68,7 +70,7 @@ export function PresenterTools(props: PresenterToolsProps): ReactElement {
             : moving || playing
               ? 'Skip'
               : scene
-                ? nextTaskLabel(scene)
+                ? challengeLabel
                 : cue !== undefined
                   ? cue || 'Next'
                   : question?.state === 'open'
@@ -78,6 +80,11 @@ export function PresenterTools(props: PresenterToolsProps): ReactElement {
         {isOff && (
           <Button size="large" kbd="K" onClick={() => lessonPlayer.toggle()}>
             {playing ? 'Pause' : 'Play'}
+          </Button>
+        )}
+        {another && (
+          <Button size="large" kbd="A" onClick={() => lessonPlayer.player.dispatch(another)}>
+            {ANOTHER_ATTACK}
           </Button>
         )}
         {(hasExperimented || scene) && <UndoButtons player={lessonPlayer.player} size="large" isCompact />}

@@ -28,7 +28,7 @@ import { propertyToExplain, ViolatedProperty } from './ViolatedProperty.tsx';
 import { useWhatIfCue } from './what-if-cue.ts';
 import { useTaskScene } from '../stop/task/useTaskScene.ts';
 import { Sentences } from '../stop/task/Sentences.tsx';
-import { nextTaskLabel } from '../stop/task/next-label.ts';
+import { ANOTHER_ATTACK, anotherAttack, useChallengeLabel } from './projected-next.ts';
 
 const ProjectedWhatIf = lazyPart(
   async () => (await import('../explanation/ProjectedWhatIf.tsx')).ProjectedWhatIf,
@@ -57,6 +57,10 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
   const main = projectedPicture(view, picture);
   const headline = showsText ? undefined : view.headline;
   const { scene, isDrawing } = useTaskScene(player);
+  const nextLabel = useChallengeLabel(lessonPlayer);
+  const another = !isDrawing && anotherAttack(scene);
+  // A challenge's words include a refusal.
+  useStore(player.store, ({ notice }) => scene && notice);
   const words = projectedWords(view, showsText);
   const { hasProse } = words;
   const cue = useWhatIfCue(lessonPlayer);
@@ -96,7 +100,7 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
         {scene && (
           <p className="presentation-off">
             <b>Challenge</b>
-            <span>{isDrawing ? '' : ` · ${nextTaskLabel(scene)} ▸`}</span>
+            <span>{isDrawing ? '' : ` · ${nextLabel} ▸`}</span>
           </p>
         )}
         {hasBanner && <ViolationBanner player={player} side={sideOf('left')} isScaled />}
@@ -126,7 +130,8 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
           {words.challenge && (
             <div role="status">
               <MarksContext value={NO_MARKS}>
-                <Sentences of={words.challenge[0]!} lang={lesson.lang} className="presentation-headline" />
+                <Sentences of={words.challenge.news} lang={lesson.lang} className="presentation-headline" />
+                <Sentences of={words.challenge.details} lang={lesson.lang} />
               </MarksContext>
             </div>
           )}
@@ -157,7 +162,22 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
         )}
         {words.challenge && (
           <MarksContext value={NO_MARKS}>
-            <Sentences of={words.challenge[1]!} lang={lesson.lang} className="presentation-aim" />
+            <div className="presentation-challenge">
+              <div>
+                <Sentences of={words.challenge.aim} lang={lesson.lang} className="presentation-aim" />
+                <Sentences of={[words.challenge.allowed]} lang="en" className="presentation-allowed" />
+              </div>
+              {another && (
+                <button
+                  type="button"
+                  className="presentation-action"
+                  aria-keyshortcuts="A"
+                  onClick={() => player.dispatch(another)}
+                >
+                  {ANOTHER_ATTACK}
+                </button>
+              )}
+            </div>
           </MarksContext>
         )}
         {isCommentBelow && comment}

@@ -21,7 +21,7 @@ const MOST_NODES = 6;
 
 /** A crash of each node, beginning with those that the stop is about, and a partition around a leader. */
 export function candidateFaults(lessonPlayer: LessonPlayer): readonly CandidateFault[] {
-  if (isProp(lessonPlayer)) return [];
+  if (isProp(lessonPlayer) || lessonPlayer.player.task()) return [];
   const { player } = lessonPlayer;
   const { world } = player.moment();
   const topic = topicOf(lessonPlayer);

@@ -4,6 +4,7 @@ import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { PresentationStore } from './presentation.ts';
 
 export const VOTE_BY_PHONE = 'Vote by phone';
+export const PLAY_BY_PHONE = 'Play by phone';
 
 export interface VotingProps {
   readonly lessonPlayer: LessonPlayer;

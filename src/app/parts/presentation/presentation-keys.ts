@@ -13,6 +13,7 @@ import {
   type Votes,
 } from './presentation.ts';
 import { lessonAfter } from './next-lesson.ts';
+import { ANOTHER_ATTACK, anotherAttack } from './projected-next.ts';
 import { showNextPicture } from './projected-picture.ts';
 import { currentResults, toggleResults, turnsResults } from './vote-results.ts';
 import { sequenceOf } from './sequence.ts';
@@ -160,6 +161,12 @@ export function presentationShortcuts(handlers: PresentationActions): readonly S
       run: () => showNextPicture(lessonPlayer, presentation),
     },
     { ...fullTextShortcut(presentation), when: isPresented },
+    {
+      keys: ['A'],
+      does: `After a challenge: ${ANOTHER_ATTACK.toLowerCase()}`,
+      when: () => isPresented() && anotherAttack(lessonPlayer.player.task()) !== undefined,
+      run: () => lessonPlayer.player.dispatch(anotherAttack(lessonPlayer.player.task())!),
+    },
     {
       keys: ['I'],
       does: 'Show or hide the results of a vote',

@@ -72,6 +72,8 @@ const presentationSchema = v.object({
     ),
     null,
   ),
+  /** The link to a challenge whose QR code fills the screen, on a site without a class server. */
+  challengeCode: v.optional(v.nullable(short(2000)), null),
   timer: stopwatch,
   /** How large the audience's screen is, CSS px; null until it has been measured. */
   screen: v.nullable(pair(100, 20_000)),
@@ -97,6 +99,7 @@ const fresh: PresentationState = {
   votes: {},
   results: null,
   picture: null,
+  challengeCode: null,
   timer: { startedAt: null, spent: 0 },
   screen: null,
 };

@@ -4,7 +4,7 @@ import type { Action } from '../../../engine/action.ts';
 import { isWaiting } from '../../../engine/node-faults.ts';
 import type { Message } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
-import { refusalOf, type TaskScene } from '../../../playback/player/task-transition.ts';
+import { isUntouched, refusalOf, type TaskScene } from '../../../playback/player/task-transition.ts';
 
 /** Whether the task takes a move of that kind now. Undefined outside a task. */
 export function movesAllowedBy(player: Player): ((move: Move) => boolean) | undefined {
@@ -40,8 +40,5 @@ export const playMove = (player: Player, move: Move): boolean =>
 /** Whether Back stays within a challenge. */
 export function hasMoves(player: Player): boolean {
   const scene = player.task();
-  return (
-    scene !== undefined &&
-    (scene.at.stage.name !== 'attempt' || scene.at.tracks[0]!.index > scene.challenge.weak.base)
-  );
+  return scene !== undefined && !isUntouched(scene);
 }

@@ -6,7 +6,8 @@ import { plural } from '../../../engine/words.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { CsvExport } from '../../parts/share/CsvExport.tsx';
 import { exportResults } from './export-results.ts';
-import { startFaultVote } from './faults.ts';
+import { usePlayer } from '../../parts/workbench/hooks.ts';
+import { faultTargets, startFaultVote } from './faults.ts';
 import { closeRoom, COUNT_HANDS, hostStore, setLocked } from './host.ts';
 import { JoinChecks } from './JoinChecks.tsx';
 import { joinHelp } from './join-help.ts';
@@ -30,6 +31,8 @@ export function ClassControls({ onDone, isFolded = false, ...props }: ClassContr
   const { error, outage, address, isUnjoined, connected, locked } = useStore(hostStore);
   const help = address && outage === undefined && joinHelp(address.link, isUnjoined);
   const current = usePoll(props);
+  usePlayer(props.lessonPlayer.player, Infinity);
+  const scene = props.lessonPlayer.player.task();
   const [closing, setClosing] = useState<string>();
   const isSlide =
     isOver(props.lessonPlayer, useStore(props.presentation)) || sequenceOf(props.lessonPlayer)?.isSlide();
@@ -43,10 +46,13 @@ export function ClassControls({ onDone, isFolded = false, ...props }: ClassContr
         {outage !== undefined
           ? `${outage} ${COUNT_HANDS}`
           : !room
-            ? 'Open a room to let students follow and vote on their phones.'
+            ? 'Open a room to let students follow, vote and play the challenges on their phones.'
             : `Room ${room.code}: ${plural(connected, 'phone')} connected.${locked ? ' It is locked, so no new phone can join.' : ''}`}{' '}
         {error}
       </p>
+      {scene && room?.takesAttacks === false && (
+        <p>Phones cannot play this challenge until the class server is updated to Parley 1.2.</p>
+      )}
       {help && (
         <details>
           <summary>{help.title}: what to check</summary>
@@ -62,7 +68,7 @@ export function ClassControls({ onDone, isFolded = false, ...props }: ClassContr
           )}
           {isFolded && (
             <Button variant="quiet" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
-              Room and faults
+              {scene ? 'Room' : 'Room and faults'}
             </Button>
           )}
           {showsAll && (
@@ -71,15 +77,16 @@ export function ClassControls({ onDone, isFolded = false, ...props }: ClassContr
                 {room.showsCode ? 'Hide' : 'Show'} QR code
               </Button>
               <Button onClick={() => void setLocked(!locked)}>{locked ? 'Unlock' : 'Lock'} room</Button>
-              <Button disabled={isSlide} onClick={andDone(() => startFaultVote(props.lessonPlayer, 'crash'))}>
-                Vote to crash
-              </Button>
-              <Button
-                disabled={isSlide}
-                onClick={andDone(() => startFaultVote(props.lessonPlayer, 'isolate'))}
-              >
-                Vote to isolate
-              </Button>
+              {!scene &&
+                (['crash', 'isolate'] as const).map((action) => (
+                  <Button
+                    key={action}
+                    disabled={isSlide || faultTargets(props.lessonPlayer, action).length === 0}
+                    onClick={andDone(() => startFaultVote(props.lessonPlayer, action))}
+                  >
+                    {`Vote to ${action}`}
+                  </Button>
+                ))}
               <CsvExport onExport={(separator) => void exportResults(room.code, separator)} />
               <Button onClick={() => setClosing(closing === room.code ? undefined : room.code)}>
                 {closing === room.code ? 'Keep room open' : 'Close room…'}

@@ -2,6 +2,10 @@
 import { type ReactElement, useEffect, useRef } from 'react';
 import { VotingDialog } from '../../parts/presentation/VotingDialog.tsx';
 import { useShortcuts } from '../../shell/keyboard.ts';
+import { useTaskScene } from '../../parts/stop/task/useTaskScene.ts';
+import { AttackList } from './attacks/AttackList.tsx';
+import { isUnbroken } from './attacks/sent-challenge.ts';
+import { useClassAttacks } from './attacks/useClassAttacks.ts';
 import { ClassControls } from './ClassControls.tsx';
 import type { ClassProps } from './usePoll.ts';
 
@@ -15,11 +19,17 @@ export function ClassDialog({ onClose, onToggleResults, ...props }: ClassDialogP
   // The dialog itself focuses Close, so Enter would dismiss it.
   useEffect(() => controls.current?.querySelector<HTMLElement>('input, button')?.focus(), []);
   useShortcuts([{ keys: ['I'], always: true, run: onToggleResults }], true);
+  const { lessonPlayer } = props;
+  const attacks = useClassAttacks(lessonPlayer);
+  const { scene } = useTaskScene(lessonPlayer.player);
+  // The class sees this dialog, and must not read the attacks while it still looks for one.
+  const wins = scene && !isUnbroken(scene) ? attacks?.wins : undefined;
   return (
     <VotingDialog onClose={onClose}>
       <div ref={controls}>
         <ClassControls {...props} onDone={onClose} />
       </div>
+      {wins?.[0] && <AttackList {...{ lessonPlayer, wins }} onPlay={onClose} />}
     </VotingDialog>
   );
 }

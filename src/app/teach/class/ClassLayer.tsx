@@ -2,9 +2,12 @@
 import { type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { voteKey } from '../../../playback/voting/phone.ts';
-import { VOTE_BY_PHONE } from '../../parts/presentation/phone-voting.ts';
+import { PLAY_BY_PHONE, VOTE_BY_PHONE } from '../../parts/presentation/phone-voting.ts';
 import { revealedVotes } from '../../parts/presentation/revealed-votes.ts';
 import { useShortcuts } from '../../shell/keyboard.ts';
+import { useTaskScene } from '../../parts/stop/task/useTaskScene.ts';
+import { attacksInWords } from './attacks/shown-attack.ts';
+import { useClassAttacks, useOfferToNext } from './attacks/useClassAttacks.ts';
 import { ClassDialog } from './ClassDialog.tsx';
 import { FaultPanel } from './FaultPanel.tsx';
 import { hostStore } from './host.ts';
@@ -13,6 +16,7 @@ import { keepPolls, roomStore, setRevealed } from './room.ts';
 import { type ClassProps, usePoll } from './usePoll.ts';
 import { usePublishing } from './usePublishing.ts';
 import { useIsLastUsed, useTakeOver } from './last-used.ts';
+import '../../parts/presentation/phone-panel.css';
 
 export function ClassLayer({
   isOriginal,
@@ -27,7 +31,10 @@ export function ClassLayer({
   useTakeOver(props.lessonPlayer, isOriginal);
   const isLastUsed = useIsLastUsed(props.lessonPlayer);
   const publishesTo = isOriginal && isLastUsed ? room?.code : undefined;
-  usePublishing(props, poll, publishesTo);
+  const attacks = useClassAttacks(props.lessonPlayer);
+  const { scene } = useTaskScene(props.lessonPlayer.player);
+  useOfferToNext(props.lessonPlayer, attacks);
+  usePublishing(props, poll, attacks?.id, publishesTo);
   useEffect(() => {
     if (publishesTo !== undefined) keepPolls();
   }, [publishesTo]);
@@ -77,12 +84,14 @@ export function ClassLayer({
         ? `${poll.round === 1 ? 'round 2: ' : ''}${voters}/${Math.max(voters, participants)} voted`
         : current && !current.fault && voters > 0
           ? `closed, ${voters} voted`
-          : `${connected} connected`;
+          : attacks && scene
+            ? attacksInWords(scene, attacks.wins, participants)
+            : `${connected} connected`;
   return (
     <>
       <button
         type="button"
-        className="class-badge"
+        className="presentation-badge class-badge"
         data-room={room?.code}
         aria-haspopup="dialog"
         onClick={() => setOpen(true)}
@@ -91,7 +100,9 @@ export function ClassLayer({
           ? outage !== undefined
             ? 'Phones offline: raise your hand'
             : `${room.code}${locked ? ' (locked)' : ''} · ${progress}`
-          : VOTE_BY_PHONE}
+          : scene
+            ? PLAY_BY_PHONE
+            : VOTE_BY_PHONE}
       </button>
       {room?.showsCode ? (
         <JoinPanel code={room.code} />

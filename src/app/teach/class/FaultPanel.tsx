@@ -4,8 +4,9 @@ import { voteKey } from '../../../playback/voting/phone.ts';
 import { plural } from '../../../engine/words.ts';
 import { plain } from '../../../course/lesson/lesson.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { usePlayer } from '../../parts/workbench/hooks.ts';
 import { applyFault, winnersOf } from './faults.ts';
-import { usePanelKeys } from './panel-keys.ts';
+import { usePanelKeys } from '../../parts/presentation/panel-keys.ts';
 import { type FaultVote, setRevealed, updateRoom } from './room.ts';
 import type { CurrentPoll } from './screen.ts';
 
@@ -21,12 +22,12 @@ export function FaultPanel({
   readonly fault: FaultVote;
 }): ReactElement {
   const { poll } = current;
-  const winners = poll.closed ? winnersOf(current) : [];
+  usePlayer(lessonPlayer.player, Infinity);
+  const winners = poll.closed ? winnersOf(lessonPlayer, current) : [];
   const reveal = (): void => setRevealed(voteKey(poll), true);
-  usePanelKeys(
-    () => (winners[0] === undefined ? reveal() : applyFault(lessonPlayer, fault, winners[0])),
-    cancel,
-  );
+  const conclude = (): void =>
+    winners[0] === undefined ? cancel() : applyFault(lessonPlayer, fault, winners[0]);
+  usePanelKeys(poll.closed ? conclude : reveal, cancel);
   return (
     <section className="class-panel class-fault" aria-label="Vote on a fault">
       <h1>{plain(poll.question)}</h1>
@@ -40,7 +41,7 @@ export function FaultPanel({
       </ul>
       <div className="flow">
         {!poll.closed && (
-          <button type="button" className="class-action" onClick={reveal}>
+          <button type="button" className="presentation-action" onClick={reveal}>
             Show results
           </button>
         )}
@@ -48,13 +49,13 @@ export function FaultPanel({
           <button
             key={node}
             type="button"
-            className="class-action"
+            className="presentation-action"
             onClick={() => applyFault(lessonPlayer, fault, node)}
           >
             {fault.action === 'crash' ? 'Crash' : 'Isolate'} {node}
           </button>
         ))}
-        <button type="button" className="class-action" onClick={cancel}>
+        <button type="button" className="presentation-action" onClick={cancel}>
           Cancel
         </button>
       </div>

@@ -7,7 +7,7 @@ import { whilePresenting } from '../../shell/presenting.ts';
 import { COUNT_HANDS, hostStore } from './host.ts';
 import { JoinChecks } from './JoinChecks.tsx';
 import { joinHelp } from './join-help.ts';
-import { usePanelKeys } from './panel-keys.ts';
+import { usePanelKeys } from '../../parts/presentation/panel-keys.ts';
 import { updateRoom } from './room.ts';
 
 const hide = (): void => updateRoom({ showsCode: false });
@@ -20,7 +20,7 @@ const breakable = (address: string): ReactNode =>
 const keepPresenting = (): void => whilePresenting(() => undefined);
 
 const Continue = (): ReactElement => (
-  <button type="button" className="class-action" onClick={hide}>
+  <button type="button" className="presentation-action" onClick={hide}>
     Continue
   </button>
 );

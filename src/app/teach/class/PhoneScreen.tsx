@@ -1,4 +1,4 @@
-/** A student's view of the lecture: the question, the text and the figure. */
+/** A student's view of the lecture: the question, the text and the figure, or a challenge to play. */
 import { type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { type Phone, voteKey } from '../../../playback/voting/phone.ts';
@@ -6,6 +6,8 @@ import type { Run } from '../../../simulator/drivers/run.ts';
 import { plain } from '../../../course/lesson/lesson.ts';
 import { ProseView } from '../../parts/stop/ProseView.tsx';
 import { Header } from '../../shell/Header.tsx';
+import { Button } from '../../../views/ui/Button.tsx';
+import { PhoneChallenge } from './attacks/PhoneChallenge.tsx';
 import { Exploration } from './Exploration.tsx';
 import { PhoneFigure } from './PhoneFigure.tsx';
 import { PhonePicture } from './PhonePicture.tsx';
@@ -13,9 +15,35 @@ import { PhonePoll } from './PhonePoll.tsx';
 import { permissionAdvice } from './local-network.ts';
 import { UNREACHABLE } from '../../../playback/voting/connection.ts';
 
-export function PhoneScreen({ phone, code }: { readonly phone: Phone; readonly code: string }): ReactElement {
+interface PhoneScreenProps {
+  readonly phone: Phone;
+  readonly code: string;
+}
+
+export function PhoneScreen(props: PhoneScreenProps): ReactElement {
+  const challenge = useStore(props.phone.store, ({ screen }) => screen.challenge);
+  /** The challenge that the student has returned to, although the projector has moved on to an attack. */
+  const [resumed, setResumed] = useState<string>();
+  if (resumed !== undefined && (challenge?.id !== resumed || challenge.isOpen)) setResumed(undefined);
+  return challenge && (challenge.isOpen || resumed !== undefined) ? (
+    <PhoneChallenge
+      key={challenge.id}
+      {...{ ...props, challenge }}
+      instead={<ProjectorCopy {...props} />}
+      onRejoin={() => setResumed(undefined)}
+    />
+  ) : (
+    <ProjectorCopy {...props} onResume={challenge && (() => setResumed(challenge.id))} />
+  );
+}
+
+function ProjectorCopy({
+  phone,
+  code,
+  onResume,
+}: PhoneScreenProps & { readonly onResume?: (() => void) | undefined }): ReactElement {
   const { screen, isJoined, waiting, votes, picture: received } = useStore(phone.store);
-  const { title, text, figures, picture, poll } = screen;
+  const { title, text, figures, picture, poll, challenge } = screen;
   const isEmpty = !title && text.length === 0 && !picture && !poll;
   const [explored, setExplored] = useState<Run>();
   const key = poll && voteKey(poll);
@@ -51,9 +79,14 @@ export function PhoneScreen({ phone, code }: { readonly phone: Phone; readonly c
           {poll && (
             <PhonePoll key={key} poll={poll} saved={vote} onVote={(choices) => phone.vote(poll, choices)} />
           )}
+          {onResume && (
+            <Button size="large" onClick={onResume}>
+              Return to your attack
+            </Button>
+          )}
         </div>
         {figures.map((figure, i) => (
-          <PhoneFigure key={i} {...figure} onExplore={isAsking ? undefined : setExplored} />
+          <PhoneFigure key={i} {...figure} onExplore={isAsking || challenge ? undefined : setExplored} />
         ))}
       </main>
     </>

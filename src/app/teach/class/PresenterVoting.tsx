@@ -1,13 +1,16 @@
-/** The presenter view's section for phones: the live tally, which only the lecturer sees, and the controls. */
+/** The presenter view's section for phones: the live tally and the attacks, which only the lecturer sees, and the controls. */
 import type { ReactElement } from 'react';
 import { plain } from '../../../course/lesson/lesson.ts';
 import { VOTE_BY_PHONE } from '../../parts/presentation/phone-voting.ts';
+import { AttackList } from './attacks/AttackList.tsx';
+import { useClassAttacks } from './attacks/useClassAttacks.ts';
 import { ClassControls } from './ClassControls.tsx';
 import { type ClassProps, usePoll } from './usePoll.ts';
 import { useTakeOver } from './last-used.ts';
 
 export function PresenterVoting(props: ClassProps): ReactElement {
   const { poll, tally, fault } = usePoll(props) ?? {};
+  const attacks = useClassAttacks(props.lessonPlayer);
   useTakeOver(props.lessonPlayer);
   return (
     <section className="class-presenter" aria-label={VOTE_BY_PHONE}>
@@ -35,6 +38,7 @@ export function PresenterVoting(props: ClassProps): ReactElement {
           </tbody>
         </table>
       )}
+      {attacks && <AttackList lessonPlayer={props.lessonPlayer} wins={attacks.wins} />}
       <ClassControls {...props} isFolded />
     </section>
   );

@@ -1,28 +1,40 @@
 /** Votes on which node to crash or isolate. */
+import type { Action } from '../../../engine/action.ts';
 import { newSession } from '../../../playback/player/channels.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { partitionAction } from '../../parts/workbench/partition.ts';
 import { type FaultVote, updateRoom } from './room.ts';
 import { type CurrentPoll, stopName } from './screen.ts';
 
+const faultOn = ({ player }: LessonPlayer, action: FaultVote['action'], node: string): Action =>
+  action === 'crash' ? { kind: 'crash', node } : partitionAction(player.moment().world, [[], [node]]);
+
+/** The nodes on which the player would take the fault. There are none at a challenge, which the phones play instead. */
+export function faultTargets(lessonPlayer: LessonPlayer, action: FaultVote['action']): readonly string[] {
+  const { player } = lessonPlayer;
+  const { world } = player.moment();
+  const absent = player.protocol.viewModel.absentNode?.(world);
+  return (player.task() ? [] : world.nodes)
+    .filter(({ id, up, kind }) => up && kind !== 'client' && id !== absent)
+    .map(({ id }) => id)
+    .filter((node) => player.accepts(faultOn(lessonPlayer, action, node)));
+}
+
 export function startFaultVote(lessonPlayer: LessonPlayer, action: FaultVote['action']): void {
   lessonPlayer.player.stop();
-  const nodes = lessonPlayer.player
-    .moment()
-    .world.nodes.filter(({ up, kind }) => up && kind !== 'client')
-    .map(({ id }) => id);
+  const nodes = faultTargets(lessonPlayer, action);
   updateRoom({ fault: { id: newSession(), at: stopName(lessonPlayer), action, nodes }, showsCode: false });
 }
 
-/** The nodes with the most votes. Without votes that is all of them, and the lecturer chooses. */
-export function winnersOf({ fault, tally }: CurrentPoll): readonly string[] {
-  const counts = tally?.counts[0] ?? [];
-  return fault?.nodes.filter((_, i) => (counts[i] ?? 0) === Math.max(0, ...counts)) ?? [];
+/** Of the nodes that can still take the fault, those with the most votes. Without votes that is all of them, and the lecturer chooses. */
+export function winnersOf(lessonPlayer: LessonPlayer, { fault, tally }: CurrentPoll): readonly string[] {
+  if (!fault) return [];
+  const votesFor = (node: string): number => tally?.counts[0]?.[fault.nodes.indexOf(node)] ?? 0;
+  const nodes = faultTargets(lessonPlayer, fault.action).filter((node) => fault.nodes.includes(node));
+  return nodes.filter((node) => votesFor(node) === Math.max(...nodes.map(votesFor)));
 }
 
-export function applyFault({ player }: LessonPlayer, { action }: FaultVote, node: string): void {
+export function applyFault(lessonPlayer: LessonPlayer, { action }: FaultVote, node: string): void {
   updateRoom({ fault: undefined });
-  player.act(
-    action === 'crash' ? { kind: 'crash', node } : partitionAction(player.moment().world, [[], [node]]),
-  );
+  lessonPlayer.player.act(faultOn(lessonPlayer, action, node));
 }

@@ -1,4 +1,4 @@
-/** The lecturer's connection. It polls the tally and resends the screen, so a lost message only causes a delay. */
+/** The lecturer's connection. It polls the tally and the attacks, and resends the screen, so a lost message only causes a delay. */
 import type { Socket } from 'socket.io-client';
 import { createStore } from 'zustand/vanilla';
 import { connect, isTemporary, request, UNREACHABLE } from '../../../playback/voting/connection.ts';
@@ -8,14 +8,16 @@ import type {
   PollResult,
   PollTally,
   Refused,
+  Replies,
   RequestOf,
   RoomPicture,
+  SentAttack,
 } from '../../../playback/voting/messages.ts';
 import { newSession } from '../../../playback/player/channels.ts';
 import { classServer, separateServer } from '../../shell/class-server.ts';
 import { type JoinAddress, joinAddress } from './join-address.ts';
 import { type Publication, publicationOf } from './publication.ts';
-import { roomStore, setRoom } from './room.ts';
+import { roomStore, setRoom, updateRoom } from './room.ts';
 import { lastUsed } from './last-used.ts';
 import { permissionAdvice } from './local-network.ts';
 
@@ -34,7 +36,7 @@ interface HostState {
   /** A phone should have joined by now, and none ever has. */
   readonly isUnjoined: boolean;
   readonly connected: number;
-  /** The phones that are connected or have voted in the current round. */
+  /** The phones that are connected, or have voted in the current round or attacked the current challenge. */
   readonly participants: number;
   readonly locked: boolean;
   readonly needsSecret: boolean;
@@ -54,6 +56,11 @@ export const hostStore = createStore<HostState>(() => ({
   tallies: {},
   error: '',
 }));
+
+/** By challenge. `phones` is the server's count when they were fetched. */
+export const sentAttacks = createStore<
+  Readonly<Record<string, { readonly phones: number; readonly attacks: readonly SentAttack[] }>>
+>(() => ({}));
 
 let connection: Socket | undefined;
 const socket = (): Socket =>
@@ -112,6 +119,19 @@ async function sendScreen(): Promise<void> {
   }, PUBLISH_GAP_MS);
 }
 
+let isFetchingAttacks = false;
+
+async function fetchAttacks(room: RequestOf<'status'>, { attacked }: Replies['status']): Promise<void> {
+  if (!attacked || isFetchingAttacks) return;
+  const { challenge, phones } = attacked;
+  if (phones === (sentAttacks.getState()[challenge]?.phones ?? 0)) return;
+  isFetchingAttacks = true;
+  const reply = await request(socket(), 'attacks', { ...room, challenge });
+  isFetchingAttacks = false;
+  if (reply.ok && room.code === control()?.code)
+    sentAttacks.setState({ [challenge]: { phones, attacks: reply.attacks } });
+}
+
 async function watchRoom(): Promise<void> {
   // A server that is gone for good cannot say that the room has expired.
   if (roomAge() > CLASS_LIMITS.roomHours * 3_600_000) setRoom(undefined);
@@ -120,7 +140,9 @@ async function watchRoom(): Promise<void> {
   setTimeout(() => void watchRoom(), STATUS_MS);
   if (!reply || room.code !== control()?.code) return;
   if (!reply.ok) return isTemporary(reply) ? hostStore.setState({ outage: reply.message }) : report(reply);
-  const { url, phones, connected, participants, locked, tally } = reply;
+  const { url, phones, connected, participants, locked, tally, takesAttacks = false } = reply;
+  if (takesAttacks !== roomStore.getState().room!.takesAttacks) updateRoom({ takesAttacks });
+  void fetchAttacks(room, reply);
   const before = hostStore.getState();
   const after = {
     ...before,
@@ -140,6 +162,7 @@ roomStore.subscribe(({ room }, before) => {
   if (room?.code === before.room?.code) return;
   if (!room) disconnect();
   hostStore.setState(hostStore.getInitialState());
+  sentAttacks.setState({}, true);
 });
 
 /** A browser reports a server that is down and one that refuses this site in the same way. */

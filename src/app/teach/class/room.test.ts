@@ -46,6 +46,7 @@ it.each(['crash', 'isolate'] as const)('lets the class %s one of the servers tha
   const fault = room().fault!;
   const winners = (counts: number[]) =>
     winnersOf(
+      lessonPlayer,
       currentPoll(lessonPlayer, {}, room(), { [fault.id]: { id: fault.id, voters: [], counts: [counts] } })!,
     );
   expect([winners([]), winners([2, 2]), winners([1, 2])]).toEqual([['S2', 'S3'], ['S2', 'S3'], ['S3']]);

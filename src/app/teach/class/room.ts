@@ -14,6 +14,8 @@ const roomSchema = v.object({
   /** In ms since 1970. */
   opened: v.optional(v.number()),
   showsCode: v.boolean(),
+  /** What the server last reported. It is kept, so that a reload does not interrupt the phones' challenge. */
+  takesAttacks: v.optional(v.boolean()),
   /** The rounds whose results are shown, by `voteKey`. */
   revealed: v.array(v.string()),
   /** How often a presentation has started over. Each time, the questions get new polls. */
@@ -26,7 +28,7 @@ const roomSchema = v.object({
       id: v.string(),
       at: v.string(),
       action: v.picklist(['crash', 'isolate']),
-      nodes: v.array(v.string()),
+      nodes: v.pipe(v.array(v.string()), v.readonly()),
     }),
   ),
 });

@@ -95,7 +95,7 @@ it.each(demosOnFile())(
       const { text, figures } = screenOf(lessonPlayer, undefined);
       expect(textsIn(text).map(plain)).toEqual([
         plain(headline!),
-        ...(challenge ? [`Challenge: ${plain(challenge.text)}`] : []),
+        ...(challenge ? [plain(challenge.more), `Challenge: ${plain(challenge.text)}`] : []),
       ]);
       const comparison = lessonPlayer.comparison();
       const projected = comparison

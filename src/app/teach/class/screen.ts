@@ -20,6 +20,7 @@ import { clamp } from '../../../views/ui/clamp.ts';
 import { projectedPicture } from '../../parts/presentation/projected-picture.ts';
 import { projectedWords } from '../../parts/presentation/projected-words.ts';
 import { liveStopView, type LiveStopView } from '../../parts/stop/live-stop-view.ts';
+import { sentChallenge } from './attacks/sent-challenge.ts';
 import { sentFigures } from './sent-figure.ts';
 import { projectedExplanation } from '../../parts/workbench/shown-explanation.ts';
 import { plainSentences } from '../../parts/stop/task/task-words.ts';
@@ -45,7 +46,7 @@ export function currentPoll(
   { fault, revealed, restarts }: Pick<HostedRoom, 'fault' | 'revealed' | 'restarts'>,
   tallies: Readonly<Record<string, PollTally>>,
 ): CurrentPoll | undefined {
-  if (fault?.at === stopName(lessonPlayer)) {
+  if (fault?.at === stopName(lessonPlayer) && !lessonPlayer.player.task()) {
     const [question = [], ...options] = [`Which node should we ${fault.action}?`, ...fault.nodes].map(
       (text): ScreenText => [{ kind: 'text', text }],
     );
@@ -97,13 +98,16 @@ const sentence = (text: string): Prose => paragraph([{ kind: 'text', text }]);
 
 /** The words above the projector's picture, and its table of words. */
 function proseOf(view: LiveStopView, showsText: boolean): Prose {
-  const { hasProse, headline, move, challenge = [] } = projectedWords(view, showsText);
+  const { hasProse, headline, move, challenge } = projectedWords(view, showsText);
   if (view.isExplained) return projectedExplanation.getState().split('\n').filter(Boolean).flatMap(sentence);
   const rows = view.table && readTable(view.table.lines).rows;
   return [
     ...(hasProse ? view.text.flatMap(({ prose }) => prose) : []),
     ...(headline ? paragraph(headline) : []),
-    ...challenge.map(plainSentences).filter(Boolean).flatMap(sentence),
+    ...(challenge ? [challenge.news, challenge.details, challenge.aim] : [])
+      .map(plainSentences)
+      .filter(Boolean)
+      .flatMap(sentence),
     ...(move === undefined ? [] : sentence(`Next move: ${move}`)),
     ...(rows
       ? ([
@@ -117,14 +121,22 @@ function proseOf(view: LiveStopView, showsText: boolean): Prose {
   ];
 }
 
+/** The passage that sets the scene for a challenge, whatever has happened in it since. */
+const introductionOf = ({ headline, text }: LiveStopView): Prose =>
+  headline ? paragraph(headline) : text.flatMap(({ prose }) => prose);
+
+/** With a `challengeId`, the phones can play the stop's challenge. */
 export function screenOf(
   lessonPlayer: LessonPlayer,
   poll: Poll | undefined,
   { showsText = false, picture: chosen = null }: Partial<PresentationState> = {},
+  challengeId?: string,
 ): ClassScreen {
   const view = liveStopView(lessonPlayer, { isProjected: true });
   const slide = sequenceOf(lessonPlayer)?.slide();
   const picture = slide?.picture;
+  const challenge =
+    challengeId === undefined ? undefined : sentChallenge(lessonPlayer, challengeId, introductionOf(view));
   return {
     title: `${lessonPlayer.canEndWhatIf() ? 'What-if · ' : ''}${view.step.title}`.slice(0, 300),
     text: screenProse(slide?.prose ?? proseOf(view, showsText)),
@@ -134,5 +146,6 @@ export function screenOf(
     },
     figures: slide ? [] : sentFigures({ ...view, focus: projectedPicture(view, chosen) }),
     poll,
+    challenge,
   };
 }

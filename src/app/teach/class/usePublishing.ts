@@ -5,6 +5,7 @@ import { EMPTY_SCREEN, type Poll, type RoomPicture } from '../../../playback/vot
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
 import { sequenceOf } from '../../parts/presentation/sequence.ts';
+import { useTaskScene } from '../../parts/stop/task/useTaskScene.ts';
 import { publish } from './host.ts';
 import { screenOf } from './screen.ts';
 import { roomPictureOf } from './slide-picture.ts';
@@ -50,6 +51,7 @@ function useRoomPicture(lessonPlayer: LessonPlayer, isWanted: boolean): RoomPict
 export function usePublishing(
   { lessonPlayer, presentation }: ClassProps,
   poll: Poll | undefined,
+  challengeId: string | undefined,
   code: string | undefined,
 ): void {
   const stop = useStore(lessonPlayer.store);
@@ -60,10 +62,15 @@ export function usePublishing(
   const position = useStore(lessonPlayer.player.store, ({ playing, current, index }) =>
     playing ? 'playing' : `${current} ${index}`,
   );
+  const { scene } = useTaskScene(lessonPlayer.player);
   const pollText = JSON.stringify(poll);
   const picture = useRoomPicture(lessonPlayer, code !== undefined);
   const send = useStableCallback(() =>
-    publish(presentationId(lessonPlayer), screenOf(lessonPlayer, poll, presentation.getState()), picture),
+    publish(
+      presentationId(lessonPlayer),
+      screenOf(lessonPlayer, poll, presentation.getState(), challengeId),
+      picture,
+    ),
   );
   useEffect(() => {
     if (code === undefined) return undefined;
@@ -86,6 +93,8 @@ export function usePublishing(
     evidence,
     position,
     pollText,
+    challengeId,
+    scene,
     picture,
     send,
   ]);

@@ -61,9 +61,15 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
       {isOpen && (
         <div className="challenge challenge-foot" lang="en">
           <MoveList {...{ player, scene }} />
-          <Button variant="quiet" size="small" onClick={() => lessonPlayer.go(scene.at.stopIndex + 1, true)}>
-            Skip challenge
-          </Button>
+          {lessonPlayer.playback.stops[scene.at.stopIndex + 1] && (
+            <Button
+              variant="quiet"
+              size="small"
+              onClick={() => lessonPlayer.go(scene.at.stopIndex + 1, true)}
+            >
+              Skip challenge
+            </Button>
+          )}
         </div>
       )}
     </>

@@ -1,0 +1,116 @@
+/** The room's challenge on a student's phone. It is the reader's screen, without Show me, and sends a win to the lecturer. */
+import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
+import { nextInTask } from '../../../../playback/player/task-transition.ts';
+import type { Phone, SavedAttack } from '../../../../playback/voting/phone.ts';
+import { Button } from '../../../../views/ui/Button.tsx';
+import { ErrorBoundary, Loading } from '../../../../views/ui/lazy.tsx';
+import { PageDialogs } from '../../../parts/controls/PageDialogs.tsx';
+import { usePage } from '../../../parts/controls/usePage.ts';
+import { nextLabel, StepBlocks } from '../../../parts/stop/LessonColumn.tsx';
+import { useRevealStop } from '../../../parts/stop/reveal-stop.ts';
+import { useTaskScene } from '../../../parts/stop/task/useTaskScene.ts';
+import { useStopView } from '../../../parts/stop/useStopView.ts';
+import { hasMoves } from '../../../parts/workbench/task-input.ts';
+import { undoShortcuts } from '../../../parts/workbench/undo.ts';
+import { Workbench } from '../../../parts/workbench/Workbench.tsx';
+import { Header } from '../../../shell/Header.tsx';
+import { useShortcuts } from '../../../shell/keyboard.ts';
+import { writeAttack } from './attack.ts';
+import { isRuleTold, type SentChallenge } from './sent-challenge.ts';
+import { usePhoneChallenge } from './usePhoneChallenge.ts';
+
+interface PhoneChallengeProps {
+  readonly phone: Phone;
+  readonly code: string;
+  readonly challenge: SentChallenge;
+  /** Shown if the challenge cannot be played here. */
+  readonly instead: ReactNode;
+  readonly onRejoin: () => void;
+}
+
+export function PhoneChallenge({ instead, ...props }: PhoneChallengeProps): ReactNode {
+  const lessonPlayer = usePhoneChallenge(props.code, props.challenge);
+  if (!lessonPlayer) return lessonPlayer === null ? instead : <Loading />;
+  return (
+    <ErrorBoundary instead={() => instead}>
+      <ChallengeScreen {...props} lessonPlayer={lessonPlayer} />
+    </ErrorBoundary>
+  );
+}
+
+function deliveryInWords(sent: SavedAttack | undefined, isJoined: boolean): string {
+  if (sent?.status === 'received') return 'Your attack has reached the lecturer.';
+  if (sent?.status === 'refused') return `Your attack was not sent. ${sent.reason}`;
+  if (!isJoined) return 'You are offline. A win is sent once you are back.';
+  return sent ? 'Sending your attack…' : 'A win goes to the lecturer, without your name.';
+}
+
+function ChallengeScreen(
+  props: Omit<PhoneChallengeProps, 'instead'> & { readonly lessonPlayer: LessonPlayer },
+): ReactElement {
+  const { phone, code, lessonPlayer, onRejoin } = props;
+  const { id, isOpen } = props.challenge;
+  const { player, lesson } = lessonPlayer;
+  const { attacks, isJoined } = useStore(phone.store);
+  const view = useStopView(lessonPlayer);
+  const { scene = player.task()!, isDrawing } = useTaskScene(player);
+  const page = usePage(player);
+  const prose = useRef<HTMLElement>(null);
+  useRevealStop(lessonPlayer, prose);
+  useShortcuts(undoShortcuts(player, page.onSelect));
+  useEffect(() => {
+    const { challenge, at, run } = scene;
+    const moves = at.stage.name === 'attempt' && writeAttack(challenge.weak, run, at.tracks[0]!.index);
+    if (moves) phone.attack(id, moves);
+  }, [phone, id, scene]);
+  const next = nextInTask(scene);
+  const hasNext = next === 'replay' ? isRuleTold(scene.challenge) : next !== 'solution' && next !== 'leave';
+  return (
+    <>
+      <Workbench
+        view={view}
+        narrated
+        handlers={page.handlers}
+        onToggle={() => player.toggle()}
+        header={
+          <Header
+            crumbs={[`Room ${code}`]}
+            actions={!isOpen && <Button onClick={onRejoin}>Rejoin the class</Button>}
+          />
+        }
+        side={
+          <div className="lesson-column">
+            <div className="lesson-scroll">
+              <article ref={prose} className="lesson-prose" lang={lesson.lang}>
+                <h1>{lesson.title}</h1>
+                <StepBlocks lessonPlayer={lessonPlayer} />
+              </article>
+            </div>
+            <nav className="lesson-nav phone-challenge-nav" aria-label="Your attack">
+              <p
+                role="status"
+                className={hasNext ? 'visually-hidden' : undefined}
+                data-status={attacks[id]?.status}
+              >
+                {deliveryInWords(attacks[id], isJoined)}
+              </p>
+              {hasNext && (
+                <Button onClick={() => lessonPlayer.back()} disabled={!hasMoves(player)}>
+                  Back
+                </Button>
+              )}
+              {hasNext && (
+                <Button variant="primary" onClick={() => lessonPlayer.next()}>
+                  {isDrawing ? 'Skip' : nextLabel(lessonPlayer)}
+                </Button>
+              )}
+            </nav>
+          </div>
+        }
+      />
+      <PageDialogs page={page} player={player} />
+    </>
+  );
+}

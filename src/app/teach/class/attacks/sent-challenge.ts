@@ -1,0 +1,115 @@
+/** A challenge on its way to the phones, where it becomes a lesson of one stop. */
+import * as v from 'valibot';
+import type { ChallengeBlock, Lesson, Prose } from '../../../../course/lesson/lesson.ts';
+import { challengeAt, type LessonStop } from '../../../../course/lesson/stops.ts';
+import type { OpenChallenge } from '../../../../course/lesson/task/challenge.ts';
+import { attemptStatus, taskPicture } from '../../../../course/lesson/task/task.ts';
+import { contentHash, fingerprint } from '../../../../engine/fingerprint.ts';
+import type { Protocol } from '../../../../engine/protocol.ts';
+import { labelsFor, weakeningsIn } from '../../../../engine/weakenings.ts';
+import { type LessonPlayer, playRecording } from '../../../../playback/player/lesson-player.ts';
+import { isGuarded } from '../../../../playback/player/position.ts';
+import type { TaskScene } from '../../../../playback/player/task-transition.ts';
+import { readAs, short } from '../../../../playback/player/validation.ts';
+import { type ClassScreen, screenPassages } from '../../../../playback/voting/messages.ts';
+import { challengeInTrace, readTrace, writeTrace } from '../../../../playback/voting/trace.ts';
+import { latest } from '../../../../simulator/drivers/run.ts';
+import { screenProse } from '../screen-text.ts';
+import { challengeSchema } from './challenge-schema.ts';
+
+export type SentChallenge = NonNullable<ClassScreen['challenge']>;
+
+const stepSchema = v.object({
+  title: short(300),
+  lang: short(40),
+  passage: screenPassages,
+  block: challengeSchema,
+});
+
+/** The id under which a room keeps the attacks on the current challenge. It changes when the presentation starts over. */
+export function challengeId({ lesson, player }: LessonPlayer, restarts = 0): string | undefined {
+  const weak = player.task()?.challenge.weak;
+  const parts = weak && [lesson.id, weak.task, fingerprint(latest(weak.run).world), restarts];
+  return parts && Math.abs(contentHash(parts)).toString(36);
+}
+
+/** Only the switches that the attack needs remain of the rule. */
+const withSecretRule = ({ rule, ...block }: ChallengeBlock): ChallengeBlock =>
+  rule ? { ...block, rule: { switches: rule.switches, text: [], blocked: [], result: [] } } : block;
+
+/** Whether a phone has been told the rule, and so can replay its attack against it. */
+export const isRuleTold = ({ rule }: OpenChallenge): boolean => Boolean(rule?.text.length);
+
+/** Whether the projector has yet to give an attack away. */
+export const isUnbroken = ({ challenge, at, run }: TaskScene): boolean =>
+  at.stage.name === 'attempt' &&
+  attemptStatus(challenge.weak, run.branch, at.tracks[0]!.index).solvedAt === undefined;
+
+/** `passage` stands above the goal. Undefined outside a challenge, and for one that is too large to send. */
+export function sentChallenge(
+  lessonPlayer: LessonPlayer,
+  id: string,
+  passage: Prose,
+): SentChallenge | undefined {
+  const { lesson, player } = lessonPlayer;
+  const [scene, stop] = [player.task(), lessonPlayer.currentStop()];
+  const step = lesson.steps[stop.step]!;
+  const whole = challengeAt(step, stop);
+  if (!scene || !whole) return undefined;
+  const { weak, guarded = weak } = scene.challenge;
+  const { stage } = scene.at;
+  const { focus, show } = taskPicture(whole, step);
+  const sent = readAs(stepSchema, {
+    title: step.title.slice(0, 300),
+    lang: lesson.lang,
+    passage: screenProse(passage),
+    block: { ...(isGuarded(stage) ? whole : withSecretRule(whole)), show, ...(focus && { focus }) },
+  });
+  const { protocol } = weak.run;
+  const labels = (isGuarded(stage) ? [weak, guarded] : [weak]).flatMap(({ run }) =>
+    labelsFor(
+      protocol,
+      weakeningsIn(protocol, latest(run).world).map((one) => one.id),
+    ),
+  );
+  const trace =
+    sent &&
+    writeTrace(weak.run, whole.nodes ? 0 : stop.to, {
+      hidden: protocol.viewModel.hidden,
+      labels: [...new Set(labels)],
+      challenge: sent,
+    });
+  return trace ? { id, trace, isOpen: isUnbroken(scene) } : undefined;
+}
+
+/** Rejects if the trace has no challenge that can be played. */
+export async function receivedChallenge(
+  trace: string,
+  load: (id: string) => Promise<Protocol | undefined>,
+): Promise<LessonPlayer> {
+  const { protocol, branch } = await readTrace(trace, load);
+  const { title, lang, passage, block } = v.parse(stepSchema, challengeInTrace(trace));
+  const { index, world } = branch.moments.at(-1)!;
+  const { cluster, seed, options, timeouts } = world.setup;
+  const lesson: Lesson = {
+    ...{ id: 'class', title, lang, protocol: protocol.id },
+    ...{ level: 'beginner', minutes: 0, objectives: [], teaches: [] },
+    cluster: { nodes: cluster.ids, clients: [], seed, options, timers: 'held', timeouts },
+    steps: [
+      {
+        id: 'challenge',
+        title,
+        line: 0,
+        show: [],
+        blocks: [{ kind: 'prose', line: 0, prose: passage }, block],
+      },
+    ],
+  };
+  const stop: LessonStop = {
+    ...{ step: 0, stopNumber: 0, blocks: [0, 2], after: 2, answers: [] },
+    ...{ challenge: 1, from: index, to: index },
+  };
+  const lessonPlayer = playRecording(lesson, { branch, stops: [stop], plays: [], problems: [] }, protocol);
+  if (!lessonPlayer.player.task()) throw new Error('the challenge cannot be set up');
+  return lessonPlayer;
+}

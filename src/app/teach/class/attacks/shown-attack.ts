@@ -1,0 +1,27 @@
+/** Which attack of the class the projector shows, and what it says about the count. */
+import { partingOf } from '../../../../playback/player/position.ts';
+import type { TaskScene } from '../../../../playback/player/task-transition.ts';
+import { type CountedAttack, countPhones } from './attack-tally.ts';
+
+export function shownAttack(
+  { at: { stage } }: TaskScene,
+  wins: readonly CountedAttack[],
+): CountedAttack | undefined {
+  const shown = stage.name === 'attempt' || stage.name === 'retry' ? undefined : stage.attempt;
+  return (
+    shown &&
+    wins.find(({ tracks }) =>
+      tracks.some((track) => track.index === shown.index && partingOf(track, shown) === Infinity),
+    )
+  );
+}
+
+export function attacksInWords(
+  scene: TaskScene,
+  wins: readonly CountedAttack[],
+  participants: number,
+): string {
+  const [shown, winners] = [shownAttack(scene, wins), countPhones(wins)];
+  const of = Math.max(winners, participants);
+  return shown ? `${shown.phones} of ${of} found this` : `${winners} of ${of} broke it`;
+}
