@@ -148,3 +148,30 @@ it('a new presenter view takes over what the presentation began with, even if it
     ]),
   );
 });
+
+it('a presenter view that opens or reloads in a what-if leaves that on the projector', async () => {
+  const projector = openWindow();
+  projector.played.go(STOPS.last);
+  projector.played.player.act({ kind: 'crash', node: 'S3' });
+  // A pop-up begins with a copy of its opener's sessionStorage.
+  const [played, presentation] = [samplePlayer(), createPresentation()];
+  played.go(STOPS.last);
+  const [onLesson, onOtherWindow] = [vi.fn(), vi.fn()];
+  const lesson = played.lesson.id;
+  const sync = joinSession({
+    lesson,
+    played,
+    presentation,
+    session,
+    isSpeaker: true,
+    onLesson,
+    onOtherWindow,
+  });
+  onTestFinished(() => sync.close());
+  presentation.setState({ scale: 2 });
+  await eventually(() => expect(projector.presentation.getState().scale).toBe(2));
+  expect([projector.played, played].map(({ store }) => store.getState().mode)).toEqual([
+    'what-if',
+    'what-if',
+  ]);
+});

@@ -105,6 +105,12 @@ export function joinSession(props: SessionProps): WindowSync {
       );
   }
 
+  // The presenter view's address names only the stop. Its start would count as a change, and undo the moves on the projector.
+  const { stage: left, sequence: item } = last?.state ?? {};
+  const isSameStop =
+    left?.cue === lessonPlayer().store.getState().stopIndex && item?.path.join() === sequence?.path().join();
+  if (props.isSpeaker && left && isSameStop) restoreLessonState(lessonPlayer(), left);
+
   /** Applies shared state. A locally measured screen size takes precedence. */
   function applyShared({ blackout, theme, ...state }: SharedPresentation): void {
     presentingStore.setState({ blackout });
