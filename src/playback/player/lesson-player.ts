@@ -10,6 +10,7 @@ import { latest } from '../../simulator/drivers/run.ts';
 import { autoplay } from './autoplay.ts';
 import { batch, createBatchedStore } from './batch.ts';
 import { hideMarks } from './hide-marks.ts';
+import { forget } from './history.ts';
 import {
   type LessonPlayer,
   type LessonState,
@@ -237,5 +238,7 @@ export function playRecording(
       prepareWhatIfs(self).catch(() => undefined);
   });
   self.go(0);
+  // Opening at a challenge is no move that could be undone.
+  forget(player.history);
   return self;
 }

@@ -165,6 +165,10 @@ it('plays the attack of the class only in place of the whole solution, and only 
   ]);
 });
 
+it('has nothing to undo if the lesson opens at its challenge', () => {
+  expect(after('').player.canUndo()).toBe(false);
+});
+
 it('pauses a replay where it is, in both windows, and plays on from there', () => {
   const own = after(WIN);
   const { player } = own;
