@@ -2,8 +2,11 @@
 import { expect, type Page } from '@playwright/test';
 import { courseChallenges } from '../tools/course/challenges.ts';
 import { plain } from '../src/course/lesson/lesson.ts';
-import { messages, navigate, node, test } from './helpers.ts';
+import { newDevice } from './new-device.ts';
+import { messages, navigate, node, pressUntil, test } from './helpers.ts';
 import { button } from './lecture-helpers.ts';
+import { scanCode } from './qr-code.ts';
+import { faultsOf } from './checks.ts';
 
 const message = (page: Page, name: string) =>
   messages(page).and(page.getByRole('button', { name: new RegExp(`^${name}`, 'i') }));
@@ -112,6 +115,66 @@ test('a what-if after a challenge is not called the lesson’s run', async ({ pa
   await expect(page.locator('.figure-note')).toHaveText(/^Your run/);
 });
 
+test('the projector lists the moves, gives the reason, and takes another attack @ci', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await navigate(page, '#/lesson/raft-log-repair/append');
+  await button(page, 'Present').click();
+  const [words, foot] = [page.locator('.presentation-words'), page.locator('.presentation-foot')];
+  await expect(foot).toContainText(
+    'You may restart S4, crash S3, fire an election timer, or make a request.',
+  );
+  // A phone could not open this address.
+  await expect(page.getByRole('button', { name: /^Play by phone/ })).toHaveCount(0);
+  const height = async () => (await page.locator('.figure-main').boundingBox())!.height;
+  const before = await height();
+  await pressUntil(page, 'PageDown', '.presentation-foot', 'How would you stop this attack?');
+  await expect(foot).toContainText('Why: The new leader guessed wrong');
+  expect(await height()).toBe(before);
+  await pressUntil(page, 'PageDown', '.presentation-foot', 'Try another attack');
+  await page.keyboard.press('a');
+  await expect(words).toContainText('New rule:');
+  await expect(foot).toContainText(/Try again:.*You may restart S4/s);
+  for (const [id, name] of [
+    ['S5', /^Fire election timer/],
+    ['S4', /^Restart/],
+  ] as const) {
+    await node(page, id).click();
+    await page.locator('.popover').getByRole('button', { name }).click();
+  }
+  await expect(words).toContainText('lacks the entry that S5 names');
+});
+
+for (const [place, address] of [
+  ['a lesson', '#/lesson/raft-log-repair/append'],
+  ['a demonstration @ci', '#/demos/log-repair'],
+] as const)
+  test(`a published site without a class server shows the QR code of the challenge in ${place}`, async ({
+    browser,
+    baseURL,
+  }) => {
+    const site = 'http://course.example/';
+    const page = await newDevice(browser, {
+      viewport: { width: 1280, height: 720 },
+      reducedMotion: 'reduce',
+    });
+    await page.route(`${site}**`, async (route) =>
+      route.fulfill({ response: await route.fetch({ url: route.request().url().replace(site, baseURL!) }) }),
+    );
+    await page.goto(site + address);
+    if (place === 'a lesson') await button(page, 'Present').click();
+    await expect(page.locator('.presentation-page')).toBeVisible();
+    await pressUntil(page, 'PageDown', '.presentation-challenge');
+    await button(page, 'Play by phone (U)').click();
+    const link = await scanCode(page);
+    expect(await faultsOf(page)).toEqual([]);
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.presentation-off')).toContainText('Show me');
+    await page.keyboard.press('Escape');
+    await page.goto(link);
+    await expect(page.locator('.task-goal')).toContainText('Make S4 store another command');
+    await page.close();
+  });
+
 for (const {
   id,
   href,
@@ -135,7 +198,7 @@ for (const {
       for (const [i, text] of order.entries()) {
         if (i > 0) await page.keyboard.press(key);
         await expect(screen).toContainText(text);
-        for (const words of await screen.locator('.presentation-headline, .presentation-aim').all())
+        for (const words of await screen.locator('.presentation-headline, .presentation-foot p').all())
           await expect(words).toBeInViewport({ ratio: 1 });
       }
   });

@@ -1,12 +1,12 @@
 /** A lecturer with two windows and three phones, on the built `parley class`. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { type Browser, expect, type Page } from '@playwright/test';
-import jsQR from 'jsqr';
 import { type ServerProcess, SHOWN_URL, startClass, unusedPort } from '../tools/testing/processes.ts';
 import { faultsOf } from './checks.ts';
 import { installOffline, menuOf, mistakesOf, node, pressUntil, test } from './helpers.ts';
 import { importLecture } from './lecture-helpers.ts';
 import { newDevice } from './new-device.ts';
+import { scanCode } from './qr-code.ts';
 
 const [PENDING, CORRECT, REJECTS] = [/cannot commit it yet/, /commits it without S4/, /It rejects it/];
 const WHY = 'A majority is enough';
@@ -47,17 +47,8 @@ const badge = (page: Page) => page.locator('.class-badge');
 
 /** Checks the screen that invites the class, and returns the link in its QR code. */
 async function scanInvitation(projector: Page): Promise<string> {
-  const png = await projector.getByRole('img', { name: /^QR code/ }).screenshot();
-  const pixels = await projector.evaluate(
-    async (bytes) => {
-      const canvas = new OffscreenCanvas(160, 160).getContext('2d')!;
-      canvas.drawImage(await createImageBitmap(new Blob([new Uint8Array(bytes)])), 0, 0, 160, 160);
-      return [...canvas.getImageData(0, 0, 160, 160).data];
-    },
-    [...png],
-  );
   expect(await faultsOf(projector)).toEqual([]);
-  const [site, route] = jsQR(new Uint8ClampedArray(pixels), 160, 160)!.data.split('#');
+  const [site, route] = (await scanCode(projector)).split('#');
   expect(site).toBe(`${SHOWN_URL}join.html`);
   return `./join.html#${route}`;
 }

@@ -23,12 +23,13 @@ import { hasWidePair, ProjectedFigure } from './ProjectedFigure.tsx';
 import { ProjectedNarration } from './ProjectedNarration.tsx';
 import { isSpoken, layoutOf } from './projected-layout.ts';
 import { projectedPicture } from './projected-picture.ts';
-import { projectedWords } from './projected-words.ts';
+import { challengeAims, projectedWords } from './projected-words.ts';
 import { propertyToExplain, ViolatedProperty } from './ViolatedProperty.tsx';
 import { useWhatIfCue } from './what-if-cue.ts';
 import { useTaskScene } from '../stop/task/useTaskScene.ts';
 import { Sentences } from '../stop/task/Sentences.tsx';
-import { ANOTHER_ATTACK, anotherAttack, useChallengeLabel } from './projected-next.ts';
+import { ProjectedAim } from './ProjectedAim.tsx';
+import { anotherAttack, useChallengeLabel } from './projected-next.ts';
 
 const ProjectedWhatIf = lazyPart(
   async () => (await import('../explanation/ProjectedWhatIf.tsx')).ProjectedWhatIf,
@@ -131,7 +132,6 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
             <div role="status">
               <MarksContext value={NO_MARKS}>
                 <Sentences of={words.challenge.news} lang={lesson.lang} className="presentation-headline" />
-                <Sentences of={words.challenge.details} lang={lesson.lang} />
               </MarksContext>
             </div>
           )}
@@ -161,27 +161,25 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
           </MarksContext>
         )}
         {words.challenge && (
-          <MarksContext value={NO_MARKS}>
-            <div className="presentation-challenge">
-              <div>
-                <Sentences of={words.challenge.aim} lang={lesson.lang} className="presentation-aim" />
-                <Sentences of={[words.challenge.allowed]} lang="en" className="presentation-allowed" />
-              </div>
-              {another && (
-                <button
-                  type="button"
-                  className="presentation-action"
-                  aria-keyshortcuts="A"
-                  onClick={() => player.dispatch(another)}
-                >
-                  {ANOTHER_ATTACK}
-                </button>
-              )}
-            </div>
-          </MarksContext>
+          <ProjectedAim
+            {...words.challenge}
+            lang={lesson.lang}
+            onAnotherAttack={another ? () => player.dispatch(another) : undefined}
+          />
         )}
         {isCommentBelow && comment}
       </div>
+      {isBanded && scene && view.challenge && (
+        // The picture keeps its size from the goal to the rule.
+        <RoomFor
+          key={['aim', stopIndex, size?.width, size?.height].join()}
+          className="presentation-question-room"
+        >
+          {Object.entries(challengeAims(view.challenge, scene)).map(([state, aim]) => (
+            <ProjectedAim key={state} {...aim} lang={lesson.lang} />
+          ))}
+        </RoomFor>
+      )}
       {isBanded && isSpoken(step, showsText) && (
         <RoomFor key={[step.id, size?.width, size?.height].join()} className="presentation-question-room">
           {step.blocks.map(

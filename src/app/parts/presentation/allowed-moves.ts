@@ -7,9 +7,9 @@ import { latest } from '../../../simulator/drivers/run.ts';
 /** `who` is the nodes that it is limited to, and `timers` the timers. Next runs the rounds, so `settle` is no suggestion. */
 const PHRASES: Readonly<Record<MoveKind, (who: string | undefined, timers?: string) => string | undefined>> =
   {
-    deliver: () => 'deliver a message',
-    drop: () => 'drop a message',
-    duplicate: () => 'duplicate a message',
+    deliver: () => 'deliver messages',
+    drop: () => 'drop messages',
+    duplicate: () => 'duplicate messages',
     crash: (who = 'a node') => `crash ${who}`,
     restart: (who = 'a node') => `restart ${who}`,
     timeout: (who, timers) =>
@@ -18,7 +18,7 @@ const PHRASES: Readonly<Record<MoveKind, (who: string | undefined, timers?: stri
     tell: (who) => `give a command${who ? ` to ${who}` : ''}`,
     cut: () => 'cut or heal the network',
     turn: (who = 'a node') => `make ${who} lie`,
-    forge: () => 'forge or change a message',
+    forge: () => 'forge or change messages',
     settle: () => undefined,
     pause: (who = 'a node') => `pause ${who}`,
     clock: (who = 'a node') => `change the clock of ${who}`,
@@ -45,5 +45,6 @@ export function allowedMovesInWords({ task: { only, targets }, run }: OpenTask):
     return PHRASES[kind](whole ? withArticle(whole) : either(nodes), either(timers)) ?? [];
   });
   const last = phrases.pop();
-  return last ? `You may ${phrases.map((one) => `${one}, `).join('')}${phrases[0] ? 'or ' : ''}${last}.` : '';
+  if (last === undefined) return '';
+  return phrases[0] ? `You may ${phrases.join(', ')}, or ${last}.` : `You may only ${last}.`;
 }

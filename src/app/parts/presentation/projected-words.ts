@@ -1,7 +1,14 @@
 /** Which words stand above a stop's picture. The projector and the phones show the same. */
-import { type Inline, plain, plainProse, ruleHeading } from '../../../course/lesson/lesson.ts';
+import {
+  type ChallengeBlock,
+  type Inline,
+  plain,
+  plainProse,
+  ruleHeading,
+} from '../../../course/lesson/lesson.ts';
+import { isUntouched, type TaskScene } from '../../../playback/player/task-transition.ts';
 import type { LiveStopView } from '../stop/live-stop-view.ts';
-import { ASK_FOR_FIX, type TaskSentence, taskWords } from '../stop/task/task-words.ts';
+import { ASK_FOR_FIX, type TaskSentence, type TaskWords, taskWords } from '../stop/task/task-words.ts';
 import { allowedMovesInWords } from './allowed-moves.ts';
 
 export interface ProjectedWords {
@@ -10,15 +17,33 @@ export interface ProjectedWords {
   readonly headline: readonly Inline[] | undefined;
   /** The sentence that invites a move. */
   readonly move: string | undefined;
-  readonly challenge?: {
-    /** What the last move did. */
-    readonly news: readonly TaskSentence[];
-    /** What one must know at the start, and at a win the reason for it. */
-    readonly details: readonly TaskSentence[];
-    /** The goal or the rule, below the picture. */
-    readonly aim: readonly TaskSentence[];
-    /** The moves that the room may suggest. Empty while it may suggest none. */
-    readonly allowed: string;
+  /** In a challenge, `news` says what the last move did. The rest stands below the picture. */
+  readonly challenge?: ChallengeAim & { readonly news: readonly TaskSentence[] };
+}
+
+/** What the class should think about now. */
+export interface ChallengeAim {
+  /** The goal, the reason for a win, or the rule. */
+  readonly aim: readonly TaskSentence[];
+  /** The moves that the room may suggest, or a question for it. */
+  readonly prompt: readonly TaskSentence[];
+}
+
+export function challengeAims(
+  { text, more, why, rule }: ChallengeBlock,
+  { challenge, at }: TaskScene,
+): Readonly<Record<TaskWords['state'], ChallengeAim>> {
+  const isRetry = at.stage.name === 'retry';
+  const stated = { aim: rule ? [ruleHeading(rule), rule.text] : [], prompt: [] };
+  return {
+    open: {
+      aim: [isRetry ? 'Try again:' : 'Challenge:', text],
+      prompt: [allowedMovesInWords(challenge.weak), more],
+    },
+    'dead-end': { aim: ['Dead end.', 'Go back a move.'], prompt: [] },
+    solved: isRetry ? stated : { aim: ['Why:', why], prompt: rule ? [ASK_FOR_FIX] : [] },
+    replayed: stated,
+    held: stated,
   };
 }
 
@@ -28,29 +53,17 @@ export function projectedWords(view: LiveStopView, showsText: boolean): Projecte
   const hasProse = showsText || !headline;
   const scene = view.player.task();
   if (view.challenge && scene) {
-    const { text, more, why, rule } = view.challenge;
     const { playing, notice } = view.player.store.getState();
     const { state, news } = taskWords(scene, playing);
-    const stage = scene.at.stage.name;
-    const isStart = news.length === 0 && stage === 'attempt' && notice === undefined;
-    const stated = rule ? [ruleHeading(rule), rule.text] : [];
-    const aims: Readonly<Record<typeof state, readonly TaskSentence[]>> = {
-      open: [stage === 'retry' ? 'Try again:' : 'Challenge:', text],
-      'dead-end': ['Dead end.', 'Go back a move.'],
-      solved: rule && stage !== 'retry' ? [ASK_FOR_FIX] : [],
-      replayed: stated,
-      held: stated,
-    };
+    const aims = challengeAims(view.challenge, scene);
+    const isStart = isUntouched(scene) && notice === undefined;
+    // A further attempt begins below the rule that it is up against.
+    const latest = news.length === 0 && scene.at.stage.name === 'retry' ? aims.held.aim : news;
     return {
       hasProse: hasProse && isStart,
       headline: isStart && !hasProse ? headline : undefined,
       move: undefined,
-      challenge: {
-        news: notice !== undefined ? [notice] : news.length === 0 && stage === 'retry' ? stated : news,
-        details: isStart ? [more] : state === 'solved' && stage !== 'retry' ? [why] : [],
-        aim: aims[state],
-        allowed: state === 'open' && stage !== 'solution' ? allowedMovesInWords(scene.challenge.weak) : '',
-      },
+      challenge: { ...aims[state], news: notice === undefined ? latest : [notice] },
     };
   }
   // A headline tells how a move ends, so it waits for that, unless it is also the text that leads up to the move.

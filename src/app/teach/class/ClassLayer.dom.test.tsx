@@ -4,6 +4,9 @@ import { act, cleanup, fireEvent, render } from '@testing-library/react';
 import { afterAll, afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { text, withCleanPage } from '../../../../tools/testing/dom.ts';
 import { samplePlayer, STOPS } from '../../../../tools/testing/sample-lesson.ts';
+import { lessons } from 'virtual:lessons';
+import { createLessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { raft } from '../../../protocols/raft/raft.ts';
 import * as connection from '../../../playback/voting/connection.ts';
 import { type ClassScreen, EMPTY_SCREEN, type RequestOf } from '../../../playback/voting/messages.ts';
 import { createPresentation } from '../../parts/presentation/presentation.ts';
@@ -14,6 +17,7 @@ import { remember } from '../../shell/local-storage.ts';
 vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
 const { ClassLayer } = await import('./ClassLayer.tsx');
 const { PresenterVoting } = await import('./PresenterVoting.tsx');
+const { faultTargets } = await import('./faults.ts');
 const { lastUsed } = await import('./last-used.ts');
 const { restartPolls, roomStore, setRoom } = await import('./room.ts');
 afterAll(() => void vi.useRealTimers());
@@ -52,6 +56,26 @@ function present(stop = STOPS.asksOne, isOriginal = true): void {
   lessonPlayer.go(stop);
   render(<ClassLayer {...{ lessonPlayer, isOriginal }} presentation={createPresentation()} />);
 }
+
+it('sends a challenge only to a server that takes attacks, and offers no vote on a fault there', async () => {
+  const { lesson } = await lessons['five-servers']!.load();
+  const props = { lessonPlayer: createLessonPlayer(lesson, raft), presentation: createPresentation() };
+  props.lessonPlayer.go(
+    props.lessonPlayer.playback.stops.findIndex(({ challenge }) => challenge !== undefined),
+  );
+  render(
+    <>
+      <ClassLayer {...props} isOriginal />
+      <PresenterVoting {...props} />
+    </>,
+  );
+  expect((await published()).map(({ challenge }) => challenge)).toEqual([undefined, undefined]);
+  expect(text('.class-controls')).toContain('until the class server is updated');
+  expect(faultTargets(props.lessonPlayer, 'crash')).toEqual([]);
+  status = { ...status, takesAttacks: true };
+  expect((await published()).at(-1)!.challenge).toMatchObject({ isOpen: true });
+  expect(text('.class-badge')).toContain('0 of 1 broke it');
+});
 
 function switchToOtherTab(isNotified = true): void {
   remember('class-presentation', `${OTHER} sample`);

@@ -81,7 +81,7 @@ function ProjectorCopy({
           )}
           {onResume && (
             <Button size="large" onClick={onResume}>
-              Return to your attack
+              Return to the challenge
             </Button>
           )}
         </div>

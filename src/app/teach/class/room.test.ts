@@ -39,6 +39,16 @@ it('ignores the room of a site that shares the storage but has another server', 
   expect(room().showsCode).toBe(true);
 });
 
+it('passes over a winner that has crashed during the vote', () => {
+  const lessonPlayer = samplePlayer();
+  lessonPlayer.go(STOPS.last);
+  startFaultVote(lessonPlayer, 'crash');
+  const { id } = room().fault!;
+  lessonPlayer.player.act({ kind: 'crash', node: 'S3' });
+  const poll = currentPoll(lessonPlayer, {}, room(), { [id]: { id, voters: [], counts: [[1, 2]] } })!;
+  expect(winnersOf(lessonPlayer, poll)).toEqual(['S2']);
+});
+
 it.each(['crash', 'isolate'] as const)('lets the class %s one of the servers that are up', (action) => {
   const lessonPlayer = samplePlayer();
   lessonPlayer.go(STOPS.last);

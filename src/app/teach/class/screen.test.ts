@@ -95,7 +95,9 @@ it.each(demosOnFile())(
       const { text, figures } = screenOf(lessonPlayer, undefined);
       expect(textsIn(text).map(plain)).toEqual([
         plain(headline!),
-        ...(challenge ? [plain(challenge.more), `Challenge: ${plain(challenge.text)}`] : []),
+        ...(challenge
+          ? [`Challenge: ${plain(challenge.text)}`, expect.stringContaining(`. ${plain(challenge.more)}`)]
+          : []),
       ]);
       const comparison = lessonPlayer.comparison();
       const projected = comparison

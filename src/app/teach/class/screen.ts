@@ -104,7 +104,7 @@ function proseOf(view: LiveStopView, showsText: boolean): Prose {
   return [
     ...(hasProse ? view.text.flatMap(({ prose }) => prose) : []),
     ...(headline ? paragraph(headline) : []),
-    ...(challenge ? [challenge.news, challenge.details, challenge.aim] : [])
+    ...(challenge ? [challenge.news, challenge.aim, challenge.prompt] : [])
       .map(plainSentences)
       .filter(Boolean)
       .flatMap(sentence),
