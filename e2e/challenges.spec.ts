@@ -120,9 +120,7 @@ test('the projector lists the moves, gives the reason, and takes another attack 
   await navigate(page, '#/lesson/raft-log-repair/append');
   await button(page, 'Present').click();
   const [words, foot] = [page.locator('.presentation-words'), page.locator('.presentation-foot')];
-  await expect(foot).toContainText(
-    'You may restart S4, crash S3, fire an election timer, or make a request.',
-  );
+  await expect(foot).toContainText('You can restart S4, crash S3');
   // A phone could not open this address.
   await expect(page.getByRole('button', { name: /^Play by phone/ })).toHaveCount(0);
   const height = async () => (await page.locator('.figure-main').boundingBox())!.height;
@@ -133,7 +131,7 @@ test('the projector lists the moves, gives the reason, and takes another attack 
   await pressUntil(page, 'PageDown', '.presentation-foot', 'Try another attack');
   await page.keyboard.press('a');
   await expect(words).toContainText('New rule:');
-  await expect(foot).toContainText(/Try again:.*You may restart S4/s);
+  await expect(foot).toContainText(/Try again:.*You can restart S4/s);
   for (const [id, name] of [
     ['S5', /^Fire election timer/],
     ['S4', /^Restart/],

@@ -71,7 +71,7 @@ test('three phones attack across a restart of the server, and a clicker plays th
   const next = () => projector.keyboard.press('PageDown');
   await expect(badge).toContainText('0 of 3 broke it');
   await expect(projector.locator('.presentation-foot')).toContainText(
-    'You may fire an election timer, or deliver messages.',
+    'You decide whose election timer fires',
   );
   await expect(projector.locator('.presentation-off')).toContainText('Show me');
   await expect(a.locator('.task-goal')).toContainText('Get two leaders elected');

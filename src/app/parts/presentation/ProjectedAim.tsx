@@ -10,13 +10,20 @@ interface ProjectedAimProps extends ChallengeAim {
   readonly onAnotherAttack?: (() => void) | undefined;
 }
 
-export function ProjectedAim({ aim, prompt, lang, onAnotherAttack }: ProjectedAimProps): ReactElement {
+export function ProjectedAim({
+  reason = [],
+  aim = [],
+  moves = [],
+  lang,
+  onAnotherAttack,
+}: ProjectedAimProps): ReactElement {
   return (
     <div className="presentation-challenge">
       <div>
         <MarksContext value={NO_MARKS}>
+          <Sentences of={reason} lang={lang} className="presentation-details" />
           <Sentences of={aim} lang={lang} className="presentation-aim" />
-          <Sentences of={prompt} lang={lang} className="presentation-prompt" />
+          <Sentences of={moves} lang={lang} className="presentation-details" />
         </MarksContext>
       </div>
       {onAnotherAttack && (

@@ -1,4 +1,4 @@
-/** Tells the room which moves it may suggest in a challenge. */
+/** Tells the room which moves it may suggest in a challenge whose author has written no details. */
 import type { MoveKind } from '../../../course/lesson/lesson.ts';
 import type { OpenTask } from '../../../course/lesson/task/task.ts';
 import { displayName } from '../../../engine/view-model.ts';

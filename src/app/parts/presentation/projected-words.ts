@@ -23,10 +23,12 @@ export interface ProjectedWords {
 
 /** What the class should think about now. */
 export interface ChallengeAim {
-  /** The goal, the reason for a win, or the rule. */
-  readonly aim: readonly TaskSentence[];
-  /** The moves that the room may suggest, or a question for it. */
-  readonly prompt: readonly TaskSentence[];
+  /** Why the attack has won. */
+  readonly reason?: readonly TaskSentence[];
+  /** The goal, the question after a win, or the rule. */
+  readonly aim?: readonly TaskSentence[];
+  /** What the room may suggest. */
+  readonly moves?: readonly TaskSentence[];
 }
 
 export function challengeAims(
@@ -34,14 +36,15 @@ export function challengeAims(
   { challenge, at }: TaskScene,
 ): Readonly<Record<TaskWords['state'], ChallengeAim>> {
   const isRetry = at.stage.name === 'retry';
-  const stated = { aim: rule ? [ruleHeading(rule), rule.text] : [], prompt: [] };
+  const stated = { aim: rule ? [ruleHeading(rule), rule.text] : [] };
+  const won = rule ? { reason: ['Why:', why], aim: [ASK_FOR_FIX] } : { aim: ['Why:', why] };
   return {
     open: {
       aim: [isRetry ? 'Try again:' : 'Challenge:', text],
-      prompt: [allowedMovesInWords(challenge.weak), more],
+      moves: [more.length > 0 ? more : allowedMovesInWords(challenge.weak)],
     },
-    'dead-end': { aim: ['Dead end.', 'Go back a move.'], prompt: [] },
-    solved: isRetry ? stated : { aim: ['Why:', why], prompt: rule ? [ASK_FOR_FIX] : [] },
+    'dead-end': { aim: ['Dead end.', 'Go back a move.'] },
+    solved: isRetry ? stated : won,
     replayed: stated,
     held: stated,
   };
@@ -58,7 +61,7 @@ export function projectedWords(view: LiveStopView, showsText: boolean): Projecte
     const aims = challengeAims(view.challenge, scene);
     const isStart = isUntouched(scene) && notice === undefined;
     // A further attempt begins below the rule that it is up against.
-    const latest = news.length === 0 && scene.at.stage.name === 'retry' ? aims.held.aim : news;
+    const latest = news.length === 0 && scene.at.stage.name === 'retry' ? aims.held.aim! : news;
     return {
       hasProse: hasProse && isStart,
       headline: isStart && !hasProse ? headline : undefined,

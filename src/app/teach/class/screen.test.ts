@@ -95,9 +95,7 @@ it.each(demosOnFile())(
       const { text, figures } = screenOf(lessonPlayer, undefined);
       expect(textsIn(text).map(plain)).toEqual([
         plain(headline!),
-        ...(challenge
-          ? [`Challenge: ${plain(challenge.text)}`, expect.stringContaining(`. ${plain(challenge.more)}`)]
-          : []),
+        ...(challenge ? [`Challenge: ${plain(challenge.text)}`, plain(challenge.more)] : []),
       ]);
       const comparison = lessonPlayer.comparison();
       const projected = comparison

@@ -104,8 +104,8 @@ function proseOf(view: LiveStopView, showsText: boolean): Prose {
   return [
     ...(hasProse ? view.text.flatMap(({ prose }) => prose) : []),
     ...(headline ? paragraph(headline) : []),
-    ...(challenge ? [challenge.news, challenge.aim, challenge.prompt] : [])
-      .map(plainSentences)
+    ...(challenge ? [challenge.news, challenge.reason, challenge.aim, challenge.moves] : [])
+      .map((words = []) => plainSentences(words))
       .filter(Boolean)
       .flatMap(sentence),
     ...(move === undefined ? [] : sentence(`Next move: ${move}`)),
