@@ -235,6 +235,34 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     await projector.until(() => document.querySelector('.class-badge')?.textContent.includes('1/1 voted'));
   },
 
+  'a student breaks a challenge, and the projector plays the attack': async ({ open, folder, defer }) => {
+    const port = await unusedPort();
+    defer((await startClass(port, '--journal', join(folder, 'journal'))).kill);
+    const projector = await open();
+    await projector.goTo(`http://127.0.0.1:${port}/#/lesson/raft-one-leader/rivals`);
+    await projector.click('button', 'Present');
+    await projector.click('.class-badge');
+    await projector.click('button', 'Open a room');
+    await projector.click('button', 'Continue');
+    const room = await projector.until(
+      () => /\b[A-Z]{5}\b/.exec(document.querySelector('.class-badge')!.textContent)?.[0],
+    );
+    const phone = await open({ width: 480, height: 900 });
+    await phone.goTo(`http://127.0.0.1:${port}/join.html#/join/${room}`);
+    for (const id of ['S2', 'S3']) {
+      await phone.click(node(id));
+      await phone.click('button', 'Fire election timer');
+      await phone.see('.task-says', `${id} starts an election`);
+    }
+    await phone.click('summary', 'List available moves');
+    await phone.click('button[aria-label="Deliver S2’s RequestVote to S1"]');
+    await phone.click('button[aria-label="Deliver S3’s RequestVote to S1"]');
+    await phone.see('nav', 'Your attack has reached the lecturer');
+    await projector.see('.class-badge', '1 of 1 broke it');
+    await projector.press('n');
+    await projector.see('.presentation-words', 'Fire S2’s election timer');
+  },
+
   'a gzipped recording opens at its first wrong step': async ({ open, folder }) => {
     const file = join(folder, 'run.jsonl.gz');
     writeFileSync(file, gzipSync(readFileSync('src/app/create/recording/sample.jsonl')));

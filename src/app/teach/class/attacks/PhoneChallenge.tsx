@@ -31,11 +31,11 @@ interface PhoneChallengeProps {
 }
 
 export function PhoneChallenge({ instead, ...props }: PhoneChallengeProps): ReactNode {
-  const lessonPlayer = usePhoneChallenge(props.code, props.challenge);
-  if (!lessonPlayer) return lessonPlayer === null ? instead : <Loading />;
+  const opened = usePhoneChallenge(props.code, props.challenge);
+  if (!opened) return opened === null ? instead : <Loading />;
   return (
-    <ErrorBoundary instead={() => instead}>
-      <ChallengeScreen {...props} lessonPlayer={lessonPlayer} />
+    <ErrorBoundary key={opened.trace} instead={() => instead}>
+      <ChallengeScreen {...props} lessonPlayer={opened.lessonPlayer} />
     </ErrorBoundary>
   );
 }

@@ -25,12 +25,17 @@ function resume(lessonPlayer: LessonPlayer, key: string): () => void {
   });
 }
 
+interface OpenedChallenge {
+  readonly trace: string;
+  readonly lessonPlayer: LessonPlayer;
+}
+
 /** Undefined while it loads, and null if it cannot be played here. */
 export function usePhoneChallenge(
   code: string,
   { id, trace }: SentChallenge,
-): LessonPlayer | null | undefined {
-  const [opened, setOpened] = useState<LessonPlayer | null>();
+): OpenedChallenge | null | undefined {
+  const [opened, setOpened] = useState<OpenedChallenge | null>();
   useEffect(() => {
     let isCurrent = true;
     let close: (() => void) | undefined;
@@ -42,7 +47,7 @@ export function usePhoneChallenge(
           stopSaving();
           lessonPlayer.close();
         };
-        setOpened(lessonPlayer);
+        setOpened({ trace, lessonPlayer });
       })
       .catch(() => isCurrent && setOpened(null));
     return () => {
