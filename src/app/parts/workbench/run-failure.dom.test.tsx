@@ -69,6 +69,7 @@ it.each([
 it.each([
   ['the lab', '#/lab/raft/five?mode=paused'],
   ['a task', '#/puzzles/kingmaker'],
+  ['a task that tries moves out to see whether they are forbidden', '#/puzzles/skeleton-crew'],
 ])('does not take a bug for an impossible action in %s', async (_, address) => {
   await openPage(address);
   await eventually(() => expect(all('[data-node=S2]')).not.toEqual([]));

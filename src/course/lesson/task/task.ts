@@ -1,7 +1,6 @@
 /** The rules of a task, independent of the interface: setup, goals and the reference solution. */
 import { act, forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
-import { ifPossible } from '../../../engine/impossible.ts';
 import { messageOf } from '../../../engine/words.ts';
 import type { Branch, Moment } from '../../../simulator/timeline/timeline.ts';
 import type { AnyTask, Lesson, Panel, Step, TaskBlock, ScriptLine, TaskClaim } from '../lesson.ts';
@@ -157,7 +156,12 @@ export function openTask(task: AnyTask, lesson: Run, report: Report): OpenTask |
     const isWholeKind = 'node' in move && move.node === '';
     if (forbidden.length === 0 || move.kind === 'settle' || isWholeKind) return undefined;
     const trial = forkRun({ protocol, branch }, index, branch.id);
-    ifPossible(() => act(trial, move));
+    try {
+      act(trial, move);
+    } catch {
+      // Menus ask while they render. Making the move throws again, where the user can be told and go on.
+      return undefined;
+    }
     return forbidden.find((claim) => test(claim, trial.branch, latest(trial).index) === true);
   };
   const board = { task, run, base, isDone };
