@@ -73,7 +73,7 @@ function SetOutlinesView({ scene, layout, keyPlace }: Props): ReactElement {
               <span className="visually-hidden">{says}</span>
             </span>
           ))}
-          {keyPlace && (
+          {keyPlace && scene.setOutlines.length > 0 && (
             <ul
               style={keyPlace}
               className={hasFullKey(layout) ? 'set-outline-key' : 'set-outline-key set-outline-key-narrow'}

@@ -75,7 +75,7 @@ const KEY_HEIGHT = 32;
 /** Fills its container. */
 export function NetworkView(props: NetworkProps): ReactElement {
   const { moment, viewModel, playhead, selection, quorums, onSelect, onAct, onPartition, pickable } = props;
-  const { branch, facts, hasLogsPanel } = props;
+  const { branch, facts, hasLogsPanel, isTask } = props;
   const marks = useMarks();
   const { world } = moment;
   const { cluster } = world.setup;
@@ -161,8 +161,9 @@ export function NetworkView(props: NetworkProps): ReactElement {
     () =>
       comparesQuorums
         ? undefined
-        : layout && sets?.setOutlinesScene({ ...viewModel, ...lazyModel }.membership?.(world), world, layout),
-    [sets, viewModel, lazyModel, world, layout, comparesQuorums],
+        : layout &&
+          sets?.setOutlinesScene({ ...viewModel, ...lazyModel }.membership?.(world), world, layout, isTask),
+    [sets, viewModel, lazyModel, world, layout, comparesQuorums, isTask],
   );
   const canHeal =
     (!props.compact || marks.invited?.heals === true) && onPartition !== undefined && !props.omitsHeal;

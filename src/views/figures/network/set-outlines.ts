@@ -16,7 +16,7 @@ export interface SetOutlineShape extends SetShape {
   readonly path: string;
 }
 
-/** A node whose configuration differs from the leader's. */
+/** A node that names its own configuration. */
 export interface DifferingNodeShape {
   /** The center of its label. */
   readonly at: Point;
@@ -56,11 +56,15 @@ const labelPlace = ({ at, radius }: Disc, text: string, { height, small }: Netwo
     ? { x: at.x, y: at.y + Math.max(radius + (small ? 1 : 3), BELOW_TEXT) }
     : { x: at.x + radius + textWidth(text, 'mono', 12) / 2, y: at.y + radius - LABEL / 2 };
 
-/** Undefined if all nodes agree that every node is a voter. */
+/**
+ * Undefined if all nodes agree that every node is a voter. The outlines are named from the leader's point of view,
+ * which a task's moves keep changing, so there each member names its own configuration instead.
+ */
 export function setOutlinesScene(
   membership: Membership | undefined,
   world: World,
   layout: NetworkLayout,
+  isTask = false,
 ): SetOutlinesScene | undefined {
   if (!membership) return undefined;
   const { sets, learners, outside, rows } = membership;
@@ -72,11 +76,11 @@ export function setOutlinesScene(
 
   const others = rows.filter(
     ({ node, differs, sets: own }) =>
-      differs && own.length > 0 && !outside.includes(node) && !learners.includes(node),
+      (differs || isTask) && own.length > 0 && !outside.includes(node) && !learners.includes(node),
   );
   return {
     setOutlines: setsInWords(membership)
-      .slice(0, MAX_HULLS)
+      .slice(0, isTask ? 0 : MAX_HULLS)
       .map((set, i) => ({
         ...set,
         path: pathRound(set.members, layout, PADDING + BEYOND + i * APART, EDGE + i * EDGES_APART),
@@ -95,7 +99,7 @@ export function setOutlinesScene(
         };
       }),
     ),
-    words: othersInWords(membership),
+    words: isTask ? [] : othersInWords(membership),
   };
 }
 

@@ -104,6 +104,17 @@ describe('membership outlines', () => {
     ]);
   });
 
+  it('give way in a task to a label at each member, whoever leads', () => {
+    const rows = joint.rows.map((row) => ({ ...row, leads: !row.leads, differs: !row.differs }));
+    const scene = setOutlinesScene(joint, world, layout, true)!;
+    expect([scene.setOutlines, scene.words]).toEqual([[], []]);
+    expect(scene.others.map(({ node, text }) => `${node} ${text}`)).toEqual([
+      'S1 uses 123+34',
+      'S2 uses 123',
+    ]);
+    expect(setOutlinesScene({ ...joint, rows }, world, layout, true)).toEqual(scene);
+  });
+
   it('stay inside the figure', () => {
     const numbers = setOutlinesScene(joint, world, layout)!
       .setOutlines.flatMap(({ path }) => path.match(/-?[\d.]+,-?[\d.]+/g) ?? [])
