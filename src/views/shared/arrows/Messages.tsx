@@ -3,6 +3,7 @@ import { type ReactElement, useLayoutEffect, useRef } from 'react';
 import { direction } from '../drawing/geometry.ts';
 import { useLanding, usePlaying, useSkipping } from '../motion/motion.ts';
 import type { NetworkInput, NetworkProps } from '../input/network-input.ts';
+import { lazyModule, useLoaded } from '../drawing/loaded.ts';
 import type { Annotations } from './annotations.ts';
 import type { ArrangedFigure } from './arrangement.ts';
 import { MessageToken } from './MessageToken.tsx';
@@ -25,6 +26,8 @@ interface Props
   readonly corner?: number;
 }
 
+const loadQueue = lazyModule(() => import('./queue.ts'));
+
 export function Messages({
   resting,
   em,
@@ -44,6 +47,12 @@ export function Messages({
   useLayoutEffect(() => {
     earlier.current = tokens;
   });
+  const isHeldUp = !resting && tokens.some(({ endsAt }) => endsAt < playhead.t);
+  const queued = useLoaded(isHeldUp ? loadQueue : undefined)?.queueShifts(
+    tokens.filter(({ id }) => !landing?.includes(id)),
+    playhead.t,
+    em,
+  );
   const drawn =
     resting?.tokens ??
     tokens.map((token) => ({
@@ -79,7 +88,7 @@ export function Messages({
         <MessageToken
           key={crowd[0]!.id}
           {...{ at, face, heading, crowd, playhead, earlier }}
-          shift={at ? undefined : passingShift(crowd[0]!, face, tokens, width)}
+          shift={at ? undefined : (queued?.get(crowd[0]!.id) ?? passingShift(crowd[0]!, face, tokens, width))}
           selected={crowd.find(({ id }) => selection?.kind === 'message' && selection.id === id)?.id}
           isLanding={!at && landing?.includes(crowd[0]!.id) === true && crowd[0]!.endsAt <= playhead.t}
           isTabStop={!playing || at !== undefined}
