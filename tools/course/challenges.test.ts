@@ -3,21 +3,22 @@ import { describe, expect, it } from 'vitest';
 import { addressOf, type LessonRoute, openLesson } from '../../src/app/parts/course/open-lesson.ts';
 import { playMove } from '../../src/app/parts/workbench/task-input.ts';
 import { moveInWords, plainSentences, taskWords } from '../../src/app/parts/stop/task/task-words.ts';
-import { readClaim } from '../../src/course/lesson/language/claim-expression.ts';
 import { type ChallengeBlock, plain } from '../../src/course/lesson/lesson.ts';
 import { adviceFor } from '../../src/course/lesson/task/advice.ts';
 import { replayAttack } from '../../src/course/lesson/task/challenge.ts';
 import { valueColumns } from '../../src/course/lesson/task/compared-values.ts';
 import { nodeLabels } from '../../src/course/lesson/task/remarks.ts';
 import { makeMove, moveEnds, movesIn } from '../../src/course/lesson/task/moves.ts';
-import { attemptStatus, type OpenTask } from '../../src/course/lesson/task/task.ts';
+import { attemptStatus, attemptWith, type OpenTask } from '../../src/course/lesson/task/task.ts';
 import { readRoute } from '../../src/playback/links/route.ts';
 import { createLessonPlayer } from '../../src/playback/player/lesson-player.ts';
 import { restoreLessonState, saveLessonState } from '../../src/playback/player/lesson-state.ts';
+import { toneOf } from '../../src/protocols/kit/value-tone.ts';
 import { forkRun, latest, type Run } from '../../src/simulator/drivers/run.ts';
 import { protocols } from '../release/test-support.ts';
 import { onScreen } from '../testing/players.ts';
-import { courseChallenges, randomAttempt } from './challenges.ts';
+import { judgeSentences, sentencesOf } from './challenge-sentences.ts';
+import { courseChallenges, holds, randomAttempt } from './challenges.ts';
 import { fakeTime } from '../testing/fake-time.ts';
 import { foundations } from './challenge-claims/foundations.ts';
 import { raft } from './challenge-claims/raft.ts';
@@ -26,11 +27,6 @@ import { byzantine } from './challenge-claims/byzantine.ts';
 
 const TRUTHS = { ...foundations, ...raft, ...paxos, ...byzantine };
 
-function holds(text: string, run: Run, index = latest(run).index) {
-  const sides = [{ run: forkRun(run, index, 0), since: 0 }];
-  const claim = readClaim(text, sides);
-  return claim.ok ? claim.test(sides, sides) : claim.message;
-}
 const statusOf = (open: OpenTask, run: Run) => attemptStatus(open, run.branch, latest(run).index);
 const movesOf = (open: OpenTask, run: Run) => movesIn(open, run.branch, latest(run).index);
 
@@ -46,9 +42,17 @@ function solutionFrom(open: OpenTask, seed: number) {
   return run;
 }
 
-describe.each(courseChallenges())('$id', ({ id, lesson, stopIndex, challenge }) => {
+const CHALLENGES = courseChallenges();
+
+it('colors the values of the last picture as the messages that carried them', () => {
+  const { weak, rule } = CHALLENGES.find(({ id }) => id === 'quorums-reading/back')!.challenge;
+  const columns = valueColumns(rule!.ending!.values, attemptWith(weak, weak.solution), weak.base);
+  expect(columns.map(({ cell }) => cell)).toEqual(['7', '6'].map((text) => ({ text, hue: toneOf(text) })));
+});
+
+describe.each(CHALLENGES)('$id', ({ id, lesson, stopIndex, challenge }) => {
   const { weak, guarded, rule } = challenge;
-  const { visible, harm, turn, result } = TRUTHS[id]!;
+  const { visible, harm, turn, result, sentences } = TRUTHS[id]!;
 
   function expectTrueText(attack: Run) {
     const moves = movesOf(weak, attack);
@@ -119,6 +123,22 @@ describe.each(courseChallenges())('$id', ({ id, lesson, stopIndex, challenge }) 
       for (let seed = 5; seed < 1000; seed++) expectFairJudgment(seed);
     },
   );
+
+  it('has a claim for each When: and Never: sentence', () => {
+    expect(Object.keys(sentences).toSorted()).toEqual(sentencesOf(weak).toSorted());
+  });
+
+  it('says only true things about random moves, and ends no attempt that can still win', () => {
+    expect(judgeSentences(challenge, sentences, { attempts: 3, searchedMoves: 10 }).faults).toEqual([]);
+  });
+
+  it('shows each sentence in some of many more attempts, and always truthfully', { tags: 'slow' }, () => {
+    const { faults, shown } = judgeSentences(challenge, sentences, { attempts: 200, searchedMoves: 100 });
+    expect({ faults, unused: sentencesOf(weak).filter((one) => !shown.has(one)) }).toEqual({
+      faults: [],
+      unused: [],
+    });
+  });
 
   it('keeps the reader’s attack and its replay in a link, in another window, and after a visit to another stop', () => {
     fakeTime();

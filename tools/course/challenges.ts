@@ -6,7 +6,9 @@ import type { OpenChallenge } from '../../src/course/lesson/task/challenge.ts';
 import { repeatMove } from '../../src/course/lesson/task/moves.ts';
 import { attemptStatus, attemptWith, type OpenTask } from '../../src/course/lesson/task/task.ts';
 import { challengeOf } from '../../src/playback/player/challenge-runs.ts';
-import { latest, type Run } from '../../src/simulator/drivers/run.ts';
+import { readClaim } from '../../src/course/lesson/language/claim-expression.ts';
+import type { Dice } from '../testing/dice.ts';
+import { forkRun, latest, type Run } from '../../src/simulator/drivers/run.ts';
 import { allProtocols } from '../../src/protocols/index.ts';
 import { lessonsOnFile } from './lessons-on-file.ts';
 import { stepHref } from '../../src/app/learn/reference/step-link.ts';
@@ -45,12 +47,22 @@ export const courseChallenges = (): readonly CourseChallenge[] =>
     });
   });
 
-/** Makes at most that many of the moves that the menus offer. It draws a kind of move first, so that a traitor's many lies do not crowd out the rest. */
-export function randomAttempt(open: OpenTask, seed: number, most: number): Run {
+/** Whether a claim holds at a moment, or else what is the case instead. Events count from moment `since`. */
+export function holds(text: string, run: Run, index = latest(run).index, since = 0): boolean | string {
+  const sides = [{ run: forkRun(run, index, 0), since }];
+  const claim = readClaim(text, sides);
+  return claim.ok ? claim.test(sides, sides) : claim.message;
+}
+
+export function diceOf(seed: number): Dice {
   let state = Math.imul(seed + 1, 0x9e3779b1) >>> 1 || 1;
-  const below = (n: number): number => Math.floor(((state = (state * 48271) % 2147483647) / 2147483647) * n);
+  return (n) => Math.floor(((state = (state * 48271) % 2147483647) / 2147483647) * n);
+}
+
+/** Adds to `run` at most that many of the moves that the menus offer. It draws a kind of move first, so that a traitor's many lies do not crowd out the rest. */
+export function randomAttempt(open: OpenTask, seed: number, most: number, run = attemptWith(open)): Run {
+  const below = diceOf(seed);
   const pick = <T>(list: readonly T[]): T | undefined => list[below(list.length)];
-  const run = attemptWith(open);
   for (let i = 0; i < most && !attemptStatus(open, run.branch, latest(run).index).isOver; i++) {
     const { world } = latest(run);
     const moves = taskOffers(open, run, below);

@@ -19,8 +19,12 @@ function cellsIn({ protocol: { viewModel }, branch }: Run, since: number): Reado
   const worlds = branch.moments.slice(since).map(({ world }) => world);
   const sent = worlds.flatMap((world) =>
     world.inFlight.flatMap((message): readonly ValueCell[] => {
-      const { cells = [], value } = viewModel.messageDisplay(message, world);
-      return value ? [{ text: value.text, hue: value.tone }, ...cells] : cells;
+      const { cells = [], value, tone } = viewModel.messageDisplay(message, world);
+      // On the wire, a cell without a color of its own takes that of its message.
+      const colored = cells.map((cell) =>
+        (cell.hue ?? cell.epoch) === undefined && tone ? { ...cell, hue: tone } : cell,
+      );
+      return value ? [{ text: value.text, hue: value.tone }, ...colored] : colored;
     }),
   );
   const stored = [...new Set(worlds.flatMap(({ nodes }) => nodes))].flatMap((node) => {

@@ -6,7 +6,7 @@ import type { BothRuns, EndingColumn } from '../../shared/subject/both-runs.ts';
 /** As in view.css: a node, the gap that holds a ≠, the frame and margins beside a row, and a whole run's height. */
 export const NODE = 3.2;
 const GAP = 1.2;
-const SIDES = 2;
+const SIDES = 3;
 const HEIGHT = 13.4;
 /** In px. */
 const LARGEST_FONT = 26;
