@@ -164,9 +164,10 @@ export const paxos: ChallengeClaims = {
       'All three databases have done the same.': {
         after: `${forAll('P1 P2 P3', '# committed')} or ${forAll('P1 P2 P3', '# aborted')}`,
       },
-      'No Commit has arrived, so all three will abort.': {
+      'No database has committed, and no Commit can arrive now, so all three will abort.': {
         always: forNone('P1 P2 P3', '# committed'),
-        test: ({ delivered }) => delivered.every(({ type }) => type !== 'Commit'),
+        after: 'C is down',
+        test: ({ after }) => after.inFlight.every(({ body }) => body.type !== 'Commit'),
       },
       '{node} crashes.': CRASHES,
       '{node} gives up and aborts, but C has counted its yes.': {
