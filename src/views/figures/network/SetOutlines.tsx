@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import type { PartMove } from '../../shared/arrows/arrangement.ts';
 import { memoByShape } from '../../shared/drawing/memo.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
-import { outlinesInKey, type SetOutlinesScene, hasFullKey } from './set-outlines.ts';
+import { outlinesInKey, type SetOutlinesScene, hasFlatLabels, hasFullKey } from './set-outlines.ts';
 import type { NetworkLayout } from './layout.ts';
 import './set-outlines.css';
 
@@ -67,6 +67,7 @@ function SetOutlinesView({ scene, layout, keyPlace }: Props): ReactElement {
             <span
               key={node}
               className={text === '' ? undefined : 'set-outline-other'}
+              data-flat={hasFlatLabels(layout) || undefined}
               style={{ left: at.x, top: at.y }}
             >
               <span aria-hidden="true">{text}</span>

@@ -50,10 +50,13 @@ const [LABEL, BELOW_TEXT] = [22, 25];
 /** The width of a sample of a line in the key, in px. */
 const SAMPLE = 30;
 
-/** Below the node, or beside it at the bottom edge of the figure. The compact layout's flatter label always fits below. */
-const labelPlace = ({ at, radius }: Disc, text: string, { height, small }: NetworkLayout): Point =>
-  small || at.y + radius + 3 + LABEL / 2 <= height
-    ? { x: at.x, y: at.y + Math.max(radius + (small ? 1 : 3), BELOW_TEXT) }
+/** Where a log may lie right below its node, a label is flat and has only the numbers. */
+export const hasFlatLabels = ({ small, tight }: NetworkLayout): boolean => small === true || tight;
+
+/** Below the node, or beside it at the bottom edge of the figure. A flat label always fits below. */
+const labelPlace = ({ at, radius }: Disc, text: string, layout: NetworkLayout): Point =>
+  hasFlatLabels(layout) || at.y + radius + 3 + LABEL / 2 <= layout.height
+    ? { x: at.x, y: at.y + Math.max(radius + (hasFlatLabels(layout) ? 1 : 3), BELOW_TEXT) }
     : { x: at.x + radius + textWidth(text, 'mono', 12) / 2, y: at.y + radius - LABEL / 2 };
 
 /**
@@ -90,7 +93,7 @@ export function setOutlinesScene(
     others: others.flatMap(({ node, sets: own }) =>
       discOf(node).map((disc) => {
         const text = own.map((set) => set.join(' ')).join(' + ');
-        const label = `${layout.small ? '' : 'uses '}${layout.tight && own.length > 1 ? 'joint' : shortened(text)}`;
+        const label = `${hasFlatLabels(layout) ? '' : 'uses '}${layout.small && own.length > 1 ? 'joint' : shortened(text)}`;
         return {
           node,
           text: shortFaultLabel(nodeOf(world, node)) === undefined ? label : '',
@@ -117,7 +120,8 @@ export function setOutlineParts(
   layout: NetworkLayout,
   { smallest }: FontSizes,
 ): Pick<PartFootprints, 'texts' | 'movable'> {
-  const { wide, small } = layout;
+  const { wide } = layout;
+  const isFlat = hasFlatLabels(layout);
   const item = (text: string, indent: number): ReturnType<typeof wrappedText> =>
     wrappedText(
       text,
@@ -137,8 +141,8 @@ export function setOutlineParts(
       .filter(({ text }) => text !== '')
       .map(({ at, text }) => ({
         ...at,
-        width: textWidth(text, 'mono', smallest, -0.03) + (small ? 6 : 14),
-        height: small ? smallest + 3 : 1.25 * smallest + 7,
+        width: textWidth(text, 'mono', smallest, -0.03) + (isFlat ? 6 : 14),
+        height: isFlat ? smallest + 3 : 1.25 * smallest + 7,
       })),
     movable: [
       {
