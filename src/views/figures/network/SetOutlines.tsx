@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import type { PartMove } from '../../shared/arrows/arrangement.ts';
 import { memoByShape } from '../../shared/drawing/memo.ts';
 import { Moving, Presence } from '../../ui/Moving.tsx';
-import { outlinesInKey, type SetOutlinesScene, hasFullKey } from './set-outlines.ts';
+import { outlinesInKey, type SetOutlinesScene, hasFlatLabels, hasFullKey } from './set-outlines.ts';
 import type { NetworkLayout } from './layout.ts';
 import './set-outlines.css';
 
@@ -67,13 +67,14 @@ function SetOutlinesView({ scene, layout, keyPlace }: Props): ReactElement {
             <span
               key={node}
               className={text === '' ? undefined : 'set-outline-other'}
+              data-flat={hasFlatLabels(layout) || undefined}
               style={{ left: at.x, top: at.y }}
             >
               <span aria-hidden="true">{text}</span>
               <span className="visually-hidden">{says}</span>
             </span>
           ))}
-          {keyPlace && (
+          {keyPlace && scene.setOutlines.length > 0 && (
             <ul
               style={keyPlace}
               className={hasFullKey(layout) ? 'set-outline-key' : 'set-outline-key set-outline-key-narrow'}
