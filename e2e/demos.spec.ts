@@ -69,7 +69,7 @@ test('one is added to a lecture as one item, which is printed with its question'
   await button(page, 'Add to a new lecture').click();
   await page.getByRole('link', { name: 'Open the lecture' }).click();
   await expect(itemTitles(page)).toHaveText(['Two candidates at once']);
-  await expect(page.locator('.builder-total')).toContainText('1 item, 3 min');
+  await expect(page.locator('.builder-total')).toContainText('1 item, 5 min');
   await page.goto(page.url().replace(/edit.*/, 'handout'));
   await expect(
     page

@@ -2,9 +2,10 @@
   title: Two replicas, two commands
   summary: Replicas that start identical stay so if they execute the same deterministic commands in the same order.
   lesson: same-order
-  minutes: 2
   setup: The ticket machines M1 and M2 are **replicas**. They run the same program, and must charge the same price.
-  stops: [price, order/ana-asks]
+  stops:
+    - price
+    - order/ana-asks: Start again, with M1 as the **leader**. It numbers the commands, and both replicas follow this **log**.
   question: price
   notes:
     price/ana-asks: 'Ask for two commands whose order would not matter, such as two additions.'
@@ -25,15 +26,15 @@
   title: Crashed, or only slow?
   summary: Without a known bound on delays, a timeout cannot tell a crash from a slow network.
   lesson: dead-or-slow
-  minutes: 3
   setup: The watchers W1 and W2 must find out whether the process P has crashed, from its messages alone.
   stops:
     - signs
     - signs/problem:
         figure: [P "may crash without a word", W1 W2 "has P failed?"]
-    - signs/wait-95ms: P sends a **heartbeat** every 40 ms, and each watcher waits at most 60 ms.
+    - signs/wait-95ms: P sends a **heartbeat** every 40 ms, and each watcher suspects it after a **timeout** of 60 ms.
     - silence
     - again
+    - again/messages-take: Start again. P stays up, but the **latency**, a message's travel time, jumps from 10 to 110 ms.
   question: how-often
   notes:
     signs/wait-95ms: 'Point at the timer of each watcher. It shows the time left, and refills whenever a heartbeat arrives.'

@@ -2,10 +2,24 @@
   title: Three generals, one traitor
   summary: A loyal lieutenant cannot tell who is lying, so no algorithm with oral messages works for three generals.
   lesson: generals-camp
-  minutes: 5
-  setup: Loyal lieutenants must agree (**IC1**), and obey a loyal commander C (**IC2**). These two compare their orders, and retreat in a tie.
+  setup: The **commander** C orders its two **lieutenants** to attack or to retreat. Any one of these three generals may be a **traitor**.
   stops:
-    - worlds
+    - city/start:
+        figure:
+          - start switch on GSW-RELAY then reset then leave out L3
+          - run begin then settle "With nobody lying"
+          - messages from C
+    - promises/start:
+        headline: Loyal lieutenants must agree (**IC1**), and obey a loyal C (**IC2**). So they compare their orders.
+        figure:
+          - start switch on GSW-RELAY then reset then leave out L3
+          - run begin then finish "With nobody lying"
+          - messages from C
+          - messages L1 L2 -> L1 L2
+          - outcome L1 L2 decide ATTACK "the orders match, so both attack"
+    - worlds/attack: Suppose that a lieutenant retreats if its order and the other's report differ, which is a tie.
+    - worlds/ties
+    - worlds/next-round: Can any rule stop both attacks? L2's RETREAT is a lie on the left, true on the right.
     - eyes
     - not-enough/same-for-l2:
         headline: L2 must obey C too, so they split. With unsigned **oral messages**, three generals cannot tolerate a traitor.
@@ -38,21 +52,22 @@
   title: Four generals, one traitor
   summary: Three lieutenants relay their orders and take the majority, which defeats any single traitor.
   lesson: generals-camp
-  minutes: 5
-  setup: Loyal lieutenants must act together, although one general is a traitor. Suppose that they simply obey the commander, C.
+  setup: The **commander** C orders three **lieutenants** to attack or to retreat. The loyal ones must act together, although one general may be a **traitor**.
   stops:
-    - traitor
+    - messengers/begin
+    - traitor/attack
     - traitor/algorithm:
+        headline: That rule is the **oral message algorithm**, OM(1). Relay C's order, and obey the majority of three values.
         figure:
           - start reset
           - run begin then finish "The oral message algorithm"
           - messages from C "1. order"
           - messages L1 L2 L3 -> L1 L2 L3 "2. relay"
           - outcome L1 L2 L3 decide ATTACK "3. each obeys its majority"
-    - lieutenant
+    - lieutenant/next-round: C orders ATTACK. The traitor L3 reports EAT to L1, and nothing to L2, which counts as RETREAT.
     - lieutenant/finish:
         figure: [messages to L1, L1 "two against one"]
-    - commander
+    - commander/finish: Now the traitor is C, and tells only L3 to retreat. Everyone still hears ATTACK twice, and attacks.
   show: [network]
   question: lie-and-silence
   why: Each has ATTACK from C and from the other loyal lieutenant. That is two of three, whatever the traitor sends.
@@ -80,7 +95,6 @@
   title: Signed orders
   summary: Signatures expose a misquoted order and a two-faced commander, provided that messages arrive on time.
   lesson: generals-signed
-  minutes: 3
   setup: Loyal lieutenants must agree despite a traitor. The commander C **signs** its order, written ATTACK:C, and nobody can forge that signature.
   stops:
     - seal/begin
@@ -107,6 +121,7 @@
           - L1 "discards the forgery"
           - caption "L1 has only one valid order."
     - two
+    - two/begin: Now there are four generals. The traitor C signs ATTACK for L1 and L2, and RETREAT for L3.
   show: [network]
   question: two-orders
   why: Every lieutenant ends with both signed orders, and so retreats. The algorithm never counts votes, which is why it needs no loyal majority.

@@ -2,17 +2,17 @@
   title: The phases of Paxos
   summary: Prepare, Promise, Accept and Accepted choose a value before anybody knows it.
   lesson: paxos-four-phases
-  minutes: 3
-  setup: 'Paxos chooses one value, here a pet. **Proposers** suggest, **acceptors** vote, and a **learner** wants the result.'
+  setup: 'Paxos chooses one value, here a pet. **Proposers** suggest, a majority of **acceptors** decides, and a **learner** wants the result.'
   stops:
     - cat/roles
     - cat/split-vote: Without Paxos, a plain vote can split. Each try has a **ballot** number, as in `cat @ 1`.
     - howdy
     - howdy/propose-cat:
-        headline: Start afresh with Paxos. In **phase 1**, P1 asks the acceptors what they have accepted.
+        headline: Start afresh with Paxos. In **phase 1**, P1 opens ballot 1 with a **Prepare**, which names no pet.
         figure: [Prepare from P1 "ballot 1"]
+    - howdy/promises: Each acceptor **promises** to reject all lower ballots, and reports its latest vote. None has voted yet.
     - accepted
-    - accepted/ask-accepted: No acceptor reported a value, so in **phase 2**, P1 proposes its own cat.
+    - accepted/ask-accepted: P1 would have to adopt a reported pet. With none, **phase 2** sends its cat in an **Accept**.
     - again/algorithm:
         headline: Each phase is one round trip. The first finds a safe value, and the second writes it.
         figure:
@@ -42,13 +42,12 @@
   title: A second proposer
   summary: A proposer must adopt the value of the highest ballot that is reported to it, because that value may already be chosen.
   lesson: paxos-four-phases
-  minutes: 5
-  setup: A majority accepts P1's cat in Paxos ballot 1 (`cat @ 1`), so it is **chosen**, even if P1 crashes.
+  setup: Paxos numbers its attempts, called **ballots**. A majority of **acceptors** votes for P1's cat in ballot 1 (`cat @ 1`), so it is **chosen**.
   stops:
     - promise/crash-p1:
         figure: [Accept P1 -> A1 A2 "cat @ 1"]
     - promise/deliver-prepare:
-        headline: Each **Promise** reports a vote. Suppose that P2 ignores the cat and proposes a dog.
+        headline: Another **proposer**, P2, sends **Prepare**. A2's **Promise** reports the cat, but suppose that P2 proposes a dog.
         figure: [Promise A2 -> P2 "cat @ 1", Promise A3 -> P2 "nothing", P2 "proposes the dog anyway"]
     - promise/two-pets
     - bound/ask-bound:
@@ -56,9 +55,9 @@
         figure: [Promise A2 -> P2 "cat @ 1", Promise A3 -> P2 "nothing"]
     - bound/adopt
     - bound/overlap
-    - forbids/attack
+    - forbids/attack: So far, a Promise only reports. Now P2 proposes a dog unless it hears of a cat.
     - forbids/rejected
-    - forbids/leftover
+    - forbids/leftover: 'If reports differ, the highest ballot counts: a dog in ballot 2 proves that ballot 1 failed.'
   show: [network]
   question: bound
   notes:
@@ -79,8 +78,7 @@
   title: Dueling proposers
   summary: Two proposers can preempt each other forever, which is safe, but Paxos finishes only if one of them is left alone for long enough.
   lesson: paxos-duel
-  minutes: 4
-  setup: Two Paxos proposers compete. An acceptor that has promised one numbered **ballot** rejects all lower ones.
+  setup: Two Paxos **proposers** compete for the votes of the **acceptors**. An acceptor that has promised one numbered attempt, or **ballot**, rejects all lower ones.
   stops:
     - three/problem
     - three/propose-cat:
@@ -91,12 +89,12 @@
           - 'Accept P1 -> A1 "cat: slow"'
           - Prepare from P2 "Prepare 2"
     - three/run-until:
-        headline: The acceptors have promised ballot 2, so they reject P1's cat.
+        headline: The acceptors have promised ballot 2, so they reject the cat. Ballot 2 **preempts** ballot 1.
         figure:
           - 'Nack to P1 "no: promised 2"'
     - again/attack
     - again/run-until-2:
-        headline: 'Each ballot spoils the one before. Nothing fails, yet this can go on forever: a **livelock**.'
+        headline: Each ballot spoils the one before. This **livelock** can last forever, so Paxos cannot guarantee **termination**.
         figure:
           - Prepare P2 -> A2 "Prepare 4"
           - 'Nack A2 -> P1 "no: promised 4"'
@@ -113,6 +111,7 @@
         headline: 'Instead, P1 pauses for a random time, and the dog is chosen in ballot 4: `dog @ 4`.'
         figure: [Accept from P2 "Accept dog", P1 "pauses"]
   question: fix
+  why: The promise would become a lock, which a crashed proposer never releases. An acceptor cannot tell a crashed proposer from a slow one, so it would wait forever.
   notes:
     again/run-until-2: 'Ask which property the livelock violates. It is termination: a run that chooses nothing is still safe.'
   cover: again/run-until-2
@@ -133,13 +132,13 @@
   title: From one value to a log
   summary: A Multi-Paxos leader runs phase 1 once for all slots, and its successor completes what it left open.
   lesson: paxos-multi
-  minutes: 5
   setup: '**Multi-Paxos** builds a log of commands by running one instance of Paxos for each **slot**.'
   stops:
     - list/start
     - once
-    - once/ask-once: Phase 1's **Prepare** carries no value, so S1 sends one for all slots in advance.
+    - once/ask-once: Phase 1's **Prepare** carries no value, so S1 sends one, with one **ballot** number, for all slots.
     - once/elect-s1: The promises report no accepted command in any slot. S1 now leads, and says so with **heartbeats** (♥).
+    - once/write-x: While S1 leads, each command needs only the **Accept** of phase 2, and so one round trip.
     - ahead/write-z
     - ahead/accept-3
     - kept

@@ -1,9 +1,8 @@
 - id: lying-primary
   title: A primary that lies
-  summary: Two quorums must share a correct replica, which takes quorums of 2f + 1 among 3f + 1.
+  summary: Two quorums must share a correct replica. If f may lie, that takes quorums of 2f + 1 among 3f + 1.
   lesson: pbft-overlap
-  minutes: 3
-  setup: 'In view 0, S1 is the **primary**, which orders the requests for three backups. But S1 is **Byzantine** (the dagger): it may lie.'
+  setup: 'PBFT’s **primary**, S1, orders the requests for three **backups** during its turn, **view** 0. But S1 is **Byzantine** (the dagger): it may lie.'
   stops:
     - stories/tell-c1:
         figure: [REQUEST from C1, REQUEST from C2, S1 "which comes first?"]
@@ -49,7 +48,6 @@
   title: The three phases of PBFT
   summary: Pre-prepare proposes an order, prepare fixes it within a view, and commit makes it outlast the primary.
   lesson: pbft-three-phases
-  minutes: 4
   setup: Four replicas agree on a request's position in three phases, and then execute it. One may lie, and any three are a **quorum**.
   stops:
     - order/tell-c1:
@@ -87,7 +85,7 @@
           - suppose S3 S1 S4 "the next primary’s quorum"
           - byzantine S1
     - whole/start:
-        headline: After three phases, each replica executes (✓) and replies. C1 waits for two matching replies.
+        headline: After three phases, each replica executes (✓) and replies. C1 waits for two **matching replies**.
         figure:
           - start reset
           - run submit X=1 to C1 then settle "One request"
@@ -120,13 +118,12 @@
   title: A view change in PBFT
   summary: Backups replace a faulty primary, and signed certificates force the next one to keep what was committed.
   lesson: pbft-new-view
-  minutes: 5
   setup: Of four replicas, f = 1 may lie. In each **view**, one is the primary and orders requests. The primary S1 ignores a request.
   stops:
     - suspect/submit-x:
         figure: [REQUEST from C1, S1 "faulty primary"]
     - suspect/fire-retry
-    - join/fire-view: S3 times out, and **multicasts** a **VIEW-CHANGE** to ask for a new primary. Any one replica may lie.
+    - join/fire-view: 'S3 times out, and wants a new primary: a **view change**. It **multicasts** a **VIEW-CHANGE** to all.'
     - join/settle
     - join/turns:
         headline: The primaries take turns, so S2 leads view 1, and C1 gets its reply.

@@ -2,12 +2,12 @@
   title: Reading from a majority
   summary: Any two majorities share a replica, so a read always meets the last completed write.
   lesson: quorums-whom
-  minutes: 3
   setup: Three replicas store 6 with a **timestamp** (ts), a version number. Clients must be able to write and read even if one crashes.
   stops:
     - everybody
     - everybody/problem:
         figure: [C1 "will write", C2 "will read"]
+    - everybody/s1-s2: A majority, or **quorum**, replies, so C1 sends 7 with a higher timestamp, tagged with its name.
     - everybody/s1-s2-2: Two acknowledgments complete the write (w), whether S3 is dead or only slow.
     - half/restart-s3
     - half/submit-x
@@ -37,14 +37,13 @@
   title: 'CAP: answer or wait?'
   summary: During a partition, a replicated value cannot be both always available and always up to date.
   lesson: quorums-cap
-  minutes: 4
   setup: Three replicas store 6, with a timestamp (ts). If a **partition** cuts S1 and its client off, should S1 wait or answer?
   stops:
     - anyway
     - anyway/write: Let one replica suffice. C2 writes (w) 7 with its own new timestamp, and S1 hears nothing.
     - anyway/stale: C1 reads (r) the old 6. That violates **linearizability**, which forbids missing a completed write.
     - theorem
-    - theorem/statement: 'This is the **CAP theorem**: during a partition, a store must give up consistency or availability.'
+    - theorem/statement: 'The **CAP theorem**: during a partition, a store must give up linearizability (**consistency**) or always answering (**availability**).'
   question: write-all
   notes:
     theorem/same-view: 'Cover the titles and results of both runs, and ask the class which run is which.'

@@ -2,7 +2,6 @@
   title: Electing a leader
   summary: A random timeout picks a candidate, a majority elects it, and heartbeats keep it in office.
   lesson: raft-one-leader
-  minutes: 5
   setup: Five Raft **followers** need a **leader**. Each election starts a numbered period, called a **term**.
   stops:
     - start/problem:
@@ -21,7 +20,9 @@
         headline: The leader, S3, sends **heartbeats**, which restart the followers' election timers.
         focus: sequence
         figure: [AppendEntries from S3 "heartbeat", timer election of S1 S2 S4 S5 "timer restarted"]
-    - rivals
+    - rivals/reboot: Suppose that two of three elect a leader. Each votes once, but keeps that vote only in memory.
+    - rivals/proof: Back among five servers, any two candidates for one term need majorities, which must share a voter.
+    - rivals/one-vote
   question: majority
   notes:
     majority/run-until: 'Ask for two groups of three among five servers that have no member in common.'
@@ -44,11 +45,11 @@
   title: Two candidates at once
   summary: In a split vote, Raft does not break the tie, but tries again in a new term.
   lesson: raft-one-leader
-  minutes: 3
-  setup: S3 leads this Raft cluster. A successor needs three of five votes, and each server votes once per term.
+  setup: S3 leads this Raft cluster. Each election starts a numbered **term**, in which every server votes once. A successor needs three of five votes.
   stops:
     - cut/partition-s3
     - split
+    - split/timeout-s1: S3's regular **heartbeats** stop, so S1 and S2 become **candidates** for term 2, and vote for themselves.
     - again/timeout-s1:
         headline: Each candidate has drawn a new random timeout. S1's ends first, so it alone starts term 3.
         figure:
@@ -67,7 +68,7 @@
   names: split vote, randomized timeout, random timeout, election correctness
   phrases: split vote, randomly, randomized, one winner, one vote per term, same time, tie
   what-if:
-    ask: S3 still believes that it leads. What if the partition heals?
+    ask: S3 still believes that it leads. What if this **partition** of the network heals?
     before: [S3 "leads term 1", S1 "leads term 3"]
     do: [heal, heartbeat S3, run until S3 is follower]
     outcome: S1 rejects S3's heartbeat and reports its higher term, so S3 steps down.
@@ -81,8 +82,7 @@
   title: Committing an entry
   summary: A command is committed once a majority stores it in the term that created it, so the slowest servers hold up nothing.
   lesson: raft-replication
-  minutes: 3
-  setup: Raft's leader, S1, may answer a client only when no crash can lose its command.
+  setup: S1 is Raft's **leader** for one numbered period, or **term**. It may answer a client only when no crash can lose the command.
   stops:
     - command/ask-c1:
         figure: [ClientRequest C1 -> S1 "X=3"]
@@ -133,8 +133,7 @@
   title: Repairing a follower’s log
   summary: The leader backs up to the last entry that matches, and overwrites everything after it.
   lesson: raft-log-repair
-  minutes: 5
-  setup: Crashes have left Raft's logs different. Each entry holds a command and the term that created it.
+  setup: Crashes have left Raft's logs different. Each entry holds a command and its **term**, the number of the election whose leader created it.
   stops:
     - differ/problem
     - append/attack: Earlier, S4 fell behind. Suppose that followers just append, and new leaders assume equal logs.
@@ -165,12 +164,13 @@
   title: Who may become leader?
   summary: Voters refuse a candidate whose log is behind theirs, so a new leader has every entry that was committed in an earlier term.
   lesson: raft-best-leader
-  minutes: 5
-  setup: Raft's leader, S3, has committed `e` on three of five servers. A later leader without `e` would erase it.
+  setup: Three of five Raft servers store `e`, so it is **committed** for good. But a new leader **repairs** other logs to match its own.
   stops:
     - empty
-    - empty/crash-s3: S3 and S5 crash. Each ribbon marks **commitIndex**, the last commit that its server knows.
-    - s1
+    - empty/crash-s3: The leader S3 and S5 crash. Each ribbon marks **commitIndex**, the last commit that its server knows.
+    - s1/attack
+    - s1/length: Among three servers, voters refuse shorter logs. S1 missed `e`, but still leads an earlier period, **term** 1.
+    - s1/settle: 'Back among five, this **election restriction** stops S1. Voters compare last terms, and then lengths.'
     - s2/elect-s2:
         headline: S2 wins instead. Any three voters include one that has `e` and defends it.
         figure: [entry 4 of S2 "the new leader has e"]
@@ -193,12 +193,13 @@
   title: 'Figure 8: is a majority enough?'
   summary: An old entry on a majority can still be overwritten, so a Raft leader counts copies only from its own term.
   lesson: raft-figure-8
-  minutes: 5
-  setup: Each row is a Raft log, and each entry shows its term. S1 has just been elected for term 2.
+  setup: Each row is a Raft log. An entry shows its **term**, the number of the election whose leader created it. S1 wins term 2.
   stops:
     - two
+    - two/write-b: S1 crashes after its `b` reaches only S2. Two copies cannot make an entry final, or **committed**.
     - three
-    - trap
+    - trap/attack
+    - trap/waits: 'Rewind, and keep this **commit rule**: S1 wins term 4, copies `b` to a majority, and still waits.'
     - ending/write-d: S1 appends `d` in its own term, 4, and lives to replicate it.
     - ending/rep-s1
   question: when
@@ -227,7 +228,6 @@
   title: A client retries
   summary: A retried command enters the log twice, and a serial number keeps it from being executed twice.
   lesson: raft-clients
-  minutes: 3
   setup: The client C1 wants to pay once. Raft's leader, S1, commits its command `pay` and executes it.
   stops:
     - again/deliver-clientrequest:
@@ -302,17 +302,17 @@
   title: Changing the membership
   summary: Switching directly from three servers to five can elect two leaders. Joint consensus prevents that.
   lesson: raft-membership
-  minutes: 5
-  setup: S1, S2 and S3 form a Raft cluster, which S4 and S5 are to join while it runs.
+  setup: S1, S2 and S3 form a Raft cluster, which S4 and S5 will join. Each election, or **term**, must have one leader at most.
   stops:
     - machines/problem:
         figure: [S4 S5 "wants to join"]
     - machines/start:
         figure: [S4 S5 "new member"]
-    - stride
+    - stride/attack
+    - stride/old-majority: Now every candidate needs two of the old three, so any two winners would share a voter.
     - joint/catch-up
     - joint/restart-s5:
-        headline: '**Joint consensus**, `S123+345`, needs a majority of the old servers and one of the new.'
+        headline: Under **joint consensus**, the entry `S123+345` requires majorities of both the old and the new **configuration**.
         figure: [S1 "appends S123+345"]
     - joint/deliver-appendentries:
         headline: A **quorum**, a set that may decide, needs two old servers and two new. S3 counts as both.

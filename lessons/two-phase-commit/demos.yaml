@@ -2,18 +2,20 @@
   title: One crash in two-phase commit
   summary: A participant that has voted yes cannot decide alone, so two-phase commit blocks while its coordinator is down.
   lesson: two-phase-commit-blocks
-  minutes: 5
-  setup: A trip needs a flight, a hotel and a car. In **two-phase commit**, the coordinator C books all three or none.
+  setup: A trip needs a flight, a hotel and a car. In **two-phase commit** (2PC), the **coordinator** C books all three or none.
   stops:
     - trip/problem
-    - trip/begin
+    - trip/begin: C sends **Prepare**, to ask each of the three databases, or **participants**, for its vote.
     - trip/deliver-prepare:
         headline: P1 and P2 lock their bookings and vote yes. They are **in doubt** until they learn the decision.
         figure: [Yes P1 P2 -> C]
     - trip/deliver-yes:
         headline: C commits only if all three vote yes. If a vote is no or late, it aborts.
         figure: [Yes P1 P2 -> C, C "aborts if P3 is late"]
-    - gone
+    - gone/attack
+    - gone/timeouts
+    - gone/drop-all: So nobody may decide alone. Start again, with C crashing after the votes. Can the three decide together?
+    - gone/p1-loses
   question: gone
   notes:
     trip/deliver-yes: 'Some students will expect a majority to suffice. Ask what P3 should do if its last car is gone.'

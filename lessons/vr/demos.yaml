@@ -2,7 +2,6 @@
   title: A primary and its backups
   summary: The primary numbers each request, and answers as soon as a quorum has logged it.
   lesson: vr-primary
-  minutes: 3
   setup: In Viewstamped Replication, the **primary** serves the clients, and **backups** keep copies. A primary serves for one numbered **view**.
   stops:
     - wishes/problem:
@@ -50,8 +49,7 @@
   title: A view change in VR
   summary: The next primary collects the logs of a quorum, so it finds every operation that may have been committed.
   lesson: vr-primary-fails
-  minutes: 4
-  setup: In Viewstamped Replication, replicas take turns as primary. Each turn is a **view**, and S1 has view 0.
+  setup: In Viewstamped Replication, replicas take turns as the **primary**, which orders requests. Each turn is a **view**, and S1 has view 0.
   stops:
     - gone/problem:
         figure: [S1 "primary of view 0", S2 "next in turn"]
@@ -65,6 +63,7 @@
           - ClientReply S1 -> C1 "reply lost"
           - S1 "executed A"
     - start-view-change/timeout-s2:
+        headline: S2 hears nothing from the primary, and starts a **view change** to view 1.
         figure: [StartViewChange S2 -> S3 "join view 1", S2 "times out"]
     - start-view-change/s3-receives:
         figure:

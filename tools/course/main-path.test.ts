@@ -16,6 +16,7 @@ import {
 import { stopOutlinesOf } from '../../src/course/lesson/stops.ts';
 import { course } from '../release/test-support.ts';
 import { budgets } from '../../src/course/lesson/budgets.ts';
+import { teachingSeconds } from '../../src/course/lesson/teaching-time.ts';
 
 const core = lessonsOnPath(corePath(plan)).map((id) => course.get(id)!);
 
@@ -70,17 +71,7 @@ it.each(core)('$id has its cover and a key point before the task, and time for e
   expect(steps.some(({ isCover }) => isCover)).toBe(true);
   expect(keyPointsOf(steps)).not.toEqual([]);
   expect(lessonsOf(plan).find(({ id }) => id === lesson.id)!.steps).toBe(steps.length);
-  const extra = steps
-    .flatMap(({ blocks }) => blocks)
-    .map((block) =>
-      block.kind === 'challenge'
-        ? Math.max(90, 20 * block.solution.length) + (block.rule ? 30 : 0)
-        : block.kind === 'predict'
-          ? 45
-          : 0,
-    );
-  const seconds = extra.reduce((sum, one) => sum + one, 30 * steps.flatMap(stopOutlinesOf).length);
-  expect(lesson.minutes + 0.5).toBeGreaterThanOrEqual(seconds / 60);
+  expect(lesson.minutes + 0.5).toBeGreaterThanOrEqual(teachingSeconds(steps) / 60);
 });
 
 it('gives every article a lead of its own, which names no node', () => {

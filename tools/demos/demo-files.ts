@@ -12,6 +12,8 @@ import { identify } from '../../src/course/lesson/ids/assign-ids.ts';
 import type { Inline, Lesson, Step } from '../../src/course/lesson/lesson.ts';
 import { panels } from '../../src/course/lesson/picture.ts';
 import type { Report } from '../../src/course/lesson/problem.ts';
+import { stopOutlinesOf } from '../../src/course/lesson/stops.ts';
+import { teachingSeconds } from '../../src/course/lesson/teaching-time.ts';
 import { type Excerpt, excerptSteps, type StopChanges } from './excerpt.ts';
 import { fence, parseStep, whatIfSchema, whatIfStep } from './what-if.ts';
 
@@ -32,7 +34,6 @@ const demoSchema = v.strictObject({
   title: v.string(),
   summary: v.string(),
   lesson: v.string(),
-  minutes: v.picklist([2, 3, 4, 5]),
   setup: v.string(),
   stops: v.array(v.union([v.string(), v.record(v.string(), changesSchema)])),
   show: v.optional(v.array(v.picklist(panels))),
@@ -45,9 +46,6 @@ const demoSchema = v.strictObject({
   'what-if': whatIfSchema,
 });
 type WrittenDemo = v.InferOutput<typeof demoSchema>;
-
-/** The class needs as long for a question as for this many stops. */
-const QUESTION_WEIGHT = 3;
 
 const fail: Report = (_line, _column, message) => {
   throw new Error(message);
@@ -68,10 +66,18 @@ const changesOf = ({ headline, figure, focus }: v.InferOutput<typeof changesSche
 /** In the order of the lesson. The setup is the headline of the first. */
 function chosenStops({ stops, setup, notes }: WrittenDemo, { steps }: Lesson): Excerpt['stops'] {
   const all = steps.flatMap((step) => step.stops!.map((stop) => `${step.id}/${stop}`));
+  // A challenge takes minutes, so a lesson that gains one must not lengthen its demonstrations unnoticed.
+  const challenges = steps.flatMap((step, i) =>
+    stopOutlinesOf(step, i).flatMap(({ stopNumber, challenge }) =>
+      challenge === undefined ? [] : `${step.id}/${step.stops![stopNumber]!}`,
+    ),
+  );
   const chosen = new Map<string, StopChanges>();
   for (const entry of stops) {
     const [name, changes] = typeof entry === 'string' ? [entry] : Object.entries(entry)[0]!;
-    const paths = all.filter((path) => path === name || path.startsWith(`${name}/`));
+    const paths = all.filter(
+      (path) => path === name || (path.startsWith(`${name}/`) && !challenges.includes(path)),
+    );
     if (paths.length === 0) throw new Error(`the lesson has no "${name}"; use one of: ${all.join(' ')}`);
     for (const path of paths) chosen.set(path, changes ? changesOf(changes) : {});
   }
@@ -90,18 +96,14 @@ function chosenStops({ stops, setup, notes }: WrittenDemo, { steps }: Lesson): E
   );
 }
 
-/** Divides the time in whole seconds. */
-function timed(steps: readonly Step[], seconds: number): readonly Step[] {
-  const weightOf = (some: readonly Step[]): number =>
-    some.flatMap(({ headlines }) => headlines!).length +
-    QUESTION_WEIGHT * some.flatMap(({ blocks }) => blocks).filter(({ kind }) => kind === 'predict').length;
-  const startOf = (i: number): number =>
-    Math.round((seconds * weightOf(steps.slice(0, i))) / weightOf(steps));
-  return steps.map((step, i) => ({ ...step, time: startOf(i + 1) - startOf(i) }));
+/** Gives each step the time that it needs. The what-if, which comes last, also gets the rest of the last minute. */
+function timed(steps: readonly Step[], minutes: number): readonly Step[] {
+  const spare = 60 * minutes - teachingSeconds(steps);
+  return steps.map((step) => ({ ...step, time: teachingSeconds([step]) + (step.whatIf ? spare : 0) }));
 }
 
 function demoOf(written: WrittenDemo, topic: string, lessons: readonly Lesson[]): Demo {
-  const { id, title, summary, minutes, question } = written;
+  const { id, title, summary, question } = written;
   const found = lessons.find((one) => one.id === written.lesson);
   if (!found) throw new Error(`there is no lesson "${written.lesson}"`);
   const { task: _task, after: _after, ...source } = found;
@@ -114,9 +116,11 @@ function demoOf(written: WrittenDemo, topic: string, lessons: readonly Lesson[])
     show: written.show ?? step.show,
   }));
   const whatIf = { ...whatIfStep(written['what-if']), hidden: excerpt.at(-1)!.hidden ?? [] };
-  const steps = timed([...excerpt, whatIf], 60 * minutes).map((step) => ({
+  const minutes = Math.ceil(teachingSeconds([...excerpt, whatIf]) / 60);
+  const steps = timed([...excerpt, whatIf], minutes).map((step) => ({
     ...step,
     title,
+    isExcerpt: true as const,
   }));
   const lesson = { ...source, id: DEMO_PREFIX + id, title, minutes, objectives: [], teaches: [], steps };
   return {

@@ -4,9 +4,11 @@ import { isStudyNote, plain, plainProse } from '../../src/course/lesson/lesson.t
 import { playLesson } from '../../src/course/lesson/playback/playback.ts';
 import { questionsOf } from '../../src/course/lesson/questions.ts';
 import { checkLesson } from '../../src/course/lesson/read.ts';
+import { teachingSeconds } from '../../src/course/lesson/teaching-time.ts';
 import { outcomeAt } from '../../src/playback/explanation/situation.ts';
 import { stopView, wordsOf } from '../../src/playback/player/stop-view.ts';
 import { act, forkRun, latest } from '../../src/simulator/drivers/run.ts';
+import { earlyJargon, withDefinitions } from '../course/jargon.ts';
 import { course, protocols } from '../release/test-support.ts';
 import { parseDemos } from './demo-files.ts';
 import { demosOnFile } from './demos-on-file.ts';
@@ -48,6 +50,19 @@ describe.each(demos)('the demonstration $id', ({ lesson, source }) => {
     ).toEqual([]);
   });
 
+  it('defines each piece of the glossary’s jargon no later than the stop that first uses it', () => {
+    const texts = views.map(({ headline = [], question, challenge }) => {
+      const asked = question
+        ? [question.prediction.question, ...question.prediction.options.map(({ text }) => text)]
+        : [];
+      const { text, more, why, solved, rule } = challenge ?? {};
+      return [headline, ...asked, text, more, why, solved, rule?.text, rule?.result]
+        .map((words = []) => withDefinitions(words))
+        .join('\n');
+    });
+    expect(earlyJargon(texts, [lesson.protocol]).map(([term, i]) => `${term}: ${headlines[i]}`)).toEqual([]);
+  });
+
   it('draws its nodes at every stop, and keeps the picture through its what-if', () => {
     expect(
       headlines.filter((_, i) => views[i]!.table ?? views[i]!.figure?.lines[0]?.text.startsWith('|')),
@@ -66,10 +81,24 @@ describe.each(demos)('the demonstration $id', ({ lesson, source }) => {
     expect(lesson.steps.at(-1)!.whatIf!.repair).toBe(offer?.label);
   });
 
-  it('has a short headline at every stop, and time for each', () => {
+  it('shows its nodes at work before any challenge, and never rests on a fix that a later one breaks', () => {
+    expect(views[0]!.challenge).toBeUndefined();
+    const afterFlawedFix = views.filter((_, i) => views[i - 1]?.challenge?.rule?.flaws);
+    expect(afterFlawedFix.filter(({ challenge }) => !challenge)).toEqual([]);
+    expect(views.filter(({ followsChallenge }) => followsChallenge)).toEqual([]);
+  });
+
+  it('plans the time that each step needs, and ten minutes at most', () => {
+    const spare = lesson.steps.map((step) => step.time! - teachingSeconds([step]));
+    expect(Math.min(...spare)).toBeGreaterThanOrEqual(0);
+    expect(spare.reduce((a, b) => a + b)).toBeLessThan(60);
+    expect(lesson.steps.reduce((sum, { time }) => sum + time!, 0)).toBe(60 * lesson.minutes);
+    expect(lesson.minutes).toBeLessThanOrEqual(10);
+  });
+
+  it('has a short headline at every stop', () => {
     expect(headlines).toHaveLength(stops.length);
     expect(headlines.filter((text, i) => text.split(' ').length > (i === 0 ? 24 : 18))).toEqual([]);
-    expect((60 * lesson.minutes) / stops.length).toBeGreaterThanOrEqual(15);
   });
 
   it('stops at the same moments as its lesson', () => {
@@ -84,12 +113,22 @@ describe.each(demos)('the demonstration $id', ({ lesson, source }) => {
 
 it.each([
   ['lesson: raft-figure-8', 'lesson: gone', /figure-8: there is no lesson "gone"/],
-  ['- trap', '- why/gone', /figure-8: the lesson has no "why\/gone"; use one of: /],
+  ['- trap/attack', '- why/gone', /figure-8: the lesson has no "why\/gone"; use one of: /],
   ['cover: trap/waits', 'cover: noop/elect-s3', /figure-8: the cover .* is not one of its stops/],
-  ['minutes: 5', 'minutes: 9', /lessons\/raft\/demos.yaml: [^]*minutes/],
+  ['  question: when', '  minutes: 5\n  question: when', /lessons\/raft\/demos.yaml: [^]*minutes/],
 ])('names the place if %j becomes %j', (right, wrong, message) => {
   const text = readFileSync('lessons/raft/demos.yaml', 'utf8').replace(right, wrong);
   expect(() => parseDemos(text, 'raft', [...course.values()])).toThrow(message);
+});
+
+it('takes a challenge only by the name of its stop', () => {
+  const challengesWith = (entry: string): number =>
+    parseDemos(readFileSync('lessons/raft/demos.yaml', 'utf8').replace('- trap/attack', entry), 'raft', [
+      ...course.values(),
+    ])
+      .find(({ id }) => id === 'figure-8')!
+      .lesson.steps.flatMap(({ blocks }) => blocks.filter(({ kind }) => kind === 'challenge')).length;
+  expect(['- trap', '- trap/attack'].map(challengesWith)).toEqual([0, 1]);
 });
 
 it('gives each demonstration its own id and title', () => {

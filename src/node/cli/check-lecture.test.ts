@@ -31,7 +31,7 @@ it('accepts the former id of every step that has moved', async () => {
 it('counts the time of a demonstration', async () => {
   expect(await check('## {demo=figure-8}')).toMatchObject({
     exitCode: EXIT.ok,
-    summary: '1 item, 5 minutes',
+    summary: '1 item, 8 minutes',
   });
 });
 

@@ -103,7 +103,7 @@ export interface StopView extends StopPicture {
   /** A question appears after the animation that leads to it, and stays until the stop that answers it. */
   readonly question: StopQuestion | undefined;
   readonly challenge: ChallengeBlock | undefined;
-  /** The picture has just returned from a challenge to the author's run. */
+  /** The picture has just returned from a challenge to the lesson's run. A demonstration's headline says so itself. */
   readonly followsChallenge: boolean;
   /** What could give an answer away. */
   readonly hidden: {
@@ -229,7 +229,7 @@ export function stopView(
     notes: isUntold || hasAnswersAhead ? [] : visible.filter(isStudyNote),
     question,
     challenge,
-    followsChallenge: !challenge && stops[index - 1]?.challenge !== undefined,
+    followsChallenge: !challenge && !step.isExcerpt && stops[index - 1]?.challenge !== undefined,
     hidden: {
       hints,
       caption: hints || isWatched || (isMoving && isUnanswered),

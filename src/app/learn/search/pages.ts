@@ -96,7 +96,7 @@ export const TOOL_PAGES: readonly PageLink[] = [
   },
   {
     title: 'Demonstrations',
-    says: 'Classic moments to present in class, in two to five minutes each.',
+    says: 'Classic moments to present in class, in at most ten minutes each.',
     href: '#/demos',
     keywords: 'demo demos gallery',
   },

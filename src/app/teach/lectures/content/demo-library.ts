@@ -27,6 +27,15 @@ export async function findDemo(id: string, edition?: Lesson): Promise<Demo> {
   return demos.find((demo) => demo.id === id)!;
 }
 
+/** The demonstration and its step that had this id as a part of a lecture, if there is one. */
+export async function demoWithPartId(
+  id: string,
+): Promise<readonly [lesson: string, step: string] | undefined> {
+  const [name, step] = id.split('.');
+  const lesson = (await loadDemos().catch(() => [])).find((demo) => demo.id === name)?.lesson;
+  return lesson && [lesson.id, step ?? lesson.steps[0]!.id];
+}
+
 /** The title is copied, so that the file is readable. */
 export const demoItem = ({ id, lesson }: Demo): LectureItem => ({
   ...newItem('demo', id),

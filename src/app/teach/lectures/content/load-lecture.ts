@@ -4,8 +4,10 @@ import { digest } from '../../../../course/lesson/ids/digest.ts';
 import { DEMO_PREFIX } from '../../../../course/lesson/ids/id.ts';
 import { ownLesson } from '../../../parts/own-lessons/own-lessons.ts';
 import { findLecture, type KeyedLecture } from '../storage/find-lecture.ts';
+import { demoItem, findDemo } from './demo-library.ts';
 import { libraryOf } from './lesson-library.ts';
 import { createItemLoader, type LoadedItem, loadItem } from './load-items.ts';
+import { loadTarget } from './load-target.ts';
 
 export interface LoadedLecture extends KeyedLecture {
   readonly items: readonly LoadedItem[];
@@ -33,8 +35,19 @@ export async function prepareLecture(key: string, lecture: Lecture): Promise<Loa
 export const loadLecture = async (key: string): Promise<LoadedLecture> =>
   prepareLecture(key, await findLecture(key));
 
-/** Every step of a lesson as an item that takes no planned time. */
+async function demoDetour(id: string, lecture: Lecture): Promise<readonly LoadedItem[]> {
+  const demo = await findDemo(id.slice(DEMO_PREFIX.length));
+  const item = { ...demoItem(demo), seconds: 0 };
+  return Promise.all(
+    demo.lesson.steps.map((step, part) =>
+      loadItem({ ...item, id: `${id}/${step.id}` }, lecture, loadTarget(item, {}, part)),
+    ),
+  );
+}
+
+/** Every step of a lesson or demonstration as an item that takes no planned time. */
 export async function loadDetour(id: string, lecture: Lecture): Promise<readonly LoadedItem[]> {
+  if (id.startsWith(DEMO_PREFIX)) return demoDetour(id, lecture);
   const own = await ownLesson(id);
   const lessons = { ...lecture.lessons, ...(own && { [id]: own.markdown }) };
   const library = libraryOf(lessons);

@@ -56,6 +56,17 @@ it('opens a step that the lecture no longer has in its lesson', async () => {
   expect(lecture.store.getState().warning).toContain('no longer has that step');
 });
 
+it.each([
+  ['adopting-a-value', 'promise'],
+  ['adopting-a-value.bound', 'bound'],
+])('opens %s, a demonstration that the lecture no longer has, as a detour', async (id, step) => {
+  await lecture.open([id, '1']);
+  expect(place()).toBe(`welcome/0/demo--adopting-a-value/${step}/1`);
+  expect(lecture.store.getState().warning).toContain('no longer has that demonstration');
+  lecture.endDetour();
+  expect(place()).toBe('welcome/0');
+});
+
 it('opens an address, or warns that its item is gone', async () => {
   await lecture.open(['own', '1']);
   expect([place(), lecture.store.getState().warning]).toEqual(['own/1', undefined]);

@@ -17,6 +17,7 @@ import {
   type SequencedPlayer,
   type PlayerSequence,
 } from '../../../parts/presentation/sequence.ts';
+import { demoWithPartId } from '../content/demo-library.ts';
 import { wholeItemId } from '../content/demo-parts.ts';
 import { itemPlayer } from '../content/item-player.ts';
 import { stepWithItemId } from '../content/lesson-library.ts';
@@ -195,10 +196,15 @@ export function createLecturePlayer(
         store.setState({ warning: 'This demonstration has changed, so it opened at its beginning.' });
         return;
       }
-      const former = found < 0 && (await stepWithItemId(id!));
+      const formerDemo = found < 0 && (await demoWithPartId(id!));
+      const former = formerDemo || (found < 0 && (await stepWithItemId(id!)));
       if (former) {
         await self.open([items[0]!.item.id, '0', ...former, stop], prepare);
-        store.setState({ warning: 'This lecture no longer has that step, so it opened in its lesson.' });
+        store.setState({
+          warning: formerDemo
+            ? 'This lecture no longer has that demonstration, so it opened as a detour.'
+            : 'This lecture no longer has that step, so it opened in its lesson.',
+        });
         return;
       }
       const at =
