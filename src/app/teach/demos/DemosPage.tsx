@@ -44,8 +44,9 @@ function Gallery({ unknown }: { readonly unknown: string }): ReactElement {
           </Notice>
         )}
         <p>
-          Each stands alone, with a setup, one question for the class, the outcome and a what-if. The arrow
-          keys or a clicker move through it, and S opens your notes.
+          Each stands alone, with a setup, one question for the class, the outcome and a what-if. In those
+          marked “Challenge”, the class also tries to break the protocol. The arrow keys or a clicker move
+          through each, and S opens your notes.
         </p>
         {topics.map(({ id, title }) => (
           <section key={id}>

@@ -1,6 +1,6 @@
 /** A demonstration's picture, title, time and summary, so that a lecturer can choose it without opening it. */
 import { type ReactElement, type ReactNode, useCallback, useRef } from 'react';
-import type { Demo } from '../../../course/lesson/course/demo.ts';
+import { type Demo, hasChallenge } from '../../../course/lesson/course/demo.ts';
 import { useSize } from '../../../views/shared/drawing/size.ts';
 import { formatMinutes } from '../../parts/course/duration.ts';
 import { demoItem, demoLecture } from './content/demo-library.ts';
@@ -34,7 +34,10 @@ export function DemoCard({ demo, isBrief, children }: DemoCardProps): ReactEleme
       </div>
       <header>
         <h3>{title}</h3>
-        <span className="mute">{formatMinutes(minutes)}</span>
+        <p className="mute">
+          <span>{formatMinutes(minutes)}</span>
+          {hasChallenge(demo) && <b className="demo-challenge">Challenge</b>}
+        </p>
       </header>
       {!isBrief && <p>{demo.summary}</p>}
       <div className="flow" role="group" aria-label={title}>

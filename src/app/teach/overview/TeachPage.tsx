@@ -29,8 +29,8 @@ const Introduction = ({ title, action: [label, href], children }: IntroductionPr
 const Demonstrations = (): ReactElement => (
   <section className="teach-demos">
     <Introduction title="Show a demonstration" action={[`All ${demos.length} demonstrations`, '#/demos']}>
-      Each takes two to five minutes and asks the class one question. When a student asks “what if?”, crash a
-      node and see.
+      Each takes at most ten minutes and asks the class one question. In a challenge, students can attack the
+      protocol from their phones. When a student asks “what if?”, crash a node and see.
     </Introduction>
     <FeaturedDemos />
     <LessonTools />

@@ -21,6 +21,9 @@ export interface Demo {
   readonly lesson: Lesson;
 }
 
+export const hasChallenge = ({ lesson }: Demo): boolean =>
+  lesson.steps.some(({ blocks }) => blocks.some(({ kind }) => kind === 'challenge'));
+
 /** Throws an error for the author unless `id` is one of `ids`. */
 export function assertDemoId(id: string, ids: readonly string[]): void {
   const short = id.slice(0, 60);
