@@ -5,6 +5,8 @@ import { messageOf } from '../../src/engine/words.ts';
 import { mismatchOf } from './differences.ts';
 
 export const FIGURES = 'records/figures';
+export const DEMOS = 'records/demos';
+export const LECTURES = 'records/lectures';
 export const WHAT_IFS = 'records/what-ifs';
 
 export interface RecordFile {
