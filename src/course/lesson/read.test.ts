@@ -158,6 +158,7 @@ describe('damaged text', { tags: 'slow' }, () => {
 
   it.each([
     ['```predcit\nQ?\n```', 'did you mean "predict"'],
+    ['```chalenge\nBreak it.\n:= S1 is down\n=> crash S1\n```', 'did you mean "challenge"'],
     ['```quiz\nQ?\n- [x] A\n```', 'unknown block "quiz"'],
     ['```\nelect S1\n```', 'has no name'],
     ['‘’’do\nelect S1\n‘’’', 'three backticks'],

@@ -58,6 +58,7 @@ export function reportMisnamed(code: Code, { source, matcher, report, notice }: 
     column,
     name === '' ? 'this block has no name' : `unknown block "${name}"`,
     suggestion ??
+      (word === '' ? undefined : didYouMean(word, kinds)) ??
       'write ```do, ```check, ```predict, ```given, ```figure, ```challenge or ```task, or ```text to display it as code',
   );
 }
