@@ -248,7 +248,7 @@ test('the starter’s workflow builds a site that keeps its policy and works off
   await eventually(node(page, 'S3')).toBeVisible();
   await visit(page, `${url}course/#/write`);
   await page.getByLabel('Course lesson', { exact: true }).selectOption('one-vote-each');
-  await page.getByRole('button', { name: 'Make a copy' }).click();
+  await page.getByRole('link', { name: 'Edit a copy' }).click();
   await eventually(page.locator('.findings-head')).toContainText('all true');
   await page.getByRole('button', { name: 'Export HTML' }).click();
   await eventually(page.getByText('Majority vote is not built in')).toBeVisible();

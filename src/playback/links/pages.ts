@@ -319,10 +319,14 @@ export const PAGES = {
     path: ({ link }) => [link],
   }),
 
-  /** The editor, or its start page without an id. */
-  write: page<{ readonly own: string | undefined }>({
-    read: ({ path: [own] }) => ({ own }),
-    path: ({ own }) => [own],
+  /** The editor, or its start page without an id. The id of a lesson of the course or of a demonstration opens a copy. */
+  write: page<{
+    readonly own: string | undefined;
+    readonly step?: string | undefined;
+    readonly stop?: string | undefined;
+  }>({
+    read: ({ path: [own, step, stop] }) => ({ own, step, stop }),
+    path: ({ own, step, stop }) => [own, step, stop],
   }),
 
   /** The quorum editor: a server count and dot-separated bit sets. */

@@ -92,6 +92,10 @@ export function StageScreen({ exercise, stage, linked }: Props): ReactElement {
     flushSync(() => setAtCode(true));
     editor?.goTo(line);
   };
+  const onFind = (): void => {
+    flushSync(() => setAtCode(true));
+    editor?.find();
+  };
   // The first comment that names this stage shows where to begin.
   const firstLine = useStore(
     work.store,
@@ -170,6 +174,9 @@ export function StageScreen({ exercise, stage, linked }: Props): ReactElement {
             {isRunning ? 'Stop' : 'Run tests'}
           </Button>
           <span className="aside build-keys">Ctrl+Enter</span>
+          <Button variant="quiet" onClick={onFind}>
+            Find
+          </Button>
           <a href={`#/lab/built-${id}/three`} onClick={work.save}>{`Open my ${name} in the lab`}</a>
         </div>
       </main>

@@ -23,11 +23,18 @@ import { imageEdit, isImageFile } from './image-files.ts';
 import { importFiles, importWarning } from './import-files.ts';
 import type { OwnLesson } from '../../parts/own-lessons/own-lessons.ts';
 import { exportHtml } from '../../parts/own-lessons/single-file.ts';
+import { stopAtLine, stopCalled } from './stop-lines.ts';
+import { useControlKey } from './useControlKey.ts';
 import { DROP_HINT, useFileDrop } from './useFileDrop.ts';
 import { useLessonCheck } from './useLessonCheck.ts';
 
 export interface EditorPageProps {
   readonly own: OwnLesson;
+  /** The ids of the stop to open at. */
+  readonly step?: string | undefined;
+  readonly stop?: string | undefined;
+  /** What to say about where the text comes from. */
+  readonly origin?: string | undefined;
   /** Called with imported text, which becomes a new lesson. */
   readonly onImported: (markdown: string) => void;
 }
@@ -38,14 +45,14 @@ interface StatusMessage {
   readonly says: string;
 }
 
-export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
+export function EditorPage({ own, step, stop, origin, onImported }: EditorPageProps): ReactElement {
   const [{ store, edit: setText, saveNow, watchPage }] = useState(() => createEditedLesson(own));
   const { id, text, status } = useStore(store);
   useEffect(() => watchPage(), [watchPage]);
   const [line, setLine] = useState(1);
   const [tab, setTab] = useState<'text' | 'preview'>('text');
   const [news, setNews] = useState<StatusMessage | undefined>(() => {
-    const says = importWarning(own.markdown);
+    const says = origin ?? importWarning(own.markdown);
     return says === '' ? undefined : { tone: 'plain', says };
   });
   const editor = useRef<Editor>(undefined);
@@ -57,6 +64,16 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
     if (outcome && !isReading)
       editor.current?.mark(outcome.problems, [...(outcome.notices ?? []), ...outcome.hints]);
   }, [outcome, isReading]);
+
+  // The stops are known only after the first check. Whoever has begun to work by then is left in place.
+  const opening = good?.version === 1 && good.text === own.markdown && stopCalled(good.stops, step, stop);
+  useEffect(() => {
+    if (opening && editor.current?.line() === 1) editor.current.goTo(...opening.words);
+  }, [opening]);
+  const followPreview = (index: number): void => {
+    if (good?.text === text && index !== stopAtLine(good.stops, line))
+      editor.current?.reveal(...good.stops[index]!.words);
+  };
 
   const addImages = useCallback((files: readonly File[]): void => {
     void imageEdit(editor.current?.text() ?? '', files).then((edit) => {
@@ -84,15 +101,12 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
     const name = await saveFile(id, editor.current?.text() ?? '');
     if (name !== undefined) setNews({ tone: 'ok', says: `Saved as ${name}.` });
   }, [id]);
-  useEffect(() => {
-    const listener = (event: KeyboardEvent): void => {
-      if (event.key.toLowerCase() !== 's' || !(event.ctrlKey || event.metaKey) || event.altKey) return;
-      event.preventDefault();
-      void save();
-    };
-    window.addEventListener('keydown', listener);
-    return () => window.removeEventListener('keydown', listener);
-  }, [save]);
+  useControlKey('s', () => void save());
+  const find = (): void => {
+    setTab('text');
+    requestAnimationFrame(() => editor.current?.find());
+  };
+  useControlKey('f', find);
 
   const exportPage = async (): Promise<void> => {
     setNews({ tone: 'plain', says: 'Exporting…' });
@@ -178,6 +192,7 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
           onText={(typed) => setText(typed, () => editor.current?.undo())}
           onLine={setLine}
           onImages={addImages}
+          onFind={find}
           onAddIds={() => void addIds()}
           onReady={(ready) => {
             editor.current = ready;
@@ -206,7 +221,12 @@ export function EditorPage({ own, onImported }: EditorPageProps): ReactElement {
               {outcome && !outcome.lesson && (
                 <p className="write-stale">The preview shows the last version without errors.</p>
               )}
-              <Preview key={good.version} loaded={good.loaded} line={line} />
+              <Preview
+                key={good.version}
+                loaded={good.loaded}
+                stop={stopAtLine(good.stops, line)}
+                onStop={followPreview}
+              />
             </>
           ) : (
             <p className="write-nothing">The preview appears once the lesson has no errors.</p>

@@ -1,5 +1,5 @@
-/** The editor's preview: the figure above the lesson column. */
-import { type ReactElement, useEffect, useRef, useState } from 'react';
+/** The editor's preview: the headline, the figure and the lesson column. */
+import { type ReactElement, useEffect, useState } from 'react';
 import { createLessonPlayer, type LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
@@ -9,7 +9,8 @@ import { isPair, NETWORK_ALONE } from '../../parts/workbench/figure-view.ts';
 import { AlgorithmDialog } from '../../parts/controls/AlgorithmDialog.tsx';
 import { LessonColumn } from '../../parts/stop/LessonColumn.tsx';
 import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
-import { stopAtLine } from './stop-at-line.ts';
+import { InlineText } from '../../parts/stop/ProseView.tsx';
+import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
 import '../../parts/workbench/workbench.css';
 import { RuleCard } from '../../parts/workbench/lazy-parts.ts';
 import { stopCaption } from '../../parts/course/open-lesson.ts';
@@ -19,14 +20,15 @@ import { Overview } from '../../parts/stop/lazy-overview.ts';
 /** Give the preview a new React key for each version of the lesson. */
 export interface PreviewProps {
   readonly loaded: LoadedLesson;
-  /** The cursor's line (from 1), which the preview follows. */
-  readonly line: number;
+  /** The index of the cursor's stop, which the preview follows. */
+  readonly stop: number;
+  /** The preview has gone to another stop. */
+  readonly onStop: (index: number) => void;
 }
 
-export function Preview({ loaded, line }: PreviewProps): ReactElement {
+export function Preview({ loaded, stop, onStop }: PreviewProps): ReactElement {
   const { lesson } = loaded;
-  const [lessonPlayer] = useState(() => openAt(loaded, line));
-  const at = useRef(line);
+  const [lessonPlayer] = useState(() => openAt(loaded, stop));
   const [dialog, setDialog] = useState<'algorithm' | 'rules' | 'overview'>();
   const [selection, setSelection] = useState<Selection>();
   const view = useStopView(lessonPlayer);
@@ -34,16 +36,34 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
   usePlayedFaults(lessonPlayer);
   useEffect(() => () => lessonPlayer.close(), [lessonPlayer]);
   useEffect(() => {
-    const { stops } = lessonPlayer.playback;
-    const to = stopAtLine(lesson, stops, line);
-    // Moving the cursor within one stop must not undo navigation in the preview.
-    if (to !== stopAtLine(lesson, stops, at.current)) lessonPlayer.go(to);
-    at.current = line;
-  }, [line, lesson, lessonPlayer]);
+    // The cursor also follows the preview, and must not cut its animation short.
+    if (stop !== lessonPlayer.store.getState().stopIndex) lessonPlayer.go(stop);
+  }, [stop, lessonPlayer]);
+  const report = useStableCallback(onStop);
+  useEffect(
+    () =>
+      lessonPlayer.store.subscribe(({ stopIndex }, before) => {
+        if (stopIndex !== before.stopIndex) report(stopIndex);
+      }),
+    [lessonPlayer, report],
+  );
+  const headline = view.step.headlines?.[lessonPlayer.currentStop().stopNumber] ?? [];
   // To save space, show only the panels that the step requests.
   const show = view.show.length > 0 ? view.show : NETWORK_ALONE;
   return (
     <section className="write-preview" aria-label="Lesson preview">
+      {lesson.steps.some(({ headlines }) => headlines) && (
+        <p className="write-headline">
+          <span className="label">On the projector</span>
+          {headline.length > 0 ? (
+            <b lang={lesson.lang}>
+              <InlineText text={headline} />
+            </b>
+          ) : (
+            <span className="mute">This stop has no headline, so its text is shown.</span>
+          )}
+        </p>
+      )}
       <div
         className={isPair(view) ? 'figures-both write-figure' : 'write-figure'}
         data-asking={view.hidden.hints || undefined}
@@ -85,8 +105,8 @@ export function Preview({ loaded, line }: PreviewProps): ReactElement {
 }
 
 /** Creates a player at the cursor's stop. */
-function openAt({ lesson, protocol, beside }: LoadedLesson, line: number): LessonPlayer {
+function openAt({ lesson, protocol, beside }: LoadedLesson, stop: number): LessonPlayer {
   const lessonPlayer = createLessonPlayer(lesson, protocol, beside);
-  lessonPlayer.go(stopAtLine(lesson, lessonPlayer.playback.stops, line));
+  lessonPlayer.go(stop);
   return lessonPlayer;
 }

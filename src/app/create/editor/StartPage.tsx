@@ -1,6 +1,7 @@
 /** The editor's start page: saved lessons, templates, copies of bundled lessons and import. */
 import { type ReactElement, useCallback, useEffect, useRef, useState } from 'react';
 import { titleIn } from '../../../course/lesson/files/title.ts';
+import { writeRoute } from '../../../playback/links/route.ts';
 import { protocols } from '../../../protocols/index.ts';
 import { Button, IconButton } from '../../../views/ui/Button.tsx';
 import { Notice } from '../../../views/ui/Notice.tsx';
@@ -14,7 +15,7 @@ import {
   type OwnLesson,
   ownLessons,
 } from '../../parts/own-lessons/own-lessons.ts';
-import { bundledLessons, sourceOf, type StartingPoint, startingPoints } from './templates.ts';
+import { bundledLessons, type StartingPoint, startingPoints } from './templates.ts';
 import { DROP_HINT, useFileDrop } from './useFileDrop.ts';
 import { Select } from '../../../views/ui/Select.tsx';
 
@@ -40,11 +41,6 @@ export function StartPage({ onImported }: { readonly onImported: (markdown: stri
     await deleteLesson(lesson.id);
     setRemoved(lesson);
     setOwn(await ownLessons());
-  };
-  const takeCopy = async (): Promise<void> => {
-    const card = bundledLessons().find(({ id }) => id === chosen);
-    const markdown = card && (await sourceOf(card));
-    if (markdown !== undefined) onImported(markdown);
   };
 
   return (
@@ -106,7 +102,12 @@ export function StartPage({ onImported }: { readonly onImported: (markdown: stri
                 choices={bundledLessons().map(({ id, title }) => ({ value: id, label: title }))}
                 onChoose={setChosen}
               />
-              <Button onClick={() => void takeCopy()}>Make a copy</Button>
+              <a
+                className="button button-default button-medium"
+                href={writeRoute({ page: 'write', own: chosen })}
+              >
+                Edit a copy
+              </a>
             </p>
             <p className="write-row flow">
               <Button onClick={() => input.current?.click()}>Open a file…</Button>

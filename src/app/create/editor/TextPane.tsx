@@ -10,6 +10,7 @@ import { frontMatterFieldsOf, lineContextOf } from './line-context.ts';
 export interface TextPaneProps extends EditorEvents {
   readonly text: string;
   readonly undo: unknown;
+  readonly onFind: () => void;
   readonly onAddIds: () => void;
   /** Called when the editor has been created. */
   readonly onReady: (editor: Editor) => void;
@@ -21,6 +22,7 @@ export function TextPane({
   onText,
   onLine,
   onImages,
+  onFind,
   onAddIds,
   onReady,
 }: TextPaneProps): ReactElement {
@@ -71,6 +73,9 @@ export function TextPane({
             KEYBOARD_HELP
           )}
         </p>
+        <Button size="small" aria-keyshortcuts="Control+F" onClick={onFind}>
+          Find
+        </Button>
         <Button size="small" onClick={() => picker.current?.click()}>
           Add image
         </Button>

@@ -1,41 +1,50 @@
 /** Routes to the editor for a lesson id, or to the start page without one. */
 import { type ReactElement, useCallback, useEffect, useState } from 'react';
-import { Loading } from '../../../views/ui/lazy.tsx';
-import { writeRoute } from '../../../playback/links/route.ts';
+import { editionIn } from '../../../course/lesson/ids/id.ts';
+import { LoadFailureNotice, Loading } from '../../../views/ui/lazy.tsx';
+import { type RouteOf, writeRoute } from '../../../playback/links/route.ts';
 import { EditorPage } from './EditorPage.tsx';
 import { StartPage } from './StartPage.tsx';
-import { EMBEDDED_LESSON_ID } from '../../../playback/links/embedded-source.ts';
-import {
-  LESSON_NOT_FOUND,
-  saveLesson,
-  newId,
-  type OwnLesson,
-  ownLesson,
-} from '../../parts/own-lessons/own-lessons.ts';
+import { lessonToEdit } from './lesson-to-edit.ts';
+import { LESSON_NOT_FOUND, saveLesson, newId, type OwnLesson } from '../../parts/own-lessons/own-lessons.ts';
 import './editor.css';
 
-export function WritePage({ own: id }: { readonly own: string | undefined }): ReactElement {
-  const [own, setOwn] = useState<OwnLesson | 'none'>();
+/** Says what a copy is a copy of. */
+const originOf = (id: string): string =>
+  editionIn(id) === undefined
+    ? 'This is your copy, which is saved in this browser. Find it again under Teach, Write a lesson.'
+    : 'This is your copy of today’s edition, which may differ from the one that you came from.';
+
+export function WritePage({ own: id, step, stop }: Omit<RouteOf<'write'>, 'page'>): ReactElement {
+  const [own, setOwn] = useState<OwnLesson | 'none' | 'failed'>();
   useEffect(() => {
     if (id === undefined) return;
     let isCurrent = true;
-    void ownLesson(id).then(async (found) => {
-      // The lesson embedded in the file is read-only, so edit a copy.
-      const mine = found?.id === EMBEDDED_LESSON_ID ? await saveAsNew(found.markdown) : found;
+    const open = (mine: OwnLesson | undefined): void => {
       if (!isCurrent) return;
-      if (mine && mine.id !== id) history.replaceState(null, '', writeRoute({ page: 'write', own: mine.id }));
+      // A reload must open this copy instead of making another.
+      if (mine && mine.id !== id)
+        history.replaceState(null, '', writeRoute({ page: 'write', own: mine.id, step, stop }));
       setOwn(mine ?? 'none');
-    });
+    };
+    lessonToEdit(id).then(open, () => isCurrent && setOwn('failed'));
     return () => {
       isCurrent = false;
     };
-  }, [id]);
+  }, [id, step, stop]);
   const bring = useCallback((markdown: string): void => {
     void saveAsNew(markdown).then((lesson) => {
       window.location.hash = writeRoute({ page: 'write', own: lesson.id });
     });
   }, []);
   if (id === undefined) return <StartPage onImported={bring} />;
+  if (own === 'failed')
+    return (
+      <main className="error-page" id="main">
+        <h1>This lesson could not be copied</h1>
+        <LoadFailureNotice />
+      </main>
+    );
   if (own === 'none')
     return (
       <main className="error-page" id="main">
@@ -46,7 +55,9 @@ export function WritePage({ own: id }: { readonly own: string | undefined }): Re
         </p>
       </main>
     );
-  return own ? <EditorPage own={own} onImported={bring} /> : <Loading />;
+  if (!own) return <Loading />;
+  const origin = own.id === id ? undefined : originOf(id);
+  return <EditorPage {...{ own, step, stop, origin }} onImported={bring} />;
 }
 
 /** Creates a new lesson from the text, even if the browser cannot save it. */

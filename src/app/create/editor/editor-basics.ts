@@ -1,4 +1,4 @@
-/** What every CodeMirror editor here has: line numbers, undo, the theme and the keys. */
+/** What every CodeMirror editor here has: line numbers, undo, search, the theme and the keys. */
 import { acceptCompletion, completionKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { lintGutter, nextDiagnostic, previousDiagnostic } from '@codemirror/lint';
@@ -11,11 +11,12 @@ import {
   keymap,
   lineNumbers,
 } from '@codemirror/view';
+import { editorSearch } from './editor-search.ts';
 import { editorTheme } from './editor-theme.ts';
 
 /** Shown near the editor and read to screen readers. */
 export const KEYBOARD_HELP =
-  'Esc, then Tab leaves the editor. Ctrl+Space shows suggestions. F8 goes to the next error.';
+  'Esc, then Tab leaves the editor. Ctrl+F searches. Ctrl+Space shows suggestions. F8 goes to the next error.';
 
 /** Tab moves the focus for the next two seconds. */
 const letTabLeave = (view: EditorView): boolean => {
@@ -32,6 +33,7 @@ export const editorBasics = (label: string): Extension => [
   history(),
   EditorView.lineWrapping,
   editorTheme,
+  editorSearch,
   EditorState.tabSize.of(2),
   // A scrollable element must be focusable.
   EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': KEYBOARD_HELP, tabindex: '0' }),

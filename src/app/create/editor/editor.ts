@@ -8,6 +8,7 @@ import {
 } from '@codemirror/autocomplete';
 import { historyField, isolateHistory } from '@codemirror/commands';
 import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
+import { openSearchPanel } from '@codemirror/search';
 import { EditorState, type Extension, type Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { protocolCalled } from '../../../protocols/index.ts';
@@ -37,6 +38,10 @@ export interface Editor {
   readonly mark: (problems: readonly Problem[], hints: readonly Problem[]) => void;
   /** Moves the cursor and focus to a position (from 1) and scrolls to it. */
   readonly goTo: (line: number, column: number) => void;
+  /** The same, but the focus stays where it is. */
+  readonly reveal: (line: number, column: number) => void;
+  /** Opens the search. */
+  readonly find: () => void;
   /** Writes a line above another (from 1). */
   readonly insert: (above: number, text: string) => void;
   /** Adds images as one undoable change. */
@@ -82,6 +87,11 @@ export function createEditor(
     }),
   ];
   const view = new EditorView({ state: stateOf(text, undo, extensions), parent: root, root });
+  function reveal(at: number, column: number): void {
+    const found = view.state.doc.line(Math.min(Math.max(at, 1), view.state.doc.lines));
+    const anchor = Math.min(found.from + column - 1, found.to);
+    view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
+  }
   return {
     text: () => view.state.doc.toString(),
     line: () => line,
@@ -95,11 +105,11 @@ export function createEditor(
       view.dispatch(setDiagnostics(view.state, marks));
     },
     goTo(at, column) {
-      const found = view.state.doc.line(Math.min(Math.max(at, 1), view.state.doc.lines));
-      const anchor = Math.min(found.from + column - 1, found.to);
-      view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) });
+      reveal(at, column);
       view.focus();
     },
+    reveal,
+    find: () => openSearchPanel(view),
     insert(above, text) {
       const { from } = view.state.doc.line(Math.min(above, view.state.doc.lines));
       view.dispatch({ changes: { from, insert: `${text}\n` } });

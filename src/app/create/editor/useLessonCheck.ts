@@ -5,17 +5,26 @@ import type { Problem } from '../../../course/lesson/problem.ts';
 import { type LoadedLesson, withRuns } from '../../parts/course/loaded-lesson.ts';
 import { createLessonChecker } from './lesson-checker.ts';
 import type { CheckOutcome } from './check-text.ts';
+import { type StopLines, stopLinesOf } from './stop-lines.ts';
 
 /** The debounce delay in ms. */
 const PAUSE = 300;
+
+export interface PlayableVersion {
+  readonly loaded: LoadedLesson;
+  readonly text: string;
+  readonly stops: readonly StopLines[];
+  /** Counts the playable versions. */
+  readonly version: number;
+}
 
 export interface CheckState {
   /** The result of the latest completed check. */
   readonly outcome: CheckOutcome | undefined;
   /** Whether a newer check is pending. */
   readonly isReading: boolean;
-  /** The last playable lesson, with a version counter. */
-  readonly good: { readonly loaded: LoadedLesson; readonly version: number } | undefined;
+  /** The last playable lesson. */
+  readonly good: PlayableVersion | undefined;
 }
 
 /** Removes false claims and an unsolvable task, because the preview presents claims as true. */
@@ -56,7 +65,9 @@ export function useLessonCheck(text: string): CheckState {
         text,
         outcome,
         isReading: false,
-        good: loaded ? { loaded, version: (good?.version ?? 0) + 1 } : good,
+        good: loaded
+          ? { loaded, text, stops: stopLinesOf(loaded.lesson, text), version: (good?.version ?? 0) + 1 }
+          : good,
       }));
     };
     const timer = setTimeout(() => void ask(), PAUSE);

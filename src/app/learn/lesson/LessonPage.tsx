@@ -8,6 +8,7 @@ import type { SecondRun } from '../../../playback/player/lesson-player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { MenuItem } from '../../../views/ui/Menu.tsx';
 import { writeRoute } from '../../../playback/links/route.ts';
+import { EditedStopContext } from '../../parts/controls/EditItem.tsx';
 import { LessonMenuItems } from '../../parts/controls/LessonMenuItems.tsx';
 import { usePlayedFaults } from '../../parts/stop/audience.ts';
 import { Header } from '../../shell/Header.tsx';
@@ -115,7 +116,9 @@ export function LessonPage({
   const onPresent = useEarlyKey();
 
   return (
-    <>
+    <EditedStopContext
+      value={{ page: 'write', own: lesson.id, step: step.id, stop: step.stops?.[here.stopNumber] }}
+    >
       {!presenting && (
         <Workbench
           view={view}
@@ -174,6 +177,6 @@ export function LessonPage({
         onReady={onPresent}
       />
       <PageDialogs page={page} player={player} beside={lessonPlayer.beside} lesson={lessonPlayer} />
-    </>
+    </EditedStopContext>
   );
 }

@@ -5,6 +5,7 @@ import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { MenuItem } from '../../../views/ui/Menu.tsx';
 import { ContinueInLab } from '../course/lazy-lab-link.ts';
 import { timelineCommand, timelineStore, toggleTimeline } from '../workbench/timeline-store.ts';
+import { EditItem } from './EditItem.tsx';
 import type { PageState } from './usePage.ts';
 
 interface LessonMenuItemsProps {
@@ -34,6 +35,7 @@ export function LessonMenuItems({ lessonPlayer, page }: LessonMenuItemsProps): R
       <MenuItem onClick={() => page.setDialog('rules')}>Rules</MenuItem>
       <MenuItem onClick={() => page.setDialog('properties')}>Properties</MenuItem>
       <ContinueInLab lessonPlayer={lessonPlayer} Link={MenuItem} />
+      <EditItem />
     </>
   );
 }

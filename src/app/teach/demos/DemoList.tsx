@@ -1,6 +1,7 @@
-/** Demonstrations with the ways to use them: alone, in a lecture, from another slide tool, or on paper. */
+/** Demonstrations with the ways to use them: alone, in a lecture, from another slide tool, on paper, or as a copy to edit. */
 import { type ReactElement, useState } from 'react';
 import type { Demo } from '../../../course/lesson/course/demo.ts';
+import { writeRoute } from '../../../playback/links/route.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { addItem } from '../lectures/add-item.ts';
 import { lectureHandoutAddress } from '../lectures/address.ts';
@@ -27,6 +28,9 @@ export function DemoList({ demos }: { readonly demos: readonly Demo[] }): ReactE
             </Button>
             <a className="button button-quiet" href={lectureHandoutAddress(demo.lesson.id)}>
               Handout
+            </a>
+            <a className="button button-quiet" href={writeRoute({ page: 'write', own: demo.lesson.id })}>
+              Edit a copy
             </a>
           </DemoCard>
         ))}

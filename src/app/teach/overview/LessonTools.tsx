@@ -1,4 +1,4 @@
-/** Presents, prints or assigns any lesson of the course. */
+/** Presents, prints, assigns or copies any lesson of the course. */
 import { type ReactElement, useState } from 'react';
 import { course } from 'virtual:course';
 import { lessonsOf } from '../../../course/lesson/course/order.ts';
@@ -38,6 +38,7 @@ export function LessonTools(): ReactElement {
       </a>
       <a href={handoutAddress(lesson)}>Handout</a>
       <a href={writeRoute({ page: 'assign', path: ['lesson', lesson] })}>Assign</a>
+      <a href={writeRoute({ page: 'write', own: lesson })}>Edit a copy</a>
     </div>
   );
 }

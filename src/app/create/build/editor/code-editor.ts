@@ -9,6 +9,7 @@ import { isolateHistory } from '@codemirror/commands';
 import { localCompletionSource, typescriptLanguage } from '@codemirror/lang-javascript';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { type Diagnostic, setDiagnostics } from '@codemirror/lint';
+import { openSearchPanel } from '@codemirror/search';
 import { Annotation, Prec, StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, keymap } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
@@ -30,6 +31,8 @@ export interface CodeEditor {
   readonly mark: (mistake: CodeMistake | undefined) => void;
   /** Puts the cursor on a line. */
   readonly goTo: (line: number) => void;
+  /** Opens the search. */
+  readonly find: () => void;
   readonly close: () => void;
 }
 
@@ -167,6 +170,7 @@ export function createCodeEditor(
       view.dispatch({ selection: { anchor: to }, effects: EditorView.scrollIntoView(to, { y: 'center' }) });
       view.focus();
     },
+    find: () => openSearchPanel(view),
     close() {
       clearTimeout(timer);
       view.destroy();

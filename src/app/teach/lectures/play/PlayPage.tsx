@@ -7,6 +7,7 @@ import { PresenterView } from '../../../parts/presentation/PresenterPage.tsx';
 import { LECTURE_PREFIX, presenterAddress, SequenceContext } from '../../../parts/presentation/sequence.ts';
 import { type Shortcut, useShortcuts } from '../../../shell/keyboard.ts';
 import { isPresenting, present, presentingStore } from '../../../shell/presenting.ts';
+import { EditedStopContext } from '../../../parts/controls/EditItem.tsx';
 import { lessonShortcuts } from '../../../parts/controls/shortcuts.ts';
 import { useTitle } from '../../../parts/workbench/hooks.ts';
 import { type PageState, usePage } from '../../../parts/controls/usePage.ts';
@@ -19,6 +20,7 @@ import { Opening } from '../Opening.tsx';
 import { PageNotes } from '../decks/PageNotes.tsx';
 import { Slide } from '../Slide.tsx';
 import { Thumbnail } from '../Thumbnail.tsx';
+import { editedStop } from './edited-stop.ts';
 import { lectureShortcuts } from './lecture-keys.ts';
 import type { LecturePlayer } from './lecture-player.ts';
 import { LectureDialogs } from './LectureDialogs.tsx';
@@ -180,6 +182,7 @@ interface AudienceWindowProps {
 
 function AudienceWindow({ player, page, adaptShortcuts, ...layer }: AudienceWindowProps): ReactElement {
   const { lessonPlayer, current } = useStore(player.store);
+  const { stopIndex } = useStore(lessonPlayer.store);
   const { presenting } = useStore(presentingStore);
   useTitle(`${titleOf(current)} · ${player.lecture.title}`);
   const onNext = (): void => {
@@ -197,7 +200,7 @@ function AudienceWindow({ player, page, adaptShortcuts, ...layer }: AudienceWind
     ),
   );
   return (
-    <>
+    <EditedStopContext value={editedStop(current, stopIndex, player.lecture)}>
       {!presenting && <ReadingView player={player} page={page} onNext={onNext} />}
       <PresentationLayer
         lessonPlayer={lessonPlayer}
@@ -206,6 +209,6 @@ function AudienceWindow({ player, page, adaptShortcuts, ...layer }: AudienceWind
         onNext={onNext}
         {...layer}
       />
-    </>
+    </EditedStopContext>
   );
 }
