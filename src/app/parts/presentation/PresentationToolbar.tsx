@@ -4,6 +4,7 @@ import { IconButton } from '../../../views/ui/Button.tsx';
 import { Menu, MenuItem } from '../../../views/ui/Menu.tsx';
 import { shortcutsNow } from '../../shell/keyboard.ts';
 import { present } from '../../shell/presenting.ts';
+import { EditItem } from '../controls/EditItem.tsx';
 import { VOTE_BY_PHONE } from './phone-voting.ts';
 
 /** The shortcuts that the menu offers, by key. */
@@ -38,6 +39,7 @@ export function PresentationToolbar(): ReactElement {
     <div className="presentation-leave">
       <Menu label="Presenter tools" icon="more">
         <ToolItems />
+        <EditItem />
       </Menu>
       <IconButton
         icon="close"
