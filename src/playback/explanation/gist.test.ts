@@ -55,6 +55,14 @@ it.each([
   ['why a run stalls anyway', 'two-phase-commit', 7, 'crash', 'P2', /learn the outcome\. .* C is down\.$/],
   ['why a fault is too late', 'paxos-phases', 7, 'crash', 'A2', /cat had already been chosen\.$/],
   ['a long cause in short', 'paxos-phases', 1, 'crash', 'L1', /The cause is a weakened protocol\.$/],
+  [
+    'a repair that the next leader finishes',
+    'log-repair',
+    5,
+    'crash',
+    'S1',
+    /^S. takes over from S1, and S3 discards its uncommitted J=1 and W=3\.$/,
+  ],
   ['the real obstacle', 'adopting-a-value', 9, 'crash', 'P2', /^L1 gets no result\. .* P1 is down\.$/],
 ] as const)('states %s in %s', (_, demo, stop, fault, node, expected) => {
   expect(projected(demo, stop, fault, node)).toMatch(expected);

@@ -3,7 +3,9 @@ import type { Value } from '../../../engine/declarations.ts';
 import { entryAt, isSameValue, type LogFacts } from '../../../engine/facts.ts';
 import { type Node, type NodeId, nodeOf } from '../../../engine/world.ts';
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
+import { deletionsIn } from '../../../simulator/timeline/deletions.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
+import { leaderIn } from '../../lab/workload.ts';
 import type { Futures } from './futures.ts';
 import { heldAt } from './results.ts';
 
@@ -66,4 +68,28 @@ export function discardOf({ fork, actual, baseline }: Futures, id: NodeId): Disc
   return step && step.fired.length > 0
     ? { before, heldAt: fullest.index, entries, index: step.index }
     : undefined;
+}
+
+/** The first entries after moment `since` that a node gives up, and that already contradicted the leader's log at `fork`. */
+export function pendingRepair(run: Run, fork: Moment, since: number): Discard | undefined {
+  const { protocol, branch } = run;
+  const { facts } = protocol;
+  const [leader, end] = [leaderIn(protocol, fork.world), latest(run)];
+  if (!leader || end.broken.length > 0) return undefined;
+  const valueAt = (node: Node, position: number): Value => entryAt(facts.log(node), position)?.value;
+  return deletionsIn(facts, branch, since, end.index)
+    .flatMap(({ before: holder, indexes, at, isLost }): readonly Discard[] => {
+      const before = nodeOf(fork.world, holder.id);
+      const entries = indexes
+        .map((position) => ({ position, value: valueAt(before, position) }))
+        .filter(
+          ({ position, value }) => value !== undefined && isSameValue(value, valueAt(holder, position)),
+        );
+      const led = entries[0] && valueAt(nodeOf(fork.world, leader.id), entries[0].position);
+      const isRepair = !isLost && led !== undefined && !isSameValue(led, entries[0]!.value);
+      return isRepair && !(holder.id in end.world.byzantine)
+        ? [{ before, heldAt: fork.index, entries, index: at }]
+        : [];
+    })
+    .sort((a, b) => a.index - b.index)[0];
 }

@@ -74,12 +74,13 @@ function entriesInWords({ protocol }: Scene, { before, entries }: Discard): stri
     : listInWords(distinct.map(({ position }) => entryText(protocol, before, position)));
 }
 
-/** The scene of this and the following claims is the end of the run. With `follows`, the node has just been named. */
+/** The scene of this and the following claims is the end of the run. With `follows`, the node has just been named. With `isSecond`, another has. */
 export const discards = claimKind(
   'discards entries',
-  (_, { discard }: Discarded & { readonly follows: boolean }) => discard.entries.length > 0,
-  ({ discard, follows }, scene) =>
-    `${follows ? 'and' : discard.before.id} discards its uncommitted ${entriesInWords(scene, discard)}`,
+  (_, { discard }: Discarded & { readonly follows: boolean; readonly isSecond?: true }) =>
+    discard.entries.length > 0,
+  ({ discard, follows, isSecond }, scene) =>
+    `${follows ? 'and' : `${isSecond ? 'and ' : ''}${discard.before.id}`} discards its uncommitted ${entriesInWords(scene, discard)}`,
 );
 
 /** `nodes` all give up the first of the entries. */

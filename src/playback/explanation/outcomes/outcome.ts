@@ -35,7 +35,7 @@ import { lastingEffects, stuckOutcome } from './stuck.ts';
 
 import { violationOutcome } from './violation.ts';
 import { entryFate } from '../claims/discards.ts';
-import { withEntryAtStake, withPausedTimers } from './succession.ts';
+import { withEntryAtStake, withInheritedRepair, withPausedTimers } from './succession.ts';
 
 export interface ExplainedOutcome extends Explanation {
   readonly outcome: {
@@ -135,7 +135,11 @@ export function explainOutcome(query: OutcomeQuery): ExplainedOutcome {
     real ??
       supposed ??
       withDuel(
-        withPausedTimers(withEntryAtStake(progressOf(futures, query), end, futures), end, futures),
+        withPausedTimers(
+          withInheritedRepair(withEntryAtStake(progressOf(futures, query), end, futures), end, futures),
+          end,
+          futures,
+        ),
         end,
         futures,
         query.start,

@@ -1,13 +1,14 @@
-/** Completes the story of a change of leader: what becomes of the entry at stake, or why the change does not come. */
+/** Completes the story of a change of leader: what becomes of the entry at stake or of a pending repair, or why the change does not come. */
 import { isSameValue } from '../../../engine/facts.ts';
 import { deletionsIn } from '../../../simulator/timeline/deletions.ts';
 import { type Difference, resultsIn } from '../analysis/differences.ts';
+import { pendingRepair } from '../analysis/discards.ts';
 import type { Futures } from '../analysis/futures.ts';
 import type { Result } from '../analysis/results.ts';
 import { stakeIn } from '../analysis/stake.ts';
 import { explainKeyEvent } from '../answers/step.ts';
 import { type Claim, claimOf, type Scene, sceneOf } from '../claims/claim.ts';
-import { entryFate } from '../claims/discards.ts';
+import { discards, entryFate } from '../claims/discards.ts';
 import { awaitsTimers, higherEpoch, skipsTurn, staleLeader, takesOver, wins } from '../claims/leadership.ts';
 import { step } from '../claims/steps.ts';
 import { messagesAt, pictureOf } from '../evidence-picture.ts';
@@ -59,6 +60,28 @@ export function withEntryAtStake(outline: Outline, end: Scene, { fork, actual }:
     subject: pictureOf(stake.index, {
       messages: messagesAt(end.branch, [end.branch.moments[stake.index]!]),
       deletions: deletionsIn(end.protocol.facts, end.branch, election.index, stake.index),
+    }),
+  };
+}
+
+/** A log that the old leader had yet to repair is repaired by the new one, and the story goes on until it is. */
+export function withInheritedRepair(outline: Outline, end: Scene, { fork, actual }: Futures): Outline {
+  const { protocol, branch } = end;
+  const election = actual.forecast.events.findLast(({ kind }) => kind === 'elected');
+  if (outline.kind !== 'recovers' || 'asks' in outline.headline || outline.labels) return outline;
+  const [takeover] = present(...outline.headline);
+  if (!election || takeover?.kind !== takesOver.kind || outline.since !== election.index) return outline;
+  const discard = pendingRepair(end, fork, election.index);
+  if (!discard) return outline;
+  return {
+    ...outline,
+    headline: [takeover, discards(end, { discard, follows: false, isSecond: true })],
+    opening: takeover.scene.index === election.index ? takeover : undefined,
+    since: discard.index,
+    rule: explainKeyEvent(end, discard.index)?.rule ?? outline.rule,
+    subject: pictureOf(discard.index, {
+      messages: messagesAt(branch, [branch.moments[discard.index]!]),
+      deletions: deletionsIn(protocol.facts, branch, election.index, discard.index),
     }),
   };
 }
