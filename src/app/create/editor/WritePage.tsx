@@ -9,11 +9,7 @@ import { lessonToEdit } from './lesson-to-edit.ts';
 import { LESSON_NOT_FOUND, saveLesson, newId, type OwnLesson } from '../../parts/own-lessons/own-lessons.ts';
 import './editor.css';
 
-/** Says what a copy is a copy of. */
-const originOf = (id: string): string =>
-  editionIn(id) === undefined
-    ? 'This is your copy, which is saved in this browser. Find it again under Teach, Write a lesson.'
-    : 'This is your copy of today’s edition, which may differ from the one that you came from.';
+const OTHER_EDITION = 'This is a copy of today’s edition, which may differ from the one that you came from.';
 
 export function WritePage({ own: id, step, stop }: Omit<RouteOf<'write'>, 'page'>): ReactElement {
   const [own, setOwn] = useState<OwnLesson | 'none' | 'failed'>();
@@ -56,7 +52,7 @@ export function WritePage({ own: id, step, stop }: Omit<RouteOf<'write'>, 'page'
       </main>
     );
   if (!own) return <Loading />;
-  const origin = own.id === id ? undefined : originOf(id);
+  const origin = editionIn(id) && OTHER_EDITION;
   return <EditorPage {...{ own, step, stop, origin }} onImported={bring} />;
 }
 

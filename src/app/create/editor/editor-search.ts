@@ -21,7 +21,7 @@ const theme = EditorView.theme({
     '& input, & button, & label': { margin: '2px 6px 2px 0', verticalAlign: 'middle' },
     '& :focus-visible': { outline: '2px solid var(--accent)', outlineOffset: '1px' },
     // A phone zooms in on a field whose text is smaller.
-    '& .cm-textfield': { ...control, width: 'min(14em, 100% - 158px)', padding: '0 8px', fontSize: '16px' },
+    '& .cm-textfield': { ...control, width: 'min(11em, 100% - 172px)', padding: '0 8px', fontSize: '16px' },
     '& .cm-textfield::placeholder': { color: 'var(--mute)' },
     '& .cm-button, & .cm-button:active': { ...control, padding: '0 8px', cursor: 'pointer' },
     '& label': { display: 'inline-flex', alignItems: 'center', minHeight: '28px', fontSize: 'inherit' },
@@ -42,7 +42,7 @@ export const editorSearch: Extension = [
     next: 'Next',
     previous: 'Previous',
     'match case': 'Match case',
-    regexp: 'Regular expression',
+    regexp: 'Regex',
     'by word': 'Whole word',
     replace: 'Replace',
     'replace all': 'Replace all',

@@ -23,15 +23,17 @@ export function DemoList({ demos }: { readonly demos: readonly Demo[] }): ReactE
             <Button variant="quiet" onClick={() => setAdded(demo)}>
               Add to a lecture
             </Button>
-            <Button variant="quiet" onClick={() => setLinked(demo)}>
-              Link
-            </Button>
-            <a className="button button-quiet" href={lectureHandoutAddress(demo.lesson.id)}>
-              Handout
-            </a>
-            <a className="button button-quiet" href={writeRoute({ page: 'write', own: demo.lesson.id })}>
-              Edit a copy
-            </a>
+            <div className="demo-uses">
+              <Button variant="quiet" onClick={() => setLinked(demo)}>
+                Link
+              </Button>
+              <a className="button button-quiet" href={lectureHandoutAddress(demo.lesson.id)}>
+                Handout
+              </a>
+              <a className="button button-quiet" href={writeRoute({ page: 'write', own: demo.lesson.id })}>
+                Edit a copy
+              </a>
+            </div>
           </DemoCard>
         ))}
       </ul>
