@@ -17,7 +17,7 @@
           - messages from C
           - messages L1 L2 -> L1 L2
           - outcome L1 L2 decide ATTACK "the orders match, so both attack"
-    - worlds/attack: Suppose that a lieutenant retreats if its order and the other's report differ, which is a tie.
+    - worlds/attack: If its order and the other's report differ, a lieutenant has a **tie**. Suppose that it then retreats.
     - worlds/ties
     - worlds/next-round: Can any rule stop both attacks? L2's RETREAT is a lie on the left, true on the right.
     - eyes

@@ -20,9 +20,11 @@
         headline: The leader, S3, sends **heartbeats**, which restart the followers' election timers.
         focus: sequence
         figure: [AppendEntries from S3 "heartbeat", timer election of S1 S2 S4 S5 "timer restarted"]
-    - rivals/reboot: Suppose that two of three elect a leader. Each votes once, but keeps that vote only in memory.
+    - rivals/reboot: Now S1 and S3 compete among three servers. Each votes once, but keeps its vote only in memory.
     - rivals/proof: Back among five servers, any two candidates for one term need majorities, which must share a voter.
     - rivals/one-vote
+  weakened:
+    SW-VOTE-DISK: 'Weakened: votes only in memory'
   question: majority
   notes:
     majority/run-until: 'Ask for two groups of three among five servers that have no member in common.'
@@ -167,7 +169,7 @@
   setup: Three of five Raft servers store `e`, so it is **committed** for good. But a new leader **repairs** other logs to match its own.
   stops:
     - empty
-    - empty/crash-s3: The leader S3 and S5 crash. Each ribbon marks **commitIndex**, the last commit that its server knows.
+    - empty/crash-s3: The leader S3 crashes, and S5 too. Each ribbon marks **commitIndex**, the last commit that its server knows.
     - s1/attack
     - s1/length: Among three servers, voters refuse shorter logs. S1 missed `e`, but still leads an earlier period, **term** 1.
     - s1/settle: 'Back among five, this **election restriction** stops S1. Voters compare last terms, and then lengths.'

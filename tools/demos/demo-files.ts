@@ -37,6 +37,7 @@ const demoSchema = v.strictObject({
   setup: v.string(),
   stops: v.array(v.union([v.string(), v.record(v.string(), changesSchema)])),
   show: v.optional(v.array(v.picklist(panels))),
+  weakened: v.optional(v.record(v.string(), v.string()), {}),
   question: v.string(),
   why: v.optional(v.string()),
   notes: v.optional(v.record(v.string(), v.string()), {}),
@@ -102,6 +103,15 @@ function timed(steps: readonly Step[], minutes: number): readonly Step[] {
   return steps.map((step) => ({ ...step, time: teachingSeconds([step]) + (step.whatIf ? spare : 0) }));
 }
 
+/** The lesson's labels for weakened protocols, with some of them reworded. */
+function relabeled({ weakened }: Lesson, texts: WrittenDemo['weakened']): Pick<Lesson, 'weakened'> {
+  const unknown = Object.keys(texts).find((key) => !weakened?.some(({ ids }) => ids.join(' ') === key));
+  if (unknown !== undefined) throw new Error(`the lesson has no label for "${unknown}"`);
+  return weakened
+    ? { weakened: weakened.map(({ ids, text }) => ({ ids, text: texts[ids.join(' ')] ?? text })) }
+    : {};
+}
+
 function demoOf(written: WrittenDemo, topic: string, lessons: readonly Lesson[]): Demo {
   const { id, title, summary, question } = written;
   const found = lessons.find((one) => one.id === written.lesson);
@@ -122,7 +132,16 @@ function demoOf(written: WrittenDemo, topic: string, lessons: readonly Lesson[])
     title,
     isExcerpt: true as const,
   }));
-  const lesson = { ...source, id: DEMO_PREFIX + id, title, minutes, objectives: [], teaches: [], steps };
+  const lesson = {
+    ...source,
+    ...relabeled(source, written.weakened),
+    id: DEMO_PREFIX + id,
+    title,
+    minutes,
+    objectives: [],
+    teaches: [],
+    steps,
+  };
   return {
     id,
     topic,

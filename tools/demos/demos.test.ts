@@ -114,6 +114,7 @@ describe.each(demos)('the demonstration $id', ({ lesson, source }) => {
 it.each([
   ['lesson: raft-figure-8', 'lesson: gone', /figure-8: there is no lesson "gone"/],
   ['- trap/attack', '- why/gone', /figure-8: the lesson has no "why\/gone"; use one of: /],
+  ['SW-VOTE-DISK:', 'SW-GONE:', /raft-election: the lesson has no label for "SW-GONE"/],
   ['cover: trap/waits', 'cover: noop/elect-s3', /figure-8: the cover .* is not one of its stops/],
   ['  question: when', '  minutes: 5\n  question: when', /lessons\/raft\/demos.yaml: [^]*minutes/],
 ])('names the place if %j becomes %j', (right, wrong, message) => {

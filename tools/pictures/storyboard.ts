@@ -41,6 +41,12 @@ async function advance(): Promise<void> {
   }
 }
 
+/** A demonstration plays as a lecture, in which each step after the first is a part of its item. */
+function demoHref({ id, steps }: Lesson, step: number, stopNumber: number): string {
+  const part = id.slice(DEMO_PREFIX.length) + (step > 0 ? `.${steps[step]!.id}` : '');
+  return `#/lectures/${id}/present/${part}/${stopNumber}`;
+}
+
 async function figureScreenshot(page: Page): Promise<Buffer> {
   const [main, text] = await Promise.all(
     ['#main', '#main > .side'].map((part) => page.locator(part).boundingBox()),
@@ -79,7 +85,10 @@ export async function writeStoryboard(
     const { step, stopNumber } = stops[cells.length]!;
     const before = stops[cells.length - 1];
     if (before && (before.challenge !== undefined || isEnding(lesson, stops, cells.length - 1)))
-      await page.goto(address + stepHref(lesson, lesson.steps[step]!, stopNumber));
+      await page.goto(
+        address +
+          (isDemo ? demoHref(lesson, step, stopNumber) : stepHref(lesson, lesson.steps[step]!, stopNumber)),
+      );
     else if (before) await page.evaluate(advance);
     await settle(page);
     const png = await (screen === 'laptop' ? figureScreenshot(page) : page.screenshot());

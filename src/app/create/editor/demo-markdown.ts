@@ -29,7 +29,7 @@ const NOTE =
   '<!-- The projector shows each [!headline]. The paragraph beside it is the text for readers and handouts. -->';
 
 /** The keys that set up the simulation and its figure. The others describe the whole lesson. */
-const SETTINGS = /^(protocol|level|lang|cluster|beside|weakened|scenery):/;
+const SETTINGS = /^(protocol|level|lang|cluster|beside|scenery):/;
 
 function frontMatter({ id, lesson }: Demo, source: string): string {
   const settings = source
@@ -43,6 +43,8 @@ function frontMatter({ id, lesson }: Demo, source: string): string {
       `id: my-${id}`,
       `title: ${JSON.stringify(lesson.title)}`,
       ...settings.map((entry) => entry.trimEnd()),
+      lesson.weakened && 'weakened:',
+      ...(lesson.weakened ?? []).map(({ ids, text }) => `  ${ids.join(' ')}: ${JSON.stringify(text)}`),
       hidden.length > 0 && `hide: [${hidden.join(', ')}]`,
       '---',
     ],
