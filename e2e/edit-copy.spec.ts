@@ -49,7 +49,7 @@ test('a demonstration’s headline is edited from the projector, and the copy is
 test('a lesson’s copy opens at the current stop, follows its preview, and can be searched', async ({
   page,
 }) => {
-  await page.goto('./#/lesson/raft-figure-8/three?beat=1');
+  await page.goto('./#/lesson/raft-figure-8/three?stop=crash-s5');
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: 'Edit a copy' }).click();
   await expect(previewed(page)).toContainText('S5 stores c');
