@@ -52,7 +52,7 @@
   title: Four generals, one traitor
   summary: Three lieutenants relay their orders and take the majority, which defeats any single traitor.
   lesson: generals-camp
-  setup: The **commander** C orders three **lieutenants** to attack or to retreat. The loyal ones must act together, although one general may be a **traitor**.
+  setup: The **commander** C sends its **lieutenants** an order. The loyal ones must act together, but one general may be a **traitor**.
   stops:
     - messengers/begin
     - traitor/attack
@@ -95,7 +95,7 @@
   title: Signed orders
   summary: Signatures expose a misquoted order and a two-faced commander, provided that messages arrive on time.
   lesson: generals-signed
-  setup: Loyal lieutenants must agree despite a traitor. The commander C **signs** its order, written ATTACK:C, and nobody can forge that signature.
+  setup: Loyal lieutenants must agree despite a traitor. The commander C **signs** its order, ATTACK:C, so nobody can forge it.
   stops:
     - seal/begin
     - algorithm/rules:

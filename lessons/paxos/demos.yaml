@@ -78,7 +78,7 @@
   title: Dueling proposers
   summary: Two proposers can preempt each other forever, which is safe, but Paxos finishes only if one of them is left alone for long enough.
   lesson: paxos-duel
-  setup: Two Paxos **proposers** compete for the votes of the **acceptors**. An acceptor that has promised one numbered attempt, or **ballot**, rejects all lower ones.
+  setup: Two Paxos **proposers** compete. An **acceptor** that has promised one numbered attempt, or **ballot**, rejects all lower ones.
   stops:
     - three/problem
     - three/propose-cat:

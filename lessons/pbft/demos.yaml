@@ -2,7 +2,7 @@
   title: A primary that lies
   summary: Two quorums must share a correct replica. If f may lie, that takes quorums of 2f + 1 among 3f + 1.
   lesson: pbft-overlap
-  setup: 'PBFT’s **primary**, S1, orders the requests for three **backups** during its turn, **view** 0. But S1 is **Byzantine** (the dagger): it may lie.'
+  setup: 'In PBFT’s first period, or **view**, the **primary** S1 orders the requests. But S1 is **Byzantine** (the dagger): it may lie.'
   stops:
     - stories/tell-c1:
         figure: [REQUEST from C1, REQUEST from C2, S1 "which comes first?"]

@@ -47,7 +47,7 @@
   title: Two candidates at once
   summary: In a split vote, Raft does not break the tie, but tries again in a new term.
   lesson: raft-one-leader
-  setup: S3 leads this Raft cluster. Each election starts a numbered **term**, in which every server votes once. A successor needs three of five votes.
+  setup: S3 leads Raft's first period, or **term**. A successor needs three of five votes, and each server votes once per term.
   stops:
     - cut/partition-s3
     - split
@@ -135,7 +135,7 @@
   title: Repairing a follower’s log
   summary: The leader backs up to the last entry that matches, and overwrites everything after it.
   lesson: raft-log-repair
-  setup: Crashes have left Raft's logs different. Each entry holds a command and its **term**, the number of the election whose leader created it.
+  setup: Crashes have left Raft's logs different. Each entry shows a command and the **term**, or leader's period, that created it.
   stops:
     - differ/problem
     - append/attack: Earlier, S4 fell behind. Suppose that followers just append, and new leaders assume equal logs.

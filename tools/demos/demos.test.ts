@@ -99,6 +99,8 @@ describe.each(demos)('the demonstration $id', ({ lesson, source }) => {
   it('has a short headline at every stop', () => {
     expect(headlines).toHaveLength(stops.length);
     expect(headlines.filter((text, i) => text.split(' ').length > (i === 0 ? 24 : 18))).toEqual([]);
+    // Two lines on a projector of 1024 × 768. A third would move the picture.
+    expect(headlines[0]!.length).toBeLessThanOrEqual(126);
   });
 
   it('stops at the same moments as its lesson', () => {
