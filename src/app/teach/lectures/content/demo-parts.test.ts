@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { fakeTime } from '../../../../../tools/testing/fake-time.ts';
 import { stubLocalStorage } from '../../../../../tools/testing/local-storage.ts';
+import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
 import { writeLecture } from '../../../../course/lecture/write.ts';
 import { plain, plainProse } from '../../../../course/lesson/lesson.ts';
@@ -63,7 +64,9 @@ it('opens at its beginning, with a notice, for a link to a part that it no longe
 
 it('keeps a challenge behind the lecturer’s introduction and notes', async () => {
   const lecture = createLecturePlayer(
-    await load('## {step=generals-camp/traitor}\n\nMy words.\n\n> [!speaker]\n> Ask.'),
+    await load(
+      `## {step=generals-camp/traitor release=${CURRENT_RELEASE}}\n\nMy words.\n\n> [!speaker]\n> Ask.`,
+    ),
     () => undefined,
   );
   fakeTime();

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
 import { writeRoute } from '../../../../playback/links/route.ts';
 import { prepareLecture } from '../content/load-lecture.ts';
@@ -13,7 +14,7 @@ it.each([
 ])('edits %j, at stop %i, under %s', async (item, stop, address) => {
   const { items, lecture } = await prepareLecture(
     'test',
-    parseLecture(`---\nlecture: 3\n---\n\n${item}`).lecture!,
+    parseLecture(`---\nlecture: 3\nrelease: ${CURRENT_RELEASE}\n---\n\n${item}`).lecture!,
   );
   const route = editedStop(items[0]!, stop, lecture);
   expect(route && writeRoute(route)).toBe(address);
