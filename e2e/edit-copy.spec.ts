@@ -8,13 +8,6 @@ const projected = (page: Page) => page.locator('.presentation-headline').first()
 const previewed = (page: Page) => page.locator('.write-headline b');
 const cursorLine = (page: Page) => page.locator('.cm-activeLine');
 
-async function advanceTo(page: Page, text: string): Promise<void> {
-  await expect(async () => {
-    await page.keyboard.press('PageDown');
-    await expect(projected(page)).toContainText(text, { timeout: 1000 });
-  }).toPass({ intervals: [0] });
-}
-
 test('a demonstration’s headline is edited from the projector, and the copy is presented and kept @ci', async ({
   page,
 }) => {
@@ -31,13 +24,12 @@ test('a demonstration’s headline is edited from the projector, and the copy is
   await page.getByRole('button', { name: 'Presenter tools' }).click();
   await page.getByRole('menuitem', { name: 'Edit a copy' }).click();
 
-  await expect(cursorLine(page)).toContainText('[!headline] Each acceptor **promises**');
+  await expect(cursorLine(page)).toContainText(/^Each acceptor \*\*promises/);
   await expect(cursorLine(page)).toBeInViewport();
   await page.keyboard.type('Watch closely. ');
   await expect(previewed(page)).toContainText('Watch closely. Each acceptor promises');
   await page.getByRole('button', { name: 'Present', exact: true }).click();
-  await expect(projected(page)).toContainText('Paxos chooses');
-  await advanceTo(page, 'Watch closely. Each acceptor promises');
+  await expect(projected(page)).toContainText('Watch closely. Each acceptor promises');
 
   await page.goto('./#/write/demo--paxos-phases/howdy/promises');
   await expect(previewed(page)).toHaveText(/^Each acceptor promises/);

@@ -120,7 +120,9 @@ export function EditorPage({ own, step, stop, origin, onImported }: EditorPagePr
   const show = async (): Promise<void> => {
     await saveNow();
     present(true, true);
-    window.location.hash = writeRoute({ page: 'lesson', lesson: id });
+    // Whoever has come from a stop wants to see the change, and not the beginning.
+    const at = step === undefined ? undefined : good?.stops[stopAtLine(good.stops, line)];
+    window.location.hash = writeRoute({ page: 'lesson', lesson: id, step: at?.step, stop: at?.stop });
   };
   const goTo = (at: number, column: number): void => {
     setTab('text');

@@ -6,7 +6,9 @@ import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { checkLesson, readLesson } from '../../../course/lesson/read.ts';
 import { stopView } from '../../../playback/player/stop-view.ts';
 import { protocolCalled } from '../../../protocols/index.ts';
+import { inlineMarkdown } from '../../../course/lesson/files/inline-markdown.ts';
 import { demoMarkdown } from './demo-markdown.ts';
+import { stopLinesOf } from './stop-lines.ts';
 
 const PLACES = ['line', 'column', 'endLine', 'article'];
 
@@ -37,7 +39,15 @@ async function presented(lesson: Lesson): Promise<unknown> {
 
 it.each(demosOnFile())('the copy of $id is a lesson that presents the same', async (demo) => {
   const { file } = lessonsOnFile().find(({ id }) => id === demo.source)!;
-  const copy = await readLesson(demoMarkdown(demo, readFileSync(file, 'utf8')));
+  const text = demoMarkdown(demo, readFileSync(file, 'utf8'));
+  const copy = await readLesson(text);
   expect([...(copy.ok ? [] : copy.problems), ...copy.notices]).toEqual([]);
   expect(copy.ok && (await presented(copy.lesson))).toEqual(await presented(demo.lesson));
+  // The cursor starts at the only place where a stop's sentence is written.
+  const lines = text.split('\n');
+  const starts = copy.ok ? stopLinesOf(copy.lesson, text).map(({ words: [line] }) => lines[line - 1]!) : [];
+  expect(starts.map((line) => line.replace(/ \{#.*\}$/, ''))).toEqual(
+    demo.lesson.steps.flatMap(({ headlines }) => headlines!.map((words) => inlineMarkdown(words))),
+  );
+  expect(text).not.toMatch(/^> \[!headline\] ./m);
 });

@@ -25,8 +25,7 @@ const fence = (opening: readonly Optional[], lines: readonly Optional[]): string
 /** A stop begins with a passage, and this one must not tell how the reader's move ends. */
 const BEFORE_MOVE = 'Make the move below.';
 
-const NOTE =
-  '<!-- The projector shows each [!headline]. The paragraph beside it is the text for readers and handouts. -->';
+const NOTE = '<!-- An empty [!headline] puts the paragraph above it on the projector. -->';
 
 /** The keys that set up the simulation and its figure. The others describe the whole lesson. */
 const SETTINGS = /^(protocol|level|lang|cluster|beside|scenery):/;
@@ -143,7 +142,7 @@ function stopParts(step: Step, stop: StopOutline, source: string): readonly Opti
       (block) => block.kind === 'do' && block.lines.some(({ invitation }) => invitation !== undefined),
     );
   const script = stop.challenge === undefined && (actions(blocks, true) || '=> stop');
-  const headline = `> [!headline] ${sentence}`;
+  const headline = '> [!headline]';
   return [
     ...(followsMove
       ? [`${BEFORE_MOVE} ${marker}`, script, sentence, headline]

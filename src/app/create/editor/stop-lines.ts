@@ -24,6 +24,14 @@ function firstLineOf({ blocks }: Step, index: number, lines: readonly string[]):
   return Math.min(line, block!.line);
 }
 
+/** `index` is that of the marker's line. An empty headline has the words of the paragraph above it. */
+function headlineWords(index: number, lines: readonly string[]): StopLines['words'] {
+  const { length } = HEADLINE.exec(lines[index]!)![0];
+  if (length < lines[index]!.length || lines[index + 1]?.startsWith('>')) return [index + 1, length + 1];
+  const last = lines.findLastIndex((text, i) => i < index && text.trim() !== '');
+  return [lines.findLastIndex((text, i) => i < last && BOUNDARY.test(text)) + 2, 1];
+}
+
 function startOf(step: Step, { stopNumber, blocks: [from] }: StopOutline, lines: readonly string[]): number {
   if (stopNumber === 0) return step.line;
   const before = step.blocks[from - 1]!;
@@ -49,9 +57,7 @@ export function stopLinesOf({ steps }: Lesson, text: string): readonly StopLines
         stop: step.stops![outline.stopNumber]!,
         first,
         words:
-          headline < 0
-            ? [firstLineOf(step, passage, lines) ?? first, 1]
-            : [headline + 1, HEADLINE.exec(lines[headline]!)![0].length + 1],
+          headline < 0 ? [firstLineOf(step, passage, lines) ?? first, 1] : headlineWords(headline, lines),
       };
     }),
   );

@@ -8,7 +8,7 @@ import { passagesOf } from './prose.ts';
 
 const kinds = ['speaker', 'ask', 'key', 'detail', 'source', 'answers', 'headline'] as const;
 
-const MAX_HEADLINE_LENGTH = 160;
+export const MAX_HEADLINE_LENGTH = 160;
 
 /** The questions that a step answers. They belong to the step, and are never shown. */
 export interface AnswersNote {
@@ -52,7 +52,7 @@ export function readNote(quote: Blockquote, context: ParseContext): ParsedNote |
   const children =
     value === '' ? words.slice(words[0]?.type === 'break' ? 1 : 0) : [{ ...opening, value }, ...words];
   const prose = passagesOf(children.length > 0 ? [{ ...first, children }, ...rest] : rest, context);
-  if (prose.length === 0)
+  if (prose.length === 0 && note !== 'headline')
     context.report(line, 1, `this ${name} note is empty`, 'write its text on the next line, after >');
   if (note === 'headline') {
     const [text = [], ...more] = textsIn(prose);
