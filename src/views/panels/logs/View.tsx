@@ -285,7 +285,9 @@ function LogTable(props: PanelProps & { readonly exchange?: LogExchange | undefi
             <p className="logs-notes">
               {below.filter(isDue).map((note) => (
                 <span key={note.node} className="row-note">
-                  <span translate="no">{note.node} </span>
+                  {(note.deleted.length > 0 || !note.label.startsWith(`${note.node} `)) && (
+                    <span translate="no">{note.node} </span>
+                  )}
                   <NoteText note={note} />
                 </span>
               ))}

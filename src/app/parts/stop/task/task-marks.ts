@@ -117,6 +117,19 @@ function traitorsMessages({ protocol, branch }: Run, index: number): readonly Me
   return [all, differing].find(({ length }) => length <= MOST_ARROWS) ?? [];
 }
 
+/** The loyal orders that the harmed nodes got. Without them, a picture could not show that one was disobeyed. */
+function ordersTo(
+  nodes: ReadonlySet<string>,
+  { base }: OpenTask,
+  { branch }: Run,
+  index: number,
+): readonly MessageRecord[] {
+  const all = messagesUpTo(branch, index).filter(({ sent }) => sent.index > base);
+  const source = all[0]?.message.from;
+  const { byzantine } = branch.moments[index]!.world;
+  return all.filter(({ message: { from, to } }) => from === source && !(from in byzantine) && nodes.has(to));
+}
+
 /** One event of a replay: what its node received, and what it sent. */
 function eventMarks(open: OpenTask, run: Run, index: number, isTurningPoint: boolean): Marks {
   const marks = attemptMarks(open, run, index, true);
@@ -157,10 +170,11 @@ function restingMarks({ challenge, at, run }: TaskScene, advice: TaskAdvice | un
     invited: hintedTarget(advice),
   };
   // Of a whole round, the reader wants to see the lies that they chose.
-  const lies = run.protocol.inRounds && world.inFlight.length === 0 ? traitorsMessages(run, index) : [];
-  if (lies.length === 0) return marks;
-  const others = marks.subject!.messages.filter(
-    ({ message }) => !(message.from in world.byzantine) && lies.length === 1,
-  );
+  if (!run.protocol.inRounds || world.inFlight.length > 0) return marks;
+  const lies = traitorsMessages(run, index);
+  const others = marks.isHarm
+    ? ordersTo(marks.nodes, open, run, index)
+    : marks.subject!.messages.filter(({ message }) => !(message.from in world.byzantine) && lies.length <= 1);
+  if (lies.length === 0 && !marks.isHarm) return marks;
   return { ...marks, subject: { ...marks.subject!, messages: [...others, ...lies] } };
 }

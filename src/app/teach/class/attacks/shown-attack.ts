@@ -1,5 +1,5 @@
 /** Which attack of the class the projector shows, and what it says about the count. */
-import { partingOf } from '../../../../playback/player/position.ts';
+import { isGuarded, partingOf } from '../../../../playback/player/position.ts';
 import type { TaskScene } from '../../../../playback/player/task-transition.ts';
 import { type CountedAttack, countPhones } from './attack-tally.ts';
 
@@ -23,5 +23,7 @@ export function attacksInWords(
 ): string {
   const [shown, winners] = [shownAttack(scene, wins), countPhones(wins)];
   const of = Math.max(winners, participants);
+  // Beside the rule, the count would seem to say that the class has beaten it.
+  if (!shown && isGuarded(scene.at.stage)) return `${winners} of ${of} broke the old design`;
   return shown ? `${shown.phones} of ${of} found this` : `${winners} of ${of} broke it`;
 }
