@@ -21,9 +21,7 @@
     - worlds/ties
     - worlds/next-round: Can any rule stop both attacks? L2's RETREAT is a lie on the left, true on the right.
     - eyes
-    - not-enough/same-for-l2:
-        headline: L2 must obey C too, so they split. With unsigned **oral messages**, three generals cannot tolerate a traitor.
-        figure: ['both: messages C -> L1 L2', 'both: L1 "attacks"', 'beside: L2 "retreats"']
+    - not-enough/same-for-l2: L2 cannot rule out a loyal C either. With unsigned **oral messages**, three generals cannot tolerate a traitor.
   question: forced
   why: On the left, C is loyal and must be obeyed, and L1 can never rule that run out. So L1 must follow the order that it got from C, whatever L2 says.
   notes:

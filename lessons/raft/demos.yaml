@@ -139,7 +139,7 @@
   stops:
     - differ/problem
     - append/attack: Earlier, S4 fell behind. Suppose that followers just append, and new leaders assume equal logs.
-    - append/lengths: Back in the present, S3 has a sixth entry. Only its term shows that it is wrong.
+    - append/lengths: Back in the present, S3 has an entry 6 too, but from another term.
     - probe
     - probe/guess: 'The leader, S1, sends entry 7 and names the one before it: **prevLogIndex** 6, **prevLogTerm** 3.'
     - probe/heartbeat-s1: S5 has that preceding entry, so it passes the **consistency check** and appends `Z=6`.
