@@ -8,7 +8,7 @@ import type { OpenTask } from '../src/course/lesson/task/task.ts';
 import { join } from '../src/node/files/paths.ts';
 import { latest } from '../src/simulator/drivers/run.ts';
 import { findChromium } from '../tools/browser/chromium.mjs';
-import { type CourseChallenge, courseChallenges, randomAttempt } from '../tools/course/challenges.ts';
+import { courseChallenges, randomAttempt } from '../tools/course/challenges.ts';
 import { simulatedPhone } from '../tools/testing/class-clients.ts';
 import { SHOWN_URL, startClass, unusedPort } from '../tools/testing/processes.ts';
 import { type Figure, median, report } from './measure.ts';
@@ -17,10 +17,11 @@ const PHONES = 500;
 /** The phones win at even intervals within this time. */
 const WINDOW_MS = 5000;
 const KEY_GAP_MS = 150;
-/** The first has few messages, and the second the most for each move. */
-const CHALLENGES = ['raft-one-leader/rivals', 'raft-log-repair/append'];
+/** Each move in it delivers dozens of messages, so its attacks are slow to replay. */
+const CHALLENGE = 'raft-log-repair/append';
+/** A class repeats itself, and the projector replays each list of moves only once. In the worst case no two are the same. */
+const DIFFERENT = [50, PHONES];
 
-/** A real class repeats itself, and the projector replays each list of moves only once. Here no two are the same. */
 function differentWins(open: OpenTask): readonly string[] {
   const wins = new Set<string>();
   for (let seed = 0; wins.size < PHONES; seed++) {
@@ -62,8 +63,8 @@ async function openRoom(projector: Page, address: string): Promise<string> {
   return code!;
 }
 
-async function measure({ id, href, challenge }: CourseChallenge): Promise<readonly Figure[]> {
-  const wins = differentWins(challenge.weak);
+async function measure(href: string, wins: readonly string[]): Promise<readonly Figure[]> {
+  const id = `${wins.length} different`;
   const folder = mkdtempSync(join(tmpdir(), 'parley-class-'));
   const port = await unusedPort();
   const server = await startClass(port, '--url', SHOWN_URL, '--journal', join(folder, 'journal'));
@@ -71,7 +72,7 @@ async function measure({ id, href, challenge }: CourseChallenge): Promise<readon
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--disable-gpu'] });
   const projector = await browser.newPage({ viewport: { width: 1280, height: 720 } });
   const code = await openRoom(projector, url + href);
-  const phones = wins.map(() => simulatedPhone(url, code));
+  const phones = Array.from({ length: PHONES }, () => simulatedPhone(url, code));
   await until(() => phones.every(({ store }) => store.getState().screen.challenge));
   const { id: challengeId } = phones[0]!.store.getState().screen.challenge!;
   // The first presses load code, and the service worker is still filling its cache.
@@ -82,7 +83,7 @@ async function measure({ id, href, challenge }: CourseChallenge): Promise<readon
   for (const [i, phone] of phones.entries())
     setTimeout(
       () => {
-        phone.attack(challengeId, wins[i]!);
+        phone.attack(challengeId, wins[i % wins.length]!);
         // A twentieth lose the connection before the acknowledgment.
         if (i % 20 === 0) phone.reconnect();
       },
@@ -133,7 +134,8 @@ async function measure({ id, href, challenge }: CourseChallenge): Promise<readon
   ];
 }
 
+const chosen = courseChallenges().find(({ id }) => id === CHALLENGE)!;
+const allWins = differentWins(chosen.challenge.weak);
 const figures: Figure[] = [];
-for (const one of courseChallenges().filter(({ id }) => CHALLENGES.includes(id)))
-  figures.push(...(await measure(one)));
+for (const count of DIFFERENT) figures.push(...(await measure(chosen.href, allWins.slice(0, count))));
 report(figures);

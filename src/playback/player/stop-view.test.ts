@@ -244,7 +244,7 @@ Without one.
   it.each([
     ['> [!headline] A\n\n> [!headline] B', /already has a headline, in line 11/],
     [`> [!headline] ${'word '.repeat(40)}`, /at most 160 characters/],
-    ['> [!headline]', /is empty/],
+    ['=> stop\n\n> [!headline]', /is empty/],
   ])('are refused as %j', (notes, message) => {
     expect(() => lessonOf(`## One\n\nText.\n\n${notes}\n`)).toThrow(message);
   });

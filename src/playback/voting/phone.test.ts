@@ -72,7 +72,8 @@ it('says that an attack is too long, and sends a shorter one', async () => {
   await show({ challenge });
   const phone = openTab();
   phone.attack('c1', `${'crash.S1~'.repeat(MAX_ATTACK_MOVES)}crash.S2`);
-  await until(phone, { attacks: { c1: { status: 'refused', reason: expect.stringContaining('too long') } } });
+  await until(phone, { attacks: { c1: { status: 'refused' } } });
+  expect(phone.store.getState().attacks.c1!.reason).toContain('too long');
   phone.attack('c1', 'crash.S2');
   await until(phone, { attacks: { c1: { status: 'received' } } });
   expect(await attacks()).toEqual([{ moves: 'crash.S2', phones: 1 }]);

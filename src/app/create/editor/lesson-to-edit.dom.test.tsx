@@ -22,7 +22,9 @@ it('copies a lesson once, and again only after that copy has been edited, which 
 
 it('copies a demonstration with the headlines that it shows instead of its lesson’s', async () => {
   const { markdown } = (await lessonToEdit('demo--paxos-phases'))!;
-  expect(markdown).toContain('> [!headline] Each acceptor **promises** to reject all lower ballots');
+  expect(markdown).toMatch(
+    /^Each acceptor \*\*promises\*\* to reject all lower ballots.*\n\n> \[!headline\]$/m,
+  );
 });
 
 it.each(['no-such', 'demo--no-such', 'own-gone'])('saves nothing for the unknown id %s', async (id) => {

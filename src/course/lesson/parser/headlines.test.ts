@@ -17,7 +17,7 @@ it.each([
   ['a list', '- Nobody leads.'],
 ])('an empty headline below %s is an error', async (_, above) => {
   const parsed = await read(`${above}\n\n> [!headline]`);
-  expect(!parsed.ok && parsed.problems).toMatchObject([
-    { message: 'this headline note is empty', hint: expect.stringContaining('at most 160 characters') },
+  expect(!parsed.ok && parsed.problems.map(({ message, hint }) => `${message}; ${hint}`)).toEqual([
+    expect.stringMatching(/^this headline note is empty; .*at most 160 characters$/),
   ]);
 });

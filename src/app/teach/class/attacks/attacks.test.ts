@@ -67,8 +67,8 @@ function winFrom(open: OpenTask, seed: number) {
 /** A challenge with its text as plain strings. */
 const flat = (block: object): unknown =>
   JSON.parse(
-    JSON.stringify(block, (_, value) =>
-      Array.isArray(value) && value[0]?.kind ? plain(value as Inline[]) : value,
+    JSON.stringify(block, (_, value: unknown) =>
+      Array.isArray(value) && (value as Inline[])[0]?.kind ? plain(value as Inline[]) : value,
     ),
   );
 
