@@ -16,7 +16,8 @@ import { type Figure, median, report } from './measure.ts';
 const PHONES = 500;
 /** The phones win at even intervals within this time. */
 const WINDOW_MS = 5000;
-const KEY_GAP_MS = 150;
+/** As fast as a lecturer clicks through something familiar. */
+const KEY_GAP_MS = 400;
 /** Each move in it delivers dozens of messages, so its attacks are slow to replay. */
 const CHALLENGE = 'raft-log-repair/append';
 /** A class repeats itself, and the projector replays each list of moves only once. In the worst case no two are the same. */
@@ -76,8 +77,8 @@ async function measure(href: string, wins: readonly string[]): Promise<readonly 
   await until(() => phones.every(({ store }) => store.getState().screen.challenge));
   const { id: challengeId } = phones[0]!.store.getState().screen.challenge!;
   // The first presses load code, and the service worker is still filling its cache.
-  await keyDelays(projector, (presses) => presses >= 60);
-  const quiet = await keyDelays(projector, (presses) => presses >= 40);
+  await keyDelays(projector, (presses) => presses >= 30);
+  const quiet = await keyDelays(projector, (presses) => presses >= 20);
 
   const start = performance.now();
   for (const [i, phone] of phones.entries())

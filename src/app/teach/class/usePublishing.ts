@@ -14,6 +14,8 @@ import type { ClassProps } from './usePoll.ts';
 import { useShownExplanation, projectedExplanation } from '../../parts/workbench/shown-explanation.ts';
 import { isUnderWay } from '../../../playback/player/position.ts';
 
+/** The projector draws first, because a server on the same laptop is then busy with hundreds of phones. */
+const SEND_AFTER_MS = 100;
 const WHAT_IF_MS = 1000;
 /** A broadcast is delivered at most once, so the screen is repeated. */
 const REPEAT_MS = 15_000;
@@ -75,7 +77,7 @@ export function usePublishing(
   useEffect(() => {
     if (code === undefined) return undefined;
     clearTimeout(blanking);
-    const first = setTimeout(send);
+    const first = setTimeout(send, SEND_AFTER_MS);
     const repeat = setInterval(send, position === 'playing' && !moving ? WHAT_IF_MS : REPEAT_MS);
     return () => {
       clearTimeout(first);
