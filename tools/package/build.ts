@@ -3,7 +3,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { brotliCompressSync, constants } from 'node:zlib';
 import { build, type Plugin } from 'esbuild';
 import { join } from '../../src/node/files/paths.ts';
-import { SINGLE_FILE } from '../../src/node/cli/package-files.ts';
+import { EXERCISE_CLIENT, SINGLE_FILE } from '../../src/node/cli/package-files.ts';
 import { lessonsOnFile } from '../course/lessons-on-file.ts';
 import { bundledOutlines } from '../demos/demos-on-file.ts';
 import { PDF_LIB } from '../vite/pdf-js.ts';
@@ -61,9 +61,9 @@ await build({
 
 writeFileSync('lib/lesson-ids.json', JSON.stringify(lessonsOnFile().map(({ id }) => id)));
 writeFileSync('lib/lesson-steps.json', JSON.stringify(bundledOutlines()));
-if (existsSync(SINGLE_FILE.built)) {
-  // The large window finds the code that the single file's workers repeat.
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 5, [constants.BROTLI_PARAM_LGWIN]: 24 };
-  writeFileSync(SINGLE_FILE.packed, brotliCompressSync(readFileSync(SINGLE_FILE.built), { params }));
-}
+// The large window finds the code that the single file's workers repeat.
+const params = { [constants.BROTLI_PARAM_QUALITY]: 5, [constants.BROTLI_PARAM_LGWIN]: 24 };
+for (const { built, packed } of [SINGLE_FILE, EXERCISE_CLIENT])
+  if (existsSync(built)) writeFileSync(packed, brotliCompressSync(readFileSync(built), { params }));
+rmSync(EXERCISE_CLIENT.built);
 writeDeclarations('lib/types');

@@ -40,6 +40,10 @@ export function readPackageFolder(path: string, except: readonly string[] = []):
 
 /** The single-file app repeats the whole site, so the package holds it only in compressed form. */
 export const SINGLE_FILE = { built: 'dist/parley.html', packed: 'lib/parley.html.br' };
+export const EXERCISE_CLIENT = { built: 'lib/exercise-client.js', packed: 'lib/exercise-client.js.br' };
+
+export const exerciseClient = (): string =>
+  String(brotliDecompressSync(readFileSync(packagePath(EXERCISE_CLIENT.packed))));
 
 /** What the static pages add to a site. */
 export const PAGE_FILES = ['learn', 'glossary', 'protocols', 'preview.png', 'sitemap.xml'];

@@ -1,9 +1,8 @@
 /** Adds a project to the prebuilt site, as modules that src/app/parts/project loads. */
-import { readFileSync } from 'node:fs';
 import type { CourseTopic } from '../../../course/lesson/course/catalog.ts';
 import { NO_REFERENCES_META } from '../../../playback/links/site-settings.ts';
 import { revisionOf, SERVICE_WORKER, withPrecached } from './precache.ts';
-import { builtInLessonIds, type Files, packagePath } from '../package-files.ts';
+import { builtInLessonIds, exerciseClient, type Files } from '../package-files.ts';
 import type { Project } from '../project/project.ts';
 import { mainSteps } from '../../../course/lesson/lesson.ts';
 
@@ -50,7 +49,7 @@ export function siteWith(prebuilt: Files, project: Project, withNotes = false): 
   const protocols = project.protocols.map((protocol) => {
     const { id, title, scenario } = protocol;
     if ('exercise' in protocol) {
-      const client = importOf(readFileSync(packagePath('lib/exercise-client.js'), 'utf8'));
+      const client = importOf(exerciseClient());
       const file = importOf(`export const source = ${json(protocol.source)};`);
       return `{ ...${json({ id, title, scenario })}, create: async () => (await ${client}).protocolOf(${json(protocol.exercise)}, (await ${file}).source) }`;
     }
