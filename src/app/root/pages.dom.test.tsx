@@ -99,11 +99,13 @@ it('links the teaching tools to the chosen lesson', async () => {
     'Present',
     'Handout',
     'Assign',
+    'Edit a copy',
   ]);
   expect(attributes('.teach-lesson a', 'href')).toEqual([
     '#/lesson/raft-clients',
     '#/handout/raft-clients?answers=0',
     '#/assign/lesson/raft-clients',
+    '#/write/raft-clients',
   ]);
 });
 
