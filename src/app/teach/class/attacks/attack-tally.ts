@@ -7,12 +7,7 @@ import { judgeAttack, type WinningAttack } from './attack.ts';
 
 const SLICE_MS = 4;
 /** Each new count renders the screen. */
-const REPORT_MS = 500;
-/** The frames that answer a key have the main thread to themselves. */
-const AFTER_KEY_MS = 150;
-
-let pausedUntil = 0;
-globalThis.addEventListener?.('keydown', () => (pausedUntil = performance.now() + AFTER_KEY_MS), true);
+const REPORT_MS = 250;
 
 /** The most common spelling of one idea, and how many phones had that idea. */
 export interface CountedAttack extends WinningAttack {
@@ -66,8 +61,6 @@ export function createAttackTally(open: OpenTask): AttackTally {
   }
 
   function judgeSome(): void {
-    const pause = pausedUntil - performance.now();
-    if (pause > 0) return void setTimeout(judgeSome, pause);
     const end = performance.now() + SLICE_MS;
     do if (work!.next().done) work = undefined;
     while (work && performance.now() < end);
