@@ -170,6 +170,8 @@ for (const [place, address] of [
     await page.keyboard.press('Escape');
     await page.goto(link);
     await expect(page.locator('.task-goal')).toContainText('Make S4 store another command');
+    // Parts that load on demand may still be on their way.
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
     await page.close();
   });
 
