@@ -1,6 +1,6 @@
 /**
  * Runs every bench/NAME.bench.ts, one after another. Arguments select those whose name contains one of them;
- * `--list` prints the selection without running it.
+ * `--list` prints the selection without running it, and other flags are passed on.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
@@ -10,7 +10,8 @@ import { STRIP_TYPES } from './programs.mjs';
 const ALIASES = { 'bench/checker.bench.ts': 'bench/explore.bench.ts' };
 
 const isListing = process.argv.includes('--list');
-const wanted = process.argv.slice(2).filter((word) => word !== '--list');
+const flags = process.argv.slice(2).filter((word) => word.startsWith('--'));
+const wanted = process.argv.slice(2).filter((word) => !flags.includes(word));
 const files = (existsSync('bench') ? readdirSync('bench') : [])
   .map((name) => `bench/${name}`)
   .filter((name) => name.endsWith('.bench.ts'))
@@ -32,9 +33,13 @@ let failed = 0;
 for (const file of files) {
   console.log(`\n${file}`);
   if (isListing) continue;
-  const { status } = spawnSync(process.execPath, [IN_NODE.test(file) ? STRIP_TYPES : '--import=tsx', file], {
-    stdio: 'inherit',
-  });
+  const { status } = spawnSync(
+    process.execPath,
+    [IN_NODE.test(file) ? STRIP_TYPES : '--import=tsx', file, ...flags],
+    {
+      stdio: 'inherit',
+    },
+  );
   if (status !== 0) failed += 1;
 }
 process.exit(failed === 0 ? 0 : 1);
