@@ -37,6 +37,12 @@ it.each<[string, ...Action[]]>([
   ['partitioned: S1 | S2 S3.', isolation],
   ['Messages are now blocked', { kind: 'cut', links: linksBetween(['S1'], ['S2']) }],
   ['Messages pass from S1 to S2 again.', isolation, { kind: 'heal', links: [['S1', 'S2']] }],
+  [
+    'S1 can reach S2. The network is partitioned: S1 S2 C1 | S3.',
+    { kind: 'cut', links: linksBetween(['S3'], ['S1', 'S2', 'C1']) },
+    { kind: 'cut', links: linksBetween(['S1'], ['S2', 'C1']) },
+    { kind: 'heal', links: linksBetween(['S1'], ['S2']) },
+  ],
   ['The network heals', isolation, { kind: 'heal', links: isolation.links }],
   ['switched off at S2 only', { kind: 'switch', rule, on: false, node: 'S2' }],
   ['Timers resume', { kind: 'hold', held: false }],

@@ -266,6 +266,13 @@ const TABLE: {
     past: `reconnected ${node}`,
     title: `${node} is reconnected`,
   }),
+  joining: ({ node, side }, { after }) => ({
+    imperative: `Connect ${node} to ${listInWords(side)}`,
+    button: 'Heal it',
+    past: `moved ${node} to the side of ${listInWords(side)}`,
+    title: `${node} joins ${listInWords(side)}`,
+    sentence: `${node} can reach ${listInWords(side)}.${partsOf(after).length > 1 ? ` ${partitionSentence(after)}` : ''}`,
+  }),
   'partial repair': ({ links }, { before }) => ({
     imperative: `Restore ${theLinks(links)}`,
     button: 'Heal it',

@@ -12,6 +12,13 @@ export type ClassifiedAction =
   /** Every link between the `sides`, smallest first, and no other. A node may be on none of them. */
   | { readonly kind: 'split'; readonly sides: Groups; readonly links: readonly Link[] }
   | { readonly kind: 'link cut' | 'partial repair'; readonly links: readonly Link[] }
+  /** A node that reached nobody gets the links to one side of a partition. */
+  | {
+      readonly kind: 'joining';
+      readonly node: NodeId;
+      readonly side: readonly NodeId[];
+      readonly links: readonly Link[];
+    }
   | { readonly kind: 'full repair' };
 
 /** `before` is the world in which the action is taken. */
@@ -29,9 +36,16 @@ export function classifyAction(action: Action, before: World): ClassifiedAction 
   if (action.kind === 'cut') return isSplit ? { kind: 'split', sides, links } : { kind: 'link cut', links };
   const staysFaulty = (a: NodeId, b: NodeId): boolean =>
     !has(a, b) && (isCut(before, a, b) || slownessOf(before, a, b) > 0);
-  return ids.some((a) => ids.some((b) => staysFaulty(a, b)))
-    ? { kind: 'partial repair', links }
-    : { kind: 'full repair' };
+  if (!ids.some((a) => ids.some((b) => staysFaulty(a, b)))) return { kind: 'full repair' };
+  const node = ends.find(
+    (id) =>
+      links.length === 2 * (ends.length - 1) &&
+      links.every((link) => link.includes(id)) &&
+      ids.every((other) => other === id || isCut(before, id, other)),
+  );
+  return node
+    ? { kind: 'joining', node, side: ends.filter((id) => id !== node), links }
+    : { kind: 'partial repair', links };
 }
 
 /** The mutually unreachable groups among the affected nodes; fewer than two without a partition. */
