@@ -70,7 +70,7 @@ test('two taps crash the leader on a phone', async ({ browser, baseURL }) => {
   await visitLab(page);
   await expect(
     page.getByText(
-      'Tap a server to crash it, or a link to cut or slow it. To partition, hold a server, then drag it away.',
+      'Tap a server to crash it, a message to drop it, or a link to cut it. To partition, hold a server, then drag it away.',
     ),
   ).toBeInViewport();
   await crown(page).tap();

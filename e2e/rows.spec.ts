@@ -102,6 +102,25 @@ for (const [device, size, drag] of [
       await expect(link).toHaveClass(/link-cut/);
       await expect(partition(page)).toHaveCount(0);
     });
+
+    test('a press that misses a message, but hits its way, still offers to drop it', async ({ page }) => {
+      await openLab(page, 'raft/five?do=0.0.fire.S1.election&at=1&rev=6');
+      await settled(page);
+      const tokens = page.locator('.network-logs [data-message]');
+      await expect(tokens).toHaveCount(4);
+      const { x, y } = await page
+        .locator('.log-arrows g:last-child path')
+        .first()
+        .evaluate((path: SVGPathElement) => {
+          const ahead = path
+            .getPointAtLength(path.getTotalLength() * 0.75)
+            .matrixTransform(path.getScreenCTM()!);
+          return { x: ahead.x, y: ahead.y };
+        });
+      await (drag === dragMouse ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));
+      await page.getByRole('button', { name: /^Drop the RequestVote to S/ }).click();
+      await expect(page.getByText(/dropped S1’s RequestVote to S\d/).first()).toBeVisible();
+    });
   });
 
 test('by hand, a message waits in the row of its receiver, and a click delivers it', async ({ page }) => {

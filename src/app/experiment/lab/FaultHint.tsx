@@ -8,7 +8,7 @@ export const FaultHint = ({ player }: { readonly player: Player }): ReactElement
   <p>
     {pressNode(player)} to {player.protocol.viewModel.scenery === 'camp' && 'make it a traitor or '}crash it
     {hasTimingFaults(player.protocol) && (
-      <span className="figure-link-hint">, or a link to cut or slow it</span>
+      <span className="figure-link-hint">, a message to drop it, or a link to cut it</span>
     )}
     . <span className="figure-drag-hint">{dragHint(player)}</span>
   </p>

@@ -2,9 +2,13 @@
 import { type Action, linksBetween } from '../../../engine/action.ts';
 import { isWaiting } from '../../../engine/node-faults.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
+import { displayName } from '../../../engine/view-model.ts';
 import { isCut, type Message, type NodeId, type World } from '../../../engine/world.ts';
 import { hasTimingFaults, isSlowLink, slowDown } from './fault-choices.ts';
 import type { MenuItem } from './menu-item.ts';
+
+/** The most messages that a link's menu lists. */
+const MOST_DROPS = 3;
 
 const item = (key: string, label: string, action: Action, isDisabled = false): MenuItem => ({
   key,
@@ -42,5 +46,17 @@ export function linkActionsOf(
       ? [item('slow', isSlow ? 'Make slower' : 'Make slow', slowDown(world, from, to))]
       : []),
     item('heal', 'Heal', { kind: 'heal', links }, !there && !back && !isSlow),
+    // A message that moves is hard to hit, and a press that misses it lands on its link.
+    ...world.inFlight
+      .filter(
+        (message) => message.lost === '' && links.some(([a, b]) => a === message.from && b === message.to),
+      )
+      .slice(0, MOST_DROPS)
+      .map(({ id, body, to: receiver }) =>
+        item(`drop ${id}`, `Drop the ${displayName(protocol.viewModel, body.type)} to ${receiver}`, {
+          kind: 'drop',
+          message: id,
+        }),
+      ),
   ];
 }

@@ -4,6 +4,7 @@ import { linksBetween } from '../../../../engine/action.ts';
 import type { NodeId } from '../../../../engine/world.ts';
 import { linkAt } from '../../../shared/input/link-at.ts';
 import type { NetworkProps } from '../../../shared/input/network-input.ts';
+import type { Selection } from '../../../shared/input/selection.ts';
 import { cutBetween } from '../../../shared/partition/cuts.ts';
 import { rowLine, type Rows } from '../../../shared/partition/gesture.ts';
 import { HealButton } from '../../../shared/partition/HealButton.tsx';
@@ -12,31 +13,33 @@ import { Strokes } from '../../../shared/partition/Strokes.tsx';
 import { useMarks } from '../../../shared/subject/marks.ts';
 import { Losses } from '../Losses.tsx';
 import type { ArcFigure } from './arcs.ts';
-import { linksOf } from './broken-links.ts';
+import { type ArcLink, linksOf } from './broken-links.ts';
 import type { LogsDisplay } from './display.ts';
 import { Links } from './Links.tsx';
 
-/** The node that was last pointed at or had the focus. It stays, so that the pointer can go on to one of its links. */
-function usePointedNode(root: RefObject<HTMLElement | null>): readonly [NodeId | undefined, () => void] {
-  const [node, setNode] = useState<NodeId>();
+/**
+ * The nodes whose links are on offer: the one that was last pointed at, so that the pointer can go on to one of its links,
+ * or none in particular once the pointer has entered the column of messages by another way.
+ */
+function useOfferedLinks(root: RefObject<HTMLElement | null>): readonly NodeId[] | undefined {
+  const [offered, setOffered] = useState<NodeId>();
   useEffect(() => {
     const element = root.current!;
-    const over = ({ target, clientX }: PointerEvent): void => {
+    const move = ({ target, clientX }: PointerEvent): void => {
       const id = (target as Element).closest<HTMLElement>('[data-node]')?.dataset.node;
       const servers = element.querySelector('[data-node]')!.getBoundingClientRect();
-      if (id !== undefined || clientX > servers.right) setNode(id);
+      setOffered((before) => id ?? (clientX > servers.right ? undefined : (before ?? '')));
     };
     const leave = ({ pointerType }: PointerEvent): void => {
-      if (pointerType === 'mouse') setNode(undefined);
+      if (pointerType === 'mouse') setOffered(undefined);
     };
-    element.addEventListener('pointerover', over);
-    element.addEventListener('pointerleave', leave);
-    return () => {
-      element.removeEventListener('pointerover', over);
-      element.removeEventListener('pointerleave', leave);
-    };
+    const listening = new AbortController();
+    for (const type of ['pointerover', 'pointermove'] as const)
+      element.addEventListener(type, move, listening);
+    element.addEventListener('pointerleave', leave, listening);
+    return () => listening.abort();
   }, [root]);
-  return [node, () => setNode(undefined)];
+  return offered === undefined ? undefined : offered ? [offered] : [];
 }
 
 interface Props extends NetworkProps {
@@ -52,15 +55,11 @@ export function Faults(props: Props): ReactElement {
   const { world } = moment;
   const { ring, groups, clients, heights } = layout;
   const { invited } = useMarks();
-  const [pointed, forget] = usePointedNode(root);
+  const offered = useOfferedLinks(root);
   const selected = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   // While a question or a move waits, the pointer is on its way to a node.
   const offersLinks = onPartition !== undefined && !props.pickable && !invited && !props.isManual;
-  const links = linksOf(
-    world,
-    layout,
-    selected.length > 0 ? selected : offersLinks && pointed ? [pointed] : [],
-  );
+  const links = linksOf(world, layout, selected.length > 0 ? selected : offersLinks ? offered : undefined);
   const rows: Rows = { ids: ring, edges: heights.edges, span: [0, right], sides: groups };
   const guide = invited?.groups && {
     groups: invited.groups,
@@ -91,13 +90,14 @@ export function Faults(props: Props): ReactElement {
         {...{ root, world, rows, guide, onPartition }}
         onJoin={join}
         onPress={(at) => {
-          const used = world.inFlight.filter(figure.linkOf);
-          const link = linkAt(
-            [...links, ...used].map(({ from, to }) => ({ from, to, line: figure.pathOf(from, to) })),
-            at,
-          );
-          if (!link) forget();
-          onSelect(link);
+          const nearestOf = (some: readonly Pick<ArcLink, 'from' | 'to'>[]): Selection | undefined =>
+            linkAt(
+              some.map(({ from, to }) => ({ from, to, line: figure.pathOf(from, to) })),
+              at,
+            );
+          // A press that just misses a message means its link, even if another one passes nearer.
+          const used = offered?.length ? [] : world.inFlight.filter(figure.linkOf);
+          onSelect(nearestOf(used) ?? nearestOf([...links, ...world.inFlight.filter(figure.linkOf)]));
         }}
       />
       {props.isPlaying && <Losses {...{ branch, moment, playhead, figure }} />}

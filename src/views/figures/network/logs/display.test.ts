@@ -116,14 +116,15 @@ it('gathers the sides of a partition, with each client beside its own', () => {
   const { layout } = run.show();
   expect(layout.ring).toEqual(['S1', 'S3', 'S5', 'S2', 'S4']);
   expect(['C2', 'C1'].map((id) => layout.places.get(id)!.at.y > layout.tears[0]!)).toEqual([false, true]);
-  expect(linksOf(run.moment.world, layout, [])).toEqual([]);
+  expect(linksOf(run.moment.world, layout)).toEqual([]);
 });
 
 it('draws a cut link that divides nothing, and the links of a server that is pointed at', () => {
   const run = after(['cut S1 -> S3']);
-  const ends = (open: string[]) =>
+  const ends = (open?: string[]) =>
     linksOf(run.moment.world, run.show().layout, open).map(({ from, to, cut }) => `${from} ${to} ${cut}`);
-  expect(ends([])).toEqual(['S1 S3 there']);
+  expect(ends()).toEqual(['S1 S3 there']);
+  expect(ends([])).toHaveLength(10);
   expect(ends(['S5'])).toHaveLength(7);
 });
 
