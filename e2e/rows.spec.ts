@@ -118,7 +118,7 @@ for (const [device, size, drag] of [
           return { x: ahead.x, y: ahead.y };
         });
       await (drag === dragMouse ? page.mouse.click(x, y) : page.touchscreen.tap(x, y));
-      await page.getByRole('button', { name: /^Drop the RequestVote to S/ }).click();
+      await page.getByRole('button', { name: /^Drop/ }).click();
       await expect(page.getByText(/dropped S1’s RequestVote to S\d/).first()).toBeVisible();
     });
   });

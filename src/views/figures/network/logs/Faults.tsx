@@ -26,6 +26,7 @@ function useOfferedLinks(root: RefObject<HTMLElement | null>): readonly NodeId[]
   useEffect(() => {
     const element = root.current!;
     const move = ({ target, clientX }: PointerEvent): void => {
+      if ((target as Element).closest('[data-message]')) return;
       const id = (target as Element).closest<HTMLElement>('[data-node]')?.dataset.node;
       const servers = element.querySelector('[data-node]')!.getBoundingClientRect();
       setOffered((before) => id ?? (clientX > servers.right ? undefined : (before ?? '')));
