@@ -105,16 +105,6 @@ test('a replay pauses and steps, and a further attempt is told what stopped it',
   await expect(button(page, 'See why the rule holds')).toBeVisible();
 });
 
-test('a what-if after a challenge is not called the lesson’s run', async ({ page }) => {
-  await navigate(page, '#/lesson/raft-log-repair/append');
-  await button(page, 'Skip challenge').click();
-  await expect(page.locator('.figure-note')).toContainText('Lesson’s run');
-  await node(page, 'S2').click();
-  await button(page, 'Crash S2').click();
-  await expect(page.locator('.what-if')).toBeVisible();
-  await expect(page.locator('.figure-note')).toHaveText(/^Your run/);
-});
-
 test('the projector lists the moves, gives the reason, and takes another attack @ci', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await navigate(page, '#/lesson/raft-log-repair/append');
@@ -189,7 +179,7 @@ for (const {
       '· Show me',
       ...weak.solution.map((_, i) => `Move ${i + 1} of`),
       ...(rule ? [/this time/i, plain(rule.result)] : []),
-      rule?.flaws ? '· Show me' : 'Lesson’s run',
+      rule?.flaws ? '· Show me' : 'Back in time',
     ];
     for (const [key, order] of [
       ['PageDown', texts],

@@ -14,7 +14,7 @@ export interface LessonReading {
 
 /** Follows the open lesson to its last main stop. Runs in the page, and judges by what lies on top at each line of text. */
 export async function readLesson(): Promise<LessonReading> {
-  /** The longest headline, which is a theorem. */
+  /** The longest first sentence. */
   const LINE_WORDS = 24;
   const all = (selector: string): HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)];
   const button = (): HTMLButtonElement =>
@@ -61,10 +61,11 @@ export async function readLesson(): Promise<LessonReading> {
       }
       return lines;
     });
+  const wordsIn = (selector: string): number =>
+    all(selector).flatMap(({ textContent }) => textContent.match(/\S*\w\S*/g) ?? []).length;
   const newWords = (): number =>
-    all('.stop-cue, .narration, .lesson-key[data-current]')
-      .filter((block) => getComputedStyle(block).opacity !== '0')
-      .flatMap(({ textContent }) => textContent.match(/\S*\w\S*/g) ?? []).length;
+    wordsIn(':is(.narration, .lesson-key[data-current]):not([data-untold]), [data-untold] > [data-opening]') -
+    wordsIn('[data-untold] [data-rest]');
 
   const [crowded, skipped, scrolled]: [string[], string[], string[]] = [[], [], []];
   let [stops, animations, keyPoints, skippedKeyPoints, isNewStop] = [0, 0, 0, 0, true];

@@ -7,11 +7,11 @@ import { readLesson } from './read-lesson.ts';
 const PHONE = { width: 390, height: 844 };
 const mainButton = (page: Page): Locator => page.locator(':is(.lesson-nav, .embed-nav) .button-primary');
 
-test('a paragraph takes the place of its headline without moving anything, and stays during a replay', async ({
+test('the first sentence stays while the rest of its paragraph comes, nothing moves, and all stays during a replay', async ({
   page,
 }) => {
   await page.setViewportSize(PHONE);
-  await openLesson(page, 'paxos-four-phases/howdy');
+  await openLesson(page, 'five-servers/crash?stop=crash-s4');
   await settled(page);
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
@@ -20,23 +20,25 @@ test('a paragraph takes the place of its headline without moving anything, and s
     Promise.all([paragraph, page.locator('.figure-main')].map((part) => part.boundingBox()));
   await page.keyboard.press('PageDown');
   await page.clock.runFor(600);
-  await expect(page.locator('.stop-cue')).toContainText("No acceptor's Promise reports a pet.");
-  await expect(paragraph).toHaveCSS('opacity', '0');
-  await expect(page.getByTestId('spoken')).toContainText('Each acceptor reports');
+  const [opening, rest] = [paragraph.locator('p'), paragraph.locator('[data-rest]')];
+  await expect(opening).toContainText(/^S4 sends no more heartbeats/);
+  await expect(opening).toHaveCSS('opacity', '1');
+  await expect(rest).toContainText(/^\s*The ring around each server/);
+  await expect(rest).toHaveCSS('opacity', '0');
+  await expect(page.getByTestId('spoken')).toContainText('The ring around each server');
   const before = await boxes();
   await page.keyboard.press('PageDown');
-  await expect(paragraph).toHaveCSS('opacity', '1');
-  await expect(page.locator('.stop-cue')).toHaveCount(0);
+  await expect(rest).toHaveCSS('opacity', '1');
   expect(await boxes()).toEqual(before);
   await page.keyboard.press('r');
   await expect(mainButton(page)).toHaveText('Skip');
-  await expect(paragraph).toHaveCSS('opacity', '1');
+  await expect(rest).toHaveCSS('opacity', '1');
 });
 
 test('Next shows the rest of a stop first, unless the reader has scrolled there @ci', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 640 });
   const answer = async (): Promise<void> => {
-    await openLesson(page, 'five-servers/command?beat=1');
+    await openLesson(page, 'five-servers/command?stop=delay-appendentries');
     await settled(page);
     await expect(mainButton(page)).toHaveText('Continue reading');
   };

@@ -467,11 +467,15 @@ export async function walk([width, height, andFullText, moves = 0, challenges = 
   // A lesson that opens with a move has made it when the walk comes back.
   const first = window.location.hash.replace(/move=\d+&/, '');
   const played = new Set<string>();
+  let wasInChallenge = false;
   for (let [seen, presses] = [0, 0]; seen < moves || played.size < challenges; presses++) {
     if (presses > 150) throw new Error(`${first} waits for only ${seen} of its ${moves} moves`);
     await settle();
-    if (document.querySelector('.figure-weakened')?.textContent.startsWith('Lesson’s run'))
-      played.add(window.location.hash.split('?')[0]!);
+    const isInChallenge = [...document.querySelectorAll('.challenge, .presentation-off')].some(
+      (part) => part.matches('.challenge') || part.textContent.startsWith('Challenge'),
+    );
+    if (wasInChallenge && !isInChallenge) played.add(window.location.hash.split('?')[0]!);
+    wasInChallenge = isInChallenge;
     const invitation = document.querySelector('.your-move p, .presentation-move');
     // The projector already shows it on the way there.
     if (invitation && !document.querySelector('.presentation-figure[aria-busy=true]')) {

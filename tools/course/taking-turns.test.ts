@@ -29,7 +29,6 @@ describe.each([...course.values()])('$id', (lesson) => {
       const { step, cue, text, lead } = currentStopView(lessonPlayer);
       const line = cue ? plain(cue) : plainProse(text.flatMap(({ prose }) => prose));
       const place = `${step.id}, stop ${stop.stopNumber}`;
-      // The headline of a theorem may be this long.
       const limit = stop.answers.length > 0 && !stop.invitations ? 0 : 24;
       expect((line.match(/\S*\w\S*/g) ?? []).length, place).toBeLessThanOrEqual(limit);
       if (!/\bWatch\b|:$/.test(line)) expect(plainProse(lead), place).not.toMatch(/\bWatch\b|:$/);

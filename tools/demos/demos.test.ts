@@ -85,7 +85,6 @@ describe.each(demos)('the demonstration $id', ({ lesson, source }) => {
     expect(views[0]!.challenge).toBeUndefined();
     const afterFlawedFix = views.filter((_, i) => views[i - 1]?.challenge?.rule?.flaws);
     expect(afterFlawedFix.filter(({ challenge }) => !challenge)).toEqual([]);
-    expect(views.filter(({ followsChallenge }) => followsChallenge)).toEqual([]);
   });
 
   it('plans the time that each step needs, and ten minutes at most', () => {

@@ -123,7 +123,16 @@ export interface Step {
 }
 
 /** The marks that a lesson can hide. `fields` are the numbers that messages carry, and `bound` is the generals' fault bound. */
-export const FIGURE_MARKS = ['nextIndex', 'matchIndex', 'commitIndex', 'fields', 'bound'] as const;
+export const FIGURE_MARKS = [
+  'nextIndex',
+  'matchIndex',
+  'commitIndex',
+  'fields',
+  'bound',
+  'epochs',
+  'entryEpochs',
+  'counts',
+] as const;
 
 /** All steps in order, including skipped ones. */
 export const allSteps = ({ steps }: Pick<Lesson, 'steps'>): readonly Step[] =>

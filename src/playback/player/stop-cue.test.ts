@@ -29,31 +29,30 @@ function shown(lessonPlayer: LessonPlayer, screen?: StopScreen): string {
 
 describe('the line beside a moving picture', () => {
   it.each([
-    ['the headline', LONG, undefined, 'S1 is elected.'],
-    ['a short text itself', 'Who goes first?', undefined, 'Who goes first?'],
+    ['the first sentence, and never the headline', LONG, undefined, 'S1 wins term 1.'],
+    ['a short text itself', 'Who goes first? S1 does.', undefined, 'Who goes first? S1 does.'],
     [
-      'the first sentences',
-      `It is \`S1\`. It wins, e.g. now. ${REASON}.`,
+      'not ended by an abbreviation',
+      `It is \`S1\`, e.g. now. It wins. ${REASON}.`,
       '=> elect S1',
-      'It is S1. It wins, e.g. now.',
+      'It is S1, e.g. now.',
     ],
-    ['the sentence before a colon', `${REASON}. Watch S1:`, '=> elect S1', 'Watch S1:'],
-    ['a first sentence without spaces', `S1が当選する。${REASON}.`, '=> elect S1', 'S1が当選する。'],
-    ['absent if no sentence is short', `${REASON}.`, '=> elect S1', ''],
-    ['absent during one quick change', LONG, `=> crash S1\n\n${HEADLINE}`, ''],
     [
-      'never the outcome of a move',
-      LONG,
-      `=> elect S1\n=> your move\n=> crash S1\n\n${HEADLINE}`,
-      'S1 wins term 1.',
+      'a whole text that the animation completes',
+      `${REASON}. Watch S1:`,
+      '=> elect S1',
+      `${REASON}. Watch S1:`,
     ],
+    ['a first sentence without spaces', `S1が当選する。${REASON}.`, '=> elect S1', 'S1が当選する。'],
+    ['a first sentence of any length', `${REASON}. It wins.`, '=> elect S1', `${REASON}.`],
+    ['there during one quick change too', LONG, `=> crash S1\n\n${HEADLINE}`, 'S1 wins term 1.'],
   ])('is %s', (_, text, below, line) => {
     expect(shown(playing(text, below))).toBe(line);
   });
 
   it('alone sets the pause before the motion, and hides the caption', () => {
     const pauseOf = (one: LessonPlayer): number => one.scheduleOf(one.currentStop()).legs[0]!.rest;
-    expect(pauseOf(playing(LONG))).toBe(pauseOf(playing('S1 is elected.')));
+    expect(pauseOf(playing(LONG))).toBe(pauseOf(playing('S1 wins term 1.')));
     expect(pauseOf(playing(LONG))).toBeLessThan(
       pauseOf(playing('S1 is elected, because its timer is the first to expire.')),
     );
@@ -91,7 +90,7 @@ describe('the paragraph', () => {
     const lessonPlayer = playing(LONG);
     lessonPlayer.next();
     lessonPlayer.go(1, true);
-    expect(shown(lessonPlayer)).toBe('S1 is elected.');
+    expect(shown(lessonPlayer)).toBe('S1 wins term 1.');
   });
 
   it('announces no answer early, even in a pause or with reduced motion', () => {

@@ -17,7 +17,6 @@ import { picturedStop, type StopOutline, challengeAt } from '../../course/lesson
 import { type LessonPlayer, pickKey, type ReadingTurn } from './lesson-player-types.ts';
 import { pictureOf, type StopPicture } from './stop-picture.ts';
 import { isConcluded, isOffScript, isUnderWay } from './position.ts';
-import { isBrief } from './stop-animation.ts';
 import { type CuedStop, cueOf, isTelling, leadOf, leadTells } from './stop-cue.ts';
 import { taskPicture } from '../../course/lesson/task/task.ts';
 
@@ -28,8 +27,6 @@ export interface StopPlace {
   readonly isMoving?: boolean;
   /** How much of the stop the reader has had time to read. Without it, the picture counts as paused. */
   readonly turn?: ReadingTurn;
-  /** The animation ends before a cue could be read. */
-  readonly isBrief?: boolean;
   readonly isWhatIf?: boolean;
   /** The what-if began instead of an invited move, so the stop's outcome is still unknown. */
   readonly isUnfinished?: boolean;
@@ -90,7 +87,7 @@ export interface StopView extends StopPicture {
   readonly origin: StopView | undefined;
   /** The stop's own text. During the animation, only the part that precedes it, and none that could announce an answer. */
   readonly text: readonly TextBlock[];
-  /** While this is set, `text` is only for a screen reader, and screens show this line instead. It may be empty. */
+  /** The first sentence of `text`. While this is set, the rest is only for a screen reader. */
   readonly cue: readonly Inline[] | undefined;
   /** The stop in one sentence, for the projector. One that gives an answer or the outcome of a what-if waits for the animation. */
   readonly headline: readonly Inline[] | undefined;
@@ -103,8 +100,6 @@ export interface StopView extends StopPicture {
   /** A question appears after the animation that leads to it, and stays until the stop that answers it. */
   readonly question: StopQuestion | undefined;
   readonly challenge: ChallengeBlock | undefined;
-  /** The picture has just returned from a challenge to the lesson's run. A demonstration's headline says so itself. */
-  readonly followsChallenge: boolean;
   /** What could give an answer away. */
   readonly hidden: {
     /** The caption, and the marks in the figure that judge its state. */
@@ -217,7 +212,7 @@ export function stopView(
     isWhatIf,
     origin,
     text: visible.slice(from).filter(isText),
-    cue: cue && position.isBrief ? [] : cue,
+    cue,
     headline: headline?.length ? headline : undefined,
     lead: leadOf(step, stop),
     revealed: visible.map((block, i) => ({
@@ -229,7 +224,6 @@ export function stopView(
     notes: isUntold || hasAnswersAhead ? [] : visible.filter(isStudyNote),
     question,
     challenge,
-    followsChallenge: !challenge && !step.isExcerpt && stops[index - 1]?.challenge !== undefined,
     hidden: {
       hints,
       caption: hints || isWatched || (isMoving && isUnanswered),
@@ -282,12 +276,10 @@ export function previewStop(
 export function currentPosition(lessonPlayer: LessonPlayer): StopPlace {
   const position = lessonPlayer.player.position();
   const { to } = lessonPlayer.figureRun() ?? lessonPlayer.currentStop();
-  const { turn } = lessonPlayer.store.getState();
   return {
     index: position.stopIndex,
     isMoving: isUnderWay(position),
-    turn,
-    isBrief: turn === 'watching' && isBrief(lessonPlayer, lessonPlayer.currentStop()),
+    turn: lessonPlayer.store.getState().turn,
     isWhatIf: isOffScript(position),
     isUnfinished: lessonPlayer.skippedMove() !== undefined,
     isInterrupted: (position.tracks[0]!.fork ?? to) < to,

@@ -18,6 +18,8 @@ const AFTER_FLIGHT = 350;
 const IDLE_FLIGHT = 450;
 /** The pause after a user action, such as a crash or a command. */
 const AFTER_USER_ACTION = 550;
+/** A lesson rewinds its picture meanwhile. */
+const AFTER_RESET = 1100;
 const EMPTY = 160;
 /** Idle time is shown for longer while timers are running, because their rings move. */
 const MAX_WAITING = 1600;
@@ -155,6 +157,7 @@ export function schedule(main: Stretch, words: number, beside?: Stretch, most = 
     else pass(first.at);
     index = together.findLast(({ isMain }) => isMain)?.index ?? index;
     if (isWave) go(last, isNews ? FLIGHT : IDLE_FLIGHT, isNews ? AFTER_FLIGHT : 0);
+    else if (first.userAction === 'again') go(last, 0, AFTER_RESET);
     else go(last, 0, first.userAction !== undefined ? AFTER_USER_ACTION : isNews ? AFTER_FLIGHT : 0);
     if (first.userAction !== undefined || isNews) {
       moves++;

@@ -25,7 +25,7 @@ import {
   type LessonRoute,
   openLesson,
 } from '../../parts/course/open-lesson.ts';
-import { noteProgress } from '../../parts/course/progress.ts';
+import { allProgress, noteProgress } from '../../parts/course/progress.ts';
 import { lessonShortcuts } from '../../parts/controls/shortcuts.ts';
 import { usePage } from '../../parts/controls/usePage.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
@@ -70,6 +70,13 @@ export function LessonPage({
   const view = useStopView(lessonPlayer);
   const { step, hidden, isWhatIf: isOff } = view;
   const isLast = isEnding(lesson, lessonPlayer.playback.stops, stopIndex);
+  // A reader who comes for a challenge has not begun the lesson, until they leave its step.
+  const [visited, setVisited] = useState(() =>
+    view.challenge && (allProgress()[lesson.identity ?? lesson.id]?.furthest ?? 0) < here.step
+      ? step
+      : undefined,
+  );
+  if (visited && visited !== step) setVisited(undefined);
   useTitle(`${step.title} · ${lesson.title}`);
 
   useEffect(() => () => lessonPlayer.close(), [lessonPlayer]);
@@ -86,13 +93,15 @@ export function LessonPage({
 
   useEffect(() => {
     const address = addressOf(lessonPlayer);
-    if (!isOff && (isLast || !editionIn(lesson.id))) noteProgress(lesson, here.step, address, isLast);
+    if (!isOff && !visited && (isLast || !editionIn(lesson.id)))
+      noteProgress(lesson, here.step, address, isLast);
     return keepAddress(address);
   }, [
     stopIndex,
     here.step,
     isLast,
     isOff,
+    visited,
     state.playing,
     state.index,
     state.version,
@@ -157,6 +166,7 @@ export function LessonPage({
               lessonPlayer={lessonPlayer}
               warning={warning}
               onRestart={stopIndex === resumed ? () => lessonPlayer.go(0) : undefined}
+              isVisit={visited !== undefined}
               onNext={onNext}
               articleHref={writeRoute({ page: 'article', lesson: lesson.id })}
               onOverview={onOverview}

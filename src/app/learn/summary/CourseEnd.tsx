@@ -1,6 +1,7 @@
 /** Offers what is left at the end of a learning path: lessons, challenges and tasks, mistakes and exam questions. */
 import type { ReactElement, ReactNode } from 'react';
 import { plural } from '../../../engine/words.ts';
+import { isBackAtList, noteList } from '../../parts/course/challenge-list.ts';
 import { formatMinutes } from '../../parts/course/duration.ts';
 import { InlineText } from '../../parts/stop/ProseView.tsx';
 import { chooseCore, type PathEnd } from './path-end.ts';
@@ -16,13 +17,13 @@ function reopenIfHere(href: string): void {
 
 interface FoldedProps {
   readonly title: string;
-  readonly count: number;
+  readonly isOpen: boolean;
   readonly children: ReactNode;
 }
 
-const Folded = ({ title, count, children }: FoldedProps): ReactElement => (
+const Folded = ({ title, isOpen, children }: FoldedProps): ReactElement => (
   <li>
-    <details open={count <= MAX_UNFOLDED}>
+    <details open={isOpen}>
       <summary>{title}</summary>
       {children}
     </details>
@@ -39,7 +40,7 @@ function Unsolved({ unsolved }: Pick<PathEnd, 'unsolved'>): ReactElement | null 
     return count > 0 ? plural(count, kind) : [];
   });
   return (
-    <Folded title={`Try ${counts.join(' and ')}`} count={left.length}>
+    <Folded title={`Try ${counts.join(' and ')}`} isOpen={left.length <= MAX_UNFOLDED || isBackAtList()}>
       {/* Releases before 1.2.0 saved no challenges, so the reader may well have solved these. */}
       <p className="detail">This browser has no record of your own solution to these.</p>
       <dl>
@@ -50,7 +51,7 @@ function Unsolved({ unsolved }: Pick<PathEnd, 'unsolved'>): ReactElement | null 
                 <dt>{title}</dt>
                 {tasks.map(({ key, kind, goal, href }) => (
                   <dd key={key}>
-                    <a href={href} onClick={() => reopenIfHere(href)}>
+                    <a href={href} onClick={() => (kind === 'task' ? reopenIfHere(href) : noteList(id))}>
                       <InlineText text={goal} />
                       {kind === 'task' && <span className="detail"> (task)</span>}
                     </a>
@@ -71,7 +72,10 @@ export function CourseEnd({ end }: { readonly end: PathEnd }): ReactElement {
     <nav className="course-end" aria-label="After the course" lang="en">
       <ul>
         {unfinished.length > 0 && (
-          <Folded title={`Read ${plural(unfinished.length, 'unfinished lesson')}`} count={unfinished.length}>
+          <Folded
+            title={`Read ${plural(unfinished.length, 'unfinished lesson')}`}
+            isOpen={unfinished.length <= MAX_UNFOLDED}
+          >
             <ol>
               {unfinished.map(({ id, title }) => (
                 <li key={id}>

@@ -12,7 +12,6 @@ import { useSize } from '../../../views/shared/drawing/size.ts';
 import { RoomFor } from '../../../views/ui/RoomFor.tsx';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { InlineText, ProseView } from '../stop/ProseView.tsx';
-import { StopCue } from '../stop/StopCue.tsx';
 import { useStopView } from '../stop/useStopView.ts';
 import { ViolationBanner } from '../workbench/ViolationBanner.tsx';
 import { FittedText } from './FittedText.tsx';
@@ -73,11 +72,7 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
     hasBanner && !headline && !isMoving && !view.isWhatIf && propertyToExplain(lessonPlayer, marks.stepText);
   const isAside = main === 'argument' || marks.argument?.kind === 'runs';
   const narration =
-    isAside || move || taskState || view.cue?.length ? (
-      <></>
-    ) : (
-      <ProjectedNarration lessonPlayer={lessonPlayer} />
-    );
+    isAside || move || taskState || view.cue ? <></> : <ProjectedNarration lessonPlayer={lessonPlayer} />;
   // The narration labels what the network has no room for. Beside another picture, the algorithm says more.
   const hasCode = !headline && main !== 'network' && !isAside && !beside && show.includes('algorithm');
   const comment: ReactNode = violated ? (
@@ -113,7 +108,6 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
       </header>
       <FittedText key={stopIndex} lang={lesson.lang} footer={!isCommentBelow && comment} isMoving={isMoving}>
         {isExplained && <ProjectedWhatIf lessonPlayer={lessonPlayer} showsText={showsText} />}
-        {hasProse && view.cue && <StopCue cue={view.cue} />}
         {hasProse &&
           text.map((block) => (
             <div
@@ -121,7 +115,10 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
               className={block.kind === 'note' ? 'presentation-key' : undefined}
               data-untold={view.cue && true}
             >
-              <ProseView prose={block.prose} />
+              <ProseView
+                prose={block.prose}
+                isOpening={block === text.find(({ kind }) => kind === 'prose')}
+              />
             </div>
           ))}
         <div>

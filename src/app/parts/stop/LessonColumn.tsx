@@ -24,7 +24,6 @@ import { givesUp, nextTaskLabel } from './task/next-label.ts';
 import { hasMoves } from '../workbench/task-input.ts';
 import { isEnding } from '../../../course/lesson/stops.ts';
 import { StepMarks } from './StepMarks.tsx';
-import { StopCue } from './StopCue.tsx';
 import { READ_ON, readOnOr, useHasUnread } from './read-on.ts';
 
 const RulesView = lazyPart(async () => (await import('../../../views/panels/rules/View.tsx')).RulesView);
@@ -33,6 +32,7 @@ const StopAnnouncer = lazyPart(async () => (await import('./StopAnnouncer.tsx'))
 const Challenge = lazyPart(async () => (await import('./task/Challenge.tsx')).Challenge, {
   waiting: <span aria-busy="true" />,
 });
+const LessonOffer = lazyPart(async () => (await import('./task/Challenge.tsx')).LessonOffer);
 const WordTable = lazyPart(async () => (await import('./WordTable.tsx')).WordTable, {
   waiting: <span aria-busy="true" />,
 });
@@ -53,6 +53,8 @@ export interface LessonColumnProps {
   readonly onFinish?: (() => void) | undefined;
   /** In a lecture, replaces the step marks. Back and Next then also lead to other items. */
   readonly lectureProgress?: ReactElement;
+  /** The reader has come for this step's challenge, and has not seen the steps before it. */
+  readonly isVisit?: boolean;
   /** Offered during the first step. */
   readonly articleHref?: string;
   readonly onOverview: () => void;
@@ -67,6 +69,7 @@ export function LessonColumn({
   onNext,
   onFinish,
   lectureProgress,
+  isVisit,
   articleHref,
   onOverview,
   onWholeAlgorithm,
@@ -105,7 +108,7 @@ export function LessonColumn({
     <div className="lesson-column">
       <div ref={scroller} className="lesson-scroll">
         {lectureProgress ??
-          (!isExplained && (
+          (!isExplained && !isVisit && (
             <div className="lesson-place">
               <StepMarks steps={lesson.steps} index={here.step} onClick={onOverview} />
               {articleHref !== undefined && here.step === 0 && <a href={articleHref}>Read as article</a>}
@@ -136,6 +139,7 @@ export function LessonColumn({
               ) : (
                 firedRules
               )}
+              {isVisit && <LessonOffer lessonPlayer={lessonPlayer} />}
               <NotesSoFar lessonPlayer={lessonPlayer} />
             </div>
           </LinkedTerms>
@@ -253,7 +257,6 @@ export function StepBlocks({
           </div>
         ) : one.block.kind === 'check' && !withClaims ? null : (
           <MarksContext key={i} value={one.isLead ? marks : NO_MARKS}>
-            {cue && one.block === text[0] && <StopCue cue={cue} />}
             {/* While a move is awaited, its question has been read, and a phone needs the room for the invitation. */}
             <BlockView
               {...one}
@@ -262,6 +265,7 @@ export function StepBlocks({
                 !(move?.isWaiting && one.question) &&
                 !(isOutdated && one.block !== challenge)
               }
+              isOpening={one.block === text.find(({ kind }) => kind === 'prose')}
               isWaiting={cue !== undefined && one.isLead}
               lessonPlayer={lessonPlayer}
             />
@@ -278,9 +282,11 @@ function BlockView({
   block,
   question,
   isCurrent,
+  isOpening,
   isWaiting,
   lessonPlayer,
 }: RevealedBlock & {
+  readonly isOpening: boolean;
   readonly isWaiting: boolean;
   readonly lessonPlayer: LessonPlayer;
 }): ReactElement | null {
@@ -293,7 +299,7 @@ function BlockView({
           data-current={(isCurrent && !hasMoves(lessonPlayer.player)) || undefined}
           data-untold={isWaiting || undefined}
         >
-          <ProseView prose={block.prose} />
+          <ProseView prose={block.prose} isOpening={isOpening} />
         </div>
       );
     case 'note':

@@ -1,9 +1,11 @@
 /** Renders lesson prose. The tree contains no raw HTML, so it cannot run scripts. */
 import { Fragment, type ReactElement, type ReactNode, useContext } from 'react';
 import type { Inline, Prose } from '../../../course/lesson/lesson.ts';
+import { splitAtFirstSentence } from '../../../playback/player/stop-cue.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { type Marks, useMarks } from '../../../views/shared/subject/marks.ts';
 import { TermsContext } from './LinkedTerms.tsx';
+import './untold.css';
 
 const RichText = lazyPart(async () => (await import('./RichText.tsx')).RichText, {
   waiting: <span aria-busy="true" />,
@@ -99,15 +101,27 @@ function inline(piece: Inline, key: number, marks: Marks): ReactNode {
   }
 }
 
+interface ProseViewProps {
+  readonly prose: Prose;
+  /** It opens a stop, so all but its first sentence can wait for the picture to rest. */
+  readonly isOpening?: boolean;
+}
+
 /** A sequence of passages. */
-export function ProseView({ prose }: { readonly prose: Prose }): ReactElement {
+export function ProseView({ prose, isOpening }: ProseViewProps): ReactElement {
   return (
     <>
       {prose.map((passage, i) => {
         if (passage.kind === 'paragraph') {
+          const [first, rest] = isOpening && i === 0 ? splitAtFirstSentence(passage.text) : [passage.text];
           return (
-            <p key={i}>
-              <InlineText text={passage.text} />
+            <p key={i} data-opening={rest && ''}>
+              <InlineText text={first} />
+              {rest && (
+                <span data-rest>
+                  <InlineText text={rest} />
+                </span>
+              )}
             </p>
           );
         }

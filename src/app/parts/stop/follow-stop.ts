@@ -35,16 +35,14 @@ function scrollToStop(article: Element, reading: TextSeen, isNewStep: boolean): 
   // A question that has been read may give way to its answer.
   const question = first.querySelector('.question-answered > .question-text');
   const answer = question && reading.get(question.textContent) === 1 ? question.nextElementSibling! : first;
-  const main = article.closest('main');
   const offsets = [
-    // On a phone the header stays where it is if possible, so that the picture does not jump between stops.
-    ...(pictureEnd === undefined
-      ? [-scroller.scrollTop]
-      : [Math.min(0, boxOf(main!).top), boxOf(main!).top, offsetOf(article.closest('.lesson-scroll')!)]),
+    // On a phone the picture stays pinned, so only the reader scrolls back to the header.
+    pictureEnd === undefined ? -scroller.scrollTop : offsetOf(article.closest('.lesson-scroll')!) + MARGIN,
     ...[...blocks.slice(0, blocks.indexOf(first) + 1), answer].map(offsetOf),
-  ];
+    // There a stop begins right below the picture, so that its first sentence stays when the rest comes.
+  ].filter((one) => pictureEnd === undefined || isNewStep || one >= opening);
   // In a short frame the picture scrolls with the text, and only a question may push it out of sight.
-  const keepsPicture = scroller === main && !article.querySelector('[data-own-arrows]');
+  const keepsPicture = scroller === article.closest('main') && !article.querySelector('[data-own-arrows]');
   const offset = keepsPicture
     ? offsets[0]!
     : (offsets.filter((one) => one <= opening).find(showing(Math.max(textEnd, followingEnd))) ??

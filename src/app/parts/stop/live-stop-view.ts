@@ -5,14 +5,18 @@ import type { Player } from '../../../playback/player/player.ts';
 import { shownBeside } from '../../../playback/player/shown-beside.ts';
 import { isProp } from '../../../playback/player/stop-topic.ts';
 import { currentStopView, type StopScreen, type StopView } from '../../../playback/player/stop-view.ts';
+import { ifLoaded, lazyModule } from '../../../views/shared/drawing/loaded.ts';
 import { type Marks, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import type { Pickable } from '../../../views/shared/input/network-input.ts';
 import type { FigureContent } from '../workbench/figure-view.ts';
 import { moveWords, type MoveWords } from '../workbench/move-words.ts';
 import { pickableOf } from './pickable.ts';
-import { longestNoteOfStep, RUN_NOTES } from './run-notes.ts';
+import { longestNoteOfStep } from './run-notes.ts';
 import { keptMarks, stopMarks } from './stop-marks.ts';
 import { isGuarded } from '../../../playback/player/position.ts';
+
+// Until it has loaded, only the picture at rest leaves messages out.
+export const loadLeftOut = lazyModule(() => import('./left-out-messages.ts'));
 
 /** In a lesson without prerequisites, this many steps say how to cause faults. */
 const OPENING_STEPS = 2;
@@ -79,9 +83,10 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
   const hasLeft = view.isWhatIf || topic !== undefined;
   const marks = hasLeft
     ? { ...keptMarks(own, lessonPlayer, offered), hidesHints: view.hidden.hints && !view.isWhatIf }
-    : own;
-  // The note stays in a what-if, so that the picture keeps its size.
-  const runName = view.isWhatIf ? RUN_NOTES.reader : RUN_NOTES.lesson;
+    : (!view.challenge &&
+        runNumber === undefined &&
+        ifLoaded(loadLeftOut)?.withLeftOut(own, lessonPlayer, stopIndex)) ||
+      own;
   // A flawed fix has the note of a weakened protocol, and the picture of both runs has titles.
   const hasNewRule =
     isGuarded(lessonPlayer.player.task()?.at.stage) &&
@@ -90,7 +95,7 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
   return {
     ...view,
     move: invitation && { ...moveWords(lessonPlayer.player, invitation), isWaiting },
-    runNote: view.followsChallenge ? runName : hasNewRule ? RUN_NOTES.guarded : undefined,
+    runNote: hasNewRule ? 'With the new rule' : undefined,
     reservedNote: longestNoteOfStep(lessonPlayer),
     runChoice:
       runNumber === undefined || view.challenge

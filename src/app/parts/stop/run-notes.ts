@@ -1,4 +1,4 @@
-/** The notes above a lesson's picture, and the room that a step needs for them. */
+/** The room that a step needs for the notes above its picture. */
 import { lessonProtocol } from '../../../course/lesson/playback/lesson-protocol.ts';
 import type { Run } from '../../../simulator/drivers/run.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
@@ -7,12 +7,6 @@ import { stopView } from '../../../playback/player/stop-view.ts';
 import { weakeningNote } from '../../../views/shared/labels/weakening-note.ts';
 import { NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import { longestNote } from '../workbench/figure-view.ts';
-
-export const RUN_NOTES = {
-  lesson: 'Lesson’s run',
-  reader: 'Your run',
-  guarded: 'With the new rule',
-} as const;
 
 /** The longest note at any stop of the current step, in either of the lesson's runs. */
 export function longestNoteOfStep(lessonPlayer: LessonPlayer): string {
@@ -29,12 +23,12 @@ export function longestNoteOfStep(lessonPlayer: LessonPlayer): string {
   return longestNote(
     stops.flatMap((stop, index) => {
       if (stop.step !== step) return [];
-      const { focus, figure, challenge, followsChallenge } = stopView(lesson, stops, { index });
+      const { focus, figure, challenge } = stopView(lesson, stops, { index });
       // These do not draw the lesson's run.
       if (focus === 'argument' || figure?.form === 'runs' || challenge) return [];
       const notes = [noteAt({ protocol, branch }, stop.to)];
       if (beside && stop.beside && !hidesBeside) notes.push(noteAt(beside, stop.beside.to));
-      return notes.map((note) => [followsChallenge && RUN_NOTES.lesson, note].filter(Boolean).join(' · '));
+      return notes;
     }),
   );
 }

@@ -28,6 +28,13 @@ export function spansOf(
   };
 }
 
+/** The last moment at which the picture rested with all its marks, before the latest question. */
+function seenBefore(stop: LessonStop, stops: readonly LessonStop[]): number | undefined {
+  const passed = stops.slice(0, stops.indexOf(stop) + 1);
+  const asking = passed.findLastIndex(({ asks }) => asks !== undefined);
+  return passed.findLast(({ asks }, i) => i < asking && asks === undefined)?.to;
+}
+
 /** What the picture of a stop shows, wherever it is drawn. `stops` includes those of its step. */
 export function pictureMarks(
   view: StopView,
@@ -62,6 +69,7 @@ export function pictureMarks(
     beside: beside && { ...beside, ...second },
     argument: figure?.argument,
     hidesHints: view.hidden.hints,
+    seen: seenBefore(stop, stops),
     // A question about a table must not be answered by the run beside it.
     hidesQuorums: view.hidden.hints && view.table !== undefined,
   };
@@ -118,18 +126,11 @@ export function stopMarks(view: StopView, lessonPlayer: LessonPlayer, index: num
   const hidesOtherProperties = !step.show.includes('properties');
   const actions = step.blocks.flatMap((block) => (block.kind === 'do' ? block.lines : []));
   const count = (pattern: RegExp): number => actions.filter(({ text }) => pattern.test(text)).length;
-  const { stops, branch } = lessonPlayer.playback;
-  const stop = stops[index]!;
-  const sincePrevious = branch.moments.slice((stops[index - 1] ?? stop).to + 1, stop.to + 1);
   return {
-    ...figureMarks(view, lessonPlayer, stop),
+    ...figureMarks(view, lessonPlayer, lessonPlayer.playback.stops[index]),
     hidesOtherProperties,
     favorsRightRun: count(/^beside:/) > count(/^(?!beside:|both:)/),
     stepText: step.blocks.map(wordsOf).join(' '),
-    isNewRun:
-      !view.challenge &&
-      view.figure?.form !== 'runs' &&
-      sincePrevious.some(({ action }) => action?.kind === 'again'),
     stopText: words,
   };
 }

@@ -7,7 +7,7 @@ import { useLoaded } from '../../../views/shared/drawing/loaded.ts';
 import { useReducedMotion } from '../../../views/ui/reduced-motion.ts';
 import { loadWording } from '../workbench/move-words.ts';
 import { useTaskState } from './task/useTaskState.ts';
-import { explainedTopic, liveStopView, type LiveStopView } from './live-stop-view.ts';
+import { explainedTopic, liveStopView, type LiveStopView, loadLeftOut } from './live-stop-view.ts';
 
 /** The result changes with the stop, not with each event of its animation. */
 export function useStopView(
@@ -23,7 +23,7 @@ export function useStopView(
   const topic = useStore(player.store, () => explainedTopic(lessonPlayer));
   const { taskState, isDrawing } = useTaskState(player);
   const hint = useStore(player.store, (state) => state.hint);
-  const words = useLoaded(loadWording);
+  const [words, leftOut] = [useLoaded(loadWording), useLoaded(loadLeftOut)];
   return useMemo(
     () => liveStopView(lessonPlayer, { isProjected, hasOnePicture, isStill }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the view reads these values from the stores
@@ -40,6 +40,7 @@ export function useStopView(
       isDrawing,
       hint,
       words,
+      leftOut,
       isProjected,
       hasOnePicture,
       isStill,

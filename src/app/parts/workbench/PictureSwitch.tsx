@@ -1,7 +1,6 @@
-/** Chooses the main picture, and says when the run that it shows has started over. */
+/** Chooses the main picture. */
 import type { ReactElement } from 'react';
 import type { Player } from '../../../playback/player/player.ts';
-import { useMarks } from '../../../views/shared/subject/marks.ts';
 import { picturesOffered } from './panel-choice.ts';
 import type { PictureChoice } from './picture-choice.ts';
 
@@ -12,18 +11,13 @@ interface PictureSwitchProps extends PictureChoice {
 /** These are buttons and not radios, because the arrow keys must go on turning a lesson's pages. */
 export function PictureSwitch({ player, main, requested, choose }: PictureSwitchProps): ReactElement {
   const choices = picturesOffered(player.protocol.viewModel, player.moment().world, requested);
-  const { isNewRun } = useMarks();
   return (
-    <>
-      {' '}
-      <div className="picture-switch" role="group" aria-label="Picture">
-        {choices.map(({ id, title }) => (
-          <button key={id} type="button" aria-pressed={id === main} onClick={() => choose(id)}>
-            {title}
-          </button>
-        ))}
-      </div>
-      {isNewRun && <span className="figure-new-run">New run</span>}
-    </>
+    <div className="picture-switch" role="group" aria-label="Picture">
+      {choices.map(({ id, title }) => (
+        <button key={id} type="button" aria-pressed={id === main} onClick={() => choose(id)}>
+          {title}
+        </button>
+      ))}
+    </div>
   );
 }

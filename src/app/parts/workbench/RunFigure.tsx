@@ -39,6 +39,8 @@ const Sentence = lazyPart(async () => (await import('./Sentence.tsx')).Sentence,
   isWanted: ({ isHidden }) => !isHidden,
 });
 
+const Rewind = lazyPart(async () => (await import('./Rewind.tsx')).Rewind, { isWanted: () => false });
+
 const ComparedRuns = lazyPart(async () => (await import('./ComparedRuns.tsx')).ComparedRuns);
 
 const QuorumSystem = lazyPart(
@@ -106,14 +108,23 @@ export function RunFigure(props: RunFigureProps): ReactElement {
       props.onSelect?.(selection);
     },
   };
+  const [rewound, setRewound] = useState<Partial<FigureView>>();
   return (
-    <MarkedFigure {...props} view={isExplained ? { ...view, viewpoint: undefined } : view} {...inPast} />
+    <MarkedFigure
+      {...props}
+      view={{ ...view, ...rewound, ...(isExplained && { viewpoint: undefined }) }}
+      locksLinks={props.locksLinks === true || rewound !== undefined}
+      rewind={'step' in view && <Rewind view={view} onShow={setRewound} />}
+      {...inPast}
+    />
   );
 }
 
 interface MarkedFigureProps extends RunFigureProps {
   /** Is drawn instead of the view's player. */
   readonly earlier?: Player;
+  /** Stands above the picture. */
+  readonly rewind: ReactNode;
 }
 
 function MarkedFigure(props: MarkedFigureProps): ReactElement {
@@ -186,6 +197,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
       className={names.join(' ')}
       aria-label={name ?? 'The figure'}
       data-main={main}
+      data-hides={player.protocol.viewModel.hidden?.join(' ')}
       data-harm={marks.isHarm || undefined}
       onPointerDownCapture={(event) => holdWhilePressed(props.view.player, event)}
       data-side={props.side}
@@ -223,6 +235,7 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
         >
           {note && <p className="figure-weakened">{note}</p>}
           {!hasBar && earlierTag}
+          {props.rewind}
         </div>
         {comparison ? (
           <ComparedRuns {...picture} comparison={comparison} runChoice={props.view.runChoice} />

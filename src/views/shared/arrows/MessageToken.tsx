@@ -177,6 +177,7 @@ function MessageTokenView({
     `flight flight-${crowd.every((one) => one.shape === shape) ? shape : 'request'}`,
     crowd.every((one) => one.lost) && 'flight-lost',
     crowd.every((one) => one.isDelayed) && 'flight-delayed',
+    crowd.every((one) => one.isFaint) && 'flight-faint',
     crowd.length > 1 && 'flight-counted',
     face.lines[0] === '✓' && !face.cells && !face.address && 'flight-yes',
     at ? 'flight-resting' : (face.cells !== undefined || face.width > 2 * face.height) && 'flight-named',

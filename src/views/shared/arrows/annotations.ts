@@ -77,11 +77,11 @@ export function annotationsOf(
   inFlight: readonly TokenShape[],
   figure: AnnotatedFigure,
 ): Annotations {
-  const { subject, invited } = marks;
+  const { subject, invited, isLeftOut } = marks;
   const { viewModel, viewpoint, centerOf, titleRoom = 0 } = figure;
   const fits = (name: string): boolean => titleWidth(name, USUAL_FONTS.smallest) <= titleRoom;
-  const tokens = inFlight.map((token) =>
-    invited?.messages.includes(token.id) ? { ...token, isInvited: true } : token,
+  const tokens = inFlight.flatMap((token) =>
+    invited?.messages.includes(token.id) ? { ...token, isInvited: true } : isLeftOut?.(token.id) ? [] : token,
   );
   if (!subject || now > subject.at || now < (marks.stop?.from ?? 0))
     return { tokens, trails: [], notes: [], centerOf };
@@ -136,16 +136,13 @@ export function annotationsOf(
   const isUnnamed = !subject.isNamed && now === marks.stop?.to;
   // A few entries on their way are still part of the story.
   const hasRoom = tokens.length <= FEW && !marks.hidesHints;
-  const weighed = tokens.map((token) =>
-    isSelective &&
-    !token.isInvited &&
-    !(hasRoom && token.wording.cells?.[0]!.corner) &&
-    !subject.messages.some(({ message }) => message.id === token.id)
-      ? { ...token, isIrrelevant: true }
-      : isUnnamed && !token.isInvited
-        ? { ...token, isOptional: true }
-        : token,
-  );
+  const weighed = tokens.map((token): TokenShape => {
+    if (token.isInvited || subject.messages.some(({ message }) => message.id === token.id && isSelective))
+      return token;
+    if (!isSelective) return isUnnamed ? { ...token, isOptional: true } : token;
+    if (hasRoom && token.wording.cells?.[0]!.corner) return token;
+    return isLeftOut ? { ...token, isOptional: true, isFaint: true } : { ...token, isIrrelevant: true };
+  });
   return {
     trails,
     centerOf,

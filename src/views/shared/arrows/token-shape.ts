@@ -28,6 +28,8 @@ export interface TokenShape {
   readonly isForged: boolean;
   /** The picture is about other messages, so it leaves when that rests. */
   readonly isIrrelevant?: boolean;
+  /** The picture is about other messages, but a later stop is about this one. */
+  readonly isFaint?: boolean;
   /** A stop that rests leaves it out if its link has no room. */
   readonly isOptional?: boolean;
   /** The reader is invited to act on it. */

@@ -48,7 +48,9 @@ export function withNames(
   tokens: readonly TokenShape[],
   fits: (name: string) => boolean,
 ): readonly TokenShape[] {
-  const shown = tokens.filter(({ isIrrelevant, name, wording }) => !isIrrelevant && needsName(name, wording));
+  const shown = tokens.filter(
+    ({ isIrrelevant, isFaint, name, wording }) => !isIrrelevant && !isFaint && needsName(name, wording),
+  );
   const bearerOf = (name: string): TokenShape | undefined =>
     shown.find(({ title }) => title === name) ?? shown.find((one) => one.name === name);
   return tokens.map((token) =>

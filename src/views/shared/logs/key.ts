@@ -21,7 +21,7 @@ const SAMPLE = 34;
 /** As many as fit in `room` px, the committed region first. */
 export function keyOf(
   rows: readonly RowShape[],
-  { names, hidesDecided, last }: LogReading,
+  { names }: LogReading,
   isResting: boolean,
   room: number,
 ): readonly KeyItem[] {
@@ -32,8 +32,6 @@ export function keyOf(
   const committed = names.committed.replace(/^./, (first) => first.toUpperCase());
   const all: readonly (KeyItem | false)[] = [
     slots.some(({ isCommitted }) => isCommitted) && { mark: 'committed', name: committed },
-    // A region that merely vanished would look like an undone commit.
-    hidesDecided && last > 0 && { mark: 'committed', name: `${committed}: hidden for now` },
     (has('known') || slots.some(({ isKnown }) => isKnown)) && { mark: 'known', name: names.known },
     pointers.some(({ kind }) => kind === 'next') && { mark: 'next', name: `nextIndex at ${by}` },
     pointers.some(({ kind }) => kind === 'match') && { mark: 'match', name: 'matchIndex' },

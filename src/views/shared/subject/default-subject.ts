@@ -71,6 +71,10 @@ function keptOf(
   return kept;
 }
 
+/** Whether a message that has ended changed what the picture shows, or failed to. */
+export const hasEffect = (record: MessageRecord, stretch: Stretch): boolean =>
+  weightOf(record, stretch) >= EFFECTIVE;
+
 export function defaultSubject(stretch: Stretch, withFlying = true): Subject {
   const { protocol, branch, to } = stretch;
   const from = Math.max(stretch.from, runStart(branch, to));

@@ -51,16 +51,18 @@ export interface Marks {
   readonly explainedNodes?: readonly NodeId[] | undefined;
   /** What differs in the run beside this one, if there is one. */
   readonly beside?:
-    | Partial<Pick<Marks, 'step' | 'stop' | 'subject' | 'nodes' | 'texts' | 'origin'>>
+    | Partial<Pick<Marks, 'step' | 'stop' | 'subject' | 'nodes' | 'texts' | 'origin' | 'isLeftOut'>>
     | undefined;
   /** Properties appear only if they are violated or `stepText` names them. */
   readonly hidesOtherProperties?: boolean | undefined;
-  /** The run has been reset since the previous stop. */
-  readonly isNewRun?: boolean;
+  /** Whether the message with this id is drawn neither in motion nor at rest. Without it, only the picture at rest leaves any out. */
+  readonly isLeftOut?: ((message: number) => boolean) | undefined;
   /** Only the subject's own quorums are outlined. */
   readonly hidesQuorums?: boolean;
   /** A question is open, so nothing may be drawn that answers it. */
   readonly hidesHints?: boolean;
+  /** What the reader saw at this earlier moment stays in the picture all the same. */
+  readonly seen?: number | undefined;
 }
 
 /** No highlights. */

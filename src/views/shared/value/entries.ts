@@ -9,6 +9,7 @@ import {
 } from '../../../engine/view-model.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { type Deletion, deletionsIn } from '../../../simulator/timeline/deletions.ts';
+import { runStart } from '../../../simulator/timeline/messages.ts';
 import type { Labeled } from '../../../simulator/timeline/subject.ts';
 import type { Branch, Moment } from '../../../simulator/timeline/timeline.ts';
 import type { Marks } from '../subject/marks.ts';
@@ -48,10 +49,8 @@ export interface LogReading {
   readonly logs: ReadonlyMap<NodeId, LogDisplay>;
   /** The last index to draw. A liar can claim any, so it counts for at most one beyond the others. */
   readonly last: number;
-  /** Undefined while a question is open, and in a protocol that decides nothing. */
+  /** While a question is open, it is as the reader last saw it. Undefined if that is nothing, or the protocol decides nothing. */
   readonly decided: Decided | undefined;
-  /** An open question hides what is committed. */
-  readonly hidesDecided: boolean;
   readonly deletions: readonly DeletedEntries[];
   /** The protocol's words for the marks. */
   readonly names: Readonly<Record<EntryMark, string>>;
@@ -102,13 +101,19 @@ export const logsIn = (world: World, viewModel: ViewModel): ReadonlyMap<NodeId, 
 
 export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks: Marks): LogReading {
   const { world, index: now } = moment;
-  const { hidesHints } = marks;
+  const { seen = -1 } = marks;
+  const hidesHints = marks.hidesHints === true && seen !== now;
   const subject = marks.subject && now <= marks.subject.at ? marks.subject : undefined;
   const logs = logsIn(world, viewModel);
   const nodes = [...logs].map(([id, log]) => ({ id, log, ...facts.node(nodeOf(world, id), world) }));
   const correct = nodes.filter(({ id }) => !(id in world.byzantine));
   const whole = viewModel.decided?.(world, moment.history);
-  const decided = hidesHints ? undefined : whole;
+  const earlier = hidesHints && branch && seen >= runStart(branch, now) && branch.moments[seen];
+  const decided = earlier
+    ? viewModel.decided?.(earlier.world, earlier.history)
+    : hidesHints
+      ? undefined
+      : whole;
   const committed = whole?.word.replace('executed', 'committed') ?? 'committed';
   const names = { ...NAMES, committed, known: nodes[0]?.log.commitName ?? `known to be ${committed}` };
   const epochWord = nodes[0] && viewModel.nodeDisplay(nodeOf(world, nodes[0].id), world).epoch?.word;
@@ -227,7 +232,6 @@ export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks:
     logs,
     last: longest + Number(isAhead),
     decided,
-    hidesDecided: decided !== whole,
     deletions,
     names,
     isViolated,

@@ -25,6 +25,8 @@ export interface AttemptPanelProps {
   readonly taskState: TaskState;
   readonly isDrawing: boolean;
   readonly lang: string;
+  /** The rule that is being tried. It opens the feedback, so that it is announced and stays in sight with it. */
+  readonly rule?: ReactNode;
   /** Follows the feedback. */
   readonly children?: ReactNode;
 }
@@ -81,6 +83,7 @@ export function AttemptPanel({
   taskState,
   isDrawing,
   lang,
+  rule,
   children,
 }: AttemptPanelProps): ReactElement {
   const { challenge, at, run } = taskState;
@@ -102,7 +105,7 @@ export function AttemptPanel({
     else player.store.setState({ hint: { taskState, advice: adviceFor(open, run, index) } });
   };
   const root = useRef<HTMLDivElement>(null);
-  const hasNews = !isDrawing && (news.length > 0 || ideas > 0 || advice !== undefined);
+  const hasNews = (!isDrawing || isReplayed(stage)) && (news.length > 0 || ideas > 0 || advice !== undefined);
   // On a phone, the feedback may be below the visible part of the text. A frame must not scroll its host.
   useEffect(() => {
     const inFrame = root.current!.closest('.embed-words');
@@ -122,6 +125,7 @@ export function AttemptPanel({
   return (
     <div className="task-bar" data-state={state} ref={root} lang="en">
       <div className="task-says" role="status" aria-atomic={false}>
+        {rule}
         <Sentences of={notice === undefined ? news : [notice]} lang={lang} className="task-news" />
         <Sentences of={details} lang={lang} />
         {children}

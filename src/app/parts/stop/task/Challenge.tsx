@@ -4,6 +4,7 @@ import { type ChallengeBlock, ruleHeading } from '../../../../course/lesson/less
 import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
 import { isGuarded } from '../../../../playback/player/position.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
+import { listOf } from '../../course/challenge-list.ts';
 import { AttemptPanel } from './AttemptPanel.tsx';
 import { MoveList } from './MoveList.tsx';
 import { Sentences } from './Sentences.tsx';
@@ -37,11 +38,11 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
     );
   const { stage } = taskState.at;
   const { state } = taskWords(taskState, isDrawing);
+  const list = listOf(lessonPlayer.lesson.id);
   const isOpen = state !== 'solved' && state !== 'replayed';
   return (
     <>
       <div className="challenge" data-current={!hasMoves(player) || undefined}>
-        {isGuarded(stage) && rule}
         {state !== 'replayed' && (
           <Sentences
             of={[stage.name === 'retry' ? 'Try again:' : 'Challenge:', block.text]}
@@ -52,12 +53,17 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
         {isOpen && <Sentences of={[block.more]} lang={lang} className="task-more" />}
       </div>
       <div className="challenge" data-current>
-        <AttemptPanel {...{ player, taskState, isDrawing, lang }}>
+        <AttemptPanel {...{ player, taskState, isDrawing, lang }} rule={isGuarded(stage) && rule}>
           {state === 'solved' && !isGuarded(stage) && rule && (
             <Sentences of={[ASK_FOR_FIX]} lang={lang} className="task-rule" />
           )}
         </AttemptPanel>
       </div>{' '}
+      {!isOpen && list && (
+        <p className="challenge challenge-foot" lang="en">
+          <a href={list}>Back to the list of challenges</a>
+        </p>
+      )}
       {isOpen && (
         <div className="challenge challenge-foot" lang="en">
           <MoveList {...{ player, taskState }} />
@@ -73,5 +79,20 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
         </div>
       )}
     </>
+  );
+}
+
+/** For a reader who has come for a challenge: the lesson that it belongs to. */
+export function LessonOffer({ lessonPlayer }: Pick<ChallengeProps, 'lessonPlayer'>): ReactElement {
+  const { title, lang } = lessonPlayer.lesson;
+  return (
+    <p className="challenge-offer flow">
+      <span>
+        This challenge is from the lesson “<span lang={lang}>{title}</span>”.
+      </span>
+      <Button size="small" onClick={() => lessonPlayer.go(0, true)}>
+        Start that lesson
+      </Button>
+    </p>
   );
 }

@@ -97,11 +97,11 @@ export function Traffic(props: Props): ReactElement {
     ? resting.tokens.flatMap(({ crowd, isWaiting }) => (isWaiting ? [] : crowd))
     : annotations.tokens;
   const arrows = new Map<string, Arrow>();
-  for (const { id, from, to, hue, shape, lost } of isSkipping ? [] : onArcs) {
+  for (const { id, from, to, hue, shape, lost, isFaint } of isSkipping ? [] : onArcs) {
     if (shape === 'heartbeat' || annotations.trails.some((trail) => trail.id === id)) continue;
     const message = lost && moment.world.inFlight.find((one) => one.id === id);
     const reach = message ? figure.lossOf(message, figure.pathOf(from, to)) : 1;
-    arrows.set(`${from} ${to}`, { from, to, ink: hue.ink, reach });
+    arrows.set(`${from} ${to}`, { from, to, ink: isFaint ? 'var(--line-strong)' : hue.ink, reach });
   }
   return (
     <>

@@ -71,7 +71,7 @@ export function arcFigure(layout: LogsLayout, viewModel: ViewModel, hasNames: bo
   };
   const lines = tears.map((y) => [0, width].map((x) => ({ x, y })));
   const column = widths.arcs[1] - widths.arcs[0];
-  const room = Math.min(104, ring.length > 5 ? column * 0.3 : Math.max(column * 0.42, Math.min(column, 46)));
+  const room = Math.min(104, ring.length > 5 ? column * 0.3 : Math.max(column * 0.47, Math.min(column, 46)));
   return {
     ...{ viewModel, room, pathOf },
     allToAllRoom: Math.min(room, (2 * column) / (ring.length - 1) ** 2),

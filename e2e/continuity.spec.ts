@@ -1,0 +1,109 @@
+/** A lesson keeps one stage: going back in time is visible, and on a phone the picture stays put and covers nothing. */
+import { expect, type Page } from '@playwright/test';
+import { courseChallenges } from '../tools/course/challenges.ts';
+import { navigate, openLesson, settled, test } from './helpers.ts';
+
+const PHONE = { width: 390, height: 664 };
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const mainButton = (page: Page) => page.locator('.lesson-nav .button-primary');
+
+/** Lets Show me win the challenge on screen. */
+async function showSolution(page: Page): Promise<void> {
+  await expect(page.locator('.task-bar')).toBeVisible();
+  while ((await page.locator('.task-bar[data-state=solved]').count()) === 0) await mainButton(page).click();
+}
+
+test('leaving a challenge plays its run backward @ci', async ({ page }) => {
+  await openLesson(page, 'five-servers/bear');
+  await showSolution(page);
+  await settled(page);
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  const state = (): Promise<string> =>
+    page.evaluate(() => {
+      const count = (selector: string): number => document.querySelectorAll(selector).length;
+      return `${count('[data-entry^="S2 "]')} entries, ${count('[data-node][aria-label*=crashed]')} down`;
+    });
+  const states = [await state()];
+  await mainButton(page).click();
+  await expect(page.locator('.figure-rewind')).toHaveText('Back in time');
+  for (let ms = 0; ms < 900; ms += 50) {
+    await page.clock.runFor(50);
+    states.push(await state());
+  }
+  const passed = [...new Set(states)];
+  expect([passed[0], passed.at(-1)]).toEqual(['5 entries, 2 down', '3 entries, 0 down']);
+  expect(passed.length).toBeGreaterThan(2);
+  expect(passed).toEqual(passed.toSorted().toReversed());
+});
+
+test('with reduced motion, going back in time is one line, which stays until the next stop', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLesson(page, 'five-servers/bear');
+  await settled(page);
+  await button(page, 'Skip challenge').click();
+  await settled(page);
+  const [line, picture] = await Promise.all(
+    ['.figure-rewind', '.network-logs'].map((part) => page.locator(part).boundingBox()),
+  );
+  expect(line!.y + line!.height).toBeLessThanOrEqual(picture!.y);
+  await mainButton(page).click();
+  await expect(page.locator('.figure-rewind')).toHaveCount(0);
+});
+
+test('Break Raft opens as a beginning, and leads to its lesson @ci', async ({ page }) => {
+  await navigate(page, '#/');
+  await page.getByRole('link', { name: 'Break Raft' }).click();
+  await expect(button(page, 'Start that lesson')).toBeVisible();
+  await expect(page.locator('.lesson-progress')).toHaveCount(0);
+  await page.goBack();
+  await expect(page.getByRole('link', { name: 'Start the course' })).toBeVisible();
+  await expect(page.getByRole('link', { name: /^Continue with/ })).toHaveCount(0);
+  await page.getByRole('link', { name: 'Break Raft' }).click();
+  await button(page, 'Start that lesson').click();
+  await expect(page.locator('.lesson-progress')).toContainText('Step 1 of');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: PHONE, hasTouch: true });
+
+  for (const lesson of ['five-servers', 'paxos-four-phases'])
+    test(`the picture of ${lesson} keeps its place and size at every press`, async ({ page }) => {
+      await openLesson(page, lesson);
+      const places = new Set<string>();
+      for (let presses = 0; presses < 80 && !(await page.locator('.lesson-end').count()); presses++) {
+        if ((await mainButton(page).innerText()) !== 'Skip') {
+          await settled(page);
+          const { y, height } = (await page.locator('.figure-main').first().boundingBox())!;
+          places.add(`${Math.round(y)} ${height}`);
+        }
+        await page.keyboard.press('PageDown');
+      }
+      expect([...places]).toEqual(['0 296']);
+    });
+
+  for (const { id, href, challenge } of courseChallenges())
+    if (challenge.rule)
+      test(`the new rule of ${id} is announced and in sight during its replay`, async ({ page }) => {
+        await navigate(page, href);
+        await showSolution(page);
+        while ((await page.locator('.task-bar[data-state=replayed]').count()) === 0)
+          await mainButton(page).click();
+        const rule = page.locator('.task-says[role=status] .task-rule');
+        const expectInSight = (): Promise<void> =>
+          expect(async () => {
+            const [box, picture, buttons] = await Promise.all(
+              [rule, page.locator('.figure-main'), page.locator('.lesson-nav')].map((part) =>
+                part.boundingBox(),
+              ),
+            );
+            expect(box!.y).toBeGreaterThanOrEqual(picture!.y + picture!.height);
+            expect(box!.y + box!.height).toBeLessThanOrEqual(buttons!.y);
+          }).toPass({ timeout: 30_000 });
+        await expectInSight();
+        await settled(page);
+        await expectInSight();
+      });
+});
