@@ -84,6 +84,15 @@ test.describe('on a phone', () => {
       expect([...places]).toEqual(['0 296']);
     });
 
+  test('two large clusters take turns at the whole width', async ({ page }) => {
+    await openLesson(page, 'generals-seven');
+    const generals = page.locator('.figure-main [data-node]').filter({ visible: true });
+    await expect(generals).toHaveCount(6);
+    await page.getByRole('button', { name: /^Right: / }).click();
+    await expect(generals).toHaveCount(7);
+    expect((await page.locator('.figure-main').last().boundingBox())!.width).toBe(PHONE.width);
+  });
+
   for (const { id, href, challenge } of courseChallenges())
     if (challenge.rule)
       test(`the new rule of ${id} is announced and in sight during its replay`, async ({ page }) => {

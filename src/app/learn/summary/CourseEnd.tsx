@@ -1,7 +1,7 @@
 /** Offers what is left at the end of a learning path: lessons, challenges and tasks, mistakes and exam questions. */
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import { plural } from '../../../engine/words.ts';
-import { isBackAtList, noteList } from '../../parts/course/challenge-list.ts';
+import { isBackAtList, noteList, noteListShown } from '../../parts/course/challenge-list.ts';
 import { formatMinutes } from '../../parts/course/duration.ts';
 import { InlineText } from '../../parts/stop/ProseView.tsx';
 import { chooseCore, type PathEnd } from './path-end.ts';
@@ -31,6 +31,15 @@ const Folded = ({ title, isOpen, children }: FoldedProps): ReactElement => (
 );
 
 function Unsolved({ unsolved }: Pick<PathEnd, 'unsolved'>): ReactElement | null {
+  const [isBack] = useState(isBackAtList);
+  const list = useRef<HTMLDListElement>(null);
+  useEffect(() => {
+    noteListShown();
+    if (!isBack) return undefined;
+    // The page and the dialog place the focus first.
+    const frame = requestAnimationFrame(() => list.current?.querySelector('a')?.focus());
+    return () => cancelAnimationFrame(frame);
+  }, [isBack]);
   if (unsolved.length === 0) return null;
   const left = unsolved.flatMap(([, tasks]) => tasks);
   if (left.length === 0)
@@ -40,10 +49,10 @@ function Unsolved({ unsolved }: Pick<PathEnd, 'unsolved'>): ReactElement | null 
     return count > 0 ? plural(count, kind) : [];
   });
   return (
-    <Folded title={`Try ${counts.join(' and ')}`} isOpen={left.length <= MAX_UNFOLDED || isBackAtList()}>
+    <Folded title={`Try ${counts.join(' and ')}`} isOpen={left.length <= MAX_UNFOLDED || isBack}>
       {/* Releases before 1.2.0 saved no challenges, so the reader may well have solved these. */}
       <p className="detail">This browser has no record of your own solution to these.</p>
-      <dl>
+      <dl ref={list}>
         {unsolved.map(
           ([{ id, title }, tasks]) =>
             tasks.length > 0 && (

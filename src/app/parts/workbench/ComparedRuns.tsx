@@ -23,6 +23,7 @@ import { MainPicture, type MainPictureProps } from './MainPicture.tsx';
 import { useEvidence } from './shown-explanation.ts';
 import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
 import type { Action } from '../../../engine/action.ts';
+import { needsRoom, ROOMY, RunSwitch } from './RunSwitch.tsx';
 import './compared-runs.css';
 
 /** In px: the least width of a run beside another, the least height of a lifeline, and that of a run's headings and outcome. */
@@ -82,11 +83,12 @@ function useFollower(
 
 interface OneRunProps extends MainPictureProps {
   readonly run: ComparedRun;
+  readonly isHidden: boolean;
   /** Gives this run to the figure's player. */
   readonly onShow: (() => void) | undefined;
 }
 
-function OneRun({ run, onShow, ...picture }: OneRunProps): ReactElement {
+function OneRun({ run, isHidden, onShow, ...picture }: OneRunProps): ReactElement {
   const { player: leader, main, excerpt, onSelect } = picture;
   const figureMarks = useMarks();
   const { hidesHints = false } = figureMarks.origin?.marks ?? figureMarks;
@@ -126,7 +128,13 @@ function OneRun({ run, onShow, ...picture }: OneRunProps): ReactElement {
     },
   };
   return (
-    <div className="compared-run" role="group" aria-label={run.title} data-following={!isShown || undefined}>
+    <div
+      className="compared-run"
+      hidden={isHidden}
+      role="group"
+      aria-label={run.title}
+      data-following={!isShown || undefined}
+    >
       {/* The title tells how the scripted run ends. */}
       <p className="compared-title">{isShown && isOff ? 'Your what-if' : run.title}</p>
       <div className="compared-picture" inert={!onShow}>
@@ -163,6 +171,18 @@ export function ComparedRuns({ comparison, runChoice, ...picture }: ComparedRuns
   const { width = 0, height = 0 } = useSize(root) ?? {};
   const isStacked =
     isSequence && width / runs.length < NARROWEST && height / runs.length >= LANE * lanes.length + FRAME;
+  // A static page cannot switch.
+  const isSwitched =
+    runChoice !== undefined &&
+    !isSequence &&
+    runs.length > 1 &&
+    width > 0 &&
+    width / runs.length < ROOMY &&
+    !picture.isPresented &&
+    runs.some(({ branch, to }) => needsRoom(picture.main, branch.moments[to]!.world));
+  const [chosen, setChosen] = useState<{ readonly of: RunComparison; readonly run: number }>();
+  // The last run is usually the new case.
+  const inSight = chosen?.of === comparison ? chosen.run : runs.length - 1;
   const [columns, rows] = isStacked ? [1, runs.length] : [runs.length, 1];
   const assumed = use(AssumedSize) && {
     width: Math.floor(width / columns),
@@ -177,10 +197,21 @@ export function ComparedRuns({ comparison, runChoice, ...picture }: ComparedRuns
     <div
       className="compared"
       style={{
-        gridTemplateRows: `minmax(0, ${isSequence ? `${MAX_GAP * lanes.length + 2 * FRAME}px` : '1fr'})`,
+        gridTemplateRows: `${isSwitched ? 'auto ' : ''}minmax(0, ${isSequence ? `${MAX_GAP * lanes.length + 2 * FRAME}px` : '1fr'})`,
       }}
     >
-      <div ref={root} className={isStacked ? 'compared-runs compared-stacked' : 'compared-runs'}>
+      {isSwitched && (
+        <RunSwitch
+          titles={runs.map(({ title }) => title)}
+          shown={inSight}
+          onShow={(run) => setChosen({ of: comparison, run })}
+        />
+      )}
+      <div
+        ref={root}
+        data-switched={isSwitched || undefined}
+        className={isStacked ? 'compared-runs compared-stacked' : 'compared-runs'}
+      >
         <AssumedSize value={assumed}>
           {runs.map((run, i) => (
             <OneRun
@@ -189,7 +220,8 @@ export function ComparedRuns({ comparison, runChoice, ...picture }: ComparedRuns
               {...{ run, duration }}
               main={isSequence ? 'sequence' : picture.main}
               excerpt={lanes}
-              compact={runs.length > 1}
+              isHidden={isSwitched && i !== inSight}
+              compact={runs.length > 1 && !isSwitched}
               onShow={runChoice && (() => onShow(setting * runs.length + i))}
             />
           ))}

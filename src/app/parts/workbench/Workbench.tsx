@@ -27,6 +27,7 @@ import { HealInBar, useCanHeal } from './heal-in-bar.ts';
 
 const Announcer = lazyPart(async () => (await import('./Announcer.tsx')).Announcer);
 const PlaybackControls = lazyPart(async () => (await import('./PlaybackControls.tsx')).PlaybackControls);
+const PairSwitch = lazyPart(async () => (await import('./RunSwitch.tsx')).PairSwitch);
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
 
 /** As in phone-lesson.css. */
@@ -132,7 +133,14 @@ export function Workbench(props: WorkbenchProps): ReactElement {
                 <p className="figure-caption aside">{caption}</p>
                 {tools}
               </div>
-              {isArgument ? figures : <div className="figures-both">{figures}</div>}
+              {isArgument ? (
+                figures
+              ) : (
+                <div className="figures-both">
+                  <PairSwitch view={{ ...view, focus: pairChoice.main }} />
+                  {figures}
+                </div>
+              )}
               {Boolean(hint) && <div className="figure-hint aside">{hint}</div>}
             </div>
           ) : (

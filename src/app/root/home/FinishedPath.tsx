@@ -5,12 +5,13 @@ import { Button } from '../../../views/ui/Button.tsx';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import { CourseEnd } from '../../learn/summary/CourseEnd.tsx';
 import { pathEndOf } from '../../learn/summary/path-end.ts';
+import { isBackAtList } from '../../parts/course/challenge-list.ts';
 import './finished-path.css';
 
 const WHAT_NEXT = 'What to do next';
 
 export function FinishedPath({ path }: { readonly path: LearningPath }): ReactElement {
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useState(isBackAtList);
   const end = pathEndOf(path);
   return (
     <>

@@ -4,7 +4,7 @@ import { type ChallengeBlock, ruleHeading } from '../../../../course/lesson/less
 import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
 import { isGuarded } from '../../../../playback/player/position.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
-import { listOf } from '../../course/challenge-list.ts';
+import { listOf, returnToList } from '../../course/challenge-list.ts';
 import { AttemptPanel } from './AttemptPanel.tsx';
 import { MoveList } from './MoveList.tsx';
 import { Sentences } from './Sentences.tsx';
@@ -61,7 +61,9 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
       </div>{' '}
       {!isOpen && list && (
         <p className="challenge challenge-foot" lang="en">
-          <a href={list}>Back to the list of challenges</a>
+          <a href={list} onClick={returnToList}>
+            Back to the list of challenges
+          </a>
         </p>
       )}
       {isOpen && (
