@@ -157,7 +157,9 @@ function MessageTokenView({
   const { crowd, face } = props;
   const { id, path, aim, shape, lost, sentAt, endsAt } = crowd[0]!;
   const layer = useRef<HTMLDivElement>(null);
-  const wayKey = at ? '[]' : JSON.stringify(path);
+  // Each keyframe costs time, and a token covers the corners that it cuts.
+  const way = path.length > 16 ? path.filter((_, i) => i % 2 === 0 || i === path.length - 1) : path;
+  const wayKey = at ? '[]' : JSON.stringify(way);
   const keyframes = useMemo(() => keyframesAlong(JSON.parse(wayKey) as Point[], lost), [wayKey, lost]);
   useVirtualAnimation(at ? NOT_ANIMATED : layer, keyframes, sentAt, endsAt, playhead);
   useLayoutEffect(() => {
