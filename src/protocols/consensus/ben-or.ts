@@ -98,6 +98,10 @@ export const benOr = defineProtocol({
         says: `${from} to ${to}, round ${round}: ${type} ${isOpen ? 'with no value' : value}.`,
       };
     },
+    phaseOf: ({ body }) => {
+      const { type, round } = body as BenOrBody;
+      return type === 'Report' ? `round ${round}: reports` : 'proposals';
+    },
     scenery: 'valency',
     valency,
     fields: (node) => {
