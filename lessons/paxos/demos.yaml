@@ -98,15 +98,7 @@
         figure:
           - Prepare P2 -> A2 "Prepare 4"
           - 'Nack A2 -> P1 "no: promised 4"'
-    - again/answer-fix:
-        figure:
-          - Prepare P1 -> A2 "Prepare"
-          - Accept P2 -> A2 "Accept"
-          - run retry P1 "P2 is slow"
-          - outcome P2 is up "waiting would help"
-          - run crash P2 then drop all then retry P1 "P2 has crashed"
-          - outcome P2 is down "P1 would wait forever"
-          - caption "An acceptor cannot tell whether the Accept that it waits for will ever come."
+    - again/answer-fix
     - leader/back-off:
         headline: 'Instead, P1 pauses for a random time, and the dog is chosen in ballot 4: `dog @ 4`.'
         figure: [Accept from P2 "Accept dog", P1 "pauses"]
@@ -152,16 +144,17 @@
   names: Multi-Paxos, MultiPaxos, eliminating prepares, stable leader, multi-decree
   phrases: slot, instance, log, leader, no-op, gap, skip, prepare
   what-if:
-    attributes: show=network
+    attributes: focus=logs show=network
     start: [heal]
     ask: What if the old leader, S1, returns with `A=4` in slot 4?
     before:
-      - 'S1 "slot 4: A=4"'
-      - 'S2 S3 "slot 4: no-op"'
+      - entry 4 of S1 "A=4 in ballot 1"
+      - entry 4 of S2 S3
     do: [rep S1 -> S2]
     outcome: The others have promised ballot 2, so S1's Accept is rejected and the no-op stays.
     after:
       - Accept S1 -> S2 "ballot 1"
       - 'messages S2 -> S1 "no: promised 2"'
       - S1 "steps down"
+      - entry 4 of S2 S3
     check: [S2 refused S1, S1 is follower, slot 4 of S2 is NOOP, Agreement]
