@@ -13,7 +13,7 @@
   names: state machine, replicated log, active replication, replica coordination, SMR
   phrases: same order, deterministic, same state, same commands, same sequence, same requests, same inputs, initial state, total order
   what-if:
-    attributes: focus=logs show=logs
+    attributes: focus=logs show=network
     start: [switch off KSW-DICE]
     ask: What if the third command says to roll dice for the price?
     before: [entries 1 2 of M1 "price 12", entries 1 2 of M2 "price 12"]
