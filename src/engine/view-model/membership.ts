@@ -3,7 +3,7 @@ import type { NodeId } from '../world.ts';
 
 /** A configuration: the nodes from which a majority is needed. */
 export interface VotingSet {
-  /** `old` and `new` form a joint configuration. `now` applies alone. `other` is used only by some nodes. */
+  /** `old` and `new` are the two sets of a change, such as a joint configuration. `now` applies alone. `other` is used only by some nodes. */
   readonly kind: 'old' | 'new' | 'now' | 'other';
   readonly members: readonly NodeId[];
   readonly needed: number;
@@ -13,7 +13,7 @@ export interface VotingSet {
 
 /** The configurations in use across the cluster. */
 export interface Membership {
-  /** The leader's configuration (or the newest, without a leader), followed by the others. */
+  /** The leader's configuration (or the newest, without a leader), followed by the others. `old` comes before `new`. */
   readonly sets: readonly VotingSet[];
   /** Non-voting members that are catching up. */
   readonly learners: readonly NodeId[];

@@ -94,6 +94,18 @@ describe('the membership', () => {
     expect(rowOf('S5')).toMatchObject({ sets: [], differs: true });
   });
 
+  it('calls the same sets old and new, whichever of them the leader uses', () => {
+    const run = begun(5, { voters: 3 });
+    const named = (...lines: string[]) =>
+      membershipIn(played(run, ...lines))!.sets.map(({ kind, members }) => `${kind} ${members.join(' ')}`);
+    played(run, 'switch off SW-JOINT', 'elect S3', 'settle', 'write X=3 to S3', 'settle', 'beat S3');
+    const both = ['old S1 S2 S3', 'new S1 S2 S3 S4 S5'];
+    expect(named('partition S1 S2 | S3 S4 S5', 'change members to S1 S2 S3 S4 S5 at S3', 'settle')).toEqual(
+      both,
+    );
+    expect(named('elect S1', 'settle')).toEqual(both);
+  });
+
   it('shows the old set only while a server could win with it', () => {
     const run = begun(5, { voters: 3 });
     played(run, 'elect S1', 'settle', 'write X=3 to S1', 'settle', 'beat S1', 'settle');

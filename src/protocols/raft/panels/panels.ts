@@ -40,6 +40,25 @@ const isSameFor = (a: Members, b: Members): boolean => {
   return mine.length === theirs.length && mine.every((set, i) => isSame(set, theirs[i]!));
 };
 
+/**
+ * Calls the two sets of an unfinished change old and new, even if the leader uses only one of them. They then keep
+ * their names throughout the change, whoever leads.
+ */
+function asOldAndNew(sets: readonly VotingSet[], servers: readonly Server[]): readonly VotingSet[] {
+  if (sets.length !== 2 || sets[0]!.kind !== 'now') return sets;
+  // A joint entry has the old set before the new one.
+  const position = (set: VotingSet): number =>
+    Math.min(
+      ...servers.flatMap(({ state: { members } }) =>
+        setsOf(members).flatMap((own, half) => (isSame(own, set.members) ? 2 * members.at + half : [])),
+      ),
+    );
+  if (position(sets[0]!) === position(sets[1]!)) return sets;
+  return sets
+    .toSorted((a, b) => position(a) - position(b))
+    .map((set, i) => ({ ...set, kind: i === 0 ? 'old' : 'new' }));
+}
+
 /** The membership panel; undefined if all servers have always been members. */
 function membership(world: World): Membership | undefined {
   const servers = serversOf(world);
@@ -65,7 +84,7 @@ function membership(world: World): Membership | undefined {
       for (const set of setsOf(server.state.members)) add('other', set);
 
   return {
-    sets,
+    sets: asOldAndNew(sets, servers),
     learners,
     outside: ids.filter((id) => !learners.includes(id) && !sets.some((set) => set.members.includes(id))),
     rows: servers.map((server) => ({

@@ -27,11 +27,10 @@ export interface MembersDisplay {
   readonly says: string;
 }
 
-function says({ sets, rows }: Membership): string {
-  const what =
-    sets[0]?.kind === 'old'
-      ? 'Every decision needs a majority of both the old and the new configuration.'
-      : 'A majority of the members decides.';
+function says({ rows }: Membership): string {
+  const what = rows.some((row) => !row.differs && row.sets.length > 1)
+    ? 'Every decision needs a majority of both the old and the new configuration.'
+    : 'A majority of the members decides.';
   return rows.some((row) => row.differs && row.sets.length > 0)
     ? `${what} The servers use different configurations.`
     : what;
