@@ -20,7 +20,7 @@ test('a conflict is outlined only after the question about it', async ({ page })
 });
 
 test('the table’s green region holds only the committed entries', async ({ page }) => {
-  await openLesson(page, 'raft-why-every-rule/green?stop=write-x');
+  await openLesson(page, 'raft-why-every-rule.1.2.0/green?stop=write-x');
   await page.keyboard.press('h');
   await page.keyboard.press('PageDown');
   const table = page.locator('.presentation .logs').first();
@@ -42,7 +42,7 @@ test('the table’s green region holds only the committed entries', async ({ pag
 
 test('a phone shows the whole Members table during joint consensus', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openLesson(page, 'raft-membership/new?stop=deliver-appendentries');
+  await openLesson(page, 'raft-membership.1.2.0/new?stop=deliver-appendentries');
   const frame = page.locator('.members .panel-frame');
   await expect(frame).toContainText('S1 S2 S3 and S3 S4 S5');
   await expect.poll(() => frame.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);

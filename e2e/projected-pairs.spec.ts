@@ -26,7 +26,7 @@ test('narrates both runs when they differ', async ({ page }) => {
 });
 
 test('shows each client’s result, and marks only the run that violates a property', async ({ page }) => {
-  const [left, right] = await project(page, 'raft-reading/new?stop=settle');
+  const [left, right] = await project(page, 'raft-reading.1.2.0/new?stop=settle');
   await expect(left.locator('[data-node=C2]')).toContainText('unset');
   await expect(right.locator('[data-node=C2]')).toContainText('X=1');
   const marks = await page

@@ -21,7 +21,7 @@
         focus: sequence
         figure: [AppendEntries from S3 "heartbeat", timer election of S1 S2 S4 S5 "timer restarted"]
     - rivals/reboot: Now S1 and S3 compete among three servers. Each votes once, but keeps its vote only in memory.
-    - rivals/proof: Back among five servers, any two candidates for one term need majorities, which must share a voter.
+    - rivals/proof: Back among five, give S3 a rival. Two candidates for one term need majorities, which share a voter.
     - rivals/one-vote
   weakened:
     SW-VOTE-DISK: 'Weakened: votes only in memory'
@@ -33,7 +33,8 @@
   names: election, leader election, electing a leader, RequestVote, RequestVoteRequest, becoming leader
   phrases: RequestVote, candidate, timeout, heartbeat, increment, vote for self, become leader, majority
   what-if:
-    ask: Back in the first run, S3 leads. What if it crashes?
+    start: [settle]
+    ask: S3 leads. What if it crashes?
     before: [S3 "crashes?"]
     do: [crash S3, wait 100ms, timeout S1, run until S1 is leader]
     outcome: The heartbeats stop, so a follower times out. S1 is first, and wins term 2.
@@ -93,7 +94,6 @@
         figure: [AppendEntries from S1 "X=3"]
     - enough/deliver-appendentries:
         headline: S2 and S3 store it too. Three of five copies in the entry's own term make it **committed**.
-        focus: logs
         figure: [entry 1 of S1 S2 S3 "on disk", S4 S5 "message delayed"]
     - enough/deliver-appendentriesreply-2:
         headline: Two acknowledgments tell S1 that the entry is committed. It does not wait for S4 and S5.
@@ -104,10 +104,8 @@
     - enough/why-majority
     - knows/settle:
         headline: No crash can lose the command now, so S1 executes it and answers the client.
-        focus: network
         figure: [ClientReply S1 -> C1 "X=3 is done"]
     - slow-disk
-  show: [network]
   question: own-disk
   notes:
     command/deliver-clientrequest: 'Write three words on the board: stored, committed, executed. Ask why S1 cannot reply to C1 yet.'
@@ -115,6 +113,7 @@
   names: normal operation, normal case, log replication, replicating the log
   phrases: client, AppendEntries, committed, majority, slow follower
   what-if:
+    attributes: focus=logs show=network
     ask: All disks are fast again. What if three servers crash, and the client then sends `Y=8`?
     before: [S3 S4 S5 "crashes?"]
     do: [crash S3, crash S4, crash S5, ask C1 to write Y=8 at S1, settle]
@@ -152,7 +151,7 @@
   names: repair, log repair, repairing logs, repairing follower, consistency check, log inconsistency, inconsistent logs, conflicting entries, log matching, reconciliation, divergent logs
   phrases: repair, nextIndex, decrement, extraneous, missing entries, overwrite, consistency check, retry, delete, prevLogIndex
   what-if:
-    attributes: focus=logs show=logs
+    attributes: focus=logs show=network
     ask: What if a log has no wrong entries, but is too short, like S4's?
     before: [entry 4 of S4 "ends here"]
     do: [run until nextIndex of S4 at S1 is 6, settle]
@@ -183,7 +182,7 @@
   names: election restriction, best leader, leader completeness, up-to-date, voting restriction
   phrases: up-to-date, deny, more complete, last term, last log, RequestVote, committed entries
   what-if:
-    attributes: focus=logs show=logs
+    attributes: focus=logs show=network
     ask: S2 does not know that `e` is committed. What if a client sends it `f`?
     before: [entry 4 of S2 "committed?"]
     do: [write f to S2, settle]
@@ -213,7 +212,7 @@
   names: figure 8, fig 8, earlier term, previous term, old term, commit rule, commitment rule
   phrases: figure 8, earlier term, previous term, overwrite, overwritten, safely committed, leader’s term, counting replicas, majority, elected
   what-if:
-    attributes: focus=logs show=logs beside=no
+    attributes: focus=logs show=network beside=no
     ask: What if S1 crashes now, and S5 returns with `c`?
     before: [S1 "crashes?", entry 2 of S5 "returns?"]
     do:
@@ -243,31 +242,26 @@
           - 'S1 "session: #1 was paid"'
     - copies/settle:
         headline: S1 logs the retry too. When its turn comes, the session has its number, so S1 only replies.
-        focus: network
         figure:
           - 'ClientRequest C1 -> S1 "pay #1, again"'
           - 'ClientReply S1 -> C1 "saved: paid"'
           - 'S1 "one payment: pay=1"'
     - grave/ask-c1:
         headline: Later, C1 makes a second payment. S1 commits it, but crashes, and its reply is lost.
-        focus: network
         figure:
           - 'ClientRequest C1 -> S1 "pay #2"'
           - ClientReply S1 -> C1 "paid"
           - 'S2 "has #2 in its log"'
     - grave/fire-retry:
         headline: The new leader, S2, has not yet executed the second payment when C1 retries it.
-        focus: network
         figure:
           - 'ClientRequest C1 -> S3 "pay #2, again"'
           - 'S2 "session: #1, log: #2"'
     - grave/settle:
         headline: 'S2 executes its log in order, so the session has #2 before the retry comes up.'
-        focus: network
         figure:
           - 'ClientReply S2 -> C1 "saved: paid"'
           - 'S2 "two payments: pay=2"'
-  show: [network]
   question: grave
   notes:
     grave/settle: 'Count aloud: four entries in the log, two requests, two payments.'
@@ -275,6 +269,7 @@
   names: client protocol, client interaction, exactly once, duplicate request, client session
   phrases: twice, unique id, serial number, duplicate
   what-if:
+    attributes: focus=logs show=network
     start:
       - reset
       - switch off SW-DEDUP
@@ -319,7 +314,6 @@
     - joint/deliver-appendentries:
         headline: A **quorum**, a set that may decide, needs two old servers and two new. S3 counts as both.
         figure: ['count S1 S2 S3 store S123+345 "old servers"', 'count S3 S4 S5 store S123+345 "new servers"']
-  show: [network]
   question: quorums
   notes:
     machines/start: 'Ask how the class would do it. The usual answer is to edit the configuration file on one machine after another.'
@@ -328,8 +322,15 @@
   names: configuration change, membership, joint consensus, reconfiguration, change configuration
   phrases: joint consensus, switch directly, conflicting majorities, disjoint, new configuration, majority, Cnew
   what-if:
-    start: [deliver AppendEntriesReply S3->S1]
-    ask: S1, S2 and S3 store the joint entry. What if S4 does too?
+    attributes: focus=logs show=network
+    start:
+      [
+        drop AppendEntries S1->S2,
+        drop AppendEntries S1->S5,
+        deliver AppendEntries S1->S3,
+        deliver AppendEntriesReply S3->S1,
+      ]
+    ask: S1 and S3 store the joint entry. What if S4 does too?
     before: [S4 "stores it next"]
     do: [deliver AppendEntries S1->S4, deliver AppendEntriesReply S4->S1]
     outcome: Both majorities commit it. The old servers can no longer decide alone, so S1 appends the new configuration.

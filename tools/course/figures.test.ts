@@ -100,9 +100,9 @@ describe('Raft', () => {
 
   it('recognizes questions about the logs', () => {
     const isAboutLogs = ({ mainPanels }: ReturnType<typeof last>) => mainPanels.some((id) => id === logs.id);
-    expect(figures('raft-why-every-rule/before').map(isAboutLogs)).toEqual([false, true, true]);
+    expect(figures('raft-why-every-rule.released/before').map(isAboutLogs)).toEqual([false, true, true]);
     expect(figures('five-servers/crash').some(isAboutLogs)).toBe(false);
-    expect(isAboutLogs(last('raft-why-every-rule/eight'))).toBe(true);
+    expect(isAboutLogs(last('raft-why-every-rule.released/eight'))).toBe(true);
     // The logs decide the election, but only the network shows its winner.
     expect(figures('where-next/falls').slice(0, 2).map(isAboutLogs)).toEqual([true, false]);
   });

@@ -5,8 +5,9 @@ import type { LessonPlayer } from '../../src/playback/player/lesson-player.ts';
 import { retiredLessonText } from '../release/retired-lessons.ts';
 import { course, parsed, play } from '../release/test-support.ts';
 
-/** A lesson of the course, or a retired one. */
-export const lessonCalled = (id: string): Lesson => course.get(id) ?? parsed(retiredLessonText(id));
+/** A lesson of the course, or a retired one. `ID.released` is the lesson as it was before those were retired. */
+export const lessonCalled = (id: string): Lesson =>
+  course.get(id) ?? parsed(retiredLessonText(id.replace(/\.released$/, '')));
 
 /** Calls `read` at each stop of `lesson/step`, or of a whole lesson. Throws if there is none, so that no test passes on nothing. */
 export function readStops<T>(

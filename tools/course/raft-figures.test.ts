@@ -44,9 +44,9 @@ describe.each(lessons)('%s', (lesson) => {
     ['matchIndex', 'blue bar'],
   ])('names the mark for %s when it first uses it beside the logs', (variable, mark) => {
     let read = '';
-    for (const { step, text } of stops(lesson)) {
+    for (const { step, view, text } of stops(lesson)) {
       read += text;
-      if (step.show.find((panel) => panel !== 'network') === 'logs' && text.includes(variable))
+      if ((view.focus === 'logs' || step.show.includes('logs')) && text.includes(variable))
         expect(read.includes(mark), step.id).toBe(true);
     }
   });
@@ -102,7 +102,7 @@ it.each(lessons)('%s marks no decision as unsafe while every rule is on', (lesso
   expect(marked.filter(({ tone }) => tone === 'bad')).toEqual([]);
 });
 
-it.each(['raft-why-every-rule/before'])('%s pins the logs that its text points to', (path) => {
+it.each(['raft-why-every-rule.released/before'])('%s pins the logs that its text points to', (path) => {
   const { view } = stops(path).find((stop) => stop.stop.asks !== undefined)!;
   expect(view.mainPanels).toContain(logs.id);
 });

@@ -170,6 +170,7 @@ export const raft: RedirectTable = {
     'raft-figure-8/drawing/answer-drawing': 'raft-figure-8/trap/waits',
     'raft-figure-8/rule/ask-rule': 'raft-figure-8/ending/rep-s1',
     'raft-figure-8/rule/rep-s1-2': 'raft-figure-8/ending/rep-s1',
+    'raft-log-repair/differ/preview': 'raft-log-repair/differ/problem',
     'raft-log-repair/differ/roles': 'raft-log-repair/differ/goal',
     'raft-log-repair/agreed/write-x': 'raft-log-repair/differ/problem',
     'raft-log-repair/agreed/write-y': 'raft-diverging-logs/agreed/write-y',
