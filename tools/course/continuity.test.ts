@@ -4,13 +4,15 @@ import { describe, expect, it } from 'vitest';
 import { withLeftOut } from '../../src/app/parts/stop/left-out-messages.ts';
 import { stopMarks } from '../../src/app/parts/stop/stop-marks.ts';
 import { corePath, lessonsOnPath } from '../../src/course/lesson/course/order.ts';
-import { type Lesson, mainSteps } from '../../src/course/lesson/lesson.ts';
+import { type Lesson, mainSteps, plain, plainProse, quotedIn } from '../../src/course/lesson/lesson.ts';
 import { type LessonStop, stopOutlinesOf } from '../../src/course/lesson/stops.ts';
+import { drawsLogs } from '../../src/engine/view-model-parts.ts';
+import { logsDisplay } from '../../src/views/figures/network/logs/display.ts';
 import { stopView } from '../../src/playback/player/stop-view.ts';
 import { annotationsOf } from '../../src/views/shared/arrows/annotations.ts';
 import { type FlightFigure, flightsOf } from '../../src/views/figures/network/flights.ts';
 import type { Marks } from '../../src/views/shared/subject/marks.ts';
-import { readLogs } from '../../src/views/shared/value/entries.ts';
+import { cellAt, readLogs } from '../../src/views/shared/value/entries.ts';
 import { course, play } from '../release/test-support.ts';
 
 const core = lessonsOnPath(corePath(plan)).map((id) => course.get(id)!);
@@ -69,6 +71,38 @@ describe.each(core)('$id', (lesson) => {
         .map(({ id }) => id);
     const starts = continued.map((index) => drawn(marksAt(index, true), stops[index]!.from));
     expect(starts).toEqual(continued.map((index) => drawn(marksAt(index - 1), stops[index]!.from)));
+  });
+
+  it('draws on a phone every entry that a stop’s text names', () => {
+    const missing = stops.flatMap((stop, index) => {
+      const { focus, figure, challenge, step, text, question } = viewAt(index);
+      const moment = branch.moments[stop.to]!;
+      if (focus !== 'logs' || figure?.form === 'runs' || challenge || !drawsLogs(viewModel, moment.world))
+        return [];
+      const asked = question?.state === 'open' ? [plain(question.prediction.question)] : [];
+      const words = [...text.map(({ prose }) => plainProse(prose)), ...asked].join(' ');
+      const { rows, reading, columns } = logsDisplay({
+        ...{ moment, branch, facts, viewModel },
+        marks: marksAt(index),
+        size: { width: 390, height: 280 },
+      });
+      const logs = [...reading.logs.values()];
+      const isStored = (at: number): boolean => logs.some((log) => cellAt(log, at));
+      const stored = logs.flatMap((log) =>
+        Array.from({ length: log.last }, (_, i) => cellAt(log, i + 1)?.text),
+      );
+      const drawn = rows.flatMap(({ slots }) => slots.flatMap(({ cells }) => cells.map((cell) => cell.text)));
+      const commands = text
+        .flatMap(({ prose }) => quotedIn(prose))
+        .filter((one) => stored.includes(one) && !drawn.includes(one));
+      const indexes = [
+        ...words.matchAll(/\b(?:entry|entries|index|slot|op-number) (\d+)(?: (?:and|to) (\d+))?/gi),
+      ]
+        .flatMap(([, first, second]) => [Number(first), Number(second ?? first)])
+        .filter((at) => isStored(at) && !columns.some(({ first, last }) => first === at && last === at));
+      return [...commands, ...indexes].map((one) => `${step.id}, stop ${stop.stopNumber}: ${one}`);
+    });
+    expect([...new Set(missing)]).toEqual([]);
   });
 
   it('takes no committed entry out of the picture for a question', () => {
