@@ -1,6 +1,6 @@
 /** Puzzles are solved on a phone by tapping the figure, without the list of moves or a dropdown. */
 import { expect } from '@playwright/test';
-import { messages, navigate, node, test } from './helpers.ts';
+import { messages, navigate, node, settled, test } from './helpers.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
@@ -26,10 +26,13 @@ for (const promisesWait of [false, true])
   }) => {
     await navigate(page, '#/puzzles/fox-and-owls');
     const quorum = ['A1', 'A4', 'A5'];
-    const deliver = (name: string) =>
-      messages(page)
+    const deliver = async (name: string) => {
+      // A reply glides to its place, and a slow machine may start that between aiming and tapping.
+      await settled(page);
+      await messages(page)
         .and(page.getByRole('button', { name: new RegExp(`^${name}`, 'i') }))
         .tap();
+    };
     for (const id of quorum) {
       await deliver(`P1 to ${id}`);
       if (!promisesWait) await deliver(`${id} to P1`);
