@@ -76,9 +76,9 @@ describe.each(EARLIER_RELEASES.filter(({ release }) => WITH_TASK_LINKS.includes(
   },
 );
 
-it('opens the edition that allowed a move, if today’s task has the same setup and forbids it', async () => {
+it('opens the edition that allowed a move, if a later one has the same setup and forbids it', async () => {
   const link = (moves: string) => openTaskLink(`#/end/quorums-cap?do=${moves}&setup=23.zk4`);
-  expect((await link('23.400.crash.S1')).lesson.id).toBe('quorums-cap');
+  expect((await link('23.400.crash.S1')).lesson.id).toBe('quorums-cap.1.2.0');
   expect(await link('23.400.crash.S1~24.404.crash.S2')).toMatchObject({
     lesson: { id: 'quorums-cap.1.1.0' },
     notice: undefined,
