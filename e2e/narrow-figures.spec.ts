@@ -5,7 +5,7 @@ import { openLesson, test } from './helpers.ts';
 test.beforeEach(({ page }) => page.setViewportSize({ width: 390, height: 844 }));
 
 test('a narrow figure has a button that heals the partition in both runs', async ({ page }) => {
-  await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
+  await openLesson(page, 'paxos-beside-raft.1.2.0/quarrel?stop=settle');
   await page.getByRole('button', { name: 'Network', exact: true }).click();
   const partitionLines = page.locator('.network .partition-line');
   await expect(partitionLines).toHaveCount(2);
@@ -38,7 +38,7 @@ test('no proposer has a caption if only one would have room for it', async ({ pa
 
 test('what the servers hold fits a small phone', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  await openLesson(page, 'tangaroa-deposing/rushing?stop=timeout-s1');
+  await openLesson(page, 'tangaroa-broken.1.2.0/rushing?stop=timeout-s1');
   await expect(page.locator('.held > *').first()).toBeVisible();
   for (const part of await page.locator('.held > *, .role').all()) {
     const { x, width } = (await part.boundingBox())!;
@@ -56,7 +56,7 @@ test('the placeholder for a lost log is not a conflict', async ({ page }) => {
 });
 
 test('the logs mark every leader, including a stale one', async ({ page }) => {
-  await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
+  await openLesson(page, 'paxos-beside-raft.1.2.0/quarrel?stop=settle');
   const rows = page.locator('.logs').last().locator('.logs-name:has(.mark-crown:visible) b');
   await expect(rows).toHaveText(['S2', 'S4']);
 });

@@ -27,7 +27,7 @@ test('a link shows its question although the panel above it loads late', async (
     released.then(() => route.continue()),
   );
   // Here the panel is tall enough to push the question behind the buttons.
-  await page.goto('./#/lesson/vr-back-from-nothing/stale-primary?stop=crash-s3');
+  await page.goto('./#/lesson/vr-back-from-nothing.1.2.0/stale-primary?stop=crash-s3');
   await expectInSight(page.locator('.question'));
   await expect(page.locator('.message-list')).toHaveCount(0);
   release();

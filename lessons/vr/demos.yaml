@@ -7,7 +7,7 @@
     - wishes/problem:
         figure: [S1 "primary", S2 S3 "backup"]
     - wishes/s1-hears:
-        figure: [ClientRequest C1 -> S1 "X=1", ClientRequest C2 -> S1 "X=2", 'S1 "op 1: X=1, op 2: X=2"']
+        figure: [ClientRequest C1 -> S1, ClientRequest C2 -> S1, entries 1 2 of S1 "numbers 1 and 2"]
     - prepare/ask-backup:
         headline: S1 sends each request and its number to the backups, in a **Prepare** message.
         figure:
@@ -17,7 +17,7 @@
           - PrepareOK to S1 "PrepareOK"
           - S2 S3 "logged, not executed"
     - enough/ask-enough: A request is **committed** once a majority, or **quorum**, has logged it in one view. Imagine five replicas.
-    - enough/third-copy: The primary's own log is the third copy, so two backups complete a majority.
+    - enough/third-copy: The primary's own log is a copy too. Among five it needs two backups, and here one.
     - enough/s1-hears: Back in our group of three, one backup's answer is enough, so S1 executes and replies.
     - enough/settle:
         headline: The backups execute only when the primary tells them how much is committed.
@@ -30,6 +30,7 @@
   names: normal operation, normal case
   phrases: primary, PrepareOK, prepare, op number, reply, backup, log
   what-if:
+    attributes: focus=logs show=network
     start:
       - partition S1 C1 C2 | S2 S3
     ask: What if S1 is cut off from both backups, and gets another request?
@@ -85,6 +86,7 @@
   names: view change, changing views, primary failure
   phrases: DoViewChange, StartViewChange, StartView, new primary, quorum, intersect, old view, log
   what-if:
+    attributes: focus=logs show=network
     ask: What if the old primary, S1, restarts with an empty memory?
     before: [S1 "restarts?"]
     do: [restart S1, settle]
