@@ -58,11 +58,11 @@ for (const [width, height] of [
         .locator('.figure-main, .figure-panels')
         .evaluateAll((all) => all.map((one) => one.getBoundingClientRect()));
     };
-    const [network, narrow] = await boxesAt('pbft-forgetting/away');
+    const [network, narrow] = await boxesAt('pbft-forgetting.1.2.0/away');
     expect(narrow!.left).toBeCloseTo(network!.right, 0);
     expect(network!.width).toBeGreaterThanOrEqual(560);
     expect(network!.height).toBeGreaterThan(0.8 * height);
-    const [camp, wide] = await boxesAt('generals-camp/why');
+    const [camp, wide] = await boxesAt('generals-camp.1.2.0/why');
     expect(wide!.top).toBeCloseTo(camp!.bottom, 0);
   });
 
@@ -91,7 +91,7 @@ async function nodesThroughStep(page: Page): Promise<readonly (readonly number[]
 
 for (const [screen, place, change] of [
   ['page', 'paxos-four-phases/promise', 'a note appears'],
-  ['page', 'generals-camp/lieutenant', 'a table grows'],
+  ['page', 'generals-camp.1.2.0/lieutenant', 'a table grows'],
   ['page', 'shuttle/crack', 'a question asks for a node'],
   ['page', 'raft-log-repair.1.1.0/differ', 'logs get labels'],
   ['projector', 'paxos-four-phases/promise', 'a note appears'],

@@ -153,7 +153,7 @@ test('four healthy shuttle computers diverge one by one', async ({ open: page })
 
 test('a discarded message looks and reads differently from no message', async ({ open: page }) => {
   const panel = page.getByRole('region', { name: /Values received/ }).first();
-  await openLesson(page, 'generals-signed/misquote?stop=settle');
+  await openLesson(page, 'generals-signed.1.2.0/misquote?stop=settle');
   const forged = panel.getByRole('cell', { name: /^discarded RETREAT.*invalid signature$/ });
   await expect(forged).toHaveCount(1);
   await expect(forged.first().getByText('✕')).toBeVisible();

@@ -19,11 +19,11 @@
           - outcome L1 L2 decide ATTACK "the orders match, so both attack"
     - worlds/attack: If its order and the other's report differ, a lieutenant has a **tie**. Suppose that it then retreats.
     - worlds/ties
-    - worlds/next-round: Can any rule stop both attacks? L2's RETREAT is a lie on the left, true on the right.
+    - worlds/next-round: Can any rule stop both attacks? L2's RETREAT is a lie in one run, true in the other.
     - eyes
     - not-enough/same-for-l2: L2 cannot rule out a loyal C either. With unsigned **oral messages**, three generals cannot tolerate a traitor.
   question: forced
-  why: On the left, C is loyal and must be obeyed, and L1 can never rule that run out. So L1 must follow the order that it got from C, whatever L2 says.
+  why: In the first run, C is loyal and must be obeyed, and L1 can never rule that run out. So L1 must follow the order that it got from C, whatever L2 says.
   notes:
     worlds/next-round: 'These are Figures 1 and 2 of the paper by Lamport, Shostak and Pease. Ask the class to play L1, and to write down only what L1 receives.'
     eyes/ask-who-lies: 'Invite questions that L1 could ask. Answer as C with “I ordered ATTACK”, and as L2 with “C ordered RETREAT”.'
@@ -54,14 +54,7 @@
   stops:
     - messengers/begin
     - traitor/attack
-    - traitor/algorithm:
-        headline: That rule is the **oral message algorithm**, OM(1). Relay C's order, and obey the majority of three values.
-        figure:
-          - start reset
-          - run begin then finish "The oral message algorithm"
-          - messages from C "1. order"
-          - messages L1 L2 L3 -> L1 L2 L3 "2. relay"
-          - outcome L1 L2 L3 decide ATTACK "3. each obeys its majority"
+    - traitor/algorithm: That rule is the **oral message algorithm**, OM(1). Relay C's order, and obey the majority of three values.
     - lieutenant/next-round: C orders ATTACK. The traitor L3 reports EAT to L1, and nothing to L2, which counts as RETREAT.
     - lieutenant/finish:
         figure: [messages to L1, L1 "two against one"]
@@ -96,14 +89,6 @@
   setup: Loyal lieutenants must agree despite a traitor. The commander C **signs** its order, ATTACK:C, so nobody can forge it.
   stops:
     - seal/begin
-    - algorithm/rules:
-        headline: Lieutenants sign and relay orders for one round. They obey if all valid orders match, and otherwise retreat.
-        figure:
-          - start reset then leave out L3
-          - run begin then finish "With nobody lying"
-          - messages from C "signed order"
-          - messages L1 L2 -> L1 L2 "relay"
-          - outcome L1 L2 decide ATTACK "all say ATTACK, so both attack"
     - misquote/l3-turns:
         figure:
           [
@@ -118,6 +103,9 @@
           - messages L2 -> L1 "forged RETREAT"
           - L1 "discards the forgery"
           - caption "L1 has only one valid order."
+    - algorithm/rules:
+        headline: Lieutenants sign and relay orders for one round. They obey if all valid orders match, and otherwise retreat.
+        figure: [messages from C "signed order", messages L1 -> L2 "relay", L1 "has one valid order"]
     - two
     - two/begin: Now there are four generals. The traitor C signs ATTACK for L1 and L2, and RETREAT for L3.
   show: [network]
