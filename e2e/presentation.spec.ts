@@ -516,7 +516,7 @@ test('the sentence, the picture and the question stay in place, and the picture 
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 1280, height: 720 });
-  await present(page, 'pbft-three-phases/good', true);
+  await present(page, 'pbft-three-phases.1.2.0/good', true);
   const boxes = () =>
     Promise.all(
       ['words', 'figure', 'foot', 'progress'].map((part) =>

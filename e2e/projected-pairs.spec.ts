@@ -68,7 +68,7 @@ test('names each of two quorums, and draws them with different lines', async ({ 
   await page.addInitScript(() =>
     Object.defineProperty(Element.prototype, 'requestFullscreen', { value: undefined }),
   );
-  const [, right] = await project(page, 'pbft-overlap/behind?stop=settle');
+  const [, right] = await project(page, 'pbft-overlap.1.2.0/behind?stop=settle');
   const names = right.locator('.loop-key span').filter({ visible: true });
   await expect(names).toHaveText(['X=1', 'X=2']);
   for (const lines of [right.locator('.loop-line'), names.locator('path')]) {

@@ -24,7 +24,7 @@ test.afterEach(() => {
 });
 
 test('a question hides what would answer it, and the answer moves nothing', async ({ open: page }) => {
-  await openLesson(page, 'pbft-three-phases/good');
+  await openLesson(page, 'pbft-three-phases.1.2.0/good');
   await expect(name(page, 'S3')).toHaveAttribute('data-pickable');
   await expect(titles(page)).toHaveText(['request', 'pre-prepare', 'prepare', 'commit']);
   await expect(diagram(page).locator('.sequence-slot, [data-mark="settled"]')).toHaveCount(0);

@@ -7,20 +7,9 @@
     - stories/tell-c1:
         figure: [REQUEST from C1, REQUEST from C2, S1 "which comes first?"]
     - stories/wait-20ms
-    - behind/ask-behind:
-        headline: A replica executes its request once enough replicas, a **quorum**, support it. It counts itself too.
-        figure: [suppose S2 S1 "support X=1", suppose S1 S3 S4 "support X=2", byzantine S1]
-    - behind/settle:
-        headline: The Byzantine S1 (†) completes a quorum of two for each request, so the correct replicas disagree.
-        figure:
-          - suppose S2 S1 "a quorum for X=1"
-          - suppose S1 S3 "a quorum for X=2"
-          - neither S4
-          - byzantine S1
-          - caption "Both requests reach a quorum of two."
-    - numbers/ask-numbers:
-        headline: So PBFT needs three of four. Two such quorums share a correct replica, which supports only one request.
-        figure: [suppose S2 S1 S4 "X=1 would need S4 too", suppose S1 S4 S3 "a quorum for X=2", byzantine S1]
+    - behind/ask-behind: A replica executes its request once enough replicas, a **quorum**, support it. It counts itself too.
+    - behind/settle: The Byzantine S1 completes a quorum of two for each request, so the correct replicas disagree.
+    - numbers/ask-numbers: So PBFT needs three of four. Two such quorums share a correct replica, which supports only one request.
   show: [network]
   question: behind
   notes:
@@ -30,7 +19,6 @@
   names: 3f+1, quorum, equivocation, how many replicas
   phrases: 3f+1, 2f+1, intersect, overlap, quorum, at least one, equivocate
   what-if:
-    attributes: show=network beside=no
     start:
       - reset
       - S4 becomes Byzantine and equivocates to S3 C2
@@ -79,11 +67,11 @@
         headline: Executing takes a quorum of COMMITs. S3 has three, counting its own, so it executes `X=1`.
         figure: [COMMIT S1 S2 -> S3 "COMMIT"]
     - good/settle:
-        headline: Even if S1 lies (†), the next primary now hears of `X=1` from a correct replica.
+        headline: Even if S1 lies, the next primary now hears of `X=1` from a correct replica.
         figure:
-          - suppose S2 S3 S1 "sent COMMIT"
-          - suppose S3 S1 S4 "the next primary’s quorum"
-          - byzantine S1
+          - quorum S1 S2 S3 sent COMMIT to S3 "sent COMMIT"
+          - quorum S1 S3 S4 store X=1 "the next primary’s quorum"
+          - S3 "in both, and correct"
     - whole/start:
         headline: After three phases, each replica executes (✓) and replies. C1 waits for two **matching replies**.
         figure:
@@ -129,19 +117,19 @@
         headline: The primaries take turns, so S2 leads view 1, and C1 gets its reply.
         figure: [REPLY S2 S3 S4 -> C1 "reply", S2 "new primary", caption "It is S2’s turn."]
     - acted/tell-c1:
-        headline: A view change must also preserve earlier requests. Start again, with everyone signing that `X=1` comes first.
+        headline: A view change must also preserve earlier requests. Start again, with three replicas signing that `X=1` comes first.
         figure:
-          - S1 S2 S3 S4 "has 3 signatures"
+          - S1 S3 S4 "has 3 signatures"
+          - S2 "misses the request"
     - acted/drop-all:
         headline: Three signatures form a **certificate**. S3 learns that three replicas hold one, executes, and is cut off.
         figure: [S3 "executed X=1", caption "Only S3 has executed the request."]
     - envelopes/ask-envelopes:
         headline: The others time out and report to S2. Any three reports include a correct replica's certificate.
-        figure:
-          [suppose S3 S1 S2 "known to hold a certificate", suppose S1 S2 S4 "report to the next primary"]
+        figure: [VIEW-CHANGE S1 S4 -> S2, S2 "next primary"]
     - envelopes/every-node:
         headline: S2's **NEW-VIEW** must propose `X=1` again. It attaches the certificates, so that the backups can check.
-        figure: ['NEW-VIEW S2 -> S1 S4 "first: X=1"']
+        figure: [VIEW-CHANGE S1 S4 -> S2, NEW-VIEW S2 -> S1 S4]
     - outcome/settle:
         headline: View 1 executes `X=1` first, just as S3 did in view 0.
         figure: [S1 S2 S3 S4 "executed X=1"]
@@ -160,22 +148,14 @@
       - switch off BSW-CARRY
       - submit X=1 to C1
       - S1 receives REQUEST from C1
-      - every node receives PRE-PREPARE from S1
-      - every node receives PREPARE from every node
-      - S3 receives COMMIT from S1 S2
+      - S3 S4 receive PRE-PREPARE from S1
+      - S1 S3 S4 receive PREPARE from S3 S4
+      - S3 receives COMMIT from S1 S4
       - drop all
       - partition S1 S2 S4 C1 C2 | S3
     ask: Go back to before the view change. What if the new view ignored all certificates?
     before: [S3 "executed X=1", S2 "next primary"]
-    do:
-      [
-        fire view-change of S1,
-        fire view-change of S2,
-        fire view-change of S4,
-        settle,
-        submit X=2 to C2,
-        settle,
-      ]
+    do: [fire view-change of S1, fire view-change of S4, settle, submit X=2 to C2, settle]
     outcome: S2 puts C2's new request `X=2` first. But S3 has executed `X=1` first.
     after: ['PRE-PREPARE S2 -> S1 "first: X=2"', S2 "executed X=2", S3 "executed X=1"]
     check: [machine of S2 has X=2, machine of S3 has X=1, Agreement is violated]

@@ -156,7 +156,7 @@ describe('PBFT and VR', () => {
   });
 
   it('shows signers even if one PREPARE is enough', () => {
-    const { protocol, world } = last('pbft-overlap/behind', 'beside');
+    const { protocol, world } = last('pbft-overlap/behind');
     expect(certificatesDisplay(protocol, world)!.rows[1]!.cells.map(({ isProposal }) => isProposal)).toEqual([
       true,
       false,
