@@ -49,7 +49,7 @@ test('what the servers hold fits a small phone', async ({ page }) => {
 
 test('the placeholder for a lost log is not a conflict', async ({ page }) => {
   await openLesson(page, 'process-groups/middle?stop=p1-p2');
-  await expect(page.locator('.logs .value-cell', { hasText: 'lost' })).not.toHaveAttribute(
+  await expect(page.locator('.figure-main .value-cell', { hasText: 'lost' })).not.toHaveAttribute(
     'data-marks',
     /conflict/,
   );
