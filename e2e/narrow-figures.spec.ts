@@ -5,7 +5,7 @@ import { openLesson, test } from './helpers.ts';
 test.beforeEach(({ page }) => page.setViewportSize({ width: 390, height: 844 }));
 
 test('a narrow figure has a button that heals the partition in both runs', async ({ page }) => {
-  await openLesson(page, 'paxos-beside-raft.1.2.0/quarrel?stop=settle');
+  await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
   await page.getByRole('button', { name: 'Network', exact: true }).click();
   const partitionLines = page.locator('.network .partition-line');
   await expect(partitionLines).toHaveCount(2);
@@ -56,7 +56,7 @@ test('the placeholder for a lost log is not a conflict', async ({ page }) => {
 });
 
 test('the logs mark every leader, including a stale one', async ({ page }) => {
-  await openLesson(page, 'paxos-beside-raft.1.2.0/quarrel?stop=settle');
+  await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
   const rows = page.locator('.logs').last().locator('.logs-name:has(.mark-crown:visible) b');
   await expect(rows).toHaveText(['S2', 'S4']);
 });
