@@ -87,7 +87,7 @@ test('pausing the leader gives two crowns', async ({ open: page }) => {
 
 test('crashing the server as the lesson says loses its entry', async ({ open: page }) => {
   await navigate(page, '#/lesson/raft-lost-write/power?stop=try');
-  const entry = page.locator('.logs [data-entry="S2 1"]');
+  const entry = page.locator('[data-entry="S2 1"]');
   await expect(entry).toBeVisible();
   await (await menuOf(page, 'S2')).getByRole('button', { name: 'Crash S2' }).click();
   await expect(entry).toHaveCount(0);

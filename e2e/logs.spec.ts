@@ -4,7 +4,7 @@ import { waitForAnimations, openLesson, settled, test } from './helpers.ts';
 
 test('a phone shows a joint configuration in full', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openLesson(page, 'raft-membership/go-on?stop=write-d');
+  await openLesson(page, 'raft-membership/new?stop=deliver-appendentries');
   const text = page.locator('[data-entry="S1 4"] b');
   await expect(text).toHaveText('S123+345');
   await expect.poll(() => text.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);

@@ -158,8 +158,8 @@ test('the overview of steps does not answer the open question', async ({ page })
     page.locator(`.overview ${part}`),
   );
   await page.getByRole('button', { name: 'Step 2 of 6' }).click();
-  await expect(current!.locator('.logs .value-cell').first()).toBeVisible();
-  const committed = current!.locator('.logs [data-marks~=committed]').getByText('L=0', { exact: true });
+  await expect(current!.locator('[data-entry] .value-cell').first()).toBeVisible();
+  const committed = current!.locator('[data-marks~=committed]').getByText('L=0', { exact: true });
   await expect(committed).toHaveCount(0);
   await expect(later!.locator('.still')).toHaveCount(0);
 
