@@ -359,7 +359,7 @@ export async function walk([width, height, andFullText, moves = 0, challenges = 
     };
     const isWhole = (element: Element): boolean => isInSight(element, 'top') && isInSight(element, 'bottom');
     const pictures = [...document.querySelectorAll('.figure-main, .figure-panels')].filter(isWhole);
-    const runs = document.querySelectorAll('.figure').length;
+    const runs = document.querySelector('.run-switch') ? 1 : document.querySelectorAll('.figure').length;
     if (
       !['.figure-main', '.figure-panels'].some(
         (kind) => pictures.filter((it) => it.matches(kind)).length === runs,

@@ -55,7 +55,7 @@ export async function loadLesson(
       return loadLesson({ page: 'end', lesson: route.lesson }, own);
     const hasStep =
       plainId(lesson.id) === plainId(route.lesson) && lesson.steps.some((one) => one.id === step);
-    if (!hasStep || (namesMoment(route) && !isCurrent(rev, lesson)))
+    if (!hasStep || route.run || (namesMoment(route) && !isCurrent(rev, lesson)))
       [lesson, route] = await (await import('./older-link.ts')).openOlderLink(route, source);
   }
   const loaded = lesson && (await withRuns(lesson));

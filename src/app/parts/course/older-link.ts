@@ -1,9 +1,10 @@
 /** Translates the address of a link that was made with another version of its lesson. */
 import type { LessonSource } from '../../../course/compat/lesson-source.ts';
 import { resolveLink } from '../../../course/compat/resolve-link.ts';
+import { editionIn } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { editionOfLink, loadEdition } from './editions.ts';
-import type { LessonRoute } from './open-lesson.ts';
+import { type LessonRoute, openLesson } from './open-lesson.ts';
 
 /** The moments of the script that a link's branches start from. Those in `also` count from the branch on screen. */
 function forksOf({ from, run, also = '' }: LessonRoute): readonly number[] {
@@ -11,6 +12,22 @@ function forksOf({ from, run, also = '' }: LessonRoute): readonly number[] {
   const shown = from === undefined ? [] : [from];
   const others = also.split(',').map((branch) => Number.parseInt(branch, 10));
   return [...shown, ...others.filter((index) => index < (shown[0] ?? Infinity))];
+}
+
+/** Figures are no part of a lesson's script, so an unchanged script may have lost the run in which a what-if began. */
+async function hasRun(lesson: Lesson, route: LessonRoute, source: LessonSource): Promise<boolean> {
+  const [protocol, second] = await Promise.all(
+    [lesson, lesson.beside].map(async (run) => run && source.protocol(run.protocol)),
+  );
+  const { lessonPlayer, warning } = openLesson(lesson, protocol!, second && { protocol: second }, {
+    page: 'lesson',
+    lesson: lesson.id,
+    step: route.step,
+    stopNumber: route.stopNumber,
+    run: route.run,
+  });
+  lessonPlayer.close();
+  return warning === undefined;
 }
 
 /** The lesson to open and the address within it. `mayBeEarlier`: see `resolveLink`. */
@@ -29,6 +46,11 @@ export async function translateRoute(
   );
   if (!found) return [undefined, route];
   const { lesson, step, stopNumber, notice, keepsBranches } = found;
+  if (route.run !== undefined && edition && mayBeEarlier && !editionIn(lesson.id)) {
+    const isLost = !(await hasRun(lesson, { ...route, step, stopNumber }, source));
+    const earlier = isLost && (await loadEdition(route.lesson, edition.release).catch(() => undefined));
+    if (earlier && (await hasRun(earlier, route, source))) return [earlier, { ...route, lesson: earlier.id }];
+  }
   // A what-if in a figure's run has a checksum of its own, which `openLesson` compares.
   const isKept = keepsBranches || (route.run !== undefined && notice === undefined);
   // The checksum covers the first run's fork. Other moments are only numbers, which another script gives another meaning.
