@@ -32,6 +32,9 @@ const at = ({ x, y }: { readonly x: number; readonly y: number }): CSSProperties
   translate: `${x.toFixed(1)}px ${y.toFixed(1)}px`,
 });
 
+/** In px. A lower figure has no room for both the cube and its footer. */
+const LOW = 360;
+
 /** Fills its container. */
 export function ValencyView(props: NetworkProps): ReactElement {
   const { moment, viewModel, selection, pickable, onAct, isTask } = props;
@@ -41,6 +44,8 @@ export function ValencyView(props: NetworkProps): ReactElement {
   const foot = useRef<HTMLDivElement>(null);
   const size = useSize(root);
   const footSize = useSize(foot, (picture) => ({ ...picture, height: isSideBySide(picture) ? 44 : 84 }));
+  // A lesson's text can say what happens, and the cube needs the room.
+  const isBare = marks.step !== undefined && size !== undefined && !isSideBySide(size) && size.height < LOW;
   const { ids } = world.setup.cluster;
   const valency = useMemo(() => viewModel.valency?.(world), [viewModel, world]);
   const layout = useMemo(
@@ -90,7 +95,7 @@ export function ValencyView(props: NetworkProps): ReactElement {
       ref={root}
       role="group"
       aria-label={`The network between ${ids.join(', ')}; ${plural(world.inFlight.length, 'message')} in flight`}
-      className={`valency${layout?.isRoomy ? '' : ' valency-small'}${size && !isSideBySide(size) ? ' valency-upright' : ''}`}
+      className={`valency${layout?.isRoomy ? '' : ' valency-small'}${size && !isSideBySide(size) ? ' valency-upright' : ''}${isBare ? ' valency-bare' : ''}`}
     >
       {layout && valency && (
         <>
@@ -210,7 +215,7 @@ export function ValencyView(props: NetworkProps): ReactElement {
       )}
       {valency && (
         <div ref={foot} className="valency-foot">
-          <p className="valency-says" role="status">
+          <p className={isBare ? 'visually-hidden' : 'valency-says'} role="status">
             {verdictOf(valency) ?? (
               <span className="player-only">
                 You are the scheduler, and decide which message arrives next.

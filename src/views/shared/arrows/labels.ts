@@ -78,8 +78,11 @@ export function labelsOf(
     avoided: lines,
   });
   const ended = trails.filter(({ state }) => state !== 'in flight');
-  for (const wording of new Set(ended.map((trail) => inWords(trail.labels[0]!)))) {
-    const group = ended.filter((trail) => inWords(trail.labels[0]!) === wording);
+  // A request and the entry that it becomes carry the same value, but are different messages.
+  const kindOf = ({ title, labels: [first] }: ArrowTrail): string =>
+    [inWords(first!), ...(first!.cells ? [title, first!.cells[0]!.corner] : [])].join();
+  for (const kind of new Set(ended.map(kindOf))) {
+    const group = ended.filter((trail) => kindOf(trail) === kind);
     const { title, labels: wordings } = group[0]!;
     const isNew =
       title &&

@@ -80,7 +80,7 @@ export function rowsOf(
     const { index, epoch, isCheckpoint } = snapshot;
     const box = boxOf({ left: covered[0]!.left, width: covered.reduce((sum, { width }) => sum + width, 0) });
     const name = isCheckpoint ? 'checkpoint' : 'snapshot';
-    const text = box.width >= 130 ? `${name} ${span(1, index)}` : span(1, index);
+    const text = box.width >= (index === 1 ? 100 : 130) ? `${name} ${span(1, index)}` : span(1, index);
     const cell = cellIn(
       { text, ...(!isCheckpoint && { epoch }), marks: ['snapshot'] },
       { ...box, height },

@@ -52,8 +52,11 @@ export const waitingTokens: PlaceWaiting = ({ tokens, centerOf }, nodes, room, e
         ...facesOf(crowd, em, isForClient(first), true),
         ...(crowd.length === 1
           ? [
-              targetOf([other], em, undefined, first.wording.cells?.slice(-1)),
+              ...(first.wording.cells
+                ? [targetOf([other], em, undefined, first.wording.cells.slice(-1))]
+                : []),
               targetOf([`${other} ${first.wording.text}`.trim()], em),
+              targetOf([other], em),
             ]
           : []),
       ];

@@ -31,7 +31,10 @@ export function widthsOf(width: number, { hasClients, hasQueues, hasNotes, logs 
   const radius = isNarrow ? clamp(width / 19, 15, 21) : 28;
   const servers = Math.round(2 * radius + (isNarrow ? 12 : 20));
   const free = Math.floor(width) - clients - servers - MARGIN;
-  const least = Math.min(hasQueues ? (isNarrow ? 116 : 240) : 36, free * (hasQueues ? 0.42 : 0.12));
+  const least = Math.min(
+    hasQueues ? (isNarrow ? 116 : 240) : 36,
+    free * (hasQueues ? (isNarrow && logs > 0 ? 0.6 : 0.42) : 0.12),
+  );
   const wanted = Math.min(
     hasQueues ? 340 : 250,
     free * (hasQueues ? 0.42 : isNarrow && logs > 0 ? 0.27 : 0.31),
@@ -41,7 +44,10 @@ export function widthsOf(width: number, { hasClients, hasQueues, hasNotes, logs 
   // Entries would like more than their least width, and take some of that from the notes. The servers stay put from step to step.
   const rest = Math.max(free - (isNarrow ? 1.35 : 2.2) * logs, 0.38 * free);
   const share = Math.min(1, rest / (wanted + usualNotes));
-  const notes = hasNotes && spare >= NARROWEST_NOTES ? Math.min(spare, Math.max(90, share * usualNotes)) : 0;
+  const notes =
+    hasNotes && !(isNarrow && hasQueues) && spare >= NARROWEST_NOTES
+      ? Math.min(spare, Math.max(90, share * usualNotes))
+      : 0;
   const right = Math.floor(clients + clamp(free - logs - notes, least, Math.max(least, wanted)));
   return {
     arcs: [clients, right],
