@@ -34,7 +34,7 @@ it('changes the kind of picture at few presses of the main path, which does not 
   const kinds = core.map(kindsOf);
   const presses = kinds.flatMap((own) => own.slice(1).map((kind, i) => kind !== own[i]));
   expect(presses.length).toBeLessThanOrEqual(416);
-  expect(presses.filter(Boolean).length).toBeLessThanOrEqual(97);
+  expect(presses.filter(Boolean).length).toBeLessThanOrEqual(54);
 });
 
 describe.each(core)('$id', (lesson) => {
@@ -43,7 +43,7 @@ describe.each(core)('$id', (lesson) => {
   const { viewModel, facts } = lessonPlayer.protocol;
   const viewAt = (index: number, isMoving = false) => stopView(lesson, stops, { index, isMoving });
   const marksAt = (index: number, isMoving = false) =>
-    withLeftOut(stopMarks(viewAt(index, isMoving), lessonPlayer, index), lessonPlayer, index);
+    withLeftOut(stopMarks(viewAt(index, isMoving), lessonPlayer, index), lessonPlayer);
   /** The presses that go on in the same picture of the lesson's own run. */
   const continued = [...stops.keys()]
     .slice(1)
@@ -126,13 +126,9 @@ it('leaves the heartbeats of the crashed leader out of the first lesson, and kee
   const lessonPlayer = play(course.get('five-servers')!);
   const { lesson, playback, protocol } = lessonPlayer;
   const marksAt = (index: number) =>
-    withLeftOut(
-      stopMarks(stopView(lesson, playback.stops, { index }), lessonPlayer, index),
-      lessonPlayer,
-      index,
-    );
+    withLeftOut(stopMarks(stopView(lesson, playback.stops, { index }), lessonPlayer, index), lessonPlayer);
   const { inFlight } = playback.branch.moments[playback.stops[0]!.to]!.world;
-  expect(inFlight.map(({ id }) => marksAt(1).isLeftOut!(id))).toEqual([true, true, true, true]);
+  expect(inFlight.map((message) => marksAt(1).isLeftOut!(message))).toEqual([true, true, true, true]);
   const index = playback.stops.findIndex(({ step, asks }) => lesson.steps[step]!.id === 'promise' && asks);
   const source = {
     moment: playback.branch.moments[playback.stops[index]!.to]!,

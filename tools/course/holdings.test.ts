@@ -50,16 +50,21 @@ const stops = (path: string, width?: number) =>
 
 it('shows which side of a partition commits, and the count that the other lacks', () => {
   const { says, notes } = stops('five-servers/two').at(-1)!;
-  expect(says[0]).toBe('1: X=5, committed; 2: Y=8, committed; 3: Z=1, conflicts with S3; acks: 2, needs 3');
-  expect(says[3]).toBe('1: X=5, committed; 2: Y=8, committed; 3: Z=2, committed');
+  expect(says[0]).toBe(
+    '1: X=5, committed, reported to C2; 2: Y=8, committed; 3: Z=1, conflicts with S3; acks: 2, needs 3',
+  );
+  expect(says[3]).toBe(
+    '1: X=5, committed, reported to C2; 2: Y=8, committed; 3: Z=2, committed, reported to C2',
+  );
   expect(notes.map(({ node }) => node)).toEqual(['S1', 'S3']);
 });
 
 it.each([876, 390])(
   'strikes out what was overwritten, over the same indexes at every server, at %i px',
   (width) => {
-    const { says, shapes } = stops('five-servers/mended', width).at(-1)!;
-    expect(says.map((text) => text.endsWith('3: Z=2, committed; 3: Z=1, deleted'))).toEqual([
+    const all = stops('five-servers/mended', width).at(-1)!;
+    const [says, shapes] = [all.says.slice(0, 5), all.shapes.slice(0, 5)];
+    expect(says.map((text) => text.endsWith('3: Z=2, committed, reported to C2; 3: Z=1, deleted'))).toEqual([
       true,
       true,
       false,
@@ -157,16 +162,21 @@ it.each([
 );
 
 it.each(['five-servers', 'vr-primary', 'pbft-three-phases'])(
-  'says neither what is committed nor how many votes that takes while %s asks',
+  'says neither what is newly committed nor how many votes that takes while %s asks',
   (id) => {
-    const [asking, telling] = [true, false].map((isAsking) =>
-      stops(id)
-        .flatMap(({ marks, says }) => (Boolean(marks.hidesHints) === isAsking ? says : []))
-        .join(),
-    );
-    expect(asking).toContain('X=');
-    expect(asking).not.toMatch(/committed|needs|state|of \d votes/);
-    expect(telling).toMatch(/committed/);
+    const committedIn = (says: readonly string[]): readonly string[] =>
+      says.join().match(/\d+: \S+, committed/g) ?? [];
+    const all = stops(id);
+    const asking = all.filter(({ marks }) => marks.hidesHints);
+    const unseen = asking.flatMap((stop) => {
+      const seen = all.slice(0, all.indexOf(stop)).findLast(({ marks }) => !marks.hidesHints);
+      return committedIn(stop.says).filter((entry) => !committedIn(seen?.says ?? []).includes(entry));
+    });
+    const said = asking.flatMap(({ says }) => says).join();
+    expect(said).toContain('X=');
+    expect(said).not.toMatch(/needs|state|of \d votes/);
+    expect(unseen).toEqual([]);
+    expect(committedIn(all.flatMap(({ says }) => says))).not.toEqual([]);
   },
 );
 
@@ -178,7 +188,7 @@ it('keeps the same arrows while an answer plays and when it rests, but withholds
       (isMoving) => figureMarks(stopView(lesson, playback.stops, { index, isMoving }), lessonPlayer).subject!,
     );
   }).at(-1)!;
-  expect(moving!.messages.map(({ message }) => message.to)).toEqual(['S2', 'S4', 'S5']);
+  expect(moving!.messages.map(({ message }) => message.to)).toEqual(['S2', 'S4', 'S5', 'C2']);
   expect(moving!.messages).toEqual(resting!.messages);
   expect(moving!.entries).toEqual([]);
 });

@@ -23,6 +23,8 @@ export interface LessonLink {
   readonly rev?: string | undefined;
   /** Set if it leads into a figure's own run. */
   readonly run?: string | undefined;
+  /** The moment of the script that its question is about. */
+  readonly cited?: number | undefined;
   /** The moments at which its what-if branches leave the script. */
   readonly forks: readonly number[];
 }
@@ -185,7 +187,8 @@ async function resolveByEdition(
   const same = [nearest, ...stops].find(
     (stop) => stop.challenge === undefined && stopHash(current, stop) === wanted,
   );
-  const forksOf = ({ branch }: Played): number => hashOf(link.forks.map((at) => branch.moments[at]?.world));
+  const forksOf = ({ branch }: Played): number =>
+    hashOf(link.forks.concat(link.cited ?? []).map((at) => branch.moments[at]?.world));
   if (same && (link.run === undefined || !mayBeEarlier) && forksOf(old) === forksOf(current))
     return resolved(current, same, true, notice);
   return mayBeEarlier

@@ -44,6 +44,7 @@ describe('the line beside a moving picture', () => {
       `${REASON}. Watch S1:`,
     ],
     ['a first sentence without spaces', `S1が当選する。${REASON}.`, '=> elect S1', 'S1が当選する。'],
+    ['the first item of a list', `1. S1 runs.\n2. ${REASON}.`, '=> elect S1', 'S1 runs.'],
     ['a first sentence of any length', `${REASON}. It wins.`, '=> elect S1', `${REASON}.`],
     ['there during one quick change too', LONG, `=> crash S1\n\n${HEADLINE}`, 'S1 wins term 1.'],
   ])('is %s', (_, text, below, line) => {

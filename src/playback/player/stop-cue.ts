@@ -36,16 +36,14 @@ export function splitAtFirstSentence(
 }
 
 /**
- * The sentence that comes ahead of the rest of the stop's lead. It is undefined if the lead comes all at once: because it is
- * short, is not shown yet, opens with no paragraph, or ends in a colon or an ellipsis that the animation completes.
+ * The sentence or list item that comes ahead of the rest of the stop's lead. It is undefined if the lead comes all at once: because it is
+ * short, is not shown yet, opens with another block, or ends in a colon or an ellipsis that the animation completes.
  */
 export function cueOf(step: Step, stop: CuedStop): readonly Inline[] | undefined {
   const lead = leadOf(step, stop);
   const words = plainProse(lead);
-  return leadTells(step, stop) ||
-    countWords(words) <= SHORT ||
-    /([:：…]|\.{3})$/.test(words) ||
-    lead[0]!.kind !== 'paragraph'
-    ? undefined
-    : splitAtFirstSentence(lead[0]!.text)[0];
+  if (leadTells(step, stop) || countWords(words) <= SHORT || /([:：…]|\.{3})$/.test(words)) return undefined;
+  const opening = lead[0]!;
+  if (opening.kind === 'list') return opening.items[0];
+  return opening.kind === 'paragraph' ? splitAtFirstSentence(opening.text)[0] : undefined;
 }

@@ -36,7 +36,13 @@ export async function translateRoute(
   source: LessonSource,
   mayBeEarlier: boolean,
 ): Promise<readonly [Lesson | undefined, LessonRoute]> {
-  const link = { ...route, step: route.step ?? '1', forks: forksOf(route) };
+  const event = (route.from ?? route.run) === undefined ? /^event\.(\d+)/.exec(route.why ?? '') : null;
+  const link = {
+    ...route,
+    step: route.step ?? '1',
+    forks: forksOf(route),
+    cited: event ? Number(event[1]) : undefined,
+  };
   const edition = editionOfLink(route);
   const found = await resolveLink(
     link,

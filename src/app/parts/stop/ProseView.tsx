@@ -127,18 +127,19 @@ export function ProseView({ prose, isOpening }: ProseViewProps): ReactElement {
         }
         if (passage.kind !== 'list')
           return <RichText key={i} node={passage} Text={InlineText} Blocks={ProseView} />;
+        const opens = (isOpening && i === 0) || undefined;
         const items = passage.items.map((item, j) => (
-          <li key={j}>
+          <li key={j} data-rest={j > 0 ? opens : undefined}>
             <InlineText text={item} />
             <ProseView prose={passage.nested?.[j] ?? []} />
           </li>
         ));
         return passage.ordered ? (
-          <ol key={i} start={passage.start} className="points">
+          <ol key={i} start={passage.start} className="points" data-opening={opens}>
             {items}
           </ol>
         ) : (
-          <ul key={i} className="points">
+          <ul key={i} className="points" data-opening={opens}>
             {items}
           </ul>
         );

@@ -1,6 +1,7 @@
 /** Chooses the messages that a lesson never draws, so that none appears or vanishes between a picture's motion and its rest. */
 import { readFigure, stretchesOf } from '../../../course/lesson/figure/figure.ts';
 import { picturedStop } from '../../../course/lesson/stops.ts';
+import type { Message } from '../../../engine/world.ts';
 import { targetOf } from '../../../playback/player/invited-move.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { type MessageRecord, messagesUpTo } from '../../../simulator/timeline/messages.ts';
@@ -8,21 +9,21 @@ import { FEW } from '../../../views/shared/arrows/token-shape.ts';
 import { defaultSubject, hasEffect } from '../../../views/shared/subject/default-subject.ts';
 import type { Marks } from '../../../views/shared/subject/marks.ts';
 
-/** Ids start over when a run is reset, so a message is known by the moment of its sending too. */
-const keyOf = ({ message, sent }: MessageRecord): string => `${sent.index} ${message.id}`;
+/** Ids start over when a run is reset. */
+const keyOf = ({ id, sentAt }: Pick<Message, 'id' | 'sentAt'>): string => `${id} ${sentAt}`;
 
 /**
  * A message is left out if it is in flight when a figure names others, and never matters: no figure or move names it or a reply to it,
- * and its arrival changes nothing in the picture. Returns the ids for each stop.
+ * and its arrival changes nothing in the picture.
  */
-function leftOutAt(
+function leftOutOf(
   { lesson, playback: { stops, beside }, script }: LessonPlayer,
   side: number,
-): readonly ReadonlySet<number>[] {
+): Marks['isLeftOut'] {
   const runs = beside ? [script.own, beside] : [script.own];
   const { viewModel } = runs[side]!.protocol;
   const [unnamed, wanted] = [new Set<string>(), new Set<string>()];
-  const recordsAt = stops.map((stop) => {
+  for (const stop of stops) {
     const stretch = stretchesOf(stop, runs)[side]!;
     const pictured = picturedStop(lesson.steps[stop.step]!, stops, stop);
     const figure = pictured.figure?.form === 'runs' ? undefined : pictured.figure;
@@ -40,27 +41,18 @@ function leftOutAt(
       ...ended.filter((one) => invited.includes(one.message.id) || hasEffect(one, stretch)),
       ...flying.filter(isEntry),
     ])
-      wanted.add(keyOf(record));
-    if (named) for (const record of flying) unnamed.add(keyOf(record));
-    return [...ended, ...flying];
-  });
-  return recordsAt.map(
-    (records) =>
-      new Set(
-        records.flatMap((one) => (unnamed.has(keyOf(one)) && !wanted.has(keyOf(one)) ? one.message.id : [])),
-      ),
-  );
+      wanted.add(keyOf(record.message));
+    if (named) for (const { message } of flying) unnamed.add(keyOf(message));
+  }
+  return (message) => unnamed.has(keyOf(message)) && !wanted.has(keyOf(message));
 }
 
-const known = new WeakMap<LessonPlayer, readonly (readonly ReadonlySet<number>[])[]>();
+const known = new WeakMap<LessonPlayer, readonly Marks['isLeftOut'][]>();
 
 /** Adds the choice to the marks of a stop that shows the lesson's own runs. */
-export function withLeftOut(marks: Marks, lessonPlayer: LessonPlayer, stopIndex: number): Marks {
-  if (!known.has(lessonPlayer))
-    known.set(
-      lessonPlayer,
-      (lessonPlayer.playback.beside ? [0, 1] : [0]).map((side) => leftOutAt(lessonPlayer, side)),
-    );
-  const [first, second] = known.get(lessonPlayer)!.map((sets) => (id: number) => sets[stopIndex]!.has(id));
+export function withLeftOut(marks: Marks, lessonPlayer: LessonPlayer): Marks {
+  const sides = lessonPlayer.playback.beside ? [0, 1] : [0];
+  const [first, second] = known.get(lessonPlayer) ?? sides.map((side) => leftOutOf(lessonPlayer, side));
+  known.set(lessonPlayer, [first, second]);
   return { ...marks, isLeftOut: first, beside: marks.beside && { ...marks.beside, isLeftOut: second } };
 }

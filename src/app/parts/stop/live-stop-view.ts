@@ -83,9 +83,7 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
   const hasLeft = view.isWhatIf || topic !== undefined;
   const marks = hasLeft
     ? { ...keptMarks(own, lessonPlayer, offered), hidesHints: view.hidden.hints && !view.isWhatIf }
-    : (!view.challenge &&
-        runNumber === undefined &&
-        ifLoaded(loadLeftOut)?.withLeftOut(own, lessonPlayer, stopIndex)) ||
+    : (!view.challenge && runNumber === undefined && ifLoaded(loadLeftOut)?.withLeftOut(own, lessonPlayer)) ||
       own;
   // A flawed fix has the note of a weakened protocol, and the picture of both runs has titles.
   const hasNewRule =

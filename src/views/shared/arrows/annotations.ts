@@ -81,7 +81,7 @@ export function annotationsOf(
   const { viewModel, viewpoint, centerOf, titleRoom = 0 } = figure;
   const fits = (name: string): boolean => titleWidth(name, USUAL_FONTS.smallest) <= titleRoom;
   const tokens = inFlight.flatMap((token) =>
-    invited?.messages.includes(token.id) ? { ...token, isInvited: true } : isLeftOut?.(token.id) ? [] : token,
+    invited?.messages.includes(token.id) ? { ...token, isInvited: true } : isLeftOut?.(token) ? [] : token,
   );
   if (!subject || now > subject.at || now < (marks.stop?.from ?? 0))
     return { tokens, trails: [], notes: [], centerOf };

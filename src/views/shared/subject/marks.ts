@@ -1,6 +1,6 @@
 /** Highlights what a sentence mentions, in both the text and the figure. */
 import { createContext, useContext } from 'react';
-import type { NodeId } from '../../../engine/world.ts';
+import type { Message, NodeId } from '../../../engine/world.ts';
 import type { Argument, MoveTarget, Subject } from '../../../simulator/timeline/subject.ts';
 import type { BothRuns } from './both-runs.ts';
 import type { Branch } from '../../../simulator/timeline/timeline.ts';
@@ -55,8 +55,8 @@ export interface Marks {
     | undefined;
   /** Properties appear only if they are violated or `stepText` names them. */
   readonly hidesOtherProperties?: boolean | undefined;
-  /** Whether the message with this id is drawn neither in motion nor at rest. Without it, only the picture at rest leaves any out. */
-  readonly isLeftOut?: ((message: number) => boolean) | undefined;
+  /** Whether a message is drawn neither in motion nor at rest. Without it, only the picture at rest leaves any out. */
+  readonly isLeftOut?: ((message: Pick<Message, 'id' | 'sentAt'>) => boolean) | undefined;
   /** Only the subject's own quorums are outlined. */
   readonly hidesQuorums?: boolean;
   /** A question is open, so nothing may be drawn that answers it. */
