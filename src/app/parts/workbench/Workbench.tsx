@@ -22,11 +22,11 @@ import { timelineCommand, timelineStore, toggleTimeline } from './timeline-store
 import { Figure } from './Figure.tsx';
 import { type FigureView, titlesOf } from './figure-view.ts';
 import type { StopView } from '../../../playback/player/stop-view.ts';
-import { LessonUndo } from './UndoButtons.tsx';
 import { HealInBar, useCanHeal } from './heal-in-bar.ts';
 
 const Announcer = lazyPart(async () => (await import('./Announcer.tsx')).Announcer);
 const PlaybackControls = lazyPart(async () => (await import('./PlaybackControls.tsx')).PlaybackControls);
+const LessonUndo = lazyPart(async () => (await import('./UndoButtons.tsx')).LessonUndo);
 const PairSwitch = lazyPart(async () => (await import('./RunSwitch.tsx')).PairSwitch);
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
 
