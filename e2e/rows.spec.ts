@@ -123,6 +123,32 @@ for (const [device, size, drag] of [
     });
   });
 
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('a tap on a link only opens its menu, even where that appears under the finger', async ({ page }) => {
+    await openLab(page, 'raft/two-clients');
+    await pause(page);
+    for (const share of [0.55, 0.65, 0.75, 0.85]) {
+      await node(page, 'S1').tap();
+      await page.keyboard.press('Escape');
+      const { x, y } = await page
+        .locator('[data-link="S1 S5"] > path')
+        .evaluate((path: SVGPathElement, part) => {
+          const point = path
+            .getPointAtLength(path.getTotalLength() * part)
+            .matrixTransform(path.getScreenCTM()!);
+          return { x: point.x, y: point.y };
+        }, share);
+      await page.touchscreen.tap(x, y);
+      await waitForAnimations(page);
+      await expect(page.getByRole('dialog')).toBeVisible();
+      await expect(page.locator('.link-cut, .link-slow')).toHaveCount(0);
+      await page.keyboard.press('Escape');
+    }
+  });
+});
+
 test('by hand, a message waits in the row of its receiver, and a click delivers it', async ({ page }) => {
   await openLab(page);
   await untilSomebodyLeads(page);

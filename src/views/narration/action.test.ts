@@ -43,6 +43,12 @@ it.each<[string, ...Action[]]>([
     { kind: 'cut', links: linksBetween(['S1'], ['S2', 'C1']) },
     { kind: 'heal', links: linksBetween(['S1'], ['S2']) },
   ],
+  [
+    'S2 can reach S1.',
+    { kind: 'cut', links: linksBetween(['S1'], ['S2', 'S3', 'C1']) },
+    { kind: 'cut', links: linksBetween(['S2'], ['S3', 'C1']) },
+    { kind: 'heal', links: linksBetween(['S2'], ['S1']) },
+  ],
   ['The network heals', isolation, { kind: 'heal', links: isolation.links }],
   ['switched off at S2 only', { kind: 'switch', rule, on: false, node: 'S2' }],
   ['Timers resume', { kind: 'hold', held: false }],

@@ -37,7 +37,8 @@ export function classifyAction(action: Action, before: World): ClassifiedAction 
   const staysFaulty = (a: NodeId, b: NodeId): boolean =>
     !has(a, b) && (isCut(before, a, b) || slownessOf(before, a, b) > 0);
   if (!ids.some((a) => ids.some((b) => staysFaulty(a, b)))) return { kind: 'full repair' };
-  const node = ends.find(
+  // If both ends were alone, the one that moved comes first.
+  const node = links[0]?.find(
     (id) =>
       links.length === 2 * (ends.length - 1) &&
       links.every((link) => link.includes(id)) &&

@@ -9,6 +9,9 @@ const TREMOR = 8;
 /** A finger that rests for this many ms before it moves does not scroll. */
 const HOLD = 300;
 
+/** A tap ends with its click or, if none comes, with the next input. */
+const AFTER_TAP = ['click', 'pointerdown', 'keydown'];
+
 interface StrokeHandlers {
   /** Whether a finger that sets out like this draws, even in a direction that would scroll the page. */
   readonly isGuided: (stroke: Stroke) => boolean;
@@ -37,6 +40,7 @@ export function useStroke(
     const element = ref.current;
     if (!element) return;
     let drag: Drag | undefined;
+    let isTapped = false;
     const stop = (): void => {
       drag = undefined;
       newest().onDraw(undefined);
@@ -70,7 +74,16 @@ export function useStroke(
       const at = contentPointIn(element, event);
       stop();
       if (extentOf([...stroke, at]) >= PRESS) newest().onRelease(stroke);
-      else if (!isOnButton) newest().onPress?.(at);
+      else if (!isOnButton) {
+        isTapped = event.pointerType === 'touch';
+        newest().onPress?.(at);
+      }
+    };
+    // A tap's click comes after the menu that the tap has opened, and would choose whatever lies under the finger.
+    const click = (event: Event): void => {
+      if (isTapped && event.type === 'click' && !element.contains(event.target as Node))
+        event.stopPropagation();
+      isTapped = false;
     };
     // `touch-action` goes by the element that is touched, and any label may lie on top of a guide.
     const touch = (event: TouchEvent): void => {
@@ -91,6 +104,7 @@ export function useStroke(
     window.addEventListener('pointerup', up);
     window.addEventListener('pointercancel', stop);
     window.addEventListener('keydown', escape);
+    for (const type of AFTER_TAP) window.addEventListener(type, click, true);
     return () => {
       stop();
       element.removeEventListener('pointerdown', down);
@@ -99,6 +113,7 @@ export function useStroke(
       window.removeEventListener('pointerup', up);
       window.removeEventListener('pointercancel', stop);
       window.removeEventListener('keydown', escape);
+      for (const type of AFTER_TAP) window.removeEventListener(type, click, true);
     };
   }, [ref, canDraw]);
 }
