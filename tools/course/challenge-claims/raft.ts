@@ -95,7 +95,7 @@ export const raft: ChallengeClaims = {
         before: 'S3 is leader',
         after: `S3 is down and ${forNone('S1 S2 S4 S5', '# is leader')}`,
       },
-      'S4 is back. The leader thinks that it lacks nothing, and sends it no entry.': {
+      'S4 is back. The leader thinks that S4 lacks nothing, and sends it no entry.': {
         move: 'restart',
         after: 'commands of S4 are X=3 Y=8 N=9 P=6',
         test: ({ after }) =>
