@@ -18,6 +18,7 @@ it.each([
   ['raft/one-leader', 'S3'],
   ['paxos/four-phases', 'A1'],
   ['start/five-servers', 'S4'],
+  ['raft/clients', 'S2'],
 ])('%s has variants in which the same run has other names', (path, somebody) => {
   const lesson = read(path);
   const protocol = protocols[lesson.protocol]!;

@@ -11,7 +11,8 @@ import { setupOfLesson, usualNodes } from './setup.ts';
  */
 export function variantOf(lesson: Lesson, protocol: Protocol, seed: number): Lesson {
   const { cluster, beside } = lesson;
-  const setup = setupOfLesson(lesson, protocol, () => undefined);
+  // A client tells servers apart only by their places.
+  const setup = setupOfLesson({ ...lesson, cluster: { ...cluster, clients: [] } }, protocol, () => undefined);
   const rings = (protocol.symmetric?.(setup) ?? []).map((kind) => setup.cluster.byKind.get(kind) ?? []);
   const names = rings.flatMap((ring) =>
     ring.map(
