@@ -7,10 +7,17 @@ test.beforeEach(({ page }) => page.setViewportSize({ width: 390, height: 844 }))
 test('a narrow figure has a button that heals the partition in both runs', async ({ page }) => {
   await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
   await page.getByRole('button', { name: 'Network', exact: true }).click();
-  const partitionLines = page.locator('.network .partition-line');
-  await expect(partitionLines).toHaveCount(2);
+  const partitionLine = page.locator('.network .partition-line').filter({ visible: true });
+  const show = (side: string) => page.getByRole('button', { name: new RegExp(`^${side}: `) }).click();
+  for (const side of ['Left', 'Right']) {
+    await show(side);
+    await expect(partitionLine).toHaveCount(1);
+  }
   await page.locator('.network').last().getByRole('button', { name: 'Heal' }).click();
-  await expect(partitionLines).toHaveCount(0);
+  await expect(partitionLine).toHaveCount(0);
+  await show('Left');
+  await expect(page.locator('.network [data-node=S1]').first()).toBeVisible();
+  await expect(partitionLine).toHaveCount(0);
 });
 
 for (const [stop, report] of [
