@@ -327,9 +327,14 @@ export async function walk([width, height, andFullText, moves = 0, challenges = 
 
   /** Notes on a weakened protocol that a screen hides. A static page shows only one of a figure's two widths. */
   function* hiddenNotes(): Generator<string> {
+    // The note of a run that the switch has put aside comes back with that run.
+    const isSwitchedAway = (note: Element): boolean =>
+      note.closest('.figures-both')?.querySelector(':scope > .run-switch')?.getAttribute('data-shown') ===
+      (note.closest('[data-side=right]') ? '0' : '1');
     for (const note of (presentation ?? document).querySelectorAll('.figure-weakened'))
       if (
         note.closest('.static-wide, .static-narrow')?.checkVisibility() !== false &&
+        !isSwitchedAway(note) &&
         !note.checkVisibility({ visibilityProperty: true })
       )
         yield `“${note.textContent}” is hidden`;

@@ -8,7 +8,7 @@ import { Messages } from '../../../shared/arrows/Messages.tsx';
 import { LANE } from '../../../shared/arrows/token-shape.ts';
 import { type PartsOf, useArrangement } from '../../../shared/arrows/useArrangement.ts';
 import { pathThrough } from '../../../shared/drawing/geometry.ts';
-import { lazyModule } from '../../../shared/drawing/loaded.ts';
+import { lazyModule, useLoaded } from '../../../shared/drawing/loaded.ts';
 import { memoByShape } from '../../../shared/drawing/memo.ts';
 import { lengthOf, offsetPath, poseAt, subpath } from '../../../shared/drawing/path.ts';
 import type { NetworkInput, NetworkProps } from '../../../shared/input/network-input.ts';
@@ -20,6 +20,7 @@ import type { LogsDisplay } from './display.ts';
 
 // A lesson begins by playing.
 const loadQueue = lazyModule(() => import('./queue.ts'));
+const loadFootprints = lazyModule(() => import('./footprints.ts'));
 
 interface Arrow {
   readonly from: NodeId;
@@ -63,7 +64,7 @@ interface Props extends NetworkProps, Pick<NetworkInput, 'pressMessage' | 'dropM
 
 export function Traffic(props: Props): ReactElement {
   const { root, moment, branch, playhead, selection, display, figure, pressMessage, dropMessage } = props;
-  const { layout, captions } = display;
+  const { layout } = display;
   const marks = useMarks();
   const annotations = useMemo(() => {
     const tokens = flightsOf(
@@ -74,22 +75,10 @@ export function Traffic(props: Props): ReactElement {
     // The notes have a column of their own.
     return { ...annotationsOf(marks, moment.index, tokens, figure), notes: [] };
   }, [marks, moment, branch, figure]);
+  const footprintsOf = useLoaded(loadFootprints)?.footprintsOf;
   const partsOf = useCallback<PartsOf>(
-    (_, time) =>
-      time === undefined
-        ? undefined
-        : {
-            frame: { width: layout.widths.arcs[1], height: layout.height },
-            nodes: [...layout.places.values()].map(({ at, radius }) => ({
-              ...at,
-              width: 2 * Math.max(13, radius),
-              height: 2 * radius,
-            })),
-            texts: captions,
-            cuts: layout.tears.map((y) => ({ x: layout.width / 2, y, width: layout.width, height: 8 })),
-            movable: [],
-          },
-    [layout, captions],
+    (_, time) => (time === undefined ? undefined : footprintsOf?.(display, marks.tags)),
+    [footprintsOf, display, marks.tags],
   );
   const { resting, em } = useArrangement(root, partsOf, annotations, props, loadQueue);
   const isSkipping = useSkipping(playhead);

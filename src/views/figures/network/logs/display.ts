@@ -133,8 +133,8 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
     exchange ? { nodes: note.nodes, text: note.text, cells: note.cells, tone: note.tone } : note,
   );
   const footer = footerHeight(below, size.width);
-  // In a low picture, the notes take the key's line.
-  const keyLine = footer > 0 && size.height < 320 ? 0 : KEY_LINE;
+  // In a low picture, the notes take the key's line, unless Heal stands there.
+  const keyLine = footer > 0 && size.height < 320 && !world.cuts.some(Boolean) ? 0 : KEY_LINE;
   const layout = cachedLayout({ ...size, height: size.height - footer - keyLine }, widths, {
     sides,
     invited: marks.invited?.groups,
