@@ -97,7 +97,12 @@ function messageOffers(protocol: Protocol, world: World, message: Message): read
 
 const linkOffers = (protocol: Protocol, world: World, from: NodeId, to: NodeId): readonly Offer[] =>
   enabled(linkActionsOf(protocol, world, from, to)).map(({ key, action }) =>
-    offer(action, `${from} ${{ there: '→', back: '←' }[key] ?? '↔'} ${to}`, key, `${action.kind} link`),
+    offer(
+      action,
+      `${from} ${{ there: '→', back: '←' }[key] ?? '↔'} ${to}`,
+      key.replace(/ \d+$/, ''),
+      `${action.kind} link`,
+    ),
   );
 
 /** What the sliders and released links can set: field, maximum and units. */

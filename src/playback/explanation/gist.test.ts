@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { demosOnFile } from '../../../tools/demos/demos-on-file.ts';
 import { falseClaims } from '../../../tools/testing/claims/verify.ts';
+import { releasedCourse } from '../../app/parts/course/editions.ts';
 import { partitionLinks } from '../../engine/action.ts';
 import type { NodeId } from '../../engine/world.ts';
 import { allProtocols } from '../../protocols/index.ts';
@@ -11,7 +12,8 @@ import { gistOf } from './gist.ts';
 import { explainOutcome } from './outcomes/outcome.ts';
 
 const protocols = await allProtocols();
-const demos = demosOnFile();
+const released = (await releasedCourse('1.2.0')).demos.map((demo) => ({ ...demo, id: `${demo.id}.1.2.0` }));
+const demos = [...demosOnFile(), ...released];
 
 function projected(demo: string, stop: number, fault: 'crash' | 'isolate', node: NodeId): string {
   const { lesson } = demos.find(({ id }) => id === demo)!;
@@ -45,10 +47,10 @@ it.each([
     'P3',
     /^Agreement was already .* L1 learns dog\.$/,
   ],
-  ['an earlier fault', 'vr-normal-case', 6, 'crash', 'S1', /^S2 becomes the primary\. .* already/],
+  ['an earlier fault', 'vr-normal-case.1.2.0', 6, 'crash', 'S1', /^S2 becomes the primary\. .* already/],
   ['what goes wrong anyway', 'client-retry', 7, 'crash', 'S2', /^S1 executes .* a second time\. The cause/],
-  ['what goes wrong', 'signed-orders', 0, 'isolate', 'C', /^The commander .* RETREAT\. The cause/],
-  ['who disagrees', 'signed-orders', 0, 'isolate', 'L1', /^L. decides .* The cause is message loss\./],
+  ['what goes wrong', 'signed-orders.1.2.0', 0, 'isolate', 'C', /^The commander .* RETREAT\. The cause/],
+  ['who disagrees', 'signed-orders.1.2.0', 0, 'isolate', 'L1', /^L. decides .* The cause is message loss\./],
   ['a supposed violation as such', 'pbft-view-change', 10, 'crash', 'C1', /^Agreement would be violated/],
   ['a client’s count', 'majorities', 8, 'crash', 'S2', /^C1 cannot reach a quorum\. It needs 2 of 3/],
   ['a candidate’s count', 'raft-commit', 10, 'crash', 'S1', /needs 3 of 5 servers, but reaches only 2/],

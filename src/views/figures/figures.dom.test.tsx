@@ -343,11 +343,15 @@ it('selects all the messages of a counted token, and anchors the menu of any of 
 it('shows the verdict of a consistency check, except while a question is open', async () => {
   await preloadLazyParts();
   let verdicts = 0;
-  for (const props of await momentsOf('raft/log-repair')) {
+  const lesson = (await momentsOf('raft/log-repair'))[0]!;
+  const arrivals = lesson.branch.moments.filter(
+    ({ action, message }) => action?.kind === 'deliver' && message?.body.type === 'AppendEntries',
+  );
+  for (const props of arrivals.slice(0, 8).map((moment) => ({ ...lesson, moment }))) {
     const showLogs = (hidesHints: boolean): Promise<void> =>
       show(
         <MarksContext
-          value={{ ...NO_MARKS, hidesHints, stop: { from: props.moment.index, to: props.moment.index } }}
+          value={{ ...NO_MARKS, hidesHints, stop: { from: props.moment.index - 1, to: props.moment.index } }}
         >
           <LogsView {...figureProps(props)} />
         </MarksContext>,

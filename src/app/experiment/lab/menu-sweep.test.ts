@@ -84,7 +84,7 @@ it('takes every family of actions in Multi-Paxos', async () => {
   const sweep = createSweep(protocol, diceOf(1, protocol.id), ({ family }) => family);
   const families = await sweep([() => submitSetup(protocol, protocol.scenarios[0]!, {})]);
   expect(families.join(', ')).toMatchInlineSnapshot(
-    `"bug, clock, command, crash, cut link, delay, deliver, disk, drop, duplicate, fire, fix, heal, heal link, isolate, network, partition, pause, reconnect, restart, resume, slow link, switch, turn"`,
+    `"bug, clock, command, crash, cut link, delay, deliver, disk, drop, drop link, duplicate, fire, fix, heal, heal link, isolate, network, partition, pause, reconnect, restart, resume, slow link, switch, turn"`,
   );
 });
 

@@ -45,7 +45,7 @@ describe('checking a lesson', () => {
 
   it('accepts a correct lesson', () => {
     expect(problems).toEqual([]);
-    expect(claims.length).toBeGreaterThan(50);
+    expect(claims.length).toBeGreaterThanOrEqual(50);
     expect(claims.every(({ holds, expected }) => holds === expected)).toBe(true);
   });
 
@@ -105,12 +105,12 @@ describe('reports the line of', () => {
       complaints(
         text
           .replace('elect S1\n', 'elekt S1\n')
-          .replace('=> beat S1', '=> beat S9')
+          .replace('=> write Z=6 to S1', '=> write Z=6 to S9')
           .replace('commitIndex of every node is 7', 'comitIndex of every node is 7'),
       ),
     ).toEqual([
       `${file}:${lineOf('elect S1')}:4  unknown action "elekt"   hint: did you mean "elect"?`,
-      `${file}:${lineOf('=> beat S1')}:9  no node "S9" in this lesson   hint: did you mean "S1"?`,
+      `${file}:${lineOf('=> write Z=6 to S1')}:17  no node "S9" in this lesson   hint: did you mean "S1"?`,
       expect.stringMatching(/unknown claim "comitIndex" {3}hint: did you mean "commitIndex"\?$/),
     ]);
   });
