@@ -238,9 +238,7 @@ test(
     await page.keyboard.press('c');
     await expect(spot(page, 'S3')).toHaveAccessibleName(/crashed/);
     // Timers run in a what-if, so a follower times out and is elected.
-    await expect(
-      page.locator('.presentation-screen [data-node]').filter({ hasText: 'term 3' }).first(),
-    ).toBeVisible({
+    await expect(page.locator('.presentation-screen [data-node][aria-label*="leader, term 3"]')).toBeVisible({
       timeout: 60_000,
     });
     await expect(page.locator('.presentation-off')).toContainText('Next: Return');
