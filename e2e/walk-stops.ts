@@ -434,7 +434,9 @@ export async function walk([width, height, andFullText, moves = 0, challenges = 
     await settle();
     // A step may be the first to use a view or panel that loads on demand.
     const isLoaded = () =>
-      !document.querySelector('.figure-main:not(:has([data-node], .table-figure)), .panels:empty');
+      ![
+        ...document.querySelectorAll('.figure-main:not(:has([data-node], .table-figure)), .panels:empty'),
+      ].some((part) => !part.closest('.figures-both:has(> .run-switch)') || part.checkVisibility());
     if (!isLoaded()) await until(isLoaded).then(settle);
     const place = `${window.location.hash} at ${width} × ${height}${showsText ? ' with the full text' : ''}`;
     for (const { textContent } of document.querySelectorAll('.presentation-words :is(p, li)[hidden]'))
@@ -459,6 +461,11 @@ export async function walk([width, height, andFullText, moves = 0, challenges = 
   /** Switching the text at each stop draws its figure only once. A stop that it does not change is checked only once. */
   const lookAtStop = async (): Promise<void> => {
     await look();
+    // On a phone, each of several runs has its turn.
+    for (const run of document.querySelectorAll<HTMLElement>('.run-switch [aria-pressed=false]')) {
+      run.click();
+      await look();
+    }
     if (!andFullText) return;
     await switchText();
     if (hasChanged) await look();
