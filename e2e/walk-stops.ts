@@ -462,10 +462,13 @@ export async function walk([width, height, andFullText, moves = 0, challenges = 
   const lookAtStop = async (): Promise<void> => {
     await look();
     // On a phone, each of several runs has its turn.
+    const shown = document.querySelector<HTMLElement>('.run-switch [aria-pressed=true]');
     for (const run of document.querySelectorAll<HTMLElement>('.run-switch [aria-pressed=false]')) {
       run.click();
       await look();
     }
+    shown?.click();
+    if (shown) await settle();
     if (!andFullText) return;
     await switchText();
     if (hasChanged) await look();
