@@ -35,7 +35,7 @@ export function RunSwitch({ titles, shown, onShow }: RunSwitchProps): ReactEleme
   );
 }
 
-/** For a lesson's two runs. It turns to the run in which a stop acts, unless that acts in both. */
+/** For a lesson's two runs. It turns to the run that waits for the reader's move, or in which alone a stop acts. */
 export function PairSwitch({ view }: { readonly view: FigureView }): ReactElement | null {
   const { player, beside = player, focus, marks = NO_MARKS } = view;
   const isNarrow = useMediaQuery(`(width < ${2 * ROOMY}px)`);
@@ -46,8 +46,8 @@ export function PairSwitch({ view }: { readonly view: FigureView }): ReactElemen
       .run()
       .branch.moments.slice(span.from + 1, span.to + 1)
       .some(({ action }) => action?.kind !== 'wait');
-  const [left, right] = [invited !== undefined || actsIn(player, stop), actsIn(beside, marks.beside?.stop)];
-  const acting = left === right ? undefined : Number(right);
+  const [left, right] = [actsIn(player, stop), actsIn(beside, marks.beside?.stop)];
+  const acting = invited ? 0 : left === right ? undefined : Number(right);
   const place = `${player.position().stopIndex} ${acting}`;
   const [choice, setChoice] = useState({ place, shown: acting ?? 0 });
   if (choice.place !== place) setChoice({ place, shown: acting ?? choice.shown });
