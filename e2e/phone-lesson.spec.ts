@@ -76,9 +76,16 @@ test('opening a note keeps the position that the reader chose', async ({ page })
 test('both camps show their decisions beside the sentence that compares them', async ({ page }) => {
   await openLesson(page, 'generals-seven/tie?stop=start');
   const camps = page.locator('.camp');
-  await expect(camps.first().locator('.camp-decided')).toHaveText(['R', 'R', 'R']);
-  await expect(camps.last().locator('.camp-decided')).toHaveText(['A', 'A', 'A', 'A']);
-  for (const part of [camps.first(), camps.last(), page.locator('.narration')]) await expectInSight(part);
+  for (const [side, camp, decisions] of [
+    [/^Left: /, camps.first(), ['R', 'R', 'R']],
+    [/^Right: /, camps.last(), ['A', 'A', 'A', 'A']],
+  ] as const) {
+    await page.getByRole('button', { name: side }).tap();
+    await expect(camp.locator('.camp-decided')).toHaveText(
+      decisions.map((letter) => new RegExp(`^${letter}`)),
+    );
+    for (const part of [camp, page.locator('.narration')]) await expectInSight(part);
+  }
   await expect(page.locator('.violation-banner .status-badge')).toHaveAccessibleName(/left.*IC2/);
 });
 

@@ -16,7 +16,7 @@ import { keptMarks, stopMarks } from './stop-marks.ts';
 import { isGuarded } from '../../../playback/player/position.ts';
 
 // Until it has loaded, only the picture at rest leaves messages out.
-export const loadLeftOut = lazyModule(() => import('./left-out-messages.ts'));
+export const loadLeftOut = lazyModule(() => import('../workbench/continuity.ts'));
 
 /** In a lesson without prerequisites, this many steps say how to cause faults. */
 const OPENING_STEPS = 2;

@@ -8,7 +8,6 @@ import { IsVideo } from '../../../views/shared/motion/motion.ts';
 import { NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import { prefersReducedMotion } from '../../../views/ui/reduced-motion.ts';
 import { argumentOf, type FigureView } from './figure-view.ts';
-import './rewind.css';
 
 /** In ms. It ends within the pause with which a stop begins. */
 const DURATION = 800;

@@ -24,6 +24,8 @@ import {
 } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
 import './figure.css';
+import './rewind.css';
+import './run-switch.css';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { press } from './press.ts';
 import { closeAnswer, useEvidence, useShownExplanation } from './shown-explanation.ts';
@@ -39,7 +41,7 @@ const Sentence = lazyPart(async () => (await import('./Sentence.tsx')).Sentence,
   isWanted: ({ isHidden }) => !isHidden,
 });
 
-const Rewind = lazyPart(async () => (await import('./Rewind.tsx')).Rewind, { isWanted: () => false });
+const Rewind = lazyPart(async () => (await import('./continuity.ts')).Rewind, { isWanted: () => false });
 
 const ComparedRuns = lazyPart(async () => (await import('./ComparedRuns.tsx')).ComparedRuns);
 

@@ -6,7 +6,6 @@ import { NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import { useMediaQuery } from '../../../views/ui/useMediaQuery.ts';
 import { type FigureView, titlesOf } from './figure-view.ts';
 import { usePlayer } from './hooks.ts';
-import './run-switch.css';
 
 /** In px: the least width of a run that has logs or many nodes. */
 export const ROOMY = 260;

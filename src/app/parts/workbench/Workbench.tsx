@@ -27,7 +27,7 @@ import { HealInBar, useCanHeal } from './heal-in-bar.ts';
 const Announcer = lazyPart(async () => (await import('./Announcer.tsx')).Announcer);
 const PlaybackControls = lazyPart(async () => (await import('./PlaybackControls.tsx')).PlaybackControls);
 const LessonUndo = lazyPart(async () => (await import('./UndoButtons.tsx')).LessonUndo);
-const PairSwitch = lazyPart(async () => (await import('./RunSwitch.tsx')).PairSwitch);
+const PairSwitch = lazyPart(async () => (await import('./continuity.ts')).PairSwitch);
 const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
 
 /** As in phone-lesson.css. */

@@ -20,7 +20,7 @@ import type { LogsDisplay } from './display.ts';
 
 // A lesson begins by playing.
 const loadQueue = lazyModule(() => import('./queue.ts'));
-const loadFootprints = lazyModule(() => import('./footprints.ts'));
+const loadFootprints = lazyModule(() => import('./Faults.tsx'));
 
 interface Arrow {
   readonly from: NodeId;
