@@ -93,13 +93,16 @@ const walk = (
       /** Waits until the page is stable, and has the lazy parts that it has asked for. */
       const settle = async (): Promise<Stop> => {
         let [now, same] = ['', 0];
-        for (let i = 0; (i < 400 || all('.figure-rewind[aria-busy]').length > 0) && same < 3; i++) {
+        for (let i = 0; i < 400 && same < 3; i++) {
           for (const link of all('link[rel=modulepreload], link[rel=stylesheet]') as HTMLLinkElement[])
             if (link.rel === 'modulepreload') await import(link.href);
             else while (!link.sheet) await turn();
           await turn();
+          // A rewind cannot play while the clock is paused, but any key ends it.
+          if (all('.figure-rewind[aria-busy]').length > 0)
+            document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'Shift', bubbles: true }));
           const seen = JSON.stringify(look());
-          same = seen === now && all('.figure-rewind[aria-busy]').length === 0 ? same + 1 : 0;
+          same = seen === now ? same + 1 : 0;
           now = seen;
         }
         return JSON.parse(now) as Stop;

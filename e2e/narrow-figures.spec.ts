@@ -7,17 +7,17 @@ test.beforeEach(({ page }) => page.setViewportSize({ width: 390, height: 844 }))
 test('a narrow figure has a button that heals the partition in both runs', async ({ page }) => {
   await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
   await page.getByRole('button', { name: 'Network', exact: true }).click();
-  const partitionLine = page.locator('.network .partition-line').filter({ visible: true });
+  const heal = page.locator('.network').getByRole('button', { name: 'Heal' });
   const show = (side: string) => page.getByRole('button', { name: new RegExp(`^${side}: `) }).click();
   for (const side of ['Left', 'Right']) {
     await show(side);
-    await expect(partitionLine).toHaveCount(1);
+    await expect(heal).toHaveCount(1);
   }
-  await page.locator('.network').last().getByRole('button', { name: 'Heal' }).click();
-  await expect(partitionLine).toHaveCount(0);
+  await heal.click();
+  await expect(heal).toHaveCount(0);
   await show('Left');
   await expect(page.locator('.network [data-node=S1]').first()).toBeVisible();
-  await expect(partitionLine).toHaveCount(0);
+  await expect(heal).toHaveCount(0);
 });
 
 for (const [stop, report] of [
@@ -64,7 +64,8 @@ test('the placeholder for a lost log is not a conflict', async ({ page }) => {
 
 test('the logs mark every leader, including a stale one', async ({ page }) => {
   await openLesson(page, 'paxos-beside-raft/quarrel?stop=settle');
-  const rows = page.locator('.logs').last().locator('.logs-name:has(.mark-crown:visible) b');
+  await page.getByRole('button', { name: /^Right: / }).click();
+  const rows = page.locator('.network-logs').last().locator('.node:has(.mark-crown:visible) .node-name');
   await expect(rows).toHaveText(['S2', 'S4']);
 });
 

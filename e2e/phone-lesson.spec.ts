@@ -76,16 +76,11 @@ test('opening a note keeps the position that the reader chose', async ({ page })
 test('both camps show their decisions beside the sentence that compares them', async ({ page }) => {
   await openLesson(page, 'generals-seven/tie?stop=start');
   const camps = page.locator('.camp');
-  for (const [side, camp, decisions] of [
-    [/^Left: /, camps.first(), ['R', 'R', 'R']],
-    [/^Right: /, camps.last(), ['A', 'A', 'A', 'A']],
-  ] as const) {
-    await page.getByRole('button', { name: side }).tap();
-    await expect(camp.locator('.camp-decided')).toHaveText(
-      decisions.map((letter) => new RegExp(`^${letter}`)),
-    );
-    for (const part of [camp, page.locator('.narration')]) await expectInSight(part);
-  }
+  await expect(camps.first().locator('.camp-banner').filter({ hasText: 'RETREAT' })).toHaveCount(3);
+  for (const part of [camps.first(), page.locator('.narration')]) await expectInSight(part);
+  await page.getByRole('button', { name: /^Right: / }).tap();
+  await expect(camps.last().locator('.camp-decided')).toHaveText(['A', 'A', 'A', 'A']);
+  for (const part of [camps.last(), page.locator('.narration')]) await expectInSight(part);
   await expect(page.locator('.violation-banner .status-badge')).toHaveAccessibleName(/left.*IC2/);
 });
 
