@@ -79,7 +79,7 @@ test('both camps show their decisions beside the sentence that compares them', a
   await expect(camps.first().locator('.camp-banner').filter({ hasText: 'RETREAT' })).toHaveCount(3);
   for (const part of [camps.first(), page.locator('.narration')]) await expectInSight(part);
   await page.getByRole('button', { name: /^Right: / }).tap();
-  await expect(camps.last().locator('.camp-decided')).toHaveText(['A', 'A', 'A', 'A']);
+  await expect(camps.last().locator('.camp-decided')).toHaveText(Array<string>(4).fill('ATTACK'));
   for (const part of [camps.last(), page.locator('.narration')]) await expectInSight(part);
   await expect(page.locator('.violation-banner .status-badge')).toHaveAccessibleName(/left.*IC2/);
 });
