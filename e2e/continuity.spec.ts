@@ -1,21 +1,15 @@
 /** A lesson keeps one stage: going back in time is visible, and on a phone the picture stays put and covers nothing. */
 import { expect, type Page } from '@playwright/test';
 import { courseChallenges } from '../tools/course/challenges.ts';
-import { navigate, openLesson, settled, test } from './helpers.ts';
+import { navigate, openLesson, pressUntilState, settled, test } from './helpers.ts';
 
 const PHONE = { width: 390, height: 664 };
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const mainButton = (page: Page) => page.locator('.lesson-nav .button-primary');
 
-/** Lets Show me win the challenge on screen. */
-async function showSolution(page: Page): Promise<void> {
-  await expect(page.locator('.task-bar')).toBeVisible();
-  while ((await page.locator('.task-bar[data-state=solved]').count()) === 0) await mainButton(page).click();
-}
-
 test('leaving a challenge plays its run backward @ci', async ({ page }) => {
   await openLesson(page, 'five-servers/bear');
-  await showSolution(page);
+  await pressUntilState(page, 'solved');
   await settled(page);
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
@@ -97,9 +91,8 @@ test.describe('on a phone', () => {
     if (challenge.rule)
       test(`the new rule of ${id} is announced and in sight during its replay`, async ({ page }) => {
         await navigate(page, href);
-        await showSolution(page);
-        while ((await page.locator('.task-bar[data-state=replayed]').count()) === 0)
-          await mainButton(page).click();
+        await pressUntilState(page, 'solved');
+        await pressUntilState(page, 'replayed');
         const rule = page.locator('.task-says[role=status] .task-rule');
         const expectInSight = (): Promise<void> =>
           expect(async () => {

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { readPaths } from '../src/course/lesson/course/topics.ts';
 import { lessonsOnPath } from '../src/course/lesson/course/order.ts';
 import { faultsOf } from './checks.ts';
-import { arrive, mistakesOf, navigate, node, openLesson, placeOf, test } from './helpers.ts';
+import { arrive, mistakesOf, navigate, node, openLesson, placeOf, pressUntilState, test } from './helpers.ts';
 
 const mainButton = (page: Page): Locator => page.locator('.lesson-nav .button-primary');
 
@@ -103,8 +103,7 @@ test('the course finishes, and offers the challenges that are left @ci', async (
   await navigate(page, `#/end/${ids.at(-1)!}`);
   await page.getByText(/^Try \d+ challenges/).click();
   await page.locator('.course-end dd a:not(:has(.detail))').first().click();
-  await expect(page.locator('.task-bar')).toBeVisible();
-  while ((await page.locator('.task-bar[data-state=solved]').count()) === 0) await mainButton(page).click();
+  await pressUntilState(page, 'solved');
   await page.getByRole('link', { name: 'Back to the list of challenges' }).click();
   await expect(page.locator('.course-end dd a').first()).toBeInViewport();
   expect(mistakes).toEqual([]);

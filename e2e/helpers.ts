@@ -313,3 +313,14 @@ export async function chooseMore(page: Page, item: string): Promise<void> {
   await page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();
   await page.getByRole('menuitem', { name: item }).click();
 }
+
+/** Presses Next until the challenge is in this state. The page looks and presses at once, so that no press goes beyond it. */
+export async function pressUntilState(page: Page, state: 'solved' | 'replayed'): Promise<void> {
+  await expect(page.locator('.task-bar')).toBeVisible();
+  const isThere = (wanted: string): boolean => {
+    if (document.querySelector(`.task-bar[data-state=${wanted}]`)) return true;
+    document.querySelector<HTMLElement>('.lesson-nav .button-primary')!.click();
+    return false;
+  };
+  await expect.poll(() => page.evaluate(isThere, state), { intervals: [100] }).toBe(true);
+}
