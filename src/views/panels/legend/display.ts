@@ -78,7 +78,7 @@ export function legendOf(
       decides && [
         'quorum',
         'Quorum',
-        'A line gathers or encloses its members. It is green for a decision, and red for an unsafe one.',
+        'A line joins or encloses its members. It is green for a decision, and red for an unsafe one.',
       ],
       decides && [
         'events',

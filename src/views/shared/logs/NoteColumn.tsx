@@ -62,9 +62,12 @@ function NotesView({ layout, rails, notes, below, left, fontSize }: Props): Reac
     heights.header.top,
     layout.height,
   );
+  const quorums = placed.flatMap(({ note, y }) =>
+    note.isQuorum ? { note, y: notes.includes(note) ? y : undefined } : [],
+  );
   return (
     <>
-      {lines && <lines.SetLines {...{ layout, rails, placed, left, levelOf }} />}
+      {lines && <lines.SetLines {...{ layout, rails, quorums, left, textAt, levelOf }} />}
       {placed.map(
         ({ note, y }) =>
           notes.includes(note) && (

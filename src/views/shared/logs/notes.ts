@@ -33,7 +33,9 @@ export interface Notes {
 export const NARROWEST_NOTES = 72;
 /** More overwritten entries than this are left out. */
 const MOST = 2;
-export const [RAIL, GATHER, LINE] = [30, 30, 16];
+/** The widths of a configuration's line, which has a name above it, and of a quorum's. */
+export const [RAIL, QUORUM] = [30, 12];
+export const LINE = 16;
 
 /** The author's label for each row, and what the row has lost. `now` is the index of the moment shown. */
 export function rowNotes(
@@ -92,9 +94,17 @@ export function railsOf(membership: Membership | undefined): readonly Rail[] {
     }));
 }
 
+/** The index of the configuration whose members a quorum counts, or -1. Such a quorum needs no line of its own. */
+export const railOf = ({ nodes }: RowNote, rails: readonly Rail[]): number =>
+  rails.findIndex(
+    ({ members }) => members.length === nodes.length && nodes.every((id) => members.includes(id)),
+  );
+
 /** The room that lines take before the text. */
-export const linesWidth = ({ rails, notes }: Notes): number =>
-  rails.length * RAIL + (notes.some(({ isQuorum }) => isQuorum) ? GATHER : 0);
+export function linesWidth({ rails, notes }: Notes): number {
+  const own = notes.filter((note) => note.isQuorum && railOf(note, rails) < 0).length;
+  return rails.length * RAIL + (own && (own + 0.5) * QUORUM);
+}
 
 const measure = (text: string, fontSize: number): number => textWidth(text, 'sans-measured', fontSize);
 
@@ -114,7 +124,7 @@ export const fitBeside = (
   rowHeight: number,
   fontSize: number,
 ): boolean =>
-  room >= NARROWEST_NOTES - GATHER / 2 &&
+  room >= NARROWEST_NOTES - QUORUM &&
   notes.every(
     (note) => note.isQuorum ?? heightOf(note, room, fontSize) <= Math.max(rowHeight, 3 * LINE) + 4,
   ) &&
