@@ -65,6 +65,8 @@ export interface NodeDisplay {
   readonly received?: readonly ValueDisplay[];
   /** Its input, which the valley shows as a general's plan until there is a decision. */
   readonly proposal?: ValueDisplay;
+  /** The value with which it has entered its round. The sequence diagram draws it where the round begins. */
+  readonly preference?: ValueDisplay;
   readonly decision?: ValueDisplay;
   /** A client's last result or a learner's value. Written on the node where there is no room for its badge. */
   readonly result?: string;

@@ -81,7 +81,7 @@ export const benOr = defineProtocol({
           { text: `prefers ${text}` },
           { text: decided === undefined ? 'undecided' : `decided ${decided}`, strong: true },
         ],
-        ...(decided !== undefined && { decision: { text, tone } }),
+        ...(decided === undefined ? { preference: { text, tone } } : { decision: { text, tone } }),
         badge: `round ${now.round}`,
       };
     },

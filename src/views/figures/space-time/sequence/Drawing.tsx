@@ -125,8 +125,8 @@ export function Drawing({ display, weight, pointed }: Props): ReactElement {
           stroke={hue.ink}
         />
       ))}
-      {batchesOf(shown, weight).map(
-        ({ key, ink, width, opacity, isInFlight, lines, heads, lost, undeliverable }) => (
+      {batchesOf(shown, weight, display.isNamed).map(
+        ({ key, ink, width, opacity, isInFlight, isPale, lines, heads, lost, undeliverable }) => (
           <g key={key} opacity={opacity}>
             <path
               d={lines}
@@ -134,7 +134,7 @@ export function Drawing({ display, weight, pointed }: Props): ReactElement {
               stroke={ink}
               strokeWidth={width}
               strokeLinecap="round"
-              strokeOpacity={isInFlight ? 0.45 : undefined}
+              strokeOpacity={isPale ? 0.45 : undefined}
             />
             <path d={heads} fill={isInFlight ? 'var(--bg)' : ink} stroke={isInFlight ? ink : undefined} />
             {lost !== '' && <path className="sequence-lost" d={lost} />}

@@ -3,6 +3,7 @@ import { type KeyboardEvent, type PointerEvent, type ReactElement, useMemo, useR
 import type { Protocol } from '../../../../engine/protocol.ts';
 import type { NodeId } from '../../../../engine/world.ts';
 import type { Branch } from '../../../../simulator/timeline/timeline.ts';
+import { hueStyle } from '../../../shared/drawing/epoch.ts';
 import { pointIn } from '../../../shared/drawing/geometry.ts';
 import type { Marks } from '../../../shared/subject/marks.ts';
 import { usePausedTime } from '../../../shared/motion/motion.ts';
@@ -244,6 +245,17 @@ function Diagram(props: SequenceViewProps & { readonly size: Size }): ReactEleme
                   <span key={line}>{line}</span>
                 ))}
               </div>
+            ))}
+            {display.preferences.map(({ node, round, text, hue, x, y }) => (
+              <span
+                translate="no"
+                key={`${node} ${round}`}
+                className="sequence-chip sequence-preference"
+                style={{ ...hueStyle(hue), left: x, top: y }}
+                aria-hidden="true"
+              >
+                {text}
+              </span>
             ))}
             {display.bars.map(({ left: x, y, text, hue, isLabelBelow, labelLeft }, i) => (
               <span

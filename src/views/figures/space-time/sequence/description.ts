@@ -66,7 +66,11 @@ export function describeSequence(display: SequenceDisplay): readonly string[] {
     const cutOff = intervals
       .filter(({ kind, left }) => kind === 'cut off' && left >= x && left < x + width)
       .flatMap(({ top, bottom }) => lifelines.filter(({ y }) => y >= top && y <= bottom).map(({ id }) => id));
+    const values = display.preferences
+      .filter((one) => one.x >= x - 1 && one.x < x + width - 1)
+      .map(({ node, text }) => `${node} starts with ${text}`);
     const parts = [
+      ...values,
       trafficInWords(sent, display),
       ...events,
       cutOff.length > 0 ? `${listInWords(cutOff)} cut off` : '',

@@ -3,7 +3,7 @@ import { isPaused } from '../../../../engine/node-faults.ts';
 import type { Protocol } from '../../../../engine/protocol.ts';
 import type { NodeId } from '../../../../engine/world.ts';
 import type { Branch } from '../../../../simulator/timeline/timeline.ts';
-import type { Hue } from '../../../shared/drawing/epoch.ts';
+import { type Hue, hueOfTone } from '../../../shared/drawing/epoch.ts';
 import { type Marks, NO_MARKS, type PictureOrigin } from '../../../shared/subject/marks.ts';
 import type { Size } from '../../../shared/drawing/size.ts';
 import { nodeLabel, relabeled } from '../../../shared/subject/subject-labels.ts';
@@ -51,6 +51,13 @@ export interface LifelineMark {
   readonly y: number;
 }
 
+/** The value with which a node enters a round. */
+export interface LifelineValue extends Omit<LifelineMark, 'kind'> {
+  readonly text: string;
+  readonly hue: Hue;
+  readonly round: number;
+}
+
 /** A stretch of one lifeline, or of several adjacent ones from `top` to `bottom`. */
 export interface LifelineInterval {
   readonly kind: TracedInterval['kind'];
@@ -73,6 +80,7 @@ export interface SequenceDisplay {
   /** The author has chosen the bold arrows, so all of them are labeled. */
   readonly isNamed: boolean;
   readonly marks: readonly LifelineMark[];
+  readonly preferences: readonly LifelineValue[];
   readonly intervals: readonly LifelineInterval[];
   readonly bars: readonly LifelineBar[];
   /** The heading of what the nodes hold; may be empty. */
@@ -293,6 +301,13 @@ export function sequenceDisplay(options: SequenceOptions): SequenceDisplay {
         y: yOf[node]!,
       }))
       .filter(({ x }) => !isTimed || x >= 0),
+    preferences: trace.preferences
+      .filter(({ node, place }) => !isTimed && rowOf[node]! >= 0 && place.boundary >= scale.first)
+      .map(({ node, place, round, value: { text, tone } }) => ({
+        ...{ node: ids[node]!, round, text, hue: hueOfTone(tone) },
+        x: scale.xOf({ ...place, slot: 0 }, world.now),
+        y: yOf[node]!,
+      })),
     bars: hasTimers
       ? barsOf(timerSpans(protocol, branch, index, subject), trace, ids, yOf, scale, frame)
       : [],

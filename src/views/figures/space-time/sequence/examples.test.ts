@@ -6,6 +6,7 @@ import { setupOf } from '../../../../simulator/drivers/setup.ts';
 import { partitionLinks } from '../../../../engine/action.ts';
 import type { Protocol } from '../../../../engine/protocol.ts';
 import { languageOf } from '../../../../course/lesson/language/script.ts';
+import { benOr } from '../../../../protocols/consensus/ben-or.ts';
 import { generals } from '../../../../protocols/generals/generals.ts';
 import { paxos } from '../../../../protocols/paxos/paxos.ts';
 import { pbft } from '../../../../protocols/pbft/pbft.ts';
@@ -445,4 +446,23 @@ describe('a partition that catches a message in flight', () => {
     expect(start.x).toBeLessThan(band.left);
     expect(end.x).toBeGreaterThan(band.left);
   });
+});
+
+it('draws the value with which each process enters each round, in a column, and says it', () => {
+  const run = played(
+    benOr,
+    { process: 3 },
+    'switch off OSW-COIN',
+    ...['P1 receives Report from P2', 'P2 receives Report from P1', 'P3 receives Report from P2'],
+    ...['P1 receives Proposal from P3', 'P2 receives Proposal from P1', 'P3 receives Proposal from P2'],
+  );
+  const display = displayOf(run);
+  const inRound = (round: number) => display.preferences.filter((one) => one.round === round);
+  expect([1, 2].map((round) => inRound(round).map(({ node, text }) => `${node} ${text}`))).toEqual([
+    ['P1 0', 'P2 1', 'P3 1'],
+    ['P1 1', 'P2 0', 'P3 1'],
+  ]);
+  const starts = display.bands.filter(({ title }) => title.startsWith('round')).map(({ x }) => [x, x, x]);
+  expect([1, 2].map((round) => inRound(round).map(({ x }) => x))).toEqual(starts);
+  expect(describeSequence(display)[2]).toMatch(/^round 2: reports: P1 starts with 1; P2 starts with 0;/);
 });

@@ -31,6 +31,10 @@ it.each([
   expect(abbreviated(text, labelWidth(short, 13), 13)).toBe(short);
 });
 
+it('leaves out the end of a title before it would cut the beginning', () => {
+  expect(abbreviatedTitle('round 2: reports', labelWidth('round 2: ', 12), 12)).toBe('round 2');
+});
+
 it('shortens a title that does not fit to an abbreviation', () => {
   const titles = ['Promise', 'pre-prepare'];
   expect(titles.map((title) => abbreviatedTitle(title, labelWidth(title, 12), 12))).toEqual(titles);

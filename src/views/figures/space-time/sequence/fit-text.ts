@@ -49,10 +49,11 @@ export function abbreviated(text: string, width: number, fontSize: number): stri
   return forms.find((form) => labelWidth(form, fontSize) <= width) ?? clipped(text, width, fontSize);
 }
 
-/** Like `abbreviated`, but a word ends before one of its vowels, with a period: `Prom.`, `pre-prep.` */
+/** Like `abbreviated`, but a word ends before one of its vowels, with a period: `Prom.`, `pre-prep.` What follows a colon is left out. */
 export function abbreviatedTitle(title: string, width: number, fontSize: number): string {
   const short = abbreviated(title, width, fontSize);
   if (!short.endsWith('…')) return short;
+  if (title.includes(': ')) return abbreviatedTitle(title.split(': ')[0]!, width, fontSize);
   const forms = [...title.matchAll(/(?<=[a-z][^aeiou\W])[aeiou](?=..)/gi)].map(
     ({ index }) => `${title.slice(0, index)}.`,
   );

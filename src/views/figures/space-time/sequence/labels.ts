@@ -73,7 +73,7 @@ export function labelsOf(display: SequenceDisplay, only?: SequenceArrow): readon
   const area = { width: right - left, height: Math.floor(bottom) };
   const taken: Footprint[] = [
     { x: area.width / 2, y: header / 2, width: area.width, height: header },
-    ...marks.map(({ x, y }) => ({ x, y, width: MARK, height: MARK })),
+    ...[...marks, ...display.preferences].map(({ x, y }) => ({ x, y, width: MARK, height: MARK })),
     ...bars.map(({ left: x, y, width }) => ({ x: x + width / 2, y, width, height: lineHeight + PADDING })),
     ...bars
       .filter(({ isLabelBelow }) => isLabelBelow)

@@ -9,8 +9,10 @@ export interface ArrowBatch {
   readonly ink: string;
   readonly width: number;
   readonly opacity: number;
-  /** Its lines are pale, and its heads hollow. */
+  /** Its heads are hollow. */
   readonly isInFlight: boolean;
+  /** Its lines are paler than its heads. */
+  readonly isPale: boolean;
   lines: string;
   heads: string;
   /** Crosses where messages were lost, and where they reached a crashed node. */
@@ -20,6 +22,8 @@ export interface ArrowBatch {
 
 const WIDTHS = { stop: 2.4, plain: 1.6, earlier: 1.3 } as const;
 const OPACITIES = { stop: 1, plain: 0.85, earlier: 0.42 } as const;
+/** Of the others, where the author has named some arrows. */
+const UNNAMED = 0.27;
 
 /** With more arrows in a phase than this, all are drawn thinner. */
 const CROWD = 24;
@@ -45,7 +49,11 @@ const headOf = (stroke: number): number => 3.6 + 3 * stroke;
 const LOOP = 22;
 
 /** Fainter batches come first, so that the others are painted over them. */
-export function batchesOf(arrows: readonly SequenceArrow[], weight: number): readonly ArrowBatch[] {
+export function batchesOf(
+  arrows: readonly SequenceArrow[],
+  weight: number,
+  isNamed = false,
+): readonly ArrowBatch[] {
   const batches = new Map<string, ArrowBatch>();
   for (const arrow of arrows) {
     const { state, start, end, ink, emphasis, isRoutine } = arrow;
@@ -53,13 +61,15 @@ export function batchesOf(arrows: readonly SequenceArrow[], weight: number): rea
     const hasHead = isInFlight || state === 'delivered';
     const key = `${isInFlight} ${ink} ${emphasis} ${isRoutine}`;
     const width = strokeOf(arrow, weight);
-    const opacity = OPACITIES[emphasis] * (isRoutine || (isInFlight && emphasis === 'plain') ? 0.75 : 1);
+    const usual = isNamed && emphasis === 'earlier' ? UNNAMED : OPACITIES[emphasis];
+    const opacity = usual * (isRoutine || (isInFlight && emphasis === 'plain') ? 0.75 : 1);
     const batch = batches.get(key) ?? {
       key,
       ink,
       width,
       opacity,
       isInFlight,
+      isPale: isInFlight && !(isNamed && emphasis === 'stop'),
       lines: '',
       heads: '',
       lost: '',

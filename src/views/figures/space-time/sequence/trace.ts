@@ -7,6 +7,7 @@ import {
   type MessageDisplay,
   type NodeDisplay,
   shownViolations,
+  type ValueDisplay,
   type ViewModel,
 } from '../../../../engine/view-model.ts';
 import { isPaused } from '../../../../engine/node-faults.ts';
@@ -59,6 +60,12 @@ export interface TracedMark {
   readonly index: number;
 }
 
+/** The value with which a node enters a round. */
+export interface TracedPreference extends Pick<TracedMark, 'node' | 'place'> {
+  readonly round: number;
+  readonly value: ValueDisplay;
+}
+
 /** An interval in which nodes lead, are down or paused, are cut off together, or have lost the link between them. Without `from`, it began before the stretch. */
 export interface TracedInterval {
   readonly kind: 'leads' | 'down' | 'paused' | 'cut off' | 'cut link';
@@ -90,6 +97,7 @@ export class Trace {
   readonly messages: TracedMessage[] = [];
   readonly marks: TracedMark[] = [];
   readonly intervals: TracedInterval[] = [];
+  readonly preferences: TracedPreference[] = [];
   /** The indexes of the first and the latest moment read. */
   readonly start: number;
   index: number;
@@ -311,6 +319,7 @@ export class Trace {
     const { id, up } = world.nodes[node]!;
     if (!this.isSeen(id)) return false;
     this.displays[node] = up ? viewModel.nodeDisplay(world.nodes[node]!, world) : undefined;
+    this.readPreference(node, place);
     const [was, epoch] = [this.ledEpochs[node], epochLed(this.source, world.nodes[node]!, world)];
     this.ledEpochs[node] = epoch?.number;
     const kind = !up ? 'down' : isPaused(world.nodes[node]!) ? 'paused' : epoch && 'leads';
@@ -330,6 +339,12 @@ export class Trace {
     if (next) this.intervals.push(next);
     this.grid.noteEvent();
     return kind === 'leads' && ongoing?.kind !== 'leads' && ongoing?.kind !== 'paused';
+  }
+
+  private readPreference(node: number, place: GridPlace = { boundary: 0, slot: 0 }): void {
+    const { preference: value, epoch } = this.displays[node] ?? {};
+    if (value && epoch && this.preferences.findLast((one) => one.node === node)?.round !== epoch.number)
+      this.preferences.push({ node, place, round: epoch.number, value });
   }
 
   /** Adds a message that the event at `place` sends. It may answer `cause`, or duplicate `original`. */
