@@ -28,11 +28,11 @@ export function spansOf(
   };
 }
 
-/** The last moment at which the picture rested with all its marks, before the latest question. */
-function seenBefore(stop: LessonStop, stops: readonly LessonStop[]): number | undefined {
+/** The last stop at which the picture rested with all its marks, before the latest question. */
+function seenBefore(stop: LessonStop, stops: readonly LessonStop[]): LessonStop | undefined {
   const passed = stops.slice(0, stops.indexOf(stop) + 1);
   const asking = passed.findLastIndex(({ asks }) => asks !== undefined);
-  return passed.findLast(({ asks }, i) => i < asking && asks === undefined)?.to;
+  return passed.findLast(({ asks }, i) => i < asking && asks === undefined);
 }
 
 /** What the picture of a stop shows, wherever it is drawn. `stops` includes those of its step. */
@@ -63,13 +63,14 @@ export function pictureMarks(
     };
   });
   const { beside, ...spans } = spansOf(stop, stops);
+  const seen = seenBefore(stop, stops);
   return {
     ...first!,
     ...spans,
-    beside: beside && { ...beside, ...second },
+    beside: beside && { ...beside, ...second, seen: seen?.beside?.to },
     argument: figure?.argument,
     hidesHints: view.hidden.hints,
-    seen: seenBefore(stop, stops),
+    seen: seen?.to,
     // A question about a table must not be answered by the run beside it.
     hidesQuorums: view.hidden.hints && view.table !== undefined,
   };

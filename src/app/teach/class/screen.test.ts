@@ -67,8 +67,9 @@ it.each(Object.keys(lessons))(
 );
 
 /** What a picture points at, without the objects of one particular run. */
-const pointedAt = ({ subject, argument }: Marks) => [
+const pointedAt = ({ subject, argument, seen }: Marks) => [
   argument,
+  seen,
   subject && {
     ...subject,
     messages: subject.messages.map(({ message, sent, label }) => [message.id, sent.index, label]),

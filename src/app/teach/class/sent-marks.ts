@@ -100,6 +100,7 @@ const marksSchema = v.object({
       v.object({ kind: v.literal('both-runs'), runs: list(runEnding) }),
     ]),
   ),
+  seen: v.optional(count),
   isHarm: flag,
   hidesQuorums: flag,
   hidesOtherProperties: flag,
@@ -107,9 +108,10 @@ const marksSchema = v.object({
 
 /** `index` is the last moment that the phones get. */
 export function writeMarks(marks: Marks, index: number): object {
-  const { subject, stop, invited, argument, isHarm, hidesQuorums, hidesOtherProperties } = marks;
+  const { subject, stop, seen, invited, argument, isHarm, hidesQuorums, hidesOtherProperties } = marks;
   return {
     ...{ invited, isHarm, hidesQuorums, hidesOtherProperties },
+    seen: seen !== undefined && seen <= index ? seen : undefined,
     nodes: [...marks.nodes],
     texts: [...marks.texts],
     stop: stop && { from: Math.min(stop.from, index), to: Math.min(stop.to, index) },

@@ -51,7 +51,7 @@ export interface Marks {
   readonly explainedNodes?: readonly NodeId[] | undefined;
   /** What differs in the run beside this one, if there is one. */
   readonly beside?:
-    | Partial<Pick<Marks, 'step' | 'stop' | 'subject' | 'nodes' | 'texts' | 'origin' | 'isLeftOut'>>
+    | Partial<Pick<Marks, 'step' | 'stop' | 'subject' | 'nodes' | 'texts' | 'origin' | 'isLeftOut' | 'seen'>>
     | undefined;
   /** Properties appear only if they are violated or `stepText` names them. */
   readonly hidesOtherProperties?: boolean | undefined;
