@@ -87,6 +87,15 @@ test.describe('on a phone', () => {
     expect((await page.locator('.figure-main').last().boundingBox())!.width).toBe(PHONE.width);
   });
 
+  test('so do they in a frame', async ({ page }) => {
+    await page.goto('./?embed=1#/lesson/generals-seven.latest');
+    const generals = page.locator('.figure-main [data-node]').filter({ visible: true });
+    await expect(generals).toHaveCount(6);
+    await page.getByRole('button', { name: /^Right: / }).click();
+    await expect(generals).toHaveCount(7);
+    expect((await page.locator('.figure-main').last().boundingBox())!.width).toBeGreaterThan(PHONE.width - 2);
+  });
+
   for (const { id, href, challenge } of courseChallenges())
     if (challenge.rule)
       test(`the new rule of ${id} is announced and in sight during its replay`, async ({ page }) => {

@@ -44,6 +44,7 @@ import { givesUp } from '../../parts/stop/task/next-label.ts';
 import { hasMoves } from '../../parts/workbench/task-input.ts';
 
 const EmbedPresentation = lazyPart(async () => (await import('./EmbedPresentation.tsx')).EmbedPresentation);
+const PairSwitch = lazyPart(async () => (await import('../../parts/workbench/continuity.ts')).PairSwitch);
 
 /** Below this width (CSS px), a button's label gives way to the step title. */
 const NARROW = 420;
@@ -123,6 +124,7 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
             className={`embed-figure scaled${isPair(view) ? ' figures-both' : ''}`}
             data-shown={picture.shown}
           >
+            {isPair(view) && <PairSwitch view={view} />}
             <Figure view={{ ...view, show: picture.show }} selection={selection} onSelect={onSelect} quiet />
           </div>
           <StepText key={here.step} lessonPlayer={lessonPlayer} warning={warning} inside={inside} />
