@@ -126,6 +126,16 @@ for (const [device, size, drag] of [
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
+  test('the links that a tap offers go when the finger touches something else', async ({ page }) => {
+    await openLab(page, 'raft/two-clients');
+    await pause(page);
+    await node(page, 'S1').tap();
+    await page.keyboard.press('Escape');
+    await expect(page.locator('[data-link="S1 S5"]')).toHaveCount(1);
+    await page.getByRole('button', { name: 'Play', exact: true }).tap();
+    await expect(page.locator('.network-logs [data-link]')).toHaveCount(0);
+  });
+
   test('a tap on a link only opens its menu, even where that appears under the finger', async ({ page }) => {
     await openLab(page, 'raft/two-clients');
     await pause(page);

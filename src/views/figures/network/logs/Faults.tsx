@@ -41,6 +41,11 @@ function useOfferedLinks(root: RefObject<HTMLElement | null>): readonly NodeId[]
     for (const type of ['pointerover', 'pointermove'] as const)
       element.addEventListener(type, move, listening);
     element.addEventListener('pointerleave', leave, listening);
+    // A finger leaves after each tap, so its offer lasts until it touches something else.
+    const pressElsewhere = ({ target }: PointerEvent): void => {
+      if (!element.contains(target as Node)) setOffered(undefined);
+    };
+    addEventListener('pointerdown', pressElsewhere, listening);
     return () => listening.abort();
   }, [root]);
   return offered === undefined ? undefined : offered ? [offered] : [];
