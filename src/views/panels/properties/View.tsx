@@ -60,7 +60,8 @@ export function PropertyBadges({ protocol, moment, compact }: PropertyBadgesProp
         }}
         onClick={anchor ? close : open}
       >
-        {verdict(items)}
+        {/* A lesson has not introduced the others, so their number would mean nothing. */}
+        {hidesOtherProperties && relevant.length < items.length ? 'All properties' : verdict(items)}
         <Icon name="chevron-down" size={12} />
       </button>
       {anchor && <PropertyList items={items} anchor={anchor} onClose={close} />}
