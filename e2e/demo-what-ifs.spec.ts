@@ -144,7 +144,8 @@ test('the presenter view is mostly the live figure, and its suggested fault ends
 test('a projected outcome can be understood without its reasons', async ({ page }) => {
   for (const [id, node, outcome] of [
     ['cap', 'S1', /^C1 reaches no server/],
-    ['signed-orders', 'L1', /^L. decides .* The cause is message loss\./],
+    ['four-generals', 'L1', /^L. decides .* The cause is message loss\./],
+    ['signed-orders', 'L1', /^L1 holds ATTACK and decides ATTACK\.\s*$/],
     ['joint-consensus', 'S4', /^S4 has no vote/],
   ] as const) {
     await present(page, id, `${id}/0`);

@@ -117,6 +117,10 @@ function headlineGist(explanation: Explanation): OutcomeGist {
   // Why the fault is harmless does not explain a stall, and what it rules out does not explain an unchanged result.
   const aside = kind === 'stuck' ? claimOf(noVote, claims) : claimOf(neverArrives, claims);
   const reason = reasons.find((text) => text !== aside?.text);
+  // A reason that goes on to state the outcome can stand for both.
+  const [actor, ...predicate] = outcome.split(' ');
+  if (reason?.startsWith(`${actor} `) && reason.endsWith(` and ${predicate.join(' ')}`))
+    return { outcome: reason };
   return needsReason ? withDetail(outcome, reason, count && sentencesOf(count.text)[0]) : { outcome };
 }
 
