@@ -95,7 +95,8 @@ test.describe('a classic trace takes few clicks', () => {
     );
     expect(clicks).toBeLessThanOrEqual(14);
     await expect(node(page, 'A1')).toHaveAccessibleName(/cat/);
-    await expect(page.locator('.figure-panels')).toContainText('dog is chosen');
+    await expect(page.locator('.figure-main')).toContainText('ballot 2: chosen');
+    await expect(page.getByRole('heading', { name: 'dog is chosen' })).toBeVisible();
   });
 
   test('in PBFT, only S2 prepares, and the view changes', async ({ page }) => {

@@ -168,6 +168,7 @@ for (const [place, address] of [
 for (const {
   id,
   href,
+  leadsToRun,
   challenge: { weak, rule },
 } of courseChallenges())
   test(`${id} is presented with two keys`, async ({ open: page }) => {
@@ -179,7 +180,7 @@ for (const {
       '· Show me',
       ...weak.solution.map((_, i) => `Move ${i + 1} of`),
       ...(rule ? [/this time/i, plain(rule.result)] : []),
-      rule?.flaws ? '· Show me' : 'Back in time',
+      rule?.flaws ? '· Show me' : leadsToRun ? 'Back in time' : /(is|are) in both/,
     ];
     for (const [key, order] of [
       ['PageDown', texts],

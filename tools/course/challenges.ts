@@ -6,6 +6,7 @@ import type { OpenChallenge } from '../../src/course/lesson/task/challenge.ts';
 import { repeatMove } from '../../src/course/lesson/task/moves.ts';
 import { attemptStatus, attemptWith, type OpenTask } from '../../src/course/lesson/task/task.ts';
 import { challengeOf } from '../../src/playback/player/challenge-runs.ts';
+import { stopView } from '../../src/playback/player/stop-view.ts';
 import { readClaim } from '../../src/course/lesson/language/claim-expression.ts';
 import type { Dice } from '../testing/dice.ts';
 import { forkRun, latest, type Run } from '../../src/simulator/drivers/run.ts';
@@ -22,6 +23,8 @@ export interface CourseChallenge {
   readonly lesson: Lesson;
   readonly stopIndex: number;
   readonly challenge: OpenChallenge;
+  /** The next stop shows a run, and not a table or a row of quorums. */
+  readonly leadsToRun: boolean;
 }
 
 export const courseChallenges = (): readonly CourseChallenge[] =>
@@ -42,6 +45,9 @@ export const courseChallenges = (): readonly CourseChallenge[] =>
             lesson,
             stopIndex,
             challenge,
+            leadsToRun:
+              stopView(lesson, stops, { index: Math.min(stopIndex + 1, stops.length - 1) }).focus !==
+              'argument',
           }
         : [];
     });

@@ -37,7 +37,7 @@ it('changes the kind of picture at few presses of the main path, which does not 
   expect(presses.filter(Boolean).length).toBeLessThanOrEqual(54);
 });
 
-describe.each(core)('$id', (lesson) => {
+describe.each([...course.values()])('$id', (lesson) => {
   const lessonPlayer = play(lesson);
   const { stops, branch } = lessonPlayer.playback;
   const { viewModel, facts } = lessonPlayer.protocol;
@@ -86,7 +86,8 @@ describe.each(core)('$id', (lesson) => {
         marks: marksAt(index),
         size: { width: 390, height: 280 },
       });
-      const logs = [...reading.logs.values()];
+      // A Byzantine server's row shows what it claims instead.
+      const logs = [...reading.logs].flatMap(([id, log]) => (id in moment.world.byzantine ? [] : log));
       const isStored = (at: number): boolean => logs.some((log) => cellAt(log, at));
       const stored = logs.flatMap((log) =>
         Array.from({ length: log.last }, (_, i) => cellAt(log, i + 1)?.text),

@@ -45,7 +45,12 @@ describe('checking a lesson', () => {
 
   it('accepts a correct lesson', () => {
     expect(problems).toEqual([]);
-    expect(claims.length).toBeGreaterThanOrEqual(50);
+    const written = lessonOf(text).steps.flatMap(({ blocks }) =>
+      blocks.flatMap((block) => (block.kind === 'check' ? block.claims.map(({ line }) => line) : [])),
+    );
+    expect(written.length).toBeGreaterThan(30);
+    expect(claims.filter(({ option }) => option === undefined).map(({ line }) => line)).toEqual(written);
+    expect(claims.some(({ expected }) => !expected)).toBe(true);
     expect(claims.every(({ holds, expected }) => holds === expected)).toBe(true);
   });
 
