@@ -65,7 +65,7 @@ export function walk(
     contents(element, style, inside);
     const below = inside.layers.filter(({ z }) => z < 0).sort((a, b) => a.z - b.z);
     const above = inside.layers.filter(({ z }) => z >= 0).sort((a, b) => a.z - b.z);
-    for (const layer of below) group.prepend(layer.group);
+    group.prepend(...below.map((layer) => layer.group));
     for (const layer of above) group.append(layer.group);
   }
 
@@ -186,7 +186,8 @@ export function walk(
         transform: turnAbout(own, style),
         'clip-path': shape && `url(#${clip(shape)})`,
       });
-      place.target.append(group);
+      const z = Number.parseInt(style.zIndex, 10);
+      (Number.isNaN(z) ? place.target : lifted(place, z)).append(group);
       paintBox(group, style, own, definitions);
       if (text !== '') appendText(group, { text, box: own }, style);
     } else if (text !== '' && px(of.fontSize) === 0 && box.height === 0) {
