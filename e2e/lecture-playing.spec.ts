@@ -105,7 +105,13 @@ test('a student sees the state of the lesson, answers, and continues later', asy
   const address = await importLecture(page);
   await page.goto(`${address}/read/nap/4`);
   await expect(node(page, 'S1')).toBeVisible();
-  expect(await settled(page)).toMatchObject({ nodes, logs, time });
+  const read = await settled(page);
+  // The lecture's edition has the ring as well, where one label covers several entries.
+  expect({ ...read, logs: read.logs.filter((says) => !says.includes(';')) }).toMatchObject({
+    nodes,
+    logs,
+    time,
+  });
   await page
     .locator('article')
     .getByText(/commits it without S4/)

@@ -96,7 +96,7 @@ test('the reader’s picture lasts for the step, and the arrow keys go on turnin
   await expect(page.locator('.figure-panels')).toHaveCount(0);
   await page.getByRole('button', { name: 'Network', exact: true }).click();
   await expect(node(page, 'S1')).toBeVisible();
-  await expect(page.locator('.figure-panels .logs')).toBeVisible();
+  await expect(page.locator('.network-logs')).toHaveCount(0);
   await page.keyboard.press('ArrowDown');
   await expect(page.locator('.lesson-prose')).toContainText('This is the consistency check');
   await expect(chosen).toHaveText('Network');

@@ -6,6 +6,8 @@ import { arrive, openLesson, test } from './helpers.ts';
 
 /** Visits every stop backward, which is not animated, and lists the faults. Runs in the page. */
 async function faultsAtStops(): Promise<readonly string[]> {
+  // Beside the logs, only the links that carry a message are drawn.
+  const LINKS = '.link > path, .network-logs :is(.log-arrows, .trail) path';
   const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
   const sheet = new CSSStyleSheet();
   sheet.replaceSync('* { transition: none !important }');
@@ -31,7 +33,7 @@ async function faultsAtStops(): Promise<readonly string[]> {
     const stage = network.getBoundingClientRect();
     for (const crown of network.querySelectorAll('.mark-crown'))
       if (crown.getBoundingClientRect().top < stage.top - 2) yield 'a crown is cut off';
-    const links = [...network.querySelectorAll<SVGPathElement>('.link > path')].flatMap((link) =>
+    const links = [...network.querySelectorAll<SVGPathElement>(LINKS)].flatMap((link) =>
       Array.from({ length: link.getTotalLength() / 2 + 1 }, (_, i) =>
         link.getPointAtLength(2 * i).matrixTransform(link.getScreenCTM()!),
       ),

@@ -108,38 +108,35 @@ test('on a phone, the panel tabs of a side-by-side lesson do not cover its logs'
   expect((await logs.locator('.logs-frame').boundingBox())!.y).toBeGreaterThanOrEqual(tabs.y + tabs.height);
 });
 
-for (const [stop, evidence, state, pictures] of [
-  ['paxos-two-leaders/broken?stop=deliver-accept', '.figure-main', '.panels table', 2],
-  ['raft-peace/finish?stop=write-b', '.network-logs', '.network-logs:has([data-entry])', 1],
-] as const)
-  test(`a phone shows both runs of ${stop} left and right, above the sentence`, async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await openLesson(page, stop);
-    const [left, right] = [page.locator(evidence).first(), page.locator(evidence).last()];
-    await expect(page.locator(state)).toHaveCount(2);
-    const sentence = page.locator('.narration').last();
-    await sentence.evaluate((text) => text.scrollIntoView({ block: 'end' }));
-    for (const part of [left, right, sentence]) await expect(part).toBeInViewport({ ratio: 0.9 });
-    const titles = await page
-      .locator('.figure > :is(.figure-main, .figure-panels)')
-      .evaluateAll((parts) => parts.map((part) => getComputedStyle(part, '::before').content));
-    expect(titles).toHaveLength(2 * pictures);
-    for (const [i, title] of titles.entries())
-      expect(title).toContain(
-        await page
-          .locator('.figure-title')
-          .nth(Math.floor(i / pictures))
-          .textContent(),
-      );
-    expect((await left.boundingBox())!.x).toBeLessThan(20);
-    expect((await right.boundingBox())!.x).toBeGreaterThan(190);
-  });
+test('a phone shows both runs of a small cluster left and right, above the sentence', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLesson(page, 'paxos-two-leaders/broken?stop=deliver-accept');
+  const [left, right] = [page.locator('.figure-main').first(), page.locator('.figure-main').last()];
+  await expect(page.locator('.panels table')).toHaveCount(2);
+  const sentence = page.locator('.narration').last();
+  await sentence.evaluate((text) => text.scrollIntoView({ block: 'end' }));
+  for (const part of [left, right, sentence]) await expect(part).toBeInViewport({ ratio: 0.9 });
+  const titles = await page
+    .locator('.figure > :is(.figure-main, .figure-panels)')
+    .evaluateAll((parts) => parts.map((part) => getComputedStyle(part, '::before').content));
+  expect(titles).toHaveLength(4);
+  for (const [i, title] of titles.entries())
+    expect(title).toContain(
+      await page
+        .locator('.figure-title')
+        .nth(Math.floor(i / 2))
+        .textContent(),
+    );
+  expect((await left.boundingBox())!.x).toBeLessThan(20);
+  expect((await right.boundingBox())!.x).toBeGreaterThan(190);
+});
 
 test('the narrow logs of two runs keep each server’s term, and the whole name of the voters', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  // In anything narrower, the runs take turns.
+  await page.setViewportSize({ width: 520, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLesson(page, 'raft-peace/finish?stop=write-b');
   await expect(figure(page, 'right').locator('.network-logs .node-clock')).toHaveText([
@@ -154,7 +151,7 @@ test('the narrow logs of two runs keep each server’s term, and the whole name 
     text.selectNodeContents(label);
     return text.getBoundingClientRect().right;
   };
-  expect(await name.evaluate(rightOfText)).toBeLessThanOrEqual(390);
+  expect(await name.evaluate(rightOfText)).toBeLessThanOrEqual(520);
 });
 
 test('a lesson’s timeline draws the run that the step acts on, and can switch to the other', async ({

@@ -218,6 +218,10 @@ test('pages fit a phone, are accessible, and follow the chosen theme', async ({ 
     await page.goto(path);
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    // A distant section has only an estimated height, so axe would find its controls on top of the next one's.
+    await page.locator('.article-section, .static-figure').evaluateAll((parts) => {
+      for (const part of parts) part.style.contentVisibility = 'visible';
+    });
     expect(await faultsOf(page)).toEqual([]);
   }
   await page.evaluate(() => localStorage.setItem('parley.theme', '"paper"'));

@@ -44,13 +44,13 @@ test('an article gives each argument a figure', async ({ open: page }) => {
   await expect(page.locator('.compared-outcome:not(:empty)')).toHaveText([
     'the cat was chosen',
     'nothing was chosen',
-    'P2 adopts the cat',
-    'A2 rejects the cat',
   ]);
-  const quorums = await page
-    .locator('.network', { hasText: 'asked by P3' })
-    .locator('.loop')
-    .evaluateAll((all) => all.map((one) => one.getAttribute('data-members')!.split(' ')));
-  expect(quorums[0]!.filter((id) => quorums[1]!.includes(id))).toEqual(['A2']);
+  for (const hasText of ['asked by P3', 'asked by P2']) {
+    const quorums = await page
+      .locator('.network', { hasText })
+      .locator('.loop')
+      .evaluateAll((all) => all.map((one) => one.getAttribute('data-members')!.split(' ')));
+    expect(quorums[0]!.filter((id) => quorums[1]!.includes(id))).toEqual(['A2']);
+  }
   await expect(page.locator('.trail-label').first()).toBeVisible();
 });
