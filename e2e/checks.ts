@@ -328,9 +328,11 @@ export async function hiddenContent(page: Page, within = 'body'): Promise<readon
     );
     for (const element of places) {
       element.scrollIntoView({ block: 'center', inline: 'nearest', behavior: 'instant' });
-      const { left, top, right, bottom, width, height } = element.getBoundingClientRect();
+      const { left, right, width, height } = element.getBoundingClientRect();
       if (width < 2 || height < 2) continue;
-      const at = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
+      // The middle of a link that wraps may lie on neither of its lines.
+      const line = element.getClientRects()[0]!;
+      const at = document.elementFromPoint(line.x + line.width / 2, line.y + line.height / 2);
       const isThere =
         at && (element.contains(at) || at.contains(element) || element.closest('label')?.contains(at));
       if (!isThere) found.push(`out of reach beneath ${at?.outerHTML.slice(0, 60)}: ${short(element)}`);
