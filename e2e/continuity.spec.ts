@@ -64,18 +64,28 @@ test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
   for (const lesson of ['five-servers', 'paxos-four-phases'])
-    test(`the picture of ${lesson} keeps its place and size at every press`, async ({ page }) => {
+    test(`the picture of ${lesson} keeps its place and size at every press, and a step opens with its heading`, async ({
+      page,
+    }) => {
       await openLesson(page, lesson);
       const places = new Set<string>();
+      const headings = new Map<string, boolean>();
       for (let presses = 0; presses < 80 && !(await page.locator('.lesson-end').count()); presses++) {
         if ((await mainButton(page).innerText()) !== 'Skip') {
           await settled(page);
           const { y, height } = (await page.locator('.figure-main').first().boundingBox())!;
           places.add(`${Math.round(y)} ${height}`);
+          const heading = page.getByRole('heading', { level: 1 });
+          const title = await heading.innerText();
+          const waits = (await page.locator('.your-move, .challenge').count()) > 0;
+          if (!headings.has(title))
+            headings.set(title, waits || (await heading.boundingBox())!.y >= y + height);
         }
         await page.keyboard.press('PageDown');
       }
       expect([...places]).toEqual(['0 296']);
+      expect(headings.size).toBeGreaterThan(5);
+      expect([...headings].filter(([, isSeen]) => !isSeen)).toEqual([]);
     });
 
   test('two large clusters take turns at the whole width', async ({ page }) => {

@@ -35,12 +35,14 @@ function scrollToStop(article: Element, reading: TextSeen, isNewStep: boolean): 
   // A question that has been read may give way to its answer.
   const question = first.querySelector('.question-answered > .question-text');
   const answer = question && reading.get(question.textContent) === 1 ? question.nextElementSibling! : first;
+  // A move that waits for the reader matters more than a heading.
+  const heading = article.querySelector('.your-move, .challenge') ? Infinity : opening;
   const offsets = [
     // On a phone the picture stays pinned, so only the reader scrolls back to the header.
     pictureEnd === undefined ? -scroller.scrollTop : offsetOf(article.closest('.lesson-scroll')!) + MARGIN,
     ...[...blocks.slice(0, blocks.indexOf(first) + 1), answer].map(offsetOf),
-    // There a stop begins right below the picture, so that its first sentence stays when the rest comes.
-  ].filter((one) => pictureEnd === undefined || isNewStep || one >= opening);
+    // There a stop begins right below the picture, or below its step's heading, so that its first sentence stays when the rest comes.
+  ].filter((one) => pictureEnd === undefined || (isNewStep ? one <= heading : one >= opening));
   // In a short frame the picture scrolls with the text, and only a question may push it out of sight.
   const keepsPicture = scroller === article.closest('main') && !article.querySelector('[data-own-arrows]');
   const offset = keepsPicture
@@ -48,7 +50,7 @@ function scrollToStop(article: Element, reading: TextSeen, isNewStep: boolean): 
     : (offsets.filter((one) => one <= opening).find(showing(Math.max(textEnd, followingEnd))) ??
       offsets.find(showing(textEnd)) ??
       [opening, ...offsets.slice(-2)].find(showsBlocks) ??
-      offsetOf(boxOf(first).height > bottom - top ? answer : first));
+      Math.min(offsets.at(-1)!, offsetOf(boxOf(first).height > bottom - top ? answer : first)));
   scroller.scrollTo({ top: scroller.scrollTop + offset });
 }
 
