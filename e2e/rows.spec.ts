@@ -136,6 +136,15 @@ test.describe('on a phone', () => {
     await expect(page.locator('.network-logs [data-link]')).toHaveCount(0);
   });
 
+  test('the tap that makes an invited move offers no links', async ({ page }) => {
+    await openLesson(page, 'five-servers');
+    await expect(page.locator('.your-move')).toBeVisible();
+    await node(page, 'S4').tap();
+    await expect(node(page, 'S4')).toHaveAccessibleName(/crashed/);
+    await settled(page);
+    await expect(page.locator('.network-logs [data-link]')).toHaveCount(0);
+  });
+
   test('a tap on a link only opens its menu, even where that appears under the finger', async ({ page }) => {
     await openLab(page, 'raft/two-clients');
     await pause(page);

@@ -24,11 +24,17 @@ export { footprintsOf } from './footprints.ts';
  * The nodes whose links are on offer: the one that was last pointed at, so that the pointer can go on to one of its links,
  * or none in particular once the pointer has entered the column of messages by another way.
  */
-function useOfferedLinks(root: RefObject<HTMLElement | null>): readonly NodeId[] | undefined {
+function useOfferedLinks(
+  root: RefObject<HTMLElement | null>,
+  isOffering: boolean,
+): readonly NodeId[] | undefined {
   const [offered, setOffered] = useState<NodeId>();
   useEffect(() => {
+    if (!isOffering) return undefined;
     const element = root.current!;
-    const move = ({ target, clientX }: PointerEvent): void => {
+    const move = ({ type, pointerType, target, clientX }: PointerEvent): void => {
+      // A mouse is also over a picture that has appeared beneath it.
+      if (type === 'pointerover' && pointerType === 'mouse') return;
       if ((target as Element).closest('[data-message]')) return;
       const id = (target as Element).closest<HTMLElement>('[data-node]')?.dataset.node;
       const servers = element.querySelector('[data-node]')!.getBoundingClientRect();
@@ -46,8 +52,11 @@ function useOfferedLinks(root: RefObject<HTMLElement | null>): readonly NodeId[]
       if (!element.contains(target as Node)) setOffered(undefined);
     };
     addEventListener('pointerdown', pressElsewhere, listening);
-    return () => listening.abort();
-  }, [root]);
+    return () => {
+      listening.abort();
+      setOffered(undefined);
+    };
+  }, [root, isOffering]);
   return offered === undefined ? undefined : offered ? [offered] : [];
 }
 
@@ -64,11 +73,11 @@ export function Faults(props: Props): ReactElement {
   const { world } = moment;
   const { ring, groups, clients, heights } = layout;
   const { invited } = useMarks();
-  const offered = useOfferedLinks(root);
   const selected = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   // While a question or a move waits, the pointer is on its way to a node.
   const offersLinks = onPartition !== undefined && !props.pickable && !invited && !props.isManual;
-  const links = linksOf(world, layout, selected.length > 0 ? selected : offersLinks ? offered : undefined);
+  const offered = useOfferedLinks(root, offersLinks);
+  const links = linksOf(world, layout, selected.length > 0 ? selected : offered);
   const rows: Rows = { ids: ring, edges: heights.edges, span: [0, right], sides: groups };
   const guide = invited?.groups && {
     groups: invited.groups,
