@@ -13,18 +13,20 @@ const loadLines = lazyModule(() => import('./SetLines.tsx'));
 
 function NoteText({ note, prefix }: { readonly note: RowNote; readonly prefix: string }): ReactElement {
   const { cells, text, nodes, isQuorum } = note;
+  // Inside the highlight, a name cannot seem to belong to the note before it.
+  const name = <span translate="no">{`${prefix}: `}</span>;
   return (
     <>
-      {prefix ? (
-        <span translate="no">{`${prefix} `}</span>
-      ) : (
-        !isQuorum && <span className="visually-hidden">{`${nodes.join(', ')}: `}</span>
-      )}
+      {!prefix && !isQuorum && <span className="visually-hidden">{`${nodes.join(', ')}: `}</span>}
+      {prefix && cells.length > 0 && name}
       {cells.map((cell, i) => (
         <Cell key={i} cell={cell} />
       ))}
       <span>
-        <mark>{text}</mark>
+        <mark>
+          {prefix && cells.length === 0 && name}
+          {text}
+        </mark>
       </span>
       {isQuorum && <span className="visually-hidden">{` (${nodes.join(', ')})`}</span>}
     </>
@@ -51,13 +53,13 @@ function NotesView({ layout, rails, notes, below, left, fontSize }: Props): Reac
   const textAt = left + linesWidth({ rails, notes: all }) + 8;
   const placed = stacked(
     all.map((note) => {
-      // A label is clearest beside rows that no other quorum has.
+      // A label is clearest beside a member that no other quorum or note has.
       const own = note.nodes.filter((id) =>
-        all.every((other) => other === note || !other.isQuorum || !other.nodes.includes(id)),
+        all.every((other) => other === note || !other.nodes.includes(id)),
       );
       const levels = (note.isQuorum && own.length > 0 ? own : note.nodes).map(levelOf);
       const height = notes.includes(note) ? heightOf(note, width - textAt, fontSize) : 12;
-      return { note, height, y: (Math.min(...levels) + Math.max(...levels)) / 2 };
+      return { note, height, y: levels.toSorted((a, b) => a - b)[Math.floor((levels.length - 1) / 2)]! };
     }),
     heights.header.top,
     layout.height,

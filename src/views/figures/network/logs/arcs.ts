@@ -52,9 +52,9 @@ export interface ArcFigure extends FlightFigure {
   readonly pathOf: (from: NodeId, to: NodeId) => readonly Point[];
 }
 
-/** A yes that carries no value is a check. */
-const isPlainYes = ({ shape, cells, glyph }: MessageDisplay): boolean =>
-  shape === 'success' && !cells?.length && glyph === '✓';
+/** A yes that carries no value is a check. What a client is told, which is gold, is a value. */
+const isPlainYes = ({ shape, cells, glyph, tone }: MessageDisplay): boolean =>
+  shape === 'success' && !cells?.length && glyph === '✓' && tone !== 'gold';
 
 export function arcFigure(layout: LogsLayout, viewModel: ViewModel, hasNames: boolean): ArcFigure {
   const { places, ring, aside, widths, tears, width, tight } = layout;

@@ -133,8 +133,9 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
     exchange ? { nodes: note.nodes, text: note.text, cells: note.cells, tone: note.tone } : note,
   );
   const footer = footerHeight(below, size.width);
-  // In a low picture, the notes take the key's line, unless Heal stands there.
-  const keyLine = footer > 0 && size.height < 320 && !world.cuts.some(Boolean) ? 0 : KEY_LINE;
+  // In a low picture, the notes replace the key. They take its line too, unless Heal stands there.
+  const hasKey = footer === 0 || size.height >= 320;
+  const keyLine = hasKey || world.cuts.some(Boolean) ? KEY_LINE : 0;
   const layout = cachedLayout({ ...size, height: size.height - footer - keyLine }, widths, {
     sides,
     invited: marks.invited?.groups,
@@ -182,14 +183,13 @@ export function logsDisplay(request: LogsRequest): LogsDisplay {
     ...{ reading, layout, columns, nodes, rows, rails, below, captions, right, fontSize },
     notes: [...beside, ...status],
     region: regionOf(rows, layout),
-    keyTop:
-      keyLine === 0
-        ? Infinity
-        : footer > 0
-          ? size.height - KEY_LINE
-          : Math.min(
-              height,
-              Math.max(lowest.top + lowest.height + 8, layout.heights.bottom - (exchange ? 0 : 8)),
-            ),
+    keyTop: !hasKey
+      ? Infinity
+      : footer > 0
+        ? size.height - KEY_LINE
+        : Math.min(
+            height,
+            Math.max(lowest.top + lowest.height + 8, layout.heights.bottom - (exchange ? 0 : 8)),
+          ),
   };
 }
