@@ -44,8 +44,13 @@ export function ValencyView(props: NetworkProps): ReactElement {
   const foot = useRef<HTMLDivElement>(null);
   const size = useSize(root);
   const footSize = useSize(foot, (picture) => ({ ...picture, height: isSideBySide(picture) ? 44 : 84 }));
-  // A lesson's text can say what happens, and the cube needs the room.
-  const isBare = marks.step !== undefined && size !== undefined && !isSideBySide(size) && size.height < LOW;
+  // As in any picture, a figure that names only nodes leaves the messages out.
+  const { subject } = marks;
+  const isStateAlone =
+    !isTask && subject?.isNamed && subject.nodes.length > 0 && subject.messages.length === 0;
+  // A lesson's text can say what happens, and in a low picture the cube needs the room.
+  const isLow = marks.step !== undefined && size !== undefined && !isSideBySide(size) && size.height < LOW;
+  const isBare = isLow || isStateAlone === true || isTask === true;
   const { ids } = world.setup.cluster;
   const valency = useMemo(() => viewModel.valency?.(world), [viewModel, world]);
   const layout = useMemo(
@@ -72,7 +77,7 @@ export function ValencyView(props: NetworkProps): ReactElement {
   const begin = (): void => onAct({ kind: 'again' });
 
   const messageShapes =
-    layout && valency
+    layout && valency && !isStateAlone
       ? valency.choices.map(({ message, reachable, effect }) => {
           const letter = findInFlight(world, message)!;
           const look = viewModel.messageDisplay(letter, world);
