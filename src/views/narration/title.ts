@@ -67,9 +67,7 @@ function agreed(
   // If several phases advance at once, report the last.
   const order = phases.flatMap(({ types }) => types);
   const [last] = said.toSorted((a, b) => order.indexOf(b.body.type) - order.indexOf(a.body.type));
-  // Where nobody can lie, a protocol only borrows signed messages in order to count them.
-  if (last)
-    return `${is.id} ${protocol.adversary || phases.length > 0 ? 'signs' : 'sends'} ${statement(protocol, last)}`;
+  if (last) return `${is.id} signs ${statement(protocol, last)}`;
   const { proof = [] } = fired.findLast(({ node, proof }) => node === is.id && proof !== undefined) ?? {};
   if (proof.length < 2) return undefined;
   const [{ by, body }] = proof as readonly [Signed];
