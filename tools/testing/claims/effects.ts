@@ -149,12 +149,12 @@ export const EFFECTS: readonly Definition[] = [
     }),
   ),
 
-  define(sameness.suspicions, ({ count, usual, until }, _, { fork, withAction, without }) =>
+  define(sameness.suspicions, ({ count, usual, endsAt }, _, { fork, withAction, without }) =>
     isSameValue(
       [withAction(), without()].map(
         (run) =>
           eventsAfter(run, fork).filter(
-            ({ kind, index }) => kind === 'suspected' && run.branch.moments[index]!.world.now <= until,
+            ({ kind, index }) => kind === 'suspected' && run.branch.moments[index]!.world.now <= endsAt,
           ).length,
       ),
       [count, usual],

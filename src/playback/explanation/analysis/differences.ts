@@ -1,7 +1,8 @@
 /** Compares the results of two futures. What happens alike in both is no effect of the action. */
 import { absentees, reachesIn } from '../../../simulator/checker/quorums/reach.ts';
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
-import { isSameValue } from '../../../engine/facts.ts';
+import type { Value } from '../../../engine/declarations.ts';
+import { entryAt, isSameValue } from '../../../engine/facts.ts';
 import { isActive } from '../../../engine/node-faults.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
@@ -11,6 +12,18 @@ import { pastOf } from './guarantees.ts';
 import { isReplicaResult, REPLICA_RESULTS, type Result, type ResultKind, resultsOf } from './results.ts';
 
 type Change = 'brought about' | 'prevented' | 'replaced' | 'shifted' | 'none';
+
+/** Whether the node had already held the entries of a `stored` result between the fork and that result. */
+const wasHeld = (
+  { protocol, branch }: Run,
+  fork: Moment,
+  { kind, owner, index, positions, value }: Result,
+): boolean =>
+  kind === 'stored' &&
+  branch.moments.slice(fork.index + 1, index).some(({ world }) => {
+    const log = protocol.facts.log(nodeOf(world, owner!));
+    return positions?.every((at, i) => isSameValue(entryAt(log, at)?.value, (value as readonly Value[])[i]));
+  });
 
 /** Several nodes that fare alike share one. */
 export interface Difference {
@@ -148,6 +161,9 @@ function differencesOf(
       (a?.kind === 'applied' || a?.kind === 'joined') &&
       (lost.length > 0 || (delay < 0 && !actions.some(isRepair)));
     if (change === 'shifted' && (a!.kind === 'proposed' || isAside)) continue;
+    // An entry that is lost and stored again has two times, so neither can be compared.
+    if (change === 'shifted' && (wasHeld(actual.forecast.run, fork, a!) || wasHeld(other!.run, fork, b!)))
+      continue;
     // A repair that saves an election also saves its no-op, which nobody misses.
     if (change === 'prevented' && b!.value === 'no-op' && actions.some(isRepair)) continue;
     // A node that stores something else has followed another leader, which is the difference.

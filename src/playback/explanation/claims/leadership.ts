@@ -232,7 +232,7 @@ export const awaitsTimers = claimKind(
 /** The claim's moment is the start of an epoch, where nodes lead in turn. */
 export const skipsTurn = claimKind(
   'skips turn',
-  (context) => {
+  (context, _: { readonly isLater?: boolean | undefined }) => {
     const { protocol, world } = context;
     const [event, old] = [keyEventAt(context, context.index), predecessorOf(context)];
     if (!protocol.rotatesLeader || event?.kind !== 'elected' || !old) return false;
@@ -248,8 +248,8 @@ export const skipsTurn = claimKind(
       !pastOf(context, context.index).some(hasLed) && { epoch, absent }
     );
   },
-  ({ epoch, absent }, { protocol }) =>
-    `${capitalized(protocol.epoch)} ${epoch} is passed over, because it is ${absent[0]!.node}’s turn and ${absenceInWords(absent)}.`,
+  ({ epoch, absent, isLater }, { protocol }) =>
+    `${capitalized(protocol.epoch)} ${epoch} ${isLater ? 'will be' : 'is'} passed over, because it is ${absent[0]!.node}’s turn and ${absenceInWords(absent)}.`,
 );
 
 /** The claim's moment is an election, and `starts` are the timeouts that led to it. Those of other nodes are why it skips an epoch. */

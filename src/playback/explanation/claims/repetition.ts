@@ -4,8 +4,7 @@ import { isActive } from '../../../engine/node-faults.ts';
 import { displayName } from '../../../engine/view-model.ts';
 import { withVerb } from '../../../engine/words.ts';
 import { type NodeId, nodeOf } from '../../../engine/world.ts';
-import type { Forecast } from '../analysis/forecast.ts';
-import { isHeartbeat } from '../display-text.ts';
+import { type Forecast, waitingIn } from '../analysis/forecast.ts';
 import { claimKind } from './claim.ts';
 
 interface Repeating {
@@ -40,12 +39,16 @@ export const keepsRising = claimKind(
 export const keepsAsking = claimKind(
   'keeps asking',
   ({ protocol, branch, index }, { forecast: { unserved: waiting }, since }: Repeating) => {
-    const retries = messagesUpTo(branch, index).filter(
-      (one) =>
-        one.sent.index > since &&
-        one.sent.action!.kind === 'fire' &&
-        waiting.includes(one.message.from) &&
-        !isHeartbeat(protocol, one),
+    const onTimeouts = messagesUpTo(branch, index).filter(({ sent }) => sent.action?.kind === 'fire');
+    // What a node also sends while it waits for nothing, such as a heartbeat, is no request.
+    const routine = new Set(
+      onTimeouts.flatMap(({ message: { from, body }, sent }) =>
+        waitingIn(protocol, sent.world).includes(from) ? [] : body.type,
+      ),
+    );
+    const retries = onTimeouts.filter(
+      ({ message, sent }) =>
+        sent.index > since && waiting.includes(message.from) && !routine.has(message.body.type),
     );
     const last = retries.at(-1);
     const alike = retries.filter(

@@ -69,17 +69,17 @@ export const suspicions = claimKind(
   'suspicions',
   (_, { compared: { futures } }: Pick<EffectTerms, 'compared'>) => {
     const forecasts = [futures.actual.forecast, futures.baseline()?.forecast ?? futures.actual.forecast];
-    const until = Math.min(...forecasts.map(({ run }) => latest(run).world.now));
+    const endsAt = Math.min(...forecasts.map(({ run }) => latest(run).world.now));
     const [count, usual] = forecasts.map(
       ({ run, events }) =>
         events.filter(
-          ({ kind, index }) => kind === 'suspected' && run.branch.moments[index]!.world.now <= until,
+          ({ kind, index }) => kind === 'suspected' && run.branch.moments[index]!.world.now <= endsAt,
         ).length,
     );
-    return count !== usual && { count: count!, usual: usual!, until };
+    return count !== usual && { count: count!, usual: usual!, endsAt };
   },
-  ({ count, usual, until, compared }) =>
-    `The next ${Math.round(until - compared.futures.fork.world.now)} ms bring ${plural(count, 'suspicion')} instead of ${usual}`,
+  ({ count, usual, endsAt, compared }) =>
+    `The next ${Math.round(endsAt - compared.futures.fork.world.now)} ms bring ${plural(count, 'suspicion')} instead of ${usual}`,
 );
 
 /** `except` are the nodes whose own results are left out. */

@@ -109,7 +109,10 @@ const membersInWords = ({ node, present }: QuorumReach): string =>
 /** One node's count says nothing about a further failure, because its voters may need quorums of their own. */
 export const quorumCount = claimKind(
   'quorum count',
-  ({ protocol, world }, { node }: { readonly node: NodeId; readonly now?: 'now' | 'still' }) => {
+  (
+    { protocol, world },
+    { node }: { readonly node: NodeId; readonly now?: 'now' | 'still'; readonly until?: number },
+  ) => {
     const reach = reachesIn(protocol, world)?.find((one) => one.node === node && one.suffices);
     return reach?.present.every((id) => !isCut(world, node, id)) && { reach };
   },

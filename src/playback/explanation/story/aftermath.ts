@@ -18,6 +18,7 @@ import {
   staleLeader,
   triedFirst,
   wins,
+  higherEpoch,
 } from '../claims/leadership.ts';
 import { idle } from '../claims/stalls.ts';
 import { rationale, step } from '../claims/steps.ts';
@@ -139,7 +140,12 @@ const nobodyAsks: Answerer = ({ end, focus }) => {
 export const AFTERMATH: readonly Answerer[] = [
   otherReply,
   secondLeader,
-  ({ election }) => election && { claims: [skipsTurn(election.context, {})], precedesWin: true },
+  // After a leader that steps down, the picture rests before the election.
+  ({ election }, [headline]) =>
+    election && {
+      claims: [skipsTurn(election.context, { isLater: headline!.kind === higherEpoch.kind })],
+      precedesWin: true,
+    },
   ({ election }) =>
     election?.isSupposed && wins(election.context, { messages: election.won.subject.messages }),
   cutOffClients,

@@ -227,12 +227,20 @@ const nextReply: Answerer = ({ end, compared: { futures, regained }, focus }) =>
 const final: Answerer = ({ end, compared, query: { hidden = [] } }, [headline]) =>
   headline!.kind === tooLate.kind && (cannotChange(end, {}) ?? atRisk(end, { compared, hidden }));
 
+/** A node that was already out may come back by itself, and the count is true only from then on. */
+function countDespiteAbsence({ end, compared: { witness, futures } }: Story): Claim | undefined {
+  const terms = { node: witness, now: 'still' } as const;
+  const text = quorumCount(end, terms)?.text;
+  let until = futures.fork.index;
+  while (text && quorumCount(contextAt(end, until), terms)?.text !== text) until++;
+  return quorumCount(end, { ...terms, until });
+}
+
 const quorumLeft: Answerer = (story, said) => {
-  const { end, compared, focus } = story;
+  const { end, focus } = story;
   if (focus || said[0]!.kind === tooLate.kind) return false;
   const isOut = said.some(({ kind }) => kind === alreadyOut.kind);
-  const claim =
-    changedCount(story) ?? (isOut ? quorumCount(end, { node: compared.witness, now: 'still' }) : undefined);
+  const claim = changedCount(story) ?? (isOut ? countDespiteAbsence(story) : undefined);
   return claim
     ? { claims: [claim], rule: citedRule(end.protocol, teachingOf(end.protocol).commitRule) }
     : bound(end, {});
