@@ -105,7 +105,9 @@ const MESSAGES: MessageTable<RaftBody> = {
     if (isRefusal(message)) {
       const reasons = { term: `✕ newer term ${term}` };
       return {
-        label: isStale(nodeOf(world, message.to) as Server, term) ? reasons.term : '✕ nothing so far',
+        label: isStale(nodeOf(world, message.to) as Server, term)
+          ? `✕ snapshot: term ${term}`
+          : '✕ nothing so far',
         glyph: 'S✕',
         reasons,
         says: `snapshot rejected, term ${term}.`,
