@@ -377,9 +377,10 @@ export async function walk([width, height, andFullText, moves = 0, challenges = 
     else if (!isInSight(first, 'top')) {
       if (!isWhole(first.querySelector('.option-right') ?? first)) yield 'the text begins out of sight';
     } else if (!isInSight(last, 'bottom')) {
-      // A long text may end out of sight, but only if it begins directly below a picture.
-      const gaps = pictures.map(
-        (it) => first.getBoundingClientRect().top - it.getBoundingClientRect().bottom,
+      // A long text may end out of sight, but only if it begins directly below a picture. A step's heading is part of its first text.
+      const starts = [first, first.previousElementSibling?.closest('h1') ?? first];
+      const gaps = pictures.flatMap((it) =>
+        starts.map((start) => start.getBoundingClientRect().top - it.getBoundingClientRect().bottom),
       );
       if (!gaps.some((gap) => Math.abs(gap) < 8)) yield 'the text ends out of sight';
     }
