@@ -274,7 +274,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     await page.window.chooseFile('input[type=file]', file);
     const note = await page.see('.sequence-note', 'deletes');
     assert.ok(overhang(note, await page.see('.recording-sequence')) < SLACK, 'the note is cut off');
-    await page.see('.log-note mark', 'deleted');
+    await page.see('.log-note mark', 'deletes matching entries');
   },
 
   'an imported PDF is saved, and drawn after a reload': async ({ open, folder }) => {
