@@ -107,7 +107,8 @@ test('a violation that loads late pushes no unread line out of sight', async ({ 
     await route.fulfill({ response });
   });
   await arrive(page, '?embed=1#/lesson/paxos-one-acceptor.latest/winners');
-  await expect(mainButton(page)).toBeVisible();
+  // The code that follows the text loads on demand too.
+  await expect(mainButton(page)).toHaveAccessibleName(/^Continue reading/);
   expect((await page.evaluate(readLesson)).skipped).toEqual([]);
 });
 
