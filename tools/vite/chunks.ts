@@ -17,7 +17,7 @@ const WORKBENCH = new RegExp(
     // Small helpers that nearly all protocols use.
     '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims|client-kinds|leader-phrases)\\.ts',
     // Helpers that only panels use are left to load with the panels.
-    '/src/views/shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model|latest-votes|glide|entrance|kept-messages)[\\w-]+\\.ts',
+    '/src/views/shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model|latest-votes|glide|entrance|kept-messages|Symbols)[\\w-]+\\.ts',
     // Every figure draws messages and nodes.
     '/src/views/shared/(arrows/(Messages|useArrangement|annotations)|partition/cuts|node/(appearance|NodeMark))\\.ts',
     // The ring and the logs share these, and most lessons begin with one of the two.
@@ -44,6 +44,10 @@ const BESIDE_LOGS = /\/src\/views\/(figures\/network\/flights|shared\/partition\
 
 /** What Raft shares with the exercises and recordings. Apart, these small files compress poorly. */
 const RAFT_STATE = /\/src\/protocols\/raft\/(state|facts)\.ts/;
+
+/** Helpers of a few lines that import nothing and that neither a worker nor a lesson's first screen needs. Each would be a file of its own. */
+const SMALL_HELPERS =
+  /\/src\/app\/parts\/([\w-]+\/)+(report-failure|magnification|listed-step|duration|challenge-list|pace)\.ts/;
 
 /** Markdown that is loaded as text. Each folder becomes one chunk, because some hosts limit the number of a site's files. */
 const MARKDOWN_SOURCE = /\/(lessons\/[^/]+|lectures)\/[^/]+\.md\?raw$/;
@@ -86,6 +90,7 @@ export function chunks(): Plugin {
                 { name: 'raft-state', test: RAFT_STATE },
                 { name: 'flights', test: BESIDE_LOGS },
                 { name: 'logs', test: LOGS },
+                { name: 'helpers', test: SMALL_HELPERS },
                 { name: 'outlines', test: RELEASED_OUTLINE },
                 { debugName: 'markdown', name: (id) => MARKDOWN_SOURCE.exec(id)?.[1], test: MARKDOWN_SOURCE },
               ],
