@@ -129,7 +129,7 @@ it('draws the refusal of a snapshot from an earlier term as a refusal', () => {
   play('fire heartbeat of S1', 'timeout S3');
   const { messages } = play('deliver InstallSnapshot S1->S3');
   expect(messages.find(({ message }) => message.body.type === 'InstallSnapshotReply')).toMatchObject({
-    label: '✕ newer term 2',
+    label: '✕ snapshot: term 2',
     shape: 'refusal',
     tone: 'bad',
   });
