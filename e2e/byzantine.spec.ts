@@ -1,6 +1,7 @@
 /** Controlling Byzantine nodes in the lab, and the certificates that result. */
 import { expect } from '@playwright/test';
 import {
+  openRules,
   arrive,
   expandPlayback,
   expectViolated,
@@ -9,7 +10,6 @@ import {
   openLab,
   pressUntil,
   test,
-  chooseTool,
   showPanel,
 } from './helpers.ts';
 
@@ -39,7 +39,7 @@ test('an equivocating primary splits the cluster when quorums are one too small,
 
   // Repeat with quorums that are one too small.
   await arrive(page, '#/lab/pbft/two-faces?mode=paused');
-  await chooseTool(page, 'Rules');
+  await openRules(page);
   for (const [rule, off] of [
     ['PR.2', 'BSW-PREPARED'],
     ['CM.3', 'BSW-COMMITTED'],

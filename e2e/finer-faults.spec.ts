@@ -24,6 +24,16 @@ async function runningLab(page: Page): Promise<string> {
   return (await crown(page).getAttribute('data-node'))!;
 }
 
+async function switchOffAt(page: Page, id: string, rule: string): Promise<void> {
+  await (await menuOf(page, id)).getByRole('button', { name: 'Inspect' }).click();
+  await page.getByLabel(`Switch rules off at ${id} only`).check();
+  await page.getByText('All rules and switches').click();
+  const card = page.locator('[data-rule]', { hasText: rule }).first();
+  await card.locator('summary').click();
+  await card.getByText(rule).click();
+  await page.getByRole('button', { name: 'Back to what happened' }).click();
+}
+
 test('a paused leader is replaced, keeps its crown, and steps down when it resumes @ci', async ({ page }) => {
   const mistakes = mistakesOf(page);
   const id = await runningLab(page);
@@ -47,8 +57,6 @@ test('a node that skips fsync shows what is not on disk, and loses it in a crash
   await (await fullMenuOf(page, id)).getByLabel('Disk').selectOption('replies before fsync');
   await expect(tags(page)).toHaveText(['no fsync']);
   const unsynced = page.locator(`[data-entry^="${id} "][aria-label*="not on disk"]`);
-  // The lab rests on the outcome, and the next write comes after that.
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(unsynced.first()).toBeVisible();
   await pause(page);
   const entry = await unsynced.last().getAttribute('data-entry');
@@ -69,7 +77,7 @@ test('a rule goes off and on at one node, and a link becomes slow and heals, by 
   page,
 }) => {
   await openLab(page);
-  await (await fullMenuOf(page, 'S2')).getByLabel('Bug').selectOption('SW-VOTE1');
+  await switchOffAt(page, 'S2', 'SW-VOTE1');
   await expect(tags(page)).toHaveText(['1 rule off']);
   await (await fullMenuOf(page, 'S2')).getByRole('button', { name: 'Switch on' }).click();
   await expect(tags(page)).toHaveCount(0);
@@ -85,7 +93,7 @@ test('the column names each fault in effect, and Fix ends that one', async ({ pa
   await openLab(page);
   const faults = page.getByRole('region', { name: 'Less visible faults' }).getByRole('listitem');
   await expect(faults).toHaveCount(0);
-  await (await fullMenuOf(page, 'S2')).getByLabel('Bug').selectOption('SW-L6');
+  await switchOffAt(page, 'S2', 'SW-L6');
   await page.keyboard.press('j');
   await page.getByRole('button', { name: 'Make slow' }).press('Enter');
   await expect(faults).toHaveText([
@@ -104,13 +112,13 @@ test('the column names each fault in effect, and Fix ends that one', async ({ pa
 
 test('an arrow key opens a list of faults, and only Enter applies one', async ({ page }) => {
   await openLab(page);
-  const bug = (await fullMenuOf(page, 'S2')).getByLabel('Bug');
-  await bug.press('ArrowDown');
-  await expect(bug.and(page.locator(':open'))).toBeVisible();
+  const clock = (await fullMenuOf(page, 'S2')).getByLabel('Clock');
+  await clock.press('ArrowDown');
+  await expect(clock.and(page.locator(':open'))).toBeVisible();
   for (const key of ['ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
   await expect(tags(page)).toHaveCount(0);
   await page.keyboard.press('Enter');
-  await expect(tags(page)).toHaveText(['1 rule off']);
+  await expect(tags(page)).toHaveText([/clock/]);
 });
 
 test('a link’s menu opens at the link, and makes it slow', async ({ page }) => {

@@ -92,6 +92,12 @@ export async function chooseTool(page: Page, name: string | RegExp): Promise<voi
   await page.getByRole('menuitem', { name }).click();
 }
 
+/** Opens the lab's inspector, and there the list of all rules. */
+export async function openRules(page: Page): Promise<void> {
+  await chooseTool(page, /^Inspect/);
+  await page.getByText('All rules and switches').click();
+}
+
 /** Chooses the main picture. */
 export const showPicture = (page: Page, name: 'Network' | 'Sequence' | 'Logs'): Promise<void> =>
   page.getByRole('group', { name: 'Picture' }).getByRole('button', { name }).click();

@@ -5,6 +5,7 @@ import { pack } from '../src/playback/links/short-link.ts';
 import { protocols } from '../src/protocols/index.ts';
 import { listenIn } from './checks.ts';
 import {
+  placeOf,
   arrive,
   chooseTool,
   fullMenuOf,
@@ -100,30 +101,59 @@ test('a fault plays its consequence in a paused lab, and jumps to it with reduce
   }
 });
 
-test('a partition skips its waits, rests on the outcome, and keeps its text', async ({ open: page }) => {
+test('a partition skips its waits, lingers on evidence that stands alone, and plays on with its text', async ({
+  open: page,
+}) => {
   await openLab(page, 'raft/two-clients?at=60&workload=on');
   await button(page, 'Partition').click();
   const seen = await page.evaluateHandle(() => {
-    const counts = { skips: 0, messagesInSkips: 0, earlyReasons: 0 };
+    const counts = { skips: 0, messagesInSkips: 0, messagesBesideEvidence: undefined as number | undefined };
     new MutationObserver(() => {
       const count = (selector: string) => document.querySelectorAll(selector).length;
       counts.skips += count('.flights-skipping');
       counts.messagesInSkips += count('.flights-skipping ~ .flight');
-      if (document.querySelector('.playback-play')?.textContent === 'Pause')
-        counts.earlyReasons += count('.explanation-reasons');
+      if (count('.explanation-reasons') === 0 || counts.messagesBesideEvidence !== undefined) return;
+      counts.messagesBesideEvidence = count('.flight');
     }).observe(document.body, { subtree: true, childList: true });
     return counts;
   });
   await page.getByRole('button', { name: /^Cut \d/ }).click();
   const reasons = page.locator('.explanation-reasons').first();
   await expect(reasons).toContainText('A commit takes 3 of the 5 servers', { timeout: 60_000 });
-  await expect(button(page, 'Play')).toBeVisible();
   const { skips, ...faults } = await seen.jsonValue();
-  expect([skips > 0, faults]).toEqual([true, { messagesInSkips: 0, earlyReasons: 0 }]);
+  expect([skips > 0, faults]).toEqual([true, { messagesInSkips: 0, messagesBesideEvidence: 0 }]);
   await expect(page.getByRole('button', { name: /^Heal/ })).toHaveCount(1);
-  await button(page, 'Play').click();
+  const back = button(page, 'Show it in the figure');
+  await expect(back).toBeVisible();
   await expect(button(page, 'Pause')).toBeVisible();
   await expect(reasons).toBeVisible();
+  await back.click();
+  await expect(page.locator('.figure-main')).toContainText('reaches 2, needs 3');
+});
+
+test('S sends a request wherever the focus is, and an answer only interrupts the lab', async ({
+  open: page,
+}) => {
+  await visitLab(page, 'raft/two-clients');
+  await expect(page.getByRole('button', { name: /^Why\? S\d leads/ })).toBeVisible();
+  const sent = () => placeOf(page).match(/\.command\./g)?.length ?? 0;
+  await button(page, 'Send request').click();
+  for (const control of [
+    page.getByLabel('Speed'),
+    page.getByLabel('Loss', { exact: true }),
+    page.getByRole('switch'),
+  ]) {
+    await control.focus();
+    await page.keyboard.press('s');
+  }
+  await expect.poll(sent).toBe(4);
+  await page
+    .getByRole('button', { name: /^Why\?/ })
+    .first()
+    .click();
+  await expect(button(page, 'Play')).toBeVisible();
+  await button(page, 'Close the answer').click();
+  await expect(button(page, 'Pause')).toBeVisible();
 });
 
 test('a message holds still while its menu is open, and playback resumes when it is dropped', async ({
@@ -213,7 +243,7 @@ test('the workload writes distinct commands, and links reproduce its run', async
   await expect(menu.getByLabel('Command')).toHaveValue(`X=${written + 1}`);
   await page.keyboard.press('Escape');
 
-  await chooseTool(page, 'Stop the workload');
+  await chooseTool(page, 'Stop automatic requests');
   const from = await event(page);
   await speedUp(page);
   await button(page, 'Play').click();

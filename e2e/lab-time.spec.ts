@@ -2,6 +2,8 @@
 import { expect, type Page } from '@playwright/test';
 import { hasLeader, momentWhere } from '../tools/testing/lab-links.ts';
 import {
+  openLesson,
+  openRules,
   expandPlayback,
   leader,
   playhead,
@@ -12,7 +14,6 @@ import {
   figureSnapshot,
   settled,
   test,
-  chooseTool,
   visitLab,
 } from './helpers.ts';
 
@@ -66,8 +67,9 @@ test('an action in the past creates a branch and keeps the original @ci', async 
 });
 
 test('the playhead follows drags and clicks on the space-time diagram', async ({ open: page }) => {
-  await openLab(page, 'raft/five?at=60');
-  await chooseTool(page, 'Show the space-time diagram');
+  await openLesson(page, 'raft-one-leader/majority');
+  await page.getByRole('button', { name: 'Show timeline' }).click();
+  await expandPlayback(page);
   await expect(page.locator('.space-time-knob')).toBeVisible();
   const before = await millis(page);
   const knob = (await playhead(page).boundingBox())!;
@@ -100,13 +102,13 @@ test('a link pasted into the address bar of an open lab opens there', async ({ o
     window.location.hash = '#/lab/raft/five?seed=9&at=30';
   });
   await expect(time(page)).toContainText('event 30');
-  await page.getByRole('button', { name: 'Tools' }).click();
-  await expect(page.getByRole('menuitem', { name: 'Change the seed (9)' })).toBeVisible();
+  await page.getByRole('button', { name: 'Setup' }).click();
+  await expect(page.getByRole('textbox', { name: 'Seed' })).toHaveValue('9');
 });
 
 test('a scenario accepts option changes and shows which options are fixed', async ({ open: page }) => {
   await openLab(page, 'raft/old-leader');
-  await chooseTool(page, /seed/);
+  await page.getByRole('button', { name: 'Setup' }).click();
   await expect(page.getByRole('spinbutton', { name: 'Initial members' })).toBeDisabled();
   await page.getByRole('checkbox', { name: 'Pre-vote' }).check();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
@@ -125,7 +127,8 @@ test('the seed can be changed and determines the run', async ({ open: page }) =>
     return JSON.stringify(await figureSnapshot(page));
   };
   const restart = async (from: number, to: number): Promise<void> => {
-    await chooseTool(page, `Change the seed (${from})`);
+    await page.getByRole('button', { name: 'Setup' }).click();
+    await expect(page.getByRole('textbox', { name: 'Seed' })).toHaveValue(String(from));
     await page.getByRole('textbox', { name: 'Seed' }).fill(String(to));
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     await expect(page).toHaveURL(new RegExp(`seed=${to}&`));
@@ -145,7 +148,7 @@ test('the seed can be changed and determines the run', async ({ open: page }) =>
 
 test('a disabled rule appears in the rule card and the URL', async ({ open: page }) => {
   await openLab(page);
-  await chooseTool(page, 'Rules');
+  await openRules(page);
   const rule = page.locator('[data-rule="RV.2a"]');
   await expect(rule.getByText('Switched off')).toHaveCount(0);
   await rule.locator('summary').click();
@@ -155,7 +158,7 @@ test('a disabled rule appears in the rule card and the URL', async ({ open: page
   );
   expect(placeOf(page)).toContain('switch.SW-VOTE1.off');
   await page.reload();
-  await chooseTool(page, 'Rules');
+  await openRules(page);
   await expect(rule.locator('summary')).toContainText('Switched off');
 });
 

@@ -181,7 +181,7 @@ test('the More menu works with the keyboard', async ({ page }) => {
   await opener.press('Enter');
   await expect(page.getByRole('menuitem', { name: 'All steps' })).toBeFocused();
   await page.keyboard.press('ArrowUp');
-  await expect(page.getByRole('menuitem', { name: 'Keyboard shortcuts' })).toBeFocused();
+  await expect(page.getByRole('menuitem', { name: 'Shortcuts and legend' })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(opener).toBeFocused();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('The old leader restarts');

@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { faultsOf } from './checks.ts';
 import {
+  openRules,
   arrive,
   expectViolated,
   labStatus,
@@ -54,7 +55,7 @@ test('finds and plays a counterexample for a disabled rule @ci', async ({ open: 
 
   // The rule card highlights where the disabled rule would have applied.
   await panel(page).locator('.step-list > [data-highlighted]').getByRole('button').first().click();
-  await chooseTool(page, 'Rules');
+  await openRules(page);
   await expect(page.locator('.rule-highlighted.rule-weak[data-rule="PR.2"]').first()).toBeVisible();
   await page.keyboard.press('x');
 
@@ -208,17 +209,15 @@ test('adversary mode works by keyboard, waits for each move, and supports undo',
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLab(page, 'paxos/three?mode=adversary&goal=X1');
   const score = panel(page).locator('.checker-score');
-  await panel(page).getByRole('button', { name: 'List available moves' }).press('Enter');
-  await panel(page)
-    .getByRole('button', { name: /^Submit .* to P1/ })
-    .press('Enter');
+  await panel(page).getByRole('button', { name: 'Propose cat: P1' }).press('Enter');
   await expect(messages(page)).toHaveCount(3);
+  await panel(page).locator('.hand-group').press('Enter');
   await panel(page).getByRole('button', { name: 'Deliver P1’s Prepare to A2' }).press('Enter');
   await expect(score).toContainText('2 steps used');
   // The button is gone, and the focus stays with the choices.
-  await expect(panel(page).getByRole('heading', { name: 'Available moves' })).toBeFocused();
+  await expect(panel(page).getByRole('heading', { name: 'Waiting messages' })).toBeFocused();
   await page.keyboard.press('Tab');
-  await expect(panel(page).locator('.choices button').first()).toBeFocused();
+  await expect(panel(page).locator('.hand-group').first()).toBeFocused();
   await expect(node(page, 'A2')).toHaveAccessibleName(/promised 1/);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeDisabled();
   await page.locator('body').press('k');

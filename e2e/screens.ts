@@ -1,7 +1,7 @@
 /** Every kind of page and dialog, and how to get there. */
 import { expect, type Page } from '@playwright/test';
 import { hasLeader, momentWhere } from '../tools/testing/lab-links.ts';
-import { chooseTool, fullMenuOf, menuOf, navigate, showBelow, stayInWindow } from './helpers.ts';
+import { openRules, fullMenuOf, menuOf, navigate, showBelow, stayInWindow } from './helpers.ts';
 
 /** A page or dialog to check. */
 export interface ScreenSpec {
@@ -120,7 +120,7 @@ export const screens: Readonly<Record<string, ScreenSpec>> = {
   rules: {
     at: `#/lab/${withLeader}`,
     enter: async (page) => {
-      await chooseTool(page, 'Rules');
+      await openRules(page);
       await page.locator('[data-rule="RV.2a"] summary').click();
     },
     sign: '[data-rule="RV.2a"]',

@@ -11,7 +11,6 @@ import {
   node,
   openLab,
   test,
-  chooseTool,
 } from './helpers.ts';
 
 let mistakes: readonly string[] = [];
@@ -75,12 +74,5 @@ test('the lab lists key events and navigates between them', async ({ open: page 
   await listedEvents(page).first().click();
   await expect(node(page, first.id)).toHaveAccessibleName(/leader/);
   await expect(listedEvents(page).first()).toHaveAttribute('aria-current', 'step');
-  // The same numbers appear on the space-time diagram.
-  await chooseTool(page, 'Show the space-time diagram');
-  await expect(listedEvents(page).nth(2)).toHaveText(/^Later: 3S/);
-  const third = page.locator('.space-time-key-events b', { hasText: '3' });
-  await expect(third).toBeVisible();
-  const { x, y, width, height } = (await third.boundingBox())!;
-  await page.mouse.click(x + width / 2, y + height / 2);
-  await expect(listedEvents(page).nth(2)).toHaveAttribute('aria-current', 'step');
+  await expect(listedEvents(page).nth(2)).toHaveText(/^Later: S/);
 });

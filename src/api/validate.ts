@@ -159,6 +159,8 @@ const teaching = object({
   ),
   electionRule: v.optional(text),
   commitRule: v.optional(text),
+  failureTimer: v.optional(text),
+  moves: optionalCallback,
   decides: v.optional(v.tuple([text, text], "must be ['decides', 'decide']")),
   hasTraitors: unchecked,
   limitation: optionalCallback,

@@ -1,6 +1,6 @@
 /** What a teaching assistant knows about a protocol beyond its rules. Every part is optional. */
 import { loaded, type OnDemand } from './on-demand.ts';
-import type { Body, Message, World } from './world.ts';
+import type { Body, Message, Node, World } from './world.ts';
 import type { NodeFacts } from './facts.ts';
 
 export interface Teaching {
@@ -19,6 +19,8 @@ export interface Teaching {
   readonly idle?: string;
   /** Why the others give up on a leader that is absent, if not for lack of heartbeats. It follows “so”. */
   readonly timeout?: string;
+  /** The timer after which a node gives up waiting for another. The lab compares the delay with it. Default: `election`. */
+  readonly failureTimer?: string;
   /** The verb for one node and for several, where a result is not called a decision. */
   readonly decides?: readonly [one: string, many: string];
   /** The headline if a fault changes nothing, and what it means that no node is waiting. */
@@ -49,6 +51,8 @@ export interface Teaching {
   readonly whyLiesFail?: string;
   /** By rule id. Several ids, separated by spaces, share one. */
   readonly rules?: Readonly<Record<string, Rationale>>;
+  /** The commands that a trace asks of a node besides requests, for the lab's menus. */
+  readonly moves?: (node: Node) => readonly { readonly label: string; readonly command: string }[];
   /** What the lab suggests trying in these scenarios, with their own cluster and options. */
   readonly lab?: { readonly scenarios: readonly string[]; readonly prompts: readonly LabPrompt[] };
 }

@@ -59,7 +59,7 @@ export function Header({ crumbs = [], middle, actions, more, section, onHelp }: 
           </MenuItem>
           {onHelp && (
             <MenuItem onClick={onHelp} kbd="?">
-              Keyboard shortcuts
+              Shortcuts and legend
             </MenuItem>
           )}
         </Menu>

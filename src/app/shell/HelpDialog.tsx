@@ -1,8 +1,11 @@
 /** The help dialog. It leads with a lecturer's keys while presenting, and has a switch to disable single-character shortcuts. */
 import { type ReactElement, useState } from 'react';
+import type { Protocol } from '../../engine/protocol.ts';
+import { drawsLogs, hasQuery } from '../../engine/view-model-parts.ts';
+import type { World } from '../../engine/world.ts';
 import { Dialog } from '../../views/ui/Dialog.tsx';
 import { Kbd } from '../../views/ui/Kbd.tsx';
-import { LegendView, type LegendViewProps } from '../../views/panels/legend/View.tsx';
+import { LegendView } from '../../views/panels/legend/View.tsx';
 import { areCharacterKeysOn, setCharacterKeysOn, type Shortcut, shortcutsNow } from './keyboard.ts';
 import { presenterKeys } from './presenter-keys.ts';
 import { presentingStore } from './presenting.ts';
@@ -35,9 +38,11 @@ const KeyTable = ({ shortcuts }: { readonly shortcuts: readonly Shortcut[] }): R
 /** A dialog that lists the shortcuts of a page. */
 export function HelpDialog({
   protocol,
+  world,
   onClose,
 }: {
-  readonly protocol: LegendViewProps['protocol'];
+  readonly protocol: Protocol;
+  readonly world: World;
   readonly onClose: () => void;
 }): ReactElement {
   const [letters, setLetters] = useState(areCharacterKeysOn);
@@ -48,8 +53,23 @@ export function HelpDialog({
   const isLecturing = (presenting || isPresenterView) && hasKey('S') && hasKey('O');
   // While lecturing, that key opens the command palette.
   const canSearch = !isLecturing && !('embed' in document.documentElement.dataset);
+  const { viewModel } = protocol;
+  const legend = (
+    <LegendView
+      protocol={protocol}
+      parts={{
+        logs: drawsLogs(viewModel, world),
+        ledger: viewModel.ledger !== undefined,
+        chains: protocol.followsLongestChain === true,
+        phases: viewModel.phases !== undefined,
+        members: hasQuery(viewModel, 'membership'),
+      }}
+    />
+  );
+  const hasKeyboard = !matchMedia('(pointer: coarse)').matches;
   const everything = (
     <>
+      {!hasKeyboard && legend}
       <KeyTable shortcuts={canSearch ? [...listed, SEARCH] : listed} />
       <p>
         <label>
@@ -64,7 +84,7 @@ export function HelpDialog({
           Enable single-key shortcuts (turn off if you use dictation)
         </label>
       </p>
-      <LegendView protocol={protocol} />
+      {hasKeyboard && legend}
       <p>
         <a href="#/notices">Licenses</a>
       </p>

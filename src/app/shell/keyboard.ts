@@ -61,12 +61,17 @@ const TEXT =
 const CHOICE = '[role=radio], [role=checkbox], [role=menu]';
 const PRESSABLE = 'button, a, summary, [role=button]';
 
+/** A list of choices has no undo of its own, and whoever has clicked it does not type to choose. */
+const isNeededByList = ({ key, ctrlKey, metaKey }: KeyboardEvent, { options }: HTMLSelectElement): boolean =>
+  !ctrlKey &&
+  !metaKey &&
+  (isFocusFromPointer()
+    ? /^(Arrow(Up|Down)|Enter)$/.test(key)
+    : !/^\S$/.test(key) || [...options].some(({ text }) => text.toLowerCase().startsWith(key.toLowerCase())));
+
 function keepsOut(event: KeyboardEvent, shortcut: Shortcut): boolean {
   const target = event.target instanceof Element ? event.target : document.body;
-  // A list of choices has no undo of its own, and one that was clicked needs no Space.
-  const passesList =
-    target.matches('select') &&
-    (event.ctrlKey || event.metaKey || (event.key === ' ' && isFocusFromPointer()));
+  const passesList = target.matches('select') && !isNeededByList(event, target as HTMLSelectElement);
   if (event.isComposing || (target.closest(TEXT) && !passesList)) return true;
   // Esc only cancels a drag.
   if (event.key === 'Escape' && document.querySelector('.cut-preview')) return true;
@@ -81,7 +86,8 @@ function keepsOut(event: KeyboardEvent, shortcut: Shortcut): boolean {
   )
     return true;
   if (shortcut.always) return false;
-  if (event.key === ' ' && target.matches('input[type=checkbox]')) return true;
+  if (event.key === ' ' && target.matches('input[type=checkbox]'))
+    return !target.matches('[role=switch]') || !isFocusFromPointer();
   if (event.key === ' ' && isFocusFromPointer() && !target.closest(CHOICE)) return false;
   if (movesWithin(target, event.key)) return true;
   return (

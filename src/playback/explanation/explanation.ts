@@ -48,6 +48,8 @@ export interface Explanation {
   readonly since?: number | undefined;
   /** The headline's first clause, if the picture shows it earlier than the rest: at the claim's moment. */
   readonly opening?: Claim | undefined;
+  /** Until this moment, several timers race to start an election. */
+  readonly raceEnds?: number | undefined;
   /** It is about an event that merely came after the user's last action, so that action is not named above it. */
   readonly isLaterEvent?: boolean | undefined;
   /** The evidence, for the figure. */

@@ -26,7 +26,7 @@ it('names the Prepare that is lost, and not the Commit that is never sent', () =
 
 it.each([
   [
-    'The network takes up to 2000 ms each way. The nodes have not yet settled on a term. S1, S2, S3, S4 and S5 keep timing out and starting a higher term.',
+    'The network takes up to 2000 ms each way. A round trip can outlast the election timeout of 150–300 ms. The nodes have not yet settled on a term. S1, S2, S3, S4 and S5 keep timing out and starting a higher term.',
     'raft/two-clients?seed=42&o=skipRetries:true&do=7.195%2E22154252417386.auto.C1.X%3D1~50.318%2E473806316033.network.833.2000..&workload=on&rev=6',
   ],
   [

@@ -2,6 +2,7 @@
 import { type Highlights, highlightSchedule } from '../../simulator/timeline/highlights.ts';
 import { endOf, type MessageRecord, messagesUpTo } from '../../simulator/timeline/messages.ts';
 import type { Schedule, Stretch } from '../../simulator/timeline/schedule.ts';
+import { expiredTimer, raceWinners } from './analysis/election-starts.ts';
 import { TURNING_POINTS } from './analysis/forecast.ts';
 import { explainKeyEvent } from './answers/step.ts';
 import { isHeartbeat } from './display-text.ts';
@@ -73,8 +74,30 @@ function tiersOf(stretch: ExplainedStretch): readonly (readonly MessageRecord[])
   return tiers.toSpliced(2, 0, context(stretch));
 }
 
-/** `stretches` are the run, and then any run beside it. The first must have all its events up to the end of the others. */
-export function wayToOutcome(stretches: readonly [ExplainedStretch, ...ExplainedStretch[]]): Schedule {
+/** Further attempts at an election are skipped. */
+const MOST_RACES = 2;
+
+/** The wait for the first timeout of each attempt at an election. */
+function racesIn(stretch: ExplainedStretch): NonNullable<Highlights['races']> {
+  const timeOf = (index: number): number => stretch.branch.moments[index]!.world.now;
+  let since = timeOf(stretch.from);
+  return raceWinners(stretch, stretch.from, stretch.to)
+    .slice(0, MOST_RACES)
+    .flatMap(({ index, world }) => {
+      const from = Math.max(since, expiredTimer(stretch.branch, index).startedAt);
+      since = world.now;
+      return from < world.now ? [[from, world.now] as const] : [];
+    });
+}
+
+/**
+ * `stretches` are the run, and then any run beside it. The first must have all its events up to the end of the others.
+ * With `showsRaces`, the waits before an election are played instead of skipped, which may exceed the longest way.
+ */
+export function wayToOutcome(
+  stretches: readonly [ExplainedStretch, ...ExplainedStretch[]],
+  showsRaces = false,
+): Schedule {
   const all = stretches.map(tiersOf);
   const rests = stretches.flatMap(({ branch, events }) => events.map((i) => branch.moments[i]!.world.now));
   const start = stretches[0].branch.moments[stretches[0].from]!.world.now;
@@ -91,6 +114,8 @@ export function wayToOutcome(stretches: readonly [ExplainedStretch, ...Explained
   });
   for (let count = all[0]!.length; ; count--) {
     const way = highlightSchedule(stretches[0], upTo(count));
-    if (way.ms <= LONGEST_WAY || count === 1) return way;
+    if (way.ms > LONGEST_WAY && count > 1) continue;
+    const races = showsRaces ? racesIn(stretches[0]) : [];
+    return races.length === 0 ? way : highlightSchedule(stretches[0], { ...upTo(count), races });
   }
 }

@@ -67,7 +67,7 @@ export function createClock(
       return read();
     },
     get playing() {
-      return playing;
+      return playing && !leg?.isLingering;
     },
     get rate() {
       return isHeld ? 0 : rate;

@@ -28,6 +28,8 @@ export interface PlayerState {
   readonly playing: boolean;
   /** A menu or a drag keeps the clock still, even while `playing`. */
   readonly isHeld: boolean;
+  /** While `playing`, the picture stands for a few seconds on the evidence of an outcome. */
+  readonly isLingering?: boolean | undefined;
   readonly speed: number;
   /** A change counter, needed because branches grow in place. */
   readonly version: number;

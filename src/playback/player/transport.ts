@@ -72,7 +72,8 @@ export function createTransport(
 
   function update(change: Partial<PlayerState>): void {
     batch(() => {
-      for (const { store } of cursors) store.setState(change);
+      const isLingering = scheduled?.schedule.legs[0]?.isLingering;
+      for (const { store } of cursors) store.setState({ ...change, isLingering });
       const { playing, isHeld } = state();
       for (const one of [clock, scheduleClock]) one.setHeld(isHeld);
       clock[playing ? 'play' : 'pause']();

@@ -60,6 +60,7 @@ export const consensus: Teaching = {
 };
 
 export const leader: Teaching = {
+  failureTimer: 'patience',
   isBlockedBy: ({ role }) => role === 'leader',
   blocks: 'Only the leader decides, and no other process can safely take its place.',
   rules: {

@@ -5,6 +5,7 @@ const SILENCE =
   'A watcher sees only whether heartbeats arrive, so it cannot tell a crash from a pause or a cut link.';
 
 export const teaching: Teaching = {
+  failureTimer: 'patience',
   unchanged: 'No watcher changes its mind',
   allServed:
     'Each running watcher goes on trusting P if its heartbeats arrive, and suspecting it if they do not.',

@@ -4,6 +4,7 @@ import type { Signed } from './signed-state.ts';
 import type { Order } from './state.ts';
 
 export const generals: Teaching = {
+  failureTimer: 'round',
   assumes: 'The algorithm assumes that every message is delivered, and counts a missing one as RETREAT.',
   hasTraitors: true,
   tolerance: 'A missing message counts as RETREAT, so nobody has to wait for a general that cannot be heard.',
@@ -80,6 +81,7 @@ export const generals: Teaching = {
 };
 
 export const signed: Teaching = {
+  failureTimer: 'round',
   assumes:
     'The algorithm assumes that every message is delivered, so that all loyal lieutenants see the same orders.',
   hasTraitors: true,

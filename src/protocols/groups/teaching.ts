@@ -3,6 +3,7 @@ import type { Teaching } from '../../engine/teaching.ts';
 import { limitation } from './limitation.ts';
 
 export const teaching: Teaching = {
+  failureTimer: 'patience',
   quorumFor: ' for a new view',
   halted: 'No new view can be installed',
   tolerance:

@@ -58,6 +58,7 @@ const BALLOT_RULES: Teaching['rules'] = {
 };
 
 export const leaderless: Teaching = {
+  failureTimer: 'round',
   mustWait: LIARS,
   rules: {
     ...BALLOT_RULES,
@@ -89,6 +90,7 @@ export const leaderless: Teaching = {
 };
 
 export const byzantinePaxos: Teaching = {
+  failureTimer: 'round',
   mustWait: LIARS,
   rules: {
     ...BALLOT_RULES,

@@ -1,7 +1,13 @@
 /** What explanations and the lab say about this protocol. */
 import type { Teaching } from '../../engine/teaching.ts';
+import type { Proposing } from './state.ts';
 
 export const teaching: Teaching = {
+  failureTimer: 'patience',
+  moves({ state }) {
+    const { own = null, phase } = state as Partial<Proposing>;
+    return own === null || phase === 'done' ? [] : [{ label: 'Start a higher ballot', command: 'retry' }];
+  },
   commitRule: 'LR.1',
   stillServed: 'could still get a value chosen',
   isBlockedBy: ({ kind }) => kind === 'proposer' || kind === 'server',

@@ -4,6 +4,7 @@ import { valueOf } from './facts.ts';
 import type { PrePrepare } from './state.ts';
 
 export const teaching: Teaching = {
+  failureTimer: 'patience',
   firstRoles: 'There is no election: the replicas take turns as primary, and view 0 belongs to the first.',
   electionRule: 'NV.1',
   commitRule: 'CM.3',

@@ -2,6 +2,7 @@
 import type { Teaching } from '../../engine/teaching.ts';
 
 export const teaching: Teaching = {
+  failureTimer: 'votes',
   commitRule: 'TP.5',
   isBlockedBy: ({ kind }, { vote }) => kind === 'coordinator' && vote === 'yes',
   blocks:

@@ -3,6 +3,7 @@ import type { Teaching } from '../../engine/teaching.ts';
 import { limitation } from './limitation.ts';
 
 export const teaching: Teaching = {
+  failureTimer: 'patience',
   firstRoles: 'There is no election: the replicas take turns as primary, and view 0 belongs to the first.',
   electionRule: 'V.3',
   commitRule: 'N.5',

@@ -19,7 +19,7 @@ import { electableDisplay } from './electable/display.ts';
 import { InspectorView } from './inspector/View.tsx';
 import { ledgerDisplay, viewersOf } from './ledger/display.ts';
 import { LegendView } from './legend/View.tsx';
-import { PointersOnRequest, usePointerChoice } from './logs/PointersOnRequest.tsx';
+import { HidesPointers } from './logs/hides-pointers.ts';
 import { LogsView } from './logs/View.tsx';
 import { machineDisplay } from './machine/display.ts';
 import { MarksContext, NO_MARKS } from '../shared/subject/marks.ts';
@@ -110,26 +110,21 @@ it('draws each log with its entries, leader, crashes, conflicts and committed pr
     );
   }));
 
-const PointerSwitch = () => (
-  <button type="button" onClick={usePointerChoice()!.toggle}>
-    Show
-  </button>
-);
-
-it('can show commitIndex alone until the reader asks for the other pointers', async () => {
+it.each([
+  [true, ['commit']],
+  [false, ['commit', 'next', 'match']],
+])('shows commitIndex alone if the page hides the other pointers: %s', async (isHidden, pointers) => {
   await show(
-    <PointersOnRequest>
-      <PointerSwitch />
+    <HidesPointers value={isHidden}>
       <LogsView {...await lastOf('raft/figure-8')} />
-    </PointersOnRequest>,
+    </HidesPointers>,
   );
-  const shown = (): string[] =>
-    Object.entries({ commit: '[data-marks~=known]', next: '.log-next', match: '.log-match' }).flatMap(
-      ([kind, selector]) => (all(`.log-row ${selector}`).length > 0 ? kind : []),
-    );
-  expect(shown()).toEqual(['commit']);
-  await click(all('button')[0]!);
-  expect(shown()).toEqual(['commit', 'next', 'match']);
+  const shown = Object.entries({
+    commit: '[data-marks~=known]',
+    next: '.log-next',
+    match: '.log-match',
+  }).flatMap(([kind, selector]) => (all(`.log-row ${selector}`).length > 0 ? kind : []));
+  expect(shown).toEqual(pointers);
 });
 
 it('selects and deselects entries and nodes, and walks the logs with the arrow keys', async () => {

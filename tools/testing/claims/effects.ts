@@ -263,20 +263,6 @@ export const EFFECTS: readonly Definition[] = [
       )
     );
   }),
-  define(
-    leadership.triedFirst,
-    ({ nodes, winner }, context, { fork }) =>
-      wasElected(context, winner) &&
-      nodes.every(
-        (id) =>
-          context.branch.moments
-            .slice(fork, context.index)
-            .some(({ world }) => factsAt(context, world, id).isElecting) &&
-          !eventsAfter(context, fork, context.index).some(
-            ({ kind, subject }) => kind === 'elected' && subject === id,
-          ),
-      ),
-  ),
   define(leadership.electsAlone, ({ node, since }, context, { fork, withAction }) => {
     const [was, is] = [fork, since].map((index) =>
       factsAt(context, context.branch.moments[index]!.world, node),

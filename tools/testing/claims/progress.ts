@@ -426,11 +426,6 @@ export const PROGRESS: readonly Definition[] = [
     });
     return !asIs && reset!;
   }),
-  define(
-    stalls.poorNetwork,
-    ({ loss, delay }, { world: { network } }) =>
-      loss === network.loss && (delay === false ? loss > 0 : delay === network.latencyMax),
-  ),
   define(stalls.repairs, ({ repair }, context) => {
     const after = (actions: readonly Parameters<typeof act>[1][]): Run => {
       const run = copyOf(context, context.index);

@@ -9,6 +9,7 @@ import { EFFECTS } from './effects.ts';
 import { LIMITATIONS } from './limitations.ts';
 import { LONG, PROGRESS } from './progress.ts';
 import { STATES } from './states.ts';
+import { TIMEOUTS } from './timeouts.ts';
 
 export const DEFINITIONS = new Map([
   ...CHAINS,
@@ -17,6 +18,7 @@ export const DEFINITIONS = new Map([
   ...LIMITATIONS,
   ...PROGRESS,
   ...STATES,
+  ...TIMEOUTS,
 ]);
 
 /** The sentences that are false. `query` is the what-if that the explanation is about, or in which it answers a question. */

@@ -96,7 +96,7 @@ export function Preview({ loaded, stop, onStop }: PreviewProps): ReactElement {
       )}
       {dialog === 'rules' && (
         <Dialog title={`The rules of ${player.protocol.title}`} onClose={() => setDialog(undefined)} wide>
-          <RuleCard player={player} actor={undefined} />
+          <RuleCard player={player} />
         </Dialog>
       )}
       {dialog === 'overview' && <Overview lessonPlayer={lessonPlayer} onClose={() => setDialog(undefined)} />}

@@ -6,7 +6,6 @@ import { decidesOnce } from '../../../playback/lab/workload.ts';
 import { readRoute } from '../../../playback/links/route.ts';
 import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
 import { present } from '../../shell/presenting.ts';
-import { PointersOnRequest } from '../../../views/panels/logs/PointersOnRequest.tsx';
 import { type LabChange, LabScreen } from './LabScreen.tsx';
 import { type Lab, type LabRoute, openingLab, type LabSeries } from './open-lab.ts';
 import { ReplayProgress } from './ReplayProgress.tsx';
@@ -84,9 +83,5 @@ function LabSwitcher({ lab, series, onOpen }: LabSwitcherProps): ReactElement {
     if (keyOf(next) !== key) changer.current = `.lab-${by}`;
     onOpen(next);
   };
-  return (
-    <PointersOnRequest>
-      <LabScreen key={key} lab={lab} open={open} />
-    </PointersOnRequest>
-  );
+  return <LabScreen key={key} lab={lab} open={open} />;
 }

@@ -1,6 +1,7 @@
 /** An open lab: its figure, side column, playback bar, dialogs and shortcuts. */
 import { type ReactElement, use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import type { Panel } from '../../../course/lesson/lesson.ts';
 import type { Scenario } from '../../../engine/protocol.ts';
 import type { Options } from '../../../engine/world.ts';
 import { leaderIn } from '../../../playback/lab/workload.ts';
@@ -14,7 +15,7 @@ import { Switch } from '../../../views/ui/Switch.tsx';
 import { labShortcuts } from '../../parts/controls/lab-shortcuts.ts';
 import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
 import { usePage } from '../../parts/controls/usePage.ts';
-import { LabExplanation } from '../../parts/explanation/LabExplanation.tsx';
+import { LabExplanation, LabHeadline } from '../../parts/explanation/LabExplanation.tsx';
 import { WhatHappened } from '../../parts/explanation/WhatHappened.tsx';
 import { exerciseOfProtocol } from '../../shell/exercises.ts';
 import { useShortcuts } from '../../shell/keyboard.ts';
@@ -29,7 +30,6 @@ import { SelectionMenu } from '../../parts/workbench/SelectionMenu.tsx';
 import { useShownExplanation } from '../../parts/workbench/shown-explanation.ts';
 import { FaultHint } from './FaultHint.tsx';
 import { FaultsInEffect } from './FaultsInEffect.tsx';
-import { KeyEventDiagram } from './KeyEventDiagram.tsx';
 import { LabAddress, momentRoute } from './LabAddress.ts';
 import { LabColumn } from './LabColumn.tsx';
 import { LabHeader } from './LabHeader.tsx';
@@ -48,14 +48,22 @@ import './lab.css';
 import { reportingFailure } from '../../parts/explanation/report-failure.ts';
 import { baseOf } from '../../parts/checker/adversary-game.ts';
 import { HoldTime } from '../../parts/workbench/hold-time.ts';
-import { usePointerChoice } from '../../../views/panels/logs/PointersOnRequest.tsx';
+import { HidesPointers } from '../../../views/panels/logs/hides-pointers.ts';
+import { nextRequest, takesRequests } from '../../../playback/lab/next-request.ts';
+import type { Selection } from '../../../views/shared/input/selection.ts';
+import { useResumption } from './useResumption.ts';
 import { HealInBar } from '../../parts/workbench/heal-in-bar.ts';
 
 const CheckerPane = lazyPart(
   async () => (await import('../../parts/checker/CheckerColumn.tsx')).CheckerColumn,
 );
 const SetupDialog = lazyPart(async () => (await import('./setup/SetupDialog.tsx')).SetupDialog);
+const Inspector = lazyPart(async () => (await import('./inspector/Inspector.tsx')).Inspector);
 const AskPanel = lazyPart(async () => (await import('./ask/AskPanel.tsx')).AskPanel);
+
+/** The panels that the lab offers as a picture, or among the questions about the state. */
+const IN_PICTURES: readonly Panel[] = ['logs'];
+const IN_PICTURES_AND_QUESTIONS: readonly Panel[] = ['logs', 'electable'];
 
 /** A request for a new run, and the control that made it. */
 export interface LabChange {
@@ -82,9 +90,8 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     [protocol, scenario, seed, options, start],
   );
   const panels = useLabPanels(lab);
-  const { panel, checker, isByHand, goal, mode, onChecker } = panels;
+  const { panel, checker, isByHand, goal, mode, onChecker, inspected, onInspect } = panels;
   const suggestion = useSuggestion(lab);
-  const showsPointers = usePointerChoice()?.isShown;
   const quietAt = useStore(pacing.quietAt);
   const onNext = (): void => {
     if (!isByHand) pacing.playToNext();
@@ -93,16 +100,22 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
   const isResting = useStore(player.store, ({ playing, index }) => !playing && index !== start);
   // The last event is often not among the evidence that the figure shows.
   const isNarrated = !useShownExplanation(player, 'evidence')?.subject && isResting && !isByHand;
+  const isRace = useShownExplanation(player, 'isRace');
   const isQuiet = useStore(player.store, ({ version }) => version === quietAt);
   const page = usePage(player);
-  const { selection, onSelect } = page;
+  const { selection } = page;
+  const onSelect = (next: Selection | undefined): void => {
+    page.onSelect(next);
+    if (panel === 'inspector' && next?.kind === 'node') onInspect(next.id);
+  };
   const { presenting } = useStore(presentingStore);
   const [arranging, setArranging] = useState(lab.tool === 'setup');
-  const [hasDiagram, setDiagram] = useState(false);
   const lectures = use(LectureLinkContext)!;
   const [request] = useState(momentRequest);
   /** The address of the moment that is being added to a lecture. */
   const [adding, setAdding] = useState<string>();
+  const isAsked = useStore(player.store, ({ why }) => why !== undefined);
+  useResumption(player, isAsked || page.dialog === 'share' || adding !== undefined);
   useTitle(`${scenarioTitle(lab)} · ${protocol.title}`);
   // It starts before the address is written, which says whether it runs.
   useLayoutEffect(() => {
@@ -144,10 +157,23 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     if (leader) player.act({ kind: 'crash', node: leader.id });
     else player.store.setState({ notice: 'There is no leader. Select the node that you want to crash.' });
   };
+  const hasRequests = useMemo(() => takesRequests(player.run()), [player]);
+  const onRequest = (): void => {
+    const action = nextRequest(player.run(), player.moment().world);
+    if (action) player.act(action);
+    else
+      player.store.setState({ notice: 'No node that could make a request is running, or nobody leads yet.' });
+  };
   const onFill = (): void => present(!presenting, true);
   useShortcuts(
     labShortcuts({
       ...page.handlers,
+      ...(hasRequests && { onRequest }),
+      onSelect,
+      onInspect: () =>
+        panel === 'inspector'
+          ? panels.onBack()
+          : onInspect(selection?.kind === 'node' ? selection.id : undefined),
       ...(exerciseOfProtocol(protocol.id) === undefined && { onChecker }),
       onToggle,
       onByHand: () => onByHand(!isByHand),
@@ -170,6 +196,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
       showsSliders={!presenting && !isByHand}
       onPartition={page.handlers.onPartition}
       onNextKeyEvent={onNext}
+      onRequest={hasRequests && !isByHand ? onRequest : undefined}
       aside={
         <>
           <Button aria-keyshortcuts="R" onClick={onReset}>
@@ -182,7 +209,8 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
   );
   const menu = (
     <SelectionMenu
-      withState={panel !== 'now'}
+      withState
+      onInspect={presenting ? undefined : onInspect}
       canAsk={panel === 'events' || presenting}
       player={player}
       selection={selection}
@@ -192,63 +220,65 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
   return (
     <HealInBar value>
       {presenting ? (
-        <LabPresentation
-          player={player}
-          start={start}
-          title={isCustom(lab) ? protocol.title : `${protocol.title}: ${scenario.title}`}
-          figure={figure}
-          menu={menu}
-          moves={isByHand && <HandMoves player={player} />}
-        >
-          {playback}
-        </LabPresentation>
+        <HidesPointers value>
+          <LabPresentation
+            player={player}
+            start={start}
+            title={isCustom(lab) ? protocol.title : `${protocol.title}: ${scenario.title}`}
+            figure={figure}
+            menu={menu}
+            moves={isByHand && <HandMoves player={player} />}
+          >
+            {playback}
+          </LabPresentation>
+        </HidesPointers>
       ) : (
-        <div className="lab" data-narrated={isNarrated || undefined}>
+        <div className="lab" data-narrated={isNarrated || undefined} data-race={isRace || undefined}>
           <LabHeader
             lab={lab}
             player={player}
             page={page}
             mode={mode}
-            tools={
-              <LabTools
-                {...{ lab, panels, hasDiagram, onSetup }}
-                onDiagram={setDiagram}
-                onAddToLecture={() => setAdding(takeMoment())}
-              />
-            }
+            tools={<LabTools {...{ lab, panels }} onAddToLecture={() => setAdding(takeMoment())} />}
             onScenario={(next) => open({ scenario: next, seed: undefined, options: {}, by: 'scenario' })}
             onSetup={onSetup}
             onPresent={onFill}
           />
-          <main
-            className="lab-main"
-            id="main"
-            data-tool={panel !== 'events' || undefined}
-            data-diagram={hasDiagram || undefined}
-          >
-            <Figure
-              {...figure}
-              switchScope=""
-              startsWithoutPanel={!showsPointers && needsNoTable(lab)}
-              narratesWhenPaused
-              hint={
-                isByHand ? (
-                  'Choose a message to deliver it, or a node to act on it.'
-                ) : (
-                  <FaultHint player={player} />
-                )
-              }
-            />
+          <main className="lab-main" id="main" data-tool={panel !== 'events' || undefined}>
+            <HidesPointers value={panel !== 'inspector'}>
+              <Figure
+                {...figure}
+                switchScope=""
+                startsWithoutPanel={needsNoTable(lab)}
+                panelsElsewhere={stateModelOf(protocol) ? IN_PICTURES_AND_QUESTIONS : IN_PICTURES}
+                narratesWhenPaused
+                hint={
+                  isByHand ? (
+                    'Choose a message to deliver it, or a node to act on it.'
+                  ) : (
+                    <FaultHint player={player} />
+                  )
+                }
+              />
+            </HidesPointers>
             <LabColumn
-              {...{ player, selection, warning, panel }}
+              {...{ warning, panel }}
               onBack={panels.onBack}
               notice={request && <lectures.Request request={request} takeMoment={takeMoment} />}
               explanation={
                 <>
                   <LabExplanation player={player} start={start} onRepaired={pacing.showConsequence} />
-                  {!isByHand && <RunPrompt {...{ player, start, isQuiet }} onGo={onNext} />}
+                  {!isByHand && (
+                    <RunPrompt
+                      {...{ player, start, isQuiet, onReset }}
+                      stoppedAt={pacing.stoppedAt}
+                      onGo={onNext}
+                    />
+                  )}
                 </>
               }
+              headline={<LabHeadline player={player} start={start} />}
+              inspector={<Inspector player={player} node={inspected} onNode={onInspect} />}
               moves={isByHand && <HandMoves player={player} />}
               events={
                 <>
@@ -256,7 +286,6 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
                     player={player}
                     start={start}
                     placeholder="No key event since the lab opened."
-                    isNumbered={hasDiagram}
                   />
                   <FaultsInEffect player={player} />
                   {!isByHand && <TryThis {...suggestion} />}
@@ -268,11 +297,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
               }
             />
             <section className="lab-timeline" aria-label="The timeline">
-              {hasDiagram ? (
-                <KeyEventDiagram player={player} start={start} />
-              ) : (
-                <RunStrip player={player} start={start} />
-              )}
+              <RunStrip player={player} start={start} />
             </section>
           </main>
           {playback}

@@ -5,7 +5,6 @@ import { workloadOf } from '../../../playback/lab/workload.ts';
 import { type Route, writeRoute } from '../../../playback/links/route.ts';
 import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
 import { stateModelOf } from '../../../protocols/kit/states/model.ts';
-import { usePointerChoice } from '../../../views/panels/logs/PointersOnRequest.tsx';
 import { MenuItem, MenuSeparator } from '../../../views/ui/Menu.tsx';
 import { exerciseOfProtocol } from '../../shell/exercises.ts';
 import type { Lab } from './open-lab.ts';
@@ -25,36 +24,25 @@ function besideOf({ protocol, scenario, seed, options }: Lab): Route {
 interface LabToolsProps {
   readonly lab: Lab;
   readonly panels: LabPanels;
-  readonly hasDiagram: boolean;
-  readonly onDiagram: (isShown: boolean) => void;
-  readonly onSetup: () => void;
   readonly onAddToLecture: () => void;
 }
 
-export function LabTools({
-  lab,
-  panels,
-  hasDiagram,
-  onDiagram,
-  onSetup,
-  onAddToLecture,
-}: LabToolsProps): ReactElement {
-  const { protocol, seed, player, pacing } = lab;
-  const { onPanel, onChecker } = panels;
+export function LabTools({ lab, panels, onAddToLecture }: LabToolsProps): ReactElement {
+  const { protocol, player, pacing } = lab;
+  const { onPanel, onChecker, onInspect } = panels;
   const workload = useStore(player.store, (state) => state.workload);
   const available = workloadOf(protocol);
-  const pointers = usePointerChoice();
-  const hasPointers = useStore(
-    player.store,
-    () => protocol.viewModel.pointers(player.moment().world).length > 0,
-  );
   return (
     <>
-      <MenuItem onClick={() => onPanel('now')}>Current event and state</MenuItem>
-      {protocol.pseudocode && <MenuItem onClick={() => onPanel('algorithm')}>Algorithm</MenuItem>}
-      <MenuItem onClick={() => onPanel('rules')}>Rules</MenuItem>
+      <MenuItem onClick={() => onInspect()} kbd="I">
+        Inspect variables and algorithm
+      </MenuItem>
       {stateModelOf(protocol) && <MenuItem onClick={() => onPanel('ask')}>Ask about this state</MenuItem>}
-      <MenuItem onClick={() => onPanel('legend')}>Legend</MenuItem>
+      {available && (
+        <MenuItem onClick={() => pacing.setWorkload(workload ? undefined : available)}>
+          {workload ? 'Stop automatic requests' : 'Start automatic requests'}
+        </MenuItem>
+      )}
       {exerciseOfProtocol(protocol.id) === undefined && (
         <>
           <MenuSeparator />
@@ -68,21 +56,6 @@ export function LabTools({
           <MenuItem onClick={onAddToLecture}>Add to a lecture</MenuItem>
         </>
       )}
-      <MenuSeparator />
-      {available && (
-        <MenuItem onClick={() => pacing.setWorkload(workload ? undefined : available)}>
-          {workload ? 'Stop the workload' : 'Start the workload'}
-        </MenuItem>
-      )}
-      <MenuItem onClick={() => onDiagram(!hasDiagram)}>
-        {hasDiagram ? 'Hide the space-time diagram' : 'Show the space-time diagram'}
-      </MenuItem>
-      {pointers && (hasPointers || pointers.isShown) && (
-        <MenuItem onClick={pointers.toggle}>
-          {pointers.isShown ? 'Hide' : 'Show'} nextIndex and matchIndex
-        </MenuItem>
-      )}
-      <MenuItem onClick={onSetup}>Change the seed ({seed})</MenuItem>
     </>
   );
 }

@@ -1,5 +1,7 @@
 /** Invites the user's move in a lab that has not started, or in which nothing more happens. */
 import type { ReactElement } from 'react';
+import { useStore } from 'zustand';
+import { hasDecided } from '../../../playback/explanation/analysis/decided.ts';
 import type { Action } from '../../../engine/action.ts';
 import type { World } from '../../../engine/world.ts';
 import { freshCommand, requestsIn } from '../../../playback/lab/commands.ts';
@@ -9,7 +11,7 @@ import { Button } from '../../../views/ui/Button.tsx';
 import { offeredWords } from '../../../views/narration/action.ts';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
 import { useShownExplanation } from '../../parts/workbench/shown-explanation.ts';
-import { canContinue } from './pacing.ts';
+import { canContinue, type LabPacing } from './pacing.ts';
 
 interface RunPromptProps {
   readonly player: Player;
@@ -17,6 +19,9 @@ interface RunPromptProps {
   readonly isQuiet: boolean;
   /** The last moment of the scenario's script. */
   readonly start: number;
+  /** The moment at which the lab last stopped by itself. */
+  readonly stoppedAt: LabPacing['stoppedAt'];
+  readonly onReset: () => void;
   /** Sets the run in motion. */
   readonly onGo: () => void;
 }
@@ -36,12 +41,12 @@ function experimentsOf(player: Player, world: World): readonly Offer[] {
   );
 }
 
-export function RunPrompt({ player, start, isQuiet, onGo }: RunPromptProps): ReactElement | null {
+export function RunPrompt(props: RunPromptProps): ReactElement | null {
+  const { player, start, isQuiet, stoppedAt, onGo, onReset } = props;
   const { protocol } = player;
-  const {
-    moment: { world, index },
-    playing,
-  } = usePlayer(player, Infinity);
+  const { moment, playing } = usePlayer(player, Infinity);
+  const { world, index } = moment;
+  const hasStopped = useStore(stoppedAt) === moment;
   const isExplained = useShownExplanation(player, 'announcement') !== undefined;
   const isOffered = useShownExplanation(player, 'resumesTimers');
   if (playing || isOffered) return null;
@@ -56,6 +61,24 @@ export function RunPrompt({ player, start, isQuiet, onGo }: RunPromptProps): Rea
         <div className="flow">
           <Button size="small" icon="play" onClick={() => player.play()}>
             Start the run
+          </Button>
+        </div>
+      </div>
+    );
+  if (hasStopped && !isOver)
+    return (
+      <p className="aside">
+        The lab has stopped at this {moment.broken.length > 0 ? 'violation' : 'stall'}. It goes on when you
+        act.
+      </p>
+    );
+  if (isOver && decidesOnce(protocol) && !world.held && hasDecided(player.run(), index))
+    return (
+      <div className="run-prompt">
+        <p role="status">This run is over, because the protocol decides only once.</p>
+        <div className="flow">
+          <Button size="small" onClick={onReset}>
+            Start a new run
           </Button>
         </div>
       </div>

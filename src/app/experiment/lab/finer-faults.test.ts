@@ -5,7 +5,7 @@ import { writeModel } from '../../../simulator/checker/models.ts';
 import { allProtocols } from '../../../protocols/index.ts';
 import { finerFaultsIn } from './finer-faults.ts';
 
-it('lists every fault in effect, and each remedy ends its own fault and no other', async () => {
+it('lists every fault that has no slider, and each remedy ends its own fault and no other', async () => {
   const raft = (await allProtocols()).raft!;
   const { run } = openRun(raft, { protocol: 'raft', ...writeModel(raft, { server: 3, client: 0 }, {}) });
   act(run, { kind: 'switch', rule: 'SW-RANDOM', on: false });
@@ -23,9 +23,7 @@ it('lists every fault in effect, and each remedy ends its own fault and no other
     'S1’s clock runs 2 times too slow.',
     'S2 replies before fsync.',
     'Bug at S2: A leader never checks for a majority.',
-    '40 % of the messages are lost.',
     '5 % of the messages are duplicated.',
-    `Messages take 180 ms instead of at most ${latest(run).world.setup.network.latencyMax}.`,
     'Messages from S1 to S3 take 40 ms longer.',
     'Messages from S3 to S1 take 90 ms longer.',
   ]);

@@ -31,24 +31,16 @@ function slowLinks(world: World): readonly FinerFaultInEffect[] {
 
 const percent = (part: number): string => `${Math.round(part * 1000) / 10} %`;
 
-function networkFaults({ network, setup }: World): readonly FinerFaultInEffect[] {
-  const { loss, duplication, latencyMin: least, latencyMax: most } = network;
-  const { latencyMin, latencyMax } = setup.network;
-  const found: FinerFaultInEffect[] = [];
-  if (loss > 0)
-    found.push({ says: `${percent(loss)} of the messages are lost.`, remedy: { kind: 'network', loss: 0 } });
-  if (duplication > 0)
-    found.push({
-      says: `${percent(duplication)} of the messages are duplicated.`,
-      remedy: { kind: 'network', duplication: 0 },
-    });
-  if (most > latencyMax)
-    found.push({
-      says: `Messages take ${least < most ? 'up to ' : ''}${most} ms instead of ${latencyMin < latencyMax ? 'at most ' : ''}${latencyMax}.`,
-      remedy: { kind: 'network', latencyMin, latencyMax },
-    });
-  return found;
-}
+/** Delay and loss have their sliders. */
+const duplicationIn = ({ network: { duplication } }: World): readonly FinerFaultInEffect[] =>
+  duplication > 0
+    ? [
+        {
+          says: `${percent(duplication)} of the messages are duplicated.`,
+          remedy: { kind: 'network', duplication: 0 },
+        },
+      ]
+    : [];
 
 function faultsAt({ switches }: Protocol, one: Node): readonly FinerFaultInEffect[] {
   const { id: node, faults } = one;
@@ -77,6 +69,6 @@ export const finerFaultsIn = (protocol: Protocol, world: World): readonly FinerF
       remedy: { kind: 'switch', rule, on: true },
     })),
   ...world.nodes.flatMap((node) => faultsAt(protocol, node)),
-  ...networkFaults(world),
+  ...duplicationIn(world),
   ...slowLinks(world),
 ];

@@ -139,7 +139,7 @@ describe('faults', () => {
     await click('Network');
     expect([cutLinks(), all('.checker-arrow').length]).toEqual([['S1 S3'], 1]);
     await fill('Loss', '4');
-    await eventually(() => expect(text('.faults-in-effect li')).toContain('20 % of the messages are lost.'));
+    await eventually(() => expect(location.hash).toContain('network...0%2E2'));
   });
 
   it('makes a replica Byzantine, and refuses a message that it cannot construct', async () => {
@@ -163,6 +163,15 @@ describe('faults', () => {
     expect(attributes('.camp', 'aria-label')[0]).toContain('as L1 sees it');
     expect(all('.camp-traitor')).toEqual([]);
   });
+});
+
+it('lets a proposer start a higher ballot by hand, and drops one of its messages', async () => {
+  await openPage('#/lab/paxos/three?seed=1&mode=by-hand');
+  await click('Propose cat: P1', 'Drop all', 'Start a higher ballot: P1');
+  expect(texts('.hand-group')).toEqual(['P1’s Prepare to A1, A2 and A3']);
+  expect(node('P1').getAttribute('aria-label')).toMatch(/ballot 3/);
+  await click(all('.hand-group')[0]!, 'Drop P1’s Prepare to A2');
+  expect(texts('.hand-group')).toEqual(['P1’s Prepare to A1 and A3']);
 });
 
 describe('the Setup dialog', () => {
@@ -199,23 +208,61 @@ describe('the Setup dialog', () => {
 });
 
 describe('the tools', () => {
-  it.each([
-    ['Current event and state', '.inspector'],
-    ['Algorithm', '.code-procedure'],
-    ['Rules', '.rules-card'],
-    ['Legend', '.legend'],
-  ])('%s replaces the events until Back is pressed', async (tool, selector) => {
+  it('has seven tools, and no panel that repeats a picture or a question', async () => {
     await openPage(RAFT);
-    await click('Tools', tool);
-    expect([all(`.lab-column ${selector}`).length > 0, all('.lab-narration')]).toEqual([true, []]);
-    await click(/Back to what happened/);
-    expect([all(`.lab-column ${selector}`), text('.lab-narration h1')]).toEqual([[], 'What happened']);
+    expect(texts('.figure-choice option')).toEqual([
+      'State machines',
+      'Quorum progress',
+      'Members',
+      'Messages',
+      'No panel',
+    ]);
+    await click('Tools');
+    expect(all('[role=menuitem]')).toHaveLength(7);
+  });
+
+  it('inspects a node from its menu, follows the selection, and returns on Back', async () => {
+    await openPage(RAFT);
+    await click(node('S1'), 'Inspect');
+    expect([attributes('.inspector', 'aria-label'), all('.lab-narration')]).toEqual([['Inspector: S1'], []]);
+    expect(texts('.lab-variables .field-name')).toEqual(expect.arrayContaining(['currentTerm', 'votedFor']));
+    await click(node('S1'), 'Fire election timer');
+    expect(texts('.lab-algorithm [data-running] .code-header')).toEqual(['on election timeout:']);
+    expect(texts('.lab-variables .field-changed .field-name')).toContain('currentTerm');
+    await click(node('S3'));
+    expect(attributes('.lab-column .inspector', 'aria-label')).toEqual(['Inspector: S3']);
+    expect(texts('.lab-algorithm [data-running] .code-header')).not.toContain('on election timeout:');
+    await press('Escape');
+    await click('Back to what happened');
+    expect([all('.lab-inspector'), text('.lab-narration h1')]).toEqual([[], 'What happened']);
+  });
+
+  it('switches a line of the algorithm off, everywhere or at one node', async () => {
+    await openPage(RAFT);
+    await click(node('S2'), 'Inspect');
+    const rule = () => field('Rule: if votedFor is another server: deny');
+    const faults = async () => {
+      await press('i');
+      const listed = texts('.faults-in-effect li');
+      await press('i');
+      return listed;
+    };
+    await click(rule());
+    expect(texts('.lab-algorithm s')).toEqual(['if votedFor is another server: deny']);
+    expect(await faults()).toEqual([expect.stringMatching(/^Bug: /)]);
+    await click(rule(), field('Switch rules off at S2 only'));
+    await click(rule());
+    expect(await faults()).toEqual([expect.stringMatching(/^Bug at S2: /)]);
+    await click(rule());
+    expect(await faults()).toEqual([]);
   });
 
   it('switches a rule off, and the model checker starts from that', async () => {
     await openPage(RAFT);
-    await click('Tools', 'Rules');
-    await click(all('[role=switch]')[0]!);
+    await press('i');
+    await click(all('.lab-algorithm > details > summary')[0]!);
+    await eventually(() => expect(all('.rules-card')).toHaveLength(1));
+    await click(all('.rules-card [role=switch]')[0]!);
     expect(text('.rule-weakened')).toContain('Switched off.');
     await press('x');
     await click(/^Switch the rule on again/);
@@ -240,9 +287,10 @@ describe('the tools', () => {
     await click('Change goal', 'Start from the beginning');
     expect(text('.checker-title')).toMatch(/^Reach: /);
     expect([text('.checker-score'), button('Play').disabled]).toEqual(['0 steps used', true]);
-    await click('Fire election timer: S2', 'List available moves');
+    await click('Fire election timer: S2');
+    await click(all('.hand-group')[0]!);
     expect([text('.checker-score'), texts('.node-question .node-name')]).toEqual(['1 step used', ['S2']]);
-    await click(all('.choices-message button')[0]!);
+    await click(all('.hand-message button')[0]!);
     expect(text('.checker-score')).toBe('2 steps used');
     await click('Undo');
     expect(text('.checker-score')).toBe('1 step used');
@@ -262,13 +310,11 @@ describe('the tools', () => {
     expect(text('.ask-panel h1')).toBe('The starting state');
   });
 
-  it('toggles the diagram and the workload, and presents the figure', async () => {
+  it('toggles the automatic requests, and presents the figure', async () => {
     await openPage(RAFT);
-    await click('Tools', 'Show the space-time diagram');
-    expect([all('.space-time').length, all('.run-strip').length]).toEqual([1, 0]);
-    await click('Tools', 'Start the workload', 'Tools');
+    await click('Tools', 'Start automatic requests', 'Tools');
     expect(hrefOf('Side by side')).toBe('#/beside/raft/three/raft/three?seed=1');
-    await click('Stop the workload', 'Present');
+    await click('Stop automatic requests', 'Present');
     expect([all('.figure-presentation').length, all('.lab-column').length]).toEqual([1, 0]);
     await click('Exit');
     expect(document.activeElement).toBe(button('Present'));

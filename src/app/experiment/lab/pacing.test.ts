@@ -9,9 +9,13 @@ import { issuedCommands } from '../../../playback/lab/commands.ts';
 import { leaderIn, workloadOf } from '../../../playback/lab/workload.ts';
 import { createPlayer, type Player } from '../../../playback/player/player.ts';
 import { allProtocols, protocolCalled } from '../../../protocols/index.ts';
-import { type LabPacing, labPacing, MAX_UNATTENDED_EVENTS } from './pacing.ts';
+import { type LabPacing, labPacing, LINGER_MS, MAX_UNATTENDED_EVENTS } from './pacing.ts';
 import { openingLab } from './open-lab.ts';
 import { outcomeAt } from '../../../playback/explanation/situation.ts';
+import { falseClaims } from '../../../../tools/testing/claims/verify.ts';
+import { toppledLeader } from '../../../playback/explanation/outcomes/toppled.ts';
+import { nextRequest } from '../../../playback/lab/next-request.ts';
+import { presentingStore } from '../../shell/presenting.ts';
 import { adversaryOf } from '../../../engine/equivocation.ts';
 import { partitionAction } from '../../parts/workbench/partition.ts';
 import { suggestedPartition } from '../../../playback/lab/suggested-partition.ts';
@@ -78,6 +82,9 @@ it('stops at the next key event, or reports that there is none', () => {
   expect(player.playToNext()).toBe(true);
 });
 
+/** The time for which the timers race, in the first two attempts at an election. */
+const RACES_MS = 6000;
+
 const protocols = await allProtocols();
 
 /** A lab as its plain link opens it. */
@@ -106,7 +113,7 @@ it.each(['raft', 'multi-paxos', 'vr', 'pbft', 'tangaroa'])(
       player.act({ kind: 'crash', node: leaderOf(player)!.id });
       const takeover = timeUntil(() => leaderOf(player) !== undefined);
       expect(takeover).toBeGreaterThan(2000);
-      expect(takeover).toBeLessThanOrEqual(10_000);
+      expect(takeover).toBeLessThanOrEqual(10_000 + RACES_MS);
       player.close();
     }
   },
@@ -199,45 +206,146 @@ it.each([
   expect(lastIndex(player)).toBeGreaterThan(end);
 });
 
-/** Acts, and expects the lab to come to rest on the evidence of the outcome. */
-function expectRestAfter(player: Player, start: number, action: Action): void {
+const isLingering = (player: Player): boolean => player.store.getState().isLingering === true;
+
+/** Acts, and expects the lab to stand on the evidence of the outcome for a few seconds, and then to go on. */
+function expectLingering(player: Player, start: number, action: Action): void {
   player.act(action);
   const { index, workload } = player.store.getState();
-  const { subject } = outcomeAt({ run: player.run(), index, start, workload });
-  expect(timeUntil(() => !player.store.getState().playing)).toBeLessThanOrEqual(15_100);
-  time.pass(20_000);
-  expect([player.moment().index, player.position().time]).toEqual([subject.at, 'idle']);
+  const { subject, headline } = outcomeAt({ run: player.run(), index, start, workload });
+  const wait = timeUntil(() => player.moment().index >= subject.at && !player.head.playing);
+  expect(wait, headline).toBeLessThanOrEqual(15_100 + RACES_MS);
+  time.pass(LINGER_MS - 200);
+  expect([player.moment().index, isLingering(player)], headline).toEqual([subject.at, true]);
+  time.pass(4000);
+  expect([player.moment().index > subject.at, player.position().time], headline).toEqual([true, 'playing']);
 }
 
-it.each(['raft', 'multi-paxos', 'vr', 'pbft'])('%s rests on a partition, and on its end', (id) => {
-  for (const wait of [4000, 9000, 15_000]) {
-    const player = opened(id);
-    const start = player.moment().index;
-    player.play();
-    time.pass(wait);
-    const { world } = player.moment();
-    expectRestAfter(player, start, partitionAction(world, suggestedPartition(player.protocol, world)));
-    expectRestAfter(player, start, { kind: 'heal' });
-    const { index } = player.moment();
-    player.play();
-    time.pass(30_000);
-    expect([player.moment().index > index, player.position().time]).toEqual([true, 'playing']);
+/** A lab that has run for a while. */
+function running(id: string, wait = 6000): { player: Player; start: number } {
+  const player = opened(id);
+  const start = player.moment().index;
+  player.play();
+  time.pass(wait);
+  return { player, start };
+}
+
+it.each(['raft', 'multi-paxos', 'vr', 'pbft'])(
+  '%s lingers on a partition and on its end, and goes on',
+  (id) => {
+    for (const wait of [4000, 9000, 15_000]) {
+      const { player, start } = running(id, wait);
+      const { world } = player.moment();
+      expectLingering(player, start, partitionAction(world, suggestedPartition(player.protocol, world)));
+      expectLingering(player, start, { kind: 'heal' });
+      player.close();
+    }
+  },
+);
+
+it.each(['pbft', 'tangaroa'])('%s lingers on a lie', (id) => {
+  for (const wait of [4000, 9000]) {
+    const { player, start } = running(id, wait);
+    const node = leaderOf(player)!.id;
+    const ways = adversaryOf(player.protocol).ways(node, player.moment().world.setup);
+    expectLingering(player, start, { kind: 'turn', node, way: ways.find((one) => one.isUsualLie)!.text });
     player.close();
   }
 });
 
-it.each(['pbft', 'tangaroa'])('%s rests on a lie, also one that follows another outcome', (id) => {
-  for (const wait of [4000, 9000]) {
-    const player = opened(id);
-    const start = player.moment().index;
-    player.play();
-    time.pass(wait);
-    if (wait > 4000) expectRestAfter(player, start, { kind: 'command', node: 'C1', command: 'Y=1' });
-    const node = leaderOf(player)!.id;
-    const ways = adversaryOf(player.protocol).ways(node, player.moment().world.setup);
-    expectRestAfter(player, start, { kind: 'turn', node, way: ways.find((one) => one.isUsualLie)!.text });
+const isStill = (player: Player): boolean => !player.head.playing;
+
+it.each(['raft', 'multi-paxos', 'vr', 'pbft', 'tangaroa', 'register'])(
+  'neither a burst of requests nor a timer stops %s, and every request is answered',
+  (id) => {
+    const { player } = running(id);
+    const burst = Array.from({ length: 5 }, () => {
+      const action = nextRequest(player.run(), player.moment().world)!;
+      expect(player.act(action)).toBe(true);
+      time.pass(200);
+      return action;
+    });
+    expect(new Set(burst.map((one) => JSON.stringify(one))).size).toBe(5);
+    expect(
+      timeUntil(() => isStill(player) || player.protocol.waiting!(player.moment().world).length === 0),
+    ).toBeLessThan(60_000);
+    expect(isStill(player)).toBe(false);
+    expect(
+      timeUntil(() => player.moment().world.nodes.some(({ timers }) => Object.keys(timers).length > 0)),
+    ).toBeLessThan(60_000);
+    const { id: node, timers } = player
+      .moment()
+      .world.nodes.find((one) => Object.keys(one.timers).length > 0)!;
+    player.act({ kind: 'fire', node, timer: Object.keys(timers)[0]! });
+    expect(timeUntil(() => isStill(player))).toBe(60_000);
     player.close();
-  }
+  },
+);
+
+it.each(['raft', 'multi-paxos', 'pbft'])(
+  '%s stops without a quorum, and any action sets it going again',
+  (id) => {
+    const stalled = (): Player => {
+      const { player } = running(id);
+      for (const node of ['S1', 'S2', 'S3']) player.act({ kind: 'crash', node });
+      expect(timeUntil(() => player.position().time === 'idle')).toBeLessThan(25_000);
+      return player;
+    };
+    for (const action of [
+      { kind: 'command', node: 'C1', command: 'Y=1' },
+      { kind: 'network', loss: 0.1 },
+    ] as const) {
+      const player = stalled();
+      player.act(action);
+      expect(timeUntil(() => player.position().time !== 'playing')).toBe(60_000);
+      player.close();
+    }
+  },
+);
+
+it('stops at a violation that comes long after the last action', () => {
+  const { player } = running('raft');
+  player.act({ kind: 'switch', rule: 'SW-VOTE1', on: false });
+  player.act({ kind: 'network', latencyMin: 60, latencyMax: 150, loss: 0.4 });
+  player.setSpeed(8);
+  timeUntil(() => player.position().time === 'idle');
+  const { index, broken } = player.moment();
+  expect([player.position().time, broken.length > 0]).toEqual(['idle', true]);
+  expect(player.run().branch.moments[index - 1]!.broken).toEqual([]);
+});
+
+it.each(['raft', 'multi-paxos', 'vr', 'pbft', 'tangaroa'])(
+  '%s lingers once where a long delay topples its leader',
+  (id) => {
+    const { player } = running(id);
+    const [leader, since] = [leaderOf(player)!.id, player.moment().index];
+    player.act({ kind: 'network', latencyMin: 250, latencyMax: 600 });
+    expect(timeUntil(() => isLingering(player))).toBeLessThan(15_000);
+    const { index } = player.moment();
+    const explained = toppledLeader(player.run(), since, index)!;
+    expect(explained.subject.at).toBe(index);
+    expect(explained.headline).toMatch(new RegExp(`${leader}.*, because messages are too slow$`));
+    expect(explained.reasons[1]).toMatch(
+      /600 ms each way\. A round trip can outlast the (election|view-change) timeout/,
+    );
+    expect(
+      falseClaims(explained, { run: player.run(), start: since, from: since + 1, cause: undefined }),
+    ).toEqual([]);
+    time.pass(LINGER_MS);
+    expect(timeUntil(() => isStill(player))).toBe(60_000);
+    player.close();
+  },
+);
+
+it('blames no network for the crash of a leader', () => {
+  const { player } = running('raft');
+  const since = player.moment().index;
+  player.act({ kind: 'network', loss: 0.05 });
+  player.act({ kind: 'crash', node: leaderOf(player)!.id });
+  timeUntil(() => leaderOf(player) !== undefined);
+  expect([leaderOf(player) !== undefined, toppledLeader(player.run(), since, player.moment().index)]).toEqual(
+    [true, undefined],
+  );
 });
 
 /** A running Raft lab whose leader has just crashed. */
@@ -249,31 +357,45 @@ function leaderless(): Player {
   return player;
 }
 
-it('skips the wait for a timeout, but not the election, and shows its messages to whoever interrupts', () => {
+it('lets the timers race for a few seconds, and then shows the election', () => {
   const player = leaderless();
-  expect(timeUntil(() => player.head.isSkipping === true)).toBeLessThan(2500);
-  const release = player.hold();
-  expect(player.head.isSkipping).toBe(false);
-  release();
   const isVoting = () => player.moment().world.inFlight.some(({ body }) => body.type === 'RequestVote');
-  expect(timeUntil(isVoting)).toBeLessThanOrEqual(1100);
+  const race = timeUntil(() => isVoting() || player.head.isSkipping === true);
+  expect([isVoting(), race > 3000, race < 7000]).toEqual([true, true, true]);
   expect(timeUntil(() => player.head.isSkipping === true || !isVoting())).toBeGreaterThan(800);
 });
 
-it('rests at the same moment after a pause, a replay from the start, and with reduced motion', () => {
+it('shows the messages of a skipped wait to whoever interrupts', () => {
+  const { player } = running('raft');
+  for (const node of ['S1', 'S2', 'S3']) player.act({ kind: 'crash', node });
+  expect(timeUntil(() => player.head.isSkipping === true)).toBeLessThan(15_000);
+  player.hold();
+  expect(player.head.isSkipping).toBe(false);
+});
+
+it('lingers at the same moment after a pause and a replay, and rests there on a projector and with reduced motion', () => {
   const player = leaderless();
   time.pass(1000);
   player.pause();
   player.play();
-  time.pass(20_000);
+  timeUntil(() => isLingering(player));
   const { index } = player.moment();
   player.toStart();
   player.play();
+  timeUntil(() => isLingering(player));
+  expect([player.moment().index, isLingering(player)]).toEqual([index, true]);
+  player.pause();
+  time.pass(10_000);
+  expect([player.moment().index, isLingering(player)]).toEqual([index, false]);
+
+  presentingStore.setState({ presenting: true });
+  const projected = leaderless();
   time.pass(40_000);
-  expect([player.moment().index, player.position().time]).toEqual([index, 'idle']);
-  const still = opened('raft');
-  still.play();
-  time.pass(6000);
+  presentingStore.setState({ presenting: false });
+  expect([projected.moment().index, projected.position().time]).toEqual([index, 'idle']);
+
+  const { player: still } = running('raft');
+  still.stop();
   vi.stubGlobal('matchMedia', () => ({ matches: true }));
   still.act({ kind: 'crash', node: leaderOf(still)!.id });
   expect([still.moment().index, still.position().time]).toEqual([index, 'idle']);

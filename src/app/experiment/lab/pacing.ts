@@ -1,6 +1,6 @@
 /**
- * The lab's pace: messages move as in lessons, and after an action it plays to the outcome and rests. It looks ahead on a
- * hidden branch, so the visible one holds only what was shown and user actions apply at its end.
+ * The lab's pace: messages move as in lessons, and after an action it plays to the outcome, lingers there and goes on. It looks
+ * ahead on a hidden branch, so the visible one holds only what was shown and user actions apply at its end.
  */
 import {
   advance,
@@ -29,6 +29,10 @@ import {
   outcomeAt,
 } from '../../../playback/explanation/situation.ts';
 import { wayToOutcome } from '../../../playback/explanation/way-to-outcome.ts';
+import { toppledLeader } from '../../../playback/explanation/outcomes/toppled.ts';
+import type { Moment } from '../../../simulator/timeline/timeline.ts';
+import { isPresenting } from '../../shell/presenting.ts';
+import { type AfterOutcome, afterOutcome, isRoutine } from './after-outcome.ts';
 import { playToOutcome } from '../../parts/explanation/play-to-outcome.ts';
 import { reportingFailure } from '../../parts/explanation/report-failure.ts';
 
@@ -41,6 +45,9 @@ const OPEN_LEGS = 3;
 
 /** A lab without a leader looks for one this many moments ahead. */
 const ELECTION_AHEAD = 150;
+
+/** How long the evidence of an outcome stands, in real ms at speed 1. */
+export const LINGER_MS = 4000;
 
 /** Playback pauses after this many events, because every one of them stays in memory. */
 export const MAX_UNATTENDED_EVENTS = 20_000;
@@ -56,11 +63,11 @@ const FAULTS: readonly Action['kind'][] = [
   'slow',
 ];
 
-const STIMULI: readonly Action['kind'][] = ['command', 'fire', 'turn'];
-
 export interface LabPacing extends Required<Pick<PlayerRules, 'pace' | 'aftermath'>> {
   /** The player's `version` at which no further key event was found. */
   readonly quietAt: StoreApi<number | undefined>;
+  /** The moment at which the lab last stopped by itself, for a violation or a stall. */
+  readonly stoppedAt: StoreApi<Moment | undefined>;
   readonly setWorkload: (workload: Workload | undefined) => void;
   /** Plays to the next key event and returns whether there is one. */
   readonly playToNext: () => boolean;
@@ -82,7 +89,7 @@ function electionAhead(ahead: Run, from: number, workload: Workload | undefined)
   return undefined;
 }
 
-/** What the user's last action leads to, if the lab rests there. The explanation shares this forecast. */
+/** What the user's last action leads to, if the lab plays to that. The explanation shares this forecast. */
 function outcomeOfAction(player: Player, scriptEnd: number): ExplainedOutcome | undefined {
   const [run, { index, workload }] = [player.run(), player.store.getState()];
   const start = Math.min(scriptEnd, run.branch.firstFork ?? scriptEnd);
@@ -94,9 +101,23 @@ function outcomeOfAction(player: Player, scriptEnd: number): ExplainedOutcome | 
   return outcome && run.branch.moments[outcome.outcome.forecast.from]!.by === 'user' ? outcome : undefined;
 }
 
+/** The first moment of a stretch at which a run that was safe violates a property. */
+function firstViolation({ branch: { moments } }: Run, from: number, to: number): number | undefined {
+  if (moments[from]!.broken.length > 0) return undefined;
+  return moments.slice(from + 1, to + 1).find(({ broken }) => broken.length > 0)?.index;
+}
+
+/** The moment of a stretch at which the user's last change of delay or loss first topples a leader. */
+function firstToppling(ahead: Run, start: number, from: number, to: number): number | undefined {
+  const cause = lastAction(ahead.branch, start, from);
+  if (!cause || !isSetting(cause) || toppledLeader(ahead, cause.index, from)) return undefined;
+  return toppledLeader(ahead, from, to)?.subject.at;
+}
+
 /** `start` is the last moment of the scenario's script. */
 export function labPacing(player: Player, start: number): LabPacing {
   const quietAt = createStore<number | undefined>(() => undefined);
+  const stoppedAt = createStore<Moment | undefined>(() => undefined);
 
   const workload = (): Workload | undefined => player.store.getState().workload;
   const lookAhead = (): Run => {
@@ -133,32 +154,57 @@ export function labPacing(player: Player, start: number): LabPacing {
     return true;
   };
 
+  const goOn = (limit?: number): void => void (play(limit) || player.play());
+
+  /** A presenter talks over the evidence for as long as it takes, and so does not want the run to go on. */
+  const proceed = (next: AfterOutcome, limit?: number): void => {
+    const moment = player.moment();
+    if (next === 'stop') stoppedAt.setState(moment, true);
+    else if (next === 'go on') goOn(limit);
+    else if (!isPresenting() && canContinue(player)) {
+      const [{ index }, { t }] = [moment, player.head];
+      const legs = [{ from: t, to: t, index, ms: 0, rest: LINGER_MS, isLingering: true }];
+      player.playOut({ legs, ms: LINGER_MS, moves: 0, point: index }, (isOver) => isOver && goOn(limit));
+    }
+  };
+
+  /** Returns whether there is an outcome to show. `isFresh`: the user has just acted, so it may be the moment on screen. */
+  const showOutcome = (isFresh: boolean, goesOn = true): boolean => {
+    const outcome = outcomeOfAction(player, start);
+    if (!outcome) return false;
+    const { action } = lastAction(player.run().branch, 0, player.moment().index)!;
+    const next = afterOutcome(outcome, action!);
+    const onArrival = (): void => void ((goesOn || next === 'stop') && proceed(next));
+    if (playToOutcome({ player, outcome, onArrival, startsAtOnce: isRoutine(action!) })) return true;
+    if (isFresh) onArrival();
+    return isFresh;
+  };
+
   /** Returns false if the timeline is full, which even playback then reports. */
   const play = (limit = player.store.getState().index + MAX_UNATTENDED_EVENTS): boolean => {
     const { index } = player.store.getState();
-    if (stopsAt(index, limit)) return true;
-    if (playToOutcome({ player, outcome: outcomeOfAction(player, start) })) return true;
+    if (stopsAt(index, limit) || showOutcome(false)) return true;
     const ahead = lookAhead();
     const elected = electionAhead(ahead, index, workload());
     // A recorded action ends the stretch, because the way to its outcome has its own pace.
     const action = notableActions(ahead.branch, index, latest(ahead).index)[0];
     const to = elected ?? Math.min(index + AHEAD, action?.index ?? Infinity);
     while (latest(ahead).index < to && tick(ahead, Infinity, workload()));
-    const last = Math.min(latest(ahead).index, to);
+    const reached = Math.min(latest(ahead).index, to);
+    const violated = firstViolation(ahead, index, reached);
+    const toppled = reportingFailure(() => firstToppling(ahead, start, index, reached), ahead.branch);
+    const last = violated ?? toppled ?? reached;
     if (last === index || last >= LONGEST) return last === index;
     const stretch = { protocol: player.protocol, branch: ahead.branch, from: index, to: last };
     const whole =
-      elected === undefined
-        ? schedule(stretch, 0, undefined, Infinity)
-        : wayToOutcome([{ ...stretch, events: [elected], cited: [] }]);
+      elected === last
+        ? wayToOutcome([{ ...stretch, events: [elected], cited: [] }], index > start)
+        : schedule(stretch, 0, undefined, Infinity);
     // There is nothing to read first, and a new run opens on its first timeout.
     const legs = whole.legs.slice(1).filter(({ isSkip, from }) => !isSkip || from > 0);
-    const isOpen = last === index + AHEAD && elected === undefined && legs.length > OPEN_LEGS;
-    playOut(
-      { ...whole, legs: isOpen ? legs.slice(0, -OPEN_LEGS) : legs },
-      ahead,
-      () => play(limit) || player.play(),
-    );
+    const next = violated !== undefined ? 'stop' : toppled !== undefined ? 'linger' : 'go on';
+    const isOpen = last === index + AHEAD && elected !== last && next === 'go on' && legs.length > OPEN_LEGS;
+    playOut({ ...whole, legs: isOpen ? legs.slice(0, -OPEN_LEGS) : legs }, ahead, () => proceed(next, limit));
     return true;
   };
 
@@ -196,21 +242,24 @@ export function labPacing(player: Player, start: number): LabPacing {
   return {
     quietAt,
     playToNext,
+    stoppedAt,
     pace(cause, before) {
-      const outcome = outcomeOfAction(player, start);
-      if (playToOutcome({ player, outcome }) || (cause === 'act' && outcome)) return true;
-      if (cause === 'play' || before.time === 'playing' || !prefersReducedMotion()) return play();
+      // With reduced motion, only Play sets the lab running.
+      const goesOn = cause === 'play' || before.time === 'playing' || !prefersReducedMotion();
+      if (showOutcome(cause === 'act', goesOn)) return true;
+      if (goesOn) return play();
       playToNext();
       return true;
     },
-    // An idle lab shows a fault and a repair. One that has finished or rests on an outcome also shows what else sets it in motion.
-    aftermath: ({ kind }) => ({
+    // Lies, settings and drops can be staged in an idle lab, unless it has stopped by itself.
+    aftermath: (action) => ({
       plays:
-        FAULTS.includes(kind) ||
-        (STIMULI.includes(kind) &&
-          ((kind !== 'turn' && !canContinue(player)) ||
-            (!decidesOnce(player.protocol) &&
-              outcomeOfAction(player, start)?.subject.at === player.moment().index))),
+        FAULTS.includes(action.kind) ||
+        isRoutine(action) ||
+        stoppedAt.getState() === player.moment() ||
+        (action.kind === 'turn' &&
+          !decidesOnce(player.protocol) &&
+          outcomeOfAction(player, start)?.subject.at === player.moment().index),
     }),
     showConsequence() {
       const now = player.position();

@@ -42,11 +42,14 @@ describe('Raft', () => {
       true,
       true,
     ]);
-    await choose('Panel', 'Who could win?');
+    await click('Tools', 'Ask about this state');
+    await click(all('.ask-votes summary')[0]!);
+    await eventually(() => expect(all('.electable')).toHaveLength(1));
     expect(texts('.electable tbody tr')[0]).toContain('3, 2 needed');
     expect(texts('.electable tbody tr')[4]).toContain('non-member');
     await click(all('.electable .panel-name')[0]!);
     expect(text('.electable .panel-summary')).toContain('S4 and S5 are not in its configuration');
+    await click('Back to what happened');
     await choose('Panel', 'Quorum progress');
     expect(text('.quorum-progress')).toContain('No node is collecting replies.');
     await stepUntil(() => all('.progress-card').length > 0);

@@ -1,6 +1,8 @@
-/** State of the lab's side column: the open panel, and the checker's mode and goal. A goal lasts only while the run is by hand. */
+/** State of the lab's side column: the open panel, the inspected node, and the checker's mode and goal. A goal lasts only while the run is by hand. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import type { NodeId } from '../../../engine/world.ts';
+import { leaderIn } from '../../../playback/lab/workload.ts';
 import type { CheckerMode } from '../../parts/checker/CheckerColumn.tsx';
 import { endGame } from '../../parts/checker/adversary-game.ts';
 import type { LabPanel } from './LabColumn.tsx';
@@ -15,6 +17,10 @@ export interface LabPanels {
   /** As the address names it. */
   readonly mode: string;
   readonly onPanel: (next: LabPanel) => void;
+  /** The node that the inspector shows. */
+  readonly inspected: NodeId;
+  /** Opens the inspector, by default on the node whose step is on screen. During playback that is its last node, or the leader. */
+  readonly onInspect: (node?: NodeId) => void;
   /** Without a goal, a mode that is already open keeps its own. */
   readonly onChecker: (mode: CheckerMode, goal?: string) => void;
   readonly setByHand: (isOn: boolean) => void;
@@ -29,6 +35,7 @@ export function useLabPanels(lab: Lab): LabPanels {
   const [panel, setPanel] = useState<LabPanel>(
     lab.checker ? 'checker' : lab.origin || lab.tool === 'ask' ? 'ask' : 'events',
   );
+  const [chosen, setChosen] = useState<NodeId>();
   const isByHand = useStore(player.store, ({ mode }) => mode === 'manual');
   const goal = isByHand && checker?.mode === 'adversary' ? checker.goal : '';
 
@@ -52,6 +59,13 @@ export function useLabPanels(lab: Lab): LabPanels {
     onPanel(next) {
       if (next === 'ask') player.pause();
       setPanel(next);
+    },
+    inspected: chosen ?? player.moment().world.nodes[0]!.id,
+    onInspect(node) {
+      const { fired, world } = player.moment();
+      const actor = player.store.getState().playing ? undefined : fired[0]?.node;
+      setChosen(node ?? actor ?? chosen ?? leaderIn(player.protocol, world)?.id);
+      setPanel('inspector');
     },
     onChecker(mode, wanted = mode === 'adversary' ? goal : '') {
       if (wanted !== goal) leaveGoal();

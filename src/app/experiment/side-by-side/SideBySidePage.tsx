@@ -224,7 +224,7 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
           onClose={() => setRuling(undefined)}
           wide
         >
-          <RuleCard player={pair[ruling]} actor={undefined} />
+          <RuleCard player={pair[ruling]} />
         </Dialog>
       )}
       <Announcer player={left} title={sideName(left.protocol.title, 'left')} />

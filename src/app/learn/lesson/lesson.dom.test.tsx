@@ -142,7 +142,7 @@ describe('the lesson page', () => {
     expect(attributes('dialog .property', 'data-property')).toEqual(
       expect.arrayContaining([Object.keys(sample.protocol.properties)[0]]),
     );
-    await click('Close', 'More', 'Keyboard shortcuts');
+    await click('Close', 'More', 'Shortcuts and legend');
     expect(text('.help-table')).toContain('Search the course');
     await click(field(/^Enable single-key/), 'Close');
     await press('o');

@@ -36,13 +36,15 @@ export function PageDialogs({ page, ...shown }: PageDialogsProps): ReactElement 
       </div>
       {dialog === 'partition' && <PartitionDialog player={player} onClose={onClose} />}
       {dialog === 'share' && <ShareDialog {...shown} onClose={onClose} />}
-      {dialog === 'help' && <HelpDialog protocol={player.protocol} onClose={onClose} />}
+      {dialog === 'help' && (
+        <HelpDialog protocol={player.protocol} world={player.moment().world} onClose={onClose} />
+      )}
       {dialog === 'algorithm' && lesson && (
         <AlgorithmDialog lessonPlayer={lesson} onRules={() => setDialog('rules')} onClose={onClose} />
       )}
       {dialog === 'rules' && (
         <Dialog title={`The rules of ${player.protocol.title}`} onClose={onClose} wide>
-          <RuleCard player={player} actor={undefined} />
+          <RuleCard player={player} />
         </Dialog>
       )}
       {dialog === 'properties' && (

@@ -16,16 +16,22 @@ export function labShortcuts(
     readonly onNext?: () => void;
     /** Crashes the leader, if the page offers it. */
     readonly onCrashLeader?: () => void;
+    /** Sends a request, if the protocol takes any number of them. */
+    readonly onRequest?: () => void;
+    /** Opens or closes the inspector, if the page has one. */
+    readonly onInspect?: () => void;
   },
 ): readonly Shortcut[] {
   const { player, onSelect, onReset, onChecker, onNext, onCrashLeader, selection, onByHand } = handlers;
-  const { onToggle = player.toggle } = handlers;
+  const { onToggle = player.toggle, onRequest, onInspect } = handlers;
   const select = (n: number) => () => {
     const id = player.moment().world.setup.cluster.ids[n - 1];
     if (id) onSelect({ kind: 'node', id });
   };
   return [
     { keys: ['Space', 'K'], does: 'Play or pause', run: () => onToggle() },
+    ...(onRequest ? [{ keys: ['S'], does: 'Send a request', run: onRequest }] : []),
+    ...(onInspect ? [{ keys: ['I'], does: 'Inspect variables and algorithm', run: onInspect }] : []),
     ...(onByHand ? [{ keys: ['H'], does: 'By hand, on or off', run: onByHand }] : []),
     ...(onNext ? [{ keys: ['N'], does: 'Next key event', run: onNext }] : []),
     {

@@ -57,7 +57,7 @@ export const ExplanationView = memo(function ExplanationView(props: ExplanationV
     onRepaired?.();
   };
   const playing = useStore(player.store, (state) => state.playing);
-  const canShow = onRepaired ? !isDrawn && (isAhead || subject.messages.length > 0) : isAhead && !playing;
+  const canShow = onRepaired ? !isDrawn : isAhead && !playing;
   const show = (): void => (onRepaired ? goToMoment(player, subject.at) : player.play());
   const weakening = player
     .moment()
@@ -92,7 +92,11 @@ export const ExplanationView = memo(function ExplanationView(props: ExplanationV
       {safety && <p className={`explanation-safety ${safety.holds ? 'ok' : 'bad'}`}>{safety.says}</p>}
       {(offer !== undefined || advice !== undefined || canShow) && (
         <div className="explanation-help">
-          {offer && <Button onClick={pressed(repair)}>{offer.label}</Button>}
+          {offer && (
+            <Button data-repair={offer.actions[0]?.kind} onClick={pressed(repair)}>
+              {offer.label}
+            </Button>
+          )}
           {advice && <p className={offer ? 'mute' : 'explanation-reasons'}>{advice}</p>}
           {canShow && (
             <button type="button" className="why" onClick={pressed(show)}>

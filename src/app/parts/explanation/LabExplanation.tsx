@@ -17,3 +17,15 @@ export function LabExplanation({ player, start, onRepaired }: LabExplanationProp
   const play = useCallback(() => player.position().time === 'idle' && player.play(), [player]);
   return current && <ExplanationView {...{ player, current }} onRepaired={onRepaired ?? play} />;
 }
+
+/** Its headline alone. The figure still gets the evidence. */
+export function LabHeadline({ player, start }: LabExplanationProps): ReactElement | undefined {
+  const current = useExplanation(player, start, 'lab');
+  if (!current || (current.isAhead && current.interim === undefined)) return undefined;
+  const { kind, headline } = current.explanation;
+  return (
+    <p className="explanation-headline" data-kind={current.isAhead ? undefined : kind} lang="en">
+      {current.interim ?? headline}
+    </p>
+  );
+}

@@ -16,19 +16,11 @@ export interface WhatHappenedProps {
   readonly start: number;
   /** Shown until something happens. */
   readonly placeholder: string;
-  /** Shows the numbers that the space-time diagram uses. */
-  readonly isNumbered?: boolean;
   /** Never seeks, because in a task that would undo moves. */
   readonly isFixed?: boolean;
 }
 
-export function WhatHappened({
-  player,
-  start,
-  placeholder,
-  isNumbered,
-  isFixed,
-}: WhatHappenedProps): ReactElement {
+export function WhatHappened({ player, start, placeholder, isFixed }: WhatHappenedProps): ReactElement {
   const { listed: all, current } = useEventList(player, start);
   const listed = isFixed ? all.slice(0, current + 1) : all;
   const { playing, why } = usePlayer(player, Infinity);
@@ -60,7 +52,7 @@ export function WhatHappened({
         <p className="happened-none">{placeholder}</p>
       ) : (
         <ol ref={list} className="happened">
-          {listed.slice(first, first + SHOWN).map(({ index, number, kind, text, hasReason }, i) => (
+          {listed.slice(first, first + SHOWN).map(({ index, kind, text, hasReason }, i) => (
             // By position, so that a sentence keeps the focus when the next request replaces it.
             <li key={first + i} data-asked={why === `event.${index}` || undefined}>
               <button
@@ -72,7 +64,6 @@ export function WhatHappened({
                 onClick={() => player.seekIndex(index)}
               >
                 {first + i > current && 'Later: '}
-                {isNumbered && <b>{number}</b>}
                 {text}
               </button>
               {hasReason && (

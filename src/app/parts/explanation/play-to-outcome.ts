@@ -1,4 +1,4 @@
-/** Plays from the user's last action to its outcome, and rests there. The lab and a lesson's what-if share this. */
+/** Plays from the user's last action to its outcome. The lab and a lesson's what-if share this. */
 import type { ExplainedOutcome } from '../../../playback/explanation/outcomes/outcome.ts';
 import { lastAction } from '../../../playback/explanation/situation.ts';
 import {
@@ -15,6 +15,10 @@ import { prefersReducedMotion } from '../../../views/ui/reduced-motion.ts';
 export interface PlayerOutcome {
   readonly player: Player;
   readonly outcome: ExplainedOutcome | undefined;
+  /** The lab shows the timers race, and may go on from the outcome. Without this, the run rests there. */
+  readonly onArrival?: () => void;
+  /** The action is routine, so the picture does not pause after it. */
+  readonly startsAtOnce?: boolean;
 }
 
 /** The way to a run's outcome, unless the picture has reached it. */
@@ -38,15 +42,17 @@ function lasting(player: Player, own: ExplainedStretch | undefined, until: numbe
 
 /** Returns whether an outcome was still ahead. */
 export function playToOutcome(first: PlayerOutcome, second?: PlayerOutcome): boolean {
-  const { player } = first;
+  const { player, onArrival, startsAtOnce } = first;
   const [own, other] = [stretchAhead(first), second && stretchAhead(second)];
   const main = other ? lasting(player, own, endOf(other)) : own;
   if (!main) return false;
-  const way = wayToOutcome(other ? [main, other] : [main]);
+  const way = wayToOutcome(other ? [main, other] : [main], onArrival !== undefined);
+  const { rest, landing } = way.legs[0]!;
+  const reached = Math.max(reachedAt(way, player.head.t), startsAtOnce && !landing ? rest : 0);
   player.playOut(
     way,
-    undefined,
-    prefersReducedMotion() ? way.ms : reachedAt(way, player.head.t),
+    (isOver) => isOver && onArrival?.(),
+    prefersReducedMotion() ? way.ms : reached,
     main.branch,
   );
   return true;

@@ -3,6 +3,7 @@ import { useDeferredValue, useLayoutEffect, useMemo } from 'react';
 import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
 import { latest, type Run, upcoming } from '../../../simulator/drivers/run.ts';
 import { isActive } from '../../../engine/node-faults.ts';
+import type { Message } from '../../../engine/world.ts';
 import { explainPresent } from '../../../playback/explanation/outcomes/present.ts';
 import type { Explanation, LastingLabel } from '../../../playback/explanation/explanation.ts';
 import { inheritedFaults } from '../../../playback/explanation/outcomes/inherited-faults.ts';
@@ -32,6 +33,7 @@ import { reportingFailure } from './report-failure.ts';
 import { claimOf } from '../../../playback/explanation/claims/claim.ts';
 import { duel } from '../../../playback/explanation/claims/duels.ts';
 import { refusalsAfter } from '../../../playback/explanation/outcomes/duel.ts';
+import { toppledLeader } from '../../../playback/explanation/outcomes/toppled.ts';
 import { equivocates } from '../../../playback/explanation/claims/lies.ts';
 
 /**
@@ -83,8 +85,12 @@ function explanationIn(
     const forecast = outcomeAt(situation);
     const { kind, subject } = forecast;
     // A setting is news only once it has harmed the run.
-    if (scope === 'lab' && isSetting(cause))
-      return kind !== 'recovers' && kind !== 'unchanged' && index >= subject.at ? forecast : undefined;
+    if (scope === 'lab' && isSetting(cause)) {
+      const harm = kind !== 'recovers' && kind !== 'unchanged' && index >= subject.at ? forecast : undefined;
+      return harm && kind !== 'open' ? harm : (toppledLeader(run, cause.index, index) ?? harm);
+    }
+    const later = scope === 'lab' && kind !== 'violated' && toppledLeader(run, subject.at, index);
+    if (later) return later;
     return isOvertaken(run, index, subject.at) ? present() : forecast;
   }
   if (index < start || isManual) return undefined;
@@ -101,7 +107,8 @@ function explanationIn(
   const hasFault = index > start && (hasLinkFault || !world.nodes.every(isActive));
   const hasLiar = index > start && Object.keys(world.byzantine).length > 0;
   const hasRivals = refusalsAfter(run, start, index).length > 0;
-  if (!isOver && !hasFault && !hasLiar && !hasRivals && broken.length === 0) return undefined;
+  if (!isOver && !hasFault && !hasLiar && !hasRivals && broken.length === 0)
+    return toppledLeader(run, start, index);
   const found = outcomeAt(situation);
   if (claimOf(equivocates, found.claims) ?? claimOf(duel, found.claims))
     return index >= found.subject.at ? found : undefined;
@@ -149,7 +156,16 @@ export function useExplanation(
   { isLasting = false, topic }: ExplanationOptions = {},
 ): CurrentExplanation | undefined {
   useTeaching(player.protocol);
-  const { runs, current, index: now, playing, mode, workload, why } = usePlayer(player, TEXT_THROTTLE_MS);
+  const {
+    runs,
+    current,
+    index: now,
+    playing,
+    isLingering,
+    mode,
+    workload,
+    why,
+  } = usePlayer(player, TEXT_THROTTLE_MS);
   const { protocol } = player;
   const isManual = mode === 'manual';
   const shownRun = runs[current]!;
@@ -173,7 +189,11 @@ export function useExplanation(
     [run, index, first, workload, hidden, topic, scope, isManual],
   );
   const explanation = answer ?? outcome;
-  const cause = answer || !outcome || outcome.isLaterEvent ? undefined : lastAction(run.branch, first, index);
+  const last = lastAction(run.branch, first, index);
+  const cause =
+    answer || !outcome || (outcome.isLaterEvent && !(last && isSetting(last) && !isManual))
+      ? undefined
+      : last;
   const action = useMemo(
     () => cause && actionsInWords(run, first, cause, isManual),
     [run, first, cause, isManual],
@@ -195,7 +215,7 @@ export function useExplanation(
 
   const subject = explanation?.subject;
   const isReached = subject !== undefined && (now === subject.at || (isLasting && now > subject.at));
-  const isDrawn = isAnswer || (isReached && !playing && run === shownRun);
+  const isDrawn = isAnswer || (isReached && (!playing || isLingering === true) && run === shownRun);
   const drawnAt = answer?.subject.at ?? (isDrawn ? now : undefined);
   const isAhead = explanation !== undefined && now < explanation.subject.at;
   const clause = explanation?.opening;
@@ -213,10 +233,11 @@ export function useExplanation(
       .join(' ');
   // An outcome that is on its way is spoken once, when it has come.
   const spokenInterim = isAhead && playing ? (opening ?? action ?? '') : undefined;
+  const isRace = scope === 'lab' && playing && now < (explanation?.raceEnds ?? 0);
   const interim =
     isAhead && playing
       ? now < (explanation.since ?? Infinity)
-        ? (opening ?? 'What will happen?')
+        ? (opening ?? (isRace ? 'Whose timer expires first?' : 'What will happen?'))
         : explanation.headline
       : undefined;
   const reasons = explanation?.reasons.join(' ');
@@ -229,6 +250,9 @@ export function useExplanation(
     scope === 'lab' && subject && now <= subject.at ? explanation.labels : undefined,
     now,
   );
+  // By hand the messages wait for the next move, and so do those of a lab that was paused for the user's action.
+  const standsAlone =
+    scope === 'lab' && (isAnswer || (!isManual && (isLingering === true || last?.index !== now)));
   const resumesTimers = explanation?.offer?.actions.some(({ kind }) => kind === 'hold');
   useLayoutEffect(() => {
     const { ids } = shownRun.branch.moments[0]!.world.setup.cluster;
@@ -236,6 +260,10 @@ export function useExplanation(
       subject && drawnAt !== undefined
         ? {
             ...marksFor({ ...subject, at: drawnAt }, isAboutReach),
+            ...(standsAlone && {
+              isLeftOut: ({ id }: Pick<Message, 'id'>) =>
+                subject.messages.every((one) => one.message.id !== id),
+            }),
             // An answer is asked for its evidence, so all of that is drawn.
             explainedNodes: isAnswer ? undefined : nodesIn(announcement!, ids),
           }
@@ -245,6 +273,7 @@ export function useExplanation(
       interim: spokenInterim,
       reasons,
       resumesTimers,
+      isRace,
       evidence: evidence ?? tagged,
       evidenceOver:
         evidence && keepsPicture
@@ -263,6 +292,8 @@ export function useExplanation(
     drawnAt,
     isAboutReach,
     isAnswer,
+    standsAlone,
+    isRace,
     keepsPicture,
     shownRun,
   ]);

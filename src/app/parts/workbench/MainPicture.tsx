@@ -9,7 +9,7 @@ import type { PartitionInput } from '../../../views/shared/partition/RowPartitio
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { isReticent } from '../../../views/shared/labels/weakening-note.ts';
 import { useMarks } from '../../../views/shared/subject/marks.ts';
-import { usePointerChoice } from '../../../views/panels/logs/PointersOnRequest.tsx';
+import { HidesPointers } from '../../../views/panels/logs/hides-pointers.ts';
 import { usePlayer, useQuorums } from './hooks.ts';
 import { MainPanel, QuorumOverlap, SequenceFigure, ValleyView } from './lazy-figure-parts.ts';
 import { Enlarged } from './Enlarged.tsx';
@@ -54,7 +54,7 @@ export function MainPicture({
   const { facts, viewModel } = player.protocol;
   const { moment, runs, current, mode, why } = usePlayer(player);
   const beside = usePlayer(other ?? player).moment.world;
-  const pointers = usePointerChoice();
+  const hidesPointers = use(HidesPointers);
   const omitsHeal = use(HealInBar);
   const marks = useMarks();
   const { subject, hidesQuorums } = marks;
@@ -112,7 +112,7 @@ export function MainPicture({
           {...shared}
           isFreePlay={isFreePlay}
           beside={other && { world: beside, viewModel: other.protocol.viewModel }}
-          hidesPointers={pointers?.isShown === false}
+          hidesPointers={hidesPointers}
         />
       </Enlarged>
     );

@@ -1,7 +1,9 @@
 /** Sets the delay and loss of future messages, without stopping the run. */
-import { type ReactElement, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { type CSSProperties, type ReactElement, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Player } from '../../../playback/player/player.ts';
+import { failureTimeoutOf, rangeInWords } from '../../../playback/lab/failure-timeout.ts';
+import { useTeaching } from '../explanation/useTeaching.ts';
 import { nearestNotch, type NetworkScale, networkScales } from './network-scales.ts';
 import './network-sliders.css';
 
@@ -38,6 +40,7 @@ function Slider({ player, scale }: SliderProps): ReactElement {
     apply(draft);
   };
   const words = scale.inWords(scale.notches[draft ?? -1] ?? network);
+  const { mark } = scale;
   return (
     <span className="network-slider">
       <label htmlFor={id}>{scale.label}</label>
@@ -50,20 +53,32 @@ function Slider({ player, scale }: SliderProps): ReactElement {
         max={scale.notches.length - 1}
         value={draft ?? nearestNotch(scale, network)}
         aria-valuetext={words}
+        aria-describedby={mark && `${id}mark`}
         onChange={({ target }) => move(Number(target.value))}
         onPointerDown={() => (isDragged.current = true)}
         onPointerUp={release}
         onPointerCancel={release}
         onBlur={release}
       />
+      {mark && (
+        <small
+          id={`${id}mark`}
+          title={rangeInWords(mark)}
+          style={{ '--from': mark.from, '--to': mark.to } as CSSProperties}
+        >
+          <span>{mark.name}</span>
+          <span className="visually-hidden">: {rangeInWords(mark)}</span>
+        </small>
+      )}
     </span>
   );
 }
 
 export function NetworkSliders({ player }: Pick<SliderProps, 'player'>): ReactElement {
+  useTeaching(player.protocol);
   const scales = useMemo(() => {
     const { network, setup } = player.moment().world;
-    return networkScales([setup.network, network]);
+    return networkScales([setup.network, network], failureTimeoutOf(player.protocol, setup));
   }, [player]);
   return (
     <>

@@ -43,6 +43,8 @@ export interface NodeMenuProps {
   readonly onClose: () => void;
   /** The node's full state. */
   readonly state: ReactNode;
+  /** Takes the place of the state and of the rules that can be switched off. */
+  readonly onInspect?: ((node: NodeId) => void) | undefined;
 }
 
 export function NodeMenu({
@@ -54,6 +56,7 @@ export function NodeMenu({
   onAsk,
   onClose,
   state,
+  onInspect,
 }: NodeMenuProps): ReactElement {
   const { protocol } = player;
   const { id, up } = node;
@@ -64,7 +67,7 @@ export function NodeMenu({
     if (view !== 'short' && isFocusFree()) root.current?.focus();
   }, [view]);
   const may = (action: Action): boolean => allows?.(action) ?? true;
-  const { power, resume, network, others, suggestion } = nodeActionsOf(player.run(), world, node);
+  const { power, resume, network, others, suggestion } = nodeActionsOf(player.run(), world, node, !allows);
   const adversary = adversaryOf(protocol);
   const isByzantine = id in world.byzantine;
   const turns = allows ? firstLies(adversary, world, id) : [];
@@ -138,6 +141,18 @@ export function NodeMenu({
           <LieChoices player={player} world={world} node={id} most={isCampTask ? MAIN_ORDERS : undefined} />
         </>
       )}
+      {view === 'short' && onInspect && (
+        <Button
+          variant="quiet"
+          aria-keyshortcuts="I"
+          onClick={() => {
+            onInspect(id);
+            onClose();
+          }}
+        >
+          Inspect
+        </Button>
+      )}
       {view === 'short' && allows && <NodeFaultsMenu {...{ protocol, world, node, act, may }} />}
       {(view === 'short' || view === 'lies') && (
         <div className="node-menu-onward">
@@ -166,7 +181,12 @@ export function NodeMenu({
         may({ kind: 'command', node: id, command: suggestion }) && (
           <CommandForm node={id} suggestion={suggestion} act={act} />
         )}
-      {view === 'more' && <NodeFaultsMenu {...{ protocol, world, node, act, may }} />}
+      {view === 'more' && (
+        <NodeFaultsMenu
+          {...{ protocol, world, node, act }}
+          may={(action) => may(action) && !(onInspect && action.kind === 'switch' && !action.on)}
+        />
+      )}
       {view === 'more' && mayTurn && (
         <ByzantineMenu
           {...{ player, adversary, world, node, act }}
@@ -174,7 +194,7 @@ export function NodeMenu({
           mayForge={may({ kind: 'forge', node: id, to: id, text: '' })}
         />
       )}
-      {view === 'more' && <div className="menu-state">{state}</div>}
+      {view === 'more' && !onInspect && <div className="menu-state">{state}</div>}
     </div>
   );
 }

@@ -11,20 +11,23 @@ interface PanelMenuProps {
   readonly main: Picture;
   /** Empty for the usual panel. */
   readonly show: readonly Panel[];
+  /** These are offered only while they are shown. */
+  readonly omits: readonly Panel[] | undefined;
   readonly onChoose: (show: readonly Panel[]) => void;
 }
 
-export function PanelMenu({ player, main, show, onChoose }: PanelMenuProps): ReactElement | null {
+export function PanelMenu({ player, main, show, omits, onChoose }: PanelMenuProps): ReactElement | null {
   const offered = (some?: readonly Panel[]): ReturnType<typeof panelsOffered> =>
     panelsOffered(player.protocol.viewModel, player.moment().world, some, main);
-  const all = offered();
+  const value = offered(show)[0]?.id ?? 'network';
+  const all = offered().filter(({ id }) => id === value || !omits?.includes(id as Panel));
   if (all.length === 0) return null;
   return (
     <label className="figure-choice">
       <span aria-hidden="true">Panel</span>
       <Select
         aria-label="Panel"
-        value={offered(show)[0]?.id ?? 'network'}
+        value={value}
         choices={[
           ...all.map(({ id, title }) => ({ value: id, label: title })),
           { value: 'network', label: 'No panel' },

@@ -3,6 +3,7 @@ import { type ReactElement, type ReactNode, use, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { upcoming } from '../../../simulator/drivers/run.ts';
+import { isNetworkPoor } from '../../../playback/lab/failure-timeout.ts';
 import { type Player, SPEEDS } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Notice } from './lazy-parts.ts';
@@ -22,6 +23,7 @@ export interface PlaybackControlsProps {
   readonly onPartition: () => void;
   readonly onToggle: () => void;
   readonly onNextKeyEvent?: (() => void) | undefined;
+  readonly onRequest?: (() => void) | undefined;
   /** In a lesson, Home and End belong to its steps, and Next is the only primary button. */
   readonly kind: 'lab' | 'lesson';
   /** Follows Play. */
@@ -42,6 +44,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
     onPartition,
     onToggle,
     onNextKeyEvent,
+    onRequest,
     kind,
     modeSwitch,
     moves,
@@ -56,7 +59,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
   const isParted = useCanHeal(player) && heals;
   const rest = useId();
   // Select only these values, so that most moments cause no render.
-  const { playing, speed, notice, isStart, isEnd, isStuck } = useStore(
+  const { playing, speed, notice, isStart, isEnd, isStuck, isPoor } = useStore(
     player.store,
     useShallow((state) => {
       const { runs, current, index, workload } = state;
@@ -66,6 +69,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
         playing: state.playing && !manual,
         speed: state.speed,
         notice: state.notice,
+        isPoor: isNetworkPoor(moments[index]!.world),
         isStart: index === 0,
         isEnd: isLast,
         isStuck: isLast && (manual || !upcoming(runs[current]!, workload)),
@@ -110,14 +114,15 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
         <Tooltip words={MORE}>
           <Button
             className="playback-more"
-            icon="more"
             aria-label={MORE}
+            data-is-set={isPoor || undefined}
             data-has-sliders={!showsSliders || undefined}
             aria-expanded={isExpanded}
             aria-controls={rest}
             onClick={() => setExpanded(!isExpanded)}
           >
-            Delay, loss…
+            <span className="playback-more-sliders">Delay, loss…</span>
+            <span className="playback-more-rest">More</span>
           </Button>
         </Tooltip>
         {/* They come first, because the time changes its width while they are dragged. */}
@@ -133,6 +138,11 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
         </div>
         <span className="playback-gap" />
         {kind === 'lab' && hasHistory && <UndoButtons player={player} isCompact />}
+        {onRequest && (
+          <Button className="playback-request" kbd="S" aria-label="Send request" onClick={onRequest}>
+            <span>Send </span>request
+          </Button>
+        )}
         <Button
           aria-keyshortcuts={isParted ? undefined : 'J'}
           onClick={isParted ? () => player.act({ kind: 'heal' }) : onPartition}

@@ -65,6 +65,8 @@ export interface RunFigureProps {
   readonly switchScope?: string | undefined;
   /** The network has no panel until the reader chooses one. */
   readonly startsWithoutPanel?: boolean;
+  /** The page has these in another place, so the menu of panels leaves them out. */
+  readonly panelsElsewhere?: readonly Panel[];
   /** A line below the main picture, which says what can be done with it. */
   readonly hint?: ReactNode;
   /** Ends the bar above the picture. */
@@ -212,7 +214,13 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
           <p className="figure-caption aside">{!props.earlier && caption}</p>
           {canSwitch && viewpointMenu}
           {canSwitch && !show && (
-            <PanelMenu player={player} main={main} show={chosenPanels} onChoose={setChosenPanels} />
+            <PanelMenu
+              player={player}
+              main={main}
+              show={chosenPanels}
+              omits={props.panelsElsewhere}
+              onChoose={setChosenPanels}
+            />
           )}
           {props.tools}
         </div>

@@ -1,7 +1,7 @@
 /** The action menu for a selected node, message or link. */
 import { type ReactElement, type ReactNode, useMemo } from 'react';
 import type { Action } from '../../../engine/action.ts';
-import { findInFlight, isCut } from '../../../engine/world.ts';
+import { findInFlight, isCut, type NodeId } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Popover } from '../../../views/ui/Popover.tsx';
@@ -29,8 +29,10 @@ export interface SelectionMenuProps {
   readonly beside?: Player | undefined;
   readonly selection: Selection | undefined;
   readonly onClose: () => void;
-  /** Also shows a selected log entry, for pages without an inspector. */
+  /** Also shows a selected log entry. */
   readonly withState?: boolean;
+  /** Opens the page's inspector, which then has the node's state and its own switches. */
+  readonly onInspect?: ((node: NodeId) => void) | undefined;
   /** A selector of the figure it was selected in, where there are several. */
   readonly within?: string;
   /** Offers “Why?”. The page must show the answer. */
@@ -39,7 +41,7 @@ export interface SelectionMenuProps {
 
 /** A popover beside what was selected. */
 export function SelectionMenu(props: SelectionMenuProps): ReactElement | null {
-  const { beside, selection, onClose, withState, canAsk } = props;
+  const { beside, selection, onClose, withState, canAsk, onInspect } = props;
   const { player, within = '' } =
     beside && selection?.isBeside ? { player: beside, within: '[data-side="right"]' } : props;
   const { moment, event } = usePlayer(player, selection ? 0 : Infinity);
@@ -87,6 +89,7 @@ export function SelectionMenu(props: SelectionMenuProps): ReactElement | null {
             onAsk={canAsk ? ask : undefined}
             onClose={onClose}
             state={inside}
+            onInspect={onInspect}
           />
           <HoldTime player={player} onOvertaken={onClose} />
         </Popover>

@@ -9,7 +9,7 @@ import type { SpaceTimeViewProps } from '../../../views/figures/space-time/View.
 export const SpaceTimeDiagram = memo(function SpaceTimeDiagram({
   player,
   ...rest
-}: Pick<SpaceTimeViewProps, 'keyEvents' | 'range'> & { readonly player: Player }): ReactElement {
+}: Pick<SpaceTimeViewProps, 'range'> & { readonly player: Player }): ReactElement {
   const { runs, current, index, version } = usePlayer(player, TEXT_THROTTLE_MS);
   const seek = useCallback((t: number) => player.seek(t), [player]);
   return (

@@ -2,6 +2,7 @@
 import { isActive, isPaused } from '../../../engine/node-faults.ts';
 import type { Run } from '../../../simulator/drivers/run.ts';
 import { type Action, linksBetween } from '../../../engine/action.ts';
+import { teachingOf } from '../../../engine/teaching.ts';
 import { displayName } from '../../../engine/view-model.ts';
 import { isCut, type Node, type World } from '../../../engine/world.ts';
 import { freshCommand, nextInSequence, requestsIn } from '../../../playback/lab/commands.ts';
@@ -32,7 +33,8 @@ function labelOf(command: string): string {
 /** A write that a protocol offers as an example. A new one takes its place. */
 const isSampleWrite = (command: string): boolean => /^[A-Z]=\d+$/.test(command);
 
-export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
+/** `isFree`: no task limits the moves. */
+export function nodeActionsOf(run: Run, world: World, node: Node, isFree = true): NodeActions {
   const { protocol } = run;
   const { viewModel } = protocol;
   const { id, up } = node;
@@ -56,6 +58,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
   // A client's own requests are the ones that its picture is about, such as the last free seat.
   const hasOwnRequests = node.kind === 'client' && offered.length > 0 && !offered.some(isSampleWrite);
   const request = takesCommands && isRequester && !hasOwnRequests && fresh !== undefined ? [fresh] : [];
+  const moves = (isFree && takesCommands && teachingOf(protocol).moves?.(node)) || [];
   const command = (text: string): Action => ({ kind: 'command', node: id, command: text });
   return {
     power: {
@@ -72,6 +75,7 @@ export function nodeActionsOf(run: Run, world: World, node: Node): NodeActions {
       action: { kind: isAlone ? 'heal' : 'cut', links },
     },
     others: [
+      ...moves.map(({ label, command: text }) => ({ key: text, label, action: command(text), isMain: true })),
       ...request.map((text) => ({
         key: 'request',
         label: viewModel.commandLabel?.(text) ?? `Request ${text}`,

@@ -12,6 +12,8 @@ interface ShownExplanation {
   readonly describedMoment?: number | undefined;
   /** What is spoken instead while the run plays toward the outcome. */
   readonly interim?: string | undefined;
+  /** The run is playing toward the first timeout of an election. */
+  readonly isRace?: boolean | undefined;
   /** Its button lets paused timers run. */
   readonly resumesTimers?: boolean | undefined;
   /** Replaces the figure's own marks. The figure shows the moment of its subject, which for an answer may be an earlier one. */

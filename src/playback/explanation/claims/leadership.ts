@@ -252,32 +252,6 @@ export const skipsTurn = claimKind(
     `${capitalized(protocol.epoch)} ${epoch} ${isLater ? 'will be' : 'is'} passed over, because it is ${absent[0]!.node}’s turn and ${absenceInWords(absent)}.`,
 );
 
-/** The claim's moment is an election, and `starts` are the timeouts that led to it. Those of other nodes are why it skips an epoch. */
-export const triedFirst = claimKind(
-  'tried first',
-  (context, { starts }: { readonly starts: readonly Moment[] }) => {
-    const [event, old] = [keyEventAt(context, context.index), predecessorOf(context)];
-    const earlier = starts.filter(
-      ({ fired, world }) =>
-        fired[0]!.node !== event?.subject &&
-        context.protocol.facts.node(nodeOf(world, fired[0]!.node), world).isElecting &&
-        epochOf(context, world, fired[0]!.node) < event!.epoch!,
-    );
-    const nodes = [...new Set(earlier.map(({ fired }) => fired[0]!.node))].sort();
-    const hasLed = (id: NodeId): boolean =>
-      context.branch.moments
-        .slice(Math.min(...earlier.map(({ index }) => index)), context.index)
-        .some(({ world }) => context.protocol.facts.node(nodeOf(world, id), world).leads);
-    return (
-      !context.protocol.rotatesLeader &&
-      old !== undefined &&
-      nodes.length > 0 &&
-      !nodes.some(hasLed) && { nodes, winner: event!.subject! }
-    );
-  },
-  ({ nodes }) => `${withVerb(nodes, 'tries', 'try')} first, without success.`,
-);
-
 /** Nodes that the action has cut off begin an election at moment `since`, without a quorum for it. */
 export const electsAlone = claimKind(
   'elects alone',

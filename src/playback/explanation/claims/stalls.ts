@@ -22,7 +22,7 @@ import { type Forecast, waitingIn } from '../analysis/forecast.ts';
 import { isGuaranteed, pastOf, targetsOf } from '../analysis/guarantees.ts';
 import type { Repair } from '../analysis/repair.ts';
 import { isDrawn, isUnused } from '../display-text.ts';
-import { actionsInWords, capitalized, present, repliesInWords } from '../phrases.ts';
+import { actionsInWords, capitalized, repliesInWords } from '../phrases.ts';
 import { claimKind, type RunContext } from './claim.ts';
 
 export interface Stalled {
@@ -419,17 +419,6 @@ export const notAsked = claimKind(
     return decidesOnce(protocol) && !hasDecided(context, index) && node !== undefined && { node };
   },
   ({ node }) => `${node} could reach a quorum, but nobody has asked it to propose a value.`,
-);
-
-/** One repair ends both the loss and the delay, so neither is named without the other. */
-export const poorNetwork = claimKind(
-  'poor network',
-  ({ world: { network, setup } }) => {
-    const delay = network.latencyMax > setup.network.latencyMax && network.latencyMax;
-    return (network.loss > 0 || delay !== false) && { loss: network.loss, delay };
-  },
-  ({ loss, delay }) =>
-    `The network ${listInWords(present(delay !== false && `takes up to ${delay} ms each way`, loss > 0 && `loses ${Math.round(100 * loss)}% of the messages`))}.`,
 );
 
 export const stallingSetup = claimKind(

@@ -65,3 +65,14 @@ it('says why the majority of Figure 8 commits nothing, when it forms and when th
   `);
   expect(texts.at(-1)).toBe(texts.at(-2));
 });
+
+it('tells both stories of a primary that equivocates', () => {
+  const texts = told('pbft', 'four', [
+    { kind: 'turn', node: 'S1', way: 'equivocates to S2 S4 C2' },
+    command('C2', 'X=2'),
+    'deliver',
+    'deliver',
+  ]);
+  expect(texts.at(-1)).toMatch(/accepts the PRE-PREPARE for X=2/);
+  expect(texts.at(-1)).toMatch(/S3 accepts the PRE-PREPARE for X=1/);
+});

@@ -77,7 +77,16 @@ export function moveOutline(context: RunContext, move: readonly Moment[]): Outli
     const [answer, own] = [explainKeyEvent(context, event.index)!, contextAt(context, event.index)];
     // A commit is told by its copies, which name the other receivers already.
     const steps = claimOf(step, answer.how) && groups.find((group) => group.includes(own.moment));
-    return steps ? { ...answer, reasons: [...answer.how, likewise(own, { steps }), answer.why] } : answer;
+    if (!steps) return answer;
+    // A liar's other story matters as much as this one.
+    const { from } = own.moment.message!;
+    const others = groups.filter(
+      (group) => group !== steps && from in context.world.byzantine && group[0]!.message!.from === from,
+    );
+    return {
+      ...answer,
+      reasons: [...answer.how, likewise(own, { steps }), ...narrated(context, others), answer.why],
+    };
   }
   return {
     kind: 'open',

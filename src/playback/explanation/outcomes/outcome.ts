@@ -9,6 +9,7 @@ import { isGuaranteed } from '../analysis/guarantees.ts';
 import { stallingOptions } from '../analysis/control-run.ts';
 import { isStalled, isStalledAnyway } from '../analysis/stall-cause.ts';
 import { type Claim, claimOf, contextAt, untilOf } from '../claims/claim.ts';
+import { leaderIn } from '../../lab/workload.ts';
 import { present } from '../phrases.ts';
 import type { Compared } from '../claims/effects.ts';
 import { alsoViolated, averted, kept } from '../claims/safety.ts';
@@ -36,7 +37,8 @@ import { lastingEffects, stuckOutcome } from './stuck.ts';
 
 import { violationOutcome } from './violation.ts';
 import { entryFate } from '../claims/discards.ts';
-import { withEntryAtStake, withInheritedRepair, withPausedTimers } from './succession.ts';
+import { raceWinners } from '../analysis/election-starts.ts';
+import { withEntryAtStake, withFailedAttempts, withInheritedRepair, withPausedTimers } from './succession.ts';
 
 export interface ExplainedOutcome extends Explanation {
   readonly outcome: {
@@ -137,7 +139,11 @@ export function explainOutcome(query: OutcomeQuery): ExplainedOutcome {
       supposed ??
       withDuel(
         withPausedTimers(
-          withInheritedRepair(withEntryAtStake(progressOf(futures, query), end, futures), end, futures),
+          withFailedAttempts(
+            withInheritedRepair(withEntryAtStake(progressOf(futures, query), end, futures), end, futures),
+            end,
+            futures,
+          ),
           end,
           futures,
         ),
@@ -172,6 +178,10 @@ export function explainOutcome(query: OutcomeQuery): ExplainedOutcome {
   const rule = isVariant && outline.kind !== 'violated' ? undefined : outline.rule;
   return {
     ...worded({ ...outline, subject, rule, safety: safetyOf(outline, futures, hidden) }),
+    raceEnds:
+      protocol.rotatesLeader || leaderIn(protocol, branch.moments[forecast.from]!.world)
+        ? undefined
+        : raceWinners(forecast.run, forecast.from, at)[0]?.index,
     outcome: { forecast, isSupposed: supposed !== undefined },
   };
 }

@@ -10,7 +10,8 @@ import { type Claim, type RunContext, contextAt, untilOf } from '../claims/claim
 import { type Compared, otherwise } from '../claims/effects.ts';
 import { givesUp, keepsAsking, keepsRising } from '../claims/repetition.ts';
 import { supposing } from '../claims/safety.ts';
-import { idle, noResult, pending, poorNetwork, unreliable } from '../claims/stalls.ts';
+import { idle, noResult, pending, unreliable } from '../claims/stalls.ts';
+import { poorNetwork } from '../claims/poor-network.ts';
 import { keyEvent } from '../claims/steps.ts';
 import { absent } from '../claims/waits.ts';
 import { pictureOf } from '../evidence-picture.ts';

@@ -7,7 +7,8 @@ import { contextAt } from '../claims/claim.ts';
 import { higherEpoch, neverWins, restless } from '../claims/leadership.ts';
 import { keepsRising } from '../claims/repetition.ts';
 import { anyway } from '../claims/sameness.ts';
-import { poorNetwork, stallingSetup } from '../claims/stalls.ts';
+import { stallingSetup } from '../claims/stalls.ts';
+import { poorNetwork } from '../claims/poor-network.ts';
 import { keyEvent } from '../claims/steps.ts';
 import type { Outline } from '../explanation.ts';
 

@@ -3,12 +3,14 @@ import { isSameValue } from '../../../engine/facts.ts';
 import { deletionsIn } from '../../../simulator/timeline/deletions.ts';
 import { type Difference, resultsIn } from '../analysis/differences.ts';
 import { pendingRepair } from '../analysis/discards.ts';
+import { keyEventAt } from '../analysis/events.ts';
 import type { Futures } from '../analysis/futures.ts';
 import type { Result } from '../analysis/results.ts';
 import { stakeIn } from '../analysis/stake.ts';
 import { explainKeyEvent } from '../answers/step.ts';
 import { type Claim, claimOf, type RunContext, contextAt } from '../claims/claim.ts';
 import { discards, entryFate } from '../claims/discards.ts';
+import { attemptFails } from '../claims/failed-attempts.ts';
 import { awaitsTimers, higherEpoch, skipsTurn, staleLeader, takesOver, wins } from '../claims/leadership.ts';
 import { step } from '../claims/steps.ts';
 import { messagesAt, pictureOf } from '../evidence-picture.ts';
@@ -84,6 +86,27 @@ export function withInheritedRepair(outline: Outline, end: RunContext, { fork, a
       deletions: deletionsIn(protocol.facts, branch, election.index, discard.index),
     }),
   };
+}
+
+/** If a takeover needs several epochs, the reason matters more than the winner's votes, which the figure shows. */
+export function withFailedAttempts(outline: Outline, end: RunContext, { fork, actual }: Futures): Outline {
+  const told = present(...outline.reasons);
+  const win = claimOf(wins, told);
+  const election = actual.forecast.events.findLast(
+    ({ kind, index }) => kind === 'elected' && index <= outline.subject.at,
+  );
+  const isTakeover = win ?? ('asks' in outline.headline ? undefined : claimOf(takesOver, outline.headline));
+  const failure =
+    election && isTakeover && !claimOf(skipsTurn, told)
+      ? attemptFails(contextAt(end, election.index), { since: fork.index })
+      : undefined;
+  const isTold = told.some(({ context }) => keyEventAt(context, context.index)?.kind === 'refused');
+  if (!failure || (failure.terms.failure.why === 'log' && isTold)) return outline;
+  const isFull = told.length >= MOST_CLAIMS;
+  const reasons = win
+    ? told.toSpliced(told.indexOf(win), Number(isFull), failure)
+    : told.toSpliced(1, 0, failure);
+  return { ...outline, reasons: reasons.slice(0, Math.max(MOST_CLAIMS, told.length)) };
 }
 
 /** While the timers are paused, the loss of a leader seems to affect nobody. */

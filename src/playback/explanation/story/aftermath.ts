@@ -16,7 +16,6 @@ import {
   electsAlone,
   skipsTurn,
   staleLeader,
-  triedFirst,
   wins,
   higherEpoch,
 } from '../claims/leadership.ts';
@@ -185,12 +184,6 @@ export const SUPPLEMENTS: readonly Answerer[] = [
     !focus && query.topic?.includes(node) && awaitsOwnEntry(end, { node }),
   cost,
   nobodyAsks,
-  ({ election }) =>
-    election &&
-    !election.isSupposed && {
-      claims: [triedFirst(election.context, { starts: election.starts })],
-      precedesWin: true,
-    },
   ruleReason,
   (story, said) =>
     story.focus &&

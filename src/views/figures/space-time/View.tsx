@@ -16,13 +16,12 @@ import {
 import type { Protocol } from '../../../engine/protocol.ts';
 import type { Playhead } from '../../../simulator/timeline/playhead.ts';
 import { type Branch, nextMessage, tip } from '../../../simulator/timeline/timeline.ts';
-import { type Point, pointIn } from '../../shared/drawing/geometry.ts';
+import { pointIn } from '../../shared/drawing/geometry.ts';
 import { useSize } from '../../shared/drawing/size.ts';
 import { spaceTimeFrame } from './frame.ts';
 import { useGestures } from './gestures.ts';
 import { useGlide } from './glide.ts';
 import { StaticLayer } from './StaticLayer.tsx';
-import { MARKER_SIZE, KeyEventMarkers } from './KeyEventMarkers.tsx';
 import { spaceTimeDisplay } from './display.ts';
 import {
   chosenWindow,
@@ -47,8 +46,6 @@ export interface SpaceTimeViewProps {
   readonly version: number;
   /** Shows this range of time instead of following the playhead. */
   readonly range?: Pick<Window, 'from' | 'span'> | undefined;
-  /** The key events to number, in order. */
-  readonly keyEvents?: readonly { readonly index: number }[] | undefined;
 }
 
 /** The width of the nodes' names in px, as in view.css. */
@@ -70,7 +67,7 @@ function useWindow(now: Parameters<typeof nextWindow>[1]): readonly [Window, (wi
 
 /** Fills its container, which is 56 to 140 px high. */
 export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
-  const { branch, head, playhead, protocol, onSeek, version, keyEvents, range } = props;
+  const { branch, head, playhead, protocol, onSeek, version, range } = props;
   const plot = useRef<HTMLDivElement>(null);
   const paper = useRef<HTMLDivElement>(null);
   const needle = useRef<HTMLDivElement>(null);
@@ -92,12 +89,7 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
   const window = range ? { ...own, ...range, following: false } : own;
   const { from, span, following } = window;
 
-  const frame = useMemo(
-    () => spaceTimeFrame(setup.cluster.ids, height, keyEvents !== undefined),
-    [setup.cluster.ids, height, keyEvents],
-  );
-  // The knob hangs below the numbers.
-  const above = keyEvents ? MARKER_SIZE - 1 : 0;
+  const frame = useMemo(() => spaceTimeFrame(setup.cluster.ids, height), [setup.cluster.ids, height]);
   const stretch = drawnStretch(window, now);
   const scale = width / span;
   const [batches, setBatches] = useState(0);
@@ -192,24 +184,14 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
     if (event.currentTarget.hasPointerCapture(event.pointerId))
       onSeek(timeAt(pointIn(plot.current!, event).x));
   };
-  /** The time of the number that was pressed, if one was. */
-  const numberAt = ({ x, y }: Point): number | undefined => {
-    if (!keyEvents || y > MARKER_SIZE) return undefined;
-    const times = keyEvents.map(({ index }) => branch.moments[index]?.world.now ?? 0);
-    return times.find((t) => Math.abs(t - timeAt(x)) * scale <= MARKER_SIZE / 2);
-  };
   const press = (event: MouseEvent<HTMLElement>) => {
     const onKnob = event.target instanceof Element && event.target.closest('.space-time-knob') !== null;
     const at = pointIn(plot.current!, event);
-    if (!onKnob && !event.shiftKey) onSeek(numberAt(at) ?? timeAt(at.x));
+    if (!onKnob && !event.shiftKey) onSeek(timeAt(at.x));
   };
 
   return (
-    <div
-      className={keyEvents ? 'space-time space-time-numbered' : 'space-time'}
-      role="group"
-      aria-label="Space-time diagram"
-    >
+    <div className="space-time" role="group" aria-label="Space-time diagram">
       <svg className="space-time-names notranslate" height={height} aria-hidden="true">
         {frame.rows.map(
           ({ id, y, named }) =>
@@ -254,25 +236,14 @@ export function SpaceTimeView(props: SpaceTimeViewProps): ReactElement {
                 now={(rest - stretch.from) * scale}
               />
             )}
-            {keyEvents && (
-              <KeyEventMarkers
-                keyEvents={keyEvents}
-                branch={branch}
-                index={moment.index}
-                placeOf={(t) =>
-                  t >= stretch.from && t <= stretch.to ? (t - stretch.from) * scale : undefined
-                }
-                bottom={frame.bottom}
-              />
-            )}
           </div>
         </div>
         <svg className="space-time-overlay" width={width} height={height} aria-hidden="true">
           <g ref={overlay} />
         </svg>
-        <div ref={needle} className="space-time-playhead" style={{ top: above, ...needleStyle }}>
-          <span className="space-time-veil" style={{ height: frame.bottom + 5 - above }} />
-          <span className="space-time-line" style={{ height: frame.bottom + 5 - above }} />
+        <div ref={needle} className="space-time-playhead" style={needleStyle}>
+          <span className="space-time-veil" style={{ height: frame.bottom + 5 }} />
+          <span className="space-time-line" style={{ height: frame.bottom + 5 }} />
           <div
             className="space-time-knob"
             role="slider"

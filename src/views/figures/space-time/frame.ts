@@ -22,19 +22,11 @@ export interface SpaceTimeFrame {
 const KNOB = 13;
 const STRIP = 21;
 /** How much room numbers take at the top. */
-const NUMBERS = 19;
 const NAME_HEIGHT = 12;
 
-/** `isNumbered` leaves room for key event numbers. */
-export function spaceTimeFrame(
-  ids: readonly NodeId[],
-  height: number,
-
-  isNumbered = false,
-): SpaceTimeFrame {
+export function spaceTimeFrame(ids: readonly NodeId[], height: number): SpaceTimeFrame {
   const tight = height < 84;
-  const above = isNumbered ? NUMBERS : 0;
-  const top = (tight ? KNOB - 2 : KNOB) + above;
+  const top = tight ? KNOB - 2 : KNOB;
   const bottom = Math.max(top + 1, height - (tight ? STRIP - 3 : STRIP));
   const gap = ids.length > 1 ? (bottom - top) / (ids.length - 1) : 0;
   const every = gap > 0 ? Math.max(1, Math.ceil((NAME_HEIGHT - 0.5) / gap)) : 1;

@@ -14,9 +14,17 @@ export interface InspectorViewProps {
   readonly before: World | undefined;
   readonly protocol: Protocol;
   readonly selection: Selection | undefined;
+  /** Short fields share a line. */
+  readonly isCompact?: boolean;
 }
 
-export function InspectorView({ world, before, protocol, selection }: InspectorViewProps): ReactElement {
+export function InspectorView({
+  world,
+  before,
+  protocol,
+  selection,
+  isCompact,
+}: InspectorViewProps): ReactElement {
   const viewModel = useCompleteViewModel(protocol.viewModel);
   const found = useMemo(
     () => details(world, before, { ...protocol, viewModel }, selection),
@@ -31,7 +39,10 @@ export function InspectorView({ world, before, protocol, selection }: InspectorV
   }
   const name = found.kind === 'node' ? found.id : found.kind === 'message' ? found.type : found.title;
   return (
-    <section className="inspector" aria-label={`Inspector: ${name}`}>
+    <section
+      className={isCompact ? 'inspector inspector-compact' : 'inspector'}
+      aria-label={`Inspector: ${name}`}
+    >
       {found.kind === 'node' && <NodeDetails details={found} />}
       {found.kind === 'message' && <MessageDetails details={found} />}
       {found.kind === 'words' && (

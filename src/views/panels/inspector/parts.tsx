@@ -36,10 +36,14 @@ function Value({ line }: { readonly line: InspectorLine }): ReactElement {
   );
 }
 
+/** The characters of a name and a value that fit half a line. */
+const HALF_LINE = 16;
+
 function FieldRow({ field }: { readonly field: FieldLine }): ReactElement {
   const [open, setOpen] = useState(false);
+  const isLong = open || field.name.length + field.value.length + (field.was?.length ?? 0) > HALF_LINE;
   return (
-    <div className={field.was === undefined ? 'field' : 'field field-changed'}>
+    <div className={`field${field.was === undefined ? '' : ' field-changed'}${isLong ? ' field-long' : ''}`}>
       <dt>
         <button
           translate="no"

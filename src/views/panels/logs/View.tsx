@@ -1,5 +1,5 @@
 /** The logs of all nodes as a small table, which supports another picture. */
-import { type CSSProperties, type ReactElement, useMemo, useRef, useState } from 'react';
+import { type CSSProperties, type ReactElement, useMemo, useRef, useState, use } from 'react';
 import { drawsLogs } from '../../../engine/view-model-parts.ts';
 import { still } from '../../../simulator/timeline/playhead.ts';
 import { type LogColumn, unfoldedFrom } from '../../shared/logs/columns.ts';
@@ -18,7 +18,7 @@ import { useEntryFocus } from '../../shared/value/useEntryFocus.ts';
 import { clamp } from '../../ui/clamp.ts';
 import { MANY, NodeName, Panel, type PanelProps } from '../Panel.tsx';
 import { type LogTable, logTable, NARROW, NOTE_FONT } from './display.ts';
-import { usePointerChoice } from './PointersOnRequest.tsx';
+import { HidesPointers } from './hides-pointers.ts';
 import '../../shared/logs/logs.css';
 import './view.css';
 
@@ -33,7 +33,7 @@ export function LogsView(props: PanelProps): ReactElement {
   const { moment, branch, viewModel, other } = props;
   const { facts } = props.protocol;
   const marks = useMarks();
-  const hidesPointers = usePointerChoice()?.isShown === false;
+  const hidesPointers = use(HidesPointers);
   const ruler = useRef<HTMLDivElement>(null);
   const size = useSize(ruler, ({ width }) => ({ width: width - paddingAt(width), height: ROW.assumed }));
   const [from, setFrom] = useState<number>();

@@ -21,11 +21,14 @@ export interface TracedLine {
   readonly values: string;
   /** What happens instead, if a switch has disabled it; otherwise empty. */
   readonly disabled: string;
+  /** The switches that can disable it. */
+  readonly switches: readonly string[];
 }
 
 export interface TracedProcedure extends Pick<Procedure, 'role' | 'header' | 'isRoutine'> {
   readonly hasRun: boolean;
   readonly disabled: string;
+  readonly switches: readonly string[];
   readonly lines: readonly TracedLine[];
 }
 
@@ -105,12 +108,28 @@ function traceProcedure(
     // A disabled statement is not carried out, although the rest of its rule is.
     const isSkipped = disabled !== '' && !condition && nested[lines.length + 1]?.parent !== lines.length;
     const state = ran && !isSkipped ? 'ran' : condition ? 'passed' : 'idle';
-    lines.push({ text: line.text.trim(), depth, state, condition, values, disabled });
+    lines.push({
+      text: line.text.trim(),
+      depth,
+      state,
+      condition,
+      values,
+      disabled,
+      switches: listOf(line.switch),
+    });
     hasReturned ||= ran && line.returns === true;
   }
   const { role, header, isRoutine } = procedure;
   const disabled = disabledBy(procedure.switch);
-  return { role, header, ...(isRoutine && { isRoutine }), hasRun: running !== undefined, disabled, lines };
+  return {
+    role,
+    header,
+    ...(isRoutine && { isRoutine }),
+    hasRun: running !== undefined,
+    disabled,
+    switches: listOf(procedure.switch),
+    lines,
+  };
 }
 
 export interface CodeTrace {

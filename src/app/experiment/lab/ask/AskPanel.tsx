@@ -1,5 +1,6 @@
 /** The lab's panel of questions about a state, each answered by a run, an invariant or the bounds of a search. */
 import { type ReactElement, useEffect, useMemo, useRef, useState } from 'react';
+import { HAS_PANEL } from '../../../../engine/view-model-parts.ts';
 import type { Run } from '../../../../simulator/drivers/run.ts';
 import { NO_REPAIRS } from '../../../../protocols/kit/states/ask.ts';
 import { stateModelOf } from '../../../../protocols/kit/states/model.ts';
@@ -9,6 +10,7 @@ import type { Lab } from '../open-lab.ts';
 import { Verdict } from '../setup/Verdict.tsx';
 import { questionsAt } from './questions.ts';
 import { RepairSwitches } from './RepairSwitches.tsx';
+import { VoteTable } from './VoteTable.tsx';
 import { WitnessRun } from './WitnessRun.tsx';
 import './ask.css';
 
@@ -92,6 +94,7 @@ export function AskPanel({ lab }: { readonly lab: Lab }): ReactElement {
           )}
         </section>
       )}
+      {HAS_PANEL.electable(protocol.viewModel) && <VoteTable {...{ run, index }} />}
       {typeof questions === 'string' ? (
         <p className="ask-note">{questions}</p>
       ) : (

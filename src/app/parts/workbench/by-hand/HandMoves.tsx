@@ -1,11 +1,10 @@
-/** The moves of a run by hand. The usual ones take one click each, and the rest are in a list on request. */
-import { type ReactElement, useMemo, useRef, useState } from 'react';
+/** The moves of a run by hand. The usual ones take one click each, and the rest are in the nodes' menus. */
+import { type ReactElement, useMemo, useRef } from 'react';
 import type { Player } from '../../../../playback/player/player.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { usePreservedFocus } from '../usePreservedFocus.ts';
-import { ChoiceList } from '../ChoiceList.tsx';
 import { usePlayer } from '../hooks.ts';
-import { FateButtons } from './FateButtons.tsx';
+import { WaitingGroupView } from './WaitingGroupView.tsx';
 import { nodeMovesOf } from './node-moves.ts';
 import { messageGroupsOf } from './waiting-messages.ts';
 import './hand-moves.css';
@@ -19,15 +18,9 @@ export function HandMoves({ player }: { readonly player: Player }): ReactElement
     [player, run, world],
   );
   const groups = messageGroupsOf(player.protocol.viewModel, world);
-  const [isListed, setListed] = useState(false);
-  const [nodes, messages, list] = [
-    useRef<HTMLElement>(null),
-    useRef<HTMLElement>(null),
-    useRef<HTMLDivElement>(null),
-  ];
+  const [nodes, messages] = [useRef<HTMLElement>(null), useRef<HTMLElement>(null)];
   usePreservedFocus(nodes, 'h2', String(version));
   usePreservedFocus(messages, 'h2', String(version));
-  usePreservedFocus(list, 'h2', String(version));
   return (
     <div className="hand-moves">
       <section ref={nodes} aria-label="Nodes">
@@ -60,24 +53,9 @@ export function HandMoves({ player }: { readonly player: Player }): ReactElement
         </h2>
         {groups.length === 0 && <p className="hand-move aside">No message is waiting.</p>}
         {groups.map((group) => (
-          <div key={group.key} className="hand-move">
-            <span key={group.name}>{group.name}</span>
-            <FateButtons player={player} group={group} />
-          </div>
+          <WaitingGroupView key={group.key} {...{ player, group }} />
         ))}
       </section>
-      <div ref={list}>
-        <Button
-          variant="quiet"
-          size="small"
-          className="hand-list"
-          aria-expanded={isListed}
-          onClick={() => setListed(!isListed)}
-        >
-          List available moves
-        </Button>
-        {isListed && <ChoiceList player={player} />}
-      </div>
     </div>
   );
 }
