@@ -61,7 +61,9 @@ test('opening a note keeps the position that the reader chose', async ({ page })
   const note = page.locator('.step-notes summary').first();
   await expect(note).toBeVisible();
   await settled(page);
+  const placed = await page.evaluate(() => scrollY);
   await page.mouse.wheel(0, 150);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBe(placed + 150);
   await note.evaluate((summary) => summary.scrollIntoView({ block: 'center' }));
   await expectInSight(note);
   await expect.poll(() => isInSight(page.locator('.lesson-prose h1'))).toBe(false);

@@ -35,8 +35,8 @@ function scrollToStop(article: Element, reading: TextSeen, isNewStep: boolean): 
   // A question that has been read may give way to its answer.
   const question = first.querySelector('.question-answered > .question-text');
   const answer = question && reading.get(question.textContent) === 1 ? question.nextElementSibling! : first;
-  // A move that waits for the reader matters more than a heading.
-  const heading = article.querySelector('.your-move, .challenge') ? Infinity : opening;
+  // A move or a question that waits for the reader matters more than a heading.
+  const heading = article.querySelector('.your-move, .challenge, .question') ? Infinity : opening;
   const offsets = [
     // On a phone the picture stays pinned, so only the reader scrolls back to the header.
     pictureEnd === undefined ? -scroller.scrollTop : offsetOf(article.closest('.lesson-scroll')!) + MARGIN,
