@@ -19,7 +19,7 @@ export function suggestedPartition(protocol: Protocol, world: World): readonly (
   const leader = leaderIn(protocol, world)?.id;
   // The figure can draw one line around neighbors on the ring and the client that is nearest to them.
   const place = Math.max(0, voters.indexOf(leader ?? ''));
-  const isNearLast = 2 * place > voters.length;
+  const isNearLast = 2 * place >= voters.length;
   const distanceOf = (id: NodeId): number => (voters.indexOf(id) - place + voters.length) % voters.length;
   const rank = (id: NodeId): number => (id === leader ? 0 : nodeOf(world, id).up ? 2 + distanceOf(id) : 1);
   const spare = quorum ? voters.length - quorum.needed : (protocol.tolerates?.(world.setup) ?? Infinity);

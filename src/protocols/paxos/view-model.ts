@@ -290,7 +290,7 @@ function rows(world: World): readonly (readonly NodeId[])[] {
 
 function commandInWords(command: string): string {
   const { value, at } = parseCommand(command);
-  if (value === null) return 'is asked to retry';
+  if (value === null) return 'is asked to retry with a higher ballot';
   return `is asked to propose ${value}${at === null ? '' : ` in ballot ${at}`}`;
 }
 

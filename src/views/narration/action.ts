@@ -60,6 +60,16 @@ function commandInWords({ protocol, before }: Context, node: NodeId, command: st
   return `${node} ${before.setup.cluster.byKind.get('client')?.includes(node) ? 'issues' : 'receives'} the request ${request}`;
 }
 
+/** What the user did. A client or a proposer acts on a command, and a server is sent it. */
+function commandInPast({ protocol, before }: Context, node: NodeId, command: string): string {
+  const asked = /^is asked (.+)/.exec(protocol.viewModel.commandInWords?.(command) ?? '');
+  if (asked) return `asked ${node} ${asked[1]}`;
+  const isOrder = protocol.isOrder?.(command) ?? protocol.commands !== undefined;
+  return !isOrder && nodeOf(before, node).kind === 'client'
+    ? `had ${node} request “${command}”`
+    : `sent “${command}” to ${node}`;
+}
+
 const isOneLink = (links: readonly Link[]): boolean => new Set(links.flat()).size === 2;
 
 const theLinks = (links: readonly Link[]): string =>
@@ -179,7 +189,7 @@ const TABLE: {
       ? `Command for ${node}: ${command}`
       : `Submit ${command} to ${node}${to ? ` (via ${to})` : ''}`,
     button: 'Do it',
-    past: `sent “${command}” to ${node}`,
+    past: commandInPast(context, node, command),
     title: commandInWords(context, node, command.split(/\s+/).slice(0, MAX_WORDS).join(' ')),
     sentence: `${commandInWords(context, node, command)}.`,
   }),

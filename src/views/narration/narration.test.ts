@@ -65,7 +65,7 @@ describe('narration', () => {
   it.each([
     [paxos, 'P1', 'cat at 9001', 'P1 is asked to propose cat in ballot 9001.'],
     [paxos, 'P1', 'propose cat', 'P1 is asked to propose cat.'],
-    [paxos, 'P1', 'retry', 'P1 is asked to retry.'],
+    [paxos, 'P1', 'retry', 'P1 is asked to retry with a higher ballot.'],
     [raft, 'S1', 'a', 'S1 receives the request “a”.'],
     [raft, 'S1', 'X=3', 'S1 receives the request X=3.'],
   ])('words a command as a sentence (%#)', (protocol, node, command, sentence) => {

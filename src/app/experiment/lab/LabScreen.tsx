@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { Panel } from '../../../course/lesson/lesson.ts';
 import type { Scenario } from '../../../engine/protocol.ts';
 import type { Options } from '../../../engine/world.ts';
-import { leaderIn } from '../../../playback/lab/workload.ts';
+import { decidesOnce, leaderIn } from '../../../playback/lab/workload.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
 import { stateModelOf } from '../../../protocols/kit/states/model.ts';
@@ -190,6 +190,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
       player={player}
       kind="lab"
       onToggle={onToggle}
+      onReplay={decidesOnce(protocol) ? onReset : undefined}
       modeSwitch={<Switch on={isByHand} label="By hand" onSwitch={onByHand} />}
       moves={isByHand && <FateButtons player={player} />}
       isGame={goal !== ''}
@@ -254,7 +255,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
                 narratesWhenPaused
                 hint={
                   isByHand ? (
-                    'Choose a message to deliver it, or a node to act on it.'
+                    'Choose a message to deliver it, or a node to act on it. To drop one, open its row in the list.'
                   ) : (
                     <FaultHint player={player} />
                   )
@@ -269,11 +270,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
                 <>
                   <LabExplanation player={player} start={start} onRepaired={pacing.showConsequence} />
                   {!isByHand && (
-                    <RunPrompt
-                      {...{ player, start, isQuiet, onReset }}
-                      stoppedAt={pacing.stoppedAt}
-                      onGo={onNext}
-                    />
+                    <RunPrompt {...{ player, start, isQuiet }} stoppedAt={pacing.stoppedAt} onGo={onNext} />
                   )}
                 </>
               }

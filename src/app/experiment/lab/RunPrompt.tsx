@@ -21,7 +21,6 @@ interface RunPromptProps {
   readonly start: number;
   /** The moment at which the lab last stopped by itself. */
   readonly stoppedAt: LabPacing['stoppedAt'];
-  readonly onReset: () => void;
   /** Sets the run in motion. */
   readonly onGo: () => void;
 }
@@ -42,7 +41,7 @@ function experimentsOf(player: Player, world: World): readonly Offer[] {
 }
 
 export function RunPrompt(props: RunPromptProps): ReactElement | null {
-  const { player, start, isQuiet, stoppedAt, onGo, onReset } = props;
+  const { player, start, isQuiet, stoppedAt, onGo } = props;
   const { protocol } = player;
   const { moment, playing } = usePlayer(player, Infinity);
   const { world, index } = moment;
@@ -74,14 +73,9 @@ export function RunPrompt(props: RunPromptProps): ReactElement | null {
     );
   if (isOver && decidesOnce(protocol) && !world.held && hasDecided(player.run(), index))
     return (
-      <div className="run-prompt">
-        <p role="status">This run is over, because the protocol decides only once.</p>
-        <div className="flow">
-          <Button size="small" onClick={onReset}>
-            Start a new run
-          </Button>
-        </div>
-      </div>
+      <p className="aside" role="status">
+        This run is over, because the protocol decides only once.
+      </p>
     );
   const isHeld = world.held && world.nodes.some(({ timers }) => Object.keys(timers).length > 0);
   if ((!isQuiet && !isOver) || (isExplained && !isHeld)) return null;

@@ -259,7 +259,7 @@ export function useExplanation(
     const evidence =
       subject && drawnAt !== undefined
         ? {
-            ...marksFor({ ...subject, at: drawnAt }, isAboutReach),
+            ...marksFor({ ...subject, at: drawnAt }, isAboutReach || (standsAlone && !isAnswer)),
             ...(standsAlone && {
               isLeftOut: ({ id }: Pick<Message, 'id'>) =>
                 subject.messages.every((one) => one.message.id !== id),

@@ -1,5 +1,5 @@
 /** The playback bar: time controls and network-wide faults. */
-import { type ReactElement, type ReactNode, use, useId, useState } from 'react';
+import { type ReactElement, type ReactNode, use, useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { upcoming } from '../../../simulator/drivers/run.ts';
@@ -22,6 +22,8 @@ export interface PlaybackControlsProps {
   readonly player: Player;
   readonly onPartition: () => void;
   readonly onToggle: () => void;
+  /** Takes the place of Play once the run is over. */
+  readonly onReplay?: (() => void) | undefined;
   readonly onNextKeyEvent?: (() => void) | undefined;
   readonly onRequest?: (() => void) | undefined;
   /** In a lesson, Home and End belong to its steps, and Next is the only primary button. */
@@ -43,6 +45,7 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
     player,
     onPartition,
     onToggle,
+    onReplay,
     onNextKeyEvent,
     onRequest,
     kind,
@@ -76,6 +79,15 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
       };
     }),
   );
+  const replays = onReplay !== undefined && isStuck && !playing && !manual;
+  // On a phone, the further controls cover the text about the evidence.
+  useEffect(
+    () =>
+      player.store.subscribe(({ isLingering }, before) => {
+        if (isLingering && !before.isLingering && matchMedia('(pointer: coarse)').matches) setExpanded(false);
+      }),
+    [player],
+  );
   return (
     <footer className="playback" aria-label="Time">
       {notice !== undefined && (
@@ -89,12 +101,12 @@ export function PlaybackControls(props: PlaybackControlsProps): ReactElement {
         <Button
           variant={kind === 'lab' ? 'primary' : 'default'}
           className="playback-play"
-          onClick={onToggle}
-          disabled={manual ? isGame || !moves : isStuck && !playing}
-          icon={playing ? 'pause' : 'play'}
-          aria-keyshortcuts="K"
+          onClick={replays ? onReplay : onToggle}
+          disabled={manual ? isGame || !moves : isStuck && !playing && !replays}
+          icon={playing ? 'pause' : replays ? 'undo' : 'play'}
+          aria-keyshortcuts={replays ? 'R' : 'K'}
         >
-          {playing ? 'Pause' : 'Play'}
+          {playing ? 'Pause' : replays ? 'New run' : 'Play'}
         </Button>
         {modeSwitch}
         {moves || (

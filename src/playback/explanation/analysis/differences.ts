@@ -208,6 +208,16 @@ function newsRankOf(difference: Difference, regained: readonly NodeId[], committ
   return (kind === 'deposed' || kind === 'recovered' || catchesUp) && change === 'brought about' ? 1 : 2;
 }
 
+/** A request also shifts whatever else is under way, but the user wants to know what becomes of the request itself. */
+function isOwnRequest({ actions, actual }: Futures, { change, actual: [first] }: Difference): boolean {
+  const { action } = actions.at(-1) ?? {};
+  if (action?.kind !== 'command' || change === 'prevented' || decidesOnce(actual.forecast.run.protocol))
+    return false;
+  return (
+    [first!.value].flat().includes(action.command) && actions.every((one) => one.action!.kind === 'command')
+  );
+}
+
 /**
  * Among equal news, a result of the cluster comes before one of a node, a node's copy of it comes last, and another result before the same one at another time. After
  * that, one that concerns the affected nodes or the `topic` comes first, and then the earliest. Of entries that are committed together, the last commits the others.
@@ -252,6 +262,7 @@ export function compare(futures: Futures, topic: readonly NodeId[] = []): Compar
       const concerns = (some: readonly NodeId[]): boolean => some.some((id) => nodes.includes(id));
       const time = timeOf(difference.actual.length > 0 ? run : baseline()!.forecast.run, results[0]!);
       const rank = [
+        !isOwnRequest(futures, difference),
         newsRankOf(difference, regained, committed),
         difference.change === 'shifted' && owner !== undefined,
         owner !== undefined,

@@ -9,7 +9,7 @@ import { isGuaranteed } from '../analysis/guarantees.ts';
 import { stallingOptions } from '../analysis/control-run.ts';
 import { isStalled, isStalledAnyway } from '../analysis/stall-cause.ts';
 import { type Claim, claimOf, contextAt, untilOf } from '../claims/claim.ts';
-import { leaderIn } from '../../lab/workload.ts';
+import { decidesOnce, leaderIn } from '../../lab/workload.ts';
 import { present } from '../phrases.ts';
 import type { Compared } from '../claims/effects.ts';
 import { alsoViolated, averted, kept } from '../claims/safety.ts';
@@ -179,7 +179,9 @@ export function explainOutcome(query: OutcomeQuery): ExplainedOutcome {
   return {
     ...worded({ ...outline, subject, rule, safety: safetyOf(outline, futures, hidden) }),
     raceEnds:
-      protocol.rotatesLeader || leaderIn(protocol, branch.moments[forecast.from]!.world)
+      protocol.rotatesLeader ||
+      decidesOnce(protocol) ||
+      leaderIn(protocol, branch.moments[forecast.from]!.world)
         ? undefined
         : raceWinners(forecast.run, forecast.from, at)[0]?.index,
     outcome: { forecast, isSupposed: supposed !== undefined },

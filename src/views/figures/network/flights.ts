@@ -35,6 +35,14 @@ export function lossAt(
 /** More messages of one type than this are more than a broadcast. */
 const CROWD = 8;
 
+/** On a network that has been slowed down, messages pile up. Those that join this many others travel as dots. */
+const PILE = 10;
+
+const joinsPile = ({ id }: Message, world: World, viewModel: ViewModel): boolean =>
+  world.network.latencyMax > world.setup.network.latencyMax &&
+  world.inFlight.filter((one) => one.id < id && viewModel.messageDisplay(one, world).shape !== 'heartbeat')
+    .length >= PILE;
+
 const hueOf = ({ tone, epoch }: MessageDisplay, { firstEpoch }: ViewModel): Hue =>
   hueOfTone(tone, epoch, firstEpoch);
 
@@ -73,7 +81,11 @@ function flightOf(message: Message, figure: FlightFigure, sendingOf: SendingOf):
   const answered =
     shape === 'success' && cause?.from === message.to && viewModel.messageDisplay(cause, world);
   const heartbeat = answered && answered.shape === 'heartbeat' ? answered : undefined;
-  const isQuiet = shape === 'heartbeat' || isRedundant === true || heartbeat !== undefined;
+  const isQuiet =
+    shape === 'heartbeat' ||
+    isRedundant === true ||
+    heartbeat !== undefined ||
+    joinsPile(message, world, viewModel);
   const isCrowded = world.inFlight.filter(({ body }) => body.type === message.body.type).length > CROWD;
   const room = isAllToAll ? figure.allToAllRoom : figure.room / (isCrowded ? 3 : 1);
   // Of X=1 and X=2, the ends tell them apart.

@@ -29,13 +29,15 @@ const distinct = (messages: readonly Message[], end: 'from' | 'to'): readonly st
 const oldestFirst = (messages: readonly Message[]): readonly Message[] =>
   messages.toSorted((a, b) => a.sentAt - b.sentAt || a.id - b.id);
 
-function nameOf(viewModel: ViewModel, world: World, messages: readonly Message[]): string {
+function nameOf(viewModel: ViewModel, world: World, messages: readonly Message[], isFull = false): string {
   const [senders, receivers] = [distinct(messages, 'from'), distinct(messages, 'to')];
   const values = new Set(
     messages.flatMap((one) => viewModel.messageDisplay(one, world).cells?.at(-1)?.text ?? []),
   );
   const carried = values.size > 0 ? ` (${[...values].join(', ')})` : '';
-  const type = displayName(viewModel, messages[0]!.body.type) + carried;
+  const type = isFull
+    ? viewModel.messageDisplay(messages[0]!, world).label
+    : displayName(viewModel, messages[0]!.body.type) + carried;
   const to = listInWords(receivers.toSorted());
   return senders.length === 1
     ? `${senders[0]}’s ${type} to ${to}`
@@ -52,7 +54,13 @@ export function messageGroupsOf(viewModel: ViewModel, world: World): readonly Wa
       ? sendingOf(one)
       : `${one.body.type} to ${one.to}`,
   );
-  return [...groups].map(([key, some]) => ({ key, name: nameOf(viewModel, world, some), messages: some }));
+  const names = [...groups.values()].map((some) => nameOf(viewModel, world, some));
+  // Two ballots' broadcasts are told apart by their fields.
+  return [...groups].map(([key, some], i) => ({
+    key,
+    name: nameOf(viewModel, world, some, names.indexOf(names[i]!) !== names.lastIndexOf(names[i]!)),
+    messages: some,
+  }));
 }
 
 /** A message that the network has lost ends either way. One to a paused node can only be dropped. */
