@@ -30,6 +30,7 @@
   cover: worlds/next-round
   names: three generals, 3 generals, impossibility, impossible, lower bound, three processes, two loyal, 3m+1
   phrases: three generals, 3 generals, no solution, distinguish, cannot tell, traitor, retreat, he said, 3m+1, one third
+  gives-away: three generals, 3 generals, no solution, 3m+1, one third
   what-if:
     attributes: show=network beside=no
     start:
@@ -68,6 +69,7 @@
   cover: commander/finish
   names: four generals, 4 generals, oral message, OM, four processes, one traitor, Lamport’s algorithm
   phrases: OM, majority, lieutenant, commander, traitor, relay, example, vector, attack
+  gives-away: OM, oral message algorithm, he said, relay
   what-if:
     attributes: show=network beside=no
     start:

@@ -65,6 +65,7 @@
   cover: promise/deliver-prepare
   names: already chosen, conflicting choices, Paxos is safe, Paxos safety, Paxos example, proposer failure, proposer crash, P2c, adopt, value selection, choosing a value
   phrases: already chosen, previous value, highest numbered, same value, new proposer, existing value, already accepted, adopt, chosen, previously accepted, highest ballot, re-propose, highest proposal
+  gives-away: promise not to, promise never, promise to reject, reject old, block older, not to accept, reject lower
   what-if:
     start: [reset, propose cat by P1, prepare P1 with A1 A2 A3, accept P1 with A2, crash P1, drop all]
     ask: Start again, so only A2 has the cat. What if P2 hears from A1 and A3 instead?
@@ -109,6 +110,7 @@
   cover: again/run-until-2
   names: liveness, livelock, dueling, duelling, competing proposers, progress, termination
   phrases: livelock, dueling, duelling, competing, randomized, backoff, distinguished proposer, forever, race, FLP, two proposers, preempt, keep issuing, higher, no value
+  gives-away: livelock, dueling, duelling, competing proposers, preempt, keep issuing
   what-if:
     ask: The dog is chosen. What if P1 returns with an even higher ballot?
     before: [P1 "still wants a cat"]

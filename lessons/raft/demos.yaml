@@ -32,6 +32,7 @@
   cover: majority/run-until
   names: election, leader election, electing a leader, RequestVote, RequestVoteRequest, becoming leader
   phrases: RequestVote, candidate, timeout, heartbeat, increment, vote for self, become leader, majority
+  gives-away: persist on disk, one vote per term, votedFor, vote on disk, persistent state
   what-if:
     start: [settle]
     ask: S3 leads. What if it crashes?
@@ -150,6 +151,7 @@
   cover: conflict/run-until-2
   names: repair, log repair, repairing logs, repairing follower, consistency check, log inconsistency, inconsistent logs, conflicting entries, log matching, reconciliation, divergent logs
   phrases: repair, nextIndex, decrement, extraneous, missing entries, overwrite, consistency check, retry, delete, prevLogIndex
+  gives-away: consistency check, prevLogIndex, prevLogTerm, preceding entry, entry preceding, previous entry
   what-if:
     attributes: focus=logs show=network
     ask: What if a log has no wrong entries, but is too short, like S4's?
@@ -181,6 +183,7 @@
   cover: s1/settle
   names: election restriction, best leader, leader completeness, up-to-date, voting restriction
   phrases: up-to-date, deny, more complete, last term, last log, RequestVote, committed entries
+  gives-away: up-to-date, more complete, most complete, deny vote, lastLogTerm, last log term, election restriction
   what-if:
     attributes: focus=logs show=network
     ask: S2 does not know that `e` is committed. What if a client sends it `f`?
@@ -211,6 +214,7 @@
   cover: trap/waits
   names: figure 8, fig 8, earlier term, previous term, old term, commit rule, commitment rule
   phrases: figure 8, earlier term, previous term, overwrite, overwritten, safely committed, leader’s term, counting replicas, majority, elected
+  gives-away: figure 8, earlier term, previous term, older term, counting replicas, leader’s term must
   what-if:
     attributes: focus=logs show=network beside=no
     ask: What if S1 crashes now, and S5 returns with `c`?
@@ -321,6 +325,7 @@
   cover: stride/old-majority
   names: configuration change, membership, joint consensus, reconfiguration, change configuration
   phrases: joint consensus, switch directly, conflicting majorities, disjoint, new configuration, majority, Cnew
+  gives-away: joint consensus, conflicting majorities, disjoint majorities, switch directly, two majorities
   what-if:
     attributes: focus=logs show=network
     start:

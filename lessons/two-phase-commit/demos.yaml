@@ -23,6 +23,7 @@
   cover: gone/p1-loses
   names: blocking, coordinator failure, coordinator fails, coordinator crash, two-phase commit, 2PC, termination protocol
   phrases: block, wait, crash, fail, voted yes, timeout, uncertain, forever
+  gives-away: coordinator fails, coordinator crashes, coordinator failure, blocking protocol
   what-if:
     start: [reset, switch off TSW-HOPE, P2 votes no, begin, collect votes, drop all, crash C]
     ask: On the next trip, the hotel is full, and C crashes. What if participants commit on a timeout?

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isFromLesson } from '../../src/course/lecture/lecture.ts';
 import { type Step, textsIn } from '../../src/course/lesson/lesson.ts';
+import { phoneSeconds } from '../../src/course/lesson/teaching-time.ts';
 import { earlyJargon, withDefinitions } from './jargon.ts';
 import { lectureIds, lecturePlan, type PlannedItem } from './lecture-plans.ts';
 
@@ -38,6 +39,17 @@ describe.each(plans)('the ready-made lecture $lecture.id', ({ lecture, items, st
     const minutes = items.reduce((sum, { seconds }) => sum + seconds, 0) / 60;
     expect(minutes).toBeLessThanOrEqual(statedMinutes);
     expect(minutes).toBeGreaterThanOrEqual(statedMinutes - 5);
+  });
+
+  it('fits with challenges on phones, once the items that its first note names are left out', () => {
+    const advice = /With challenges on phones, leave out (.*)/.exec(lecture.items[0]!.notes)?.[1] ?? '';
+    const named = [...advice.matchAll(/“(.*?)”/g)].map(([, title]) => title);
+    const kept = items.filter(
+      ({ item, problem, steps }) => !named.includes(item.title || (problem ?? steps[0]!).title),
+    );
+    const seconds = kept.flatMap((one) => [one.seconds, ...one.steps.map(phoneSeconds)]);
+    expect(items.length - kept.length).toBe(named.length);
+    expect(seconds.reduce((sum, one) => sum + one) / 60).toBeLessThanOrEqual(statedMinutes);
   });
 
   it('has speaker notes on every slide, lab moment and problem', () => {

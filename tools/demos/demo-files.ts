@@ -44,6 +44,7 @@ const demoSchema = v.strictObject({
   cover: v.string(),
   names: v.string(),
   phrases: v.string(),
+  'gives-away': v.optional(v.string()),
   'what-if': whatIfSchema,
 });
 type WrittenDemo = v.InferOutput<typeof demoSchema>;
@@ -152,6 +153,7 @@ function demoOf(written: WrittenDemo, topic: string, lessons: readonly Lesson[])
     ]!,
     names: written.names.split(/,\s*/),
     phrases: written.phrases.split(/,\s*/),
+    ...(written['gives-away'] && { givesAway: written['gives-away'].split(/,\s*/) }),
     lesson: withDefaultPictures(identify(lesson, fail)),
   };
 }

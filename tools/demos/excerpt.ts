@@ -1,5 +1,14 @@
 /** Cuts a lesson down to some of its stops. The actions of the others still run, so every stop shows its original moment. */
-import type { Block, FigureBlock, Inline, Lesson, Prediction, Step } from '../../src/course/lesson/lesson.ts';
+import {
+  type Block,
+  type FigureBlock,
+  type Inline,
+  type Lesson,
+  plain,
+  plainProse,
+  type Prediction,
+  type Step,
+} from '../../src/course/lesson/lesson.ts';
 import type { Picture } from '../../src/course/lesson/picture.ts';
 import { freeId } from '../../src/course/lecture/lecture.ts';
 import { setupBlockCount, type StopOutline, stopOutlinesOf } from '../../src/course/lesson/stops.ts';
@@ -31,6 +40,19 @@ const passageOf = (text: readonly Inline[], focus?: Picture): Block => ({
   prose: text.length > 0 ? [{ kind: 'paragraph', text, ...(focus && { focus }) }] : [],
 });
 
+/** The speaker gets the demonstration's note, or else the lesson's own paragraphs. */
+function notesOf(own: readonly Block[], { note, headline = [] }: StopChanges): readonly Block[] {
+  if (note) return [note];
+  const prose = own
+    .flatMap((block) => (block.kind === 'prose' ? block.prose : []))
+    .flatMap((passage) =>
+      passage.kind === 'paragraph' ? [passage.text] : passage.kind === 'list' ? passage.items : [],
+    )
+    .map((text) => ({ kind: 'paragraph', text }) as const);
+  const isNew = prose.length > 0 && plainProse(prose) !== plain(headline);
+  return isNew ? [{ kind: 'note', note: 'speaker', line: 0, prose }] : [];
+}
+
 /**
  * A stop in a form that is a stop of its own wherever it is put. Its only text is its headline, because the lesson's
  * passages and study notes lean on the stops that are left out.
@@ -45,7 +67,7 @@ function blocksOf(step: Step, stop: StopOutline, changes: StopChanges, excerpt: 
     return [
       passageOf(headline),
       { ...view.challenge, id: step.stops![stop.stopNumber]! },
-      ...(changes.note ? [changes.note] : []),
+      ...notesOf(own, changes),
     ];
   const isAsked = (block: Block | undefined): block is Prediction =>
     block?.kind === 'predict' && block.id === excerpt.question;
@@ -63,7 +85,7 @@ function blocksOf(step: Step, stop: StopOutline, changes: StopChanges, excerpt: 
     ...own.filter(isAction),
     ...(isLate ? [passageOf(headline, picture)] : []),
     ...(figure ? [{ ...figure, ...(caption !== undefined && { caption }) }] : []),
-    ...(changes.note ? [changes.note] : []),
+    ...notesOf(own, changes),
     ...own.filter(isAsked).map((block) => ({ ...block, why: excerpt.why ?? block.why })),
   ];
 }

@@ -39,7 +39,6 @@ export const fence = (kind: string, content: readonly string[]): string =>
   content.length === 0 ? '' : [`\`\`\`${kind}`, ...content, '```'].join('\n');
 
 const DIVIDER = 'Next stop';
-const NOTE = 'Let the class guess, and press Next to play it. To try their own ideas, click a node.';
 
 /** The first passage only divides the stops, because the outcome must not be told before it has played. */
 const playedStop = (id: string, stop: Pick<WhatIf, keyof typeof played>): readonly string[] => [
@@ -60,7 +59,7 @@ export function whatIfStep(whatIf: WhatIf): Step {
       fence('do #ask', ['stop']),
       `> [!headline] ${whatIf.ask}`,
       fence('figure', whatIf.before),
-      `> [!speaker] ${NOTE}`,
+      `> [!speaker] The answer: ${whatIf.outcome}`,
       ...playedStop('outcome', whatIf),
       ...(whatIf.repair ? playedStop('repair', whatIf.repair) : []),
     ].join('\n\n'),

@@ -20,6 +20,8 @@ export const phoneVoting: PhoneVoting =
           async () => (await import('../teach/class/PresenterVoting.tsx')).PresenterVoting,
           optional,
         ),
+        takesAttacks: async (): Promise<boolean> =>
+          (await import('../teach/class/room.ts')).roomStore.getState().room?.takesAttacks === true,
         restartPolls: (): void =>
           void import('../teach/class/room.ts').then(
             (room) => room.restartPolls(),
@@ -30,5 +32,6 @@ export const phoneVoting: PhoneVoting =
         hasServer: false,
         Layer: lazyPart(async () => (await offer()).OfferLayer, optional),
         PresenterPanel: lazyPart(async () => (await offer()).OfferButton, optional),
+        takesAttacks: (): Promise<boolean> => Promise.resolve(false),
         restartPolls: (): void => undefined,
       };

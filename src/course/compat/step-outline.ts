@@ -1,5 +1,6 @@
 /** What a step or a demonstration shows and asks, in few enough bytes to keep for every release. */
-import type { TimedLesson } from '../lesson/budgets.ts';
+import { passageStopsOf, type PlacedStop } from '../lecture/passage.ts';
+import { budgets, type TimedLesson } from '../lesson/budgets.ts';
 import type { Demo } from '../lesson/course/demo.ts';
 import { actionsIn } from '../lesson/ids/action-script.ts';
 import { digest } from '../lesson/ids/digest.ts';
@@ -31,6 +32,8 @@ export interface QuestionChange {
 
 export interface LessonOutline extends TimedLesson {
   readonly steps: readonly (StepOutline & TimedLesson['steps'][number])[];
+  /** Each with its planned time. */
+  readonly stops: readonly (PlacedStop & { readonly seconds: number })[];
 }
 
 /** The released hashes leave out what follows a move, so that counts only in a challenge with `Harm:`. */
@@ -52,8 +55,18 @@ const runHash = ({ protocol, cluster }: Lesson, blocks: readonly Block[]): strin
     4,
   );
 
+function timedStops(lesson: Lesson): LessonOutline['stops'] {
+  const planned = budgets(lesson);
+  return passageStopsOf(lesson).map(({ place, isOpen, step, share }) => ({
+    place,
+    isOpen,
+    seconds: Math.round(100 * planned[step]! * share) / 100,
+  }));
+}
+
 export const outlineOf = (lesson: Lesson): LessonOutline => ({
   minutes: lesson.minutes,
+  stops: timedStops(lesson),
   steps: lesson.steps.map(({ id, title, time, blocks }, index) => ({
     id,
     title,
@@ -63,9 +76,10 @@ export const outlineOf = (lesson: Lesson): LessonOutline => ({
   })),
 });
 
-/** A lecture takes a demonstration whole, so its outline has one step. The run includes the actions that play unseen. */
+/** A demonstration is updated as a whole, so its outline has one step. The run includes the actions that play unseen. */
 export const demoOutline = ({ id, source, lesson }: Demo): LessonOutline => ({
   minutes: lesson.minutes,
+  stops: timedStops(lesson),
   steps: [
     {
       id,

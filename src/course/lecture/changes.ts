@@ -1,6 +1,12 @@
 /** How today's steps and demonstrations differ from the editions that a lecture plays. */
 import { currentQuestion } from '../compat/redirects.ts';
-import { compareReleases, currentPlace, releasedOutline, UNRECORDED } from '../compat/released-steps.ts';
+import {
+  compareReleases,
+  currentPlace,
+  releasedOutline,
+  releasedOutlines,
+  UNRECORDED,
+} from '../compat/released-steps.ts';
 import type { LessonOutline, StepOutline } from '../compat/step-outline.ts';
 import { CURRENT_RELEASE } from '../compat/version.ts';
 import { listInWords } from '../../engine/words.ts';
@@ -16,7 +22,7 @@ export interface StepChange {
   /** A sentence without its full stop. */
   readonly says: string;
   /** The item as this release would write it. Absent if the author must first say which release it is from. */
-  readonly accepted?: Pick<LectureItem, 'id' | 'target' | 'title' | 'release'>;
+  readonly accepted?: Pick<LectureItem, 'id' | 'target' | 'title' | 'release' | 'to'>;
   /** It now repeats an earlier item, and holds nothing of the author's own. */
   readonly isRedundant?: boolean;
   /** Its title, run and questions are the same. */
@@ -52,13 +58,38 @@ async function bothReadings(item: LectureItem): Promise<string | undefined> {
     : `This step is “${older.title}” in ${UNRECORDED[1]}, and “${newer.title}” in ${UNRECORDED[0]}`;
 }
 
+/** The steps from `first` to the one called `last` as one, under the title of the first. */
+function spanned(steps: readonly StepOutline[], first: number, last: string | undefined): StepOutline {
+  const end = steps.findIndex(({ id }) => id === last);
+  const all = steps.slice(first, Math.max(first, end) + 1);
+  return { ...all[0]!, run: all.map(({ run }) => run).join(), asks: all.flatMap(({ asks }) => asks) };
+}
+
+/** The last step of a passage from a lesson, as a target. */
+const lastTarget = ({ target, to }: LectureItem): string =>
+  to === undefined ? target : `${target.split('/')[0]!}/${to.split('/')[0]!}`;
+
+async function earlierOutline(item: LectureItem): Promise<StepOutline | undefined> {
+  const first = await releasedOutline(item);
+  if (!first || item.kind === 'demo') return first;
+  const all = await releasedOutlines(item.kind, item.release!);
+  return spanned(all, all.indexOf(first), lastTarget(item));
+}
+
+/** Where a passage's last step is today, if it is still in the lesson of its first. */
+function currentEnd(item: LectureItem): string | undefined {
+  if (item.kind === 'demo' || item.to === undefined) return item.to;
+  const [lesson, step] = currentPlace({ ...item, target: lastTarget(item) }).split('/');
+  return currentPlace(item).startsWith(`${lesson!}/`) ? item.to.replace(/^[^/]+/, step!) : undefined;
+}
+
 async function currentOutline(
   item: LectureItem,
   library: LessonLibrary<LessonOutline>,
 ): Promise<StepOutline> {
   if (item.kind === 'demo') return (await library.load(DEMO_PREFIX + item.target)).steps[0]!;
   const { lesson, index } = await findStep(item, library);
-  return lesson.steps[index]!;
+  return spanned(lesson.steps, index, currentEnd(item)?.split('/')[0]);
 }
 
 async function changeOf(
@@ -78,7 +109,7 @@ async function changeOf(
       says: `This ${kind === 'demo' ? 'demonstration' : 'step'} was chosen in Parley ${release}, and may be different in this older release`,
       accepted: { id, target, title: item.title, release: CURRENT_RELEASE },
     };
-  const then = await releasedOutline(item);
+  const then = await earlierOutline(item);
   // What today's course lacks has no update.
   const now = then && (await currentOutline(item, library).catch(() => undefined));
   if (!now) return undefined;
@@ -94,8 +125,19 @@ async function changeOf(
     says: `Since ${release}, “${then.title}” ${listInWords(changes) || 'has changed at most in its text and figures'}`,
     hasOtherQuestions: then.asks.map(currentQuestion).sort().join() !== now.asks.toSorted().join(),
     isMinor: changes.length === 0,
-    accepted: { id, target: currentPlace(item), title, release: CURRENT_RELEASE },
-    isRedundant: isMerged && item.text === '' && item.notes === '' && ['', then.title].includes(item.title),
+    accepted: {
+      id,
+      target: currentPlace(item),
+      title,
+      release: CURRENT_RELEASE,
+      ...(item.to !== undefined && { to: currentEnd(item) }),
+    },
+    isRedundant:
+      isMerged &&
+      (item.from ?? item.to ?? item.reworded) === undefined &&
+      item.text === '' &&
+      item.notes === '' &&
+      ['', then.title].includes(item.title),
   };
 }
 

@@ -28,7 +28,7 @@ export function readItemHeading(written: string, line: number, report: Report): 
     attributes,
     line,
     column,
-    [...TARGETS, 'time', 'layout', 'release', 'was'],
+    [...TARGETS, 'time', 'layout', 'release', 'was', 'from', 'to'],
     report,
   );
   const [kind, second] = TARGETS.filter((name) => named[name]);
@@ -47,6 +47,8 @@ export function readItemHeading(written: string, line: number, report: Report): 
   const hasRelease = kind !== undefined && isFromLesson(kind);
   if (named.release && !hasRelease)
     report(line, named.release.column, 'only a step or a demonstration has a release', 'remove release=');
+  for (const end of hasRelease ? [] : [named.from, named.to])
+    if (end) report(line, end.column, 'only a step or a demonstration has stops', 'remove from= and to=');
   const release =
     hasRelease && named.release && readRelease(named.release.value, line, named.release.column, report);
   return {
@@ -55,6 +57,8 @@ export function readItemHeading(written: string, line: number, report: Report): 
     target: kind ? targetOf(kind, named[kind]!.value) : '',
     ...(release && { release: releaseFor(kind, release) }),
     ...(hasRelease && named.was && { was: named.was.value }),
+    ...(hasRelease && named.from && { from: placeOf(named.from.value) }),
+    ...(hasRelease && named.to && { to: placeOf(named.to.value) }),
     title: (braces
       ? words.slice(0, braces.index).trimEnd() + words.slice(braces.index + braces[0].length)
       : words
@@ -68,6 +72,13 @@ export function readItemHeading(written: string, line: number, report: Report): 
   };
 }
 
+/** Anything that cannot be part of an id would break the heading when it is written again. */
+const placeOf = (written: string): string => written.toLowerCase().replace(/[^\w/-]/g, '-') || '-';
+
+/** The value of `time=`. */
+export const writeTime = (seconds: number): string =>
+  seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`;
+
 /** Accepts an address copied from the browser as well. */
 export const targetOf = (kind: (typeof TARGETS)[number], written: string): string =>
   kind === 'page'
@@ -78,14 +89,16 @@ export const targetOf = (kind: (typeof TARGETS)[number], written: string): strin
 
 /** `usualRelease` is the one in the front matter. */
 export function writeItemHeading(item: LectureItem, usualRelease?: string): string {
-  const { id, kind, target, release, was, title, seconds, layout } = item;
+  const { id, kind, target, release, was, from, to, title, seconds, layout } = item;
   const attributes = [
     id !== derivedId(item) && `#${id}`,
     kind !== 'slide' && `${kind}=${/^[\w./-]+$/.test(target) ? target : `"${target}"`}`,
+    from && `from=${from}`,
+    to && `to=${to}`,
     release !== undefined && release !== usualRelease && `release=${release}`,
     was && `was="${was}"`,
     layout && `layout=${layout}`,
-    seconds !== undefined && `time=${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}`,
+    seconds !== undefined && `time=${writeTime(seconds)}`,
   ].filter(Boolean);
   return [
     '##',

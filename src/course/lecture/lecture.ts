@@ -4,7 +4,7 @@ import { idFrom } from '../lesson/ids/id.ts';
 import { questionBlocksIn } from './question-blocks.ts';
 
 /** The highest value of `lecture:` in the front matter that can be read. */
-export const FORMAT_VERSION = 3;
+export const FORMAT_VERSION = 4;
 
 export const MAX_ITEMS = 500;
 
@@ -31,6 +31,11 @@ export interface LectureItem {
   readonly release?: string | undefined;
   /** The items that accepted updates have replaced with this one, as `TARGET@RELEASE` with commas between them. */
   readonly was?: string | undefined;
+  /** The first and the last stop of a passage, as `STEP` or `STEP/STOP`. Default: those of the target. */
+  readonly from?: string | undefined;
+  readonly to?: string | undefined;
+  /** The sentences of a passage that the lecturer has changed, as lines of `STEP/STOP: sentence`. */
+  readonly reworded?: string | undefined;
   /** Empty for the title of the target. */
   readonly title: string;
   /** The planned time. Default: that of the target. */
@@ -51,6 +56,8 @@ export interface Lecture {
   readonly author?: string | undefined;
   readonly date?: string | undefined;
   readonly lang: string;
+  /** The planned time of a page that has none of its own. */
+  readonly pageSeconds?: number | undefined;
   readonly items: readonly LectureItem[];
   /** The addresses of `[label]: address` lines by lowercase label. Images are stored here as data URLs. */
   readonly definitions: Readonly<Record<string, string>>;
@@ -61,7 +68,7 @@ export interface Lecture {
 /** The planned time of an item that has none of its own. */
 export const DEFAULT_SECONDS: Readonly<Record<ItemKind, number>> = {
   slide: 60,
-  page: 60,
+  page: 120,
   demo: 240,
   step: 60,
   lab: 180,
@@ -82,13 +89,15 @@ export const emptyLecture = (id: string): Lecture => ({
 });
 
 /** The format version that introduced what an item uses. */
-export function itemVersionOf({ kind, layout, text }: LectureItem): number {
+export function itemVersionOf({ kind, layout, text, from, to, reworded }: LectureItem): number {
+  if ((from ?? to ?? reworded) !== undefined) return 4;
   if (kind === 'demo') return 3;
   return kind === 'page' || layout !== undefined || questionBlocksIn(text).length > 0 ? 2 : 1;
 }
 
 /** The lowest format version that can hold a lecture. Earlier releases then open what they can show, and refuse the rest clearly. */
-export const formatVersionOf = ({ items }: Lecture): number => Math.max(1, ...items.map(itemVersionOf));
+export const formatVersionOf = ({ items, pageSeconds }: Lecture): number =>
+  Math.max(pageSeconds === undefined ? 1 : 4, ...items.map(itemVersionOf));
 
 /** An item that has no id yet. */
 export const newItem = (kind: ItemKind, target = ''): LectureItem => ({

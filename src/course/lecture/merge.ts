@@ -1,7 +1,20 @@
 /** A three-way merge of lectures. It combines the edits of two tabs, and undoes an edit without undoing later ones. */
 import { freeId, type Lecture, type LectureItem } from './lecture.ts';
 
-const FIELDS = ['kind', 'target', 'release', 'was', 'title', 'seconds', 'layout', 'text', 'notes'] as const;
+const FIELDS = [
+  'kind',
+  'target',
+  'release',
+  'was',
+  'from',
+  'to',
+  'reworded',
+  'title',
+  'seconds',
+  'layout',
+  'text',
+  'notes',
+] as const;
 
 const isSameItem = (a: LectureItem, b: LectureItem): boolean =>
   FIELDS.every((field) => a[field] === b[field]);
@@ -79,8 +92,10 @@ export function mergeLectures(
     onConflict?.(field);
     return `${mine[field]} / ${theirs[field]}`;
   };
+  const pageSeconds = changed(base.pageSeconds, mine.pageSeconds, theirs.pageSeconds);
   return {
     ...mine,
+    ...(pageSeconds !== mine.pageSeconds && { pageSeconds }),
     title: text('title'),
     description: text('description'),
     items: order.flatMap((id) =>

@@ -6,6 +6,7 @@ import { digest } from '../lesson/ids/digest.ts';
 import { idFrom } from '../lesson/ids/id.ts';
 import { limits, megabytes } from '../lesson/limits.ts';
 import { splitFrontMatter } from '../lesson/parser/frontmatter-text.ts';
+import { parsePlannedTime } from '../lesson/parser/planned-time.ts';
 import { normalizeText } from '../lesson/parser/typography.ts';
 import { readYaml } from '../lesson/parser/yaml-reader.ts';
 import { inOrder, type Problem, problemAt, type Report } from '../lesson/problem.ts';
@@ -15,12 +16,14 @@ import {
   emptyLecture,
   FORMAT_VERSION,
   freeId,
+  isFromLesson,
   type Lecture,
   type LectureItem,
   MAX_ITEMS,
 } from './lecture.ts';
 import { divideLines, joinLines } from './private-notes.ts';
 import { readRelease, withRelease } from './releases.ts';
+import { splitRewording } from './rewording.ts';
 import { type ItemSection, readSections } from './sections.ts';
 
 export interface ParsedLecture {
@@ -115,6 +118,7 @@ function readHead(yaml: string, firstLine: number, report: Report): FrontMatter 
     'author',
     'date',
     'lang',
+    'page-time',
   ]);
   const read = (key: string): string | undefined =>
     entries.has(key) ? reader.text(entries.get(key)!, key) : undefined;
@@ -135,7 +139,15 @@ function readHead(yaml: string, firstLine: number, report: Report): FrontMatter 
       `"${id}" is not a valid id`,
       'use lowercase letters, digits and hyphens',
     );
-  const release = read('release');
+  const [release, pageTime] = [read('release'), read('page-time')];
+  const pageMs = pageTime === undefined ? undefined : parsePlannedTime(pageTime);
+  if (pageTime !== undefined && pageMs === undefined)
+    report(
+      entries.get('page-time')!.line,
+      1,
+      `"${pageTime}" is not a duration`,
+      'write page-time: 90s or 2m',
+    );
   return {
     ...blank,
     version,
@@ -147,6 +159,7 @@ function readHead(yaml: string, firstLine: number, report: Report): FrontMatter 
     ...optional('author'),
     ...optional('date'),
     lang: read('lang') ?? blank.lang,
+    ...(pageMs !== undefined && { pageSeconds: Math.round(pageMs / 1000) }),
   };
 }
 
@@ -164,6 +177,8 @@ function identified(sections: readonly ItemSection[], report: Report): readonly 
       );
     const id = item.id === '' || twin ? freeId(derivedId(item), taken) : item.id;
     taken.add(id);
-    return { ...item, ...joinLines(body), id };
+    if (!isFromLesson(item.kind)) return { ...item, ...joinLines(body), id };
+    const { rest, reworded } = splitRewording(body, report);
+    return { ...item, ...(reworded && { reworded }), ...joinLines(rest), id };
   });
 }

@@ -41,11 +41,14 @@ function settingsAfter(texts: readonly string[], index: number): number {
 }
 
 /** The item with the attributes of a separate line. */
-function withAttributes(item: LectureItem, { id, kind, target, seconds, layout }: LectureItem): LectureItem {
+function withAttributes(item: LectureItem, read: LectureItem): LectureItem {
+  const { id, kind, target, from, to, seconds, layout } = read;
   return {
     ...item,
     ...(id !== '' && { id }),
     ...(kind !== 'slide' && { kind, target }),
+    ...(from && { from }),
+    ...(to && { to }),
     ...(seconds !== undefined && { seconds }),
     ...(layout && { layout }),
   };

@@ -4,10 +4,11 @@ import { withMarkdownImages } from '../lesson/files/image-tags.ts';
 import { fenceAfter, type OpenFence } from '../lesson/parser/open-fence.ts';
 import { plainSpaces } from '../lesson/parser/typography.ts';
 import { isAttributeLine, isRule, isTargetSubheading, isUnderlined } from './boundaries.ts';
-import { isItemHeading, writeItemHeading } from './heading.ts';
+import { isItemHeading, writeItemHeading, writeTime } from './heading.ts';
 import { formatVersionOf, type Lecture, type LectureItem, lessonsUsedBy } from './lecture.ts';
 import { refersTo, splitNotes } from './private-notes.ts';
 import { commonRelease } from './releases.ts';
+import { rewordingBlock } from './rewording.ts';
 
 /** Keeps text from affecting other items: its headings become subheadings, rules go, and an open fence is closed. */
 function contained(text: string): string {
@@ -31,7 +32,9 @@ function writeItem(item: LectureItem, release: string | undefined): string {
   const { text, notes: inText } = splitNotes(item.text);
   const notes = `${inText}\n\n${item.notes}`.trim();
   const quote = notes && `[!speaker]\n${notes}`.replace(/^/gm, '> ').replace(/^> $/gm, '>');
-  return [writeItemHeading(item, release), contained(text), quote].filter(Boolean).join('\n\n');
+  return [writeItemHeading(item, release), rewordingBlock(item.reworded), contained(text), quote]
+    .filter(Boolean)
+    .join('\n\n');
 }
 
 function writeLesson(id: string, markdown: string): string {
@@ -43,7 +46,7 @@ function writeLesson(id: string, markdown: string): string {
 
 /** The text of the file. Images and lessons that no item uses are left out. */
 export function writeLecture(lecture: Lecture): string {
-  const { id, title, description, author, date, lang, definitions, lessons } = lecture;
+  const { id, title, description, author, date, lang, pageSeconds, definitions, lessons } = lecture;
   const release = commonRelease(lecture);
   const head = {
     lecture: formatVersionOf(lecture),
@@ -54,6 +57,7 @@ export function writeLecture(lecture: Lecture): string {
     author,
     date,
     lang: lang === 'en' ? undefined : lang,
+    'page-time': pageSeconds === undefined ? undefined : writeTime(pageSeconds),
   };
   const items = lecture.items.map((item) => writeItem(item, release));
   const text = withMarkdownImages(items.join('\n')).toLowerCase();

@@ -1,8 +1,8 @@
 /** How long a class needs for some steps. Lessons, demonstrations and lectures are all planned by this. */
 import type { Block, Step } from './lesson.ts';
-import { stopOutlinesOf } from './stops.ts';
+import { type StopOutline, stopOutlinesOf } from './stops.ts';
 
-const SECONDS = { stop: 30, question: 45, move: 20, shortestAttack: 90, replay: 30 } as const;
+const SECONDS = { stop: 30, question: 45, move: 20, shortestAttack: 90, replay: 30, onPhones: 120 } as const;
 
 /** What a block takes beyond the time of its stop. */
 function extraSeconds(block: Block): number {
@@ -12,6 +12,13 @@ function extraSeconds(block: Block): number {
   return attack + (block.rule ? SECONDS.replay : 0);
 }
 
-export const teachingSeconds = (steps: readonly Step[]): number =>
-  SECONDS.stop * steps.flatMap(stopOutlinesOf).length +
-  steps.flatMap(({ blocks }) => blocks).reduce((sum, block) => sum + extraSeconds(block), 0);
+/** With `stops`, of only those stops of a single step. */
+export const teachingSeconds = (steps: readonly Step[], stops?: readonly StopOutline[]): number =>
+  steps
+    .flatMap((step) => (stops ?? stopOutlinesOf(step, 0)).map(({ blocks }) => step.blocks.slice(...blocks)))
+    .flatMap((blocks) => [SECONDS.stop, ...blocks.map(extraSeconds)])
+    .reduce((sum, seconds) => sum + seconds, 0);
+
+/** What a step's challenges take in addition when the class plays them on phones. */
+export const phoneSeconds = ({ blocks }: Pick<Step, 'blocks'>): number =>
+  SECONDS.onPhones * blocks.filter(({ kind }) => kind === 'challenge').length;

@@ -14,6 +14,9 @@ import {
   type LectureItem,
   SECONDS_PER_QUESTION,
 } from '../../course/lecture/lecture.ts';
+import { rangeOf } from '../../course/lecture/passage.ts';
+import { sentencesIn } from '../../course/lecture/rewording.ts';
+import { didYouMean } from '../../engine/spelling.ts';
 import { parseLecture } from '../../course/lecture/parse.ts';
 import type { ItemSection } from '../../course/lecture/sections.ts';
 import { readSlideText } from '../../course/lecture/slide-text.ts';
@@ -63,6 +66,19 @@ function libraryOf({ lessons }: Lecture, known: KnownLessons): LessonLibrary<Les
   };
 }
 
+/** Returns its default time. */
+function checkPassage(item: LectureItem, { stops }: LessonOutline, step?: string): number {
+  const { range, problems } = rangeOf(stops, item, step);
+  if (problems[0]) throw new Error(problems[0]);
+  const places = stops.map(({ place }) => place);
+  const unknown = [...sentencesIn(item.reworded).keys()].find((place) => !places.includes(place));
+  if (unknown !== undefined)
+    throw new Error(
+      `there is no stop "${unknown.slice(0, 80)}" to reword; ${didYouMean(unknown.slice(0, 80), places) ?? `use one of: ${places.join(' ')}`}`,
+    );
+  return Math.round(stops.slice(range[0], range[1] + 1).reduce((sum, { seconds }) => sum + seconds, 0));
+}
+
 /** Returns the default time of the item, or rejects if its target cannot be shown as written. */
 async function checkTarget(
   item: LectureItem,
@@ -72,12 +88,21 @@ async function checkTarget(
   const { kind, target } = item;
   const lessons = { ...library, ids: library.ids.filter((id) => !id.startsWith(DEMO_PREFIX)) };
   const released = isFromLesson(kind) && (await releasedOutline(item));
-  if (released) return released.seconds;
-  if (kind === 'step') return (await findStep(item, lessons)).seconds;
+  if (released) {
+    if ((item.from ?? item.to ?? item.reworded) !== undefined)
+      warn(
+        `the stops of release ${item.release ?? UNRECORDED[0]} are not checked here; the builder checks them`,
+      );
+    return released.seconds;
+  }
+  if (kind === 'step') {
+    const { lesson, index } = await findStep(item, lessons);
+    return checkPassage(item, lesson, lesson.steps[index]!.id);
+  }
   if (kind === 'demo') {
     const ids = library.ids.flatMap((id) => (id.startsWith(DEMO_PREFIX) ? id.slice(DEMO_PREFIX.length) : []));
     assertDemoId(target, ids);
-    return 60 * (await library.load(DEMO_PREFIX + target)).minutes;
+    return checkPassage(item, await library.load(DEMO_PREFIX + target));
   }
   if (kind === 'practice') findProblem(target);
   if (kind === 'lab') {
@@ -125,7 +150,7 @@ export async function checkLecture(
     const { line, body } = sections[i]!;
     try {
       const usual = await checkTarget(item, library, (message) => warnings.push(problemAt(line, 1, message)));
-      seconds += item.seconds ?? usual;
+      seconds += item.seconds ?? (item.kind === 'page' ? lecture.pageSeconds : undefined) ?? usual;
     } catch (error) {
       problems.push(problemAt(line, 1, messageOf(error)));
     }

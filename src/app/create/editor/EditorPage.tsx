@@ -12,6 +12,7 @@ import { SAVE_STATUS_TEXT } from '../../shell/autosave.ts';
 import { present } from '../../shell/presenting.ts';
 import { useTitle } from '../../parts/workbench/hooks.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
+import { lectureEditing } from '../../parts/own-lessons/edited-for.ts';
 import { Findings } from './Findings.tsx';
 import { Preview } from './Preview.tsx';
 import { TextPane } from './TextPane.tsx';
@@ -117,8 +118,10 @@ export function EditorPage({ own, step, stop, origin, onImported }: EditorPagePr
     }
   };
   const isTrue = outcome?.problems.length === 0 && !isReading;
+  const lecture = lectureEditing(id);
   const show = async (): Promise<void> => {
     await saveNow();
+    if (lecture !== undefined) return window.location.assign(lecture);
     present(true, true);
     // Whoever has come from a stop wants to see the change, and not the beginning.
     const at = step === undefined ? undefined : good?.stops[stopAtLine(good.stops, line)];
@@ -158,7 +161,7 @@ export function EditorPage({ own, step, stop, origin, onImported }: EditorPagePr
         disabled={!isTrue}
         title={isTrue ? undefined : 'Fix the errors first.'}
       >
-        Present
+        {lecture === undefined ? 'Present' : 'Back to the lecture'}
       </Button>
     </>
   );

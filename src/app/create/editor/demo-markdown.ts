@@ -120,7 +120,7 @@ function otherBlock(block: Block, source: string): Optional {
   if (block.kind === 'predict') return question(block);
   if (block.kind === 'challenge') return challenge(block, source);
   if (block.kind === 'note')
-    return `> [!${block.note}]\n> ${textsIn(block.prose).map(inlineMarkdown).join(' ')}`;
+    return `> [!${block.note}]\n> ${textsIn(block.prose).map(inlineMarkdown).join('\n>\n> ')}`;
   return (
     block.kind === 'check' &&
     fence(

@@ -11,7 +11,7 @@ async function lessonText(id: string): Promise<string | undefined> {
 }
 
 /** An earlier edition has no text here, so it is today's. */
-async function originalText(address: string): Promise<string | undefined> {
+export async function originalText(address: string): Promise<string | undefined> {
   if (address === EMBEDDED_LESSON_ID) return (await ownLesson(address))?.markdown;
   const id = plainId(address);
   if (!id.startsWith(DEMO_PREFIX)) return lessonText(id);

@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { lessonsOnFile } from '../../../../tools/course/lessons-on-file.ts';
 import { SAMPLE_LESSON, samplePlayer, STOPS } from '../../../../tools/testing/sample-lesson.ts';
 import { plain } from '../../../course/lesson/lesson.ts';
-import { stopAtLine, stopCalled, stopLinesOf } from './stop-lines.ts';
+import { readLesson } from '../../../course/lesson/read.ts';
+import { stopAtLine, stopCalled, stopLinesOf, withHeadlinesReplaced } from './stop-lines.ts';
 
 const sample = stopLinesOf(samplePlayer().lesson, SAMPLE_LESSON);
 
@@ -43,3 +44,18 @@ it('finds the headline of every stop of the course, in a line that leads back to
     ).toEqual(headlines.map((headline) => letters(plain(headline))));
   }
 });
+
+it.each(['raft-figure-8', 'paxos-four-phases', 'generals-camp'])(
+  'replaces every headline of %s, and keeps its stops',
+  async (id) => {
+    const { file, read } = lessonsOnFile().find((one) => one.id === id)!;
+    const places = stopLinesOf(read(), readFileSync(file, 'utf8')).map(({ step, stop }) => `${step}/${stop}`);
+    const sentences = new Map(places.map((place, i) => [place, `Sentence ${i}.`]));
+    const { text, replaced } = withHeadlinesReplaced(read(), readFileSync(file, 'utf8'), sentences);
+    const copy = await readLesson(text);
+    const steps = copy.ok ? copy.lesson.steps : [];
+    expect(replaced.toReversed()).toEqual(places);
+    expect(steps.flatMap((step) => step.stops!.map((stop) => `${step.id}/${stop}`))).toEqual(places);
+    expect(steps.flatMap(({ headlines }) => headlines!.map(plain))).toEqual([...sentences.values()]);
+  },
+);

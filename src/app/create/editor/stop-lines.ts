@@ -77,3 +77,28 @@ export const stopCalled = (
   stop: string | undefined,
 ): StopLines | undefined =>
   stops.find((one) => one.step === step && one.stop === stop) ?? stops.find((one) => one.step === step);
+
+/** Replaces the headlines of some stops, by `STEP/STOP`. A stop without a headline is left as it is. */
+export function withHeadlinesReplaced(
+  lesson: Lesson,
+  text: string,
+  sentences: ReadonlyMap<string, string>,
+): { readonly text: string; readonly replaced: readonly string[] } {
+  const lines = text.split(/\r\n?|\n/);
+  const replaced: string[] = [];
+  for (const { step, stop, words } of stopLinesOf(lesson, text).toReversed()) {
+    const { headlines, stops } = lesson.steps.find(({ id }) => id === step)!;
+    const sentence = sentences.get(`${step}/${stop}`)?.trim();
+    if (!sentence || !headlines?.[stops!.indexOf(stop)]?.length) continue;
+    const [line, column] = words;
+    const goesOn = (next: string): boolean =>
+      column > 1 ? /^\s*>\s*[^\s[]/.test(next) : !BOUNDARY.test(next) && !next.startsWith('>');
+    let end = line;
+    while (goesOn(lines[end] ?? '')) end++;
+    const marker = / *\{(?:#|focus=)[^{}]*\}\s*$/.exec(lines[end - 1]!)?.[0] ?? '';
+    const opening = lines[line - 1]!.slice(0, column - 1).replace(/\]$/, '] ');
+    lines.splice(line - 1, end - line + 1, opening + sentence + marker);
+    replaced.push(`${step}/${stop}`);
+  }
+  return { text: replaced.length > 0 ? lines.join('\n') : text, replaced };
+}

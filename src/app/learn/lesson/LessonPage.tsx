@@ -8,7 +8,7 @@ import type { SecondRun } from '../../../playback/player/lesson-player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { MenuItem } from '../../../views/ui/Menu.tsx';
 import { writeRoute } from '../../../playback/links/route.ts';
-import { EditedStopContext } from '../../parts/controls/EditItem.tsx';
+import { EditedStopContext, editorLink } from '../../parts/controls/EditItem.tsx';
 import { LessonMenuItems } from '../../parts/controls/LessonMenuItems.tsx';
 import { usePlayedFaults } from '../../parts/stop/audience.ts';
 import { Header } from '../../shell/Header.tsx';
@@ -123,7 +123,12 @@ export function LessonPage({
 
   return (
     <EditedStopContext
-      value={{ page: 'write', own: lesson.id, step: step.id, stop: step.stops?.[here.stopNumber] }}
+      value={editorLink({
+        page: 'write',
+        own: lesson.id,
+        step: step.id,
+        stop: step.stops?.[here.stopNumber],
+      })}
     >
       {!presenting && (
         <Workbench

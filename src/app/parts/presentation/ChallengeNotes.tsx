@@ -14,16 +14,11 @@ export function ChallengeNotes({
   return (
     open && (
       <div className="presenter-say" data-now>
-        {[
-          [
-            'Make the moves that the room suggests. Back takes one back, and Next shows a solution.',
-            open.task.more,
-          ],
-          ...open.task.hints.map((hint) => ['Hint:', hint]),
-          [solutionInWords(open), open.task.why],
-        ].map((sentences, i) => (
-          <Sentences key={i} of={sentences} lang={lesson.lang} />
-        ))}
+        {[...open.task.hints.map((hint) => ['Hint:', hint]), [solutionInWords(open), open.task.why]].map(
+          (sentences, i) => (
+            <Sentences key={i} of={sentences} lang={lesson.lang} />
+          ),
+        )}
       </div>
     )
   );

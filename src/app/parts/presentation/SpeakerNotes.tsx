@@ -18,6 +18,8 @@ import { SequenceContext, sequenceOf } from './sequence.ts';
 import { shownBeside } from '../../../playback/player/shown-beside.ts';
 import { useShownExplanation } from '../workbench/shown-explanation.ts';
 import type { Player } from '../../../playback/player/player.ts';
+import { phoneSeconds } from '../../../course/lesson/teaching-time.ts';
+import { PhoneVotingContext } from './phone-voting.ts';
 import { ChallengeNotes } from './ChallengeNotes.tsx';
 
 const FaultsToTry = lazyPart(async () => (await import('./FaultsToTry.tsx')).FaultsToTry);
@@ -173,15 +175,24 @@ function Clock({ lessonPlayer, presentation }: SpeakerNotesProps): ReactElement 
   const { timer } = useStore(presentation);
   const { stopIndex } = useStore(lessonPlayer.store);
   const [now, setNow] = useState(() => Date.now());
+  const phoneVoting = use(PhoneVotingContext);
+  const [isOnPhones, setOnPhones] = useState(false);
   useEffect(() => {
-    const tick = setInterval(() => setNow(Date.now()), 250);
+    const tick = setInterval(() => {
+      setNow(Date.now());
+      phoneVoting?.takesAttacks().then(setOnPhones, () => undefined);
+    }, 250);
     return () => {
       clearInterval(tick);
     };
-  }, []);
+  }, [phoneVoting]);
   const step = sequenceOf(lessonPlayer)?.plannedStep() ?? lessonPlayer.playback.stops[stopIndex]!.step;
   const seconds = elapsed(timer, now) / 1000;
-  const plan = [timer.plannedBefore ?? 0, ...plannedBudgets(lessonPlayer.lesson, step)];
+  const { lesson } = lessonPlayer;
+  const plan = [
+    timer.plannedBefore ?? 0,
+    ...plannedBudgets(lesson, step).map((own, i) => own + (isOnPhones ? phoneSeconds(lesson.steps[i]!) : 0)),
+  ];
   const { from, to, behind } = paceAt(plan, step + 1, seconds);
   const total = plan.reduce((sum, n) => sum + n, 0);
   const isOn = timer.startedAt !== null;

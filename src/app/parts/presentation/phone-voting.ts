@@ -18,6 +18,8 @@ export interface PhoneVoting {
   readonly Layer: ComponentType<VotingProps & { readonly isOriginal: boolean }>;
   /** What the presenter view adds. */
   readonly PresenterPanel: ComponentType<VotingProps>;
+  /** Whether a room is open in which the phones play the challenges. */
+  readonly takesAttacks: () => Promise<boolean>;
   /** Forgets the votes of an earlier audience. */
   readonly restartPolls: () => void;
 }

@@ -4,9 +4,10 @@ import { useStore } from 'zustand';
 import { EMPTY_SCREEN, type Poll, type RoomPicture } from '../../../playback/voting/messages.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
-import { sequenceOf } from '../../parts/presentation/sequence.ts';
+import { LECTURE_PREFIX, sequenceOf } from '../../parts/presentation/sequence.ts';
 import { useTaskState } from '../../parts/stop/task/useTaskState.ts';
 import { publish } from './host.ts';
+import { keepRoomPlace } from './room-place.ts';
 import { screenOf } from './screen.ts';
 import { roomPictureOf } from './slide-picture.ts';
 import { presentationId } from './last-used.ts';
@@ -74,6 +75,11 @@ export function usePublishing(
       picture,
     ),
   );
+  useEffect(() => {
+    const path = sequenceOf(lessonPlayer)?.path();
+    if (code !== undefined && path)
+      keepRoomPlace({ code, key: lessonPlayer.lesson.id.slice(LECTURE_PREFIX.length), path });
+  }, [code, lessonPlayer, stop.stopIndex]);
   useEffect(() => {
     if (code === undefined) return undefined;
     clearTimeout(blanking);

@@ -4,8 +4,7 @@ import { type Demo, hasChallenge } from '../../../course/lesson/course/demo.ts';
 import { useSize } from '../../../views/shared/drawing/size.ts';
 import { formatMinutes } from '../../parts/course/duration.ts';
 import { demoItem, demoLecture } from './content/demo-library.ts';
-import { type LoadedItem, loadItem } from './content/load-items.ts';
-import { loadTarget } from './content/load-target.ts';
+import { type LoadedItem, loadParts } from './content/load-items.ts';
 import { Thumbnail } from './Thumbnail.tsx';
 import { useAsync } from '../../shell/useAsync.ts';
 import './demo-card.css';
@@ -19,8 +18,8 @@ interface DemoCardProps {
   readonly children: ReactNode;
 }
 
-const loadCover = (demo: Demo): Promise<LoadedItem> =>
-  loadItem(demoItem(demo), demoLecture(demo), loadTarget(demoItem(demo), {}, demo.cover.step));
+const loadCover = async (demo: Demo): Promise<LoadedItem | undefined> =>
+  (await loadParts(demoItem(demo), demoLecture(demo)))[demo.cover.step];
 
 export function DemoCard({ demo, isBrief, children }: DemoCardProps): ReactElement {
   const { value: loaded } = useAsync(useCallback(() => loadCover(demo), [demo]));

@@ -5,14 +5,13 @@ import { emptyLecture, type Lecture } from '../../../course/lecture/lecture.ts';
 import { decksUsedBy } from '../../../course/lecture/pages.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Notice } from '../../../views/ui/Notice.tsx';
-import { newId } from '../../parts/own-lessons/own-lessons.ts';
 import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
 import { Header } from '../../shell/Header.tsx';
 import { useTitle } from '../../parts/workbench/hooks.ts';
 import { lectureAddress, lectureHandoutAddress } from './address.ts';
 import { changesInLecture } from './content/lesson-library.ts';
 import type { Deck } from './decks/deck.ts';
-import { deleteUnusedDecks, saveDeck, savedDeck, sweepDecks } from './decks/deck-store.ts';
+import { deleteUnusedDecks, saveDeck, sweepDecks } from './decks/deck-store.ts';
 import { DeckDrop } from './decks/DeckDrop.tsx';
 import { deckList } from './decks/deck-list.ts';
 import { decksOf } from './decks/find-deck.ts';
@@ -25,17 +24,11 @@ import { importLectureFiles } from './share/import.ts';
 import { type KeyedLecture, readyMadeLectures } from './storage/find-lecture.ts';
 import { addLecture, deleteLecture, type SavedLecture, savedLectures } from './storage/saved-lectures.ts';
 import { hasUnsavedParts } from './storage/unsaved-work.ts';
-import { withInferredReleases } from '../../../course/lecture/releases.ts';
+import { copyLecture } from './storage/copy-lecture.ts';
 import { useAsync } from '../../shell/useAsync.ts';
 
 async function editCopyOf(lecture: Lecture): Promise<void> {
-  const key = newId();
-  // The copy must outlast the site or page that its decks came with.
-  for (const deck of (await decksOf(lecture)).decks) if (!(await savedDeck(deck.name))) await saveDeck(deck);
-  location.hash = lectureAddress(
-    await addLecture({ ...(await withInferredReleases(lecture)), id: key.replace('own', 'lecture') }, key),
-    'edit',
-  );
+  location.hash = lectureAddress(await copyLecture(lecture), 'edit');
 }
 
 /** Its decks are held in memory for Undo. */

@@ -11,17 +11,25 @@ import {
 import { plural } from '../../../engine/words.ts';
 import { LoadFailureNotice, Loading } from '../../../views/ui/lazy.tsx';
 import type { SearchItem } from '../../learn/search/documents.ts';
-import { bestMatch, findSteps, loadStepIndex } from './content/step-search.ts';
+import { bestMatch, findSteps, loadStepIndex, type StepGroup } from './content/step-search.ts';
 import { useAsync } from '../../shell/useAsync.ts';
 
 interface StepFinderProps {
   /** The buttons for a step, or for all steps of a lesson. */
   readonly actions: (found: SearchItem, steps: readonly SearchItem[]) => ReactNode;
+  readonly label?: string;
+  /** Further results, above the lessons. */
+  readonly above?: (query: string, groups: readonly StepGroup[]) => ReactNode;
   /** Called on Enter in the search field, with the best match. */
   readonly onSubmit?: (found: SearchItem) => void;
 }
 
-export function StepFinder({ actions, onSubmit }: StepFinderProps): ReactElement {
+export function StepFinder({
+  actions,
+  label = 'Search steps',
+  above,
+  onSubmit,
+}: StepFinderProps): ReactElement {
   const { value: index, error } = useAsync(loadStepIndex);
   const [typed, setTyped] = useState('');
   const [expanded, setExpanded] = useState<string>();
@@ -39,7 +47,7 @@ export function StepFinder({ actions, onSubmit }: StepFinderProps): ReactElement
   return (
     <div className="lecture-form">
       <label>
-        Search steps
+        {label}
         <input
           ref={input}
           value={typed}
@@ -54,10 +62,11 @@ export function StepFinder({ actions, onSubmit }: StepFinderProps): ReactElement
         />
       </label>
       <p role="status" className="mute">
-        {groups && plural(groups.length, 'lesson')}
+        {groups && (query !== '' || !above) && plural(groups.length, 'lesson')}
         {index?.broken.map((title) => `. Your lesson “${title}” is left out because it has errors`)}
       </p>
       <div className="lecture-finder">
+        {above?.(query, groups ?? [])}
         {error !== undefined ? <LoadFailureNotice /> : !groups && <Loading />}
         {groups?.map(({ lesson, steps, matches }) => (
           <section key={lesson.lesson}>

@@ -79,7 +79,7 @@ export const Thumbnail = memo(function Thumbnail({
         ) : (
           <StopPicture
             index={stop}
-            key={`${of.item.target} ${of.target.lesson.script}`}
+            key={`${of.item.target} ${of.item.from ?? ''} ${of.target.lesson.script}`}
             target={of.target}
             width={width}
           />

@@ -17,6 +17,8 @@ export interface Demo {
   readonly names: readonly string[];
   /** Phrases that the text of such a slide is likely to have. */
   readonly phrases: readonly string[];
+  /** Phrases with which a slide gives away the attack or the rule of its challenge. */
+  readonly givesAway?: readonly string[];
   /** The chosen stops, followed by the what-if. It has the title and the time. */
   readonly lesson: Lesson;
 }

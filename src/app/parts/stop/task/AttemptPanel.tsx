@@ -1,5 +1,5 @@
 /** The feedback and the buttons of a challenge, a lesson's task and a puzzle. */
-import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactElement, type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { adviceFor, type TaskAdvice } from '../../../../course/lesson/task/advice.ts';
 import { allows, canSettle } from '../../../../course/lesson/task/moves.ts';
@@ -18,6 +18,7 @@ import { Sentences } from './Sentences.tsx';
 import { deliversAtOnce, hasMessageMenus, playMove } from '../../workbench/task-input.ts';
 import { currentAdvice } from './task-marks.ts';
 import { moveInWords, taskWords } from './task-words.ts';
+import { HintsInWordsOnly } from './words-only.ts';
 import './attempt.css';
 
 export interface AttemptPanelProps {
@@ -99,9 +100,10 @@ export function AttemptPanel({
   const isSearching = !isGuarded(stage) && state !== 'solved';
   // In a lesson, Next runs the rounds and shows the solution.
   const hasNext = task.kind === 'challenge';
+  const isInWords = use(HintsInWordsOnly);
   const hint = (): void => {
     player.finish();
-    if (ideas < task.hints.length) setIdeas(ideas + 1);
+    if (isInWords || ideas < task.hints.length) setIdeas((ideas % task.hints.length) + 1);
     else player.store.setState({ hint: { taskState, advice: adviceFor(open, run, index) } });
   };
   const root = useRef<HTMLDivElement>(null);
@@ -157,7 +159,9 @@ export function AttemptPanel({
             {settleLabel(run)}
           </Button>
         )}
-        {isSearching && <Button onClick={hint}>Hint</Button>}
+        {isSearching && (!isInWords || (task.hints.length > 0 && stage.name === 'attempt')) && (
+          <Button onClick={hint}>Hint</Button>
+        )}
         {isReplayed(stage) && <ReplayControls {...{ player, challenge, stage }} />}
         {stage.name === 'outcome' && stage.moment === undefined && !isDrawing && !challenge.rule?.flaws && (
           <Button onClick={() => player.dispatch({ kind: 'retry' })}>Try another attack</Button>

@@ -1,4 +1,4 @@
-/** The room's challenge on a student's phone. It is the reader's screen, without Show me, and sends a win to the lecturer. */
+/** The room's challenge on a student's phone. It is the reader's screen, with hints only in words, and sends a win to the lecturer. */
 import { type ReactElement, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
@@ -11,6 +11,7 @@ import { usePage } from '../../../parts/controls/usePage.ts';
 import { nextLabel, StepBlocks } from '../../../parts/stop/LessonColumn.tsx';
 import { useRevealStop } from '../../../parts/stop/reveal-stop.ts';
 import { useTaskState } from '../../../parts/stop/task/useTaskState.ts';
+import { HintsInWordsOnly } from '../../../parts/stop/task/words-only.ts';
 import { useStopView } from '../../../parts/stop/useStopView.ts';
 import { hasMoves } from '../../../parts/workbench/task-input.ts';
 import { undoShortcuts } from '../../../parts/workbench/undo.ts';
@@ -35,7 +36,9 @@ export function PhoneChallenge({ instead, ...props }: PhoneChallengeProps): Reac
   if (!opened) return opened === null ? instead : <Loading />;
   return (
     <ErrorBoundary key={opened.trace} instead={() => instead}>
-      <ChallengeScreen {...props} lessonPlayer={opened.lessonPlayer} />
+      <HintsInWordsOnly value>
+        <ChallengeScreen {...props} lessonPlayer={opened.lessonPlayer} />
+      </HintsInWordsOnly>
     </ErrorBoundary>
   );
 }

@@ -3,13 +3,13 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { OpenTask } from '../../../../course/lesson/task/task.ts';
 import type { Track } from '../../../../playback/player/position.ts';
 import type { SentAttack } from '../../../../playback/voting/messages.ts';
-import { judgeAttack, type WinningAttack } from './attack.ts';
+import { judgeAttack, type WinningAttack, withoutSpareMoves } from './attack.ts';
 
 const SLICE_MS = 4;
 /** Each new count renders the screen. */
 const REPORT_MS = 250;
 
-/** The most common spelling of one idea, and how many phones had that idea. */
+/** The most common spelling of one idea without its spare moves, and how many phones had that idea. */
 export interface CountedAttack extends WinningAttack {
   readonly phones: number;
   /** Every spelling. The most common one may change while an attack is shown. */
@@ -29,6 +29,7 @@ export const countPhones = (attacks: readonly { readonly phones: number }[]): nu
 export function createAttackTally(open: OpenTask): AttackTally {
   const store = createStore<readonly CountedAttack[]>(() => []);
   const verdicts = new Map<string, WinningAttack | undefined>();
+  const shortened = new Map<string, WinningAttack>();
   let sent: readonly SentAttack[] = [];
   let work: Generator<void, void> | undefined;
   let reported = -Infinity;
@@ -36,10 +37,15 @@ export function createAttackTally(open: OpenTask): AttackTally {
   function report(): void {
     const byIdea = new Map<string, CountedAttack>();
     for (const { moves, phones } of sent) {
-      const win = verdicts.get(moves);
-      if (!win) continue;
+      const whole = verdicts.get(moves);
+      if (!whole) continue;
+      const win = shortened.get(moves) ?? whole;
       const first = byIdea.get(win.idea) ?? { ...win, phones: 0, tracks: [] };
-      byIdea.set(win.idea, { ...first, phones: first.phones + phones, tracks: [...first.tracks, win.track] });
+      byIdea.set(win.idea, {
+        ...first,
+        phones: first.phones + phones,
+        tracks: [...first.tracks, win.track, whole.track],
+      });
     }
     reported = performance.now();
     store.setState(
@@ -48,13 +54,22 @@ export function createAttackTally(open: OpenTask): AttackTally {
     );
   }
 
+  /** Every win is counted before any is shortened, which takes longer. */
   function* judgeAll(): Generator<void, void> {
-    for (let next; (next = sent.find(({ moves }) => !verdicts.has(moves)));) {
+    for (;;) {
+      const { moves } =
+        sent.find((one) => !verdicts.has(one.moves)) ??
+        sent.find((one) => verdicts.get(one.moves) && !shortened.has(one.moves)) ??
+        {};
+      if (moves === undefined) return;
+      const win = verdicts.get(moves);
+      // Whatever a phone sends, it must not end the presentation.
       try {
-        verdicts.set(next.moves, yield* judgeAttack(open, next.moves));
+        if (win) shortened.set(moves, yield* withoutSpareMoves(open, win));
+        else verdicts.set(moves, yield* judgeAttack(open, moves));
       } catch {
-        // Whatever a phone sends, it must not end the presentation.
-        verdicts.set(next.moves, undefined);
+        if (win) shortened.set(moves, win);
+        else verdicts.set(moves, undefined);
       }
       yield;
     }

@@ -5,6 +5,7 @@ import {
   makeMove,
   type Move,
   movesIn,
+  repeatMove,
 } from '../../../../course/lesson/task/moves.ts';
 import { attemptStatus, attemptWith, type OpenTask } from '../../../../course/lesson/task/task.ts';
 import { mayHappen } from '../../../../engine/enabled.ts';
@@ -28,6 +29,7 @@ export function writeAttack(open: OpenTask, { branch }: Run, index: number): str
 
 export interface WinningAttack {
   readonly track: Track;
+  readonly known: readonly KnownMove[];
   /** A sentence for each move. */
   readonly moves: readonly string[];
   /** The same for attacks that differ only in the names of the nodes, or in the order of moves at different nodes. */
@@ -76,6 +78,7 @@ export function* judgeAttack(open: OpenTask, written: string): Generator<void, W
       const moves = movesIn(open, run.branch, index);
       return {
         track: trackOf(open, run),
+        known: moves,
         moves: moves.map((one) => moveInWords(run, one)),
         idea: ideaOf(run, moves),
       };
@@ -84,6 +87,31 @@ export function* judgeAttack(open: OpenTask, written: string): Generator<void, W
     yield;
   }
   return undefined;
+}
+
+/** The attack without one move, and without those that are then impossible, if that still wins. */
+function* without(
+  open: OpenTask,
+  { known }: WinningAttack,
+  at: number,
+): Generator<void, WinningAttack | undefined> {
+  const run = attemptWith(open);
+  for (const move of known.toSpliced(at, 1)) {
+    repeatMove(open, run, move);
+    const written = writeAttack(open, run, latest(run).index);
+    if (written !== undefined) return yield* judgeAttack(open, written);
+    yield;
+  }
+  return undefined;
+}
+
+/** Takes moves out until the attack needs every one. Yields after each move that it tries. */
+export function* withoutSpareMoves(open: OpenTask, attack: WinningAttack): Generator<void, WinningAttack> {
+  for (let at = 0; at < attack.known.length; at++) {
+    const shorter = yield* without(open, attack, at);
+    if (shorter && shorter.known.length < attack.known.length) return yield* withoutSpareMoves(open, shorter);
+  }
+  return attack;
 }
 
 /** Whether the lecturer's browser will count this attack. */

@@ -6,7 +6,7 @@ import { fakeTime } from '../../../../../tools/testing/fake-time.ts';
 import { compressJson, decompressJson } from '../../../../course/encoding/deflate.ts';
 import { type Inline, plain } from '../../../../course/lesson/lesson.ts';
 import { adviceFor } from '../../../../course/lesson/task/advice.ts';
-import { makeMove, movesIn } from '../../../../course/lesson/task/moves.ts';
+import { makeMove, movesIn, repeatMove } from '../../../../course/lesson/task/moves.ts';
 import { attemptStatus, attemptWith, type OpenTask } from '../../../../course/lesson/task/task.ts';
 import { fingerprint } from '../../../../engine/fingerprint.ts';
 import { createLessonPlayer, type LessonPlayer } from '../../../../playback/player/lesson-player.ts';
@@ -17,7 +17,7 @@ import { allProtocols, protocolCalled } from '../../../../protocols/index.ts';
 import { forkRun, latest, type Run } from '../../../../simulator/drivers/run.ts';
 import { plainSentences, taskWords } from '../../../parts/stop/task/task-words.ts';
 import { screenOf } from '../screen.ts';
-import { countsInClass, judgeAttack, writeAttack } from './attack.ts';
+import { countsInClass, judgeAttack, withoutSpareMoves, writeAttack } from './attack.ts';
 import { countPhones, createAttackTally } from './attack-tally.ts';
 import { challengeId, receivedChallenge } from './sent-challenge.ts';
 
@@ -38,13 +38,14 @@ const published = (projector: LessonPlayer) => screenOf(projector, undefined, {}
 const written = (open: OpenTask, run: Run) => writeAttack(open, run, latest(run).index);
 const stateOf = ({ player }: LessonPlayer) => fingerprint(player.moment().world);
 
-function judged(open: OpenTask, moves: string) {
-  const judging = judgeAttack(open, moves);
+function finished<T>(work: Generator<void, T>) {
   for (;;) {
-    const step = judging.next();
+    const step = work.next();
     if (step.done) return step.value;
   }
 }
+
+const judged = (open: OpenTask, moves: string) => finished(judgeAttack(open, moves));
 
 function pressUntil(lessonPlayer: LessonPlayer, stage: string) {
   for (let i = 0; i < 40 && lessonPlayer.player.task()!.at.stage.name !== stage; i++) {
@@ -97,6 +98,15 @@ describe.each(CHALLENGES)('$id', (one) => {
   }
 
   it('plays a phone’s win on the projector', () => expectWinsToCount([1]));
+  it('shortens a win to one that still counts, and that has no spare move', () => {
+    const { weak } = one.challenge;
+    const run = winFrom(weak, 3);
+    const short = finished(withoutSpareMoves(weak, judged(weak, written(weak, run)!)!));
+    const again = attemptWith(weak);
+    for (const move of short.known) repeatMove(weak, again, move);
+    expect(countsInClass(weak, written(weak, again)!)).toBe(true);
+    expect(finished(withoutSpareMoves(weak, short))).toBe(short);
+  });
   it('counts every win from the menus', { tags: 'slow' }, () =>
     expectWinsToCount(Array.from({ length: 25 }, (_, i) => i + 2)),
   );
@@ -218,8 +228,13 @@ describe('the tally', () => {
     const wins = tallyOf([longer!, 4], [mirrored!, 3], [usual!, 1], [reordered!, 1]);
     expect(wins.map(({ phones, moves }) => [phones, moves.length, moves[0]])).toEqual([
       [5, 4, 'Fire S2’s election timer'],
-      [4, 8, 'Fire S1’s election timer'],
+      [4, 6, 'Fire S1’s election timer'],
     ]);
+  });
+
+  it('joins attacks that differ only in spare moves, and plays them without those', () => {
+    const wins = tallyOf([attack('1 3 13 12 32'), 2], [attack('2 1 3 12 32'), 1], [attack('1 3 12 32'), 1]);
+    expect(wins.map(({ phones, moves }) => [phones, moves.length])).toEqual([[4, 4]]);
   });
 
   it('counts nothing that does not win by allowed moves', () => {

@@ -16,7 +16,7 @@ import { Header } from '../../../shell/Header.tsx';
 import { SAVE_STATUS_TEXT } from '../../../shell/autosave.ts';
 import { useTitle } from '../../../parts/workbench/hooks.ts';
 import { lectureAddress, lectureHandoutAddress } from '../address.ts';
-import { createItemLoader, type LoadedItem, totalSeconds } from '../content/load-items.ts';
+import { createItemLoader, type LoadedItem, secondsOnPhones, totalSeconds } from '../content/load-items.ts';
 import { blankTarget } from '../content/load-target.ts';
 import { DeckDrop } from '../decks/DeckDrop.tsx';
 import { DECK_FILE_TYPES } from '../decks/read-deck.ts';
@@ -28,8 +28,7 @@ import { useMissingDecks } from '../share/useMissingDecks.tsx';
 import { findLecture } from '../storage/find-lecture.ts';
 import { isUnsavedLecture, savedLecture } from '../storage/saved-lectures.ts';
 import { useAsync } from '../../../shell/useAsync.ts';
-import { AddDemosDialog } from './AddDemosDialog.tsx';
-import { AddStepsDialog } from './AddStepsDialog.tsx';
+import { AddDialog } from './AddDialog.tsx';
 import { ChangesNotice } from './ChangesNotice.tsx';
 import { ConflictNotice } from './ConflictNotice.tsx';
 import { createDraft, type LectureDraft } from './draft.ts';
@@ -88,11 +87,12 @@ function Builder({
 }): ReactElement {
   const { key } = draft;
   const { lecture, status, undo, redo } = useStore(draft.store);
-  const [dialog, setDialog] = useState<'demos' | 'steps' | 'export'>();
+  const [dialog, setDialog] = useState<'add' | 'export'>();
   const [loadItems, setLoadItems] = useState(createItemLoader);
   const settled = useDeferredValue(lecture);
   const { value: items = NO_ITEMS } = useAsync(useCallback(() => loadItems(settled), [loadItems, settled]));
   const excess = useMemo(() => oversize(writeLecture(settled)), [settled]);
+  const onPhones = secondsOnPhones(items);
   const loaded = new Map(items.map((one) => [one.item.id, one]));
   const suggestions = useSuggestions(items, lecture.items);
   const actions = useItemActions(draft, itemId);
@@ -166,8 +166,7 @@ function Builder({
           </div>
           <div className="flow">
             <FileButton label="Add PDF or images" accept={DECK_FILE_TYPES} onFiles={missing.add} />
-            <Button onClick={() => setDialog('demos')}>Add demonstration</Button>
-            <Button onClick={() => setDialog('steps')}>Add steps</Button>
+            <Button onClick={() => setDialog('add')}>Add demonstration or lesson</Button>
             <Button onClick={() => addBlank('slide')}>Add slide</Button>
             <Button onClick={() => actions.chooseMoment(false)}>Add lab moment</Button>
             <Button onClick={() => addBlank('practice', 'raft-election/1')}>Add practice problem</Button>
@@ -176,13 +175,15 @@ function Builder({
               <b>
                 {plural(lecture.items.length, 'item')}, {formatMinutes(Math.round(totalSeconds(items) / 60))}
               </b>
+              {onPhones > 0 &&
+                ` (${formatMinutes(Math.round((totalSeconds(items) + onPhones) / 60))} with challenges on phones)`}
             </p>
           </div>
           <ConflictNotice draft={draft} />
           <ChangesNotice draft={draft} lecture={settled} onSelect={actions.select} />
           {missing.status}
           {decks.status}
-          <SuggestionsNotice {...offer} onReview={() => setDialog('demos')} />
+          <SuggestionsNotice {...offer} onReview={() => setDialog('add')} />
           {status !== 'refused' && lecture.items.length > 0 && (
             <BackupOffer id={key} subject="this lecture" />
           )}
@@ -216,10 +217,7 @@ function Builder({
         )}
         {!selected && <DeckDrop onFiles={missing.add} />}
       </main>
-      {dialog === 'demos' && <AddDemosDialog {...offer} onClose={() => setDialog(undefined)} />}
-      {dialog === 'steps' && (
-        <AddStepsDialog items={lecture.items} actions={actions} onClose={() => setDialog(undefined)} />
-      )}
+      {dialog === 'add' && <AddDialog {...offer} onClose={() => setDialog(undefined)} />}
       {dialog === 'export' && <ExportDialog of={{ key, lecture }} onClose={() => setDialog(undefined)} />}
     </div>
   );

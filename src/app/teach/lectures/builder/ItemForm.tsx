@@ -1,15 +1,16 @@
 /** The fields of the selected item, and its preview. */
 import { type ClipboardEvent, type ReactElement, type ReactNode, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { withItemChanged } from '../../../../course/lecture/edits.ts';
 import {
   canAsk,
+  DEFAULT_SECONDS,
   type ItemKind,
   LAYOUTS,
   type LectureItem,
   type SlideLayout,
 } from '../../../../course/lecture/lecture.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
-import { clamp } from '../../../../views/ui/clamp.ts';
 import { Notice } from '../../../../views/ui/Notice.tsx';
 import { pathsFor } from '../../../create/editor/image-files.ts';
 import { useFileDrop } from '../../../create/editor/useFileDrop.ts';
@@ -20,6 +21,9 @@ import { PresentLink } from '../PresentLink.tsx';
 import { addImages } from './add-images.ts';
 import type { LectureDraft } from './draft.ts';
 import { ItemPreview } from './ItemPreview.tsx';
+import { MinutesField } from './MinutesField.tsx';
+import { EditSource } from './EditSource.tsx';
+import { PassageRange, PassageSentences } from './PassageFields.tsx';
 import { QuestionList } from './QuestionList.tsx';
 import { TargetFields } from './TargetFields.tsx';
 import { useDividedText } from './useDividedText.ts';
@@ -39,8 +43,8 @@ interface ItemFormProps {
 const TEXT_LABELS: Readonly<Record<ItemKind, string>> = {
   slide: 'Slide text',
   page: 'Description, for screen readers and below the page in the students’ copy',
-  demo: 'Introduction, shown before the demonstration begins',
-  step: 'Introduction, shown before the step begins',
+  demo: 'Introduction, shown before the first stop',
+  step: 'Introduction, shown before the first stop',
   lab: 'Text beside the figure',
   practice: 'Text above the problem',
 };
@@ -49,9 +53,6 @@ const LAYOUT_LABELS: Readonly<Record<SlideLayout, string>> = {
   title: 'Title slide',
   image: 'Image beside text',
 };
-
-const MAX_MINUTES = 600;
-const inMinutes = (seconds: number): number => Number((seconds / 60).toFixed(2));
 
 export function ItemForm({
   draft,
@@ -62,6 +63,7 @@ export function ItemForm({
   children,
 }: ItemFormProps): ReactElement {
   const { id, kind } = item;
+  const pageSeconds = useStore(draft.store, ({ lecture }) => lecture.pageSeconds);
   const text = useRef<HTMLTextAreaElement>(null);
   const [{ prose, blocks }, textWith] = useDividedText(item);
   const [imageErrors, setImageErrors] = useState<readonly string[]>([]);
@@ -81,6 +83,7 @@ export function ItemForm({
     event.preventDefault();
     onFiles([...files]);
   };
+  const passage = loaded?.target.passage;
   const problems = [loaded?.error ?? [], loaded?.warnings ?? [], imageErrors].flat();
   return (
     <section className="builder-form" aria-label={`Item ${index + 1}`}>
@@ -104,26 +107,22 @@ export function ItemForm({
               onChange={({ target }) => set({ title: target.value })}
             />
           </label>
-          <label>
-            Minutes
-            <input
-              type="number"
-              min={0}
-              max={MAX_MINUTES}
-              step="any"
-              value={item.seconds === undefined ? '' : inMinutes(item.seconds)}
-              placeholder={loaded && String(inMinutes(usualSeconds(loaded)))}
-              onChange={({ target }) =>
-                set({
-                  seconds:
-                    target.value === ''
-                      ? undefined
-                      : Math.round(clamp(target.valueAsNumber, 0, MAX_MINUTES) * 60),
-                })
-              }
+          <MinutesField
+            label={kind === 'page' ? 'Minutes for this one' : 'Minutes'}
+            seconds={item.seconds}
+            usual={loaded && usualSeconds(loaded)}
+            onChange={(seconds) => set({ seconds })}
+          />
+          {kind === 'page' && (
+            <MinutesField
+              label="Minutes per page"
+              seconds={pageSeconds}
+              usual={DEFAULT_SECONDS.page}
+              onChange={(seconds) => draft.edit((old) => ({ ...old, pageSeconds: seconds }), 'pageSeconds')}
             />
-          </label>
+          )}
         </div>
+        {passage && <PassageRange item={item} passage={passage} onChange={set} />}
         <label>
           {TEXT_LABELS[kind]}
           <textarea
@@ -188,6 +187,12 @@ export function ItemForm({
       </div>
       <div className="builder-beside">
         <ItemPreview loaded={loaded} />
+        {passage && (
+          <div className="lecture-form">
+            <PassageSentences item={item} passage={passage} onChange={set} />
+            <EditSource {...{ draft, item, passage }} />
+          </div>
+        )}
         {children}
       </div>
     </section>

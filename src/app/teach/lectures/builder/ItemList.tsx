@@ -1,8 +1,9 @@
 /** The items in order. They are reordered by dragging, or with Alt and the arrow keys. */
 import { type KeyboardEvent, type ReactElement, useEffect, useRef, useState } from 'react';
 import type { LectureItem } from '../../../../course/lecture/lecture.ts';
+import { namedRanges } from '../../../../course/lecture/passage.ts';
 import { clockText } from '../../../parts/presentation/pace.ts';
-import { KIND_LABELS, type LoadedItem, titleOf, usualSeconds } from '../content/load-items.ts';
+import { KIND_LABELS, type LoadedItem, usualSeconds, wholeTitleOf } from '../content/load-items.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
 import type { ItemActions } from './useItemActions.ts';
 import { hasDemo, type DemoSuggestion } from './useSuggestions.ts';
@@ -12,6 +13,18 @@ interface ItemListProps {
   readonly loaded: ReadonlyMap<string, LoadedItem>;
   readonly suggestions: readonly DemoSuggestion[];
   readonly actions: ItemActions;
+}
+
+/** A part of a demonstration says which. */
+function kindOf({ item, error, target: { passage, protocol } }: LoadedItem): string {
+  if (!passage || error !== undefined) return KIND_LABELS[item.kind];
+  if ((item.from ?? item.to) === undefined) return passage.demo ? KIND_LABELS.demo : protocol.title;
+  const [first, last] = passage.range;
+  const [name] =
+    namedRanges(passage.lesson, passage.stops).find(([, range]) => range.join() === passage.range.join()) ??
+    [];
+  if (name === 'Everything') return 'Lesson';
+  return name ?? (first === last ? `Stop ${first + 1}` : `Stops ${first + 1} to ${last + 1}`);
 }
 
 export function ItemList({ items, loaded, suggestions, actions }: ItemListProps): ReactElement {
@@ -36,11 +49,11 @@ export function ItemList({ items, loaded, suggestions, actions }: ItemListProps)
     <section className="builder-list" aria-label="Items">
       <p className="mute" id="builder-help">
         {items.length === 0
-          ? 'This lecture is empty. Start with your own slides, or with Add demonstration.'
+          ? 'This lecture is empty. Start with your own slides, or add a demonstration.'
           : 'To reorder, drag an item or press Alt with ↑ or ↓.'}
       </p>
       <ol ref={list}>
-        {items.map(({ id, kind, seconds }, i) => {
+        {items.map(({ id, seconds }, i) => {
           const item = loaded.get(id);
           return (
             <li
@@ -77,13 +90,11 @@ export function ItemList({ items, loaded, suggestions, actions }: ItemListProps)
                 <Thumbnail of={item} width={112} />
                 {item ? (
                   <p>
-                    <b dir="auto">{titleOf(item)}</b>
+                    <b dir="auto">{wholeTitleOf(item)}</b>
                     <small>
-                      {kind === 'step' && item.error === undefined
-                        ? item.target.protocol.title
-                        : KIND_LABELS[kind]}{' '}
-                      · {clockText(seconds ?? usualSeconds(item))}
+                      {kindOf(item)} · {clockText(seconds ?? usualSeconds(item))}
                       {item.questions.length > 0 && ' · Question'}
+                      {item.item.reworded !== undefined && ' · Reworded'}
                       {item.item.notes !== '' && ' · Notes'}
                       {suggestions.some(({ after, demo }) => after === id && !hasDemo(items, demo)) && (
                         <span className="builder-suggested"> · Suggestion</span>

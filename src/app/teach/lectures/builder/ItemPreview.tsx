@@ -1,28 +1,12 @@
-/** The selected item's picture, and what it will say. */
+/** The selected item's picture. */
 import { type ReactElement, useRef } from 'react';
-import type { Demo } from '../../../../course/lesson/course/demo.ts';
-import { questionsOf } from '../../../../course/lesson/questions.ts';
 import { useSize } from '../../../../views/shared/drawing/size.ts';
-import { InlineText, ProseView } from '../../../parts/stop/ProseView.tsx';
 import type { LoadedItem } from '../content/load-items.ts';
 import { Thumbnail } from '../Thumbnail.tsx';
-
-const DemoOutline = ({ demo: { lesson, summary } }: { readonly demo: Demo }): ReactElement => (
-  <>
-    <p>{summary}</p>
-    <p>
-      <b>Question:</b> <InlineText text={questionsOf(lesson)[0]!.prediction.question} />
-    </p>
-    <p>
-      <b>At the end:</b> <InlineText text={lesson.steps.at(-1)!.headlines![0]!} />
-    </p>
-  </>
-);
 
 export function ItemPreview({ loaded }: { readonly loaded: LoadedItem | undefined }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  const source = loaded?.item.kind === 'step' && loaded.error === undefined && loaded.target;
   const page = loaded?.target.page;
   const notes = page?.deck.pages[page.number - 1]!.notes;
   return (
@@ -37,24 +21,10 @@ export function ItemPreview({ loaded }: { readonly loaded: LoadedItem | undefine
           The {notes.side} half of this page holds speaker notes. Only the presenter view shows it.
         </p>
       )}
-      {loaded?.target.demo && <DemoOutline demo={loaded.target.demo} />}
-      {source && (
-        <>
-          <p className="mute">
-            Step {source.lesson.steps.indexOf(source.step) + 1} of “{source.lesson.title}”
-          </p>
-          {source.step.blocks.map((block, i) =>
-            block.kind === 'prose' ? (
-              <ProseView key={i} prose={block.prose} />
-            ) : (
-              block.kind === 'predict' && (
-                <p key={i}>
-                  <b>Question:</b> <InlineText text={block.question} />
-                </p>
-              )
-            ),
-          )}
-        </>
+      {loaded?.target.passage && (
+        <p className="mute">
+          {loaded.target.demo?.summary || `From the lesson “${loaded.target.lesson.title}”`}
+        </p>
       )}
     </div>
   );

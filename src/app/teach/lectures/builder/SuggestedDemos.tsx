@@ -1,7 +1,8 @@
 /** Offers the suggested demonstrations: all at once above the builder, and each on a card. */
 import { type ReactElement, useState } from 'react';
 import { plural } from '../../../../engine/words.ts';
-import type { LectureItem } from '../../../../course/lecture/lecture.ts';
+import { isFromLesson, type LectureItem } from '../../../../course/lecture/lecture.ts';
+import { hasChallenge } from '../../../../course/lesson/course/demo.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { Notice } from '../../../../views/ui/Notice.tsx';
 import { demoItem } from '../content/demo-library.ts';
@@ -55,7 +56,11 @@ export function SuggestedDemos({ suggestions, items, actions }: SuggestionsProps
       <h2 className="label">Suggested</h2>
       <ul className="demo-cards">
         {suggestions.map(({ demo, after }) => {
-          const at = items.findIndex(({ id }) => id === after);
+          const follows = items.findIndex(({ id }) => id === after);
+          const answer = hasChallenge(demo)
+            ? items.findIndex(({ kind }, i) => i > follows && !isFromLesson(kind))
+            : -1;
+          const at = answer < 0 ? follows : answer;
           const isAdded = hasDemo(items, demo);
           return (
             <DemoCard key={demo.id} demo={demo}>
@@ -66,7 +71,7 @@ export function SuggestedDemos({ suggestions, items, actions }: SuggestionsProps
                 {isAdded ? 'Added' : 'Add'}
               </Button>
               <small className="mute">
-                after {at + 1}: <bdi>{items[at]!.title}</bdi>
+                {answer < 0 ? 'after' : 'before the answer on'} {at + 1}: <bdi>{items[at]!.title}</bdi>
               </small>
             </DemoCard>
           );

@@ -9,7 +9,7 @@ import { routeIn } from '../../../../playback/links/lab-moment.ts';
 import { writeRoute } from '../../../../playback/links/route.ts';
 import { useStableCallback } from '../../../../views/shared/drawing/memo.ts';
 import { setMomentRequest } from '../../../experiment/lab/lecture-link.ts';
-import { wholeItemId } from '../content/demo-parts.ts';
+import { wholeItemId } from '../content/item-parts.ts';
 import type { LectureDraft } from './draft.ts';
 
 export interface ItemActions {
@@ -65,7 +65,7 @@ export function useItemActions(
     addAfter(added) {
       if (!hasRoomFor(added)) return;
       edit((old) =>
-        added.reduce(
+        added.reduceRight(
           (lecture, [after, item]) =>
             withItemsAt(lecture, lecture.items.findIndex(({ id }) => id === after) + 1, [item]),
           old,

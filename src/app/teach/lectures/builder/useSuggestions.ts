@@ -40,7 +40,7 @@ export function useSuggestions(
       () =>
         void loadDemos().then(
           (demos) => isCurrent && setSuggestions(suggestionsFor(loaded, demos)),
-          // Add demonstration says why there are none.
+          // The Add dialog says why there are none.
           () => undefined,
         ),
       DELAY_MS,

@@ -10,9 +10,11 @@ import {
   type Prose,
   type Step,
 } from '../../../../course/lesson/lesson.ts';
-import { partsOf } from './demo-parts.ts';
+import { phoneSeconds } from '../../../../course/lesson/teaching-time.ts';
+import { partsOf } from './item-parts.ts';
 import { warningsOf } from './item-warnings.ts';
-import { blankTarget, type LoadedTarget, loadTarget } from './load-target.ts';
+import { keptStops, secondsOf } from './load-passage.ts';
+import { blankTarget, type LoadedTarget, loadTargets } from './load-target.ts';
 import { withQuestions } from './own-questions.ts';
 import { answersProse } from './problem-prose.ts';
 import { withTopics } from '../../../../course/lesson/default-pictures.ts';
@@ -49,9 +51,20 @@ export const isSlideAt = ({ item, error }: LoadedItem, stop: number): boolean =>
 export const titleOf = ({ step, questions }: LoadedItem): string =>
   step.title || plain(questions[0]?.question ?? []) || 'Untitled slide';
 
-/** The time of an item that has none of its own. For a demonstration, that of all its parts. */
-export const usualSeconds = ({ target: { demo, seconds } }: LoadedItem): number =>
-  demo ? 60 * demo.lesson.minutes : seconds;
+/** The title in a list of items. A passage of several steps is named after its lesson. */
+export function wholeTitleOf(first: LoadedItem): string {
+  const { item, target } = first;
+  const steps = new Set(target.passage && keptStops(target.passage).map(({ step }) => step));
+  return steps.size > 1 ? item.title || target.lesson.title : titleOf(first);
+}
+
+/** The time of an item that has none of its own. For a passage, that of all its parts. */
+export const usualSeconds = ({ target: { passage, seconds } }: LoadedItem): number =>
+  passage ? secondsOf(passage, keptStops(passage)) : seconds;
+
+/** What the challenges add when the class plays them on phones. */
+export const secondsOnPhones = (items: readonly LoadedItem[]): number =>
+  items.reduce((sum, { step }) => sum + phoneSeconds(step), 0);
 
 export const totalSeconds = (items: readonly LoadedItem[]): number =>
   items.reduce((sum, { step }) => sum + step.time, 0);
@@ -59,7 +72,7 @@ export const totalSeconds = (items: readonly LoadedItem[]): number =>
 export async function loadItem(
   item: LectureItem,
   lecture: Lecture,
-  loading = loadTarget(item, lecture.lessons),
+  loading: Promise<LoadedTarget> = loadTargets(item, lecture).then(([first]) => first!),
 ): Promise<LoadedItem> {
   const [bare, error] = await loading.then(
     (found) => [found, undefined] as const,
@@ -116,32 +129,34 @@ export async function loadItem(
   };
 }
 
-async function loadParts(
+export const loadParts = (
   item: LectureItem,
   lecture: Lecture,
-  loading: Promise<LoadedTarget>,
-): Promise<readonly LoadedItem[]> {
-  const whole = await loadItem(item, lecture, loading);
-  const { demo } = whole.target;
-  return demo
-    ? Promise.all(partsOf(item, demo).map(([part, target]) => loadItem(part, lecture, target)))
-    : [whole];
-}
+  loading = loadTargets(item, lecture),
+): Promise<readonly LoadedItem[]> =>
+  loading.then(
+    (targets) =>
+      Promise.all(
+        partsOf(item, targets).map((part, i) => loadItem(part, lecture, Promise.resolve(targets[i]!))),
+      ),
+    async (cause: unknown) => [await loadItem(item, lecture, Promise.reject(cause as Error))],
+  );
 
 /** Loads successive versions of a lecture, and repeats no work for the items that stayed the same. */
 export function createItemLoader(): (lecture: Lecture) => Promise<readonly LoadedItem[]> {
-  const targets = new Map<string, Promise<LoadedTarget>>();
+  const targets = new Map<string, Promise<readonly LoadedTarget[]>>();
   let loaded = new WeakMap<LectureItem, Promise<readonly LoadedItem[]>>();
   let last: Lecture | undefined;
   return (lecture) => {
-    if (last?.lessons !== lecture.lessons) targets.clear();
-    if (last?.lessons !== lecture.lessons || last.definitions !== lecture.definitions) loaded = new WeakMap();
+    const hasOtherTargets = last?.lessons !== lecture.lessons || last.pageSeconds !== lecture.pageSeconds;
+    if (hasOtherTargets) targets.clear();
+    if (hasOtherTargets || last!.definitions !== lecture.definitions) loaded = new WeakMap();
     last = lecture;
     return Promise.all(
       lecture.items.map((item) => {
-        const key = `${item.kind} ${item.release ?? ''} ${item.target}`;
-        if (!targets.has(key)) targets.set(key, loadTarget(item, lecture.lessons));
-        if (!loaded.has(item)) loaded.set(item, loadParts(item, lecture, targets.get(key)!));
+        const key = [item.kind, item.release, item.target, item.from, item.to, item.reworded].join(' ');
+        if (!targets.has(key)) targets.set(key, loadTargets(item, lecture));
+        if (!loaded.has(item)) loaded.set(item, loadParts(item, lecture, targets.get(key)));
         return loaded.get(item)!;
       }),
     ).then((parts) => parts.flat());

@@ -7,7 +7,7 @@ import { findLecture, type KeyedLecture } from '../storage/find-lecture.ts';
 import { demoItem, findDemo } from './demo-library.ts';
 import { libraryOf } from './lesson-library.ts';
 import { createItemLoader, type LoadedItem, loadItem } from './load-items.ts';
-import { loadTarget } from './load-target.ts';
+import { loadTargets } from './load-target.ts';
 
 export interface LoadedLecture extends KeyedLecture {
   readonly items: readonly LoadedItem[];
@@ -39,8 +39,8 @@ async function demoDetour(id: string, lecture: Lecture): Promise<readonly Loaded
   const demo = await findDemo(id.slice(DEMO_PREFIX.length));
   const item = { ...demoItem(demo), seconds: 0 };
   return Promise.all(
-    demo.lesson.steps.map((step, part) =>
-      loadItem({ ...item, id: `${id}/${step.id}` }, lecture, loadTarget(item, {}, part)),
+    (await loadTargets(item, lecture)).map((target) =>
+      loadItem({ ...item, id: `${id}/${target.step.id}` }, lecture, Promise.resolve(target)),
     ),
   );
 }

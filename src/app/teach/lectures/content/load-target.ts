@@ -1,9 +1,10 @@
 /** Loads what an item refers to. Every kind becomes a step of some lesson, with a recorded run. */
 import { DEFAULT_SECONDS, type Lecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
 import { deckLabel, pagePlace } from '../../../../course/lecture/pages.ts';
-import { findProblem, findStep } from '../../../../course/lecture/targets.ts';
-import { budgets } from '../../../../course/lesson/budgets.ts';
-import { type Block, type Lesson, type Step, stepCalled } from '../../../../course/lesson/lesson.ts';
+import { cutStep } from '../../../../course/lecture/passage.ts';
+import { sentencesIn } from '../../../../course/lecture/rewording.ts';
+import { findProblem } from '../../../../course/lecture/targets.ts';
+import { type Block, type Lesson, type Step } from '../../../../course/lesson/lesson.ts';
 import { type Playback, playLesson } from '../../../../course/lesson/playback/playback.ts';
 import type { GeneratedProblem } from '../../../../course/practice/generate.ts';
 import { type LoadedLesson, loadWithFigure, withRuns } from '../../../parts/course/loaded-lesson.ts';
@@ -12,8 +13,8 @@ import { openLabMoment } from '../../../../playback/links/lab-moment.ts';
 import type { ShownPage } from '../decks/draw-page.ts';
 import { findDeck } from '../decks/find-deck.ts';
 import type { Demo } from '../../../../course/lesson/course/demo.ts';
-import { findDemo } from './demo-library.ts';
-import { editionOfItem, libraryOf } from './lesson-library.ts';
+import { keptStops, type LoadedPassage, loadPassage, secondsOf } from './load-passage.ts';
+import { rewordedStep } from './reworded-step.ts';
 import type { LessonStop } from '../../../../course/lesson/stops.ts';
 import { withTopics } from '../../../../course/lesson/default-pictures.ts';
 
@@ -24,6 +25,8 @@ export interface LoadedTarget extends LoadedLesson {
   readonly playback: () => Playback;
   /** The demonstration whose step this is. */
   readonly demo?: Demo;
+  /** The passage that this step is a part of. */
+  readonly passage?: LoadedPassage;
   readonly problem?: GeneratedProblem;
   readonly page?: ShownPage;
   readonly warnings?: readonly string[];
@@ -50,10 +53,43 @@ async function stepOf(lesson: Lesson, index: number, seconds: number): Promise<L
   return { ...loaded, step: lesson.steps[index]!, seconds, playback };
 }
 
-/** An answer counts in the lesson that the demonstration is taken from. */
-async function demoTarget(demo: Demo, part: number): Promise<LoadedTarget> {
-  const target = await stepOf(demo.lesson, part, demo.lesson.steps[part]!.time!);
-  return { ...target, demo, lesson: { ...demo.lesson, identity: demo.source } };
+/** One target for each step of the passage, cut down to the stops that it keeps. */
+async function passageTargets(
+  item: LectureItem,
+  lessons: Lecture['lessons'],
+): Promise<readonly LoadedTarget[]> {
+  const passage = await loadPassage(item, lessons);
+  const { lesson, demo, stops } = passage;
+  const sentences = sentencesIn(item.reworded);
+  const warnings = [
+    ...passage.problems.map((problem) => `The passage may have changed: ${problem}.`),
+    ...[...sentences]
+      .filter(([place]) => !stops.some((stop) => stop.place === place))
+      .map(([, sentence]) => `Your sentence “${sentence}” is not shown, because its stop is gone.`),
+  ];
+  const parts = [...new Set(keptStops(passage).map(({ step }) => step))].map(async (index) => {
+    const [all, kept] = [stops, keptStops(passage)].map((some) => some.filter(({ step }) => step === index));
+    const { stopNumber: first, blocks } = kept![0]!;
+    const whole = await stepOf(lesson, index, secondsOf(passage, kept!));
+    return {
+      ...whole,
+      passage,
+      warnings,
+      // An answer counts in the lesson that the demonstration is taken from.
+      ...(demo && { demo, lesson: { ...lesson, identity: demo.source } }),
+      step: cutStep(rewordedStep(whole.step, all!, sentences), kept!),
+      playback(): Playback {
+        const playback = whole.playback();
+        return {
+          ...playback,
+          stops: playback.stops
+            .slice(first, first + kept!.length)
+            .map((stop, stopNumber) => ({ ...shiftedStop(stop, -blocks[0]), stopNumber })),
+        };
+      },
+    };
+  });
+  return Promise.all(parts);
 }
 
 /** Presentation mode needs a player, so a slide has an idle cluster that is never drawn. */
@@ -72,13 +108,13 @@ const BLANK: Lesson = {
 
 export const blankTarget = (): Promise<LoadedTarget> => stepOf(BLANK, 0, DEFAULT_SECONDS.slide);
 
-async function pageTarget(target: string): Promise<LoadedTarget> {
+async function pageTarget(target: string, seconds: number): Promise<LoadedTarget> {
   const { deck: name, number } = pagePlace(target);
   const [deck, blank] = await Promise.all([findDeck(name), blankTarget()]);
   if (!deck.pages[number - 1])
     throw new Error(`“${deckLabel(name)}” has no page ${number}; use 1 to ${deck.pages.length}`);
   const title = deck.pages[number - 1]!.title || `Page ${number}`;
-  return { ...blank, step: { ...blank.step, title }, seconds: DEFAULT_SECONDS.page, page: { deck, number } };
+  return { ...blank, step: { ...blank.step, title }, seconds, page: { deck, number } };
 }
 
 async function labTarget(link: string): Promise<LoadedTarget> {
@@ -159,36 +195,24 @@ export const shiftedStop = (stop: LessonStop, by: number): LessonStop => ({
   ...(stop.challenge !== undefined && { challenge: stop.challenge + by }),
 });
 
-/** `part` is the index of a demonstration's step. Rejects with a message for the author. */
-export async function loadTarget(
-  { kind, target, release }: Pick<LectureItem, 'kind' | 'target' | 'release'>,
-  lessons: Lecture['lessons'],
-  part = 0,
-): Promise<LoadedTarget> {
-  switch (kind) {
+/** Only a passage may have several parts. Rejects with a message for the author. */
+export async function loadTargets(
+  item: LectureItem,
+  { lessons, pageSeconds = DEFAULT_SECONDS.page }: Pick<Lecture, 'lessons' | 'pageSeconds'>,
+): Promise<readonly LoadedTarget[]> {
+  switch (item.kind) {
     case 'slide':
-      return blankTarget();
+      return [await blankTarget()];
     case 'page':
-      return pageTarget(target);
+      return [await pageTarget(item.target, pageSeconds)];
     case 'lab':
-      return labTarget(target);
+      return [await labTarget(item.target)];
     case 'demo':
-      return demoTarget(
-        await findDemo(target, await editionOfItem({ kind, target, release }, lessons)),
-        part,
-      );
-    case 'step': {
-      const edition = await editionOfItem({ kind, target, release }, lessons);
-      if (edition) {
-        const at = stepCalled(edition, target.split('/')[1]!);
-        return stepOf(edition, at, Math.round(budgets(edition)[at]!));
-      }
-      const { lesson, index, seconds } = await findStep({ target, release }, libraryOf(lessons));
-      return stepOf(lesson, index, seconds);
-    }
+    case 'step':
+      return passageTargets(item, lessons);
     case 'practice': {
-      const wanted = findProblem(target);
-      return problemTarget(await loadProblem(wanted.kind, wanted.seed));
+      const wanted = findProblem(item.target);
+      return [problemTarget(await loadProblem(wanted.kind, wanted.seed))];
     }
   }
 }

@@ -1,5 +1,5 @@
-/** Numbers the items of a lecture as the builder does: a demonstration is one item, however many parts it plays in. */
-import { wholeItemId } from './demo-parts.ts';
+/** Numbers the items of a lecture as the builder does: a passage is one item, however many parts it plays in. */
+import { wholeItemId } from './item-parts.ts';
 import type { LoadedItem } from './load-items.ts';
 
 export interface NumberedItem {
@@ -12,7 +12,7 @@ export interface NumberedItem {
 
 export function numberedItems(items: readonly LoadedItem[]): readonly NumberedItem[] {
   const starts = items.flatMap(({ item, target }, i) =>
-    target.demo && wholeItemId(item.id) !== item.id ? [] : i,
+    target.passage && wholeItemId(item.id) !== item.id ? [] : i,
   );
   return starts.map((index, i) => ({ number: i + 1, index, end: starts[i + 1] ?? items.length }));
 }

@@ -10,7 +10,7 @@ import { PageDialogs } from '../../../parts/controls/PageDialogs.tsx';
 import type { PageState } from '../../../parts/controls/usePage.ts';
 import { HiddenPicture } from '../../../parts/stop/HiddenPicture.tsx';
 import { useStopView } from '../../../parts/stop/useStopView.ts';
-import { titleOf } from '../content/load-items.ts';
+import { wholeTitleOf } from '../content/load-items.ts';
 import { numberedItems } from '../content/numbering.ts';
 import { StepFinder } from '../StepFinder.tsx';
 import { Thumbnail } from '../Thumbnail.tsx';
@@ -91,7 +91,9 @@ function LectureOverview({ player, onFind, onClose }: OverviewProps): ReactEleme
   const matches = numberedItems(player.items)
     .map((one) => ({ ...one, item: player.items[one.index]! }))
     .filter(({ number, item }) =>
-      /^\d+$/.test(wanted) ? String(number).startsWith(wanted) : titleOf(item).toLowerCase().includes(wanted),
+      /^\d+$/.test(wanted)
+        ? String(number).startsWith(wanted)
+        : wholeTitleOf(item).toLowerCase().includes(wanted),
     );
   const go = (index: number): void => {
     onClose();
@@ -131,7 +133,7 @@ function LectureOverview({ player, onFind, onClose }: OverviewProps): ReactEleme
                 <Thumbnail of={item} width={PICTURE.width} />
               )}
               <span>
-                <span className="overview-number">{number}</span> {titleOf(item)}
+                <span className="overview-number">{number}</span> {wholeTitleOf(item)}
               </span>
             </button>
           </li>

@@ -4,14 +4,17 @@ import { useStore } from 'zustand';
 import { numberedItemAt, numberedItems } from '../content/numbering.ts';
 import type { LecturePlayer } from './lecture-player.ts';
 
-/** The place in words, and as a fraction of the lecture. A demonstration that stands alone counts its stops. */
+/** The place in words, and as a fraction of the lecture. A passage that stands alone counts its stops. */
 function placeIn({ items }: LecturePlayer, part: number, stop: number): readonly [string, number] {
   const here = numberedItemAt(items, part);
   if (!here) return ['End', 1];
   const { length } = numberedItems(items);
-  if (!items[part]!.target.demo) return [`${here.number} of ${length}`, here.number / length];
+  if (!items[part]!.target.demo && here.end === here.index + 1)
+    return [`${here.number} of ${length}`, here.number / length];
   const stopsBefore = (end: number): number =>
-    items.slice(here.index, end).flatMap(({ step }) => step.headlines ?? []).length;
+    items
+      .slice(here.index, end)
+      .reduce((sum, { step }) => sum + (step.headlines ?? step.stops ?? []).length, 0);
   const [shown, all] = [stopsBefore(part) + stop + 1, stopsBefore(here.end)];
   return [
     length > 1 ? `${here.number} of ${length}` : `${shown} of ${all}`,

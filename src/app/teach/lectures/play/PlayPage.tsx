@@ -14,13 +14,14 @@ import { type PageState, usePage } from '../../../parts/controls/usePage.ts';
 import { lectureAddress } from '../address.ts';
 import { PREVIEW_WIDTH } from '../../../parts/presentation/NextStop.tsx';
 import { InlineText } from '../../../parts/stop/ProseView.tsx';
-import { wholeItemId } from '../content/demo-parts.ts';
+import { wholeItemId } from '../content/item-parts.ts';
 import { isSlideAt, titleOf } from '../content/load-items.ts';
 import { Opening } from '../Opening.tsx';
 import { PageNotes } from '../decks/PageNotes.tsx';
 import { Slide } from '../Slide.tsx';
 import { Thumbnail } from '../Thumbnail.tsx';
-import { editedStop } from './edited-stop.ts';
+import { type EditedPassage, stopEditorOf } from './edited-stop.ts';
+import { EditStopDialog } from './EditStopDialog.tsx';
 import { lectureShortcuts } from './lecture-keys.ts';
 import type { LecturePlayer } from './lecture-player.ts';
 import { LectureDialogs } from './LectureDialogs.tsx';
@@ -184,6 +185,7 @@ function AudienceWindow({ player, page, adaptShortcuts, ...layer }: AudienceWind
   const { lessonPlayer, current } = useStore(player.store);
   const { stopIndex } = useStore(lessonPlayer.store);
   const { presenting } = useStore(presentingStore);
+  const [edited, setEdited] = useState<EditedPassage>();
   useTitle(`${titleOf(current)} · ${player.lecture.title}`);
   const onNext = (): void => {
     page.onSelect(undefined);
@@ -200,7 +202,7 @@ function AudienceWindow({ player, page, adaptShortcuts, ...layer }: AudienceWind
     ),
   );
   return (
-    <EditedStopContext value={editedStop(current, stopIndex, player.lecture)}>
+    <EditedStopContext value={stopEditorOf(player, stopIndex, setEdited)}>
       {!presenting && <ReadingView player={player} page={page} onNext={onNext} />}
       <PresentationLayer
         lessonPlayer={lessonPlayer}
@@ -208,7 +210,13 @@ function AudienceWindow({ player, page, adaptShortcuts, ...layer }: AudienceWind
         onSelect={page.onSelect}
         onNext={onNext}
         {...layer}
+        covered={layer.covered || edited !== undefined}
+        onUncover={() => {
+          setEdited(undefined);
+          layer.onUncover();
+        }}
       />
+      {edited && <EditStopDialog player={player} {...edited} onClose={() => setEdited(undefined)} />}
     </EditedStopContext>
   );
 }

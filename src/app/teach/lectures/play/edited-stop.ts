@@ -1,16 +1,35 @@
-/** Where the editor opens for a stop of a lecture. */
-import { isFromLesson, type Lecture } from '../../../../course/lecture/lecture.ts';
-import type { RouteOf } from '../../../../playback/links/route.ts';
-import type { LoadedItem } from '../content/load-items.ts';
+/** What Edit changes at a stop of a lecture. */
+import type { LectureItem } from '../../../../course/lecture/lecture.ts';
+import type { PassageStop } from '../../../../course/lecture/passage.ts';
+import { DEMO_PREFIX, isOwn } from '../../../../course/lesson/ids/id.ts';
+import { editorLink, type StopEditor } from '../../../parts/controls/EditItem.tsx';
+import { lectureAddress } from '../address.ts';
+import { wholeItemId } from '../content/item-parts.ts';
+import { keptStops, type LoadedPassage } from '../content/load-passage.ts';
+import type { LecturePlayer } from './lecture-player.ts';
 
-/** Undefined for what the builder edits, and for a lesson that only the lecture contains. */
-export function editedStop(
-  { item, target: { lesson, step }, prose, error }: LoadedItem,
+export interface EditedPassage {
+  readonly item: LectureItem;
+  readonly passage: LoadedPassage;
+  readonly stop: PassageStop;
+}
+
+/** A passage is changed in place, and the lecturer's own text in the builder. A detour and a lone demonstration are copied. */
+export function stopEditorOf(
+  { key, lecture, store }: LecturePlayer,
   stopIndex: number,
-  { lessons }: Lecture,
-): RouteOf<'write'> | undefined {
-  if (!isFromLesson(item.kind) || error !== undefined || Object.hasOwn(lessons, lesson.id)) return undefined;
+  onEdit: (edited: EditedPassage) => void,
+): StopEditor | undefined {
+  const { current, detour } = store.getState();
+  const { passage, step, lesson } = current.target;
+  const item = lecture.items.find(({ id }) => id === wholeItemId(current.item.id));
   // The lecturer's introduction is a stop of its own.
-  const stopNumber = Math.max(0, stopIndex - Number(prose.length > 0));
-  return { page: 'write', own: lesson.id, step: step.id, stop: step.stops?.[stopNumber] };
+  const stopNumber = stopIndex - Number(current.prose.length > 0);
+  const stop =
+    passage && keptStops(passage).filter(({ place }) => place.startsWith(`${step.id}/`))[stopNumber];
+  if (stop && item && !detour && !key.startsWith(DEMO_PREFIX))
+    return { label: 'Edit', onClick: () => onEdit({ item, passage, stop }) };
+  if (stop && !Object.hasOwn(lecture.lessons, lesson.id))
+    return editorLink({ page: 'write', own: lesson.id, step: step.id, stop: step.stops?.[stopNumber] });
+  return item && isOwn(key) ? { label: 'Edit', href: lectureAddress(key, 'edit', item.id) } : undefined;
 }

@@ -18,7 +18,7 @@ import {
   type PlayerSequence,
 } from '../../../parts/presentation/sequence.ts';
 import { demoWithPartId } from '../content/demo-library.ts';
-import { wholeItemId } from '../content/demo-parts.ts';
+import { wholeItemId } from '../content/item-parts.ts';
 import { itemPlayer } from '../content/item-player.ts';
 import { stepWithItemId } from '../content/lesson-library.ts';
 import { isSlideAt, type LoadedItem } from '../content/load-items.ts';
@@ -191,9 +191,13 @@ export function createLecturePlayer(
     async open([id, stop = '0', lesson, step, detourStop = '0'], prepare) {
       const found = id === undefined ? 0 : items.findIndex(({ item }) => item.id === id);
       const index = Math.max(0, found);
-      if (found < 0 && items.some(({ item }) => item.kind === 'demo' && item.id === wholeItemId(id!))) {
+      const whole =
+        found < 0 && items.find(({ item, target }) => target.passage && item.id === wholeItemId(id!));
+      if (whole) {
         await self.open([wholeItemId(id!)], prepare);
-        store.setState({ warning: 'This demonstration has changed, so it opened at its beginning.' });
+        store.setState({
+          warning: `This ${whole.target.demo ? 'demonstration' : 'passage'} has changed, so it opened at its beginning.`,
+        });
         return;
       }
       const formerDemo = found < 0 && (await demoWithPartId(id!));

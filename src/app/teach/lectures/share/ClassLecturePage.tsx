@@ -13,11 +13,11 @@ export function ClassLecturePage({ secret }: { readonly secret: string }): React
   return <Opening load={() => importClassLecture(secret)}>{(lecture) => <Imported of={lecture} />}</Opening>;
 }
 
-function Imported({ of: { key, warnings } }: { readonly of: ClassLecture }): ReactElement {
+function Imported({ of: { key, warnings, path } }: { readonly of: ClassLecture }): ReactElement {
   const isReady = warnings.length === 0;
   useEffect(() => {
-    if (isReady) location.replace(lectureAddress(key, 'present'));
-  }, [key, isReady]);
+    if (isReady) location.replace(lectureAddress(key, 'present', ...path));
+  }, [key, path, isReady]);
   if (isReady) return <Loading />;
   return (
     <main className="error-page" id="main">
@@ -28,7 +28,12 @@ function Imported({ of: { key, warnings } }: { readonly of: ClassLecture }): Rea
         </p>
       ))}
       <p className="flow">
-        <PresentLink lectureKey={key} />
+        {path.length > 0 && (
+          <a className="button button-primary" href={lectureAddress(key, 'present', ...path)}>
+            Resume
+          </a>
+        )}
+        <PresentLink lectureKey={key} isPrimary={path.length === 0} />
         <a className="button button-default" href={lectureAddress(key, 'edit')}>
           Edit
         </a>

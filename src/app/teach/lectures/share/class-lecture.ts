@@ -1,14 +1,17 @@
 /** Imports the lecture that `parley class LECTURE` holds. Once it is in this browser, it outlasts a failure of the server. */
+import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { LECTURE_FOLDER } from '../../../../playback/links/class-addresses.ts';
 import { deckList } from '../decks/deck-list.ts';
 import { decksOf } from '../decks/find-deck.ts';
 import { findLecture } from '../storage/find-lecture.ts';
-import { isUnsavedLecture } from '../storage/saved-lectures.ts';
+import { isUnsavedLecture, savedLecture } from '../storage/saved-lectures.ts';
 import { importLectureFiles } from './import.ts';
 
 export interface ClassLecture {
   readonly key: string;
   readonly warnings: readonly string[];
+  /** Where the open room is in this lecture. Empty if there is none. */
+  readonly path: readonly string[];
 }
 
 const OUTDATED =
@@ -32,6 +35,12 @@ async function download(secret: string): Promise<File> {
   return new File([await answer.arrayBuffer().catch(unreachable)], 'lecture.zip');
 }
 
+/** The room may have been opened in an earlier copy of the lecture. */
+async function openPlaceIn({ id }: Lecture): Promise<readonly string[]> {
+  const place = (await import('../../class/room-place.ts').catch(() => undefined))?.placeOfOpenRoom();
+  return place && (await savedLecture(place.key))?.id === id ? place.path : [];
+}
+
 /** Rejects with a message for the user. */
 export async function importClassLecture(secret: string): Promise<ClassLecture> {
   const work = { signal: new AbortController().signal, onPhase: () => undefined };
@@ -39,7 +48,8 @@ export async function importClassLecture(secret: string): Promise<ClassLecture> 
   const [key] = keys;
   if (key === undefined) throw new Error(messages.join(' '));
   const warnings = [...messages];
-  const { missing } = await decksOf(await findLecture(key));
+  const lecture = await findLecture(key);
+  const { missing } = await decksOf(lecture);
   if (missing.length > 0)
     warnings.push(
       `The file came without ${deckList(missing)}. Edit the lecture, and choose what is missing.`,
@@ -48,5 +58,5 @@ export async function importClassLecture(secret: string): Promise<ClassLecture> 
     warnings.push(
       'This browser’s storage is full or blocked, so the lecture is kept only until you close or reload the page.',
     );
-  return { key, warnings };
+  return { key, warnings, path: await openPlaceIn(lecture) };
 }

@@ -13,7 +13,7 @@ import {
 } from '../../../parts/share/handout/section.ts';
 import { narratedMoves } from '../../../parts/stop/narrated-moves.ts';
 import { itemPlayer } from '../content/item-player.ts';
-import { isSlideAt, type LoadedItem, totalSeconds } from '../content/load-items.ts';
+import { isSlideAt, type LoadedItem, totalSeconds, wholeTitleOf } from '../content/load-items.ts';
 import type { LoadedLecture } from '../content/load-lecture.ts';
 import { numberedItems } from '../content/numbering.ts';
 import { answersProse, dataProse, promptsProse, statementProse } from '../content/problem-prose.ts';
@@ -81,7 +81,7 @@ export function lectureHandout(loaded: LoadedLecture, variant: HandoutVariant): 
     );
     return {
       number,
-      title: step.title,
+      title: parts.length > 1 ? wholeTitleOf(parts[0]!) : step.title,
       time: totalSeconds(parts),
       lesson:
         target.demo?.source ??

@@ -23,6 +23,9 @@ const itemSchema = v.object({
   target: text,
   release: v.optional(text),
   was: v.optional(v.string()),
+  from: v.optional(text),
+  to: v.optional(text),
+  reworded: v.optional(text),
   title: text,
   seconds: v.optional(v.number()),
   layout: v.optional(v.picklist(LAYOUTS)),
@@ -36,6 +39,7 @@ const lectureSchema = v.object({
   author: v.optional(text),
   date: v.optional(text),
   lang: text,
+  pageSeconds: v.optional(v.number()),
   // Merging the work of two tabs can exceed the limit.
   items: v.pipe(v.array(itemSchema), v.maxLength(4 * MAX_ITEMS)),
   definitions: v.record(text, text),

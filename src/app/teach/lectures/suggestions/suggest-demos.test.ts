@@ -1,5 +1,6 @@
 import { demos } from 'virtual:demos';
 import { expect, it } from 'vitest';
+import { hasChallenge } from '../../../../course/lesson/course/demo.ts';
 import { suggestDemos } from './suggest-demos.ts';
 
 /** A page's first line is its title. */
@@ -21,7 +22,8 @@ it.each([
   ['Viewstamped Replication', 'Normal case', 'vr-normal-case'],
   ['PBFT', 'Normal case', 'pbft-phases'],
 ])('in a deck on %s, %j gets %s', (title, page, id) => {
-  expect(suggested(title, page, 'Questions?')).toEqual([`1 ${id}`]);
+  const after = hasChallenge(demos.find((demo) => demo.id === id)!) ? 0 : 1;
+  expect(suggested(title, page, 'Questions?')).toEqual([`${after} ${id}`]);
 });
 
 it.each([
@@ -54,10 +56,30 @@ it('follows the sections of a survey', () => {
 });
 
 it('suggests each once, after the last overlay or continuation of its best slide', () => {
-  const best = 'Leader election\nA candidate sends RequestVote after a timeout';
+  const best = 'Normal operation\nThe client waits until a majority has the entry';
   expect(
-    suggested('Raft', best, `${best}\nand waits`, 'Leader election (cont’d)', 'Terms', 'Leader election'),
-  ).toEqual(['3 raft-election']);
+    suggested('Raft', best, `${best}\nand more`, 'Normal operation (cont’d)', 'Terms', 'Normal operation'),
+  ).toEqual(['3 raft-commit']);
+});
+
+it('puts a challenge before the first slide that answers it, and not before a mere list of subjects', () => {
+  expect(
+    suggested(
+      'Raft',
+      'The parts\nLeader election, log replication, the consistency check and membership',
+      'Terms',
+      'AppendEntries\nIt carries prevLogIndex',
+      'AppendEntries\nand prevLogTerm',
+      'Break',
+      'Repairing follower logs',
+    ),
+  ).toEqual(['2 log-repair']);
+});
+
+it('knows what gives each challenge away', () => {
+  expect(
+    demos.filter((demo) => hasChallenge(demo) !== (demo.givesAway !== undefined)).map(({ id }) => id),
+  ).toEqual([]);
 });
 
 it('suggests at most six', () => {

@@ -1,0 +1,113 @@
+/** Finds a passage among the demonstrations, the course and the user's own lessons. It stays open, so that several can be added. */
+import type { ReactElement } from 'react';
+import { fieldsFor, namedRanges, passageStopsOf } from '../../../../course/lecture/passage.ts';
+import type { Demo } from '../../../../course/lesson/course/demo.ts';
+import { Button } from '../../../../views/ui/Button.tsx';
+import { Dialog } from '../../../../views/ui/Dialog.tsx';
+import { LoadFailureNotice } from '../../../../views/ui/lazy.tsx';
+import type { SearchItem } from '../../../learn/search/documents.ts';
+import { useAsync } from '../../../shell/useAsync.ts';
+import { demoItem, loadDemos } from '../content/demo-library.ts';
+import type { StepGroup } from '../content/step-search.ts';
+import { DemoCard } from '../DemoCard.tsx';
+import { StepFinder } from '../StepFinder.tsx';
+import { phraseOf } from '../suggestions/slides.ts';
+import { lessonsFor, stepsItem } from './step-item.ts';
+import { accept, SuggestedDemos, type SuggestionsProps } from './SuggestedDemos.tsx';
+import { hasDemo } from './useSuggestions.ts';
+
+/** A demonstration is also found through this many of the best lessons. */
+const BEST_LESSONS = 2;
+
+function demosFor(demos: readonly Demo[], query: string, groups: readonly StepGroup[]): readonly Demo[] {
+  const words = phraseOf(query).trim().split(' ');
+  const named = demos.filter(({ lesson, topic, names }) =>
+    words.every((word) => phraseOf([lesson.title, topic, ...names].join(' ')).includes(` ${word}`)),
+  );
+  const related = groups
+    .slice(0, BEST_LESSONS)
+    .flatMap(({ lesson }) => demos.filter(({ source }) => source === lesson.lesson));
+  return [...new Set([...named, ...related])];
+}
+
+function DemoButtons({
+  demo,
+  items,
+  actions,
+}: Omit<SuggestionsProps, 'suggestions'> & { readonly demo: Demo }): ReactElement {
+  const [item, stops] = [demoItem(demo), passageStopsOf(demo.lesson)];
+  return (
+    <>
+      <Button onClick={() => actions.add([item])}>{hasDemo(items, demo) ? 'Add again' : 'Add'}</Button>
+      {namedRanges(demo.lesson, stops)
+        .slice(1)
+        .map(([name, range]) => (
+          <Button
+            key={name}
+            variant="quiet"
+            onClick={() => actions.add([{ ...item, ...fieldsFor(item, stops, range) }])}
+          >
+            {`Add only the ${name.toLowerCase()}`}
+          </Button>
+        ))}
+    </>
+  );
+}
+
+export function AddDialog({
+  onClose,
+  ...props
+}: SuggestionsProps & { readonly onClose: () => void }): ReactElement {
+  const { suggestions, items, actions } = props;
+  const { value: demos = [], error } = useAsync(loadDemos);
+  const add = async (steps: readonly SearchItem[]): Promise<void> =>
+    actions.add([stepsItem(steps)], await lessonsFor(steps[0]!));
+  return (
+    <Dialog title={actions.selected ? `Add after item ${actions.index + 1}` : 'Add'} onClose={onClose} wide>
+      <StepFinder
+        label="Search demonstrations and lessons"
+        above={(query, groups) => {
+          const found = query === '' ? demos : demosFor(demos, query, groups);
+          return (
+            <div className="builder-demos">
+              {error !== undefined && <LoadFailureNotice />}
+              {query === '' && <SuggestedDemos {...props} />}
+              {found.length > 0 && <h2 className="label">Demonstrations</h2>}
+              <ul className="demo-cards">
+                {found.map((demo) => (
+                  <DemoCard key={demo.id} demo={demo}>
+                    <DemoButtons {...{ demo, items, actions }} />
+                  </DemoCard>
+                ))}
+              </ul>
+              {groups.length > 0 && <h2 className="label">Lessons and their steps</h2>}
+            </div>
+          );
+        }}
+        actions={(found, steps) => {
+          const isAdded = items.some(({ target }) => target === `${found.lesson!}/${found.step ?? ''}`);
+          const label = isAdded ? 'Add again' : 'Add';
+          return (
+            <Button aria-label={`${label}: ${found.title}`} onClick={() => void add(steps)}>
+              {label}
+            </Button>
+          );
+        }}
+      />
+      <div className="dialog-buttons flow">
+        <p role="status">{actions.message}</p>
+        {suggestions.length > 1 && (
+          <Button
+            aria-disabled={suggestions.every(({ demo }) => hasDemo(items, demo))}
+            onClick={() => accept(props)}
+          >
+            Add all suggested
+          </Button>
+        )}
+        <Button variant="primary" onClick={onClose}>
+          Done
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

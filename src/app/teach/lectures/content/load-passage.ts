@@ -1,0 +1,50 @@
+/** Finds the lesson or demonstration that an item is taken from, and the item's stops in it. */
+import type { Lecture, LectureItem } from '../../../../course/lecture/lecture.ts';
+import {
+  type FoundRange,
+  type PassageStop,
+  passageStopsOf,
+  rangeOf,
+} from '../../../../course/lecture/passage.ts';
+import { findStep } from '../../../../course/lecture/targets.ts';
+import { budgets } from '../../../../course/lesson/budgets.ts';
+import type { Demo } from '../../../../course/lesson/course/demo.ts';
+import { type Lesson, stepCalled } from '../../../../course/lesson/lesson.ts';
+import { findDemo } from './demo-library.ts';
+import { editionOfItem, libraryOf } from './lesson-library.ts';
+
+export interface LoadedPassage extends FoundRange {
+  /** The whole source, in its own words. */
+  readonly lesson: Lesson;
+  readonly demo?: Demo;
+  readonly stops: readonly PassageStop[];
+}
+
+type Source = Pick<LoadedPassage, 'lesson' | 'demo'> & { readonly index?: number };
+
+async function sourceOf(item: LectureItem, lessons: Lecture['lessons']): Promise<Source> {
+  const edition = await editionOfItem(item, lessons);
+  if (item.kind === 'demo') {
+    const demo = await findDemo(item.target, edition);
+    return { demo, lesson: demo.lesson };
+  }
+  return edition
+    ? { lesson: edition, index: stepCalled(edition, item.target.split('/')[1]!) }
+    : findStep(item, libraryOf(lessons));
+}
+
+/** Rejects with a message for the author. */
+export async function loadPassage(item: LectureItem, lessons: Lecture['lessons']): Promise<LoadedPassage> {
+  const { lesson, demo, index = -1 } = await sourceOf(item, lessons);
+  const stops = passageStopsOf(lesson);
+  return { lesson, ...(demo && { demo }), stops, ...rangeOf(stops, item, lesson.steps[index]?.id) };
+}
+
+export const keptStops = ({ stops, range: [first, last] }: LoadedPassage): readonly PassageStop[] =>
+  stops.slice(first, last + 1);
+
+/** The planned time of some of its stops. */
+export function secondsOf({ lesson }: LoadedPassage, stops: readonly PassageStop[]): number {
+  const planned = budgets(lesson);
+  return Math.round(stops.reduce((sum, { step, share }) => sum + planned[step]! * share, 0));
+}

@@ -1,0 +1,15 @@
+/** Saves a copy of a lecture that the user may change. */
+import type { Lecture } from '../../../../course/lecture/lecture.ts';
+import { withInferredReleases } from '../../../../course/lecture/releases.ts';
+import { newId } from '../../../parts/own-lessons/own-lessons.ts';
+import { saveDeck, savedDeck } from '../decks/deck-store.ts';
+import { decksOf } from '../decks/find-deck.ts';
+import { addLecture } from './saved-lectures.ts';
+
+/** Returns its key. */
+export async function copyLecture(lecture: Lecture): Promise<string> {
+  const key = newId();
+  // The copy must outlast the site or page that its decks came with.
+  for (const deck of (await decksOf(lecture)).decks) if (!(await savedDeck(deck.name))) await saveDeck(deck);
+  return addLecture({ ...(await withInferredReleases(lecture)), id: key.replace('own', 'lecture') }, key);
+}
