@@ -59,6 +59,9 @@ test('three phones attack across a restart of the server, and a clicker plays th
   await expect(a.locator('.task-goal')).toContainText('Get two leaders elected');
   for (const name of ['Explore this moment', 'Show me', 'Skip challenge'])
     await expect(button(a, name)).toHaveCount(0);
+  for (let i = 0; i < 5; i++) await button(a, 'Hint').tap();
+  await expect(a.locator('.task-hint')).toBeVisible();
+  await expect(button(a, 'Make this move')).toHaveCount(0);
   expect(await faultsOf(a)).toEqual([]);
 
   await play(a, '1 1 3 3 12 12 32 32');
@@ -116,10 +119,10 @@ test('three phones attack across a restart of the server, and a clicker plays th
   await expect(button(presenter, 'Vote to crash')).toHaveCount(0);
   expect(await faultsOf(presenter)).toEqual([]);
   await button(presenter, 'Play attack 2').click();
-  await expect(words).toContainText('Move 1 of 8');
+  await expect(words).toContainText('Move 1 of 6');
 
   // Nobody has won the second round, so Next shows the solution.
-  for (let press = 0; press < 10; press++) await next();
+  for (let press = 0; press < 8; press++) await next();
   await expect(badge).toContainText('0 of 3 broke it');
   for (const phone of [a, b, c])
     await expect(phone.locator('.task-goal')).toContainText('both candidates elected anyway');

@@ -183,6 +183,12 @@ test('a lecture goes from the site to parley class with its PDF, lesson and note
   await pressUntil(page, 'PageDown', '.presentation-question');
   await vote(phone, /Two/);
   await expect(badge(page)).toContainText('1/1 voted');
+  // The lecturer's address resumes the open room, with its votes.
+  const place = page.url();
+  await page.goto('about:blank');
+  await page.goto(address);
+  await expect(badge(page)).toContainText('1/1 voted');
+  expect(page.url()).toBe(place);
   expect(mistakes.flat()).toEqual([]);
   const seen = (part: string) => (received + page.url()).includes(part);
   expect(['How many votes', NOTE, 'The answer is two', key!].filter(seen)).toEqual(['How many votes']);

@@ -34,9 +34,9 @@ async function addSlide(page: Page, title: string, text = ''): Promise<void> {
 }
 
 async function addSteps(page: Page, titles: readonly string[]): Promise<void> {
-  await button(page, 'Add steps').click();
+  await button(page, 'Add demonstration or lesson').click();
   for (const title of titles) {
-    await field(page, 'Search steps').fill(title);
+    await field(page, 'Search demonstrations and lessons').fill(title);
     await button(page, `Add: ${title}`).first().click();
     await expect(button(page, `Add again: ${title}`)).toBeVisible();
   }
@@ -213,8 +213,8 @@ for (const [colorScheme, width, height] of [
     };
     const address = await importLecture(page);
     await check('.builder-form');
-    await button(page, 'Add steps').click();
-    await field(page, 'Search steps').fill('viewstamp');
+    await button(page, 'Add demonstration or lesson').click();
+    await field(page, 'Search demonstrations and lessons').fill('viewstamp');
     await check('[data-step]', 'dialog');
     await page.goto(`${address}/read/end`);
     await check('.lecture-reading');

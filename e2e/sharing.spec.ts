@@ -121,6 +121,9 @@ test('a moment is shared as a link, a QR code, an image and a video @ci', async 
   const svg = await saved(page, button(page, 'SVG'));
   const vector = await pixelsOf(page, asData(svg.bytes, 'image/svg+xml'), shot.width);
   expect(differing(shot, vector)).toBeLessThan(0.02);
+  expect(svg.bytes.toString()).toMatch(
+    /<title>Repairing a follower.s log: S5 has that preceding entry[^]*Parley · MIT license/,
+  );
   expect(svg.bytes.toString()).not.toMatch(/<foreignObject|<script|https?:\/\/(?!www\.w3\.org)/);
 
   // Video exports match their description and keep the lesson's position.

@@ -107,7 +107,7 @@ test('every page in view has its own thumbnail', async ({ page }) => {
   }
 });
 
-test('all suggestions are added at once, after the last overlay of their slides, and undone at once', async ({
+test('all suggestions are added at once, each challenge before the slide that answers it, and undone at once', async ({
   page,
 }) => {
   const election = { title: 'Leader election', lines: ['A candidate sends RequestVote'] };
@@ -115,8 +115,8 @@ test('all suggestions are added at once, after the last overlay of their slides,
   await importFiles(page, pdfFile('raft.pdf', [WELCOME, election, overlay, REPAIR, HOMEWORK]));
   await button(page, 'Add all').click();
   await expect(itemTitles(page)).toHaveText([
-    ...['Week 5', 'Leader election', 'Leader election', 'Electing a leader'],
-    ...['Repairing follower logs', 'Repairing a follower’s log', 'Homework'],
+    ...['Week 5', 'Electing a leader', 'Leader election', 'Leader election'],
+    ...['Repairing a follower’s log', 'Repairing follower logs', 'Homework'],
   ]);
   await expect(button(page, 'Add all')).toHaveCount(0);
   await button(page, 'Undo').click();
@@ -126,26 +126,26 @@ test('all suggestions are added at once, after the last overlay of their slides,
   await expect(itemTitles(page).nth(1)).toHaveText('Two candidates at once');
 });
 
-test('a fitting demonstration is suggested and inserted after its page, and other pages get none', async ({
+test('a fitting demonstration is suggested and inserted at its place, and other pages get none', async ({
   page,
 }) => {
   await importDeck(page);
   const suggestions = page.getByRole('region', { name: 'Suggested demonstrations' });
-  await itemTitles(page).nth(1).click();
+  await itemTitles(page).nth(0).click();
   const suggestion = suggestions.locator('[data-demo=log-repair]');
   await expect(suggestion).toContainText(/\d min/);
   await expect(suggestion.locator('.still')).toBeVisible();
   const title = await suggestion.getByRole('heading').innerText();
   await suggestion.getByRole('button', { name: 'Add' }).click();
-  await expect(itemTitles(page)).toHaveText(['Week 5', 'Repairing follower logs', title, 'Homework']);
-  for (const i of [0, 3]) {
+  await expect(itemTitles(page)).toHaveText(['Week 5', title, 'Repairing follower logs', 'Homework']);
+  for (const i of [2, 3]) {
     await itemTitles(page).nth(i).click();
     await expect(suggestions).toHaveCount(0);
   }
   await saved(page);
   await page.goto(page.url().replace(/edit.*/, 'present'));
   await expect(screenTitle(page)).toBeVisible();
-  expect(await clickTo(page, 'Homework')).toEqual(['Week 5', 'Repairing follower logs', title, 'Homework']);
+  expect(await clickTo(page, 'Homework')).toEqual(['Week 5', title, 'Repairing follower logs', 'Homework']);
 });
 
 test('additions stay with their pages when the PDF is replaced, and orphans are reported', async ({

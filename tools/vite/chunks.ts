@@ -45,9 +45,9 @@ const BESIDE_LOGS = /\/src\/views\/(figures\/network\/flights|shared\/partition\
 /** What Raft shares with the exercises and recordings. Apart, these small files compress poorly. */
 const RAFT_STATE = /\/src\/protocols\/raft\/(state|facts)\.ts/;
 
-/** Helpers of a few lines that import nothing and that neither a worker nor a lesson's first screen needs. Each would be a file of its own. */
+/** Helpers of a few lines that import nothing but the workbench, and that neither a worker nor a lesson's first screen needs. Each would be a file of its own. */
 const SMALL_HELPERS =
-  /\/src\/app\/parts\/([\w-]+\/)+(report-failure|magnification|listed-step|duration|challenge-list|pace)\.ts/;
+  /\/src\/app\/([\w-]+\/)+(report-failure|magnification|listed-step|duration|challenge-list|pace|is-video|words-only|panel-keys|variant|HiddenPicture|useAsync|FileButton|download)\.ts/;
 
 /** Markdown that is loaded as text. Each folder becomes one chunk, because some hosts limit the number of a site's files. */
 const MARKDOWN_SOURCE = /\/(lessons\/[^/]+|lectures)\/[^/]+\.md\?raw$/;

@@ -71,7 +71,7 @@ const isNeededByList = ({ key, ctrlKey, metaKey }: KeyboardEvent, { options }: H
 
 function keepsOut(event: KeyboardEvent, shortcut: Shortcut): boolean {
   const target = event.target instanceof Element ? event.target : document.body;
-  const passesList = target.matches('select') && !isNeededByList(event, target as HTMLSelectElement);
+  const passesList = target.matches('select') && !isNeededByList(event, target);
   if (event.isComposing || (target.closest(TEXT) && !passesList)) return true;
   // Esc only cancels a drag.
   if (event.key === 'Escape' && document.querySelector('.cut-preview')) return true;

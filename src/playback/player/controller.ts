@@ -178,9 +178,9 @@ export function createController(cursors: readonly Cursor[], rules: PlayerRules)
       ? stepBack(taskState.challenge, taskState.at, taskState.run)
       : beforeLastAction(position(), rules.isSetup);
   const canUndo = (): boolean => history.getState().undoStack.length > 0 || previous() !== undefined;
-  const { clock: head, hold, playOut, finish, setSpeed } = transport;
+  const { clock: head, hold, film, playOut, finish, setSpeed } = transport;
   const controls: PlayerControls = {
-    ...{ head, hold, playOut, finish, setSpeed, history, position, dispatch, canUndo, task },
+    ...{ head, hold, film, playOut, finish, setSpeed, history, position, dispatch, canUndo, task },
     open: (to) =>
       batch(() => {
         const before = position();

@@ -109,6 +109,8 @@ export interface PlayerControls {
   ): void;
   /** Skips to the end of a `playOut`. */
   finish(this: void): void;
+  /** For a video: from the first call on, time passes only here, by `ms` real milliseconds. */
+  film(this: void, ms: number): void;
   setSpeed(this: void, speed: number): void;
   /** Stops the clocks. */
   close(this: void): void;

@@ -25,7 +25,7 @@ export interface FollowingRun {
   readonly last: number;
 }
 
-export interface Transport extends Pick<Player, 'finish' | 'playOut' | 'setSpeed' | 'hold'> {
+export interface Transport extends Pick<Player, 'finish' | 'playOut' | 'setSpeed' | 'hold' | 'film'> {
   readonly clock: Clock;
   /** Plays at a constant rate until nothing more can happen. */
   readonly playFreely: () => void;
@@ -60,6 +60,7 @@ export function createTransport(
   const first = cursors[0]!;
   const { state, run, moment, lastIndex, show } = first;
   let scheduled: Scheduled | undefined;
+  let isFilmed = false;
   const holds = new Set<() => void>();
   const clock = createClock(
     PACE,
@@ -75,7 +76,7 @@ export function createTransport(
       const isLingering = scheduled?.schedule.legs[0]?.isLingering;
       for (const { store } of cursors) store.setState({ ...change, isLingering });
       const { playing, isHeld } = state();
-      for (const one of [clock, scheduleClock]) one.setHeld(isHeld);
+      for (const one of [clock, scheduleClock]) one.setHeld(isHeld || isFilmed);
       clock[playing ? 'play' : 'pause']();
       scheduleClock[playing && scheduled ? 'play' : 'pause']();
     });
@@ -101,7 +102,7 @@ export function createTransport(
     }
     const pace = rate * state().speed;
     if (clock.rate !== pace) clock.setRate(pace, leg);
-    if (Math.abs(clock.t - t) > 0.5) clock.seek(t);
+    if (isFilmed || Math.abs(clock.t - t) > 0.5) clock.seek(t);
     // Moments can share their time, so a schedule that is resumed may begin before the one on screen.
     show(Math.max(index, state().index));
     const beside = follow(t);
@@ -190,6 +191,11 @@ export function createTransport(
       scheduleClock.seek(ms);
       scheduleClock.setRate(state().speed);
       update({ playing: true, why: undefined });
+    },
+    film(ms) {
+      isFilmed = true;
+      scheduleClock.seek(scheduleClock.t + ms * state().speed);
+      batch(() => onScheduledFrame(scheduleClock.t));
     },
     setSpeed(speed) {
       update({ speed });

@@ -3,14 +3,11 @@ import { type CSSProperties, type ReactElement, type ReactNode, useEffect, useRe
 import type { Player } from '../../../playback/player/player.ts';
 import { OverlayScale } from '../../../views/ui/TopLayer.tsx';
 import { useSize } from '../../../views/shared/drawing/size.ts';
-import { useEventList } from '../../parts/explanation/useEventList.ts';
-import { useExplanation } from '../../parts/explanation/useExplanation.ts';
+import { ProjectedRunSentence } from '../../parts/explanation/ProjectedRunSentence.tsx';
 import { present, watchFullscreen } from '../../shell/presenting.ts';
 import { useShortcuts } from '../../shell/keyboard.ts';
 import { useFeaturedSpan } from '../../parts/workbench/featured-span.ts';
 import { Figure } from '../../parts/workbench/Figure.tsx';
-import { TEXT_THROTTLE_MS, usePlayer } from '../../parts/workbench/hooks.ts';
-import { useNarration } from '../../parts/workbench/useNarration.ts';
 import { PictureSwitch } from '../../parts/workbench/lazy-figure-parts.ts';
 import { magnificationOf } from '../../parts/workbench/magnification.ts';
 import { usePictureChoice } from '../../parts/workbench/picture-choice.ts';
@@ -30,35 +27,6 @@ interface LabPresentationProps {
   readonly moves: ReactNode;
   /** The playback bar. */
   readonly children: ReactNode;
-}
-
-/** During playback single events pass too quickly to be read, so it shows the outcome or the latest key event. */
-function Sentence({
-  player,
-  start,
-  title,
-}: Pick<LabPresentationProps, 'player' | 'start' | 'title'>): ReactElement {
-  const { listed, current } = useEventList(player, start);
-  const { playing, moment } = usePlayer(player, TEXT_THROTTLE_MS);
-  const narration = useNarration(player, TEXT_THROTTLE_MS);
-  const latest = listed[current];
-  const isStepping = !playing && moment.index > (latest?.index ?? start);
-  const explained = useExplanation(player, start, 'lab');
-  // The class may predict the outcome while the run plays.
-  const shown = explained?.isAhead ? undefined : explained;
-  const { kind, headline, reasons } = shown?.explanation ?? {};
-  // Once a recovery has been seen, the run goes on below its headline.
-  const isPast =
-    shown &&
-    (kind === 'recovers' || kind === 'unchanged') &&
-    (latest?.index ?? 0) > shown.explanation.subject.at;
-  const reason = isPast ? latest?.text : reasons?.[kind === 'violated' ? 1 : 0];
-  return (
-    <header className="lab-sentence">
-      <h1 className={kind === 'violated' ? 'bad' : undefined}>{headline ?? latest?.text ?? title}</h1>
-      <p>{isStepping && !shown?.isDrawn && kind !== 'stuck' ? narration?.happened : reason}</p>
-    </header>
-  );
 }
 
 export function LabPresentation({
@@ -97,7 +65,7 @@ export function LabPresentation({
       style={{ '--magnified': magnified } as CSSProperties}
       tabIndex={-1}
     >
-      <Sentence {...sentence} />
+      <ProjectedRunSentence {...sentence} />
       <div className="figure-bar">
         <PictureSwitch player={player} {...choice} />
       </div>

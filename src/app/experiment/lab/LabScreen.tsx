@@ -303,7 +303,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
       )}
       <LabAddress {...{ player, labStart, mode, goal }} />
       <Announcer player={player} />
-      <PageDialogs page={page} player={player} />
+      <PageDialogs page={page} player={player} start={start} />
       {adding !== undefined && <lectures.Dialog address={adding} onClose={() => setAdding(undefined)} />}
       {arranging && <HoldTime player={player} />}
       {arranging && (

@@ -154,7 +154,9 @@ export function labPacing(player: Player, start: number): LabPacing {
     return true;
   };
 
-  const goOn = (limit?: number): void => void (play(limit) || player.play());
+  const goOn = (limit?: number): void => {
+    if (!play(limit)) player.play();
+  };
 
   /** A presenter talks over the evidence for as long as it takes, and so does not want the run to go on. */
   const proceed = (next: AfterOutcome, limit?: number): void => {
@@ -174,7 +176,9 @@ export function labPacing(player: Player, start: number): LabPacing {
     if (!outcome) return false;
     const { action } = lastAction(player.run().branch, 0, player.moment().index)!;
     const next = afterOutcome(outcome, action!);
-    const onArrival = (): void => void ((goesOn || next === 'stop') && proceed(next));
+    const onArrival = (): void => {
+      if (goesOn || next === 'stop') proceed(next);
+    };
     if (playToOutcome({ player, outcome, onArrival, startsAtOnce: isRoutine(action!) })) return true;
     if (isFresh) onArrival();
     return isFresh;

@@ -216,6 +216,7 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
         page={page}
         player={left}
         beside={right}
+        start={opened.left.start}
         titles={[left.protocol.title, right.protocol.title]}
       />
       {ruling && (

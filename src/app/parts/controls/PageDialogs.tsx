@@ -22,6 +22,8 @@ export interface PageDialogsProps {
   readonly titles?: readonly [left: string, right: string] | undefined;
   /** The open lesson, if any. */
   readonly lesson?: LessonPlayer | undefined;
+  /** Outside a lesson, the last moment of the script. */
+  readonly start?: number;
 }
 
 /** The dialog that is open, if one is. */

@@ -24,7 +24,7 @@ export function LabHeadline({ player, start }: LabExplanationProps): ReactElemen
   if (!current || (current.isAhead && current.interim === undefined)) return undefined;
   const { kind, headline } = current.explanation;
   return (
-    <p className="explanation-headline" data-kind={current.isAhead ? undefined : kind} lang="en">
+    <p className="lab-headline" data-kind={current.isAhead ? undefined : kind} lang="en">
       {current.interim ?? headline}
     </p>
   );

@@ -94,7 +94,7 @@ export function ProjectedStop(props: ProjectedStopProps): ReactElement {
         {cue !== undefined && (
           <p className="presentation-off" role="status">
             <b>What-if</b>
-            {cue && ` · Next: ${cue}`}
+            {cue && <span>{` · Next: ${cue}`}</span>}
           </p>
         )}
         {taskState && (

@@ -1,11 +1,8 @@
-/** Renders a figure offscreen at a fixed size, so that exports do not disturb the visible one. */
+/** Renders a figure or the projector's screen offscreen at a fixed size, so that exports do not disturb the visible one. */
 import { MotionGlobalConfig } from 'framer-motion';
 import type { ReactElement } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { Player } from '../../../playback/player/player.ts';
-import { IsVideo } from '../../../views/shared/motion/motion.ts';
-import { usePlayer } from '../workbench/hooks.ts';
-import { useNarration } from '../workbench/useNarration.ts';
+import { IsVideo } from '../workbench/is-video.ts';
 import { Figure } from '../workbench/Figure.tsx';
 import { type FigureView, isPair } from '../workbench/figure-view.ts';
 import '../workbench/workbench.css';
@@ -14,8 +11,12 @@ import './offscreen.css';
 export interface Offscreen {
   /** What is drawn. */
   readonly element: HTMLElement;
-  /** Renders a view, and resolves with its figure once that is stable. A video has a `caption`, followed by the narration. */
-  readonly show: (view: FigureView, caption?: string) => Promise<Element>;
+  /** Renders a view for print, and resolves with its figure once that is stable. */
+  readonly show: (view: FigureView) => Promise<Element>;
+  /** Renders the screen of a video. */
+  readonly project: (screen: ReactElement) => Promise<void>;
+  /** Grows whenever what is drawn changes. */
+  readonly changes: () => number;
   /** Waits for pending renders. `whole` also waits for layout, which takes a frame or two. */
   readonly settle: (whole: boolean) => Promise<void>;
   readonly close: () => void;
@@ -28,20 +29,6 @@ function Figures({ view }: { readonly view: FigureView }): ReactElement {
     <div className="figures">
       <div className="figures-both">{figure}</div>
     </div>
-  );
-}
-
-function Head({ player, caption }: { readonly player: Player; readonly caption: string }): ReactElement {
-  const { moment } = usePlayer(player);
-  const narration = useNarration(player);
-  return (
-    <header className="offscreen-head">
-      <p className="offscreen-caption aside">
-        {caption}
-        <span>{Math.round(moment.world.now)} ms</span>
-      </p>
-      <p className="offscreen-sentence">{narration?.happened ?? '\u00a0'}</p>
-    </header>
   );
 }
 
@@ -98,14 +85,19 @@ export function openOffscreen(width: number, height: number): Offscreen {
   return {
     element,
     settle,
-    async show(view, caption) {
-      element.toggleAttribute('data-asking', view.marks?.hidesHints === true);
+    changes: () => changes,
+    project(screen) {
+      element.classList.remove('figure-printed');
       root.render(
-        <IsVideo value={caption !== undefined}>
-          {caption !== undefined && <Head player={view.player} caption={caption} />}
-          <Figures view={view} />
+        <IsVideo key={changes} value>
+          {screen}
         </IsVideo>,
       );
+      return settle(true);
+    },
+    async show(view) {
+      element.toggleAttribute('data-asking', view.marks?.hidesHints === true);
+      root.render(<Figures view={view} />);
       await settle(true);
       const figure = element.querySelector('.figures, .figure');
       if (!figure) throw new Error('there is no figure');

@@ -6,7 +6,8 @@ import { Dialog } from '../../../views/ui/Dialog.tsx';
 import { addressOf } from '../course/open-lesson.ts';
 import { isOwn } from '../../../course/lesson/ids/id.ts';
 import { writeBranches } from './link/branches.ts';
-import { VideoSection } from './video/VideoSection.tsx';
+import { runTitle, stopTitle } from './picture-title.ts';
+import { LessonVideo, RunVideo } from './video/VideoRanges.tsx';
 import { LinkSection } from './link/LinkSection.tsx';
 import { PrintSection } from './handout/PrintSection.tsx';
 import { ImageSection } from './image/ImageSection.tsx';
@@ -23,6 +24,8 @@ export interface ShareDialogProps {
   readonly titles?: readonly [left: string, right: string] | undefined;
   /** The open lesson, if any. */
   readonly lesson?: LessonPlayer | undefined;
+  /** Outside a lesson, the last moment of the script. */
+  readonly start?: number;
   readonly onClose: () => void;
 }
 
@@ -44,7 +47,14 @@ function useOwnText(id: string): string | undefined {
 }
 
 /** Shares the state at the time the dialog opens. */
-export function ShareDialog({ player, beside, titles, lesson, onClose }: ShareDialogProps): ReactElement {
+export function ShareDialog({
+  player,
+  beside,
+  titles,
+  lesson,
+  start = 0,
+  onClose,
+}: ShareDialogProps): ReactElement {
   const read = (): string => (lesson ? addressOf(lesson) : window.location.hash);
   const [hash, setHash] = useState(read);
   useEffect(() => {
@@ -73,8 +83,12 @@ export function ShareDialog({ player, beside, titles, lesson, onClose }: ShareDi
         )}
         {!isCodeLarge && (
           <>
-            <ImageSection name={name} view={view} />
-            <VideoSection player={player} beside={beside} titles={view.titles} lesson={lesson} name={name} />
+            <ImageSection name={name} title={lesson ? stopTitle(lesson) : runTitle(player)} view={view} />
+            {lesson ? (
+              <LessonVideo shown={lesson} name={name} />
+            ) : (
+              <RunVideo {...{ player, beside, titles, start, name }} />
+            )}
             {lesson && <PrintSection lesson={lesson.lesson.id} />}
           </>
         )}

@@ -4,10 +4,10 @@ import { flushSync } from 'react-dom';
 import { createPlayer } from '../../../playback/player/player.ts';
 import { type RewoundSpan, watchRewinds } from '../../../playback/player/rewinds.ts';
 import { emptySubject } from '../../../simulator/timeline/subject.ts';
-import { IsVideo } from '../../../views/shared/motion/motion.ts';
 import { NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import { prefersReducedMotion } from '../../../views/ui/reduced-motion.ts';
 import { argumentOf, type FigureView } from './figure-view.ts';
+import { IsVideo } from './is-video.ts';
 
 /** In ms. It ends within the pause with which a stop begins. */
 const DURATION = 800;
@@ -77,15 +77,13 @@ export function Rewind({ view, onShow }: RewindProps): ReactElement | null {
     shown.current = view;
     if (isAside) end.current?.();
   });
-  // A video has a clock of its own.
   const isVideo = use(IsVideo);
   useEffect(() => {
-    if (isVideo) return undefined;
     // The player reports it before the page changes.
     const unwatch = watchRewinds(player, (span) => {
       end.current?.();
       setCount((before) => (span ? before + 1 : 0));
-      if (!span || prefersReducedMotion()) return;
+      if (!span || isVideo || prefersReducedMotion()) return;
       end.current = playBackward(shown.current, span, (past) => {
         onShow(past);
         setPlaying(past !== undefined);

@@ -16,7 +16,6 @@ import {
   taskPictures,
 } from '../../learn/reference/article/figure-pictures.ts';
 import { stepHref } from '../../learn/reference/step-link.ts';
-import { narrationAt } from '../../parts/workbench/useNarration.ts';
 import type { PlayedScript } from '../../parts/stop/still-views.ts';
 import { argumentOf, noteOn, type StillView } from '../../parts/workbench/figure-view.ts';
 
@@ -32,7 +31,7 @@ export const playHref = ({ lesson, stops }: PlayedScript, index: number): string
 
 interface StillProps {
   readonly shown: FigurePictures;
-  /** What a screen reader is told of an argument. */
+  /** What the picture shows, for a screen reader. */
   readonly description: string;
   /** The caption. */
   readonly children: ReactNode;
@@ -52,9 +51,7 @@ export function Still({ shown, description, children }: StillProps): ReactElemen
             ? argument.rows
                 .map((row) => row.map(({ text, epoch }) => [epoch, text].join(' ').trim()).join(', '))
                 .join('. ')
-            : argument
-              ? description
-              : (narrationAt(view.run, view.index)?.happened ?? 'The initial state.');
+            : description;
         return (
           <div
             key={side}

@@ -11,7 +11,7 @@ const all = await allProtocols();
 it.each(['raft', 'multi-paxos', 'vr', 'pbft'] as const)(
   'tells what becomes of the user’s own request in %s, not of those that it shifts',
   (protocol) => {
-    const { scenario = '' } = protocols[protocol]!;
+    const { scenario } = protocols[protocol]!;
     const workload = workloadOf(all[protocol]!);
     for (let seed = 1; seed <= 6; seed++) {
       const { run, start } = openRun(all[protocol]!, {

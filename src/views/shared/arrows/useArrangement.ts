@@ -1,9 +1,9 @@
 /** Arranges a figure while it renders, in the same way in a browser and on a static page. */
-import { type RefObject, use, useMemo } from 'react';
+import { type RefObject, useMemo } from 'react';
 import type { NetworkProps } from '../input/network-input.ts';
 import { type FontSizes, useFontSizes } from '../drawing/font-sizes.ts';
 import { lazyModule, useLoaded } from '../drawing/loaded.ts';
-import { IsVideo, usePausedTime } from '../motion/motion.ts';
+import { usePausedTime } from '../motion/motion.ts';
 import { useMarks } from '../subject/marks.ts';
 import type { Annotations } from './annotations.ts';
 import type { ArrangedFigure, PartFootprints, PlaceWaiting } from './arrangement.ts';
@@ -31,7 +31,7 @@ export function useArrangement(
 ): ArrangedFigure {
   const pausedAt = usePausedTime(playhead);
   // Messages that wait for the reader stay where they are, even while a move plays out.
-  const time = use(IsVideo) ? undefined : isManual ? 0 : pausedAt;
+  const time = isManual ? 0 : pausedAt;
   const marks = useMarks();
   const isInvited = Boolean(marks.invited?.messages.length) && time !== undefined;
   const waiting = useLoaded(isManual || isInvited ? load : undefined);

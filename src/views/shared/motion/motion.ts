@@ -2,13 +2,7 @@
  * Animates in virtual time without per-frame code. Each motion is one compositor animation measured in
  * virtual ms, whose position and rate follow the playhead, so seeking takes effect immediately.
  */
-import {
-  createContext,
-  type CSSProperties,
-  type RefObject,
-  useLayoutEffect,
-  useSyncExternalStore,
-} from 'react';
+import { type CSSProperties, type RefObject, useLayoutEffect, useSyncExternalStore } from 'react';
 import type { Playhead } from '../../../simulator/timeline/playhead.ts';
 import { useReducedMotion } from '../../ui/reduced-motion.ts';
 import { styleAt } from './style-at.ts';
@@ -107,9 +101,6 @@ export function useLanding(playhead: Playhead): Playhead['landing'] {
     () => undefined,
   );
 }
-
-/** A video is rendered from paused frames, in which messages must move as if it played. */
-export const IsVideo = createContext(false);
 
 /** The playhead's time while paused; undefined while playing. */
 export function usePausedTime(playhead: Playhead): number | undefined {

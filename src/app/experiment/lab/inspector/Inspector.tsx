@@ -42,6 +42,9 @@ export function Inspector({ player, node, onNode }: InspectorProps): ReactElemen
   const hasSwitches = Object.keys(protocol.switches).length > 0;
   const heading = useId();
   const rules = <RuleList {...{ protocol, branch, step, node, off, onSwitch }} />;
+  const letGo = (): void => setFollows(false);
+  // A scrollable region must be focusable, and whoever uses it takes over from the live line.
+  const scrolling = { tabIndex: 0, onWheel: letGo, onTouchMove: letGo, onPointerDown: letGo, onFocus: letGo };
   return (
     <div className="lab-inspector">
       <h1 className="visually-hidden" tabIndex={-1}>
@@ -72,15 +75,7 @@ export function Inspector({ player, node, onNode }: InspectorProps): ReactElemen
           )
         )}
       </div>
-      <section
-        className="lab-algorithm"
-        aria-labelledby={heading}
-        {...{ tabIndex: 0 }}
-        onWheel={() => setFollows(false)}
-        onTouchMove={() => setFollows(false)}
-        onPointerDown={() => setFollows(false)}
-        onFocus={() => setFollows(false)}
-      >
+      <section className="lab-algorithm" aria-labelledby={heading} {...scrolling}>
         {protocol.pseudocode ? (
           <>
             <LiveAlgorithm {...{ protocol, step, onSwitch, follows }} off={off.join(' ')} />

@@ -1,7 +1,7 @@
 /** Renders a handout's figures: those of a lesson's article, of a lecture's items, or of the lecture record. */
 import { load } from '../../../../engine/on-demand.ts';
 import { comparedActions, outcomeAt } from '../../../../playback/explanation/situation.ts';
-import type { Lesson } from '../../../../course/lesson/lesson.ts';
+import { type Lesson, plain } from '../../../../course/lesson/lesson.ts';
 import { createLessonPlayer, type LessonPlayer } from '../../../../playback/player/lesson-player.ts';
 import { eventAt, lastShared } from '../../../../simulator/timeline/timeline.ts';
 import { narrate } from '../../../../views/narration/narration.ts';
@@ -61,7 +61,7 @@ async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> 
   const stop = currentStopView(from, { isPrinted: true });
   const { player } = from;
   const view = { ...stop, player, beside: shownBeside(from), marks: figureMarks(stop, from) };
-  const { step, focus, beside } = view;
+  const { focus, beside } = view;
   const isArgument = argumentOf(view) !== undefined;
   const [width, height] = isArgument ? ARGUMENT : beside ? BOTH : ALONE;
   const isAlone = focus !== undefined && focus !== 'network';
@@ -71,11 +71,13 @@ async function draw(offscreen: Offscreen, from: LessonPlayer): Promise<Drawing> 
   const { branch } = player.run();
   const event = eventAt(branch, player.store.getState().index);
   await load(player.protocol.teaching);
-  const narration =
-    whatIfInWords(from) ?? (event && !isArgument ? narrate(player.protocol, event).happened : '');
+  const whatIf = whatIfInWords(from);
+  const narration = whatIf ?? (event && !isArgument ? narrate(player.protocol, event).happened : '');
   const notes = [...figure.querySelectorAll('.figure-weakened')].map(({ textContent }) => textContent);
   const picture = pictureOf(figure, {
-    title: [...new Set(notes), narration || step.title].filter(Boolean).join('. '),
+    title: [...new Set(notes), whatIf ?? (stop.headline ? plain(stop.headline) : stop.caption)]
+      .filter(Boolean)
+      .join('. '),
     hasBackground: false,
   });
   return { picture, aspect: width / height, narration };

@@ -20,17 +20,16 @@ const TOGETHER = [900, 620] as const;
 interface ImageSectionProps {
   /** The base file name. */
   readonly name: string;
+  /** What the picture shows, in words. */
+  readonly title: string;
   /** What the page shows. */
   readonly view: FigureView;
 }
 
 /** Captures the visible figure, or an offscreen copy if its parts are separated. */
-async function taken(view: FigureView): Promise<SVGSVGElement | undefined> {
+async function taken(view: FigureView, title: string): Promise<SVGSVGElement | undefined> {
   const draw = (figure: Element): SVGSVGElement =>
-    pictureOf(figure, {
-      title: figure.querySelector('.figure-sentence')?.textContent ?? 'The figure',
-      without: CONTROLS,
-    });
+    pictureOf(figure, { title, without: CONTROLS, credit: 'below' });
   const figure =
     document.querySelector('main :is(.figures, .presentation-magnified)') ??
     document.querySelector('main .figure');
@@ -44,10 +43,10 @@ async function taken(view: FigureView): Promise<SVGSVGElement | undefined> {
   }
 }
 
-export function ImageSection({ name, view }: ImageSectionProps): ReactElement {
+export function ImageSection({ name, title, view }: ImageSectionProps): ReactElement {
   const [said, setSaid] = useState('');
   const file = async (kind: 'png' | 'svg'): Promise<Blob | undefined> => {
-    const picture = await taken(view);
+    const picture = await taken(view, title);
     if (!picture) return undefined;
     return kind === 'png'
       ? pngOf(picture, SCALE)

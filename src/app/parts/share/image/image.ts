@@ -1,8 +1,12 @@
 /** Exports a DOM element as a standalone SVG or PNG. */
+import { CREDIT } from '../credit.ts';
 import { facesFor } from './fonts.ts';
 import { colorOf, filled, svg } from './svg.ts';
 import { walk, type WalkOptions } from './walk.ts';
 import { magnificationOf } from './geometry.ts';
+
+/** In px. */
+const CREDIT_LINE = 16;
 
 let pictures = 0;
 
@@ -11,20 +15,23 @@ export interface PictureOptions extends WalkOptions {
   readonly title?: string | undefined;
   /** Whether to draw the background (the default). Handouts omit it. */
   readonly hasBackground?: boolean | undefined;
+  /** Where the credit stands, if there is one: after the title in the element's own lower margin, or in a strip below it. */
+  readonly credit?: 'inside' | 'below';
 }
 
 /** Converts an element to a detached SVG. */
 export function pictureOf(
   element: Element,
-  { title, hasBackground = true, ...options }: PictureOptions = {},
+  { title, hasBackground = true, credit, ...options }: PictureOptions = {},
 ): SVGSVGElement {
   const shown = element.getBoundingClientRect();
   const factor = magnificationOf(element);
-  const [width, height] = [shown.width / factor, shown.height / factor];
+  const strip = credit === 'below' ? CREDIT_LINE : 0;
+  const [width, height] = [shown.width / factor, shown.height / factor + strip];
   const picture = svg('svg', {
     xmlns: 'http://www.w3.org/2000/svg',
     width: shown.width,
-    height: shown.height,
+    height: height * factor,
     viewBox: `0 0 ${width} ${height}`,
     role: 'img',
   });
@@ -40,7 +47,28 @@ export function pictureOf(
   const prefix = `p${(pictures += 1)}`;
   let names = 0;
   walk(element, picture, { defs, name: () => `${prefix}-${(names += 1)}` }, options);
+  if (credit) picture.append(creditFor(element, width, height, credit === 'inside' ? title : undefined));
   return picture;
+}
+
+function creditFor(
+  element: Element,
+  width: number,
+  height: number,
+  title: string | undefined,
+): SVGTextElement {
+  const style = getComputedStyle(element);
+  const line = svg('text', {
+    x: width - CREDIT_LINE / 2,
+    y: height - 5,
+    'text-anchor': 'end',
+    'font-family': style.getPropertyValue('--sans').replaceAll('"', "'"),
+    'font-size': 11,
+    fill: colorOf(style.color)?.hex,
+    'fill-opacity': 0.7,
+  });
+  line.textContent = title ? `${title} · ${CREDIT}` : CREDIT;
+  return line;
 }
 
 /** The nearest background color behind an element. */

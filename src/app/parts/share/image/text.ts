@@ -109,6 +109,7 @@ export function appendText(target: SVGElement, { text, box }: TextLine, style: C
     'font-weight': style.fontWeight === '400' ? undefined : style.fontWeight,
     'font-style': style.fontStyle === 'normal' ? undefined : style.fontStyle,
     'letter-spacing': style.letterSpacing === 'normal' ? undefined : Number.parseFloat(style.letterSpacing),
+    'word-spacing': Number.parseFloat(style.wordSpacing) || undefined,
     ...filled(color),
     ...haloOf(style),
   });

@@ -1,17 +1,14 @@
-/** Renders a figure offscreen, frame by frame, to WebM or GIF. */
-import { createPlayer, type Player } from '../../../../playback/player/player.ts';
-import type { Run } from '../../../../simulator/drivers/run.ts';
-import type { PlannedFrame } from './frame-plan.ts';
+/** Films scenes offscreen, frame by frame, to WebM or GIF. */
 import type { VideoWriter } from './writer.ts';
 import type { GifWriter } from './gif.ts';
 import { openOffscreen } from '../Offscreen.tsx';
 import { fileOf, painted, pictureOf } from '../image/image.ts';
-import type { FigureView } from '../../workbench/figure-view.ts';
+import type { VideoScene } from './scenes.tsx';
 
 export type VideoFormat = 'webm' | 'gif';
 
-/** Frames per second during animations. */
-export const FPS: Readonly<Record<VideoFormat, number>> = { webm: 20, gif: 8 };
+/** The length of a frame during animations. */
+export const FRAME_MS: Readonly<Record<VideoFormat, number>> = { webm: 50, gif: 125 };
 
 /** The video size in px. */
 const SIZE = { width: 1280, height: 720 };
@@ -20,15 +17,9 @@ const GIF_SCALE = 0.75;
 
 export interface VideoOptions {
   readonly kind: VideoFormat;
-  readonly frames: readonly PlannedFrame[];
-  readonly run: Run;
-  /** A second run, drawn beside. */
-  readonly beside: Run | undefined;
-  readonly titles: readonly [left: string, right: string] | undefined;
-  /** The display settings for a step. */
-  readonly viewOf: (step: number) => Omit<FigureView, 'player'> & { readonly caption: string };
-  /** Reports the number of finished frames. */
-  readonly onFrame: (done: number) => void;
+  readonly scenes: readonly VideoScene[];
+  /** Reports how many ms of the video are finished. */
+  readonly onProgress: (ms: number) => void;
   readonly signal: AbortSignal;
 }
 
@@ -36,49 +27,50 @@ export interface VideoOptions {
 export const canEncode = (): boolean => typeof VideoEncoder === 'function';
 
 /** Renders a video without affecting the visible figure. Throws an `AbortError` if canceled. */
-export async function renderVideo(options: VideoOptions): Promise<Blob> {
-  const { kind, frames, run, beside, titles, viewOf, onFrame, signal } = options;
+export async function renderVideo({ kind, scenes, onProgress, signal }: VideoOptions): Promise<Blob> {
   const offscreen = openOffscreen(SIZE.width, SIZE.height);
-  const left = createPlayer(run, 0);
-  const right = beside && createPlayer(beside, 0);
   let writer: VideoWriter | undefined;
   const canvas = document.createElement('canvas');
   const scale = kind === 'gif' ? GIF_SCALE : 1;
   canvas.width = SIZE.width * scale;
   canvas.height = SIZE.height * scale;
+  /** The canvas is written once it is known how long it lasts. */
+  let [finished, pending] = [0, 0];
+  const flush = async (): Promise<void> => {
+    if (pending > 0) await writer!.add(pending);
+    [finished, pending] = [finished + pending, 0];
+    onProgress(finished);
+  };
   try {
     writer = kind === 'gif' ? await gifWriter(canvas) : await (await import('./webm.ts')).webmWriter(canvas);
-    let step: number | undefined;
-    for (const [i, frame] of frames.entries()) {
-      signal.throwIfAborted();
-      const isNewMoment = seekToFrame(left, frame.t, frame.index);
-      if (right) seekToFrame(right, frame.t, frame.beside);
-      if (frame.step !== step) {
-        ({ step } = frame);
-        const { caption, ...view } = viewOf(step);
-        await offscreen.show({ player: left, beside: right, titles, ...view }, caption);
-      } else await offscreen.settle(isNewMoment);
-      await painted(await fileOf(pictureOf(offscreen.element)), canvas);
-      await writer.add(frame.ms);
-      onFrame(i + 1);
+    for (const { screen, title, player, shots } of scenes) {
+      let drawn: { readonly t: number; readonly changes: number; readonly transitions: number } | undefined;
+      for (const { ms, isRest } of shots(FRAME_MS[kind])) {
+        signal.throwIfAborted();
+        const { transitions } = player.store.getState();
+        if (drawn) await offscreen.settle(isRest || transitions !== drawn.transitions);
+        else await offscreen.project(screen);
+        const now = { t: player.head.t, changes: offscreen.changes(), transitions };
+        if (now.t !== drawn?.t || now.changes !== drawn.changes) {
+          const picture = pictureOf(offscreen.element, { title, credit: 'inside' });
+          await flush();
+          await painted(await fileOf(picture), canvas);
+        }
+        [drawn, pending] = [now, pending + ms];
+      }
     }
+    // Some players drop a last frame's duration.
+    pending -= FRAME_MS[kind];
+    await flush();
+    await writer.add(FRAME_MS[kind]);
     return await writer.finish();
   } catch (error) {
     await writer?.cancel();
     throw error;
   } finally {
     offscreen.close();
-    left.close();
-    right?.close();
+    for (const { player } of scenes) player.close();
   }
-}
-
-/** Seeks to a frame and returns whether the moment changed. */
-function seekToFrame(player: Player, t: number, index: number | undefined): boolean {
-  const before = player.store.getState().index;
-  if (index === undefined) player.seek(t);
-  else player.seekIndex(index);
-  return player.store.getState().index !== before;
 }
 
 async function gifWriter(canvas: HTMLCanvasElement): Promise<VideoWriter> {

@@ -1,6 +1,5 @@
 /** Finds a passage among the demonstrations, the course and the user's own lessons. It stays open, so that several can be added. */
 import type { ReactElement } from 'react';
-import { fieldsFor, namedRanges, passageStopsOf } from '../../../../course/lecture/passage.ts';
 import type { Demo } from '../../../../course/lesson/course/demo.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { Dialog } from '../../../../views/ui/Dialog.tsx';
@@ -12,6 +11,7 @@ import type { StepGroup } from '../content/step-search.ts';
 import { DemoCard } from '../DemoCard.tsx';
 import { StepFinder } from '../StepFinder.tsx';
 import { phraseOf } from '../suggestions/slides.ts';
+import { AddPart } from './AddPart.tsx';
 import { lessonsFor, stepsItem } from './step-item.ts';
 import { accept, SuggestedDemos, type SuggestionsProps } from './SuggestedDemos.tsx';
 import { hasDemo } from './useSuggestions.ts';
@@ -28,30 +28,6 @@ function demosFor(demos: readonly Demo[], query: string, groups: readonly StepGr
     .slice(0, BEST_LESSONS)
     .flatMap(({ lesson }) => demos.filter(({ source }) => source === lesson.lesson));
   return [...new Set([...named, ...related])];
-}
-
-function DemoButtons({
-  demo,
-  items,
-  actions,
-}: Omit<SuggestionsProps, 'suggestions'> & { readonly demo: Demo }): ReactElement {
-  const [item, stops] = [demoItem(demo), passageStopsOf(demo.lesson)];
-  return (
-    <>
-      <Button onClick={() => actions.add([item])}>{hasDemo(items, demo) ? 'Add again' : 'Add'}</Button>
-      {namedRanges(demo.lesson, stops)
-        .slice(1)
-        .map(([name, range]) => (
-          <Button
-            key={name}
-            variant="quiet"
-            onClick={() => actions.add([{ ...item, ...fieldsFor(item, stops, range) }])}
-          >
-            {`Add only the ${name.toLowerCase()}`}
-          </Button>
-        ))}
-    </>
-  );
 }
 
 export function AddDialog({
@@ -76,7 +52,10 @@ export function AddDialog({
               <ul className="demo-cards">
                 {found.map((demo) => (
                   <DemoCard key={demo.id} demo={demo}>
-                    <DemoButtons {...{ demo, items, actions }} />
+                    <Button onClick={() => actions.add([demoItem(demo)])}>
+                      {hasDemo(items, demo) ? 'Add again' : 'Add'}
+                    </Button>
+                    <AddPart demo={demo} onAdd={(item) => actions.add([item])} />
                   </DemoCard>
                 ))}
               </ul>

@@ -108,14 +108,14 @@ export function ItemForm({
             />
           </label>
           <MinutesField
-            label={kind === 'page' ? 'Minutes for this one' : 'Minutes'}
+            label="Minutes"
             seconds={item.seconds}
             usual={loaded && usualSeconds(loaded)}
             onChange={(seconds) => set({ seconds })}
           />
           {kind === 'page' && (
             <MinutesField
-              label="Minutes per page"
+              label="For all pages"
               seconds={pageSeconds}
               usual={DEFAULT_SECONDS.page}
               onChange={(seconds) => draft.edit((old) => ({ ...old, pageSeconds: seconds }), 'pageSeconds')}

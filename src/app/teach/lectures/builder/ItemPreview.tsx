@@ -23,7 +23,7 @@ export function ItemPreview({ loaded }: { readonly loaded: LoadedItem | undefine
       )}
       {loaded?.target.passage && (
         <p className="mute">
-          {loaded.target.demo?.summary || `From the lesson “${loaded.target.lesson.title}”`}
+          {loaded.target.demo?.summary ?? `From the lesson “${loaded.target.lesson.title}”`}
         </p>
       )}
     </div>

@@ -7,6 +7,7 @@ import { Button } from '../../../../views/ui/Button.tsx';
 import { Notice } from '../../../../views/ui/Notice.tsx';
 import { demoItem } from '../content/demo-library.ts';
 import { DemoCard } from '../DemoCard.tsx';
+import { AddPart } from './AddPart.tsx';
 import type { ItemActions } from './useItemActions.ts';
 import { hasDemo, type DemoSuggestion } from './useSuggestions.ts';
 
@@ -70,6 +71,7 @@ export function SuggestedDemos({ suggestions, items, actions }: SuggestionsProps
               >
                 {isAdded ? 'Added' : 'Add'}
               </Button>
+              {!isAdded && <AddPart demo={demo} onAdd={(item) => actions.addAfter([[after, item]])} />}
               <small className="mute">
                 {answer < 0 ? 'after' : 'before the answer on'} {at + 1}: <bdi>{items[at]!.title}</bdi>
               </small>

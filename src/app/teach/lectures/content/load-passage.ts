@@ -44,7 +44,7 @@ export const keptStops = ({ stops, range: [first, last] }: LoadedPassage): reado
   stops.slice(first, last + 1);
 
 /** The planned time of some of its stops. */
-export function secondsOf({ lesson }: LoadedPassage, stops: readonly PassageStop[]): number {
+export function secondsOf({ lesson }: Pick<LoadedPassage, 'lesson'>, stops: readonly PassageStop[]): number {
   const planned = budgets(lesson);
   return Math.round(stops.reduce((sum, { step, share }) => sum + planned[step]! * share, 0));
 }

@@ -18,11 +18,13 @@ export function rewordedStep(
   stops: readonly PassageStop[],
   sentences: ReadonlyMap<string, string>,
 ): Step {
-  const texts = stops.map(({ place }) => sentences.get(place)?.trim()).map((one) => one && inlineOf(one));
+  const texts = stops
+    .map(({ place }) => sentences.get(place)?.trim())
+    .map((one) => (one ? inlineOf(one) : undefined));
   if (!texts.some(Boolean)) return step;
   return {
     ...step,
-    headlines: texts.map((text, i) => text || (step.headlines?.[i] ?? [])),
+    headlines: texts.map((text, i) => text ?? step.headlines?.[i] ?? []),
     blocks: step.blocks.map((block, at) => {
       const i = stops.findIndex(({ blocks }) => at < blocks[1]);
       const [text, old] = [texts[i], plain(step.headlines?.[i] ?? [])];

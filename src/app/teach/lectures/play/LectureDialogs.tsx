@@ -15,12 +15,9 @@ import { numberedItems } from '../content/numbering.ts';
 import { StepFinder } from '../StepFinder.tsx';
 import { Thumbnail } from '../Thumbnail.tsx';
 import type { LecturePlayer } from './lecture-player.ts';
-import { liveStopView } from '../../../parts/stop/live-stop-view.ts';
 
 const ExportDialog = lazyPart(async () => (await import('../share/ExportDialog.tsx')).ExportDialog);
-const ImageSection = lazyPart(
-  async () => (await import('../../../parts/share/image/ImageSection.tsx')).ImageSection,
-);
+const ItemExports = lazyPart(async () => (await import('./ItemExports.tsx')).ItemExports);
 
 interface OverviewProps {
   readonly player: LecturePlayer;
@@ -34,7 +31,7 @@ export function LectureDialogs({
   ...props
 }: OverviewProps & { readonly page: PageState; readonly isFinding: boolean }): ReactElement {
   const { player, onClose } = props;
-  const { lessonPlayer, current, warning } = useStore(player.store);
+  const { lessonPlayer, warning } = useStore(player.store);
   const visit = (lesson: string, step: string): void => {
     onClose();
     void player.open([...player.path().slice(0, 2), lesson, step]);
@@ -43,9 +40,7 @@ export function LectureDialogs({
     <>
       {page.dialog === 'share' ? (
         <ExportDialog of={player} onClose={onClose}>
-          {!player.isSlide() && (
-            <ImageSection name={current.step.id.replace('/', '-')} view={liveStopView(lessonPlayer)} />
-          )}
+          {!player.isSlide() && <ItemExports player={player} />}
         </ExportDialog>
       ) : (
         <PageDialogs page={page} player={lessonPlayer.player} />

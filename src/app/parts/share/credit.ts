@@ -1,0 +1,2 @@
+/** The line that every exported picture and video carries. */
+export const CREDIT = 'Made with Parley · MIT license';

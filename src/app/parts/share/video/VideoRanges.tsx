@@ -1,0 +1,97 @@
+/** Chooses what a video covers: steps of a lesson or a lecture, a what-if, or events of a run. */
+import { type ReactElement, useCallback, useMemo, useState } from 'react';
+import { pictures } from '../../../../course/lesson/picture.ts';
+import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
+import type { Player } from '../../../../playback/player/player.ts';
+import { isOffScript } from '../../../../playback/player/position.ts';
+import { Select } from '../../../../views/ui/Select.tsx';
+import { pageTitle } from '../picture-title.ts';
+import { type FilmedRun, runScene, stepScenes, stepsOf, type VideoStep, whatIfScene } from './scenes.tsx';
+import { VideoSection } from './VideoSection.tsx';
+
+type Range = readonly [from: number, to: number];
+
+/** Moving one end past the other takes that along. */
+const withEnd = ([from, to]: Range, end: number, value: number): Range =>
+  end === 0 ? [value, Math.max(to, value)] : [Math.min(from, value), value];
+
+interface LessonVideoProps {
+  readonly shown: LessonPlayer;
+  /** The base name of the file. */
+  readonly name: string;
+  /** The steps of a lecture's passage, which is filmed whole by default. It must keep its identity. */
+  readonly passage?: readonly VideoStep[];
+}
+
+export function LessonVideo({ shown, name, passage }: LessonVideoProps): ReactElement {
+  const steps = useMemo(() => passage ?? stepsOf(shown), [passage, shown]);
+  const here = shown.currentStop().step;
+  const [range, setRange] = useState<Range>(passage ? [0, passage.length - 1] : [here, here]);
+  const isWhatIf = isOffScript(shown.player.store.getState());
+  const open = useCallback(
+    () => (isWhatIf ? [whatIfScene(shown)] : stepScenes(steps.slice(range[0], range[1] + 1), shown)),
+    [isWhatIf, shown, steps, range],
+  );
+  if (isWhatIf) return <VideoSection says="Your what-if, as Present shows it." {...{ name, open }} />;
+  const ids = [...new Set(range.map((end) => steps[end]!.id))].join('-to-');
+  return (
+    <VideoSection
+      says="What Present shows, with time to read. A challenge plays the attack, the replay and both runs."
+      name={passage ? name : `${shown.lesson.id}-${ids}`}
+      open={open}
+    >
+      {steps.length > 1 &&
+        ['From step', 'to step'].map((label, end) => (
+          <label key={label} className="share-edge">
+            <span>{label}</span>
+            <Select
+              value={String(range[end])}
+              choices={steps.map(({ title }, i) => ({ value: String(i), label: `${i + 1}. ${title}` }))}
+              onChoose={(step) => setRange(withEnd(range, end, Number(step)))}
+            />
+          </label>
+        ))}
+    </VideoSection>
+  );
+}
+
+interface RunVideoProps extends Pick<FilmedRun, 'titles' | 'start'> {
+  readonly player: Player;
+  readonly beside: Player | undefined;
+  readonly name: string;
+}
+
+export function RunVideo({ player, beside, titles, start, name }: RunVideoProps): ReactElement {
+  const { branch } = player.run();
+  const last = branch.moments.length - 1;
+  const [range, setRange] = useState<Range>(() => {
+    const { index } = player.moment();
+    return [Math.min(index, branch.forked?.index ?? 0), index];
+  });
+  // The choice of the picture belongs to the figure.
+  const [run] = useState((): FilmedRun => {
+    const main = document.querySelector<HTMLElement>('main [data-main]')?.dataset.main;
+    const players = beside ? [player, beside] : [player];
+    return { players, titles, start, title: pageTitle(), focus: pictures.find((one) => one === main) };
+  });
+  const open = useCallback(() => (range[0] < range[1] ? [runScene(run, range)] : []), [run, range]);
+  return (
+    <VideoSection says="What Present shows, with a pause at each outcome." {...{ name, open }}>
+      {['From event', 'to event'].map((label, end) => (
+        <label key={label} className="share-edge">
+          <span>{label}</span>
+          <input
+            type="number"
+            min={0}
+            max={last}
+            value={range[end]}
+            onChange={({ target }) => {
+              const next = Number(target.value);
+              if (Number.isInteger(next)) setRange(withEnd(range, end, Math.min(Math.max(next, 0), last)));
+            }}
+          />
+        </label>
+      ))}
+    </VideoSection>
+  );
+}
