@@ -91,7 +91,8 @@ test('a lab that decides once waits, and repeats a fault that came too late', as
   await visitLab(page, 'two-phase-commit/three');
   await page.getByLabel('Speed').selectOption('8');
   await press(page, 'Start the run');
-  await expect(page.locator('.run-prompt')).toContainText('Nothing more happens');
+  await expect(page.getByText('This run is over')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'New run' })).toBeEnabled();
   await crash(page, 'P1');
   await expect(headline(page)).toHaveText(/too late to change the result/);
   await press(page, 'Run again with this fault');

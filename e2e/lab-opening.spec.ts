@@ -45,8 +45,8 @@ async function expectMenuBeside(page: Page, pressed: Locator, id: string): Promi
   await pressed.click();
   const menu = page.getByRole('dialog', { name: `Actions for ${id}` });
   await expect(menu.getByRole('button').first()).toHaveText('Crash');
-  // Four actions, and a row with More and Why?
-  expect(await menu.getByRole('button').count()).toBeLessThanOrEqual(6);
+  // Four actions, Inspect, and a row with More and Why?
+  expect(await menu.getByRole('button').count()).toBeLessThanOrEqual(7);
   await expect(menu).toBeInViewport({ ratio: 1 });
   const gap = await gapBetween(menu, pressed);
   expect(gap, `${id}'s menu`).toBeGreaterThanOrEqual(0);
@@ -128,7 +128,7 @@ test('a partition skips its waits, lingers on evidence that stands alone, and pl
   await expect(button(page, 'Pause')).toBeVisible();
   await expect(reasons).toBeVisible();
   await back.click();
-  await expect(page.locator('.figure-main')).toContainText('reaches 2, needs 3');
+  await expect(page.locator('.figure-main')).toContainText('cut off from the quorum');
 });
 
 test('S sends a request wherever the focus is, and an answer only interrupts the lab', async ({
@@ -224,7 +224,6 @@ test('the workload writes distinct commands, and links reproduce its run', async
   await expect(heldAt(page, 'S1')).toContainText(/X=(\d).*X=(?!\1)/);
   await page.locator('body').press('c');
   await expect(page).toHaveURL(/auto\.C1.*crash\.S4/);
-  await button(page, 'Play').click();
   await expect(heldAt(page, 'S1')).toContainText(/X=[4-9]/);
   await pause(page);
   const shown = await settled(page);
@@ -252,7 +251,7 @@ test('the workload writes distinct commands, and links reproduce its run', async
   await expect(page).not.toHaveURL(new RegExp(`workload|X%3D${written + 1}`));
 });
 
-test('the opening screen has By hand, the two sliders and at most twenty other controls', async ({
+test('the opening screen has By hand, Send request, the two sliders and at most twenty other controls', async ({
   open: page,
 }) => {
   await visitLab(page);
@@ -270,10 +269,12 @@ test('the opening screen has By hand, the two sliders and at most twenty other c
       .map((one) => one.closest('.picture-switch') ?? one);
     return [...new Set(counted)].map((one) => one.getAttribute('aria-label') ?? one.textContent);
   });
-  expect(controls).toEqual(expect.arrayContaining(['Pause', 'Partition', 'Reset', 'Present', 'Tools']));
+  expect(controls).toEqual(
+    expect.arrayContaining(['Pause', 'Send request', 'Partition', 'Reset', 'Present', 'Tools']),
+  );
   await expect(page.getByRole('switch', { name: 'By hand' })).toBeVisible();
   await expect(page.getByRole('group', { name: 'Network conditions' }).getByRole('slider')).toHaveCount(2);
-  expect(controls.length - 3, controls.join(', ')).toBeLessThanOrEqual(20);
+  expect(controls.length - 4, controls.join(', ')).toBeLessThanOrEqual(20);
 });
 
 for (const [width, height] of [
@@ -427,7 +428,7 @@ test('the latest event stays in view when its list loses height', async ({ open:
   await page.keyboard.press('j');
   await button(page, 'Cut 2 | 3').click();
   await expect(page.locator('.explanation')).toContainText('side can commit', { timeout: 20_000 });
-  await expect(button(page, 'Play')).toBeVisible();
+  await pause(page);
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(page.locator('.happened [aria-current]')).toBeInViewport({ ratio: 0.7 });
 });

@@ -181,7 +181,8 @@ test('the answers follow a crash, and a switch restarts the servers', async ({ o
   await expect(panel).toContainText('S1: no. It is down.');
   await expect(panel).toContainText('S4: yes. S2, S3, S4, S6 and S7 can vote for it.');
   await expect(panel.getByText('If all restart')).toBeInViewport();
-  await page.getByRole('switch', { name: 'If all restart' }).press('Space');
+  await page.getByRole('switch', { name: 'If all restart' }).press('Shift+Tab');
+  for (const key of ['Tab', 'Space']) await page.keyboard.press(key);
   await expect(panel).toContainText('S4: yes. S1, S2, S3, S4, S6 and S7 can vote for it.');
   await button(page, 'Play run: S1, yes').click();
   await page.locator('.step-list button').last().click();

@@ -28,6 +28,7 @@ for (const [unit, forward, back] of [
 ] as const) {
   test(`stepping forward and back by ${unit} restores identical states`, async ({ open: page }) => {
     await openLab(page, withLeader);
+    await expect(page.getByTestId('sentence')).not.toBeEmpty();
     const pictures = [await figureSnapshot(page)];
     for (let i = 0; i < 12; i++) {
       await page.keyboard.press(forward);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { faultsOf } from './checks.ts';
-import { mistakesOf, stayInWindow, test } from './helpers.ts';
+import { mistakesOf, pressUntil, stayInWindow, test } from './helpers.ts';
 import {
   button,
   download,
@@ -58,8 +58,7 @@ test('two passages are trimmed and reworded, presented, exported and opened agai
   await page.keyboard.type('From the projector.');
   await button(page, 'Save').click();
   for (const window of [page, presenter]) await expect(projected(window)).toHaveText('From the projector.');
-  await page.keyboard.press('PageDown');
-  await expect(projected(page)).toHaveText('From the builder.');
+  await pressUntil(page, 'PageDown', '.presentation-headline', 'From the builder.');
   await expect(presenter.getByRole('region', { name: 'Notes', exact: true })).toContainText('S2');
   await presenter.close();
 

@@ -199,8 +199,9 @@ async function difference([images, crop]: readonly [
         new Blob([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))]),
       );
       // A screenshot is rounded outward to whole pixels, which would shift every edge.
+      // The export also has a credit below the figure.
       const { x, y, width, height } =
-        i === 0 ? crop : { x: 0, y: 0, width: image.width, height: image.height };
+        i === 0 ? crop : { x: 0, y: 0, width: image.width, height: (image.width * crop.height) / crop.width };
       const aligned = new OffscreenCanvas(2400, 960);
       aligned.getContext('2d')!.drawImage(image, x % 1, y % 1, width, height, 0, 0, 2400, 960);
       const canvas = new OffscreenCanvas(120, 120).getContext('2d')!;

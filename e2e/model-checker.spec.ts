@@ -61,7 +61,7 @@ test('finds and plays a counterexample for a disabled rule @ci', async ({ open: 
 
   // With the rule on, the same actions violate nothing.
   await panel(page).getByRole('link', { name: 'Compare with the rule on' }).click();
-  await expect(page.locator('.figure-weakened')).toHaveCount(1);
+  await expect(page.locator('.workbench-beside .figure-weakened')).toHaveCount(1);
   await page.keyboard.press('End');
   await expect(page.getByRole('region', { name: 'Paxos, left', exact: true })).toContainText(
     'Agreement is violated:',
@@ -232,7 +232,8 @@ test('adversary mode works by keyboard, waits for each move, and supports undo',
   await page.getByRole('button', { name: 'Undo' }).press('Enter');
   await expect(score).toContainText('1 step used');
   // A different move creates a branch.
-  await panel(page).getByRole('button', { name: 'Crash A1' }).press('Enter');
+  await node(page, 'A1').press('Enter');
+  await page.getByRole('button', { name: 'Crash A1' }).press('Enter');
   await expect(score).toContainText('2 steps used');
   await expect(page.getByTestId('lines').locator('option')).toHaveCount(2);
   // The URL restores the game, and an invalid one is reported.

@@ -31,13 +31,13 @@ export function DemoCard({ demo, isBrief, children }: DemoCardProps): ReactEleme
       <div ref={box} className="demo-picture">
         {size && <Thumbnail of={loaded} stop={demo.cover.stopNumber} width={size.width} />}
       </div>
-      <header>
+      <hgroup>
         <h3>{title}</h3>
         <p className="mute">
           <span>{formatMinutes(minutes)}</span>
           {hasChallenge(demo) && <b className="demo-challenge">Challenge</b>}
         </p>
-      </header>
+      </hgroup>
       {!isBrief && <p>{demo.summary}</p>}
       <div className="flow" role="group" aria-label={title}>
         {children}
