@@ -46,8 +46,13 @@ const BESIDE_LOGS = /\/src\/views\/(figures\/network\/flights|shared\/partition\
 const RAFT_STATE = /\/src\/protocols\/raft\/(state|facts)\.ts/;
 
 /** Helpers of a few lines that import nothing but the workbench, and that neither a worker nor a lesson's first screen needs. Each would be a file of its own. */
-const SMALL_HELPERS =
-  /\/src\/app\/([\w-]+\/)+(report-failure|magnification|listed-step|duration|challenge-list|pace|is-video|words-only|panel-keys|variant|HiddenPicture|useAsync|FileButton|download)\.ts/;
+const SMALL_HELPERS = new RegExp(
+  [
+    '/src/app/([\\w-]+/)+(report-failure|magnification|listed-step|duration|challenge-list|pace|is-video|words-only|panel-keys|variant|HiddenPicture|useAsync|FileButton|download)\\.ts',
+    '/src/course/(compat/(run-options|positional-ids)|lesson/teaching-time)\\.ts',
+    '/src/views/ui/(Settled|RoomFor|Select|Switch)\\.ts',
+  ].join('|'),
+);
 
 /** Markdown that is loaded as text. Each folder becomes one chunk, because some hosts limit the number of a site's files. */
 const MARKDOWN_SOURCE = /\/(lessons\/[^/]+|lectures)\/[^/]+\.md\?raw$/;
