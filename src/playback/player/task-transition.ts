@@ -4,6 +4,7 @@ import { plain } from '../../course/lesson/lesson.ts';
 import { allows, canSettle, isSameMove, makeMove, type Move } from '../../course/lesson/task/moves.ts';
 import { attemptStatus } from '../../course/lesson/task/task.ts';
 import { mayHappen } from '../../engine/enabled.ts';
+import { findInFlight } from '../../engine/world.ts';
 import { ifPossible } from '../../engine/impossible.ts';
 import { forkRun, latest, type Run } from '../../simulator/drivers/run.ts';
 import { ROUND_NOT_OVER, sentence } from './actions.ts';
@@ -51,6 +52,8 @@ function withMoves(taskState: TaskState, moves: readonly Move[]): PlayerTransiti
   const stage = readersStage(at);
   const run = forkRun(taskState.run, at.tracks[0]!.index, 0);
   for (const move of moves) {
+    // A second press on a message that is still being drawn.
+    if ('message' in move && !findInFlight(latest(run).world, move.message)) return {};
     const isMidRound = move.kind === 'fire' && !mayHappen(run.protocol, latest(run).world, move);
     let notice = refusalOf(taskState, move) ?? (isMidRound ? ROUND_NOT_OVER : undefined);
     if (notice === undefined)
