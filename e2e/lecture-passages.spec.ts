@@ -42,7 +42,7 @@ test('two passages are trimmed and reworded, presented, exported and opened agai
   await button(page, 'Add: Committing entries from earlier terms (Figure 8)').click();
   await expect(itemTitles(page)).toHaveCount(2);
   await button(page, 'Done').click();
-  await page.getByRole('combobox', { name: 'To' }).selectOption({ index: 2 });
+  await page.getByRole('combobox', { name: 'To' }).selectOption({ index: 1 });
   await expect(page.getByRole('group', { name: /Stops to show: \d of/ })).toBeVisible();
   await itemTitles(page).first().click();
   await expect(button(page, 'Challenge')).toHaveAttribute('aria-pressed', 'true');
@@ -60,10 +60,16 @@ test('two passages are trimmed and reworded, presented, exported and opened agai
   for (const window of [page, presenter]) await expect(projected(window)).toHaveText('From the projector.');
   await pressUntil(page, 'PageDown', '.presentation-headline', 'From the builder.');
   await expect(presenter.getByRole('region', { name: 'Notes', exact: true })).toContainText('S2');
+  await presenter.getByRole('button', { name: 'More tools' }).click();
+  await button(presenter, 'Edit').click();
+  await field(presenter, 'Sentence on the projector').fill('From the presenter view.');
+  await button(presenter, 'Save').click();
+  await expect(projected(page)).toHaveText('From the presenter view.');
   await presenter.close();
 
   await page.goto(page.url().replace(/present.*/, 'edit'));
   await button(page, 'Export').click();
+  await expect(page.getByRole('region', { name: 'Video' })).toContainText(/Only “Figure 8[^]*\d+ s of video/);
   const file = await download(page, 'Lecture file (.md)');
   expect(readFileSync(file, 'utf8')).toMatch(/lecture: 4[^]*to=trap\/attack[^]*From the projector/);
   await page.evaluate(() => indexedDB.deleteDatabase('parley-lectures'));

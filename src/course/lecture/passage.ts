@@ -64,7 +64,7 @@ export function rangeOf(
       const all = stops.map((one) => one.place);
       const short = place.slice(0, 80);
       problems.push(
-        `${name}=${short} names no step or stop; ${didYouMean(short, all) ?? `use one of: ${all.join(' ')}`}`,
+        `${name}=${short} names no step or stop; ${didYouMean(short, [...all, ...new Set(all.map(stepOf))]) ?? `use one of: ${all.join(' ')}`}`,
       );
     }
     return [at(place), at(stepOf(place))].find((index) => index >= 0);

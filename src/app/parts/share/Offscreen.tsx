@@ -65,7 +65,7 @@ export function openOffscreen(width: number, height: number): Offscreen {
   observer.observe(element, { subtree: true, childList: true, attributes: true, characterData: true });
 
   const isWhole = (): boolean =>
-    element.querySelector('.figure-main')?.querySelector('[data-node]') !== null &&
+    element.querySelector('.figure-main')?.querySelector('[data-node], table') !== null &&
     [...element.querySelectorAll('.figure-panels')].every((logs) => logs.childElementCount > 0);
 
   async function settle(whole: boolean): Promise<void> {

@@ -15,7 +15,7 @@ export interface PictureOptions extends WalkOptions {
   readonly title?: string | undefined;
   /** Whether to draw the background (the default). Handouts omit it. */
   readonly hasBackground?: boolean | undefined;
-  /** Where the credit stands, if there is one: after the title in the element's own lower margin, or in a strip below it. */
+  /** Where the credit stands, if there is one: with the title in the element's own lower margin, or in a strip below it. */
   readonly credit?: 'inside' | 'below';
 }
 
@@ -47,27 +47,24 @@ export function pictureOf(
   const prefix = `p${(pictures += 1)}`;
   let names = 0;
   walk(element, picture, { defs, name: () => `${prefix}-${(names += 1)}` }, options);
-  if (credit) picture.append(creditFor(element, width, height, credit === 'inside' ? title : undefined));
+  if (credit) picture.append(footnote(element, CREDIT, width - CREDIT_LINE, height, 'end'));
+  if (credit === 'inside' && title)
+    picture.append(footnote(element, title, 2 * CREDIT_LINE, height, 'start'));
   return picture;
 }
 
-function creditFor(
-  element: Element,
-  width: number,
-  height: number,
-  title: string | undefined,
-): SVGTextElement {
+function footnote(element: Element, text: string, x: number, height: number, anchor: string): SVGTextElement {
   const style = getComputedStyle(element);
   const line = svg('text', {
-    x: width - CREDIT_LINE / 2,
+    x,
     y: height - 5,
-    'text-anchor': 'end',
+    'text-anchor': anchor,
     'font-family': style.getPropertyValue('--sans').replaceAll('"', "'"),
-    'font-size': 11,
+    'font-size': 12,
     fill: colorOf(style.color)?.hex,
     'fill-opacity': 0.7,
   });
-  line.textContent = title ? `${title} · ${CREDIT}` : CREDIT;
+  line.textContent = text;
   return line;
 }
 

@@ -24,6 +24,9 @@ function painted(
   const all: Record<string, string> = {
     boxShadow: 'none',
     backgroundImage: 'none',
+    backgroundRepeat: 'repeat',
+    backgroundSize: 'auto',
+    backgroundPosition: '0% 0%',
     backgroundColor: '',
     borderTopLeftRadius: '0px',
     borderTopRightRadius: '0px',
@@ -122,4 +125,14 @@ it('lays a gradient along its direction, and fades to a neighbor’s hue', () =>
       (backgroundImage) => painted({ backgroundImage }).shapes,
     ),
   ).toMatchObject([[{ d: WHOLE, fill: 'url(#id)' }], []]);
+});
+
+it('keeps a background image that is not repeated to its own size', () => {
+  const stripe = painted({
+    backgroundImage: `linear-gradient(${RED}, ${BLUE})`,
+    backgroundRepeat: 'no-repeat',
+    backgroundSize: '7px calc(100% - 4px)',
+    backgroundPosition: '2px 50%',
+  });
+  expect(JSON.stringify(stripe)).toContain('M12,22H19V38H12V22Z');
 });

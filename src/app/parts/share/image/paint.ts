@@ -39,6 +39,30 @@ export function cornersOf(style: CSSStyleDeclaration, { width, height }: Painted
   });
 }
 
+/** A computed length: px, a percentage of `whole`, or a `calc()` that adds the two. */
+const lengthOf = (text: string, whole: number): number =>
+  [...text.replace(/([-+]) /g, '$1').matchAll(/([-+]?[\d.]+)(px|%)/g)].reduce(
+    (sum, [, amount, unit]) => sum + Number(amount) * (unit === '%' ? whole / 100 : 1),
+    0,
+  );
+
+/** Where a background image lies that has a size of its own and is not repeated. */
+function singleTile(style: CSSStyleDeclaration, layer: number, area: PaintedBox): PaintedBox | undefined {
+  const [repeat, size, position] = [
+    style.backgroundRepeat,
+    style.backgroundSize,
+    style.backgroundPosition,
+  ].map((list): readonly string[] => splitList(list)[layer]?.match(/calc\(.*?\)|\S+/g) ?? []);
+  if (repeat![0] !== 'no-repeat' || size!.length < 2 || size!.includes('auto')) return undefined;
+  const [width, height] = [lengthOf(size![0]!, area.width), lengthOf(size![1]!, area.height)];
+  return {
+    x: area.x + lengthOf(position![0]!, area.width - width),
+    y: area.y + lengthOf(position![1]!, area.height - height),
+    width,
+    height,
+  };
+}
+
 /** Paints a box: its shadows, its background, its borders. */
 export function paintBox(
   target: SVGElement,
@@ -52,12 +76,19 @@ export function paintBox(
     if (!shadow.includes('inset')) castShadow(target, shadow, box, corners, definitions);
   const color = colorOf(style.backgroundColor);
   if (color) target.append(svg('path', { d: outline(box, corners), ...filled(color) }));
-  const images = style.backgroundImage === 'none' ? [] : [...splitList(style.backgroundImage)].reverse();
+  const images = style.backgroundImage === 'none' ? [] : splitList(style.backgroundImage);
   const borders = bordersOf(style);
-  for (const image of images) {
+  for (const [layer, image] of [...images.entries()].reverse()) {
     const inside = expandedBox(box, borders.map((width) => -width) as unknown as SideWidths);
-    const fill = gradient(image, inside, definitions);
-    if (fill !== undefined) target.append(svg('path', { d: outline(box, corners), fill }));
+    const tile = singleTile(style, layer, inside);
+    const fill = gradient(image, tile ?? inside, definitions);
+    const d = tile
+      ? outline(
+          tile,
+          corners.map(() => [0, 0]),
+        )
+      : outline(box, corners);
+    if (fill !== undefined) target.append(svg('path', { d, fill }));
   }
   for (const shadow of shadows)
     if (shadow.includes('inset')) insetShadow(target, shadow, box, corners, borders);

@@ -158,7 +158,7 @@ export function walk(
     }
   }
 
-  /** Draws simple pseudo-elements: a small box, or the text of an empty element. */
+  /** Draws simple pseudo-elements: a small box, the text of an empty element, or words before its first line. */
   function pseudo(
     element: Element,
     which: '::before' | '::after',
@@ -201,6 +201,11 @@ export function walk(
         { text, box: { x, y: box.y + (box.height - size2 * 1.2) / 2, width: 0, height: 0 } },
         style,
       );
+    } else if (text !== '' && which === '::before') {
+      const first = document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode() as Text | null;
+      const [line] = first ? textLinesOf(first, of) : [];
+      const x = around.x + px(of.paddingLeft);
+      if (line) appendText(place.target, { text, box: { ...toFrame(line.box, place), x } }, style);
     }
   }
 

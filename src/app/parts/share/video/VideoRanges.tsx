@@ -15,29 +15,46 @@ type Range = readonly [from: number, to: number];
 const withEnd = ([from, to]: Range, end: number, value: number): Range =>
   end === 0 ? [value, Math.max(to, value)] : [Math.min(from, value), value];
 
-interface LessonVideoProps {
+export function LessonVideo({
+  shown,
+  name,
+}: {
   readonly shown: LessonPlayer;
-  /** The base name of the file. */
   readonly name: string;
-  /** The steps of a lecture's passage, which is filmed whole by default. It must keep its identity. */
-  readonly passage?: readonly VideoStep[];
+}): ReactElement {
+  const steps = useMemo(() => stepsOf(shown), [shown]);
+  const open = useCallback(() => [whatIfScene(shown)], [shown]);
+  const here = shown.currentStop().step;
+  return isOffScript(shown.player.store.getState()) ? (
+    <VideoSection says="Your what-if, as Present shows it." {...{ name, open }} />
+  ) : (
+    <StepsVideo {...{ steps, shown }} name={shown.lesson.id} initial={[here, here]} />
+  );
 }
 
-export function LessonVideo({ shown, name, passage }: LessonVideoProps): ReactElement {
-  const steps = useMemo(() => passage ?? stepsOf(shown), [passage, shown]);
-  const here = shown.currentStop().step;
-  const [range, setRange] = useState<Range>(passage ? [0, passage.length - 1] : [here, here]);
-  const isWhatIf = isOffScript(shown.player.store.getState());
+interface StepsVideoProps {
+  /** It must keep its identity. */
+  readonly steps: readonly VideoStep[];
+  readonly initial: Range;
+  /** The player on screen, if there is one. */
+  readonly shown?: LessonPlayer | undefined;
+  /** The name of the file begins with this. */
+  readonly name: string;
+  /** What is filmed, if the dialog is about more. */
+  readonly subject?: string;
+}
+
+export function StepsVideo({ steps, initial, shown, name, subject }: StepsVideoProps): ReactElement {
+  const [range, setRange] = useState(initial);
   const open = useCallback(
-    () => (isWhatIf ? [whatIfScene(shown)] : stepScenes(steps.slice(range[0], range[1] + 1), shown)),
-    [isWhatIf, shown, steps, range],
+    () => stepScenes(steps.slice(range[0], range[1] + 1), shown),
+    [shown, steps, range],
   );
-  if (isWhatIf) return <VideoSection says="Your what-if, as Present shows it." {...{ name, open }} />;
   const ids = [...new Set(range.map((end) => steps[end]!.id))].join('-to-');
   return (
     <VideoSection
-      says="What Present shows, with time to read. A challenge plays the attack, the replay and both runs."
-      name={passage ? name : `${shown.lesson.id}-${ids}`}
+      says={`${subject === undefined ? 'These steps' : `Only “${subject}”,`} as Present shows ${subject === undefined ? 'them' : 'it'}, with time to read. A challenge is solved, and then replayed with its fix.`}
+      name={`${name}-${ids}`}
       open={open}
     >
       {steps.length > 1 &&

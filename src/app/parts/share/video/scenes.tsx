@@ -70,13 +70,13 @@ export function stepsOf(shown: LessonPlayer): readonly VideoStep[] {
 }
 
 /** A challenge plays the attack that has won in `shown`, or else the lesson's. */
-export function stepScenes(steps: readonly VideoStep[], shown: LessonPlayer): readonly VideoScene[] {
-  const [attack, { stopIndex }] = [ownAttack(shown), shown.store.getState()];
+export function stepScenes(steps: readonly VideoStep[], shown?: LessonPlayer): readonly VideoScene[] {
+  const attack = shown && ownAttack(shown);
   return [...new Set(steps.map(({ open }) => open))].map((open) => {
     const lessonPlayer = open();
     const own = steps.filter((one) => one.open === open);
     if (attack && own.some(({ step }) => step === shown.currentStop().step))
-      lessonPlayer.store.setState({ classAttack: { stopIndex, attack } });
+      lessonPlayer.store.setState({ classAttack: { stopIndex: shown.store.getState().stopIndex, attack } });
     return projected(lessonPlayer, function* (ms) {
       for (const { step } of own) yield* stepShots(lessonPlayer, step, ms);
     });

@@ -23,7 +23,7 @@ export interface Shot {
 export type Shots = Generator<Shot, void>;
 
 /** A rest lasts `look`, or until what is new has been read. In ms. */
-const REST = { look: 1600, word: 260, longest: 12_000, outcome: 5000 } as const;
+const REST = { look: 2200, word: 260, longest: 12_000, outcome: 5000 } as const;
 
 /** A run that would take longer is sped up. In ms. */
 const LONGEST_RUN = 60_000;
@@ -50,6 +50,7 @@ function sentencesOn(lessonPlayer: LessonPlayer): readonly string[] {
     plain(headline),
     move,
     ...(hasProse ? view.text.map(({ prose }) => plainProse(prose)) : []),
+    ...(view.table?.lines ?? []).map(({ text }) => text),
     ...asked.map(plain),
     // The mark on the right option takes about as long as its words.
     ...(state === 'answered'

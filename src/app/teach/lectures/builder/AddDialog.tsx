@@ -36,10 +36,11 @@ export function AddDialog({
 }: SuggestionsProps & { readonly onClose: () => void }): ReactElement {
   const { suggestions, items, actions } = props;
   const { value: demos = [], error } = useAsync(loadDemos);
+  const place = actions.selected ? `, to add after item ${actions.index + 1}` : '';
   const add = async (steps: readonly SearchItem[]): Promise<void> =>
     actions.add([stepsItem(steps)], await lessonsFor(steps[0]!));
   return (
-    <Dialog title={actions.selected ? `Add after item ${actions.index + 1}` : 'Add'} onClose={onClose} wide>
+    <Dialog title="Add a demonstration or a lesson" onClose={onClose} wide>
       <StepFinder
         label="Search demonstrations and lessons"
         above={(query, groups) => {
@@ -48,7 +49,7 @@ export function AddDialog({
             <div className="builder-demos">
               {error !== undefined && <LoadFailureNotice />}
               {query === '' && <SuggestedDemos {...props} />}
-              {found.length > 0 && <h2 className="label">Demonstrations</h2>}
+              {found.length > 0 && <h2 className="label">{`Demonstrations${place}`}</h2>}
               <ul className="demo-cards">
                 {found.map((demo) => (
                   <DemoCard key={demo.id} demo={demo}>
@@ -59,7 +60,7 @@ export function AddDialog({
                   </DemoCard>
                 ))}
               </ul>
-              {groups.length > 0 && <h2 className="label">Lessons and their steps</h2>}
+              {groups.length > 0 && <h2 className="label">{`Lessons and their steps${place}`}</h2>}
             </div>
           );
         }}

@@ -20,11 +20,7 @@ export function AddPart({ demo, onAdd }: AddPartProps): readonly ReactElement[] 
     .map(([name, range]) => {
       const minutes = Math.round(secondsOf(demo, stops.slice(range[0], range[1] + 1)) / 60);
       return (
-        <Button
-          key={name}
-          variant="quiet"
-          onClick={() => onAdd({ ...item, ...fieldsFor(item, stops, range) })}
-        >
+        <Button key={name} onClick={() => onAdd({ ...item, ...fieldsFor(item, stops, range) })}>
           {`${name} only (${formatMinutes(minutes)})`}
         </Button>
       );

@@ -218,7 +218,13 @@ function Builder({
         {!selected && <DeckDrop onFiles={missing.add} />}
       </main>
       {dialog === 'add' && <AddDialog {...offer} onClose={() => setDialog(undefined)} />}
-      {dialog === 'export' && <ExportDialog of={{ key, lecture }} onClose={() => setDialog(undefined)} />}
+      {dialog === 'export' && (
+        <ExportDialog
+          of={{ key, lecture }}
+          item={{ items, part: items.findIndex(({ item }) => item.id === selected?.id) }}
+          onClose={() => setDialog(undefined)}
+        />
+      )}
     </div>
   );
 }

@@ -31,7 +31,7 @@ export function EditSource({ draft, item, passage }: EditSourceProps): ReactElem
         {EDIT_SOURCE}
       </Button>
       <span className="mute" role="status">
-        {state.error ?? 'This item then plays your own copy.'}
+        {state.error ?? 'Opens a copy in the lesson editor, which replaces this item.'}
       </span>
     </div>
   );

@@ -115,7 +115,7 @@ export function ItemForm({
           />
           {kind === 'page' && (
             <MinutesField
-              label="For all pages"
+              label="Minutes per page"
               seconds={pageSeconds}
               usual={DEFAULT_SECONDS.page}
               onChange={(seconds) => draft.edit((old) => ({ ...old, pageSeconds: seconds }), 'pageSeconds')}

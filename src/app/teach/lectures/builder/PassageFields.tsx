@@ -23,15 +23,11 @@ export function PassageRange({ item, passage, onChange }: PassageFieldsProps): R
     onChange({ ...fieldsFor(item, stops, widened(stops, wanted)), ...(isCopied && { title: '' }) });
   };
   const options = (isAllowed: (index: number) => boolean): readonly ReactElement[] =>
-    stops.flatMap((stop, i) =>
-      isAllowed(i) ? (
-        <option key={stop.place} value={i}>
-          {`${i + 1}. ${stop.challenge === undefined ? '' : 'Challenge: '}${plain(originalSentence(lesson, stop)).slice(0, 90)}`}
-        </option>
-      ) : (
-        []
-      ),
-    );
+    stops.map((stop, i) => (
+      <option key={stop.place} value={i} disabled={!isAllowed(i)}>
+        {`${i + 1}. ${stop.challenge === undefined ? '' : 'Challenge: '}${sentencesIn(item.reworded).get(stop.place) ?? plain(originalSentence(lesson, stop))}`}
+      </option>
+    ));
   return (
     <fieldset className="builder-range">
       <legend>{`Stops to show: ${last - first + 1} of ${stops.length}`}</legend>
@@ -65,6 +61,9 @@ export function PassageRange({ item, passage, onChange }: PassageFieldsProps): R
           {options((i) => !stops[i]!.isOpen)}
         </select>
       </label>
+      {stops.some(({ isOpen }) => isOpen) && (
+        <small className="mute">A question stays with its answer.</small>
+      )}
     </fieldset>
   );
 }

@@ -73,7 +73,8 @@ export function SuggestedDemos({ suggestions, items, actions }: SuggestionsProps
               </Button>
               {!isAdded && <AddPart demo={demo} onAdd={(item) => actions.addAfter([[after, item]])} />}
               <small className="mute">
-                {answer < 0 ? 'after' : 'before the answer on'} {at + 1}: <bdi>{items[at]!.title}</bdi>
+                {answer < 0 ? 'after' : 'before'} {at + 1}: <bdi>{items[at]!.title}</bdi>
+                {answer >= 0 && ', which gives the answer'}
               </small>
             </DemoCard>
           );

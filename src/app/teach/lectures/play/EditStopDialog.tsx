@@ -17,13 +17,22 @@ import { copyLecture } from '../storage/copy-lecture.ts';
 import { savedLecture, saveLecture } from '../storage/saved-lectures.ts';
 import type { EditedPassage } from './edited-stop.ts';
 import type { LecturePlayer } from './lecture-player.ts';
+import type { AddressOf } from './resume.ts';
 
 interface EditStopDialogProps extends EditedPassage {
   readonly player: LecturePlayer;
+  readonly addressOf: AddressOf;
   readonly onClose: () => void;
 }
 
-export function EditStopDialog({ player, item, passage, stop, onClose }: EditStopDialogProps): ReactElement {
+export function EditStopDialog({
+  player,
+  addressOf,
+  item,
+  passage,
+  stop,
+  onClose,
+}: EditStopDialogProps): ReactElement {
   const [sentence, setSentence] = useState(() => shownSentence(item, passage.lesson, stop));
   const [state, setState] = useState<{ readonly isBusy?: true; readonly error?: string }>({});
   const field = useRef<HTMLTextAreaElement>(null);
@@ -37,7 +46,9 @@ export function EditStopDialog({ player, item, passage, stop, onClose }: EditSto
     const before = (await savedLecture(key)) ?? player.lecture;
     await saveLecture(key, change(before), before);
     announceChange(key);
-    return lectureAddress(key, isPresenting() ? 'present' : 'read', ...player.path());
+    return key === player.key
+      ? addressOf(player.path())
+      : lectureAddress(key, isPresenting() ? 'present' : 'read', ...player.path());
   }
   const attempt = (work: () => Promise<void>) => (): void => {
     setState({ isBusy: true });

@@ -17,7 +17,6 @@ import { Thumbnail } from '../Thumbnail.tsx';
 import type { LecturePlayer } from './lecture-player.ts';
 
 const ExportDialog = lazyPart(async () => (await import('../share/ExportDialog.tsx')).ExportDialog);
-const ItemExports = lazyPart(async () => (await import('./ItemExports.tsx')).ItemExports);
 
 interface OverviewProps {
   readonly player: LecturePlayer;
@@ -31,7 +30,7 @@ export function LectureDialogs({
   ...props
 }: OverviewProps & { readonly page: PageState; readonly isFinding: boolean }): ReactElement {
   const { player, onClose } = props;
-  const { lessonPlayer, warning } = useStore(player.store);
+  const { lessonPlayer, index, warning } = useStore(player.store);
   const visit = (lesson: string, step: string): void => {
     onClose();
     void player.open([...player.path().slice(0, 2), lesson, step]);
@@ -39,9 +38,11 @@ export function LectureDialogs({
   return (
     <>
       {page.dialog === 'share' ? (
-        <ExportDialog of={player} onClose={onClose}>
-          {!player.isSlide() && <ItemExports player={player} />}
-        </ExportDialog>
+        <ExportDialog
+          of={player}
+          onClose={onClose}
+          item={{ items: player.items, part: index, shown: player.isSlide() ? undefined : lessonPlayer }}
+        />
       ) : (
         <PageDialogs page={page} player={lessonPlayer.player} />
       )}

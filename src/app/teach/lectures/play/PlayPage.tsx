@@ -1,13 +1,14 @@
 /** Plays a lecture: for a reader, on the projector, or in the presenter view. */
 import { type ReactElement, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { isOwn } from '../../../../course/lesson/ids/id.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { PresentationLayer } from '../../../parts/presentation/PresentationLayer.tsx';
 import { PresenterView } from '../../../parts/presentation/PresenterPage.tsx';
 import { LECTURE_PREFIX, presenterAddress, SequenceContext } from '../../../parts/presentation/sequence.ts';
 import { type Shortcut, useShortcuts } from '../../../shell/keyboard.ts';
 import { isPresenting, present, presentingStore } from '../../../shell/presenting.ts';
-import { EditedStopContext } from '../../../parts/controls/EditItem.tsx';
+import { EditedStopContext, type StopEditor } from '../../../parts/controls/EditItem.tsx';
 import { lessonShortcuts } from '../../../parts/controls/shortcuts.ts';
 import { useTitle } from '../../../parts/workbench/hooks.ts';
 import { type PageState, usePage } from '../../../parts/controls/usePage.ts';
@@ -84,6 +85,8 @@ function Playing({
   const page = usePage(lessonPlayer.player);
   const { onSelect, setDialog } = page;
   const [isFinding, setFinding] = useState(false);
+  const [edited, setEdited] = useState<EditedPassage>();
+  const editor = stopEditorOf(player, stopIndex, setEdited);
   useSavedPosition(player, !presenting && session === undefined, addressOf);
   useReturnToStart(presenting, current.item.id);
   usePreparedItem(upcoming, moving);
@@ -96,6 +99,7 @@ function Playing({
   const onUncover = (): void => {
     setDialog(undefined);
     setFinding(false);
+    setEdited(undefined);
   };
   const adaptShortcuts = (shortcuts: readonly Shortcut[]): readonly Shortcut[] =>
     lectureShortcuts(shortcuts, player, onFind);
@@ -145,6 +149,8 @@ function Playing({
         <Button kbd="E" onClick={onFind}>
           Other lesson
         </Button>
+        {/* A copy would leave the audience's window behind. */}
+        {editor && 'onClick' in editor && isOwn(player.key) && <Button onClick={editor.onClick}>Edit</Button>}
       </>
     ),
   };
@@ -156,7 +162,8 @@ function Playing({
           page={page}
           adaptShortcuts={adaptShortcuts}
           startsOver={startsOver}
-          covered={isFinding || page.dialog !== undefined}
+          covered={isFinding || (edited ?? page.dialog) !== undefined}
+          editor={editor}
           onUncover={onUncover}
         />
       ) : (
@@ -168,6 +175,7 @@ function Playing({
         />
       )}
       <LectureDialogs player={player} page={page} isFinding={isFinding} onFind={onFind} onClose={onUncover} />
+      {edited && <EditStopDialog {...{ player, addressOf }} {...edited} onClose={onUncover} />}
     </SequenceContext>
   );
 }
@@ -176,16 +184,21 @@ interface AudienceWindowProps {
   readonly player: LecturePlayer;
   readonly page: PageState;
   readonly adaptShortcuts: (shortcuts: readonly Shortcut[]) => readonly Shortcut[];
+  readonly editor: StopEditor | undefined;
   readonly startsOver: boolean;
   readonly covered: boolean;
   readonly onUncover: () => void;
 }
 
-function AudienceWindow({ player, page, adaptShortcuts, ...layer }: AudienceWindowProps): ReactElement {
+function AudienceWindow({
+  player,
+  page,
+  adaptShortcuts,
+  editor,
+  ...layer
+}: AudienceWindowProps): ReactElement {
   const { lessonPlayer, current } = useStore(player.store);
-  const { stopIndex } = useStore(lessonPlayer.store);
   const { presenting } = useStore(presentingStore);
-  const [edited, setEdited] = useState<EditedPassage>();
   useTitle(`${titleOf(current)} · ${player.lecture.title}`);
   const onNext = (): void => {
     page.onSelect(undefined);
@@ -202,7 +215,7 @@ function AudienceWindow({ player, page, adaptShortcuts, ...layer }: AudienceWind
     ),
   );
   return (
-    <EditedStopContext value={stopEditorOf(player, stopIndex, setEdited)}>
+    <EditedStopContext value={editor}>
       {!presenting && <ReadingView player={player} page={page} onNext={onNext} />}
       <PresentationLayer
         lessonPlayer={lessonPlayer}
@@ -210,13 +223,7 @@ function AudienceWindow({ player, page, adaptShortcuts, ...layer }: AudienceWind
         onSelect={page.onSelect}
         onNext={onNext}
         {...layer}
-        covered={layer.covered || edited !== undefined}
-        onUncover={() => {
-          setEdited(undefined);
-          layer.onUncover();
-        }}
       />
-      {edited && <EditStopDialog player={player} {...edited} onClose={() => setEdited(undefined)} />}
     </EditedStopContext>
   );
 }

@@ -1,9 +1,10 @@
 /** Exports a lecture, by default without the lecturer's notes. */
-import { type ReactElement, type ReactNode, useCallback, useState } from 'react';
+import { type ComponentProps, type ReactElement, useCallback, useState } from 'react';
 import { messageOf } from '../../../../engine/words.ts';
 import { decksUsedBy } from '../../../../course/lecture/pages.ts';
 import { fileStemFrom } from '../../../../course/lesson/ids/id.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
+import { lazyPart } from '../../../../views/ui/lazy.tsx';
 import { Dialog } from '../../../../views/ui/Dialog.tsx';
 import { Notice } from '../../../../views/ui/Notice.tsx';
 import { Segmented } from '../../../../views/ui/Segmented.tsx';
@@ -18,11 +19,13 @@ import { lectureCopy, lectureFile, lectureLink, lecturePage, lectureText, leftOu
 import { PdfNotesChoice } from './PdfNotesChoice.tsx';
 import '../../../parts/share/share.css';
 
+const ItemExports = lazyPart(async () => (await import('./ItemExports.tsx')).ItemExports);
+
 interface ExportDialogProps {
   readonly of: KeyedLecture;
   readonly onClose: () => void;
-  /** Further sections. */
-  readonly children?: ReactNode;
+  /** The item that is on screen or selected. */
+  readonly item?: ComponentProps<typeof ItemExports>;
 }
 
 const COPIES = [
@@ -30,7 +33,7 @@ const COPIES = [
   { value: 'notes', label: 'With notes' },
 ] as const;
 
-export function ExportDialog({ of: { key, lecture }, onClose, children }: ExportDialogProps): ReactElement {
+export function ExportDialog({ of: { key, lecture }, onClose, item }: ExportDialogProps): ReactElement {
   const [copy, setCopy] = useState<'students' | 'notes'>('students');
   const [status, setStatus] = useState('');
   const [withPdfNotes, setWithPdfNotes] = useState(false);
@@ -119,7 +122,7 @@ export function ExportDialog({ of: { key, lecture }, onClose, children }: Export
               testid="share-link"
             />
           ))}
-        {children}
+        {item && <ItemExports {...item} />}
       </div>
     </Dialog>
   );
