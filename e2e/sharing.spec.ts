@@ -132,6 +132,7 @@ test('a moment is shared as a link, a QR code, an image and a video @ci', async 
   await page.keyboard.press('q');
   const before = page.url();
   const told = page.locator('.share-video [role=status]');
+  await expect(told).toContainText('s of video');
   const [, promised] = /(\d+) s of video/.exec(await told.innerText()) ?? [];
   const gif = await saved(page, button(page, 'GIF'));
   const webm = await saved(page, button(page, 'WebM'));

@@ -98,6 +98,8 @@ async function withClassServer<T>(work: (address: string) => Promise<T>): Promis
 
 /** Gets S1 and S3 elected in the challenge on elections. */
 async function electTwoLeaders(phone: Page): Promise<void> {
+  await phone.getByText('Click a server to see its moves').waitFor();
+  await settle(phone);
   for (const id of ['S1', 'S3']) {
     await phone.locator(`.network [data-node="${id}"]`).click();
     await button(phone, 'Fire election timer').click();

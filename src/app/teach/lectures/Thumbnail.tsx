@@ -19,6 +19,8 @@ interface ThumbnailProps {
 const SCREEN = { width: 1280, height: 720 };
 /** A figure is laid out at half that size, as the projector magnifies it. */
 const FIGURE = { width: 640, height: 360 };
+/** A figure fills the room that it gets, and would touch the frame. */
+const FIGURE_SHARE = 0.92;
 
 /** Items that only scroll past are not drawn. */
 const SETTLE_MS = 60;
@@ -107,7 +109,7 @@ function StopPicture({
       playback={playback}
       index={index}
       drawn={FIGURE}
-      width={width}
+      width={width * FIGURE_SHARE}
     />
   );
 }
