@@ -170,7 +170,8 @@ export const showPanel = (page: Page, id: string): Promise<unknown> =>
 
 /** Takes a snapshot of the figure. */
 export async function figureSnapshot(page: Page): Promise<Picture> {
-  // The bar's further controls, which have the time, load on demand.
+  // The sentence and the bar's further controls, which have the time, load on demand.
+  await expect(page.locator('.figure-main:not(:has([data-testid="sentence"]))')).toHaveCount(0);
   await expect(page.locator('.playback-rest:not(:has([data-testid="time"]))')).toHaveCount(0);
   return await page.evaluate(() => {
     const labels = (selector: string): string[] =>
