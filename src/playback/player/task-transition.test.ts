@@ -253,3 +253,12 @@ it('refuses a forbidden move with its reason, and one on another node or timer',
   expect(shown(after('1 2 3', await lessonOf(SAMPLE.replace(':election', ':S1+S3'))))).toBe('attempt 1 3');
   expect(after('1 12').player.accepts({ kind: 'fire', node: 'S1', timer: 'heartbeat' })).toBe(false);
 });
+
+it('ignores a second press on a message that was just delivered', () => {
+  const own = after('2 3');
+  const { id } = own.player.moment().world.inFlight.find(({ from, to }) => from === 'S3' && to === 'S1')!;
+  for (let presses = 0; presses < 2; presses++) own.player.act({ kind: 'deliver', message: id });
+  own.player.finish();
+  expect(shown(own)).toBe('attempt 2 3 31');
+  expect(own.player.store.getState().notice).toBeUndefined();
+});

@@ -62,7 +62,12 @@ export function StepFinder({
         />
       </label>
       <p role="status" className="mute">
-        {groups && (query !== '' || !above) && plural(groups.length, 'lesson')}
+        {groups && (query !== '' || !above) && (
+          // Over other results, it would seem to count those.
+          <span className={above && groups.length > 0 ? 'visually-hidden' : undefined}>
+            {plural(groups.length, 'lesson')}
+          </span>
+        )}
         {index?.broken.map((title) => `. Your lesson “${title}” is left out because it has errors`)}
       </p>
       <div className="lecture-finder">

@@ -48,6 +48,9 @@ const Lectures = (): ReactElement => (
         <a href="#/lectures">Ready-made lectures</a>
       </li>
       <li>
+        <a href="#/lectures">Start without slides</a>
+      </li>
+      <li>
         <a href="#/reference">Protocol summaries</a>
       </li>
       <li>

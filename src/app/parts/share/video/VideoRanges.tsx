@@ -22,7 +22,10 @@ export function LessonVideo({
   readonly shown: LessonPlayer;
   readonly name: string;
 }): ReactElement {
-  const steps = useMemo(() => stepsOf(shown), [shown]);
+  const steps = useMemo(
+    () => stepsOf(shown).map((step, i) => ({ ...step, title: `${i + 1}. ${step.title}` })),
+    [shown],
+  );
   const open = useCallback(() => [whatIfScene(shown)], [shown]);
   const here = shown.currentStop().step;
   return isOffScript(shown.player.store.getState()) ? (
@@ -50,20 +53,21 @@ export function StepsVideo({ steps, initial, shown, name, subject }: StepsVideoP
     () => stepScenes(steps.slice(range[0], range[1] + 1), shown),
     [shown, steps, range],
   );
+  const isWhole = range[1] - range[0] === steps.length - 1;
   const ids = [...new Set(range.map((end) => steps[end]!.id))].join('-to-');
   return (
     <VideoSection
       says={`${subject === undefined ? 'These steps' : `Only “${subject}”,`} as Present shows ${subject === undefined ? 'them' : 'it'}, with time to read. A challenge is solved, and then replayed with its fix.`}
-      name={`${name}-${ids}`}
+      name={isWhole ? name : `${name}-${ids}`}
       open={open}
     >
       {steps.length > 1 &&
-        ['From step', 'to step'].map((label, end) => (
+        ['From', 'To'].map((label, end) => (
           <label key={label} className="share-edge">
             <span>{label}</span>
             <Select
               value={String(range[end])}
-              choices={steps.map(({ title }, i) => ({ value: String(i), label: `${i + 1}. ${title}` }))}
+              choices={steps.map(({ title }, i) => ({ value: String(i), label: title }))}
               onChoose={(step) => setRange(withEnd(range, end, Number(step)))}
             />
           </label>

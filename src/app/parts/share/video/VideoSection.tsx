@@ -72,12 +72,17 @@ export function VideoSection({ says, name, open, children }: VideoSectionProps):
       <p className="share-says">{says}</p>
       <fieldset className="share-row flow" disabled={isMaking}>
         {children}
-        <Button disabled={!hasVideo || length === 0} onClick={(event) => video('webm', event.currentTarget)}>
-          WebM
-        </Button>
-        <Button disabled={length === 0} onClick={(event) => video('gif', event.currentTarget)}>
-          GIF
-        </Button>
+        <div className="hstack">
+          <Button
+            disabled={!hasVideo || length === 0}
+            onClick={(event) => video('webm', event.currentTarget)}
+          >
+            WebM
+          </Button>
+          <Button disabled={length === 0} onClick={(event) => video('gif', event.currentTarget)}>
+            GIF
+          </Button>
+        </div>
       </fieldset>
       {progress === undefined ? (
         <p className="share-status" role="status">

@@ -28,7 +28,8 @@ export function nextTaskLabel(taskState: TaskState, { id }: Pick<Lesson, 'id'>):
     case 'leave':
       if (isFlawed) return 'Try to break this fix';
       // A demonstration leaves out the argument.
-      if (id.startsWith(DEMO_PREFIX)) return 'Continue';
-      return taskState.at.stage.name === 'retry' ? 'See why the rule holds' : 'Continue the lesson';
+      return taskState.at.stage.name === 'retry' && !id.startsWith(DEMO_PREFIX)
+        ? 'See why the rule holds'
+        : 'Continue';
   }
 }

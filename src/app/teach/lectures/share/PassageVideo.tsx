@@ -1,5 +1,6 @@
 /** The video of one passage of a lecture. */
 import { type ReactElement, useMemo } from 'react';
+import { idFrom } from '../../../../course/lesson/ids/id.ts';
 import { plain } from '../../../../course/lesson/lesson.ts';
 import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
 import type { VideoStep } from '../../../parts/share/video/scenes.tsx';
@@ -33,7 +34,7 @@ export function PassageVideo({ items, part, shown }: PassageVideoProps): ReactEl
     <StepsVideo
       {...{ steps, shown }}
       initial={[0, steps.length - 1]}
-      name={first.item.id}
+      name={idFrom(wholeTitleOf(first)) || first.item.id}
       subject={wholeTitleOf(first)}
     />
   );
