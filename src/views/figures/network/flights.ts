@@ -35,13 +35,21 @@ export function lossAt(
 /** More messages of one type than this are more than a broadcast. */
 const CROWD = 8;
 
-/** On a network that has been slowed down, messages pile up. Those that join this many others travel as dots. */
-const PILE = 10;
+/** Messages pile up in a burst of requests, and on a network that has been slowed down. */
+const PILE = 8;
 
-const joinsPile = ({ id }: Message, world: World, viewModel: ViewModel): boolean =>
-  world.network.latencyMax > world.setup.network.latencyMax &&
-  world.inFlight.filter((one) => one.id < id && viewModel.messageDisplay(one, world).shape !== 'heartbeat')
-    .length >= PILE;
+/** Such a message travels as a dot. A single broadcast, even from all to all, is no pile. */
+function joinsPile({ sentAt, from, to, body }: Message, world: World, viewModel: ViewModel): boolean {
+  if (world.inFlight.length <= PILE) return false;
+  const earlier = world.inFlight.filter(
+    (one) => one.sentAt < sentAt && viewModel.messageDisplay(one, world).shape !== 'heartbeat',
+  );
+  return (
+    earlier.length >= PILE &&
+    (world.network.latencyMax > world.setup.network.latencyMax ||
+      earlier.some((one) => one.from === from && one.to === to && one.body.type === body.type))
+  );
+}
 
 const hueOf = ({ tone, epoch }: MessageDisplay, { firstEpoch }: ViewModel): Hue =>
   hueOfTone(tone, epoch, firstEpoch);
