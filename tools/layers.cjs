@@ -47,7 +47,7 @@ module.exports = {
     parts: [
       'shell',
       ...inside('parts', 'project own-lessons workbench explanation course glossary stop'),
-      ...inside('parts', 'share controls presentation checker'),
+      ...inside('parts', 'share controls presentation video dialogs checker'),
       ...inside('learn', 'lesson papers reference exam search practice task summary puzzles'),
       ...inside('experiment', 'lab side-by-side cost quorums'),
       ...inside('create', 'editor build recording'),

@@ -24,7 +24,7 @@ const WORKBENCH = new RegExp(
     '/src/views/(figures/network/(NetworkNode|node-shape)|shared/value/entries)\\.ts',
     '/src/views/ui/(Button|Kbd|Tooltip|icons|clamp|placing|Dialog|Moving|lazy)\\.',
     '/src/app/parts/workbench/(Figure|Workbench|RunFigure|figure-view|partition|lazy-parts|lazy-figure-parts)\\.',
-    '/src/app/(shell/(Header|keyboard)|parts/controls/(usePage|PageDialogs|shortcuts|LessonMenuItems)|parts/course/(progress|open-lesson))\\.',
+    '/src/app/(shell/(Header|keyboard)|parts/controls/(usePage|shortcuts|LessonMenuItems)|parts/dialogs/PageDialogs|parts/course/(progress|open-lesson))\\.',
     '/src/course/lesson/(lesson|stops|playback/setup|playback/playback|problem)\\.ts',
     '/src/playback/player/lesson-player\\.ts',
     '/src/app/parts/stop/(LessonColumn|ProseView|audience)\\.',

@@ -26,7 +26,7 @@ const LESSON_PAGES: { readonly [Page in AnyLessonRoute['page']]: LessonPageOf<Ro
   end: fetched(async () => (await import('../learn/summary/EndPage.tsx')).EndPage),
   article: fetched(async () => (await import('../learn/reference/article/ArticlePage.tsx')).ArticlePage),
   handout: fetched(async () => (await import('../parts/share/handout/HandoutPage.tsx')).HandoutPage),
-  speaker: fetched(async () => (await import('../parts/presentation/PresenterPage.tsx')).PresenterPage),
+  speaker: fetched(async () => (await import('../learn/lesson/PresenterPage.tsx')).PresenterPage),
 };
 
 const HomePage = fetched(async () => (await import('./home/HomePage.tsx')).HomePage);

@@ -1,5 +1,5 @@
 /** What a step or a demonstration shows and asks, in few enough bytes to keep for every release. */
-import { passageStopsOf, type PlacedStop } from '../lecture/passage.ts';
+import { passageStopsOf, type PlacedStop } from '../lesson/passage-stops.ts';
 import { budgets, type TimedLesson } from '../lesson/budgets.ts';
 import type { Demo } from '../lesson/course/demo.ts';
 import { actionsIn } from '../lesson/ids/action-script.ts';

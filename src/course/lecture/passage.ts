@@ -1,38 +1,14 @@
 /** A passage is a range of stops from a lesson or a demonstration. A place in it is written `STEP` or `STEP/STOP`. */
 import type { Lesson, Step } from '../lesson/lesson.ts';
 import { challengeAt, type StopOutline, stopOutlinesOf } from '../lesson/stops.ts';
-import { teachingSeconds } from '../lesson/teaching-time.ts';
+import type { PassageStop, PlacedStop } from '../lesson/passage-stops.ts';
 import { didYouMean } from '../../engine/spelling.ts';
 import type { LectureItem } from './lecture.ts';
-
-/** What is known about a stop without its lesson. */
-export interface PlacedStop {
-  readonly place: string;
-  /** A passage that ended here would leave a question or a what-if without its answer. */
-  readonly isOpen: boolean;
-}
-
-export interface PassageStop extends PlacedStop, StopOutline {
-  /** Its share of its step's time. */
-  readonly share: number;
-}
 
 /** Indexes into all the stops of a lesson. */
 export type StopRange = readonly [first: number, last: number];
 
 const stepOf = (place: string): string => place.split('/')[0]!;
-
-export const passageStopsOf = ({ steps }: Pick<Lesson, 'steps'>): readonly PassageStop[] =>
-  steps.flatMap((step, index) =>
-    stopOutlinesOf(step, index).map((stop, i, all) => ({
-      ...stop,
-      place: `${step.id}/${step.stops?.[i] ?? i}`,
-      share: teachingSeconds([step], [stop]) / teachingSeconds([step]),
-      isOpen: all
-        .slice(i + 1)
-        .some(({ answers }) => step.whatIf !== undefined || answers.some((asked) => asked < stop.blocks[1])),
-    })),
-  );
 
 /** Takes in the stops that its questions need. */
 export function widened(stops: readonly PlacedStop[], [first, last]: StopRange): StopRange {

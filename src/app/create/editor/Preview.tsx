@@ -6,7 +6,7 @@ import type { Selection } from '../../../views/shared/input/selection.ts';
 import { usePlayedFaults } from '../../parts/stop/audience.ts';
 import { Figure } from '../../parts/workbench/Figure.tsx';
 import { isPair, NETWORK_ALONE } from '../../parts/workbench/figure-view.ts';
-import { AlgorithmDialog } from '../../parts/controls/AlgorithmDialog.tsx';
+import { AlgorithmDialog } from '../../parts/dialogs/AlgorithmDialog.tsx';
 import { LessonColumn } from '../../parts/stop/LessonColumn.tsx';
 import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
 import { InlineText } from '../../parts/stop/ProseView.tsx';

@@ -13,7 +13,7 @@ import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { prefersReducedMotion } from '../../../views/ui/reduced-motion.ts';
 import { Switch } from '../../../views/ui/Switch.tsx';
 import { labShortcuts } from '../../parts/controls/lab-shortcuts.ts';
-import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
+import { PageDialogs } from '../../parts/dialogs/PageDialogs.tsx';
 import { usePage } from '../../parts/controls/usePage.ts';
 import { LabExplanation, LabHeadline } from '../../parts/explanation/LabExplanation.tsx';
 import { WhatHappened } from '../../parts/explanation/WhatHappened.tsx';

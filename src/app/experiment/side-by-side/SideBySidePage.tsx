@@ -32,7 +32,7 @@ import { usePage } from '../../parts/controls/usePage.ts';
 import '../../parts/workbench/workbench.css';
 import './side-by-side.css';
 import { RuleCard, SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
-import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
+import { PageDialogs } from '../../parts/dialogs/PageDialogs.tsx';
 import { keepAddress } from '../../shell/address.ts';
 import { HealInBar, useCanHeal } from '../../parts/workbench/heal-in-bar.ts';
 

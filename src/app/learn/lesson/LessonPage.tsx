@@ -29,7 +29,7 @@ import { allProgress, noteProgress } from '../../parts/course/progress.ts';
 import { lessonShortcuts } from '../../parts/controls/shortcuts.ts';
 import { usePage } from '../../parts/controls/usePage.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
-import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
+import { PageDialogs } from '../../parts/dialogs/PageDialogs.tsx';
 import { keepAddress } from '../../shell/address.ts';
 import { useStopView } from '../../parts/stop/useStopView.ts';
 import { isUnderWay } from '../../../playback/player/position.ts';

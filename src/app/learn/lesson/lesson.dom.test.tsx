@@ -22,7 +22,7 @@ import { SAMPLE_LESSON, sampleLesson, STOPS } from '../../../../tools/testing/sa
 import { plain } from '../../../course/lesson/lesson.ts';
 import { loadLesson } from '../../parts/course/load-lesson.ts';
 import { withRuns } from '../../parts/course/loaded-lesson.ts';
-import { PresenterPage } from '../../parts/presentation/PresenterPage.tsx';
+import { PresenterPage } from './PresenterPage.tsx';
 import { ArticlePage } from '../reference/article/ArticlePage.tsx';
 import { handoutParts } from '../../parts/share/handout/handout-parts.tsx';
 import { lessonHandout } from '../../parts/share/handout/lesson-handout.ts';

@@ -8,7 +8,7 @@ import { Header } from '../../shell/Header.tsx';
 import { useShortcuts } from '../../shell/keyboard.ts';
 import { lessonShortcuts } from '../../parts/controls/shortcuts.ts';
 import { useTitle } from '../../parts/workbench/hooks.ts';
-import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
+import { PageDialogs } from '../../parts/dialogs/PageDialogs.tsx';
 import { LessonMenuItems } from '../../parts/controls/LessonMenuItems.tsx';
 import { usePage } from '../../parts/controls/usePage.ts';
 import { Workbench } from '../../parts/workbench/Workbench.tsx';

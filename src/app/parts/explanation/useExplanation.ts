@@ -28,7 +28,7 @@ import { TEXT_THROTTLE_MS, usePlayer } from '../workbench/hooks.ts';
 import { closeAnswer, shownExplanationOf } from '../workbench/shown-explanation.ts';
 import { moveInWords, userActionsInWords } from './event-list.ts';
 import { withKeptPicture } from './kept-picture.ts';
-import { useTeaching } from './useTeaching.ts';
+import { useTeaching } from '../workbench/useTeaching.ts';
 import { reportingFailure } from './report-failure.ts';
 import { claimOf } from '../../../playback/explanation/claims/claim.ts';
 import { duel } from '../../../playback/explanation/claims/duels.ts';

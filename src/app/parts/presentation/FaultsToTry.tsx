@@ -6,7 +6,7 @@ import { shownBeside } from '../../../playback/player/shown-beside.ts';
 import { isOffScript } from '../../../playback/player/position.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { reportingFailure } from '../explanation/report-failure.ts';
-import { useTeaching } from '../explanation/useTeaching.ts';
+import { useTeaching } from '../workbench/useTeaching.ts';
 import { candidateFaults, type TriedFault, tryFault, worthTrying } from './faults-to-try.ts';
 import { awaitsAnswer, currentStopView } from '../../../playback/player/stop-view.ts';
 

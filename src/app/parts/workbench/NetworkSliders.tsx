@@ -2,8 +2,8 @@
 import { type CSSProperties, type ReactElement, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Player } from '../../../playback/player/player.ts';
-import { failureTimeoutOf, rangeInWords } from '../../../playback/lab/failure-timeout.ts';
-import { useTeaching } from '../explanation/useTeaching.ts';
+import { failureTimeoutOf, rangeInWords } from '../../../playback/explanation/failure-timeout.ts';
+import { useTeaching } from './useTeaching.ts';
 import { nearestNotch, type NetworkScale, networkScales } from './network-scales.ts';
 import './network-sliders.css';
 

@@ -3,7 +3,7 @@ import { type ReactElement, type ReactNode, use, useEffect, useId, useState } fr
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { upcoming } from '../../../simulator/drivers/run.ts';
-import { isNetworkPoor } from '../../../playback/lab/failure-timeout.ts';
+import { isNetworkPoor } from '../../../playback/explanation/failure-timeout.ts';
 import { type Player, SPEEDS } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Notice } from './lazy-parts.ts';

@@ -1,7 +1,7 @@
 /** The values between which the sliders for delay and loss choose. */
 import type { Action } from '../../../engine/action.ts';
 import type { NetworkSettings } from '../../../engine/world.ts';
-import { type FailureTimeout, rangeInWords } from '../../../playback/lab/failure-timeout.ts';
+import { type FailureTimeout, rangeInWords } from '../../../playback/explanation/failure-timeout.ts';
 
 type Change = Omit<Extract<Action, { kind: 'network' }>, 'kind'>;
 

@@ -6,7 +6,7 @@ import { Button } from '../../../views/ui/Button.tsx';
 import { LabExplanation } from '../../parts/explanation/LabExplanation.tsx';
 import { Header } from '../../shell/Header.tsx';
 import { PropertyStatus } from '../../parts/workbench/lazy-figure-parts.ts';
-import { PageDialogs } from '../../parts/controls/PageDialogs.tsx';
+import { PageDialogs } from '../../parts/dialogs/PageDialogs.tsx';
 import { usePage } from '../../parts/controls/usePage.ts';
 import { Workbench } from '../../parts/workbench/Workbench.tsx';
 

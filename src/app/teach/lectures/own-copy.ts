@@ -1,7 +1,8 @@
 /** Lets an item play the user's own copy of its lesson or demonstration, so that the editor changes the item in place. */
 import { withItemChanged } from '../../../course/lecture/edits.ts';
 import type { Lecture, LectureItem } from '../../../course/lecture/lecture.ts';
-import { fieldsFor, type PassageStop } from '../../../course/lecture/passage.ts';
+import { fieldsFor } from '../../../course/lecture/passage.ts';
+import { type PassageStop } from '../../../course/lesson/passage-stops.ts';
 import { sentencesIn, withSentence } from '../../../course/lecture/rewording.ts';
 import { CURRENT_RELEASE } from '../../../course/compat/version.ts';
 import { isOwn } from '../../../course/lesson/ids/id.ts';

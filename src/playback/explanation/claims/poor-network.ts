@@ -3,7 +3,7 @@ import { reachesIn } from '../../../simulator/checker/quorums/reach.ts';
 import { isCut, nodeOf, slownessOf } from '../../../engine/world.ts';
 import { listInWords } from '../../../engine/words.ts';
 import { type MessageRecord, messagesUpTo } from '../../../simulator/timeline/messages.ts';
-import { failureTimeoutOf, isNetworkPoor, rangeInWords } from '../../lab/failure-timeout.ts';
+import { failureTimeoutOf, isNetworkPoor, rangeInWords } from '../failure-timeout.ts';
 import { leaderIn } from '../../lab/workload.ts';
 import { expiredTimer, raceWinners } from '../analysis/election-starts.ts';
 import { present } from '../phrases.ts';

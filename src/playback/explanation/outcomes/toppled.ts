@@ -1,7 +1,7 @@
 /** Explains why a healthy leader loses its place on a slow or lossy network. That can come at any time, so it is told in retrospect. */
 import type { Run } from '../../../simulator/drivers/run.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
-import { isNetworkPoor } from '../../lab/failure-timeout.ts';
+import { isNetworkPoor } from '../failure-timeout.ts';
 import { contextAt } from '../claims/claim.ts';
 import { givesUpOnHealthy, needsLongerTimeout, poorNetwork } from '../claims/poor-network.ts';
 import { pictureOf } from '../evidence-picture.ts';

@@ -10,7 +10,7 @@ import { LectureProgress } from '../../lectures/play/LectureProgress.tsx';
 import { FigureItem, useItemScroll } from '../../lectures/play/ReadingView.tsx';
 import { useShortcuts } from '../../../shell/keyboard.ts';
 import { lessonShortcuts } from '../../../parts/controls/shortcuts.ts';
-import { PageDialogs } from '../../../parts/controls/PageDialogs.tsx';
+import { PageDialogs } from '../../../parts/dialogs/PageDialogs.tsx';
 import { usePage } from '../../../parts/controls/usePage.ts';
 import { AssignmentHeader } from './AssignmentHeader.tsx';
 import { ResultsSummary } from './ResultsSummary.tsx';

@@ -6,7 +6,7 @@ import { nextInTask } from '../../../../playback/player/task-transition.ts';
 import type { Phone, SavedAttack } from '../../../../playback/voting/phone.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { ErrorBoundary, Loading } from '../../../../views/ui/lazy.tsx';
-import { PageDialogs } from '../../../parts/controls/PageDialogs.tsx';
+import { PageDialogs } from '../../../parts/dialogs/PageDialogs.tsx';
 import { usePage } from '../../../parts/controls/usePage.ts';
 import { nextLabel, StepBlocks } from '../../../parts/stop/LessonColumn.tsx';
 import { useRevealStop } from '../../../parts/stop/reveal-stop.ts';

@@ -1,7 +1,8 @@
 /** The buttons that add only the challenge or the walkthrough of a demonstration, if it has both. */
 import type { ReactElement } from 'react';
 import type { LectureItem } from '../../../../course/lecture/lecture.ts';
-import { fieldsFor, namedRanges, passageStopsOf } from '../../../../course/lecture/passage.ts';
+import { fieldsFor, namedRanges } from '../../../../course/lecture/passage.ts';
+import { passageStopsOf } from '../../../../course/lesson/passage-stops.ts';
 import type { Demo } from '../../../../course/lesson/course/demo.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { formatMinutes } from '../../../parts/course/duration.ts';

@@ -1,11 +1,7 @@
 /** Finds the lesson or demonstration that an item is taken from, and the item's stops in it. */
 import type { Lecture, LectureItem } from '../../../../course/lecture/lecture.ts';
-import {
-  type FoundRange,
-  type PassageStop,
-  passageStopsOf,
-  rangeOf,
-} from '../../../../course/lecture/passage.ts';
+import { type FoundRange, rangeOf } from '../../../../course/lecture/passage.ts';
+import { type PassageStop, passageStopsOf } from '../../../../course/lesson/passage-stops.ts';
 import { findStep } from '../../../../course/lecture/targets.ts';
 import { budgets } from '../../../../course/lesson/budgets.ts';
 import type { Demo } from '../../../../course/lesson/course/demo.ts';

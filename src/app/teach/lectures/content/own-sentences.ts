@@ -1,6 +1,6 @@
 /** The sentences of a passage, as the lecturer reads and changes them. */
 import type { LectureItem } from '../../../../course/lecture/lecture.ts';
-import type { PassageStop } from '../../../../course/lecture/passage.ts';
+import type { PassageStop } from '../../../../course/lesson/passage-stops.ts';
 import { sentencesIn, withSentence } from '../../../../course/lecture/rewording.ts';
 import { inlineMarkdown } from '../../../../course/lesson/files/inline-markdown.ts';
 import { type Inline, type Lesson, textsIn } from '../../../../course/lesson/lesson.ts';

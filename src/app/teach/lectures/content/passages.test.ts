@@ -6,13 +6,8 @@ import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { emptyLecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
 import { mergeLectures } from '../../../../course/lecture/merge.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
-import {
-  fieldsFor,
-  namedRanges,
-  passageStopsOf,
-  rangeOf,
-  widened,
-} from '../../../../course/lecture/passage.ts';
+import { fieldsFor, namedRanges, rangeOf, widened } from '../../../../course/lecture/passage.ts';
+import { passageStopsOf } from '../../../../course/lesson/passage-stops.ts';
 import { writeLecture } from '../../../../course/lecture/write.ts';
 import { plain, plainProse } from '../../../../course/lesson/lesson.ts';
 import { fingerprint } from '../../../../engine/fingerprint.ts';

@@ -1,6 +1,6 @@
 /** Puts the lecturer's own sentences into a step. */
 import { emptyLecture } from '../../../../course/lecture/lecture.ts';
-import type { PassageStop } from '../../../../course/lecture/passage.ts';
+import type { PassageStop } from '../../../../course/lesson/passage-stops.ts';
 import { readSlideText } from '../../../../course/lecture/slide-text.ts';
 import { type Inline, plain, plainProse, type Step } from '../../../../course/lesson/lesson.ts';
 

@@ -6,7 +6,7 @@ import { Button } from '../../../../views/ui/Button.tsx';
 import { Dialog } from '../../../../views/ui/Dialog.tsx';
 import { lazyPart } from '../../../../views/ui/lazy.tsx';
 import { Toast, Toasts } from '../../../../views/ui/Notice.tsx';
-import { PageDialogs } from '../../../parts/controls/PageDialogs.tsx';
+import { PageDialogs } from '../../../parts/dialogs/PageDialogs.tsx';
 import type { PageState } from '../../../parts/controls/usePage.ts';
 import { HiddenPicture } from '../../../parts/stop/HiddenPicture.tsx';
 import { useStopView } from '../../../parts/stop/useStopView.ts';

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { isOwn } from '../../../../course/lesson/ids/id.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { PresentationLayer } from '../../../parts/presentation/PresentationLayer.tsx';
-import { PresenterView } from '../../../parts/presentation/PresenterPage.tsx';
+import { PresenterView } from '../../../parts/presentation/PresenterView.tsx';
 import { LECTURE_PREFIX, presenterAddress, SequenceContext } from '../../../parts/presentation/sequence.ts';
 import { type Shortcut, useShortcuts } from '../../../shell/keyboard.ts';
 import { isPresenting, present, presentingStore } from '../../../shell/presenting.ts';

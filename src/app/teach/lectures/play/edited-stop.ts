@@ -1,6 +1,6 @@
 /** What Edit changes at a stop of a lecture. */
 import type { LectureItem } from '../../../../course/lecture/lecture.ts';
-import type { PassageStop } from '../../../../course/lecture/passage.ts';
+import type { PassageStop } from '../../../../course/lesson/passage-stops.ts';
 import { DEMO_PREFIX, isOwn } from '../../../../course/lesson/ids/id.ts';
 import { editorLink, type StopEditor } from '../../../parts/controls/EditItem.tsx';
 import { lectureAddress } from '../address.ts';

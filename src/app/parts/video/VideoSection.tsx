@@ -8,13 +8,13 @@ import {
   useRef,
   useState,
 } from 'react';
-import { messageOf } from '../../../../engine/words.ts';
-import { Button } from '../../../../views/ui/Button.tsx';
-import { exportFailedMessage, savedMessage, save } from '../../../shell/download.ts';
-import { isFocusFree } from '../../../shell/focus.ts';
+import { messageOf } from '../../../engine/words.ts';
+import { Button } from '../../../views/ui/Button.tsx';
+import { exportFailedMessage, savedMessage, save } from '../../shell/download.ts';
+import { isFocusFree } from '../../shell/focus.ts';
 import { lengthOf, type VideoScene } from './scenes.tsx';
 import { canEncode, FRAME_MS, renderVideo, type VideoFormat } from './video.ts';
-import '../share.css';
+import '../share/share.css';
 
 interface VideoSectionProps {
   readonly says: string;

@@ -4,19 +4,15 @@
  */
 import { type CSSProperties, type ReactElement, use, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Protocol } from '../../../engine/protocol.ts';
-import type { Lesson } from '../../../course/lesson/lesson.ts';
-import type { LessonPlayer, SecondRun } from '../../../playback/player/lesson-player.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Toast, Toasts } from '../../../views/ui/Notice.tsx';
 import { useSize } from '../../../views/shared/drawing/size.ts';
 import { useTitle } from '../workbench/hooks.ts';
 import { type Shortcut, useShortcuts } from '../../shell/keyboard.ts';
-import { openLesson } from '../course/open-lesson.ts';
 import { endBlackout, presentingStore } from '../../shell/presenting.ts';
-import { type Route, writeRoute } from '../../../playback/links/route.ts';
 import { lessonShortcuts } from '../controls/shortcuts.ts';
-import { type PageState, usePage } from '../controls/usePage.ts';
+import { type PageState } from '../controls/usePage.ts';
 import { PresentationScreen } from './PresentationScreen.tsx';
 import { turnEnd } from './presentation-keys.ts';
 import { Palette } from './Palette.tsx';
@@ -25,48 +21,14 @@ import { PresenterTools } from './PresenterTools.tsx';
 import { NextStop } from './NextStop.tsx';
 import { VoteDesk } from './VoteDesk.tsx';
 import { usePresentation } from './usePresentation.ts';
-import { PageDialogs } from '../controls/PageDialogs.tsx';
 import './presenter.css';
-import { keepAddress } from '../../shell/address.ts';
 import { goToPrompt } from './presentation.ts';
 import { PhoneVotingContext } from './phone-voting.ts';
 import { presenterAddress, SequenceContext } from './sequence.ts';
 import { setAudience } from '../stop/audience.ts';
 
-export interface PresenterPageProps {
-  readonly lesson: Lesson;
-  readonly protocol: Protocol;
-  readonly beside: SecondRun | undefined;
-  readonly route: Extract<Route, { page: 'speaker' }>;
-}
-
 /** The other window counts as closed after this much silence, in ms. */
 const DISCONNECT_MS = 3500;
-
-export function PresenterPage({ lesson, protocol, beside, route }: PresenterPageProps): ReactElement {
-  const { session } = route;
-  const [{ lessonPlayer }] = useState(() =>
-    openLesson(lesson, protocol, beside, { ...route, page: 'lesson' }),
-  );
-  const { player } = lessonPlayer;
-  const page = usePage(player);
-  const here = lessonPlayer.playback.stops[useStore(lessonPlayer.store).stopIndex]!;
-  const step = lesson.steps[here.step]!;
-  useEffect(() => () => lessonPlayer.close(), [lessonPlayer]);
-
-  // Keep the step in the URL, so that a reload works without the other window.
-  useEffect(() => {
-    const place = { lesson: lesson.id, step: step.id, stopNumber: here.stopNumber };
-    return keepAddress(writeRoute({ page: 'speaker', session, ...place }));
-  }, [lesson.id, step.id, here.stopNumber, session]);
-
-  return (
-    <>
-      <PresenterView lessonPlayer={lessonPlayer} session={session} page={page} />{' '}
-      <PageDialogs page={page} player={player} beside={lessonPlayer.beside} lesson={lessonPlayer} />
-    </>
-  );
-}
 
 interface PresenterViewProps {
   readonly lessonPlayer: LessonPlayer;

@@ -5,11 +5,11 @@ import type { Player } from '../../../playback/player/player.ts';
 import { shownBeside } from '../../../playback/player/shown-beside.ts';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import { HelpDialog, PartitionDialog, RuleCard } from '../workbench/lazy-parts.ts';
-import type { PageState } from './usePage.ts';
+import type { PageState } from '../controls/usePage.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { Overview } from '../stop/lazy-overview.ts';
 
-const ShareDialog = lazyPart(async () => (await import('../share/ShareDialog.tsx')).ShareDialog);
+const ShareDialog = lazyPart(async () => (await import('./ShareDialog.tsx')).ShareDialog);
 const AlgorithmDialog = lazyPart(async () => (await import('./AlgorithmDialog.tsx')).AlgorithmDialog);
 const PropertiesDialog = lazyPart(async () => (await import('./PropertiesDialog.tsx')).PropertiesDialog);
 

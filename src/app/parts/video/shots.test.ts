@@ -1,14 +1,14 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { courseChallenges } from '../../../../../tools/course/challenges.ts';
-import { lessonsOnFile } from '../../../../../tools/course/lessons-on-file.ts';
-import { fakeTime } from '../../../../../tools/testing/fake-time.ts';
-import type { Lesson } from '../../../../course/lesson/lesson.ts';
-import { attemptStatus } from '../../../../course/lesson/task/task.ts';
-import { leaderIn } from '../../../../playback/lab/workload.ts';
-import { createLessonPlayer } from '../../../../playback/player/lesson-player.ts';
-import { isConcluded } from '../../../../playback/player/position.ts';
-import { allProtocols } from '../../../../protocols/index.ts';
-import { advance, latest } from '../../../../simulator/drivers/run.ts';
+import { courseChallenges } from '../../../../tools/course/challenges.ts';
+import { lessonsOnFile } from '../../../../tools/course/lessons-on-file.ts';
+import { fakeTime } from '../../../../tools/testing/fake-time.ts';
+import type { Lesson } from '../../../course/lesson/lesson.ts';
+import { attemptStatus } from '../../../course/lesson/task/task.ts';
+import { leaderIn } from '../../../playback/lab/workload.ts';
+import { createLessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { isConcluded } from '../../../playback/player/position.ts';
+import { allProtocols } from '../../../protocols/index.ts';
+import { advance, latest } from '../../../simulator/drivers/run.ts';
 import { lengthOf, runScene, stepScenes, stepsOf, type VideoScene, whatIfScene } from './scenes.tsx';
 
 const protocols = await allProtocols();

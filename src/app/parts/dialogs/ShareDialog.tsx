@@ -5,15 +5,15 @@ import type { Player } from '../../../playback/player/player.ts';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import { addressOf } from '../course/open-lesson.ts';
 import { isOwn } from '../../../course/lesson/ids/id.ts';
-import { writeBranches } from './link/branches.ts';
-import { runTitle, stopTitle } from './picture-title.ts';
-import { LessonVideo, RunVideo } from './video/VideoRanges.tsx';
-import { LinkSection } from './link/LinkSection.tsx';
-import { PrintSection } from './handout/PrintSection.tsx';
-import { ImageSection } from './image/ImageSection.tsx';
+import { writeBranches } from '../share/link/branches.ts';
+import { runTitle, stopTitle } from '../share/picture-title.ts';
+import { LessonVideo, RunVideo } from '../video/VideoRanges.tsx';
+import { LinkSection } from '../share/link/LinkSection.tsx';
+import { PrintSection } from '../share/handout/PrintSection.tsx';
+import { ImageSection } from '../share/image/ImageSection.tsx';
 import { nameOf } from '../../shell/download.ts';
 import { liveStopView } from '../stop/live-stop-view.ts';
-import './share.css';
+import '../share/share.css';
 
 export interface ShareDialogProps {
   /** The player whose current state is shared. */

@@ -1,8 +1,8 @@
 /** Films scenes offscreen, frame by frame, to WebM or GIF. */
 import type { VideoWriter } from './writer.ts';
 import type { GifWriter } from './gif.ts';
-import { openOffscreen } from '../Offscreen.tsx';
-import { fileOf, painted, pictureOf } from '../image/image.ts';
+import { openOffscreen } from '../share/Offscreen.tsx';
+import { fileOf, painted, pictureOf } from '../share/image/image.ts';
 import type { VideoScene } from './scenes.tsx';
 
 export type VideoFormat = 'webm' | 'gif';

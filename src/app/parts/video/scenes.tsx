@@ -1,17 +1,17 @@
 /** What a video shows: the projector's screen, with players of its own. */
 import type { ReactElement } from 'react';
-import type { Picture } from '../../../../course/lesson/picture.ts';
-import { attemptStatus } from '../../../../course/lesson/task/task.ts';
-import { type LessonPlayer, playRecording } from '../../../../playback/player/lesson-player.ts';
-import { createPlayers, type Player } from '../../../../playback/player/player.ts';
-import type { Track } from '../../../../playback/player/position.ts';
-import { HidesPointers } from '../../../../views/panels/logs/hides-pointers.ts';
-import { ProjectedRunSentence } from '../../explanation/ProjectedRunSentence.tsx';
-import { createPresentation } from '../../presentation/presentation.ts';
-import { PresentationScreen } from '../../presentation/PresentationScreen.tsx';
-import { setAudience } from '../../stop/audience.ts';
-import { Figure } from '../../workbench/Figure.tsx';
-import { NETWORK_ALONE } from '../../workbench/figure-view.ts';
+import type { Picture } from '../../../course/lesson/picture.ts';
+import { attemptStatus } from '../../../course/lesson/task/task.ts';
+import { type LessonPlayer, playRecording } from '../../../playback/player/lesson-player.ts';
+import { createPlayers, type Player } from '../../../playback/player/player.ts';
+import type { Track } from '../../../playback/player/position.ts';
+import { HidesPointers } from '../../../views/panels/logs/hides-pointers.ts';
+import { ProjectedRunSentence } from '../explanation/ProjectedRunSentence.tsx';
+import { createPresentation } from '../presentation/presentation.ts';
+import { PresentationScreen } from '../presentation/PresentationScreen.tsx';
+import { setAudience } from '../stop/audience.ts';
+import { Figure } from '../workbench/Figure.tsx';
+import { NETWORK_ALONE } from '../workbench/figure-view.ts';
 import { runShots, type Shots, stepShots, whatIfShots } from './shots.ts';
 
 export interface VideoScene {

@@ -1,11 +1,11 @@
 /** Chooses what a video covers: steps of a lesson or a lecture, a what-if, or events of a run. */
 import { type ReactElement, useCallback, useMemo, useState } from 'react';
-import { pictures } from '../../../../course/lesson/picture.ts';
-import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
-import type { Player } from '../../../../playback/player/player.ts';
-import { isOffScript } from '../../../../playback/player/position.ts';
-import { Select } from '../../../../views/ui/Select.tsx';
-import { pageTitle } from '../picture-title.ts';
+import { pictures } from '../../../course/lesson/picture.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { isOffScript } from '../../../playback/player/position.ts';
+import { Select } from '../../../views/ui/Select.tsx';
+import { pageTitle } from '../share/picture-title.ts';
 import { type FilmedRun, runScene, stepScenes, stepsOf, type VideoStep, whatIfScene } from './scenes.tsx';
 import { VideoSection } from './VideoSection.tsx';
 

@@ -1,17 +1,17 @@
 /** Plays a lesson or a run for a video, as a presenter would. The players' clocks move only from one shot to the next. */
-import { type Inline, plain, plainProse } from '../../../../course/lesson/lesson.ts';
-import { countWords } from '../../../../engine/segments.ts';
-import { notableActions, outcomeAt } from '../../../../playback/explanation/situation.ts';
-import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
-import type { Player } from '../../../../playback/player/player.ts';
-import type { PlayerPosition } from '../../../../playback/player/position.ts';
-import { nextInTask } from '../../../../playback/player/task-transition.ts';
-import { topicOf } from '../../../../playback/player/stop-topic.ts';
-import { latest, tick } from '../../../../simulator/drivers/run.ts';
-import { schedule } from '../../../../simulator/timeline/schedule.ts';
-import { projectedWords } from '../../presentation/projected-words.ts';
-import { liveStopView } from '../../stop/live-stop-view.ts';
-import { plainSentences } from '../../stop/task/task-words.ts';
+import { type Inline, plain, plainProse } from '../../../course/lesson/lesson.ts';
+import { countWords } from '../../../engine/segments.ts';
+import { notableActions, outcomeAt } from '../../../playback/explanation/situation.ts';
+import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import type { PlayerPosition } from '../../../playback/player/position.ts';
+import { nextInTask } from '../../../playback/player/task-transition.ts';
+import { topicOf } from '../../../playback/player/stop-topic.ts';
+import { latest, tick } from '../../../simulator/drivers/run.ts';
+import { schedule } from '../../../simulator/timeline/schedule.ts';
+import { projectedWords } from '../presentation/projected-words.ts';
+import { liveStopView } from '../stop/live-stop-view.ts';
+import { plainSentences } from '../stop/task/task-words.ts';
 
 /** The players' present state, shown for `ms`. */
 export interface Shot {
