@@ -2,7 +2,19 @@
 import { expect, type Page } from '@playwright/test';
 import { expectStill, frames, listenIn, running, slowMotions } from './checks.ts';
 import { hasLeader, momentWhere } from '../tools/testing/lab-links.ts';
-import { expandPlayback, leader, node, openLab, figureSnapshot, sentence, test } from './helpers.ts';
+import { courseChallenges } from '../tools/course/challenges.ts';
+import {
+  arrive,
+  expandPlayback,
+  leader,
+  node,
+  openLab,
+  openLesson,
+  figureSnapshot,
+  sentence,
+  settled,
+  test,
+} from './helpers.ts';
 
 const withLeader = momentWhere('five', (moment) => hasLeader(moment) && moment.world.inFlight.length >= 3);
 
@@ -48,13 +60,41 @@ test('a step is announced in one sentence and keeps the focus @ci', async ({ ope
   expect(await focused(page)).toBe(before);
 });
 
-test('M announces the state of every node', async ({ open: page }) => {
+test('M and Alt+M describe every node, and the sides of a partition @ci', async ({ open: page }) => {
   await openLab(page, withLeader);
   await page.keyboard.press('m');
-  const said = page.getByRole('status').filter({ hasText: 'S1' });
+  const said = page.getByRole('status').filter({ hasText: /: leader/ });
   for (const id of ['S1', 'S2', 'S3', 'S4', 'S5'])
-    await expect(said).toContainText(new RegExp(`${id}, (follower|leader|candidate) (of|in) term 1`));
+    await expect(said).toContainText(new RegExp(`${id}[^.:]*: (follower|leader), term 1`));
+  await openLesson(page, 'five-servers/two?stop=write-z');
+  await settled(page);
+  await page.evaluate(() => localStorage.setItem('parley.letters', 'false'));
+  await page.keyboard.press('Alt+m');
+  await expect(said).toContainText('A partition separates S1 and S2 from S3, S4 and S5.');
+  await expect(said).toContainText(
+    'S1 and S2 hold the same as S3 up to 2, then Z=1 at 3 (term 4, conflict).',
+  );
+  await expect(page.getByRole('group', { name: /^Description/ }).getByRole('row')).toHaveCount(6);
 });
+
+for (const [i, { id, href }] of courseChallenges().entries())
+  test(`${id} keeps the focus at the reader’s moves${i === 0 ? ' @ci' : ''}`, async ({ open: page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await arrive(page, href);
+    await page.getByText('List available moves').press('Enter');
+    const list = page.getByRole('region', { name: 'Available moves' });
+    const move = list.locator('button:not([aria-haspopup])');
+    if ((await move.count()) === 0) {
+      // Its moves are lies or cuts, which have a menu.
+      await list.getByRole('button').first().press('Enter');
+      await expect(page.locator('.popover, dialog[open]').locator(':focus')).toHaveCount(1);
+      await page.keyboard.press('Escape');
+    } else await move.first().press('Enter');
+    await settled(page);
+    const isSolved = (await list.count()) === 0;
+    await expect(page.locator(isSolved ? '.lesson-nav :focus' : '.choices:focus-within')).toHaveCount(1);
+    await expect(page.getByRole('button', { name: 'Show me' }).and(page.locator(':focus'))).toHaveCount(0);
+  });
 
 test('every node shows its name, role and term without color', async ({ open: page }) => {
   const session = await page.context().newCDPSession(page);

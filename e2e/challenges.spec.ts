@@ -55,9 +55,11 @@ for (const [place, address] of [
     await message(page, 'S3 to S1').press('Enter');
     await expect(page.locator('.task-says')).toContainText('S3 leads');
     await expect(page.locator('[data-message]:focus')).toHaveCount(1);
-    await expect(page.locator('.task-says [aria-live=off]')).toContainText(/Click a server.*arrow keys/);
+    await expect(page.locator('.task-says > :not([role=status])')).toContainText(
+      /Click a server.*arrow keys/,
+    );
     await message(page, 'S2 to S1').press('Enter');
-    const says = page.getByRole('status').and(page.locator('.task-says'));
+    const says = page.getByRole('status').filter({ has: page.locator('.task-news') });
     await expect(says).toContainText('both elected in term 1');
     await page.keyboard.press('PageDown');
     await expect(says).toContainText('This time S1 refuses S2');

@@ -112,7 +112,7 @@ test.describe('on a phone', () => {
         await navigate(page, href);
         await pressUntilState(page, 'solved');
         await pressUntilState(page, 'replayed');
-        const rule = page.locator('.task-says[role=status] .task-rule');
+        const rule = page.locator('.task-says > [role=status] .task-rule');
         const expectInSight = (): Promise<void> =>
           expect(async () => {
             const [box, picture, buttons] = await Promise.all(

@@ -17,7 +17,7 @@ async function openTask(page: Page, lesson: string) {
   const task = page.locator('.task');
   const says = task.locator('.task-says');
   await task.locator('summary', { hasText: 'List available moves' }).click();
-  await expect(task.getByRole('heading', { name: 'Available moves' })).toBeInViewport();
+  await expect(task.getByRole('region', { name: 'Available moves' })).toBeInViewport();
   let made = 0;
   const counted = () => expect(says).toContainText(new RegExp(`(^|\\. |… |Solved in )${++made} move`));
   return {

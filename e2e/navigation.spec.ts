@@ -28,6 +28,7 @@ const PAGES: Record<Route['page'], true | string> = {
   assign: true,
   write: true,
   notices: true,
+  accessibility: true,
   again: 'the home page links to it when a question is due, which course.spec.ts tests',
   join: 'only a class server has it',
   search: 'the search button opens the same box as a dialog',

@@ -42,6 +42,7 @@ export const screens: Readonly<Record<string, ScreenSpec>> = {
     sign: '.search-result-link',
     within: 'dialog[open]',
   },
+  accessibility: { at: '#/accessibility', sign: '.notices table', title: /^Accessibility · Parley$/ },
   glossary: { at: '#/glossary', sign: '.reference-list' },
   definition: {
     at: '#/lesson/pbft-three-phases/same',

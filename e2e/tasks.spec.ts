@@ -48,7 +48,7 @@ test('a task is solved on the figure, and the page reports the move count', asyn
 test('the list of moves opens the menu in which a strategy is chosen', async ({ open: page }) => {
   await navigate(page, '#/end/generals-three');
   await page.getByText('List available moves').click();
-  await page.getByRole('button', { name: 'More moves for L2…' }).click();
+  await page.getByRole('button', { name: /oves for L2…/ }).click();
   await expect(node(page, 'L2')).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('button', { name: 'Make it lie' }).click();
   await expect(page.getByLabel('What it will send')).toBeInViewport();

@@ -2,6 +2,8 @@
 declare module 'virtual:notices' {
   /** The licenses of all bundled code, as plain text. */
   export const notices: string;
+  /** The manual's page on accessibility, as HTML. */
+  export const accessibility: string;
 }
 
 /** What `tools/vite/reference-modules.ts` generates. */

@@ -1,7 +1,7 @@
 /** Whatever a menu offers or a solution does has words, which tell it from the alternatives and are true of its result. */
 import { describe, expect, it } from 'vitest';
 import { moveInWords } from '../../src/app/parts/stop/task/task-words.ts';
-import { choicesAt } from '../../src/app/parts/workbench/choices.ts';
+import { possibleActions } from '../testing/possible-actions.ts';
 import { playLesson } from '../../src/course/lesson/playback/playback.ts';
 import { listedSolutions, openLessonTask, type OpenTask } from '../../src/course/lesson/task/task.ts';
 import type { Action } from '../../src/engine/action.ts';
@@ -81,9 +81,7 @@ it.each(Object.values(protocols))('words every menu item of $id, after random fa
     const { world, history } = latest(run);
     const actions = [
       ...offersIn(run, diceOf(seed, 'words')).map(({ action }) => action),
-      ...choicesAt(protocol, world, [], history).flatMap((node) =>
-        [node, ...node.arrivals].flatMap((one) => one.actions),
-      ),
+      ...possibleActions(protocol, world, [], history),
     ];
     expect(actions.length).toBeGreaterThan(world.nodes.length);
     for (const action of actions) expectWords(run, action);

@@ -15,6 +15,7 @@ export const SITE: BuildTarget = {
   // Not the whole checkout, where lecturers also keep their own files.
   inputs: [
     'src',
+    'docs/reference/accessibility.md',
     'lessons',
     'lectures',
     'compat',

@@ -4,7 +4,7 @@ export const INTEGRATION_TESTS: readonly string[] = [
   'src/course/compat/{released-*,unchanged-steps,link-round-trip}',
   'src/course/lesson/released-lessons',
   // Searches and random runs
-  'src/app/parts/checker/checker',
+  'src/app/parts/{checker/checker,workbench/{choices,description}}',
   'src/playback/explanation/{analysis/control-run,classic-experiments,effects,explanation,gist,independence,random-what-ifs,unusual-faults,present-tense,outcomes/{limitation,present,succession,violation}}',
   'src/protocols/{byzantine,facts,leases,linearizable,message-labels,narration,progress,protocols}',
   'src/protocols/{slow-link,sweep,traffic,wording-independence}',

@@ -10,13 +10,15 @@ import { latest, type Run } from '../../src/simulator/drivers/run.ts';
 import { keyEventsOf } from '../../src/simulator/timeline/key-events.ts';
 import { schedule } from '../../src/simulator/timeline/schedule.ts';
 import { eventAt } from '../../src/simulator/timeline/timeline.ts';
-import { narrate, summary } from '../../src/views/narration/narration.ts';
+import { describePicture } from '../../src/views/description/description.ts';
+import { narrate } from '../../src/views/narration/narration.ts';
 import { titleOf } from '../../src/views/narration/title.ts';
 import { details } from '../../src/views/panels/inspector/display.ts';
 import { panels } from '../../src/views/panels/panels.ts';
 import { traceOf } from '../../src/views/panels/pseudocode/trace.ts';
 import { whyNot } from '../../src/views/panels/rules/why-not.ts';
 import { AssumedSize } from '../../src/views/shared/drawing/size.ts';
+import { NO_MARKS } from '../../src/views/shared/subject/marks.ts';
 import { quorumsAt } from '../../src/views/shared/subject/quorums-at.ts';
 import { completeMarkup } from '../records/markup.ts';
 
@@ -28,13 +30,13 @@ export function wordsOfEvents(run: Run, start: number): readonly string[] {
   const { events } = keyEventsOf({ ...run, start, hidden: viewModel.hidden });
   return [
     ...listEvents(protocol, branch, events).map(({ text }) => text),
-    ...branch.moments.slice(start + 1).flatMap(({ index, world, history, message, fired }) => {
+    ...branch.moments.slice(start + 1).flatMap(({ index, world, message, fired }) => {
       const event = eventAt(branch, index)!;
       ruleEffectsAt(protocol, branch, index);
       return [
         narrate(protocol, event).happened,
         titleOf(protocol, event),
-        summary(protocol, world, history),
+        ...describePicture({ protocol, moment: branch.moments[index]!, marks: NO_MARKS, shows: ['ledger'] }),
         ...(message ? [viewModel.messageDisplay(message, event.before).says] : []),
         ...fired.map(({ node, rule }) => whyNot(protocol, event, node, rule)),
         ...quorumsAt(viewModel, branch, index).map(({ says }) => says),

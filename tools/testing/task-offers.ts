@@ -1,5 +1,4 @@
 /** The moves that a task's page offers, taken from the lists that its menus render. */
-import { choicesAt } from '../../src/app/parts/workbench/choices.ts';
 import { liarInTask } from '../../src/app/parts/workbench/liar.ts';
 import { taskCommands } from '../../src/course/lesson/task/available-moves.ts';
 import { allows, canSettle, type Move } from '../../src/course/lesson/task/moves.ts';
@@ -9,6 +8,7 @@ import { adversaryOf } from '../../src/engine/equivocation.ts';
 import { latest, type Run } from '../../src/simulator/drivers/run.ts';
 import type { Dice } from './dice.ts';
 import { offersIn } from './menu-offers.ts';
+import { possibleActions } from './possible-actions.ts';
 
 /** The dice choose among a traitor's lies, and draw a partition. */
 export function taskOffers(open: OpenTask, run: Run, below: Dice): readonly Move[] {
@@ -19,10 +19,7 @@ export function taskOffers(open: OpenTask, run: Run, below: Dice): readonly Move
     ...world.nodes.flatMap(({ id }) =>
       id in world.byzantine ? [] : liarInTask(adversaryOf(protocol), world, id),
     ),
-    ...choicesAt(protocol, world, taskCommands(open, world), history).flatMap(({ arrivals, actions }) => [
-      ...arrivals.flatMap((arrival) => arrival.actions),
-      ...actions,
-    ]),
+    ...possibleActions(protocol, world, taskCommands(open, world), history),
     ...(canSettle(protocol, world) ? [{ kind: 'settle' } as const] : []),
   ];
   return [...new Map(moves.map((move) => [JSON.stringify(move), move])).values()].filter(

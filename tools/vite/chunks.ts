@@ -17,7 +17,7 @@ const WORKBENCH = new RegExp(
     // Small helpers that nearly all protocols use.
     '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims|client-kinds|leader-phrases)\\.ts',
     // Helpers that only panels use are left to load with the panels.
-    '/src/views/shared/(drawing|motion|input|subject|labels)/(?!membership|abbreviate|complete-view-model|latest-votes|glide|entrance|kept-messages|Symbols)[\\w-]+\\.ts',
+    '/src/views/shared/(drawing|motion|input|subject|labels)/(?!membership|operation-words|abbreviate|complete-view-model|latest-votes|glide|entrance|kept-messages|Symbols)[\\w-]+\\.ts',
     // Every figure draws messages and nodes.
     '/src/views/shared/(arrows/(Messages|useArrangement|annotations)|partition/cuts|node/(appearance|NodeMark))\\.ts',
     // The ring and the logs share these, and most lessons begin with one of the two.
@@ -48,9 +48,9 @@ const RAFT_STATE = /\/src\/protocols\/raft\/(state|facts)\.ts/;
 /** Helpers of a few lines that import nothing but the workbench, and that neither a worker nor a lesson's first screen needs. Each would be a file of its own. */
 const SMALL_HELPERS = new RegExp(
   [
-    '/src/app/([\\w-]+/)+(report-failure|magnification|listed-step|duration|challenge-list|pace|is-video|words-only|panel-keys|variant|HiddenPicture|useAsync|FileButton|download)\\.ts',
+    '/src/app/([\\w-]+/)+(report-failure|reveal-picture|magnification|listed-step|duration|challenge-list|pace|is-video|words-only|panel-keys|variant|HiddenPicture|useAsync|FileButton|download)\\.ts',
     '/src/course/(compat/(run-options|positional-ids)|lesson/teaching-time)\\.ts',
-    '/src/views/ui/(Settled|RoomFor|Select|Switch)\\.ts',
+    '/src/views/(shared/labels/operation-words|ui/(Settled|RoomFor|Select|Switch))\\.ts',
   ].join('|'),
 );
 

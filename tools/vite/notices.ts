@@ -1,5 +1,7 @@
-/** Provides the license notices that must ship with every build. */
+/** Provides the license notices that must ship with every build, and the manual's page on accessibility. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { micromark } from 'micromark';
+import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
 import type { Plugin } from 'vite';
 import { join, resolve } from '../../src/node/files/paths.ts';
 import { bundledPackages } from './bundled-packages.ts';
@@ -54,6 +56,12 @@ export const noticesIn = (root: string): string =>
     ...bundledPackages(root).map((folder) => noticeOf(join(root, folder))),
   ].join('\n\n\n');
 
+const accessibilityIn = (root: string): string =>
+  micromark(readFileSync(join(root, 'docs/reference/accessibility.md'), 'utf8'), {
+    extensions: [gfmTable()],
+    htmlExtensions: [gfmTableHtml()],
+  });
+
 export function notices(): Plugin {
   let root = resolve('.');
   return {
@@ -63,6 +71,8 @@ export function notices(): Plugin {
     },
     resolveId: (id) => (id === NAME ? `\0${NAME}` : undefined),
     load: (id) =>
-      id === `\0${NAME}` ? `export const notices = ${JSON.stringify(noticesIn(root))};` : undefined,
+      id === `\0${NAME}`
+        ? `export const notices = ${JSON.stringify(noticesIn(root))}, accessibility = ${JSON.stringify(accessibilityIn(root))};`
+        : undefined,
   };
 }

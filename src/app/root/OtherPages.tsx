@@ -69,6 +69,7 @@ const PAGE_COMPONENTS: { readonly [Page in OtherRoute['page']]: ComponentType<Pa
   practice: fetched(async () => (await import('../learn/practice/PracticePage.tsx')).PracticePage),
   puzzles: fetched(async () => (await import('../learn/puzzles/PuzzlesPage.tsx')).PuzzlesPage),
   again: fetched(async () => (await import('../learn/summary/ReviewPage.tsx')).ReviewPage),
+  accessibility: fetched(async () => (await import('./home/NoticesPage.tsx')).AccessibilityPage),
   notices: fetched(async () => (await import('./home/NoticesPage.tsx')).NoticesPage),
   cost: fetched(async () => (await import('../experiment/cost/CostPage.tsx')).CostPage),
   papers: fetched(async () => (await import('../learn/papers/PapersPage.tsx')).PapersPage),

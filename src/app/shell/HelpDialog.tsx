@@ -86,7 +86,7 @@ export function HelpDialog({
       </p>
       {hasKeyboard && legend}
       <p>
-        <a href="#/notices">Licenses</a>
+        <a href="#/notices">Licenses</a> · <a href="#/accessibility">Accessibility</a>
       </p>
     </>
   );

@@ -3,7 +3,9 @@
 /** From the controls of a stop, the reader goes on with the main button. */
 const STOP = '.lesson-column, .embed-words, .question, [data-step-controls]';
 /** The summary's buttons are not marked, because one more key press would then skip the task. */
-const MAIN_BUTTON = '[data-step-controls] :is(button.button-primary, .lesson-end)';
+export const MAIN_BUTTON = '[data-step-controls] :is(button.button-primary, .lesson-end)';
+/** It precedes the main button, which would give its answer away. */
+export const OPEN_PROBLEM = '[data-step-problem]';
 
 const MESSAGE = 'button[data-message]';
 
@@ -17,7 +19,7 @@ export const isFocusFree = (): boolean => document.activeElement?.matches(`body,
 
 const isUsable = (element: Element): boolean => element.isConnected && !element.matches(':disabled');
 
-function takesFocus(element: HTMLElement | null): boolean {
+export function takesFocus(element: HTMLElement | null): boolean {
   if (!element || !isUsable(element)) return false;
   if (!element.matches('a, button')) {
     const added = element.hasAttribute('tabindex') ? [HOLDS_FOCUS] : [HOLDS_FOCUS, 'tabindex'];
@@ -41,7 +43,7 @@ export function takeHeldFocus(heading: HTMLElement | null): void {
   if (document.activeElement?.hasAttribute(HOLDS_FOCUS)) takesFocus(heading);
 }
 
-/** Moves lost focus to the stop's main button, or else to the nearest region. Returns a function that ends this. */
+/** Moves lost focus to the part marked `data-keeps-focus` in which the reader works, to the stop's main button, or else to the nearest region. Returns a function that ends this. */
 export function keepFocus(): () => void {
   /** The element that was focused last, and the ancestors that it had then. */
   let path: readonly HTMLElement[] = [];
@@ -72,7 +74,10 @@ export function keepFocus(): () => void {
       ...[MESSAGE, '[data-node][tabindex="0"]'].map(
         (next) => figure?.querySelector<HTMLElement>(next) ?? null,
       ),
-      path.some((element) => element.matches(STOP)) ? document.querySelector<HTMLElement>(MAIN_BUTTON) : null,
+      ...path.filter((element) => element.matches('[data-keeps-focus]')),
+      path.some((element) => element.matches(STOP))
+        ? document.querySelector<HTMLElement>(`${OPEN_PROBLEM},${MAIN_BUTTON}`)
+        : null,
       ...path.filter((element) => element.matches(REGION)),
       document.querySelector<HTMLElement>('main h1'),
       document.querySelector('main'),

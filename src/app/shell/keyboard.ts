@@ -46,7 +46,9 @@ const CAPS: Readonly<Record<string, string>> = {
 };
 
 /** The names of a key press, as in `Shortcut.keys`. */
-function namesOf({ key, code, shiftKey, ctrlKey, metaKey }: KeyboardEvent): readonly string[] {
+function namesOf({ key, code, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): readonly string[] {
+  // On a Mac, Alt changes the character.
+  if (altKey) return [`Alt ${code.slice('Key'.length)}`];
   const shift = shiftKey ? 'Shift ' : '';
   const cap = CAPS[key] ?? (key.length === 1 ? key.toUpperCase() : key);
   if (ctrlKey || metaKey) return [`Ctrl ${shift}${cap}`];
@@ -82,6 +84,7 @@ function keepsOut(event: KeyboardEvent, shortcut: Shortcut): boolean {
     event.key !== ' ' &&
     !event.ctrlKey &&
     !event.metaKey &&
+    !event.altKey &&
     !areCharacterKeysOn()
   )
     return true;
@@ -109,7 +112,7 @@ export function useShortcuts(shortcuts: readonly Shortcut[], isFirst = false): v
     newest.current = shortcuts;
   });
   const listener = useStableCallback((event: KeyboardEvent) => {
-    if (event.defaultPrevented || event.altKey) return;
+    if (event.defaultPrevented) return;
     const names = namesOf(event);
     const shortcut = shortcuts.find(
       ({ keys, when, run }) => run && keys.some((name) => names.includes(name)) && (when?.() ?? true),

@@ -15,7 +15,10 @@ export const themeStore = createStore<{ readonly theme: Theme }>(() => ({
 }));
 
 function show(theme: Theme): void {
-  document.documentElement.dataset.theme = theme;
+  // Forced colors leave drawings alone, so those must suit the system's background.
+  document.documentElement.dataset.theme = window.matchMedia('(forced-colors: active)').matches
+    ? preferred()
+    : theme;
   document
     .querySelector('meta[name="theme-color"]')
     ?.setAttribute('content', theme === 'night' ? '#14161b' : '#faf8f3');

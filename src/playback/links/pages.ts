@@ -364,6 +364,7 @@ export const PAGES = {
   again: withName,
   /** Licenses. */
   notices: withoutParams,
+  accessibility: withoutParams,
   cost: withoutParams,
   papers: withoutParams,
   recording: withoutParams,

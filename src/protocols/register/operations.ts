@@ -37,7 +37,7 @@ export function operations(_: World, history: unknown): Operations | undefined {
       ? 'No operation has completed.'
       : order
         ? 'Linearizable: each operation could have taken effect at its dot.'
-        : 'Not linearizable: the red operations have no valid order.',
+        : 'Not linearizable: the operations marked × have no valid order.',
   };
 }
 

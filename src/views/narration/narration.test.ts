@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { partitionLinks } from '../../engine/action.ts';
 import type { Protocol } from '../../engine/protocol.ts';
-import type { ViewModel } from '../../engine/view-model.ts';
 import { act, advance, latest, type Run, startRun } from '../../simulator/drivers/run.ts';
 import { setupOf } from '../../simulator/drivers/setup.ts';
 import { pbftModel } from '../../../tools/testing/models/pbft.ts';
@@ -9,7 +8,7 @@ import { paxos } from '../../protocols/paxos/paxos.ts';
 import { pbft } from '../../protocols/pbft/pbft.ts';
 import { raft } from '../../protocols/raft/raft.ts';
 import { eventAt } from '../../simulator/timeline/timeline.ts';
-import { summary, narrate, transcriptLine } from './narration.ts';
+import { narrate, transcriptLine } from './narration.ts';
 import { titleOf } from './title.ts';
 
 const begun = (): Run =>
@@ -145,51 +144,5 @@ describe('narration', () => {
     const toS3 = latest(run).world.inFlight.find(({ to }) => to === 'S3')!;
     act(run, { kind: 'drop', message: toS3.id });
     expect(titleNow(run)).toBe('S1’s RequestVote to S3 is lost');
-  });
-});
-
-describe('the summary', () => {
-  it('has one sentence per node', () => {
-    const run = begun();
-    advance(run, 300);
-    act(run, { kind: 'command', node: 'S1', command: 'X=3' });
-    advance(run, 420);
-    act(run, { kind: 'command', node: 'S1', command: 'Y=8' });
-    act(run, { kind: 'crash', node: 'S5' });
-    expect(summary(raft, latest(run).world).split('. ')).toEqual([
-      'S1, leader of term 1, log 2 entries: terms 1 1, committed 1',
-      'S2, follower in term 1, log 1 entry: term 1, committed 1, voted S1',
-      'S3, follower in term 1, log 1 entry: term 1, committed 1, voted S1',
-      'S4, follower in term 1, log 1 entry: term 1, committed 1, voted S1',
-      'S5, crashed in term 1, log 1 entry: term 1, committed 0',
-      'C1, client.',
-    ]);
-  });
-
-  it('reports card contents instead of the epoch, and the newest ballots', () => {
-    const viewModel: ViewModel = {
-      ...raft.viewModel,
-      log: () => undefined,
-      nodeDisplay: () => ({
-        role: 'acceptor',
-        mark: 'none',
-        epoch: { word: 'ballot', number: 9001 },
-        card: [{ text: 'promised 9001' }, { text: 'cat @ 9001', strong: true }],
-      }),
-      ledger: () => ({
-        columns: [],
-        rows: [
-          { epoch: { word: 'ballot', number: 9001 }, by: 'P1', cells: [], says: 'chosen', chosen: true },
-        ],
-        says: '',
-        quorums: '',
-      }),
-    };
-    const { world } = latest(begun());
-    expect(summary({ ...raft, viewModel }, world, {})).toContain(
-      'S1, acceptor, promised 9001, cat @ 9001. S2,',
-    );
-    expect(summary({ ...raft, viewModel }, world, {})).toMatch(/ Ballot 9001 by P1: chosen\.$/);
-    expect(summary({ ...raft, viewModel }, world)).not.toContain('Ballot');
   });
 });

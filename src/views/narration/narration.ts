@@ -9,8 +9,6 @@ import type { Rule } from '../../engine/rule.ts';
 import { stateBehind } from '../../engine/copies.ts';
 import { actionInWords } from './action.ts';
 
-export { summary } from './summary.ts';
-
 /** A moment in words. */
 export interface Narration {
   /** What the action was, and what the rules did about it. */

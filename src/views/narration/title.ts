@@ -3,7 +3,7 @@ import { displayName, type RunEvent, type LogDisplay } from '../../engine/view-m
 import type { Protocol } from '../../engine/protocol.ts';
 import type { Node, Signed } from '../../engine/world.ts';
 import { actionWords, statement } from './action.ts';
-import { describeRole } from './summary.ts';
+import { describeRole } from './role.ts';
 
 const entryRange = (first: number, last: number): string =>
   first === last ? `entry ${first}` : `entries ${first}–${last}`;

@@ -28,11 +28,11 @@ const spoken = (): string => text('[data-testid=spoken]');
 const untilSpoken = (): Promise<void> => eventually(() => expect(spoken()).not.toBe(''));
 const nothing = (): void => undefined;
 
-it('speaks every stop of the first lesson, and keeps the focus on its main button', async () => {
+it('speaks every stop of the first lesson, and keeps the focus on its main button or the open problem', async () => {
   await openPage('#/lesson/five-servers/crash');
   await untilSpoken();
   nextButton().focus();
-  let [before, answers] = ['', 0];
+  let [before, answers, heard] = ['', 0, ''];
   for (;;) {
     // A question that waits for the reader's move has been spoken already.
     const shown = texts(
@@ -40,7 +40,8 @@ it('speaks every stop of the first lesson, and keeps the focus on its main butto
         ? '.lesson-prose h1, .narration p, .your-move :is(p, small)'
         : '.lesson-prose h1, :is(.narration, .lesson-key)[data-current] p, .question:not(.question-answered) :is(.question-text, button:enabled > span)',
     );
-    for (const words of shown) expect(spoken()).toContain(words);
+    heard += spoken();
+    for (const words of shown) expect(heard).toContain(words);
     for (const result of all('[data-current] .question-why')) {
       const verdict = text('strong:first-child', result);
       const why = textOf(result).slice(verdict.length + 1, 60);
@@ -51,7 +52,7 @@ it('speaks every stop of the first lesson, and keeps the focus on its main butto
       ]);
       answers++;
     }
-    expect(document.activeElement).toBe(nextButton());
+    expect(document.activeElement).toBe(all('[data-step-problem]')[0] ?? nextButton());
     if (textOf(nextButton()) === 'Your turn') break;
     const [choice] = all('.option button[role]:not([disabled])');
     if (choice) {

@@ -135,11 +135,7 @@ function Game({
         <AttemptPanel player={controller} lang={lesson.lang} {...{ taskState, isDrawing }} />
         {done !== undefined && !isDrawing && conclusion}
         <TaskExplanation player={controller} start={base} hasFailed={hasFailed} />
-        <MoveList
-          player={controller}
-          taskState={taskState}
-          onMenu={(id) => setSelection({ kind: 'node', id })}
-        />
+        <MoveList player={controller} taskState={taskState} />
         {footer}
       </div>
       <SelectionMenu

@@ -4,13 +4,12 @@ import { lessonsOnFile } from '../../../../tools/course/lessons-on-file.ts';
 import { playLesson } from '../../../course/lesson/playback/playback.ts';
 import { attemptStatus, type OpenTask, openLessonTask } from '../../../course/lesson/task/task.ts';
 import { allProtocols } from '../../../protocols/index.ts';
-import { choicesAt } from '../../parts/workbench/choices.ts';
-import { taskCommands } from '../../../course/lesson/task/available-moves.ts';
+import { choicesOf } from '../../parts/workbench/choices.ts';
 import { taskPlayerFor } from './task-player.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { openMoves, writeMoves } from './task-address.ts';
 import { readRoute, type RouteOf, writeRoute } from '../../../playback/links/route.ts';
-import type { Move } from '../../../course/lesson/task/moves.ts';
+import { isListed } from '../../../../tools/testing/listed-moves.ts';
 import { playMove } from '../../parts/workbench/task-input.ts';
 import { taskWords } from '../../parts/stop/task/task-words.ts';
 import { adviceFor } from '../../../course/lesson/task/advice.ts';
@@ -20,19 +19,6 @@ const protocols = await allProtocols();
 beforeEach(() => {
   vi.stubGlobal('matchMedia', () => ({ matches: true }));
 });
-
-/** Whether the list of moves has this one. Strategies, forgeries, cuts and the finer faults are in the menus that it opens. */
-function isOffered(open: OpenTask, controller: Player, move: Move): boolean {
-  const inMenus = ['cut', 'turn', 'tamper', 'pause', 'resume', 'clock', 'disk', 'slow', 'switch'];
-  if (move.kind === 'settle' || inMenus.includes(move.kind)) return true;
-  const { world } = controller.moment();
-  const all = choicesAt(controller.protocol, world, taskCommands(open, world));
-  const actions = all.flatMap((node) => [
-    ...node.arrivals.flatMap((arrival) => arrival.actions),
-    ...node.actions,
-  ]);
-  return actions.some((action) => JSON.stringify(action) === JSON.stringify(move));
-}
 
 const stateOf = (player: Player) => JSON.stringify(player.moment().world);
 
@@ -54,8 +40,8 @@ describe.each(lessonsOnFile())('the task of $id', ({ read, protocol: id }) => {
       expect(isDone(open, controller)).toBe(false);
       // An undone move must leave no trace.
       const { index } = controller.store.getState();
-      const [detour] = choicesAt(controller.protocol, controller.moment().world).flatMap(
-        ({ actions }) => actions,
+      const [detour] = choicesOf(controller).flatMap(({ choices }) =>
+        choices.flatMap(({ actions }) => actions),
       );
       if (detour && playMove(controller, detour)) controller.undo();
       expect(controller.moment().index).toBe(index);
@@ -63,7 +49,7 @@ describe.each(lessonsOnFile())('the task of $id', ({ read, protocol: id }) => {
       const next = adviceFor(open, controller.run(), index);
       if (next.kind !== 'move') throw new Error('there is no hint');
       expect(next.left).toBe(left - 1);
-      expect(isOffered(open, controller, next.move), JSON.stringify(next.move)).toBe(true);
+      expect(isListed(controller, next.move), JSON.stringify(next.move)).toBe(true);
       expect(playMove(controller, next.move), controller.store.getState().notice).toBe(true);
     }
     expect(isDone(open, controller)).toBe(true);

@@ -22,8 +22,7 @@ import { raft } from '../../../protocols/raft/raft.ts';
 import { openRun } from '../../../playback/lab/open-run.ts';
 import { ROUND_NOT_OVER } from '../../../playback/player/actions.ts';
 import { asLesson } from './as-lesson.ts';
-import { offeredWords } from '../../../views/narration/action.ts';
-import { choicesAt } from '../workbench/choices.ts';
+import { possibleActions } from '../../../../tools/testing/possible-actions.ts';
 import { lineOf, openFound, withRuleOn } from './counterexample-run.ts';
 import { baseOf, gameAt } from './adversary-game.ts';
 import { goalOf, goalsOf, isReached, withGoals } from './goal.ts';
@@ -132,43 +131,6 @@ describe('effects of a disabled rule', () => {
   });
 });
 
-describe('choices', () => {
-  it('list every possible action once, grouped by node', () => {
-    const run = three();
-    act(run, { kind: 'command', node: 'P1', command: 'cat' });
-    const { world } = latest(run);
-    const nodes = choicesAt(paxos, world);
-    const words = nodes.flatMap(({ arrivals, actions }) =>
-      [...arrivals.flatMap((arrival) => arrival.actions), ...actions].map(
-        (action) => offeredWords(paxos, world, action).imperative,
-      ),
-    );
-    expect(words).toContain('Deliver P1’s Prepare to A2');
-    expect(words).toContain('Drop P1’s Prepare to A3');
-    expect(words).toContain('Fire P1’s retransmit timer');
-    expect(words).toContain('Crash L1');
-    expect(words.some((word) => /^Submit .+ to P2$/.test(word))).toBe(true);
-    expect(new Set(words).size).toBe(words.length);
-    expect(nodes.find(({ node }) => node === 'A2')!.arrivals[0]!.actions.map(({ kind }) => kind)).toEqual([
-      'deliver',
-      'drop',
-      'duplicate',
-    ]);
-  });
-
-  it('can all be made', () => {
-    const run = openScenario(raft, raft.scenarios[0]!, { seed: 4 }).run;
-    advance(run, 400, 30);
-    const { world } = latest(run);
-    for (const { arrivals, actions } of choicesAt(raft, world)) {
-      for (const action of [...arrivals.flatMap((arrival) => arrival.actions), ...actions]) {
-        const tried = { ...run, branch: { ...run.branch, moments: [...run.branch.moments] } };
-        expect(() => act(tried, action), JSON.stringify(action)).not.toThrow();
-      }
-    }
-  });
-});
-
 describe('with all rules on', () => {
   // Choices that pick the winners of a lottery can always undo a block.
   it.each(protocols.filter(({ followsLongestChain }) => !followsLongestChain))(
@@ -180,10 +142,7 @@ describe('with all rules on', () => {
         const run = startRun(protocol, setupOf(protocol, { nodes, options }));
         for (let n = 0; n < 50; n++) {
           const { world } = latest(run);
-          const all = choicesAt(protocol, world).flatMap(({ arrivals, actions }) => [
-            ...arrivals.flatMap((arrival) => arrival.actions),
-            ...actions,
-          ]);
+          const all = possibleActions(protocol, world);
           const chosen = all[Math.floor(roll(seed, n) * all.length)];
           if (chosen) act(run, chosen, 'user', world.now + 1);
         }

@@ -68,7 +68,8 @@ export function commonShortcuts({
     ...undoShortcuts(player, onSelect),
     { keys: ['J'], does: 'Partition or heal the network', run: onPartition },
     { keys: ['D'], does: 'Toggle light or dark theme', run: toggleTheme },
-    { keys: ['M'], does: 'Announce the state to a screen reader', run: onSay },
+    // A screen reader keeps the letters for itself while it browses.
+    { keys: ['M', 'Alt M'], does: 'Describe the figure to a screen reader', run: onSay },
     { keys: ['Esc'], does: 'Close the open dialog or menu', always: true, run: () => onSelect(undefined) },
     // Clickers send F5 and Esc to start and stop, and a period or B to black out. The period depends on the
     // keyboard layout, so its physical key is matched too.

@@ -1,4 +1,4 @@
-/** State shared by workbench pages: selection, open dialog and spoken summary. */
+/** State shared by workbench pages: selection, open dialog and spoken description. */
 import { useState } from 'react';
 import type { Player } from '../../../playback/player/player.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
@@ -38,9 +38,8 @@ export function usePage(player: Player, also?: string) {
     },
     onSay: () => {
       setSaid('');
-      const { world, history } = player.moment();
-      import('../../../views/narration/summary.ts').then(
-        ({ summary }) => requestAnimationFrame(() => setSaid(summary(player.protocol, world, history))),
+      import('../workbench/Sentence.tsx').then(
+        ({ figuresInWords }) => requestAnimationFrame(() => setSaid(figuresInWords(player))),
         () => setSaid('The description could not be loaded. Check your connection, and reload the page.'),
       );
     },

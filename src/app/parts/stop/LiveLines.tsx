@@ -8,13 +8,20 @@ const NOTICED_MS = 300;
 export type SpokenLine = string | { readonly english: string; readonly authored?: string };
 
 function Line({ line }: { readonly line: SpokenLine }): ReactElement {
-  if (typeof line === 'string') return <div>{`${line} `}</div>;
+  if (typeof line === 'string') return <span>{`${line} `}</span>;
   return (
-    <div>
+    <>
       <span lang="en">{`${line.english} `}</span>
       {line.authored !== undefined && <span>{`${line.authored} `}</span>}
-    </div>
+    </>
   );
+}
+
+interface Said {
+  /** The lines that have been spoken, and still apply. */
+  readonly keys: readonly string[];
+  /** Those in the region, by when they appeared. */
+  readonly batches: readonly (readonly string[])[];
 }
 
 export interface LiveLinesProps {
@@ -40,11 +47,26 @@ export function LiveLines({
     const timer = setTimeout(() => setFilled(true), NOTICED_MS);
     return () => clearTimeout(timer);
   }, []);
-  const distinct = new Map(lines.map((line) => [JSON.stringify([scope, line]), line]));
+  const distinct = new Map<string, SpokenLine>(
+    isFilled ? [[title, title], ...lines.map((line) => [JSON.stringify([scope, line]), line] as const)] : [],
+  );
+  // Orca speaks elements that appear together in any order, so such lines share one. It repeats an element that changes,
+  // so that leaves with the first of its lines.
+  const [said, setSaid] = useState<Said>({ keys: [], batches: [] });
+  const keys = [...distinct.keys()];
+  const fresh = keys.filter((key) => !said.keys.includes(key));
+  const batches = said.batches.filter((batch) => batch.every((key) => distinct.has(key)));
+  if (fresh.length > 0 || keys.length < said.keys.length)
+    setSaid({ keys, batches: fresh.length > 0 ? [...batches, fresh] : batches });
   return (
     <div className="visually-hidden" aria-live="polite" lang={lang} data-testid="spoken">
-      {isFilled && <div key={title}>{`${title} `}</div>}
-      {isFilled && [...distinct].map(([key, line]) => <Line key={key} line={line} />)}
+      {batches.map((batch) => (
+        <div key={batch.join()}>
+          {batch.map((key) => (
+            <Line key={key} line={distinct.get(key)!} />
+          ))}
+        </div>
+      ))}
     </div>
   );
 }

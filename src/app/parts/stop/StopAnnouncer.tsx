@@ -5,6 +5,7 @@ import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { shownExplanationOf } from '../workbench/shown-explanation.ts';
 import { LiveLines, type LiveLinesProps } from './LiveLines.tsx';
 import { spokenStop } from './spoken-stop.ts';
+import { useFocusOnProblem } from './useFocusOnProblem.ts';
 import { useStopView } from './useStopView.ts';
 
 interface StopAnnouncerProps extends Pick<LiveLinesProps, 'startsSilent'> {
@@ -19,6 +20,7 @@ export function StopAnnouncer({ lessonPlayer, caption, startsSilent }: StopAnnou
   const view = useStopView(lessonPlayer);
   const stop = playback.stops[stopIndex]!;
   const { move } = view;
+  useFocusOnProblem(view.revealed.find(({ question }) => question?.state === 'open')?.question!.key ?? false);
   const invitation = move?.isWaiting
     ? [
         { english: 'Your move:', authored: move.sentence },
@@ -26,6 +28,7 @@ export function StopAnnouncer({ lessonPlayer, caption, startsSilent }: StopAnnou
       ]
     : [];
   const lines = [...spokenStop(view, picks, move && caption ? '' : caption), ...invitation];
+  if (stopIndex === 0 && lines.length > 0) lines.push({ english: 'Alt+M describes the figure at any time.' });
   const described = lessonPlayer.player.invitation()?.from ?? (lessonPlayer.figureRun() ?? stop).to;
   const hasLines = lines.length > 0;
   useEffect(() => {

@@ -1,4 +1,6 @@
 /** Scrolls a lesson so that the current stop can be read, and watches how much of it has been in sight. */
+import type { Moment } from '../../../simulator/timeline/timeline.ts';
+import { revealPicture } from '../workbench/reveal-picture.ts';
 import { unreadStore } from './read-on.ts';
 import { boxOf, MARGIN, textOfStop, textWindowOf } from './text-window.ts';
 import { noteSight, type TextSeen, scrollToUnread } from './unread-text.ts';
@@ -60,15 +62,22 @@ export interface FollowedStop {
   readonly isResting: boolean;
   /** In a challenge, a move is being drawn, and Next skips that. */
   readonly isPlaying: () => boolean;
+  readonly moment: Moment;
 }
+
+/** What the picture of each lesson showed when its text last changed. */
+const lastMoments = new WeakMap<TextSeen, Moment>();
 
 /** Returns the function that ends it. */
 export function followStop(
   article: Element,
   reading: TextSeen,
-  { isNewStep, isResting, isPlaying }: FollowedStop,
+  { isNewStep, isResting, isPlaying, moment }: FollowedStop,
 ): () => void {
   let [isReadersTurn, frame, placedHeight] = [false, 0, 0];
+  // Where only one of them fits, a picture that has changed comes first, and Next leads on to the text.
+  const hasChanged = !isResting || lastMoments.get(reading) !== moment;
+  lastMoments.set(reading, moment);
   const look = (): void => {
     // A part that is loading, or has only just come, will move the text before that can be read.
     const isFinal = !article.querySelector('[aria-busy]') && article.clientHeight === placedHeight;
@@ -76,7 +85,8 @@ export function followStop(
   };
   const place = (): void => {
     placedHeight = article.clientHeight;
-    if (!isReadersTurn) scrollToStop(article, reading, isNewStep);
+    if (!isReadersTurn && !((hasChanged || isPlaying()) && revealPicture()))
+      scrollToStop(article, reading, isNewStep);
     // This layout may never be painted, so it sets the button's label, but nothing counts as read yet.
     if (isResting) noteSight(article, new Map(reading));
   };

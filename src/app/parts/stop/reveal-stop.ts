@@ -33,6 +33,7 @@ export function useRevealStop(
     return follow?.(prose.current!, reading, {
       isNewStep: here.stopNumber === 0 && !isPlayed,
       isResting: mode !== 'animating' && !isOffScript({ mode }),
+      moment: player.moment(),
       isPlaying: () => player.store.getState().playing,
     });
   }, [follow, player, here, mode, prose, reading, isReplaced, isPlayed]);

@@ -29,6 +29,7 @@ export function textWindowOf(article: Element): TextWindow {
     const style = getComputedStyle(part);
     const box = boxOf(part);
     if (style.position === 'fixed') bottom = Math.min(bottom, box.top);
+    else if (box.right <= boxOf(article).left) continue;
     else if (style.position === 'sticky') top = Math.max(top, parseFloat(style.top) + box.height);
     else if (box.height > 0) pictureEnd = Math.max(pictureEnd, box.bottom);
   }
@@ -39,6 +40,6 @@ export function textWindowOf(article: Element): TextWindow {
 export const textOfStop = (article: Element): readonly Element[] =>
   [
     ...article.parentElement!.querySelectorAll(
-      '[data-current] > :not(button, .task-bar), .task-says > *, .step-explanation > *',
+      '[data-current] > :not(button, .task-bar), .task-says p, .step-explanation > *',
     ),
   ].filter((piece) => boxOf(piece).height > 0);

@@ -1,9 +1,5 @@
-/** Screen reader output: announces the last event when paused outside a stop, and offers the full state as text. */
+/** Screen reader output: announces the last event when paused outside a stop. */
 import { type ReactElement, useEffect, useState } from 'react';
-import type { Player } from '../../../playback/player/player.ts';
-import { summary } from '../../../views/narration/narration.ts';
-import type { World } from '../../../engine/world.ts';
-import { Settled } from '../../../views/ui/Settled.tsx';
 import { usePlayer } from './hooks.ts';
 import { useNarration } from './useNarration.ts';
 import { useShownExplanation } from './shown-explanation.ts';
@@ -13,10 +9,7 @@ import { RunFailure, type RunFailureProps } from './RunFailure.tsx';
 /** Announcements within this many ms are batched. */
 const BATCH = 500;
 
-const Summary = ({ player, world }: { readonly player: Player; readonly world: World }): string =>
-  summary(player.protocol, world);
-
-/** A polite live region, and the state of every node as text to explore. Every page that plays a run has one, so it also reports exceptions. */
+/** A polite live region. Every page that plays a run has one, so it also reports exceptions. */
 export function Announcer({
   player,
   title,
@@ -60,18 +53,6 @@ export function Announcer({
         <div aria-live="polite" aria-atomic data-testid="explained">
           {interim ?? announcement}
         </div>
-        <section
-          aria-label={title === undefined ? 'State description' : `State description of ${title}`}
-          data-testid="summary"
-        >
-          {playing ? (
-            'The figure is playing. Pause it to read its state.'
-          ) : (
-            <Settled>
-              <Summary player={player} world={moment.world} />
-            </Settled>
-          )}
-        </section>
       </div>
     </>
   );

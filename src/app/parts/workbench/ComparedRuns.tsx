@@ -18,6 +18,7 @@ import { timedPeriod } from '../../../views/figures/space-time/sequence/timers.t
 import { AssumedSize, useSize } from '../../../views/shared/drawing/size.ts';
 import { type Marks, MarksContext, useMarks } from '../../../views/shared/subject/marks.ts';
 import { runMarks } from '../../../views/shared/subject/run-marks.ts';
+import { FigureDescription } from './FigureDescription.tsx';
 import type { FigureContent } from './figure-view.ts';
 import { MainPicture, type MainPictureProps } from './MainPicture.tsx';
 import { useEvidence } from './shown-explanation.ts';
@@ -142,6 +143,9 @@ function OneRun({ run, isHidden, onShow, ...picture }: OneRunProps): ReactElemen
           <MainPicture {...picture} {...(!isShown && following)} excerpt={lanes} of={run.title} />
         </MarksContext>
       </div>
+      <MarksContext value={marks}>
+        <FigureDescription player={isShown ? leader : follower} shows={main} of={run.title} />
+      </MarksContext>
       <p className="compared-outcome" aria-live="polite" data-awaited={run.outcomes.length > 0 || undefined}>
         {isOver && !hidesHints && marks === own && run.outcomes.join(', ')}
       </p>

@@ -1,13 +1,11 @@
 /** Draws a player's moment as the network, the logs, the sequence diagram or a table, and hands the reader's input to that player. */
 import { type ReactElement, use, useMemo } from 'react';
 import type { Picture } from '../../../course/lesson/picture.ts';
-import type { Quorum } from '../../../engine/view-model.ts';
 import { drawsLogs } from '../../../engine/view-model-parts.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import type { QuorumSizes, RunQuorums } from '../../../simulator/timeline/subject.ts';
 import type { PartitionInput } from '../../../views/shared/partition/RowPartition.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
-import { isReticent } from '../../../views/shared/labels/weakening-note.ts';
 import { useMarks } from '../../../views/shared/subject/marks.ts';
 import { HidesPointers } from '../../../views/panels/logs/hides-pointers.ts';
 import { usePlayer, useQuorums } from './hooks.ts';
@@ -19,6 +17,7 @@ import type { SequenceFigureProps } from './SequenceFigure.tsx';
 import { press } from './press.ts';
 import { movesAllowedBy } from './task-input.ts';
 import { LINK_MOVES } from './sample-moves.ts';
+import { shownQuorums } from './shown-quorums.ts';
 import { HealInBar } from './heal-in-bar.ts';
 
 export interface MainPictureProps extends SequenceFigureProps {
@@ -35,9 +34,6 @@ export interface MainPictureProps extends SequenceFigureProps {
   /** No lesson says what the picture is about. */
   readonly isFreePlay?: boolean;
 }
-
-/** While the reader has a move to make, only its target is marked. */
-const NO_QUORUMS: readonly Quorum[] = [];
 
 export function MainPicture({
   main,
@@ -57,24 +53,9 @@ export function MainPicture({
   const hidesPointers = use(HidesPointers);
   const omitsHeal = use(HealInBar);
   const marks = useMarks();
-  const { subject, hidesQuorums } = marks;
+  const { subject } = marks;
   const formed = useQuorums(player);
-  const named = useMemo(
-    () =>
-      subject?.quorums.map(({ members, label = 'quorum', isPartial }): Quorum => ({
-        members,
-        says: label,
-        decides: !isPartial,
-        tone: 'accent',
-      })),
-    [subject],
-  );
-  const quorums =
-    named && (named.length > 0 || isReticent(marks) || hidesQuorums) && subject?.at === moment.index
-      ? named
-      : marks.invited
-        ? NO_QUORUMS
-        : formed;
+  const quorums = useMemo(() => shownQuorums(marks, moment.index, formed), [marks, moment.index, formed]);
   const { act } = player;
   const select = (pressed: Selection | undefined): void => picture.onSelect(press(player, pressed));
   const may = movesAllowedBy(player);

@@ -2,72 +2,21 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import type { Action } from '../../../engine/action.ts';
 import { adversaryOf } from '../../../engine/equivocation.ts';
-import type { Message, World } from '../../../engine/world.ts';
-import type { Player } from '../../../playback/player/player.ts';
+import type { Message } from '../../../engine/world.ts';
+import { messageInWords } from '../../../views/shared/labels/spoken.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { isFocusFree } from '../../shell/focus.ts';
-import { replacementsFor } from './byzantine-messages.ts';
 import { InvitedChoice } from './InvitedChoice.tsx';
-import { messageActionsOf } from './network-actions.ts';
-import { lieIn } from './liar.ts';
+import { type MessageScope, offersFor } from './message-offers.ts';
 import { pressedMove } from './task-input.ts';
 
 const TamperForm = lazyPart(async () => (await import('./ByzantineMenu.tsx')).TamperForm);
 
-const MAIN_LIES = 3;
-
-interface MessageMenuProps {
-  readonly player: Player;
-  readonly world: World;
+interface MessageMenuProps extends MessageScope {
   /** The messages that share the pressed token. Of several, the reader first chooses one. */
   readonly messages: readonly Message[];
   readonly act: (...actions: readonly Action[]) => void;
-  /** Limits the actions, as a task does. Those that remain count as main ones. */
-  readonly allows: ((action: Action) => boolean) | undefined;
-}
-
-interface Offer {
-  readonly label: string;
-  readonly actions: readonly Action[];
-}
-
-interface MessageOffers {
-  readonly main: readonly Offer[];
-  readonly more: readonly Offer[];
-  /** The reader may also type a lie. */
-  readonly isEditable: boolean;
-}
-
-function offersFor({ player, world, allows }: MessageMenuProps, message: Message): MessageOffers {
-  const adversary = adversaryOf(player.protocol);
-  const { tampering } = adversary;
-  const tamper = (text: string): Action => ({ kind: 'tamper', message: message.id, text });
-  const words =
-    tampering && allows?.(tamper('')) !== false ? replacementsFor(tampering, message, world) : undefined;
-  const isPossible = ({ actions }: Offer): boolean =>
-    actions.every((action) => allows?.(action) !== false && player.accepts(action));
-  const lies = (words ?? [])
-    .flatMap((word): Offer | [] => {
-      const lie = lieIn(adversary, world, message, word);
-      // A proof that lists nothing is still sent, so it must not sound like a drop.
-      return lie ? { label: word === 'nothing' ? 'Send it empty' : `Say ${word}`, actions: lie.actions } : [];
-    })
-    .filter(isPossible);
-  const handling = messageActionsOf(world, message)
-    .flatMap(({ label, action, isDisabled }): Offer | [] => (isDisabled ? [] : { label, actions: [action] }))
-    .filter(isPossible);
-  const main = [
-    ...(allows || message.from in world.byzantine ? lies.slice(0, MAIN_LIES) : []),
-    ...handling.filter(
-      ({ actions }) => allows !== undefined || ['deliver', 'drop'].includes(actions[0]!.kind),
-    ),
-  ];
-  return {
-    main,
-    more: [...handling, ...lies].filter((one) => !main.includes(one)),
-    isEditable: words !== undefined,
-  };
 }
 
 function OneMessage({
@@ -84,7 +33,7 @@ function OneMessage({
   const { main, more, isEditable } = offersFor(props, message);
   return (
     <>
-      <p className="menu-says">{player.protocol.viewModel.messageDisplay(message, world).says}</p>
+      <p className="menu-says">{messageInWords(player.protocol.viewModel.messageDisplay(message, world))}</p>
       <InvitedChoice player={player} selection={{ kind: 'message', id: message.id }} act={act} />
       {(showsMore ? [...main, ...more] : main).map(({ label, actions }) => (
         <Button key={label} variant="quiet" onClick={() => act(...actions)}>

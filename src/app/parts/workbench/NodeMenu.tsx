@@ -7,7 +7,7 @@ import type { Player } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { faultyWord } from '../../../views/narration/action.ts';
-import { describeRole } from '../../../views/narration/summary.ts';
+import { describeRole } from '../../../views/narration/role.ts';
 import { clockInWords } from '../../../views/shared/labels/status-line.ts';
 import { InvitedChoice } from './InvitedChoice.tsx';
 import { offersStrategies } from './fault-choices.ts';

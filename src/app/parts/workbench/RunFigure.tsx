@@ -26,6 +26,7 @@ import { usePictureChoice } from './picture-choice.ts';
 import './figure.css';
 import './rewind.css';
 import './run-switch.css';
+import './low-window.css';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { press } from './press.ts';
 import { closeAnswer, useEvidence, useShownExplanation } from './shown-explanation.ts';
@@ -268,6 +269,10 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
         <Sentence
           player={player}
           viewpoint={through}
+          of={name}
+          shows={
+            (shownArgument ?? comparison) || quorumSystem ? undefined : [main, ...(panels ?? [])].join(' ')
+          }
           isHidden={quiet || isPresented}
           waitsForPause={props.narratesWhenPaused}
         />

@@ -1,14 +1,15 @@
-/** The sentence below a figure, which narrates the current event. */
-import type { ReactElement } from 'react';
+/** A figure's words: the sentence below it, which narrates the current event, and its description. */
+import { type ReactElement, useEffect } from 'react';
 import type { RunEvent } from '../../../engine/view-model.ts';
 import type { NodeId } from '../../../engine/world.ts';
-import type { Player } from '../../../playback/player/player.ts';
+import { FigureDescription, type FigureDescriptionProps } from './FigureDescription.tsx';
 import { usePlayer } from './hooks.ts';
+import { revealWhenPlaying } from './reveal-picture.ts';
 import { useNarration } from './useNarration.ts';
 
-interface SentenceProps {
-  readonly player: Player;
-  readonly viewpoint: NodeId | undefined;
+interface SentenceProps extends FigureDescriptionProps {
+  /** Absent if the picture is not that of the run. */
+  readonly shows: string | undefined;
   readonly isHidden: boolean | undefined;
   readonly waitsForPause: boolean | undefined;
 }
@@ -41,7 +42,19 @@ function isElsewhere({ action, message, fired }: RunEvent, viewpoint: NodeId): b
   }
 }
 
+export { figuresInWords } from './FigureDescription.tsx';
+
 export function Sentence(props: SentenceProps): ReactElement {
+  useEffect(() => revealWhenPlaying(props.player), [props.player]);
+  return (
+    <>
+      <Narration {...props} />
+      {props.shows !== undefined && <FigureDescription {...props} />}
+    </>
+  );
+}
+
+function Narration(props: SentenceProps): ReactElement {
   const { player, viewpoint, isHidden, waitsForPause } = props;
   const throttleMs = waitsForPause ? Infinity : 0;
   const { event } = usePlayer(player, throttleMs);

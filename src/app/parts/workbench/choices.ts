@@ -1,75 +1,85 @@
-/** Lists the adversary's available moves, grouped by node. */
-import { isPaused } from '../../../engine/node-faults.ts';
+/** Lists a task's moves by node, as the menus of the nodes and of the messages offer them. */
+import { taskCommands } from '../../../course/lesson/task/available-moves.ts';
+import { allows as taskAllows } from '../../../course/lesson/task/moves.ts';
 import type { Action } from '../../../engine/action.ts';
-import { enabled, mayHappen, faultActions } from '../../../engine/enabled.ts';
-import type { Protocol } from '../../../engine/protocol.ts';
-import { findInFlight, nodeOf, type Message, type NodeId, type World } from '../../../engine/world.ts';
+import { isActive } from '../../../engine/node-faults.ts';
+import type { Node, NodeId } from '../../../engine/world.ts';
+import type { Player } from '../../../playback/player/player.ts';
+import { offeredWords } from '../../../views/narration/action.ts';
+import { messageInWords } from '../../../views/shared/labels/spoken.ts';
+import { offersFor } from './message-offers.ts';
+import { nodeActionsOf } from './node-actions.ts';
+import { MENU_MOVES } from './sample-moves.ts';
+import { movesAllowedBy } from './task-input.ts';
 
-/** A message in flight, and the actions available on it. */
-export interface Arrival {
-  readonly message: Message;
-  /** The message's description, as in the figure. */
-  readonly says: string;
+export interface ListedMove {
+  /** Its words in the menu, and a name that also says what it acts on. */
+  readonly label: string;
+  readonly name: string;
   readonly actions: readonly Action[];
 }
 
-/** The moves that concern one node. */
 export interface NodeChoices {
   readonly node: NodeId;
   readonly up: boolean;
-  /** Messages in flight to the node. */
-  readonly arrivals: readonly Arrival[];
-  /** Timers, crash or restart, commands and Byzantine actions. */
-  readonly actions: readonly Action[];
+  /** The messages in flight to the node. */
+  readonly arrivals: readonly {
+    readonly id: number;
+    readonly says: string;
+    readonly choices: readonly ListedMove[];
+  }[];
+  readonly choices: readonly ListedMove[];
+  /** Its menu has moves that are too many to list, such as lies. */
+  readonly hasMore: boolean;
 }
 
-/** The message an action is about. */
-const messageOf = (world: World, action: Action): Message | undefined =>
-  'message' in action ? findInFlight(world, action.message) : undefined;
+/** The player must be in a task. Nodes without moves are left out. */
+export function choicesOf(player: Player): readonly NodeChoices[] {
+  const { protocol } = player;
+  const { world } = player.moment();
+  const allows = movesAllowedBy(player)!;
+  const nameOf = (action: Action): string => offeredWords(protocol, world, action).imperative;
+  const { weak } = player.task()!.challenge;
+  const { task } = weak;
+  const typed = taskCommands(weak, world);
 
-/** All moves in node order, with any `extra` ones. Nodes without moves are omitted. */
-export function choicesAt(
-  protocol: Protocol,
-  world: World,
-  extra: readonly Action[] = [],
-  history?: unknown,
-): readonly NodeChoices[] {
-  const all: readonly Action[] = [
-    ...enabled(world),
-    ...protocol.requests(world),
-    ...world.nodes.flatMap(({ id: node, up }) =>
-      ((up && protocol.commands?.(world, node, history)) || []).map((command): Action => ({
-        kind: 'command',
-        node,
-        command,
-      })),
-    ),
-    ...(protocol.adminCommands?.(world) ?? []),
-    ...extra,
-    // Suggested forgeries run into the hundreds: the node's menu offers them by type.
-    ...faultActions(protocol, world).filter(
-      ({ kind }) => kind !== 'forge' || !protocol.adversary?.forgery?.suggest,
-    ),
-  ].filter(
-    (action) =>
-      mayHappen(protocol, world, action) &&
-      !(action.kind === 'command' && isPaused(nodeOf(world, action.node))),
-  );
-  const written = new Set<string>();
-  const once = all.filter((action) => {
-    const text = JSON.stringify(action);
-    return !written.has(text) && written.add(text);
-  });
-  return world.setup.cluster.ids.flatMap((node): readonly NodeChoices[] => {
-    const arrivals = world.inFlight
-      .filter(({ to }) => to === node)
-      .map((message): Arrival => ({
-        message,
-        says: protocol.viewModel.messageDisplay(message, world).says,
-        actions: once.filter((action) => messageOf(world, action) === message),
-      }));
-    const actions = once.filter((action) => 'node' in action && action.node === node);
-    const up = world.nodes.find(({ id }) => id === node)?.up ?? true;
-    return arrivals.length + actions.length > 0 ? [{ node, up, arrivals, actions }] : [];
-  });
+  function choicesAt(node: Node): readonly ListedMove[] {
+    const { power, resume, network, others } = nodeActionsOf(player.run(), world, node, false);
+    // In the menu, a command of the task's own has to be typed.
+    const takesCommands =
+      isActive(node) &&
+      (node.kind === 'client' ||
+        others.some(({ key, action }) => action.kind === 'command' && (key === 'request' || allows(action))));
+    const actions = [
+      ...[power, ...(resume ? [resume] : []), network, ...others].map(({ action }) => action),
+      ...typed.filter((action) => takesCommands && 'node' in action && action.node === node.id),
+    ].filter((action) => allows(action) && player.accepts(action));
+    const named = actions.map((action): readonly [string, Action] => [
+      action === network.action ? `${network.label} ${node.id}` : nameOf(action),
+      action,
+    ]);
+    return [...new Map(named)].map(([name, action]) => ({ label: name, name, actions: [action] }));
+  }
+
+  return world.nodes
+    .map((node): NodeChoices => ({
+      node: node.id,
+      up: node.up,
+      arrivals: world.inFlight
+        .filter(({ to }) => to === node.id)
+        .map((message) => ({
+          id: message.id,
+          says: messageInWords(protocol.viewModel.messageDisplay(message, world)),
+          choices: offersFor({ player, world, allows }, message).main.map(({ label, actions }) => ({
+            ...{ label, actions },
+            name: nameOf(actions.at(-1)!),
+          })),
+        }))
+        .filter(({ choices }) => choices.length > 0),
+      choices: choicesAt(node),
+      hasMore: MENU_MOVES.some(
+        (move) => allows(move) && taskAllows(task, protocol, { ...move, node: node.id }),
+      ),
+    }))
+    .filter(({ arrivals, choices, hasMore }) => arrivals.length + choices.length > 0 || hasMore);
 }

@@ -6,11 +6,12 @@ const node = '';
 export const LINK_MOVES: readonly Action[] = [{ kind: 'heal' }, { kind: 'slow', links: [], by: 0 }];
 
 /** The moves that only a node's menu offers, and not the list of moves. */
-export const MENU_MOVES: readonly Action[] = [
-  { kind: 'cut', links: [] },
+export const MENU_MOVES: readonly Extract<
+  Action,
+  { kind: 'turn' | 'forge' | 'clock' | 'disk' | 'switch' }
+>[] = [
   { kind: 'turn', node, way: '' },
   { kind: 'forge', node, to: node, text: '' },
-  { kind: 'pause', node },
   { kind: 'clock', node, rate: 1 },
   { kind: 'disk', node, syncs: false },
   { kind: 'switch', rule: '', on: false, node },

@@ -7,6 +7,7 @@ import type { Selection } from '../../../views/shared/input/selection.ts';
 import { type Marks, MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Announcer } from '../../parts/workbench/Announcer.tsx';
+import { FigureDescription } from '../../parts/workbench/FigureDescription.tsx';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
 import { SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
 import { LogsFigure } from '../../parts/workbench/NetworkFigure.tsx';
@@ -78,6 +79,7 @@ export function DemoCluster({ protocol }: { readonly protocol: Protocol }): Reac
             onSelect={press}
             onAct={player.act}
           />
+          <FigureDescription player={player} />
         </MarksContext>
       </div>
       <div className="hero-challenge" data-testid="dare">

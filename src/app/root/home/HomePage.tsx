@@ -129,6 +129,8 @@ export function HomePage({ protocol, isAtCourse }: HomePageProps): ReactElement 
       <footer className="home-footer">
         <p>
           Everything here runs on your machine. Nothing is sent anywhere. <a href="#/notices">Licenses</a>
+          {' · '}
+          <a href="#/accessibility">Accessibility</a>
           {document.getElementById('parley-pages') && (
             <>
               {' · '}

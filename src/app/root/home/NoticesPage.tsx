@@ -1,8 +1,9 @@
-/** The licenses of Parley and its bundled dependencies. */
+/** What Parley states about itself: its licenses with those of its dependencies, and its accessibility. */
 import type { ReactElement } from 'react';
-import { notices } from 'virtual:notices';
+import { accessibility, notices } from 'virtual:notices';
 import { Header } from '../../shell/Header.tsx';
 import { useTitle } from '../../parts/workbench/hooks.ts';
+import './statement.css';
 
 export function NoticesPage(): ReactElement {
   const title = 'Licenses';
@@ -20,6 +21,17 @@ export function NoticesPage(): ReactElement {
           {notices}
         </pre>
       </main>
+    </>
+  );
+}
+
+export function AccessibilityPage(): ReactElement {
+  const title = 'Accessibility';
+  useTitle(title);
+  return (
+    <>
+      <Header crumbs={[title]} />
+      <main className="notices statement" id="main" dangerouslySetInnerHTML={{ __html: accessibility }} />
     </>
   );
 }

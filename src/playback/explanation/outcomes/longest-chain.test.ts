@@ -8,7 +8,7 @@ import { act, latest, type Run, startRun } from '../../../simulator/drivers/run.
 import { setupOf } from '../../../simulator/drivers/setup.ts';
 import { eventAt } from '../../../simulator/timeline/timeline.ts';
 import { narrate } from '../../../views/narration/narration.ts';
-import { summary } from '../../../views/narration/summary.ts';
+import { describePicture } from '../../../views/description/description.ts';
 import { details } from '../../../views/panels/inspector/display.ts';
 import { legendOf } from '../../../views/panels/legend/display.ts';
 import { NO_MARKS } from '../../../views/shared/subject/marks.ts';
@@ -44,7 +44,7 @@ function wordsAt(run: Run, index: number): readonly string[] {
   ]);
   return [
     ...[...questions, `event.${index}`].flatMap((id) => answerTo(run, index, id) ?? []).map(textOf),
-    summary(protocol, world),
+    ...describePicture({ protocol, moment, marks: NO_MARKS }),
     narrate(protocol, eventAt(run.branch, index)!).happened,
     JSON.stringify(details(world, undefined, protocol, { kind: 'entry', node: 'M1', index: 1 })),
     ...[...logs.logs.keys()]

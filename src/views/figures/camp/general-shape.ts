@@ -1,5 +1,6 @@
 /** Computes what is drawn for a general. */
 import type { ViewModel, Quorum, ValueDisplay } from '../../../engine/view-model.ts';
+import { nodeInWords } from '../../shared/labels/spoken.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
 import { type Hue, hueOfTone } from '../../shared/drawing/epoch.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
@@ -124,16 +125,9 @@ export function generalOf(
   // Two counted initials, such as 4× A and 2× R, are narrower than their estimate.
   const isTally = detail === 'tiny' && fitted.chips.length === 0 && countedChips(heard).length === 2;
   const values = isTally ? { chips: countedChips(heard).map(abbreviated), more: 0 } : fitted;
-  const says = [
-    plot.id,
-    display.role,
-    traitor && display.role !== 'traitor' ? 'traitor' : '',
-    up ? '' : 'crashed',
-    isFaulty ? 'faulty' : '',
-    heard.length > 0 ? `holds ${heard.map(({ text }) => text).join(', ')}` : '',
-    decision ? `decided ${decision.text}` : '',
-    up && isSeen ? (display.badge ?? '') : '',
-  ];
+  // Another general's viewpoint shows only who this one is.
+  const { received: _, decision: __, badge: ___, ...unseen } = display;
+  const words = nodeInWords(node, isSeen ? display : unseen, world);
   return {
     id: plot.id,
     plot,
@@ -150,6 +144,6 @@ export function generalOf(
       decision: decision && abbreviated(chipOf(decision)),
     }),
     isHighlighted: quorums.some(({ members }) => members.includes(plot.id)),
-    says: says.filter((part) => part !== '').join(', '),
+    says: `${plot.id}, ${words}${isFaulty ? ', faulty' : ''}`,
   };
 }

@@ -8,6 +8,7 @@ import { bearsName, needsName, titleWidth, waveName } from '../../shared/arrows/
 import { fitting, type Wording, wordingsOf } from '../../shared/arrows/wording.ts';
 import { type Hue, hueOfTone } from '../../shared/drawing/epoch.ts';
 import { USUAL_FONTS } from '../../shared/drawing/font-sizes.ts';
+import { messageInWords } from '../../shared/labels/spoken.ts';
 import { clamp } from '../../ui/clamp.ts';
 
 export interface FlightFigure extends AnnotatedFigure {
@@ -85,7 +86,7 @@ function flightOf(message: Message, figure: FlightFigure, sendingOf: SendingOf):
   if (!link) return undefined;
   const { world, message: cause } = sendingOf(message);
   const display = viewModel.messageDisplay(message, world);
-  const { label, glyph, shape, says, value, isAllToAll, isRedundant } = display;
+  const { label, glyph, shape, value, isAllToAll, isRedundant } = display;
   const answered =
     shape === 'success' && cause?.from === message.to && viewModel.messageDisplay(cause, world);
   const heartbeat = answered && answered.shape === 'heartbeat' ? answered : undefined;
@@ -109,7 +110,8 @@ function flightOf(message: Message, figure: FlightFigure, sendingOf: SendingOf):
     titleWidth(name, USUAL_FONTS.smallest) <= (figure.titleRoom ?? 0) &&
     bearsName(findInFlight(world, message.id) ?? message, world, viewModel);
   return tokenOf(message, world, link, message.lost === '' ? 1 : lossOf(message, link), {
-    ...{ label, says, wording, name },
+    ...{ label, wording, name },
+    says: messageInWords(display),
     title: isNamed ? name : undefined,
     aim: figure.centerOf(message.to)!,
     shape: isQuiet ? 'heartbeat' : shape,

@@ -1,11 +1,13 @@
 /** A node as shapes: its body, marks, ring and caption. */
 import { isPaused, timerTime } from '../../../engine/node-faults.ts';
 import type { ViewModel, Quorum } from '../../../engine/view-model.ts';
+import { plural } from '../../../engine/words.ts';
 import type { NodeId, World } from '../../../engine/world.ts';
 import { appearanceOf, type NodeAppearance } from '../../shared/node/appearance.ts';
-import { faultLabels, shortFaultLabel } from '../../shared/labels/fault-labels.ts';
+import { shortFaultLabel } from '../../shared/labels/fault-labels.ts';
 import type { Point } from '../../shared/drawing/geometry.ts';
-import { clockInWords, statusLine } from '../../shared/labels/status-line.ts';
+import { nodeInWords } from '../../shared/labels/spoken.ts';
+import { clockInWords } from '../../shared/labels/status-line.ts';
 import { textWidth } from '../../shared/drawing/text-width.ts';
 import { fittedLines, type SizedLine, sizedLines } from './card-lines.ts';
 import type { CaptionSide, NetworkLayout, NodePlace } from './layout.ts';
@@ -103,17 +105,7 @@ export function nodeShapeOf(
   const isLiar = world.byzantine[id] !== undefined;
   const role = !node.up ? 'crashed' : isLiar ? `faulty ${display.role}` : display.role;
   const badge = node.up ? (display.badge ?? '') : '';
-  const length = log ? log.last : 0;
   const lines = display.card ?? [];
-  const says = [
-    id,
-    role,
-    ...statusLine(display),
-    badge,
-    display.tag ?? '',
-    ...faultLabels(node),
-    log ? `log ${length} ${length === 1 ? 'entry' : 'entries'}` : '',
-  ];
   const thought = node.up && display.thought && fitsBeside(display.thought, place) ? display.thought : '';
   // Without a badge, the outcome matters more than the epoch.
   const hasBadge = !layout.tight && hasCaption;
@@ -164,6 +156,6 @@ export function nodeShapeOf(
     heldSince:
       timer && isPaused(node) ? timerTime(world, node, timer) : world.held ? world.heldSince : undefined,
     decided: ofQuorums.some((quorum) => quorum.decides && quorum.tone === undefined),
-    says: says.filter((part) => part !== '').join(', '),
+    says: `${id}, ${nodeInWords(node, display, world)}${log ? `, log ${plural(log.last, 'entry')}` : ''}`,
   };
 }

@@ -1,6 +1,6 @@
 /**
- * The valency view for FLP: the user chooses the delivery order among three processes. Colors show the
- * reachable decisions, which the protocol computes exhaustively.
+ * The valency view for FLP: the user chooses the delivery order among three processes. The protocol computes the
+ * reachable decisions exhaustively.
  */
 import { type CSSProperties, type ReactElement, useMemo, useRef } from 'react';
 import { plural } from '../../../engine/words.ts';
@@ -147,21 +147,11 @@ export function ValencyView(props: NetworkProps): ReactElement {
                   aria-current={isHere || undefined}
                 >
                   {inputs.join('')}
-                  <span className="visually-hidden">
-                    , {INTO[fate]}
-                    {isHere && ', current'}
-                  </span>
+                  <small>{` ${INTO[fate]}`}</small>
                 </li>
               );
             })}
           </ul>
-          <p className="valency-key" style={layout.isRoomy ? at(layout.key) : undefined} aria-hidden="true">
-            {(['zero', 'open', 'one'] as const).map((fate) => (
-              <span key={fate} className={`valency-${fate}`}>
-                {INTO[fate]}
-              </span>
-            ))}
-          </p>
           {world.nodes.map((node) => {
             const { id, up } = node;
             const display = viewModel.nodeDisplay(node, world);

@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
 import { messagePlace, valencyLayout } from './layout.ts';
 
-it('leaves a line for the color key above the divider on a phone', () => {
-  const { key, fold, isRoomy } = valencyLayout({ width: 390, height: 560 }, 80, ['P1', 'P2', 'P3'], []);
-  expect(isRoomy).toBe(true);
-  expect(fold[0].y - key.y).toBeGreaterThanOrEqual(18);
+it('keeps the corners of the cube apart on a phone, each with its valency', () => {
+  const starts = Array.from({ length: 8 }, (_, n) => n.toString(2).padStart(3, '0').split(''));
+  const { corners, corner } = valencyLayout({ width: 320, height: 296 }, 1, ['P1', 'P2', 'P3'], starts);
+  for (const [i, a] of corners.entries()) {
+    expect(Math.min(a.x, 320 - a.x)).toBeGreaterThanOrEqual(31);
+    for (const b of corners.slice(i + 1))
+      expect(Math.abs(a.x - b.x) >= 62 || Math.abs(a.y - b.y) >= 2 * corner).toBe(true);
+  }
 });
 
 it('keeps six messages and three processes apart on a projector', () => {

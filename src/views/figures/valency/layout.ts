@@ -14,22 +14,22 @@ export interface ValencyLayout extends Size {
   readonly person: number;
   /** The divider between the cube and the processes. */
   readonly fold: readonly [Point, Point];
-  /** The position of the color key. */
-  readonly key: Point;
   /** There is room for a triangle of processes. Otherwise they form a row, each below its pending messages. */
   readonly isRoomy: boolean;
 }
 
 /** The width in px from which both parts fit side by side. */
 const SIDE_BY_SIDE_WIDTH = 600;
-/** Space for the caption, the color key and the gap above the footer. */
+/** Space for the caption and the gap above the footer. */
 const HEAD = 44;
-const KEY = 30;
 const GAP = 12;
 /** In a small figure, the height of a process or message with its margin. */
 const STACKED = 36;
 /** From a path to its message, so that a message and its label clear the one that goes the other way. */
 const ASIDE = 23;
+
+/** Half the width that a corner's valency needs, as in view.css. */
+const WORD = 31;
 
 /** Relative heights of the corners with one or two inputs of 1. */
 const ROWS = [0.06, 0.5, 0.94] as const;
@@ -57,12 +57,13 @@ export function valencyLayout(
   const person = clamp(Math.min((area.right - area.left) / 7.4, (area.bottom - area.top) / 5), 24, 44);
   const isRoomy = person >= 34;
   const cube = abreast
-    ? { left: 14, right: width * 0.49, top: head, bottom: low - KEY }
-    : { left: 10, right: width - 10, top: head, bottom: divide - (isRoomy ? KEY - GAP : 0) };
+    ? { left: 14, right: width * 0.49, top: head, bottom: low }
+    : { left: 10, right: width - 10, top: head, bottom: divide };
   const [wide, tall] = [cube.right - cube.left, cube.bottom - cube.top];
-  const corner = clamp(Math.min(wide / 11, tall / 7.4), 14, 33);
+  const corner = clamp(Math.min(wide / 11, tall / 7.4), 15, 33);
+  const side = Math.max(corner, WORD);
   const inner = (x: number, y: number): Point => ({
-    x: cube.left + corner + (wide - 2 * corner) * x,
+    x: cube.left + side + (wide - 2 * side) * x,
     y: cube.top + corner + (tall - 2 * corner) * y,
   });
   const onesIn = (says: readonly string[]): number => says.filter((one) => one === '1').length;
@@ -102,7 +103,6 @@ export function valencyLayout(
           { x: 16, y: area.top - 5 },
           { x: width - 16, y: area.top - 5 },
         ],
-    key: { x: cube.left, y: cube.bottom + 4 },
     isRoomy,
   };
 }

@@ -1,6 +1,7 @@
 /** Draws reads and writes as intervals, with a dot at each linearization point. */
 import type { CSSProperties, ReactElement, ReactNode } from 'react';
 import type { OperationBar } from '../../../engine/view-model.ts';
+import { timingOf } from '../../shared/labels/operation-words.ts';
 import './view.css';
 
 interface HistoryChartProps {
@@ -43,7 +44,7 @@ export function HistoryChart({ bars, clients, until, nameOf, labelOf }: HistoryC
             {bars
               .filter((bar) => bar.client === client)
               .map((bar) => (
-                <Bar key={bar.from} bar={bar} until={until} lineAt={lineAt} />
+                <Bar key={bar.from} bar={bar} timing={timingOf(bar, bars)} until={until} lineAt={lineAt} />
               ))}
           </ol>
           {labelAbove(client)}
@@ -55,11 +56,13 @@ export function HistoryChart({ bars, clients, until, nameOf, labelOf }: HistoryC
 
 interface BarProps {
   readonly bar: OperationBar;
+  /** What its place shows, in words. */
+  readonly timing: string;
   readonly until: number;
   readonly lineAt: (time: number) => number;
 }
 
-function Bar({ bar: { text, from, to, at, violates }, until, lineAt }: BarProps): ReactElement {
+function Bar({ bar: { text, from, to, at, violates }, timing, until, lineAt }: BarProps): ReactElement {
   // Where room is short, the verb shrinks to its first letter.
   const [, start, ending, rest] = /^((?:\w: )?.)(\S*)(.*)/.exec(text)!;
   const names = ['operation'];
@@ -72,6 +75,7 @@ function Bar({ bar: { text, from, to, at, violates }, until, lineAt }: BarProps)
         <span className="operation-verb">{ending}</span>
         {rest}
       </span>
+      <span className="visually-hidden">{` ${timing}`}</span>
       {at !== undefined && <i style={{ gridColumn: lineAt(at) - lineAt(from) + 1 }} />}
     </li>
   );

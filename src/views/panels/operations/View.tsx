@@ -1,35 +1,27 @@
 /** The panel of client reads and writes, with the verdict on their linearizability. */
 import type { ReactElement } from 'react';
+import { shownBars } from '../../shared/labels/operation-words.ts';
 import { useMarks } from '../../shared/subject/marks.ts';
 import { NodeName, Panel, type PanelProps } from '../Panel.tsx';
 import { nodeLabel } from '../../shared/subject/subject-labels.ts';
 import { HistoryChart } from './Chart.tsx';
 
-/** Only the newest operations are shown. */
-const SHOWN = 8;
 /** In px, in the main picture. */
 const ROW_HEIGHT = 32;
 
 export function OperationsView(props: PanelProps): ReactElement {
   const { moment, viewModel, isMain } = props;
   const marks = useMarks();
-  // The dots and the verdict would answer an open question, and need the property to have been introduced.
   const hidesHints = marks.hidesHints === true || viewModel.hidden?.includes('ONE') === true;
   const { bars = [], until = 1, says = '' } = viewModel.operations?.(moment.world, moment.history) ?? {};
   const clients = [...new Set(bars.map(({ client }) => client))].sort();
-  const shown = bars
-    .toSorted((a, b) => a.from - b.from)
-    .slice(-SHOWN)
-    .map(({ at, violates, ...bar }) =>
-      hidesHints ? bar : { ...bar, ...(at !== undefined && { at }), ...(violates && { violates }) },
-    );
   const isBroken = !hidesHints && bars.some(({ violates }) => violates);
   return (
     <Panel {...props} kind="operations" title="Reads and writes">
       {clients.length > 0 && (
         <HistoryChart
           {...{ clients, until }}
-          bars={shown}
+          bars={shownBars(bars, hidesHints)}
           nameOf={(id) => <NodeName id={id} rowHeight={ROW_HEIGHT} />}
           labelOf={(id) => (isMain ? nodeLabel(marks, moment.index, id) : undefined)}
         />

@@ -53,6 +53,9 @@ const INSET = 20;
 type Look = Pick<TokenShape, 'label' | 'wording' | 'name' | 'shape' | 'hue' | 'says' | 'isForged'> &
   Partial<Pick<TokenShape, 'aim' | 'title'>>;
 
+export const isDelayed = ({ sentAt, endsAt }: Message, { network, setup }: World): boolean =>
+  endsAt - sentAt > Math.max(network.latencyMax, setup.network.latencyMax) + 1;
+
 /** `link` runs from the sender's edge to the receiver's, and the message gets as far as the fraction `end` of it. */
 export function tokenOf(
   message: Message,
@@ -65,7 +68,6 @@ export function tokenOf(
   const lane = offsetPath(link, LANE);
   const whole = lengthOf(lane);
   const start = Math.min(INSET + (widthOf(look.wording) / 2) * poseAt(lane, 0).heading.x ** 2, whole / 3);
-  const latency = Math.max(world.network.latencyMax, world.setup.network.latencyMax);
   return {
     id,
     from,
@@ -75,7 +77,7 @@ export function tokenOf(
     aim: poseAt(lane, whole + INSET / 2).at,
     ...look,
     lost: message.lost !== '',
-    isDelayed: endsAt - sentAt > latency + 1,
+    isDelayed: isDelayed(message, world),
     // The way is never a single point, which would have no direction.
     path: subpath(lane, start, Math.max(start + 1, Math.min(whole - start, whole * end - INSET))),
   };

@@ -3,7 +3,7 @@ import type { ViewModel } from '../../../engine/view-model.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { hueOfTone } from '../drawing/epoch.ts';
 import { textWidth } from '../drawing/text-width.ts';
-import { faultLabels } from '../labels/fault-labels.ts';
+import { nodeInWords } from '../labels/spoken.ts';
 import { clockInWords } from '../labels/status-line.ts';
 import { appearanceOf, type NodeAppearance } from './appearance.ts';
 
@@ -30,12 +30,11 @@ export function tokenOf(id: NodeId, world: World, viewModel: ViewModel, viewpoin
   const { epoch } = display;
   const words = clockInWords(epoch);
   const number = String(epoch?.shown ?? epoch?.number);
-  const role = !node.up ? 'crashed' : id in world.byzantine ? `faulty ${display.role}` : display.role;
   return {
     ...appearance,
     id,
     epochs: epoch && words !== '' ? [words, epoch.word.charAt(0) + number, number] : [],
-    says: [id, role, words, ...faultLabels(node)].filter(Boolean).join(', '),
+    says: `${id}, ${nodeInWords(node, display, world)}`,
   };
 }
 

@@ -27,6 +27,8 @@ export type EntryMark =
 
 export interface MarkedEntry extends LogCell {
   readonly marks: readonly EntryMark[];
+  /** Its epoch or its finder in words, if it has one. */
+  readonly origin: string;
   /** The accessible description. */
   readonly says: string;
 }
@@ -158,9 +160,9 @@ export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks:
     const own = all.filter((mark) => typeof mark === 'string');
     const place = `${id}, ${log.bySlot ? 'slot' : 'entry'} ${cell.index}`;
     const origin = cell.finder
-      ? `, found by ${cell.finder}`
+      ? `found by ${cell.finder}`
       : epochWord && hasEpoch(cell)
-        ? `, ${epochWord} ${cell.epoch}`
+        ? `${epochWord} ${cell.epoch}`
         : '';
     const words = own.map((mark) => (mark === 'conflict' ? `conflicts with ${leader!.id}` : names[mark]));
     const client = own.includes('committed') && decided?.at(cell.index)?.repliedTo;
@@ -168,7 +170,8 @@ export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks:
     return {
       ...cell,
       marks: own,
-      says: [`${place}${origin}: ${cell.text}`, ...words].filter(Boolean).join(', '),
+      origin,
+      says: [`${place}${origin && `, ${origin}`}: ${cell.text}`, ...words].filter(Boolean).join(', '),
     };
   }
 

@@ -3,6 +3,9 @@ import { type ReactElement, use, useEffect, useState } from 'react';
 import { createPlayer } from '../../../../playback/player/player.ts';
 import type { Schedule } from '../../../../simulator/timeline/schedule.ts';
 import { AssumedSize } from '../../../../views/shared/drawing/size.ts';
+import { describePicture } from '../../../../views/description/description.ts';
+import { NO_MARKS } from '../../../../views/shared/subject/marks.ts';
+import { pictureOf } from '../../../parts/workbench/FigureDescription.tsx';
 import { Figure } from '../../../parts/workbench/Figure.tsx';
 import { useNarration } from '../../../parts/workbench/useNarration.ts';
 import { SpaceTimeDiagram } from '../../../parts/workbench/SpaceTimeDiagram.tsx';
@@ -36,11 +39,16 @@ export function ArticlePicture({ view, name, title, besideNote, replay }: Articl
       ?.toggleAttribute('inert', !argumentOf(view) && (focus === 'network' || focus === 'sequence'));
   const assumed = use(AssumedSize);
   const said = useNarration(player)?.happened ?? 'The initial state.';
+  // The figure's own description is inert with it, and absent from a page without scripts.
+  const { viewpoint, marks = NO_MARKS } = view;
+  const described = describePicture(
+    pictureOf({ player, viewpoint, shows: [focus, ...(show ?? [])].join(' ') }, marks),
+  );
   return (
     <div className="article-picture" data-argument={argumentOf(view)?.kind} ref={disableNodes}>
       {!argumentOf(view) && (
         <p className="visually-hidden">
-          {said} {noteOn(view)}
+          {said} {noteOn(view)} {described.join(' ')}
         </p>
       )}
       <Figure

@@ -1,5 +1,6 @@
 /** The feedback and the buttons of a challenge, a lesson's task and a puzzle. */
 import { type ReactElement, type ReactNode, use, useEffect, useRef, useState } from 'react';
+import { revealPicture } from '../../workbench/reveal-picture.ts';
 import { useStore } from 'zustand';
 import { adviceFor, type TaskAdvice } from '../../../../course/lesson/task/advice.ts';
 import { allows, canSettle } from '../../../../course/lesson/task/moves.ts';
@@ -112,10 +113,10 @@ export function AttemptPanel({
   useEffect(() => {
     const inFrame = root.current!.closest('.embed-words');
     if (hasNews && inFrame) inFrame.scrollTop = inFrame.scrollHeight;
-    else if (hasNews)
+    else if (hasNews && !(isDrawing && revealPicture()))
       for (const part of [root.current!, root.current!.firstElementChild!])
         part.scrollIntoView({ block: 'nearest' });
-  }, [hasNews, taskState, ideas, advice]);
+  }, [hasNews, isDrawing, taskState, ideas, advice]);
   const how = [
     // The sentence on messages, if it stood alone, would suggest the next move.
     (index === base && !isReplayed(stage)) || deliversAtOnce(taskState)
@@ -125,26 +126,39 @@ export function AttemptPanel({
   ];
 
   return (
-    <div className="task-bar" data-state={state} ref={root} lang="en">
-      <div className="task-says" role="status" aria-atomic={false}>
-        {rule}
-        <Sentences of={notice === undefined ? news : [notice]} lang={lang} className="task-news" />
-        <Sentences of={details} lang={lang} />
-        {children}
+    <div
+      className="task-bar"
+      data-state={state}
+      ref={root}
+      lang="en"
+      role="group"
+      aria-label="Your attempt"
+      data-keeps-focus
+    >
+      <div className="task-says">
+        {/* Each status is spoken whole and in order when it changes. */}
+        <div role="status">{rule}</div>
+        <div role="status">
+          <Sentences of={notice === undefined ? news : [notice]} lang={lang} className="task-news" />
+          <Sentences of={details} lang={lang} />
+          {children}
+        </div>
         {/* These come back after every move, and are no news. */}
         {how.some(Boolean) && (
-          <div aria-live="off" className="task-how">
+          <div className="task-how">
             <Sentences of={how} lang={lang} />
             <span className="visually-hidden">In the figure, the arrow keys move between the nodes.</span>
           </div>
         )}
-        {advice ? (
-          <Advice player={player} advice={advice} />
-        ) : (
-          isSearching &&
-          stage.name === 'attempt' &&
-          ideas > 0 && <Sentences of={[task.hints[ideas - 1]!]} lang={lang} className="task-hint" />
-        )}
+        <div role="status">
+          {advice ? (
+            <Advice player={player} advice={advice} />
+          ) : (
+            isSearching &&
+            stage.name === 'attempt' &&
+            ideas > 0 && <Sentences of={[task.hints[ideas - 1]!]} lang={lang} className="task-hint" />
+          )}
+        </div>
       </div>
       <div className="flow">
         {!hasNext && allows(task, run.protocol, { kind: 'settle' }) && (

@@ -7,6 +7,8 @@ import { Button } from '../../../../views/ui/Button.tsx';
 import { listOf, returnToList } from '../../course/challenge-list.ts';
 import { AttemptPanel } from './AttemptPanel.tsx';
 import { MoveList } from './MoveList.tsx';
+import { useFocusOnProblem } from '../useFocusOnProblem.ts';
+import { givesUp } from './next-label.ts';
 import { Sentences } from './Sentences.tsx';
 import { ASK_FOR_FIX, taskWords } from './task-words.ts';
 import { useTaskState } from './useTaskState.ts';
@@ -25,6 +27,8 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
     lesson: { lang },
   } = lessonPlayer;
   const { taskState, isDrawing } = useTaskState(player);
+  const isUnsolved = isCurrent && givesUp(taskState);
+  useFocusOnProblem(isUnsolved);
   const rule = block.rule && (
     <Sentences of={[ruleHeading(block.rule), block.rule.text]} lang={lang} className="task-rule" />
   );
@@ -42,7 +46,11 @@ export function Challenge({ lessonPlayer, block, isCurrent }: ChallengeProps): R
   const isOpen = state !== 'solved' && state !== 'replayed';
   return (
     <>
-      <div className="challenge" data-current={!hasMoves(player) || undefined}>
+      <div
+        className="challenge"
+        data-current={!hasMoves(player) || undefined}
+        data-step-problem={isUnsolved || undefined}
+      >
         {state !== 'replayed' && (
           <Sentences
             of={[stage.name === 'retry' ? 'Try again:' : 'Challenge:', block.text]}

@@ -70,7 +70,7 @@ export function StartForm({ assignment, expectsLms, onStart }: StartFormProps): 
               pattern=".*\S.*"
               maxLength={200}
               dir="auto"
-              autoComplete="off"
+              autoComplete={field === 'name' ? 'name' : 'off'}
               value={student[field]}
               onChange={({ target }) => setStudent({ ...student, [field]: target.value })}
             />

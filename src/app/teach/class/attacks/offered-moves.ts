@@ -8,7 +8,6 @@ import { adversaryOf } from '../../../../engine/equivocation.ts';
 import type { Protocol } from '../../../../engine/protocol.ts';
 import { findInFlight, type NodeId, nodeOf, type World } from '../../../../engine/world.ts';
 import { latest, type Run } from '../../../../simulator/drivers/run.ts';
-import { choicesAt } from '../../../parts/workbench/choices.ts';
 import { nodeActionsOf } from '../../../parts/workbench/node-actions.ts';
 
 function textOf(move: Move): string | undefined {
@@ -20,13 +19,19 @@ function textOf(move: Move): string | undefined {
 function commandsAt(open: OpenTask, run: Run, node: NodeId): readonly string[] {
   const { world, history } = latest(run);
   const { others, suggestion } = nodeActionsOf(run, world, nodeOf(world, node));
-  const listed = choicesAt(run.protocol, world, taskCommands(open, world), history);
+  const { protocol } = run;
+  const listed = [
+    ...protocol.requests(world),
+    ...(protocol.adminCommands?.(world) ?? []),
+    ...taskCommands(open, world),
+  ];
   const actions = [
     ...others.map(({ action }) => action),
-    ...(listed.find((one) => one.node === node)?.actions ?? []),
+    ...listed.filter((one) => 'node' in one && one.node === node),
   ];
   return [
     ...actions.flatMap((one) => (one.kind === 'command' ? one.command : [])),
+    ...(protocol.commands?.(world, node, history) ?? []),
     ...(suggestion ? [suggestion] : []),
   ];
 }

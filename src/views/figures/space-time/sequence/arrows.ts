@@ -1,5 +1,6 @@
 /** Turns traced messages into arrows. Coordinates are px from the left end of the lifelines and the top. */
 import type { MessageDisplay, ViewModel } from '../../../../engine/view-model.ts';
+import { messageInWords } from '../../../shared/labels/spoken.ts';
 import type { NodeId, World } from '../../../../engine/world.ts';
 import { hueOfTone } from '../../../shared/drawing/epoch.ts';
 import type { Point } from '../../../shared/drawing/geometry.ts';
@@ -173,7 +174,7 @@ export function arrowsOf(trace: Trace, options: ArrowOptions): readonly Sequence
         !isTimed &&
         ((display.shape === 'heartbeat' && display.label === display.glyph) ||
           display.label.toLowerCase() === traced.column.title.toLowerCase()),
-      says: `${display.says}${notes.map((note) => NOTES[note]).join('')}${ENDINGS[state]}`,
+      says: `${messageInWords(display)}${notes.map((note) => NOTES[note]).join('')}${ENDINGS[state]}`,
       touched,
       sentAt: message.sentAt,
       endsAt: message.endsAt,

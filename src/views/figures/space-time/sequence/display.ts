@@ -109,7 +109,7 @@ export interface SequenceOptions extends Pick<
 /** A diagram of timers leaves these out, because they would lie on its bars. */
 const QUIET: readonly TracedMark['kind'][] = ['settled', 'leads', 'fault', 'pause', 'resume'];
 
-const absent = (text: string): Holding => ({ chips: [], lines: [{ text, isStrong: false }], says: text });
+const absent = (text: string): Holding => ({ chips: [], lines: [{ text, isStrong: false }] });
 const [CRASHED, PAUSED] = [absent('crashed'), absent('paused')];
 
 function intervalsIn(
@@ -252,13 +252,11 @@ export function sequenceDisplay(options: SequenceOptions): SequenceDisplay {
         says: `${id}, unknown to ${viewpoint}`,
       };
     const display = viewModel.nodeDisplay(node, world);
-    const isTraitor = id in world.byzantine;
-    const faulty = viewModel.scenery === 'camp' ? 'traitor' : 'Byzantine';
     const own = node.up ? stateHeld(display, kind, frame) : undefined;
     const entries =
       reading && !display.card ? entriesHeld(reading, id, viewModel.firstEpoch, frame) : undefined;
     const holding = !own ? CRASHED : isPaused(node) ? PAUSED : (votes?.byNode.get(id) ?? entries ?? own);
-    const facts = [id, isTraitor && faulty, holding !== own && own?.says, holding.says, note];
+    const facts = [token.says, holding.says, note];
     return {
       id,
       y,

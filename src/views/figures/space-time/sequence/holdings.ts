@@ -23,7 +23,8 @@ export interface Holding {
   /** The end of its log. */
   readonly cells?: readonly CellShape[];
   readonly lines: readonly { readonly text: string; readonly isStrong: boolean }[];
-  readonly says: string;
+  /** What the node's own label leaves out, in words. */
+  readonly says?: string;
 }
 
 export interface HoldingOptions {
@@ -32,7 +33,7 @@ export interface HoldingOptions {
   readonly viewpoint: NodeId | undefined;
 }
 
-export const NOTHING_HELD: Holding = { chips: [], lines: [], says: '' };
+export const NOTHING_HELD: Holding = { chips: [], lines: [] };
 const THEREFORE: HeldChip = { text: '→', hue: undefined, isSolid: false };
 /** The distance from the lifelines, and a chip's padding and margin together, in px. */
 export const INDENT = 8;
@@ -128,11 +129,9 @@ function wordsHeld(
     [...received.map((word) => chipOf(word, false)), ...result],
     [...initials, ...result],
   ];
-  const inWords = received.length > 0 ? [`received ${received.map(({ text }) => text).join(', ')}`] : [];
   return {
     chips: choices.find((chips) => fit(chips, frame)) ?? (decision ? result.slice(-1) : [count]),
     lines: [],
-    says: [...inWords, ...(decision ? [`decided ${decision.text}`] : [])].join(', '),
   };
 }
 
@@ -157,7 +156,6 @@ export function stateHeld(display: NodeDisplay, kind: string, frame: SequenceFra
       isStrong,
     }))
     .filter(({ texts }) => texts.length > 0);
-  const says = [role, ...(card?.map(({ text }) => text) ?? [clock]), badge].filter(Boolean).join(', ');
   const lines = wordings.map(({ texts, isStrong }) => ({
     text: texts.find(fits) ?? abbreviated(texts.at(-1)!, roomIn(frame), frame.fontSize),
     isStrong,
@@ -166,10 +164,10 @@ export function stateHeld(display: NodeDisplay, kind: string, frame: SequenceFra
   const [only] = wordings;
   if (only && wordings.length === 1 && hasTwoLines && !only.texts.some(fits)) {
     const wrapped = twoLines(only.texts[0]!, roomIn(frame), frame.fontSize);
-    return { chips: [], lines: wrapped.map((text) => ({ text, isStrong: only.isStrong })), says };
+    return { chips: [], lines: wrapped.map((text) => ({ text, isStrong: only.isStrong })) };
   }
-  if (lines.length < 2 || hasTwoLines) return { chips: [], lines, says };
+  if (lines.length < 2 || hasTwoLines) return { chips: [], lines };
   const joined = [0, -1].map((at) => wordings.map(({ texts }) => texts.at(at)).join(', ')).find(fits);
   const main = lines.find(({ isStrong }) => isStrong) ?? lines[0]!;
-  return { chips: [], lines: [joined === undefined ? main : { ...main, text: joined }], says };
+  return { chips: [], lines: [joined === undefined ? main : { ...main, text: joined }] };
 }
