@@ -6,42 +6,16 @@ const solid = { fill: 'currentColor', stroke: 'none' } as const;
 const shapes = {
   play: <path {...solid} d="M6 3.6v12.8a.7.7 0 0 0 1.1.6l9.6-6.4a.7.7 0 0 0 0-1.2L7.1 3a.7.7 0 0 0-1.1.6Z" />,
   pause: <path {...solid} d="M5 3.5h3.6v13H5zM11.4 3.5H15v13h-3.6z" />,
-  'step-forward': (
-    <path
-      {...solid}
-      d="M4 4.2v11.6a.6.6 0 0 0 .9.5l8.6-5.8a.6.6 0 0 0 0-1L4.9 3.7a.6.6 0 0 0-.9.5ZM14.4 3.5h2.1v13h-2.1z"
-    />
-  ),
-  'step-back': (
-    <path
-      {...solid}
-      d="M16 4.2v11.6a.6.6 0 0 1-.9.5l-8.6-5.8a.6.6 0 0 1 0-1l8.6-5.8a.6.6 0 0 1 .9.5ZM3.5 3.5h2.1v13H3.5z"
-    />
-  ),
+  'step-forward': <path {...solid} d="M4 3.5v13l10-6.5ZM14.4 3.5h2.1v13h-2.1z" />,
+  'step-back': <path {...solid} d="M16 3.5v13L6 10ZM3.5 3.5h2.1v13H3.5z" />,
   'message-forward': <path d="M2.5 6.5h8v7h-8zM2.5 6.8l4 3.6 4-3.6M13 10h5m-2.3-2.6L18.3 10l-2.6 2.6" />,
   'message-back': <path d="M9.5 6.5h8v7h-8zM9.5 6.8l4 3.6 4-3.6M7 10H2m2.3-2.6L1.7 10l2.6 2.6" />,
-  'to-start': (
-    <path
-      {...solid}
-      d="M2.5 4h2v12h-2zM11 4.6v10.8a.5.5 0 0 1-.8.4L5 10.4a.5.5 0 0 1 0-.8l5.2-5.4a.5.5 0 0 1 .8.4ZM18 4.6v10.8a.5.5 0 0 1-.8.4L12 10.4a.5.5 0 0 1 0-.8l5.2-5.4a.5.5 0 0 1 .8.4Z"
-    />
-  ),
-  'to-end': (
-    <path
-      {...solid}
-      d="M15.5 4h2v12h-2zM9 4.6v10.8a.5.5 0 0 0 .8.4L15 10.4a.5.5 0 0 0 0-.8L9.8 4.2a.5.5 0 0 0-.8.4ZM2 4.6v10.8a.5.5 0 0 0 .8.4L8 10.4a.5.5 0 0 0 0-.8L2.8 4.2a.5.5 0 0 0-.8.4Z"
-    />
-  ),
+  'to-start': <path {...solid} d="M2.5 4h2v12h-2zM11 4v12l-6.5-6ZM18 4v12l-6.5-6Z" />,
+  'to-end': <path {...solid} d="M15.5 4h2v12h-2zM9 4v12l6.5-6ZM2 4v12l6.5-6Z" />,
   dice: (
     <>
       <rect x="3" y="3" width="14" height="14" rx="3" />
-      <g {...solid}>
-        <circle cx="6.8" cy="6.8" r="1.3" />
-        <circle cx="13.2" cy="6.8" r="1.3" />
-        <circle cx="10" cy="10" r="1.3" />
-        <circle cx="6.8" cy="13.2" r="1.3" />
-        <circle cx="13.2" cy="13.2" r="1.3" />
-      </g>
+      <path d="M7 7h.01M13 7h.01M10 10h.01M7 13h.01M13 13h.01" strokeWidth="2.6" />
     </>
   ),
   again: <path d="M16 10a6 6 0 1 1-2-4.5L16.5 8M16.5 3.8V8h-4.2" />,
@@ -62,7 +36,6 @@ const shapes = {
     </>
   ),
   moon: <path d="M16.5 11.8A7 7 0 0 1 8.2 3.5a7 7 0 1 0 8.3 8.3Z" />,
-  restart: <path d="M16.5 10a6.5 6.5 0 1 1-2-4.7M16.5 2.8v3.4h-3.4" />,
   close: <path d="m4.5 4.5 11 11M15.5 4.5l-11 11" />,
   check: <path d="m3.5 10.5 4.5 4.5 8.5-10" strokeWidth="2.2" />,
   open: <path d="M5 10h10" strokeWidth="2.2" />,

@@ -127,7 +127,7 @@ export function LoadFailureNotice({ error }: { readonly error?: Error }): ReactE
             ? 'The server cannot be reached, your login has expired, or Parley was updated while this page was open. Reload to continue from the same place.'
             : 'You are offline, and this part of Parley is not stored on this device. Connect to the network and reload. To store every part, choose “Make everything available offline” at the end of the home page.'}
       </p>
-      <Button variant="primary" icon="restart" onClick={() => window.location.reload()}>
+      <Button variant="primary" icon="again" onClick={() => window.location.reload()}>
         Reload
       </Button>
     </div>

@@ -63,7 +63,7 @@ export function NoViolationView({
     return (
       <div className="checker-nothing stack">
         <p className="prose-text">{failure}</p>
-        <Button variant="primary" icon="restart" onClick={() => window.location.reload()}>
+        <Button variant="primary" icon="again" onClick={() => window.location.reload()}>
           Reload
         </Button>
       </div>
