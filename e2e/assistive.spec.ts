@@ -77,12 +77,20 @@ test('M and Alt+M describe every node, and the sides of a partition @ci', async 
   await expect(page.getByRole('group', { name: /^Description/ }).getByRole('row')).toHaveCount(6);
 });
 
+test('Alt+M describes a closing task', async ({ open: page }) => {
+  await arrive(page, '#/end/five-servers');
+  await expect(page.getByText('List available moves')).toBeVisible();
+  await page.keyboard.press('Alt+m');
+  await expect(page.getByRole('status').filter({ hasText: /S1[^.:]*: (leader|follower)/ })).toHaveCount(1);
+});
+
 for (const [i, { id, href }] of courseChallenges().entries())
   test(`${id} keeps the focus at the reader’s moves${i === 0 ? ' @ci' : ''}`, async ({ open: page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await arrive(page, href);
     await page.getByText('List available moves').press('Enter');
     const list = page.getByRole('region', { name: 'Available moves' });
+    await expect(list.getByRole('button').first()).toBeVisible();
     const move = list.locator('button:not([aria-haspopup])');
     if ((await move.count()) === 0) {
       // Its moves are lies or cuts, which have a menu.

@@ -77,7 +77,7 @@ test.describe('on a phone', () => {
           places.add(`${Math.round(y)} ${height}`);
           const heading = page.getByRole('heading', { level: 1 });
           const title = await heading.innerText();
-          const waits = (await page.locator('.your-move, .challenge').count()) > 0;
+          const waits = (await page.locator('.your-move, .challenge, .question').count()) > 0;
           if (!headings.has(title))
             headings.set(title, waits || (await heading.boundingBox())!.y >= y + height);
         }

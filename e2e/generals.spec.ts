@@ -117,8 +117,13 @@ test('two different runs are indistinguishable to one general', async ({ open: p
       .evaluateAll((all) => all.map((element) => element.getAttribute('aria-label') ?? ''));
   await expect.poll(async () => (await seenIn(0)).length).toBe(3);
   expect(await seenIn(0)).toEqual(await seenIn(1));
-  for (const side of [0, 1])
-    await figures.nth(side).getByRole('combobox', { name: 'Viewpoint' }).selectOption('All nodes');
+  for (const side of [0, 1]) {
+    await figures
+      .nth(side)
+      .getByRole('button', { name: /^Viewpoint/ })
+      .click();
+    await page.getByRole('menuitem', { name: 'All nodes' }).click();
+  }
   expect(await seenIn(0)).not.toEqual(await seenIn(1));
 });
 

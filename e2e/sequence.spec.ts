@@ -54,7 +54,7 @@ test('a click on a name or an arrow opens its menu @ci', async ({ open: page }) 
   const [at, beside] = [(await name(page, 'A2').boundingBox())!, (await menu.boundingBox())!];
   expect(beside.x - at.x - at.width).toBeLessThan(60);
   await menu.getByRole('button', { name: /^Crash/ }).click();
-  await expect(name(page, 'A2')).toHaveAccessibleName('A2, crashed');
+  await expect(name(page, 'A2')).toHaveAccessibleName(/^A2, crashed/);
   await expect(phases(page)).toContainText('A2 crashes');
 });
 

@@ -49,7 +49,7 @@ test('the list of moves opens the menu in which a strategy is chosen', async ({ 
   await navigate(page, '#/end/generals-three');
   await page.getByText('List available moves').click();
   await page.getByRole('button', { name: /oves for L2…/ }).click();
-  await expect(node(page, 'L2')).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByRole('dialog', { name: /L2/ })).toBeVisible();
   await page.getByRole('button', { name: 'Make it lie' }).click();
   await expect(page.getByLabel('What it will send')).toBeInViewport();
 });

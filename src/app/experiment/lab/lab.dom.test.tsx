@@ -159,7 +159,8 @@ describe('faults', () => {
   it('shows the camp as one general sees it', async () => {
     await openPage('#/lab/generals/four?seed=1&at=12&mode=paused');
     expect(all('.camp-traitor')).toHaveLength(1);
-    await fill('Viewpoint', 'L1');
+    await click(button('Viewpoint: All nodes'));
+    await click(all('[role=menuitem]').find(({ textContent }) => textContent === 'L1')!);
     expect(attributes('.camp', 'aria-label')[0]).toContain('as L1 sees it');
     expect(all('.camp-traitor')).toEqual([]);
   });

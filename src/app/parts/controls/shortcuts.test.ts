@@ -20,7 +20,6 @@ function page() {
     onSelect,
     onHelp: ignore,
     onPartition: ignore,
-    onSay: ignore,
     onShare: ignore,
   };
   const pressIn = (shortcuts: readonly Shortcut[]) => (key: string) =>

@@ -24,7 +24,6 @@ export interface CommonActions {
   readonly onSelect: (selection: Selection | undefined) => void;
   readonly onHelp: () => void;
   readonly onPartition: () => void;
-  readonly onSay: () => void;
   /** Opens the Share dialog. */
   readonly onShare: () => void;
   /** Overrides the default fullscreen toggle. */
@@ -39,7 +38,6 @@ export function commonShortcuts({
   onSelect,
   onHelp,
   onPartition,
-  onSay,
   onShare,
   onFill = toggleFullscreen,
 }: CommonActions): readonly Shortcut[] {
@@ -68,8 +66,6 @@ export function commonShortcuts({
     ...undoShortcuts(player, onSelect),
     { keys: ['J'], does: 'Partition or heal the network', run: onPartition },
     { keys: ['D'], does: 'Toggle light or dark theme', run: toggleTheme },
-    // A screen reader keeps the letters for itself while it browses.
-    { keys: ['M', 'Alt M'], does: 'Describe the figure to a screen reader', run: onSay },
     { keys: ['Esc'], does: 'Close the open dialog or menu', always: true, run: () => onSelect(undefined) },
     // Clickers send F5 and Esc to start and stop, and a period or B to black out. The period depends on the
     // keyboard layout, so its physical key is matched too.

@@ -1,4 +1,4 @@
-/** State shared by workbench pages: selection, open dialog and spoken description. */
+/** State shared by workbench pages: the selection and the open dialog. */
 import { useState } from 'react';
 import type { Player } from '../../../playback/player/player.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
@@ -24,7 +24,6 @@ export function usePage(player: Player, also?: string) {
   useLines(player, also);
   const [selection, onSelect] = useState<Selection>();
   const [dialog, setDialog] = useState<OpenDialog>();
-  const [said, setSaid] = useState('');
   const handlers: CommonActions = {
     player,
     selection,
@@ -36,13 +35,6 @@ export function usePage(player: Player, also?: string) {
       player.stop();
       setDialog('share');
     },
-    onSay: () => {
-      setSaid('');
-      import('../workbench/Sentence.tsx').then(
-        ({ figuresInWords }) => requestAnimationFrame(() => setSaid(figuresInWords(player))),
-        () => setSaid('The description could not be loaded. Check your connection, and reload the page.'),
-      );
-    },
   };
-  return { selection, onSelect, dialog, setDialog, said, handlers };
+  return { selection, onSelect, dialog, setDialog, handlers };
 }

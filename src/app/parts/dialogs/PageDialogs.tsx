@@ -1,4 +1,4 @@
-/** The dialogs of a workbench page, and its spoken summary. */
+/** The dialogs of a workbench page. */
 import type { ReactElement } from 'react';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { Player } from '../../../playback/player/player.ts';
@@ -28,14 +28,11 @@ export interface PageDialogsProps {
 
 /** The dialog that is open, if one is. */
 export function PageDialogs({ page, ...shown }: PageDialogsProps): ReactElement {
-  const { dialog, setDialog, said } = page;
+  const { dialog, setDialog } = page;
   const { player, lesson } = shown;
   const onClose = (): void => setDialog(undefined);
   return (
     <>
-      <div className="visually-hidden" role="status">
-        {said}
-      </div>
       {dialog === 'partition' && <PartitionDialog player={player} onClose={onClose} />}
       {dialog === 'share' && <ShareDialog {...shown} onClose={onClose} />}
       {dialog === 'help' && (

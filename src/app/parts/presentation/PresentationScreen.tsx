@@ -110,6 +110,7 @@ export function PresentationScreen(props: PresentationScreenProps): ReactElement
         <main
           id="main"
           className="presentation-page"
+          aria-label="Presentation"
           data-layout={sequence?.slide ? 'bands' : layoutOf(lessonPlayer, view, { showsText, picture })}
           style={zoomStyle(zoom)}
           lang={sequence?.slide ? lesson.lang : undefined}

@@ -24,7 +24,7 @@ export function StopAnnouncer({ lessonPlayer, caption, startsSilent }: StopAnnou
   const invitation = move?.isWaiting
     ? [
         { english: 'Your move:', authored: move.sentence },
-        { english: `${move.how} Or continue, to have it done for you.` },
+        { english: `Page Down makes this move. With a pointer: ${move.how}` },
       ]
     : [];
   const lines = [...spokenStop(view, picks, move && caption ? '' : caption), ...invitation];

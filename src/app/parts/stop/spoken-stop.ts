@@ -19,6 +19,7 @@ function spokenQuestion(
       chosen.length > 0
         ? { english: 'Selected:', authored: chosen.map(({ text }) => plain(text)).join('; ') }
         : '',
+      chosen.length > 0 ? { english: 'Page Down confirms it.' } : '',
     ];
   if (isPoll(prediction)) return [plain(why)];
   return [

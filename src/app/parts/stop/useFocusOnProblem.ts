@@ -7,7 +7,9 @@ export function useFocusOnProblem(problem: string | boolean): void {
   useEffect(() => {
     const target = document.querySelector<HTMLElement>(OPEN_PROBLEM);
     if (!problem || !target) return undefined;
-    if (document.activeElement?.matches(`${MAIN_BUTTON}:focus-visible`)) takesFocus(target);
+    // A challenge is solved in the figure, but a question takes the reader out of it.
+    const from = problem === true ? MAIN_BUTTON : `${MAIN_BUTTON}, .figure-main *`;
+    if (document.activeElement?.matches(`:is(${from}):focus-visible`)) takesFocus(target);
     // Space would otherwise count as Next.
     const keepSpace = (event: KeyboardEvent): void => {
       if (event.key !== ' ' || event.target !== target) return;

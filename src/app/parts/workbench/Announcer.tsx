@@ -5,6 +5,7 @@ import { useNarration } from './useNarration.ts';
 import { useShownExplanation } from './shown-explanation.ts';
 import { isOffScript } from '../../../playback/player/position.ts';
 import { RunFailure, type RunFailureProps } from './RunFailure.tsx';
+import { SpokenDescription } from './SpokenDescription.tsx';
 
 /** Announcements within this many ms are batched. */
 const BATCH = 500;
@@ -50,6 +51,7 @@ export function Announcer({
           {said && title !== undefined ? `${title}: ${said}` : said}
         </div>
         <div role="status">{notice}</div>
+        <SpokenDescription player={player} />
         <div aria-live="polite" aria-atomic data-testid="explained">
           {interim ?? announcement}
         </div>

@@ -97,7 +97,7 @@ export function NodeDetails({
       </dl>
       {details.timers.length > 0 && (
         <>
-          <h3 className="label">{details.held ? 'Timers (paused)' : 'Timers'}</h3>
+          <h2 className="label">{details.held ? 'Timers (paused)' : 'Timers'}</h2>
           <ul className="timers">
             {details.timers.map(({ name, remaining, left }) => (
               <li key={name}>
@@ -113,7 +113,7 @@ export function NodeDetails({
       )}
       {details.machine.length > 0 && (
         <>
-          <h3 className="label">State machine</h3>
+          <h2 className="label">State machine</h2>
           <table className="machine">
             <tbody>
               {details.machine.map((line) => (
@@ -157,7 +157,7 @@ export function MessageDetails({
           </div>
         ))}
       </dl>
-      <h3 className="label">Fields</h3>
+      <h2 className="label">Fields</h2>
       <dl className="fields fields-plain">
         {details.body.map(({ name, lines }) => (
           <div key={name} className="field">

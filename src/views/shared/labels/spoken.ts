@@ -21,8 +21,10 @@ export function nodeInWords(node: Node, display: NodeDisplay, world: World): str
     badge,
     tag,
   ];
+  const isTraitor = display.mark === 'mask';
   const parts = [
-    node.up ? (node.id in world.byzantine && role !== 'traitor' ? `faulty ${role}` : role) : 'crashed',
+    node.up ? (node.id in world.byzantine && !isTraitor ? `faulty ${role}` : role) : 'crashed',
+    isTraitor && 'traitor',
     ...status,
     ...(own || []),
     ...faultLabels(node),

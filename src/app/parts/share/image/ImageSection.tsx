@@ -9,7 +9,7 @@ import type { FigureView } from '../../workbench/figure-view.ts';
 
 /** Controls to omit from the image. The viewpoint menu stays if a node is chosen. */
 const CONTROLS =
-  '.heal-button, .picture-switch, .figure-choice, .figure-hint, .figure-prompt, .timeline-toggle, .figure-viewpoint:has(option[value=""]:checked)';
+  '.heal-button, .picture-switch, .figure-choice, .figure-hint, .figure-prompt, .timeline-toggle, .figure-viewpoint:not([data-viewer])';
 
 /** PNG pixels per CSS pixel. */
 const SCALE = 2;
