@@ -75,7 +75,10 @@ for (const [i, { id }] of lessonsOnFile().entries())
         await expect
           .poll(async () => (await page.evaluate(whatStillMoves)) ?? 'no figure', { intervals: [50] })
           .toMatch(/no figure/);
-        for (const word of await faintWords(page)) faint.add(word);
+        // A label can appear between the screenshot and the reading of the page, so a suspect gets a second look.
+        const suspects = await faintWords(page);
+        for (const word of suspects.length > 0 ? await faintWords(page) : [])
+          if (suspects.includes(word)) faint.add(word);
         for (let press = 0; press < 5 && (await end.count()) === 0; press++)
           await page.keyboard.press('PageDown');
       }

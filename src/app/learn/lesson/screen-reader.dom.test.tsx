@@ -59,7 +59,7 @@ it('speaks every stop of the first lesson, and keeps the focus on its main butto
       choice.focus();
       await press('1', choice);
       expect(spoken()).toContain('Selected: ');
-    }
+    } else if (all('.challenge[data-step-problem]').length > 0) nextButton().focus();
     before = spoken();
     await next();
   }
@@ -81,13 +81,13 @@ it('speaks a projected question, and its answer only after the run has shown it'
     />,
   );
   await untilSpoken();
-  expect(spoken()).toMatch(/^Crash Question: .* Who leads\?( Option \d: S\d){3}$/);
+  expect(spoken()).toMatch(/^Crash Question: .* Who leads\?( Option \d: S\d){3} Tab to the answers\.$/);
   option('S3').focus();
   await click(option('S3'));
   act(() => lessonPlayer.next());
   expect(spoken()).not.toMatch(/Answer|majority|Not quite/);
   await act(() => Promise.resolve(lessonPlayer.next()));
-  expect(spoken()).toBe('Crash Not quite. Answer: S2 S2 and S3 are a majority. S2 wins term 2.');
+  expect(spoken()).toBe('Not quite. Answer: S2 S2 and S3 are a majority. S2 wins term 2.');
   expect(document.activeElement).toBe(all('.presentation-question')[0]);
 });
 

@@ -79,7 +79,7 @@ export function Question({
     <section
       className={`question${isAnswered ? ' question-answered' : ''}`}
       data-current={isNow || undefined}
-      data-step-problem={(isNow && !isAnswered) || undefined}
+      data-step-problem={(isNow && state === 'open') || undefined}
       aria-label={questionLabel(prediction)}
     >
       <h2 className="label" lang="en">

@@ -19,7 +19,7 @@ function spokenQuestion(
       chosen.length > 0
         ? { english: 'Selected:', authored: chosen.map(({ text }) => plain(text)).join('; ') }
         : '',
-      chosen.length > 0 ? { english: 'Page Down confirms it.' } : '',
+      { english: chosen.length > 0 ? 'Page Down confirms it.' : 'Tab to the answers.' },
     ];
   if (isPoll(prediction)) return [plain(why)];
   return [
@@ -51,6 +51,7 @@ export function spokenStop(
       ? readTable(table.lines).rows.map((row) => `${row.flatMap((cell) => cell.text || []).join(', ')}.`)
       : []),
     challenge ? { english: 'Challenge:', authored: `${plain(challenge.text)} ${plain(challenge.more)}` } : '',
+    challenge ? { english: 'Tab to “List available moves”.' } : '',
     ...questionsThatAre('open'),
   ].filter((line) => line !== '');
 }

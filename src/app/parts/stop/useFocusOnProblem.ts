@@ -9,7 +9,7 @@ export function useFocusOnProblem(problem: string | boolean): void {
     if (!problem || !target) return undefined;
     // A challenge is solved in the figure, but a question takes the reader out of it.
     const from = problem === true ? MAIN_BUTTON : `${MAIN_BUTTON}, .figure-main *`;
-    if (document.activeElement?.matches(`:is(${from}):focus-visible`)) takesFocus(target);
+    if (document.querySelector(':focus-visible')?.matches(from)) takesFocus(target);
     // Space would otherwise count as Next.
     const keepSpace = (event: KeyboardEvent): void => {
       if (event.key !== ' ' || event.target !== target) return;

@@ -31,7 +31,7 @@ export function MoveList(props: MoveListProps): ReactElement {
 }
 
 function Moves({ player, taskState }: MoveListProps): ReactElement {
-  usePlayer(player);
+  const { playing } = usePlayer(player);
   const [selection, setSelection] = useState<Selection>();
   const [isCutting, setCutting] = useState(false);
   const nodes = player.task() ? choicesOf(player) : [];
@@ -49,7 +49,7 @@ function Moves({ player, taskState }: MoveListProps): ReactElement {
   );
   return (
     <section className="choices" aria-label="Available moves" data-keeps-focus>
-      {nodes.length === 0 && !mayCut && (
+      {nodes.length === 0 && !mayCut && !playing && (
         <p className="mute">
           {maySettle
             ? 'No node has a move now. Let the run go on, or undo a move.'
