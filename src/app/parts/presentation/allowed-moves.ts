@@ -4,7 +4,7 @@ import type { OpenTask } from '../../../course/lesson/task/task.ts';
 import { displayName } from '../../../engine/view-model.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
 
-/** `who` is the nodes that it is limited to, and `timers` the timers. Next runs the rounds, so `settle` is no suggestion. */
+/** `who` is the nodes that it is limited to, and the second argument the timers or commands. Next runs the rounds, so `settle` is no suggestion. */
 const PHRASES: Readonly<Record<MoveKind, (who: string | undefined, timers?: string) => string | undefined>> =
   {
     deliver: () => 'deliver messages',
@@ -15,7 +15,7 @@ const PHRASES: Readonly<Record<MoveKind, (who: string | undefined, timers?: stri
     timeout: (who, timers) =>
       `fire ${withArticle(timers ? `${timers} timer` : 'timer')}${who ? ` at ${who}` : ''}`,
     ask: (who) => `make a request${who ? ` at ${who}` : ''}`,
-    tell: (who) => `give a command${who ? ` to ${who}` : ''}`,
+    tell: (who, verbs) => `give ${verbs ? `the command ${verbs}` : 'a command'}${who ? ` to ${who}` : ''}`,
     cut: () => 'cut or heal the network',
     turn: (who = 'a node') => `make ${who} lie`,
     forge: () => 'forge or change messages',

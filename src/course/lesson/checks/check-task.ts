@@ -63,14 +63,18 @@ function checkFollowUp({ task, run }: OpenTask, report: Report): void {
 
 function checkTargets({ task, run }: OpenTask, report: Report): void {
   const { kinds, names } = run.protocol;
-  const { ids } = latest(run).world.setup.cluster;
+  const { world } = latest(run);
+  const { ids } = world.setup.cluster;
+  const verbs = ids.flatMap((id) =>
+    (run.protocol.commands?.(world, id) ?? []).flatMap((command) => /^\w+(?= )/.exec(command) ?? []),
+  );
   const timers = Object.values(kinds).flatMap(({ rules }) =>
     Object.values(rules).flatMap(({ stimulus }) => (stimulus.on === 'timer' ? stimulus.timer : [])),
   );
   for (const [kind, targets] of Object.entries(task.targets ?? {})) {
-    const known = [
-      ...new Set([...ids, ...(kind === 'timeout' ? timers.flatMap((one) => [one, names[one] ?? one]) : [])]),
-    ];
+    const others =
+      kind === 'timeout' ? timers.flatMap((one) => [one, names[one] ?? one]) : kind === 'tell' ? verbs : [];
+    const known = [...new Set([...ids, ...others])];
     const stranger = targets.find((name) => !known.includes(name));
     if (['deliver', 'drop', 'duplicate', 'cut', 'slow', 'settle'].includes(kind))
       report(task.line, 1, `"${kind}" is not a move on a node`, 'limit it with a Forbid: line instead');
@@ -78,7 +82,7 @@ function checkTargets({ task, run }: OpenTask, report: Report): void {
       report(
         task.line,
         1,
-        `there is no node or timer "${stranger}"`,
+        `there is no node or ${kind === 'tell' ? 'command' : 'timer'} "${stranger}"`,
         didYouMean(stranger, known) ?? `use one of: ${known.join(' ')}`,
       );
   }

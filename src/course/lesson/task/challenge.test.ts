@@ -46,6 +46,7 @@ it.each([
   ['rule=SW-VOTE1 ', '', /names no rule/],
   ['Hint:', 'Then: wiat 5ms\nHint:', /wait/],
   [':election', ':elektion', /no node or timer "elektion"; did you mean "election"/],
+  [',deliver', ',deliver,submit:remove', /no node or command "remove"; use one of: S1 S2 S3/],
   [',deliver', ',deliver:S1', /not a move on a node/],
   ['Hint:', 'Forbid: S1 timed out\nHint:', /needs a claim and a sentence/],
   ['Hint:', 'Forbid: S1 timed out ; No.\nHint:', /the solution violates this rule/],

@@ -59,6 +59,7 @@ export function allows(
   const isTarget = (name: string): boolean =>
     !('node' in move) ||
     [name, ''].includes(move.node ?? '') ||
+    (move.kind === 'command' && move.command.startsWith(`${name} `)) ||
     (move.kind === 'fire' && [move.timer, protocol.names[move.timer]].includes(name));
   const covers = (one: MoveKind): boolean => only.includes(one) && (targets?.[one]?.some(isTarget) ?? true);
   return covers(kind) || (move.kind === 'command' && covers('ask') && !protocol.isOrder?.(move.command));
