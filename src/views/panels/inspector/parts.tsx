@@ -97,7 +97,7 @@ export function NodeDetails({
       </dl>
       {details.timers.length > 0 && (
         <>
-          <h2 className="label">{details.held ? 'Timers (paused)' : 'Timers'}</h2>
+          <h2 className="label inspector-subhead">{details.held ? 'Timers (paused)' : 'Timers'}</h2>
           <ul className="timers">
             {details.timers.map(({ name, remaining, left }) => (
               <li key={name}>
@@ -113,7 +113,7 @@ export function NodeDetails({
       )}
       {details.machine.length > 0 && (
         <>
-          <h2 className="label">State machine</h2>
+          <h2 className="label inspector-subhead">State machine</h2>
           <table className="machine">
             <tbody>
               {details.machine.map((line) => (
@@ -157,7 +157,7 @@ export function MessageDetails({
           </div>
         ))}
       </dl>
-      <h2 className="label">Fields</h2>
+      <h2 className="label inspector-subhead">Fields</h2>
       <dl className="fields fields-plain">
         {details.body.map(({ name, lines }) => (
           <div key={name} className="field">
