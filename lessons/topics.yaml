@@ -41,6 +41,7 @@
       reading,
       snapshots,
       membership,
+      operations,
       six-followers,
       one-at-a-time,
       partial-partition,

@@ -207,6 +207,22 @@ export const raft: ChallengeClaims = {
       },
     },
   },
+  'raft-operations/no-quorum': {
+    visible: `reply to C1 is z=3 and ${forNone('S1 S2 S3', '# stores z=3')}`,
+    harm: `reply to C1 is z=3 and ${forNone('S1 S2 S3', '# stores z=3')} and state machine safety is violated`,
+    turn: 'commitIndex of S1 is 1 and C1 waits for a reply',
+    result: 'C1 waits for a reply and state machine safety',
+    sentences: {
+      'z=3 is gone, but C1 was never told that it was safe.': {
+        after: forNone('S1 S2 S3', '# stores z=3'),
+        always: 'not reply to C1 is z=3',
+      },
+      'S1 has not found a quorum for z=3 yet.': { after: 'S1 stores z=3 and not machine of S1 has z=3' },
+      'S1 has a quorum of its own, and C1 has been told that z=3 is safe.': {
+        after: 'S1 is leader and machine of S1 has z=3 and not C1 waits for a reply',
+      },
+    },
+  },
   'raft-membership/stride': {
     visible: twoCrowns('S1', 'S2', 'S3', 'S4', 'S5'),
     harm: 'not at most one leader per term and one vote per term',

@@ -73,6 +73,28 @@ it.each([
 });
 
 it.each([
+  ['two data centers, what happens if one goes down', 'sites'],
+  ['two server k3s cluster fails when one goes offline', 'sites'],
+  ['replace a failed server: remove first or add first', 'replace'],
+  ['can a server rejoin after its data directory was wiped', 'empty-disk'],
+  ["consul servers can't elect leader after restarting all of them", 'no-quorum'],
+  ['lost quorum permanently how to recover', 'gone'],
+  ['rafthttp request ignored cluster ID mismatch', 'out-of-touch'],
+  ['lease is not expired ignored MsgVote', 'etcd-log'],
+  ['vault rejecting vote request since we have a leader', 'etcd-log'],
+])('leads an operator from %j to the step %s', (query, step) => {
+  expect(search(index, query).lessons[0]!.parts[0]).toMatchObject({ lesson: 'raft-operations', step });
+});
+
+it.each([
+  ['MsgVote', 'RequestVote'],
+  ['MsgApp', 'AppendEntries'],
+  ['MsgSnap', 'InstallSnapshot'],
+])('knows that etcd’s %s is %s', (query, term) => {
+  expect(groupsOf(search(index, query))[0]!.hits[0]!.title).toBe(term);
+});
+
+it.each([
   ['Figure 8', 'raft-figure-8'],
   ['fig. 7', 'raft-six-followers'],
   ['FLP', 'never-decides'],

@@ -1,7 +1,7 @@
 /** Answers a query from an index. It uses neither React nor the DOM. */
 import type { SearchItem } from './documents.ts';
 import { relativesIn } from './relatives.ts';
-import { scopeOf } from './scope.ts';
+import { isSystem, operatorBoost, scopeOf } from './scope.ts';
 import type { SearchIndex } from './search-index.ts';
 import { correctSpelling } from './spelling.ts';
 import { exactToken, pairsOf, spelledOut, stemOf, stemsOf, wordsOf } from './tokens.ts';
@@ -35,7 +35,11 @@ const isBareNumber = (words: readonly string[], word: string): boolean =>
   /^\d+$/.test(word) && !/^(fig|figure|phase|section)$/.test(words[words.indexOf(word) - 1] ?? '');
 
 const weightIn = (words: readonly string[], word: string): number =>
-  isBareNumber(words, word) ? NUMBER_WEIGHT : VAGUE_WORDS.has(stemOf(word)) ? VAGUE_WEIGHT : 1;
+  isBareNumber(words, word)
+    ? NUMBER_WEIGHT
+    : VAGUE_WORDS.has(stemOf(word)) || isSystem(word)
+      ? VAGUE_WEIGHT
+      : 1;
 
 export interface Hit extends SearchItem {
   readonly score: number;
@@ -157,6 +161,7 @@ export function search(index: SearchIndex, query: string): SearchResults {
         hasAll(item.title, stems);
       const boost =
         (isAsked ? ASKED_BOOST : 1) *
+        operatorBoost(words, item) *
         (scope.contexts.includes(item.context) ? scope.boost : 1) *
         (index.furtherReading.includes(item.lesson ?? '') ? FURTHER_READING_WEIGHT : 1);
       // MiniSearch multiplies by the number of matching tokens, which would count a word's synonyms too.

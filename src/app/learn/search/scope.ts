@@ -7,6 +7,21 @@ const TOPIC_BOOST = 1.5;
 /** An answer about another protocol is a wrong answer, however well one of its words matches. */
 const PROTOCOL_BOOST = 3.5;
 
+/** Whoever names one of these runs it. Which one matters little, because they all run Raft. */
+const SYSTEMS = new Set(
+  'etcd etcdctl etcdutl etcdserver rafthttp consul vault nomad kubernetes k8s k3s rke2 kubeadm kubectl'.split(
+    ' ',
+  ),
+);
+export const isSystem = (word: string): boolean => SYSTEMS.has(word);
+
+/** A query that names a system favors what is about Raft, and most of all the lesson for operators. */
+export function operatorBoost(words: readonly string[], { lesson, context }: SearchItem): number {
+  if (!words.some(isSystem)) return 1;
+  if (lesson === 'raft-operations') return PROTOCOL_BOOST;
+  return context === 'Raft' || lesson === 'five-servers' ? 2 : 1;
+}
+
 interface QueryScope {
   /** The contexts of the items that belong to the topic, and the factor for their scores. */
   readonly contexts: readonly string[];

@@ -103,6 +103,10 @@ export function CourseSection({
           <Legend />
         </>
       )}
+      <p className="aside course-operators">
+        If you run etcd or Consul, take <a href="#/lesson/raft-operations">Running a cluster</a> after the
+        first lesson.
+      </p>
       <Contents {...{ chapters, progress, mistakes }} next={next?.id} />
       <div className="course-scope">
         <p className="aside">
