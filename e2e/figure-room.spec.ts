@@ -1,12 +1,12 @@
 /** The figure gets the room on a low laptop screen and on a phone. */
 import { expect, type Page } from '@playwright/test';
-import { node, openLab, openLesson, settled, showPanel, test, showPicture } from './helpers.ts';
+import { packLesson } from '../src/playback/links/short-link.ts';
+import { arrive, node, openLab, openLesson, settled, test } from './helpers.ts';
 
 test('on a low screen, the logs beside the network use their column', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await openLab(page, 'raft/five?at=30');
-  await showPicture(page, 'Network');
-  await showPanel(page, 'logs');
+  const lesson = '## Logs {focus=network show=logs}\n\n=> elect S1\n=> settle\n\nS1 leads.\n';
+  await arrive(page, packLesson('#/lesson/own', `---\nid: own\ntitle: Own\n---\n\n${lesson}`));
   const column = page.locator('.figure-panels');
   await expect(column.locator('.mark-crown')).toBeVisible();
   const [whole, table, crown, name] = await Promise.all(

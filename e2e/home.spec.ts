@@ -68,7 +68,8 @@ test('every lesson but the specialist ones is listed under its topic, at its add
   const lessons = listedLessons();
   await navigate(page, '#/');
   const course = page.getByRole('region', { name: 'The course' });
-  const links = course.locator('a[href^="#/lesson/"]:visible');
+  await expect(course.getByRole('link', { name: 'Running a cluster', exact: true })).toBeVisible();
+  const links = course.locator('.contents a[href^="#/lesson/"]:visible');
   await expect(links.first()).toBeVisible();
   await expect(links).toHaveCount(CORE_LESSONS.length);
   for (const further of await course.getByText(/^Further reading/).all()) await further.click();

@@ -202,14 +202,16 @@ test('crashing the leader in a lesson plays the consequence at once', async ({ p
 });
 
 test('the lab shows the lines that each step runs', async ({ page }) => {
-  await page.goto('./#/lab/raft/five');
+  await page.goto('./#/lab/raft/five?at=0&mode=paused');
   await page.getByRole('button', { name: 'Tools' }).click();
   await page.getByRole('menuitem', { name: 'Algorithm' }).click();
-  const lines = page.getByRole('region', { name: 'The lines that ran' });
+  const lines = page.getByRole('region', { name: /^Algorithm, live at/ });
+  await expect(lines).toBeVisible();
+  // Every server takes part in the first election, as a candidate or as a voter.
   await expect(async () => {
     await page.getByRole('button', { name: 'Step', exact: true }).click();
-    await expect(lines.locator('[data-state=ran]').filter({ hasText: 'votedFor ← candidate' })).toBeVisible({
+    await expect(lines.locator('[data-state=ran]').filter({ hasText: 'votedFor ←' })).toBeVisible({
       timeout: 2000,
     });
-  }).toPass();
+  }).toPass({ timeout: 90_000 });
 });

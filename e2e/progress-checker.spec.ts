@@ -142,6 +142,11 @@ test('with punctual timers, a search can lose writes', async ({ page }) => {
   await openChecker(page, 'raft/three');
   await page.getByLabel('Timers').selectOption('punctual');
   await page.getByText('Nodes can reply before fsync').click();
+  // Axe measures a field that has scrolled half behind the sticky button as too small.
+  await panel(page)
+    .locator('select')
+    .last()
+    .evaluate((field) => field.scrollIntoView({ block: 'center' }));
   expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   await panel(page).getByRole('button', { name: 'Start search' }).click();
   await expect(verdict(page)).toHaveText(/violated$/, { timeout: 300_000 });

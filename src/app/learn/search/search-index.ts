@@ -2,6 +2,7 @@
 import MiniSearch, { type AsPlainObject, type Options } from 'minisearch';
 import { compressJson, decompressJson, type Format } from '../../../course/encoding/deflate.ts';
 import type { SearchDocument, SearchItem } from './documents.ts';
+import { type PackedPostings, packPostings, unpackPostings } from './postings.ts';
 import { exactToken, pairsOf, stemsOf, wordsOf } from './tokens.ts';
 
 /** The weight of a match in each field. */
@@ -75,16 +76,25 @@ export function addDocuments(
 /** Plain JSON is three times as large, which every single-file export would carry. */
 const FORMAT: Format = { alphabet: 'standard', maxBytes: Infinity };
 
-export const saveIndex = (index: SearchIndex): string =>
-  compressJson({ ...index, words: [...index.words] }, FORMAT);
+export function saveIndex(index: SearchIndex): string {
+  const engine = index.engine.toJSON();
+  return compressJson(
+    { ...index, engine: { ...engine, index: packPostings(engine.index) }, words: [...index.words] },
+    FORMAT,
+  );
+}
 
 export function restoreIndex(text: string): SearchIndex {
   const saved = decompressJson(text, FORMAT) as Pick<
     SearchIndex,
     'items' | 'ordinaryWords' | 'synonyms' | 'furtherReading'
   > & {
-    engine: AsPlainObject;
+    engine: Omit<AsPlainObject, 'index'> & { index: PackedPostings };
     words: [string, number][];
   };
-  return { ...saved, engine: MiniSearch.loadJS(saved.engine, OPTIONS), words: new Map(saved.words) };
+  return {
+    ...saved,
+    engine: MiniSearch.loadJS({ ...saved.engine, index: unpackPostings(saved.engine.index) }, OPTIONS),
+    words: new Map(saved.words),
+  };
 }

@@ -51,7 +51,7 @@ export function spokenStop(
       ? readTable(table.lines).rows.map((row) => `${row.flatMap((cell) => cell.text || []).join(', ')}.`)
       : []),
     challenge ? { english: 'Challenge:', authored: `${plain(challenge.text)} ${plain(challenge.more)}` } : '',
-    challenge ? { english: 'Tab to “List available moves”.' } : '',
+    challenge ? { english: 'Tab to the list of moves.' } : '',
     ...questionsThatAre('open'),
   ].filter((line) => line !== '');
 }
