@@ -4,7 +4,7 @@ import { packLesson } from '../src/playback/links/short-link.ts';
 import { arrive, node, openLab, openLesson, settled, test } from './helpers.ts';
 
 test('on a low screen, the logs beside the network use their column', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.setViewportSize({ width: 1280, height: 650 });
   const lesson = '## Logs {focus=network show=logs}\n\n=> elect S1\n=> settle\n\nS1 leads.\n';
   await arrive(page, packLesson('#/lesson/own', `---\nid: own\ntitle: Own\n---\n\n${lesson}`));
   const column = page.locator('.figure-panels');

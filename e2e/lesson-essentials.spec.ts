@@ -207,10 +207,10 @@ test('the lab shows the lines that each step runs', async ({ page }) => {
   await page.getByRole('menuitem', { name: 'Algorithm' }).click();
   const lines = page.getByRole('region', { name: /^Algorithm, live at/ });
   await expect(lines).toBeVisible();
-  // Every server takes part in the first election, as a candidate or as a voter.
+  // S1, whose algorithm is shown, votes in the first election.
   await expect(async () => {
     await page.getByRole('button', { name: 'Step', exact: true }).click();
-    await expect(lines.locator('[data-state=ran]').filter({ hasText: 'votedFor ←' })).toBeVisible({
+    await expect(lines.locator('[data-state=ran]').filter({ hasText: 'votedFor ← candidate' })).toBeVisible({
       timeout: 2000,
     });
   }).toPass({ timeout: 90_000 });

@@ -144,8 +144,7 @@ test('with punctual timers, a search can lose writes', async ({ page }) => {
   await page.getByText('Nodes can reply before fsync').click();
   // Axe measures a field that has scrolled half behind the sticky button as too small.
   await panel(page)
-    .locator('select')
-    .last()
+    .locator('select:has([value=elsewhere])')
     .evaluate((field) => field.scrollIntoView({ block: 'center' }));
   expect(await faultsOf(page, { within: '.lab-column' })).toEqual([]);
   await panel(page).getByRole('button', { name: 'Start search' }).click();

@@ -16,16 +16,18 @@ export function ViewpointMenu({
   readonly onChoose: (viewer: NodeId | undefined) => void;
 }): ReactElement {
   return (
-    <div className="figure-viewpoint" data-viewer={value}>
+    <div className="figure-viewpoint" data-viewer={value} translate={value === undefined ? undefined : 'no'}>
       <svg width="18" height="12" viewBox="0 0 18 12" aria-hidden="true">
         <path d="M1 6c4-6.4 12-6.4 16 0-4 6.4-12 6.4-16 0z" />
         <circle cx="9" cy="6" r="2.4" />
       </svg>
-      <span aria-hidden="true">Viewpoint</span>
+      <span aria-hidden="true" translate="yes">
+        Viewpoint
+      </span>
       <Menu name="Viewpoint" label={value ?? ALL}>
         {[undefined, ...viewers].map((viewer) => (
           <MenuItem key={viewer ?? ALL} isCurrent={viewer === value} onClick={() => onChoose(viewer)}>
-            {viewer ?? ALL}
+            <span translate={viewer === undefined ? 'yes' : 'no'}>{viewer ?? ALL}</span>
           </MenuItem>
         ))}
       </Menu>
