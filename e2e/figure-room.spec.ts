@@ -16,7 +16,8 @@ test('on a low screen, the logs beside the network use their column', async ({ p
   );
   expect(table!.height).toBeGreaterThan(0.6 * whole!.height);
   expect(table!.y + table!.height).toBeLessThan(whole!.y + whole!.height);
-  expect(crown!.x).toBeGreaterThan(name!.x + name!.width);
+  // In a narrow column, the crown is above the name.
+  expect(crown!.x > name!.x + name!.width || crown!.y + crown!.height <= name!.y + 2).toBe(true);
 });
 
 for (const lab of ['paxos', 'register'])

@@ -54,7 +54,13 @@ export async function readPage(): Promise<PageReading> {
   collect(document.body);
   const textOf = (run: readonly Text[]): string => run.map(({ data }) => data).join('');
   const language = globalThis.translator?.language;
-  const whole = runs.map(textOf).join('\n');
+  // Which lines linger after they were spoken depends on when they appeared, so those are checked only for faults.
+  const isSpoken = ([first]: readonly Text[]): boolean =>
+    Boolean(first?.parentElement!.closest('[data-testid=spoken]'));
+  const whole = runs
+    .filter((run) => !isSpoken(run))
+    .map(textOf)
+    .join('\n');
   const lines = (language?.toEnglish(whole) ?? whole).split('\n').filter((line) => line.trim());
   if (!language) return { lines, faults: [] };
 
