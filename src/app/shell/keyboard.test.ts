@@ -36,7 +36,7 @@ function listen(...shortcuts: Shortcut[]) {
 
 it('tells keys apart by their modifiers', () => {
   const { press } = listen(
-    ...['T', 'Shift T', 'Ctrl K', '?', '→', 'code:Period'].map((key) => ({ keys: [key] })),
+    ...['T', 'Shift T', 'Ctrl K', '?', '→', 'code:Period', 'Alt M'].map((key) => ({ keys: [key] })),
   );
   expect([press('t'), press('T', { shiftKey: true }), press('k', { metaKey: true })]).toEqual([
     'T',
@@ -48,7 +48,10 @@ it('tells keys apart by their modifiers', () => {
     '→',
     'code:Period',
   ]);
-  expect([press('t', { ctrlKey: true }), press('t', { altKey: true }), press('k')].join('')).toBe('');
+  expect(
+    [press('t', { ctrlKey: true }), press('t', { altKey: true, code: 'KeyT' }), press('k')].join(''),
+  ).toBe('');
+  expect(press('µ', { altKey: true, code: 'KeyM' })).toBe('Alt M');
 });
 
 it('runs the first active shortcut, repeats only those that say so, and ends with its component', () => {
