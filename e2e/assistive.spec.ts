@@ -77,6 +77,13 @@ test('M and Alt+M describe every node, and the sides of a partition @ci', async 
   await expect(page.getByRole('group', { name: /^Description/ }).getByRole('row')).toHaveCount(6);
 });
 
+test('the help lists Alt+M once for two runs', async ({ open: page }) => {
+  await arrive(page, '#/lesson/generals-camp/worlds?stop=next-round');
+  await expect(page.getByTestId('announcer')).toHaveCount(2);
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog').getByText('Describe the figure to a screen reader')).toHaveCount(1);
+});
+
 test('Alt+M describes a closing task', async ({ open: page }) => {
   await arrive(page, '#/end/five-servers');
   await expect(page.getByText('List available moves')).toBeVisible();

@@ -47,7 +47,11 @@ export function HelpDialog({
 }): ReactElement {
   const [letters, setLetters] = useState(areCharacterKeysOn);
   const { presenting, isPresenterView = false } = presentingStore.getState();
-  const listed = shortcutsNow().filter(({ does }) => does !== undefined);
+  // Two runs on one page register the same key twice.
+  const listed = shortcutsNow().filter(
+    ({ does, keys }, i, all) =>
+      does !== undefined && all.findIndex((other) => other.does === does && other.keys[0] === keys[0]) === i,
+  );
   const hasKey = (key: string): boolean => listed.some(({ keys }) => keys.includes(key));
   // The lab can be presented too, but has neither stops nor a presenter view.
   const isLecturing = (presenting || isPresenterView) && hasKey('S') && hasKey('O');
