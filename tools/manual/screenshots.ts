@@ -127,6 +127,22 @@ async function showScreens(page: Page, screens: readonly (readonly [Page, number
 
 export const screenshots: readonly Screenshot[] = [
   {
+    file: 'logs.gif',
+    viewport: { width: 1200, height: 640 },
+    async take(page) {
+      await page.clock.install();
+      await open(page, 'lab/raft/diverged?mode=paused');
+      await page.emulateMedia({ reducedMotion: 'no-preference' });
+      await settle(page);
+      const recorder = await startRecorder(page);
+      await recorder.hold(2500);
+      await recorder.click(button(page, 'Play'));
+      await recorder.recordUntil(page.locator('[data-entry="S4 7"] [data-marks~=known]'));
+      await recorder.hold(4000);
+      return recorder.finish();
+    },
+  },
+  {
     file: 'challenge.gif',
     viewport: { width: 1100, height: 680 },
     async take(page) {
