@@ -16,7 +16,7 @@ export interface LoadedLesson {
 export const loadWithFigure = async (id: string): Promise<Protocol | undefined> =>
   withFigure(await protocolCalled(id));
 
-/** The same, but without what only the lab needs. */
+/** Loads a protocol without the parts that only the lab needs. */
 export const loadForLesson = async (id: string): Promise<Protocol | undefined> =>
   withFigure(await bareProtocol(id));
 
