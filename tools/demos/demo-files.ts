@@ -128,11 +128,7 @@ function demoOf(written: WrittenDemo, topic: string, lessons: readonly Lesson[])
   }));
   const whatIf = { ...whatIfStep(written['what-if']), hidden: excerpt.at(-1)!.hidden ?? [] };
   const minutes = Math.ceil(teachingSeconds([...excerpt, whatIf]) / 60);
-  const steps = timed([...excerpt, whatIf], minutes).map((step) => ({
-    ...step,
-    title,
-    isExcerpt: true as const,
-  }));
+  const steps = timed([...excerpt, whatIf], minutes).map((step) => ({ ...step, title }));
   const lesson = {
     ...source,
     ...relabeled(source, written.weakened),

@@ -4,7 +4,7 @@
 const STOP = '.lesson-column, .embed-words, .question, [data-step-controls]';
 /** The summary's buttons are not marked, because one more key press would then skip the task. */
 export const MAIN_BUTTON = '[data-step-controls] :is(button.button-primary, .lesson-end)';
-/** It precedes the main button, which would give its answer away. */
+/** An open question or challenge gets the focus before the main button, which would give its answer away. */
 export const OPEN_PROBLEM = '[data-step-problem]';
 
 const MESSAGE = 'button[data-message]';

@@ -32,7 +32,7 @@ export interface QuestionChange {
 
 export interface LessonOutline extends TimedLesson {
   readonly steps: readonly (StepOutline & TimedLesson['steps'][number])[];
-  /** Each with its planned time. */
+  /** The stops, each with its planned time. */
   readonly stops: readonly (PlacedStop & { readonly seconds: number })[];
 }
 

@@ -8,7 +8,7 @@ import type { ReleasedCourse } from './edition.ts';
 
 type ByRelease<T> = Readonly<Record<string, T>>;
 
-/** By id. */
+/** The versions of each lesson, demonstration or puzzle, by its id. */
 type Versions<T> = Readonly<Record<string, ByRelease<T>>>;
 
 export interface Volume extends Pick<ReleasedCourse, 'errata'> {

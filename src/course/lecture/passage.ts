@@ -19,7 +19,7 @@ export function widened(stops: readonly PlacedStop[], [first, last]: StopRange):
 
 export interface FoundRange {
   readonly range: StopRange;
-  /** Each names a place that the lesson does not have, and a remedy. */
+  /** Each problem names a place that the lesson does not have, and a remedy. */
   readonly problems: readonly string[];
 }
 

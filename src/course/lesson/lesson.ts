@@ -111,8 +111,6 @@ export interface Step {
   readonly answers?: readonly string[];
   /** Set in an earlier edition. `current` is the address of its subject in today's course. */
   readonly edition?: { readonly release: string; readonly current: string; readonly isRunChanged: boolean };
-  /** It is part of a demonstration, whose class has not seen the lesson. */
-  readonly isExcerpt?: true;
   /** It is a scripted what-if: its first stop asks, the second plays the outcome, and a third makes the `repair`. */
   readonly whatIf?: { readonly repair: string | undefined };
   readonly blocks: readonly Block[];

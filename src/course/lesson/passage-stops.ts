@@ -11,7 +11,7 @@ export interface PlacedStop {
 }
 
 export interface PassageStop extends PlacedStop, StopOutline {
-  /** Its share of its step's time. */
+  /** The stop's share of its step's time. */
   readonly share: number;
 }
 

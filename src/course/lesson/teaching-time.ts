@@ -12,7 +12,7 @@ function extraSeconds(block: Block): number {
   return attack + (block.rule ? SECONDS.replay : 0);
 }
 
-/** With `stops`, of only those stops of a single step. */
+/** The time that these steps take in class. With `stops`, it counts only those stops of a single step. */
 export const teachingSeconds = (steps: readonly Step[], stops?: readonly StopOutline[]): number =>
   steps
     .flatMap((step) => (stops ?? stopOutlinesOf(step, 0)).map(({ blocks }) => step.blocks.slice(...blocks)))

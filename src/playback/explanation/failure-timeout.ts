@@ -5,7 +5,7 @@ import { displayName } from '../../engine/view-model.ts';
 import type { Setup, World } from '../../engine/world.ts';
 
 export interface FailureTimeout {
-  /** Such as `election timeout`. */
+  /** The timeout's name, such as `election timeout`. */
   readonly name: string;
   /** In virtual ms. */
   readonly min: number;

@@ -8,7 +8,7 @@ import { isOffScript, isUnderWay, type PlayerPosition, type TaskStage } from './
 /** The moments of a run that are taken back, from the later to the earlier. */
 export interface RewoundSpan {
   readonly run: Run;
-  /** As the player presented it. */
+  /** The protocol as the player presented it. */
   readonly protocol: Protocol;
   readonly from: number;
   readonly to: number;

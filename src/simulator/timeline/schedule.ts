@@ -44,7 +44,7 @@ export interface Leg {
   readonly rest: number;
   /** It passes too quickly for its messages to be seen. */
   readonly isSkip?: boolean;
-  /** Its pause is long, so figures draw the moment as they would at rest. */
+  /** The leg's pause is long, so figures draw the moment as they would at rest. */
   readonly isLingering?: boolean;
   /** The overdue messages that are delivered when its pause ends. */
   readonly landing?: readonly number[];

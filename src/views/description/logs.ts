@@ -14,7 +14,7 @@ const LOOKBACK = 40;
 interface SpokenEntry {
   readonly index: number;
   readonly value: string;
-  /** Its epoch and its marks, which neighbors often share. */
+  /** The entry's epoch and marks, which neighbors often share. */
   readonly marks: string;
 }
 

@@ -185,23 +185,16 @@ interface NodeNameProps {
   readonly children?: ReactNode;
   /** In px. */
   readonly rowHeight?: number;
-  readonly hidesEpoch?: boolean;
 }
 
 /** A row header that toggles the node's selection. In the main picture it is the node itself, and elsewhere only its name. */
-export function NodeName({
-  id,
-  children = id,
-  rowHeight = LOW_ROW,
-  hidesEpoch,
-}: NodeNameProps): ReactElement {
+export function NodeName({ id, children = id, rowHeight = LOW_ROW }: NodeNameProps): ReactElement {
   const { selected, press, main } = use(Names);
   const marks = useMarks();
   return main ? (
     <NodeToken
       token={tokenOf(id, main.moment.world, main.viewModel, main.viewpoint)}
       box={tokenBox(id, rowHeight)}
-      hidesEpoch={hidesEpoch}
       {...tokenEmphasis(id, marks, main)}
       onPress={press}
     />

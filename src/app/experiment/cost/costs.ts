@@ -31,7 +31,6 @@ export interface DrawnMessage {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly leaves: number;
-  readonly lost: boolean;
 }
 
 export interface Cost {
@@ -170,11 +169,10 @@ export function costOf(protocol: Protocol, scenario: CostScenario, n: number, fa
     messages: messages.length,
     delays: Math.round((Math.max(...messages.map(({ endsAt }) => endsAt)) - begun) / DELAY),
     bytes: messages.reduce((sum, { body }) => sum + JSON.stringify(onWire(body)).length, 0),
-    strokes: messages.map(({ from, to, sentAt, lost }) => ({
+    strokes: messages.map(({ from, to, sentAt }) => ({
       from,
       to,
       leaves: (sentAt - begun) / DELAY,
-      lost: lost !== '',
     })),
     nodeIds: [...ids.filter((_, i) => kinds[i] === 'client'), ...ids.filter((_, i) => kinds[i] !== 'client')],
   };

@@ -18,7 +18,7 @@ export function LabExplanation({ player, start, onRepaired }: LabExplanationProp
   return current && <ExplanationView {...{ player, current }} onRepaired={onRepaired ?? play} />;
 }
 
-/** Its headline alone. The figure still gets the evidence. */
+/** Only the explanation's headline. The figure still gets the evidence. */
 export function LabHeadline({ player, start }: LabExplanationProps): ReactElement | undefined {
   const current = useExplanation(player, start, 'lab');
   if (!current || (current.isAhead && current.interim === undefined)) return undefined;

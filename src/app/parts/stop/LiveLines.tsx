@@ -20,7 +20,7 @@ function Line({ line }: { readonly line: SpokenLine }): ReactElement {
 interface Said {
   /** The lines that have been spoken, and still apply. */
   readonly keys: readonly string[];
-  /** Those in the region, by when they appeared. */
+  /** The lines in the live region, grouped by when they appeared. */
   readonly batches: readonly (readonly string[])[];
 }
 

@@ -103,7 +103,7 @@ function inline(piece: Inline, key: number, marks: Marks): ReactNode {
 
 interface ProseViewProps {
   readonly prose: Prose;
-  /** It opens a stop, so all but its first sentence can wait for the picture to rest. */
+  /** The prose opens a stop, so all but its first sentence can wait for the picture to rest. */
   readonly isOpening?: boolean;
 }
 

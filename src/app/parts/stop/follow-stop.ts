@@ -43,7 +43,7 @@ function scrollToStop(article: Element, reading: TextSeen, isNewStep: boolean): 
     // On a phone the picture stays pinned, so only the reader scrolls back to the header.
     pictureEnd === undefined ? -scroller.scrollTop : offsetOf(article.closest('.lesson-scroll')!) + MARGIN,
     ...[...blocks.slice(0, blocks.indexOf(first) + 1), answer].map(offsetOf),
-    // There a stop begins right below the picture, or below its step's heading, so that its first sentence stays when the rest comes.
+    // On a phone, a stop begins right below the picture or its step's heading, so that its first sentence stays when the rest comes.
   ].filter((one) => pictureEnd === undefined || (isNewStep ? one <= heading : one >= opening));
   // In a short frame the picture scrolls with the text, and only a question may push it out of sight.
   const keepsPicture = scroller === article.closest('main') && !article.querySelector('[data-own-arrows]');

@@ -36,7 +36,7 @@ export function LessonVideo({
 }
 
 interface StepsVideoProps {
-  /** It must keep its identity. */
+  /** The array must keep its identity between renders. */
   readonly steps: readonly VideoStep[];
   readonly initial: Range;
   /** The player on screen, if there is one. */

@@ -16,7 +16,7 @@ import { runShots, type Shots, stepShots, whatIfShots } from './shots.ts';
 
 export interface VideoScene {
   readonly screen: ReactElement;
-  /** It stands beside the credit, for those who see nothing but the video. */
+  /** The title stands beside the credit, for those who see nothing but the video. */
   readonly title: string;
   readonly player: Player;
   /** `ms` is the length of a frame in motion. */
@@ -29,7 +29,7 @@ export interface VideoStep {
   readonly title: string;
   /** Opens a new player. Neighbors with the same function share one. */
   readonly open: () => LessonPlayer;
-  /** Its index in that player's lesson. */
+  /** The step's index in that player's lesson. */
   readonly step: number;
 }
 
@@ -89,7 +89,7 @@ export function whatIfScene(shown: LessonPlayer): VideoScene {
 }
 
 export interface FilmedRun {
-  /** One, or two side by side. */
+  /** One player, or two for runs side by side. */
   readonly players: readonly Player[];
   readonly titles: readonly [left: string, right: string] | undefined;
   /** The last moment of the script. */

@@ -2,7 +2,7 @@
 import { type CSSProperties, type ReactElement, type ReactNode, useRef } from 'react';
 import { useSize } from '../../../views/shared/drawing/size.ts';
 
-/** In px. */
+/** The size of a figure on a laptop, in px. */
 const LAPTOP = { width: 880, height: 520 };
 
 export function Enlarged({ children }: { readonly children: ReactNode }): ReactElement {

@@ -73,7 +73,7 @@ export function FigureDescription(props: FigureDescriptionProps): ReactElement {
     return () => void speakers.delete(element);
   }, [player, viewpoint, shows, marks, of]);
   const [shown, setShown] = useState<{ readonly text: string; readonly logs: readonly SpokenLog[] }>();
-  // Nobody sees it, so it stays out of the frames in which the reader seeks.
+  // The description is invisible, so its update stays out of the frames in which the reader seeks.
   useEffect(() => {
     if (playing) return undefined;
     const timer = setTimeout(() => {

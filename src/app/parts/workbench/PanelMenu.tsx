@@ -11,7 +11,7 @@ interface PanelMenuProps {
   readonly main: Picture;
   /** Empty for the usual panel. */
   readonly show: readonly Panel[];
-  /** These are offered only while they are shown. */
+  /** The panels that are offered only while they are shown. */
   readonly omits: readonly Panel[] | undefined;
   readonly onChoose: (show: readonly Panel[]) => void;
 }

@@ -13,7 +13,7 @@ import { IsVideo } from './is-video.ts';
 const DURATION = 800;
 /** More pictures than this would only flicker. */
 const STAGES = 6;
-/** These end it at once, so that they act on the present. */
+/** These inputs end a rewind at once, so that they act on the present. */
 const INPUTS = ['pointerdown', 'keydown'];
 
 interface RewindProps {

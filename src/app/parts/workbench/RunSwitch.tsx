@@ -9,7 +9,7 @@ import { usePlayer } from './hooks.ts';
 
 /** In px: the least width of a run that has logs or many nodes. */
 export const ROOMY = 260;
-/** This many nodes of a kind can be read in less. */
+/** A run with at most this many nodes of a kind can be read in less width. */
 const FEW_NODES = 4;
 
 export const needsRoom = (main: Picture | undefined, { setup }: World): boolean =>

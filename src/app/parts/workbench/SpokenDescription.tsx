@@ -14,7 +14,7 @@ export function SpokenDescription({ player }: { readonly player: Player }): Reac
   };
   // A screen reader keeps the letters for itself while it browses.
   useShortcuts([{ keys: ['M', 'Alt M'], does: 'Describe the figure to a screen reader', run: describe }]);
-  // Otherwise a closing dialog would have the old description spoken again.
+  // The spoken text is cleared, or a closing dialog would have it spoken again.
   useEffect(() => {
     const clear = (): void => setSaid('');
     document.addEventListener('focusin', clear);

@@ -13,7 +13,7 @@ import { MENU_MOVES } from './sample-moves.ts';
 import { movesAllowedBy } from './task-input.ts';
 
 export interface ListedMove {
-  /** Its words in the menu, and a name that also says what it acts on. */
+  /** The move's words in the menu, and a name that also says what it acts on. */
   readonly label: string;
   readonly name: string;
   readonly actions: readonly Action[];
@@ -29,7 +29,7 @@ export interface NodeChoices {
     readonly choices: readonly ListedMove[];
   }[];
   readonly choices: readonly ListedMove[];
-  /** Its menu has moves that are too many to list, such as lies. */
+  /** The node's menu has moves that are too many to list, such as lies. */
   readonly hasMore: boolean;
 }
 

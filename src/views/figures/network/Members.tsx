@@ -9,7 +9,7 @@ import './members.css';
 export { memberParts, configurationsOf } from './configurations.ts';
 
 interface Props {
-  /** Without it there is no key. */
+  /** Where the key stands. Undefined if there is none. */
   readonly keyPlace: PartMove | undefined;
   readonly display: RingMembers | undefined;
   readonly layout: NetworkLayout;

@@ -47,32 +47,35 @@ function misplaced(
   );
 }
 
-/** The width of a tear's gap, with its wandering, in px. */
-const TEAR = 16;
+/** The width of a partition line, with its jagged edges, in px. */
+const PARTITION_WIDTH = 16;
 
-/** The line below a log is mostly empty, so a tear may come closer there than above its cells. */
+/** The space below a log is mostly empty, so a partition line may come closer there than above its cells. */
 const clearanceOf = (log: Footprint): Footprint => ({
   ...log,
-  y: log.y - TEAR / 8,
-  width: log.width + TEAR / 2,
-  height: log.height + 0.75 * TEAR,
+  y: log.y - PARTITION_WIDTH / 8,
+  width: log.width + PARTITION_WIDTH / 2,
+  height: log.height + 0.75 * PARTITION_WIDTH,
 });
 
-/** Whether a tear runs over a node, a log or a label. Large rings of plain nodes and rows of cards leave it room. */
+/** Whether a partition line runs over a node, a log or a label. Large rings of plain nodes and rows of cards leave it room. */
 function lacksRoom({ middle }: PartitionLine, layout: NetworkLayout, labels: readonly Footprint[]): boolean {
   const { places, cellSize, small, rows, dividers } = layout;
   if (cellSize === undefined && (!small || rows || dividers)) return false;
   return (
     [...places.values()].some(
       ({ at, radius, holdings }) =>
-        middle.some((point) => distance(point, at) < radius + (cellSize ? TEAR / 2 : 0)) ||
+        middle.some((point) => distance(point, at) < radius + (cellSize ? PARTITION_WIDTH / 2 : 0)) ||
         (holdings && crosses(clearanceOf(holdings), middle)),
-    ) || labels.some((box) => crosses({ ...box, width: box.width + TEAR, height: box.height + TEAR }, middle))
+    ) ||
+    labels.some((box) =>
+      crosses({ ...box, width: box.width + PARTITION_WIDTH, height: box.height + PARTITION_WIDTH }, middle),
+    )
   );
 }
 
-/** None if they have no room. */
-function tearsOf(
+/** The partition lines between the groups. There are none if they have no room. */
+function partitionLinesOf(
   groups: readonly (readonly NodeId[])[],
   castaways: readonly NodeId[],
   reach: Reach,
@@ -86,7 +89,7 @@ function tearsOf(
   const across = partitionLinesBetween(groups, layout, (middle) =>
     sides.size > 1 ? misplaced(reach, [{ middle }], layout).length : 0,
   );
-  // If a line across the figure has no room or would leave the clients on the wrong side, the groups that they cannot reach are torn out.
+  // If a line across the figure has no room or would leave the clients on the wrong side, the groups that they cannot reach are encircled.
   const isMisleading = sides.size === 1 && misplaced(reach, across, layout).length > 0;
   const kept =
     [...sides][0] ?? groups.reduce((best, group) => (group.length > best.length ? group : best), []);
@@ -95,7 +98,7 @@ function tearsOf(
   const partitionLines =
     [...(isMisleading ? [] : [across]), islands]
       .map((parts) => [...parts, ...alone])
-      .find((tears) => !tears.some((tear) => lacksRoom(tear, layout, labels))) ?? [];
+      .find((lines) => !lines.some((line) => lacksRoom(line, layout, labels))) ?? [];
   drawn.set(layout, { key, partitionLines });
   return partitionLines;
 }
@@ -138,14 +141,14 @@ export function networkDisplay(
     groups.length === 2 &&
     groups.some(({ length }) => length === 1) &&
     layout.aside.length > reach.length + castaways.length;
-  const partitionLines = tearsOf(
+  const partitionLines = partitionLinesOf(
     isBridged ? [layout.ring] : groups,
     castaways,
     isBridged ? [] : reach,
     layout,
     labels,
   );
-  // So are those of a group that the logs leave no room to tear out.
+  // Links are also drawn as broken if the logs leave no room for a partition line.
   const isCrowded = partitionLines.length === 0;
   const parted = isBridged || isCrowded ? [layout.ring] : groups;
   // No partition line suits clients that are on different sides, so a misplaced one gets a label.

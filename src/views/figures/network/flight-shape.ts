@@ -29,7 +29,7 @@ export function networkFigure(
     linkOf: ({ from, to }) =>
       from !== to && places.has(from) && places.has(to) ? pathBetween(layout, from, to) : undefined,
     lossOf(message, link, time) {
-      // A tear around one node may lie between its center and the end of the link.
+      // A partition line around one node may lie between its center and the end of the link.
       const centerToCenter = [places.get(message.from)!.at, ...link, places.get(message.to)!.at];
       return lossAt(message, () => fractionUntil(link, lines) ?? fractionUntil(centerToCenter, lines), time);
     },

@@ -17,20 +17,20 @@ export interface FlightFigure extends AnnotatedFigure {
   readonly allToAllRoom: number;
 }
 
-/** The fraction of its link at which a message is lost: if the link is cut but not torn, and otherwise. */
+/** The fraction of its link at which a message is lost: on a cut link that no partition line crosses, and on any other. */
 const CUT = 0.48;
 const ASTRAY = 0.6;
 /** A message that is dropped later than that is lost where it had got to, but visibly short of its receiver. */
 const LATEST = 0.82;
 
-/** The fraction of its link at which a message is lost at `time`. `tear` is where a partition line crosses the link. */
+/** The fraction of its link at which a message is lost at `time`. `crossing` is where a partition line crosses the link. */
 export function lossAt(
   { lost, sentAt, endsAt }: Message,
-  tear: () => number | undefined,
+  crossing: () => number | undefined,
   time = sentAt,
 ): number {
   if (lost === '') return clamp((time - sentAt) / (endsAt - sentAt || 1), ASTRAY, LATEST);
-  return lost === 'cut' ? (tear() ?? CUT) : ASTRAY;
+  return lost === 'cut' ? (crossing() ?? CUT) : ASTRAY;
 }
 
 /** More messages of one type than this are more than a broadcast. */
@@ -39,7 +39,7 @@ const CROWD = 8;
 /** Messages pile up in a burst of requests, and on a network that has been slowed down. */
 const PILE = 8;
 
-/** Such a message travels as a dot. A single broadcast, even from all to all, is no pile. */
+/** Whether a message joins a pile, and so travels as a dot. A single broadcast, even from all to all, is no pile. */
 function joinsPile({ sentAt, from, to, body }: Message, world: World, viewModel: ViewModel): boolean {
   if (world.inFlight.length <= PILE) return false;
   const earlier = world.inFlight.filter(
@@ -58,7 +58,7 @@ const hueOf = ({ tone, epoch }: MessageDisplay, { firstEpoch }: ViewModel): Hue 
 /** The width of a value with its ballot. */
 const CELL_ROOM = 64;
 
-/** With less room than that, the value travels alone, in its ballot's color. */
+/** In a narrow token, the value travels alone, in its ballot's color. */
 const withBareValues = (display: MessageDisplay): MessageDisplay => ({
   ...display,
   cells: (display.cells ?? []).map((cell) => ({ ...cell, text: cell.brief ?? cell.text })),
@@ -97,7 +97,7 @@ function flightOf(message: Message, figure: FlightFigure, sendingOf: SendingOf):
     joinsPile(message, world, viewModel);
   const isCrowded = world.inFlight.filter(({ body }) => body.type === message.body.type).length > CROWD;
   const room = isAllToAll ? figure.allToAllRoom : figure.room / (isCrowded ? 3 : 1);
-  // Of X=1 and X=2, the ends tell them apart.
+  // A shortened value keeps its end, which is what tells X=1 from X=2.
   const wordings =
     isAllToAll && value
       ? [value.text, value.text.replace(/.*=/, '').slice(0, 2)].map((text) => ({ text }))

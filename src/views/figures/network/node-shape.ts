@@ -40,7 +40,7 @@ export interface NodeShape extends NodeAppearance {
   readonly timer: { readonly startedAt: number; readonly dueAt: number } | undefined;
   /** When timers were frozen, in virtual ms. The ring shows that time. */
   readonly heldSince: number | undefined;
-  /** Its row has no room above it, so its mark stands beside it. */
+  /** The node's row has no room above it, so its mark stands beside it. */
   readonly isLow?: boolean;
   /** Member of a quorum that decides: a card then has a strong outline. */
   readonly decided: boolean;

@@ -61,9 +61,9 @@ function keyOf(loops: readonly LoopShape[], layout: NetworkLayout, { smallest }:
   return { key: 'quorums', x, y: top + height / 2, width, height, isOptional: !isPaired, style: {} };
 }
 
-/** The room that a quorum's line and a tear take across, in px. */
-const [LINE, TEAR] = [4, 22];
-/** A tear is nearly straight over this many of its points. */
+/** The width that a quorum's line and a partition line take, in px. */
+const [LINE, PARTITION_WIDTH] = [4, 22];
+/** A partition line is nearly straight over this many of its points. */
 const STRIDE = 6;
 
 /** A small figure has no room for labels, so a key names its quorums if there are several. A pair fits below a row. */
@@ -99,7 +99,7 @@ export function overlayParts(
       ...partitionLines.flatMap(({ middle }) =>
         footprintsAlong(
           middle.filter((_, i) => i % STRIDE === 0 || i === middle.length - 1),
-          TEAR,
+          PARTITION_WIDTH,
         ),
       ),
     ],

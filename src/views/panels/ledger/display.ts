@@ -53,8 +53,6 @@ export interface LedgerDisplay {
   readonly rows: readonly LedgerRowShape[];
   readonly says: string;
   readonly quorums: string;
-  /** What a ballot is called here. */
-  readonly word: string;
 }
 
 /** A moment as far as a ledger needs it. */
@@ -143,7 +141,6 @@ export function ledgerDisplay(
     rows,
     says: ledger.says,
     quorums: ledger.quorums,
-    word: ledger.rows[0]?.epoch.word ?? '',
   };
 }
 

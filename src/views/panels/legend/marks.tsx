@@ -18,7 +18,7 @@ import '../../shared/logs/logs.css';
 import '../../shared/arrows/messages.css';
 import '../../shared/partition/partition.css';
 
-/** Of a sample, as in view.css. */
+/** The size of a sample, as in view.css. */
 const [WIDTH, HEIGHT] = [88, 56];
 const CENTER = { x: WIDTH / 2, y: HEIGHT / 2 };
 const RADIUS = 15;

@@ -37,7 +37,7 @@ export interface LogTable {
 }
 
 export const NOTE_FONT = 13;
-/** In less, a server's mark stands above its name. */
+/** In a narrower table, a server's mark stands above its name. */
 export const NARROW = 300;
 const HEADER = 18;
 /** The room that a mark needs beside a name. */

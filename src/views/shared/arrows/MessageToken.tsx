@@ -19,7 +19,7 @@ interface Props {
   readonly at: Point | undefined;
   /** How far it moves beside its path. */
   readonly shift: Point | undefined;
-  /** Undefined if an arrow below it shows its direction. */
+  /** The token's direction. Undefined if an arrow below it shows that. */
   readonly heading: Point | undefined;
   /** It moves from the end of its path into its receiver. */
   readonly isLanding: boolean;

@@ -19,7 +19,7 @@ export interface ArrowTrail {
   readonly path: readonly Point[];
   /** It was lost, and a later message runs beside it. */
   readonly isReplaced: boolean;
-  /** It ends short of its receiver. */
+  /** The arrow ends short of its receiver. */
   readonly isStopped?: boolean;
   /** The rest of the way of a lost message, unless it is replaced. */
   readonly missed: readonly Point[];

@@ -33,7 +33,7 @@ export interface TokenPlace extends Footprint {
 export interface PlacedToken extends TokenPlace {
   /** The messages that it stands for. */
   readonly crowd: readonly TokenShape[];
-  /** It stands in a queue, and not on its link. */
+  /** The token stands in a queue, and not on its link. */
   readonly isWaiting?: boolean;
 }
 

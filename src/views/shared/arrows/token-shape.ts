@@ -16,7 +16,7 @@ export interface TokenShape {
   readonly wording: Wording;
   /** The name of its kind. Empty for a routine reply. */
   readonly name: string;
-  /** That name, if this token is the one that bears it. */
+  /** The name of the kind, on the one token of a broadcast that shows it. */
   readonly title?: string | undefined;
   readonly shape: MessageDisplay['shape'];
   readonly hue: Hue;

@@ -14,7 +14,7 @@ export interface LogColumn {
 }
 
 export interface ColumnRequest {
-  /** Those drawn now, and any others whose entries must fit the same columns. */
+  /** The logs that are drawn now, and any others whose entries must fit the same columns. */
   readonly logs: readonly LogDisplay[];
   readonly last: number;
   /** The last index that a lesson's step reaches. Undefined in free play. */

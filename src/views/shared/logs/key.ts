@@ -4,7 +4,7 @@ import type { EntryMark, LogReading } from '../value/entries.ts';
 import type { KeyItem } from './Margins.tsx';
 import type { RowShape } from './rows.ts';
 
-/** These come and go with single entries, so they are named only at rest. */
+/** These marks come and go with single entries, so they are named only at rest. */
 const PASSING: readonly EntryMark[] = [
   'violation',
   'conflict',
@@ -18,7 +18,7 @@ const PASSING: readonly EntryMark[] = [
 /** What a sample and its gaps add to a name, in px. */
 const SAMPLE = 34;
 
-/** As many as fit in `room` px, the committed region first. */
+/** The marks whose names fit in `room` px, the committed region first. */
 export function keyOf(
   rows: readonly RowShape[],
   { names }: LogReading,

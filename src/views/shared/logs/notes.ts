@@ -81,7 +81,7 @@ export const quorumNotes = (quorums: readonly Quorum[], servers: readonly NodeId
     .filter(({ nodes }) => nodes.length > 0)
     .slice(-2);
 
-/** None while all servers agree that each of them is a member. */
+/** A line for each configuration. There are none while all servers agree that each of them is a member. */
 export function railsOf(membership: Membership | undefined): readonly Rail[] {
   if (!membership || membership.sets.length + membership.learners.length + membership.outside.length < 2)
     return [];

@@ -14,14 +14,14 @@ export interface RowSlot {
   readonly index: number;
   readonly left: number;
   readonly width: number;
-  /** None if it is empty or folded, and two if a liar has told two stories. */
+  /** An empty or folded slot has no cell, and one about which a liar has told two stories has two. */
   readonly cells: readonly CellShape[];
   /** The colors of the folded entries. A log that ends within the fold has blanks at the end. */
   readonly stripes?: readonly string[];
   readonly isCommitted: boolean;
   /** A folded entry has the server's bookmark. */
   readonly isKnown?: boolean;
-  /** It can be selected. */
+  /** The slot holds an entry, and so can be selected. */
   readonly isEntry: boolean;
   /** What the server has counted for it. */
   readonly votes?: EntryVotes | undefined;
@@ -30,10 +30,10 @@ export interface RowSlot {
 
 export interface RowShape {
   readonly id: NodeId;
-  /** Of its cells. */
+  /** The position and height of the row's cells. */
   readonly top: number;
   readonly height: number;
-  /** Its server is down, or the picture is about two others. */
+  /** The row is faint, because its server is down or the picture is about two others. */
   readonly recedes: boolean;
   readonly slots: readonly RowSlot[];
   readonly pointers: readonly (Pick<Pointer, 'kind' | 'by'> & Pick<RowSlot, 'left' | 'width' | 'says'>)[];

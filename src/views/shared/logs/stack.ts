@@ -6,7 +6,7 @@ interface Stacked {
   readonly height: number;
 }
 
-/** Each keeps its order, clears those above it and leaves room for those below. */
+/** Places the items in their order, so that each clears those above it and leaves room for those below. */
 export function stacked<T extends Stacked>(items: readonly T[], top: number, bottom: number): readonly T[] {
   let free = top;
   let limit = items.reduce((rest, { height }) => rest - height, bottom);

@@ -36,9 +36,7 @@ interface Props extends Partial<TokenEmphasis> {
   readonly box: TokenBox;
   /** Its upper left corner, unless it stands in a line of text. */
   readonly place?: { readonly left: number; readonly top: number } | undefined;
-  /** Its epoch is written beside it. */
-  readonly hidesEpoch?: boolean | undefined;
-  /** It stands for no node of the run. */
+  /** The token is a sample, and stands for no node of the run. */
   readonly isSample?: boolean;
   readonly isTabStop?: boolean;
   /** Without this it is only a drawing. */
@@ -57,13 +55,11 @@ const PAUSE = (
 );
 
 function NodeTokenView(props: Props): ReactElement {
-  const { token, box, place, hidesEpoch, isTabStop = true, onPress, onWalk } = props;
+  const { token, box, place, isTabStop = true, onPress, onWalk } = props;
   const { id, epochs } = token;
   const { indent, ...size } = box;
   const epoch =
-    !hidesEpoch &&
-    box.height >= TWO_LINES &&
-    epochs.find((text) => textWidth(text, 'sans', 13) < 0.7 * box.width);
+    box.height >= TWO_LINES && epochs.find((text) => textWidth(text, 'sans', 13) < 0.7 * box.width);
   const style: CSSProperties = {
     ...size,
     ...(place ? { position: 'absolute', ...place } : { marginLeft: indent }),

@@ -7,7 +7,7 @@ import { textWidth } from '../drawing/text-width.ts';
 /** In px, from the figure's edges. */
 const MARGIN = 8;
 
-/** It takes a free corner, the lower right one if it can, or else the middle of a ring. */
+/** The Heal button takes a free corner, the lower right one if it can, or else the middle of a ring. */
 export function healPart(text: string, frame: Size, { scale }: FontSizes): MovablePart {
   const [width, height] = [Math.ceil(textWidth(text, 'sans-measured', 13 * scale)) + 18, 15 + 17 * scale];
   const [left, top] = [MARGIN + width / 2, MARGIN + height / 2];

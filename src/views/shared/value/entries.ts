@@ -27,7 +27,7 @@ export type EntryMark =
 
 export interface MarkedEntry extends LogCell {
   readonly marks: readonly EntryMark[];
-  /** Its epoch or its finder in words, if it has one. */
+  /** The entry's epoch, or the node that found its block, in words. Empty if it has neither. */
   readonly origin: string;
   /** The accessible description. */
   readonly says: string;

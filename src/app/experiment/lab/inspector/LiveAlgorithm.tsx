@@ -13,7 +13,7 @@ interface LiveAlgorithmProps {
   /** The switches that are off at the node, separated by spaces. */
   readonly off: string;
   readonly onSwitch: CodeSwitch['onSwitch'];
-  /** Its scrolling container may follow the live lines. */
+  /** Whether the scrolling container may follow the live lines. */
   readonly follows: boolean;
 }
 

@@ -5,7 +5,7 @@ import { colorOf, filled, svg } from './svg.ts';
 import { walk, type WalkOptions } from './walk.ts';
 import { magnificationOf } from './geometry.ts';
 
-/** In px. */
+/** The height of the credit's line, in px. */
 const CREDIT_LINE = 16;
 
 let pictures = 0;

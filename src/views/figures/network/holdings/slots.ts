@@ -8,7 +8,7 @@ import { omittedBefore, indexesUpTo } from './window.ts';
 
 export interface Slot {
   readonly index: number;
-  /** That of the widest entry with this index, in px. */
+  /** The width of the widest entry with this index, in px. */
   readonly width: number;
   /** How many entries are left out just before it. */
   readonly omitted: number;

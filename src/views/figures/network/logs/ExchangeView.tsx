@@ -25,7 +25,7 @@ interface Props extends Pick<NetworkProps, 'viewModel' | 'selection' | 'onSelect
   readonly nodes: readonly NodeId[];
   readonly heights: RowHeights;
   readonly columns: readonly LogColumn[];
-  /** Of the picture. */
+  /** The width of the picture. */
   readonly width: number;
 }
 

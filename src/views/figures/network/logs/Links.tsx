@@ -20,13 +20,13 @@ interface LinksProps {
 }
 
 function LinksView({ layout, figure, links, selected, right }: LinksProps): ReactElement {
-  const { tears, groups, clients, places, widths } = layout;
+  const { partitionYs, groups, clients, places, widths } = layout;
   // A line must neither cross a client nor seem to cut off one that reaches both sides.
   const isInTheWay = clients.some(([id, reached]) => {
     const { at, radius } = places.get(id)!;
     return (
       reached.length > 1 ||
-      tears.some((y) => y > at.y - radius - 6 && y < at.y + radius + (layout.tight ? 6 : 24))
+      partitionYs.some((y) => y > at.y - radius - 6 && y < at.y + radius + (layout.tight ? 6 : 24))
     );
   });
   const left = isInTheWay ? widths.arcs[0] : 0;
@@ -60,7 +60,7 @@ function LinksView({ layout, figure, links, selected, right }: LinksProps): Reac
           </g>
         );
       })}
-      {tears.map((y) => (
+      {partitionYs.map((y) => (
         <RowDivider key={y} {...{ left, right, y }} />
       ))}
       <g transform="matrix(0 1 1 0 0 0)">

@@ -14,14 +14,14 @@ import '../../../shared/logs/logs.css';
 // A run starts without a message that is compared.
 const loadExchange = lazyModule(() => import('./ExchangeView.tsx'));
 
-/** In less (px), as in half a phone, the logs need the room of the comparison. */
+/** In a narrower picture (px), such as half a phone, no message is enlarged, because the logs need the room. */
 const NARROWEST = 260;
 
 export interface LogsViewProps extends NetworkProps {
   readonly beside?: LogsRequest['beside'];
   readonly isFreePlay?: LogsRequest['isFreePlay'];
   readonly hidesPointers?: boolean | undefined;
-  /** It has no notes and names no message. */
+  /** The picture has no notes and names no message. */
   readonly isPlain?: boolean | undefined;
 }
 

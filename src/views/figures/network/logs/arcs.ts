@@ -26,7 +26,7 @@ function arcOf({ places, ring, widths }: LogsLayout, upper: NodeId, lower: NodeI
   const [a, b] = [places.get(upper)!, places.get(lower)!];
   const [left, right] = widths.arcs;
   if (!ring.includes(upper)) {
-    // It turns at once, and so runs outside the arcs.
+    // A client's line turns at once, and so runs outside the arcs.
     const [start, turn] = [a.at.x + a.radius + 3, left + (right - left) / 5];
     const end = ring.includes(lower) ? b.at.x - b.radius - CLEARANCE : start;
     return curve(
@@ -57,7 +57,7 @@ const isPlainYes = ({ shape, cells, glyph, tone }: MessageDisplay): boolean =>
   shape === 'success' && !cells?.length && glyph === '✓' && tone !== 'gold';
 
 export function arcFigure(layout: LogsLayout, viewModel: ViewModel, hasNames: boolean): ArcFigure {
-  const { places, ring, aside, widths, tears, width, tight } = layout;
+  const { places, ring, aside, widths, partitionYs, width, tight } = layout;
   const order = [...aside, ...ring];
   const paths = new Map<string, readonly Point[]>();
   const pathOf = (from: NodeId, to: NodeId): readonly Point[] => {
@@ -69,7 +69,7 @@ export function arcFigure(layout: LogsLayout, viewModel: ViewModel, hasNames: bo
       );
     return paths.get(key)!;
   };
-  const lines = tears.map((y) => [0, width].map((x) => ({ x, y })));
+  const lines = partitionYs.map((y) => [0, width].map((x) => ({ x, y })));
   const column = widths.arcs[1] - widths.arcs[0];
   const room = Math.min(104, ring.length > 5 ? column * 0.3 : Math.max(column * 0.47, Math.min(column, 46)));
   return {

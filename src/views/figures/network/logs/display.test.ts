@@ -115,7 +115,10 @@ it('gathers the sides of a partition, with each client beside its own', () => {
   const run = after(['partition S2 S4 C1 | S1 S3 S5 C2']);
   const { layout } = run.show();
   expect(layout.ring).toEqual(['S1', 'S3', 'S5', 'S2', 'S4']);
-  expect(['C2', 'C1'].map((id) => layout.places.get(id)!.at.y > layout.tears[0]!)).toEqual([false, true]);
+  expect(['C2', 'C1'].map((id) => layout.places.get(id)!.at.y > layout.partitionYs[0]!)).toEqual([
+    false,
+    true,
+  ]);
   expect(linksOf(run.moment.world, layout)).toEqual([]);
 });
 

@@ -47,7 +47,7 @@ export interface LogsRequest extends LogSource {
   readonly hidesPointers?: boolean | undefined;
   /** A projector needs larger notes than a phone. */
   readonly isPresented?: boolean | undefined;
-  /** It has no column of notes. */
+  /** The picture has no column of notes. */
   readonly isPlain?: boolean | undefined;
 }
 

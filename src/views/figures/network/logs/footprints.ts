@@ -29,6 +29,6 @@ export const footprintsOf = (
     height: 2 * radius,
   })),
   texts: [...captions, ...nodes.flatMap((node) => marksOf(node, tags))],
-  cuts: layout.tears.map((y) => ({ x: layout.width / 2, y, width: layout.width, height: 8 })),
+  cuts: layout.partitionYs.map((y) => ({ x: layout.width / 2, y, width: layout.width, height: 8 })),
   movable: [],
 });

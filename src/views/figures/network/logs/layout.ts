@@ -35,7 +35,7 @@ export interface LogsLayout extends NetworkLayout, RowSides {
   readonly widths: Widths;
   readonly heights: RowHeights;
   /** The y of each partition line. */
-  readonly tears: readonly number[];
+  readonly partitionYs: readonly number[];
 }
 
 /** From this height, a row has room for a mark above its server. */
@@ -94,7 +94,7 @@ export function logsLayout(size: Size, widths: Widths, { sides, invited, exchang
     ...sides,
     ...{ places, ring, widths, heights, tight },
     aside: clients.map(([id]) => id),
-    tears: cuts.map((boundary) => heights.edges[boundary]!),
+    partitionYs: cuts.map((boundary) => heights.edges[boundary]!),
     captions: new Map(),
     wide: !tight,
     center: { x: size.width / 2, y: size.height / 2 },

@@ -9,9 +9,9 @@ export interface ArrowBatch {
   readonly ink: string;
   readonly width: number;
   readonly opacity: number;
-  /** Its heads are hollow. */
+  /** The arrowheads are hollow. */
   readonly isInFlight: boolean;
-  /** Its lines are paler than its heads. */
+  /** The lines are paler than their arrowheads. */
   readonly isPale: boolean;
   lines: string;
   heads: string;
@@ -22,7 +22,7 @@ export interface ArrowBatch {
 
 const WIDTHS = { stop: 2.4, plain: 1.6, earlier: 1.3 } as const;
 const OPACITIES = { stop: 1, plain: 0.85, earlier: 0.42 } as const;
-/** Of the others, where the author has named some arrows. */
+/** The opacity of the other arrows, where the author has named some. */
 const UNNAMED = 0.27;
 
 /** With more arrows in a phase than this, all are drawn thinner. */
