@@ -4,10 +4,11 @@ import { preview } from 'vite';
 import { kindIds } from '../src/course/practice/catalog.ts';
 import { findChromium } from '../tools/browser/chromium.mjs';
 import { lessonsOnFile } from '../tools/course/lessons-on-file.ts';
+import { heapOf, type HeapSize } from './heap.ts';
 import { median, quantile, report } from './measure.ts';
 
 const ITEMS = 300;
-const PASSES = 3;
+const PASSES = 5;
 /** Longer than the player waits before it prepares the next item. */
 const PAUSE_MS = 400;
 const lessons = lessonsOnFile().map(({ read }) => read());
@@ -46,8 +47,8 @@ const server = await preview({
 interface Walk {
   readonly elapsed: number[];
   readonly cpu: number[];
-  /** In MB, after each pass. */
-  readonly heaps: number[];
+  /** After each pass. */
+  readonly heaps: HeapSize[];
 }
 
 async function walk(browser: Browser, passes: number, pauseMs: number): Promise<Walk> {
@@ -75,17 +76,13 @@ async function walk(browser: Browser, passes: number, pauseMs: number): Promise<
       result.elapsed.push(await page.evaluate(moveTo, i % ITEMS));
       result.cpu.push(((await metric('TaskDuration')) - before) * 1000);
     }
-    await session.send('HeapProfiler.collectGarbage');
-    result.heaps.push((await metric('JSHeapUsedSize')) / 1e6);
+    result.heaps.push(await heapOf(session));
   }
   return result;
 }
 
-async function walkInNewBrowser(passes: number, pauseMs: number, ...flags: string[]): Promise<Walk> {
-  const browser = await chromium.launch({
-    executablePath: findChromium(),
-    args: ['--disable-gpu', ...flags],
-  });
+async function walkInNewBrowser(passes: number, pauseMs: number): Promise<Walk> {
+  const browser = await chromium.launch({ executablePath: findChromium(), args: ['--disable-gpu'] });
   try {
     return await walk(browser, passes, pauseMs);
   } finally {
@@ -98,8 +95,6 @@ try {
     'no pause': await walkInNewBrowser(PASSES, 0),
     'after a pause': await walkInNewBrowser(1, PAUSE_MS),
   };
-  // Compiled code counts as heap and keeps growing for many passes, which would hide a small leak.
-  const { heaps } = await walkInNewBrowser(PASSES, 0, '--js-flags=--no-opt --no-maglev --no-sparkplug');
   report([
     ...Object.entries(walks).flatMap(([pace, { elapsed, cpu }]) =>
       Object.entries({ elapsed, 'main thread': cpu }).flatMap(([clock, times]) => [
@@ -112,15 +107,12 @@ try {
         },
       ]),
     ),
-    ...Object.entries({ heap: walks['no pause'].heaps, 'heap without JIT': heaps }).flatMap(
-      ([name, sizes]) => [
-        ...sizes.map((ours, pass) => ({ figure: `${name} after pass ${pass + 1}`, ours, unit: 'MB' })),
-        {
-          figure: `${name}: growth in the last pass`,
-          ours: sizes.at(-1)! - sizes.at(-2)!,
-          unit: 'MB',
-        },
-      ],
+    ...(['data', 'code'] as const).flatMap((part) =>
+      walks['no pause'].heaps.map((heap, pass) => ({
+        figure: `heap after pass ${pass + 1}: ${part}`,
+        ours: heap[part],
+        unit: 'MB',
+      })),
     ),
   ]);
 } finally {
