@@ -3,8 +3,8 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import type { CommandLine } from '../programs.mjs';
 import { watchCpu } from './cpu.ts';
 
-/** A command that takes longer is assumed to hang. */
-const LIMIT_MINUTES = 75;
+/** A command that takes longer is assumed to hang. All browser tests take about an hour on two idle cores. */
+const LIMIT_MINUTES = 150;
 
 const isWindows = process.platform === 'win32';
 const running = new Set<ChildProcess>();
