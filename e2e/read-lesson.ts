@@ -46,7 +46,7 @@ export async function readLesson(): Promise<LessonReading> {
         const { parentElement, textContent } = texts.currentNode;
         if (
           !textContent!.trim() ||
-          parentElement!.closest('.visually-hidden, .task-bar > .flow, .question-unfold, .katex')
+          parentElement!.closest('.visually-hidden, .task-bar > .flow, .question-unfold')
         )
           continue;
         const range = document.createRange();
