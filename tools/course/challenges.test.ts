@@ -195,6 +195,6 @@ it('has as many lessons with a challenge, and with a replay, as the README says'
     new Set(challenges.map(({ lesson }) => lesson.id)).size;
   const replayed = CHALLENGES.filter(({ challenge }) => challenge.guarded);
   expect(readFileSync('README.md', 'utf8')).toContain(
-    `${lessonsIn(CHALLENGES)} have a challenge, and ${lessonsIn(replayed)} replay your attack`,
+    `${lessonsIn(CHALLENGES)} challenge you to break a protocol, and ${lessonsIn(replayed)} then replay your attack`,
   );
 });
