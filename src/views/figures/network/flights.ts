@@ -39,12 +39,23 @@ const CROWD = 8;
 /** Messages pile up in a burst of requests, and on a network that has been slowed down. */
 const PILE = 8;
 
+/** A view change under load has this many kinds of message in flight. In such a pile, one token of each kind says enough. */
+const MIXED = 4;
+
+/** The state just after a message was sent, the message whose arrival caused that, and who made it arrive. */
+type Sending = Pick<Moment, 'world' | 'message'> & Partial<Pick<Moment, 'by'>>;
+export type SendingOf = (message: Message) => Sending;
+
 /** Whether a message joins a pile, and so travels as a dot. A single broadcast, even from all to all, is no pile. */
-function joinsPile({ sentAt, from, to, body }: Message, world: World, viewModel: ViewModel): boolean {
+function joinsPile(message: Message, { world, by }: Sending, viewModel: ViewModel): boolean {
   if (world.inFlight.length <= PILE) return false;
-  const earlier = world.inFlight.filter(
-    (one) => one.sentAt < sentAt && viewModel.messageDisplay(one, world).shape !== 'heartbeat',
-  );
+  const { id, sentAt, from, to, body } = message;
+  const labeled = world.inFlight.filter((one) => viewModel.messageDisplay(one, world).shape !== 'heartbeat');
+  const isMixed = labeled.length > PILE && new Set(labeled.map((one) => one.body.type)).size >= MIXED;
+  // Whoever delivers messages by hand, or follows a script, needs to read each of them.
+  const runsFreely = by === 'clock' && !world.held;
+  if (runsFreely && isMixed && !bearsName(findInFlight(world, id) ?? message, world, viewModel)) return true;
+  const earlier = labeled.filter((one) => one.sentAt < sentAt);
   return (
     earlier.length >= PILE &&
     (world.network.latencyMax > world.setup.network.latencyMax ||
@@ -76,15 +87,13 @@ export const wordingsIn = (
     firstEpoch: viewModel.firstEpoch,
   });
 
-/** The state just after a message was sent, and the message whose arrival caused that. */
-export type SendingOf = (message: Message) => Pick<Moment, 'world' | 'message'>;
-
 /** A message is drawn as of its sending, so nothing that happens later changes its face. */
 function flightOf(message: Message, figure: FlightFigure, sendingOf: SendingOf): TokenShape | undefined {
   const { viewModel, linkOf, lossOf, labelsOf } = figure;
   const link = linkOf(message);
   if (!link) return undefined;
-  const { world, message: cause } = sendingOf(message);
+  const sending = sendingOf(message);
+  const { world, message: cause } = sending;
   const display = viewModel.messageDisplay(message, world);
   const { label, glyph, shape, value, isAllToAll, isRedundant } = display;
   const answered =
@@ -94,7 +103,7 @@ function flightOf(message: Message, figure: FlightFigure, sendingOf: SendingOf):
     shape === 'heartbeat' ||
     isRedundant === true ||
     heartbeat !== undefined ||
-    joinsPile(message, world, viewModel);
+    joinsPile(message, sending, viewModel);
   const isCrowded = world.inFlight.filter(({ body }) => body.type === message.body.type).length > CROWD;
   const room = isAllToAll ? figure.allToAllRoom : figure.room / (isCrowded ? 3 : 1);
   // A shortened value keeps its end, which is what tells X=1 from X=2.
