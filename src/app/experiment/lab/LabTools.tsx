@@ -5,20 +5,21 @@ import { workloadOf } from '../../../playback/lab/workload.ts';
 import { type Route, writeRoute } from '../../../playback/links/route.ts';
 import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
 import { stateModelOf } from '../../../protocols/kit/states/model.ts';
+import { writeScenarioActions } from '../../../simulator/drivers/scenario-actions.ts';
 import { MenuItem, MenuSeparator } from '../../../views/ui/Menu.tsx';
 import { exerciseOfProtocol } from '../../shell/exercises.ts';
 import type { Lab } from './open-lab.ts';
 import type { LabPanels } from './useLabPanels.ts';
 
-/** The route that shows this scenario on both sides, as a starting point for comparison. */
-function besideOf({ protocol, scenario, seed, options }: Lab): Route {
+/** The route that shows this run on both sides, at the moment on screen. */
+function besideOf({ protocol, scenario, seed, options, player, start }: Lab): Route {
   const side = {
     protocol: protocol.id,
     scenario: scenario.id,
     options: writeProtocolOptions(protocol, scenario, options),
-    userActions: '',
+    userActions: writeScenarioActions(player.run().branch, start),
   };
-  return { page: 'beside', left: side, right: side, seed };
+  return { page: 'beside', left: side, right: side, seed, at: Math.ceil(player.head.t * 1000) };
 }
 
 interface LabToolsProps {
@@ -52,7 +53,7 @@ export function LabTools({ lab, panels, onAddToLecture }: LabToolsProps): ReactE
           <MenuItem onClick={() => onChecker('adversary')} kbd="V">
             Be the adversary
           </MenuItem>
-          <MenuItem href={writeRoute(besideOf(lab))}>Side by side</MenuItem>
+          <MenuItem onClick={() => (window.location.hash = writeRoute(besideOf(lab)))}>Side by side</MenuItem>
           <MenuItem onClick={onAddToLecture}>Add to a lecture</MenuItem>
         </>
       )}

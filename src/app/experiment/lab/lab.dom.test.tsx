@@ -8,7 +8,6 @@ import {
   eventually,
   field,
   fill,
-  hrefOf,
   press,
   text,
   texts,
@@ -314,12 +313,23 @@ describe('the tools', () => {
   it('toggles the automatic requests, and presents the figure', async () => {
     await openPage(RAFT);
     await click('Tools', 'Start automatic requests', 'Tools');
-    expect(hrefOf('Side by side')).toBe('#/beside/raft/three/raft/three?seed=1');
     await click('Stop automatic requests', 'Present');
     expect([all('.figure-presentation').length, all('.lab-column').length]).toEqual([1, 0]);
     await click('Exit');
     expect(document.activeElement).toBe(button('Present'));
   });
+});
+
+it('takes the run and its moment along to Side by side', async () => {
+  await openPage(RAFT);
+  await click(node('S1'), 'Crash S1', 'Tools', 'Side by side');
+  await eventually(() => expect(location.hash).toMatch(/^#\/beside\/raft\/three\/raft\/three\?/));
+  await openPage(location.hash);
+  for (const side of ['left', 'right']) {
+    expect(texts(`[data-side=${side}] .node-down .node-name`)).toEqual(['S1']);
+    expect(text(`[data-side=${side}]`)).toContain('term 1');
+  }
+  expect(all('.beside-warning')).toEqual([]);
 });
 
 it('applies a fault to both runs side by side, unless that is switched off', async () => {
