@@ -17,6 +17,7 @@ import {
   spaceOut,
   tabRound,
 } from './checks.ts';
+import { fullyLoaded } from './fully-loaded.ts';
 import { arrive, mistakesOf, node, openLesson, placeOf, pressUntil, settled, test } from './helpers.ts';
 import { openScreen, screens } from './screens.ts';
 
@@ -110,7 +111,7 @@ const interruptNext = (page: Page, key: string): Promise<void> =>
 /** Checks that K stops the animation to the second stop. */
 async function expectStops(page: Page): Promise<void> {
   // Lazy loading would otherwise count as motion.
-  await page.waitForLoadState('networkidle');
+  await fullyLoaded(page);
   await page.keyboard.press('Home');
   await expectStill(page);
   await interruptNext(page, 'k');

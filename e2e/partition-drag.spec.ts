@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { circlePoints } from '../src/views/shared/drawing/geometry.ts';
 import { dragFinger, dragMouse, type Spot } from './drag.ts';
+import { fullyLoaded } from './fully-loaded.ts';
 import { openLab, openLesson, settled, test } from './helpers.ts';
 
 async function middleOf(page: Page, id: string): Promise<Spot> {
@@ -139,7 +140,7 @@ for (const [input, drag, options] of [
         await openLab(page, place);
         await expect(page.locator('[data-tearable]')).toBeVisible();
         // A panel that loads later moves the nodes.
-        await page.waitForLoadState('networkidle');
+        await fullyLoaded(page);
         await settled(page);
         await drag(page, await lineBetween(page, one, other), { rest: 400 });
         const partitionLines = page.locator('.figure-main .partition-line');
@@ -161,7 +162,7 @@ test.describe('on a phone', () => {
     }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await openLab(page, place);
-      await page.waitForLoadState('networkidle');
+      await fullyLoaded(page);
       await settled(page);
       const starts = [
         await middleOf(page, one),

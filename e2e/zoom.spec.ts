@@ -1,6 +1,7 @@
 /** With zoom, the picture is in view while it moves, every line can be read, and nothing covers the focus. */
 import { expect, type Page } from '@playwright/test';
 import { tabRound } from './checks.ts';
+import { fullyLoaded } from './fully-loaded.ts';
 import { arrive, node, openLesson, settled, test } from './helpers.ts';
 import { readLesson } from './read-lesson.ts';
 
@@ -100,8 +101,13 @@ for (const { zoom, ...size } of WINDOWS)
       test(`nothing covers the focus in ${place}`, async ({ page }) => {
         await page.emulateMedia({ reducedMotion: 'reduce' });
         await arrive(page, `#/${place}`);
-        await page.waitForLoadState('networkidle');
-        for (const list of await page.getByText('List available moves').all()) await list.press('Enter');
+        await fullyLoaded(page);
+        for (const list of await page.locator('.task-all').all()) {
+          await list.getByText('List available moves').press('Enter');
+          // The list is drawn and scrolled into view a moment later, which a Tab must not overtake.
+          await expect(list.getByRole('button').first()).toBeVisible();
+          await fullyLoaded(page);
+        }
         for (const key of ['Tab', 'Shift+Tab'] as const) {
           const { hidden, stops } = await tabRound(page, key);
           expect(hidden, key).toEqual([]);
