@@ -320,7 +320,7 @@ describe('the tools', () => {
   });
 });
 
-it('takes the run and its moment along to Side by side', async () => {
+it('takes the run along to Side by side', async () => {
   await openPage(RAFT);
   await click(node('S1'), 'Crash S1', 'Tools', 'Side by side');
   await eventually(() => expect(location.hash).toMatch(/^#\/beside\/raft\/three\/raft\/three\?/));
@@ -330,6 +330,14 @@ it('takes the run and its moment along to Side by side', async () => {
     expect(text(`[data-side=${side}]`)).toContain('term 1');
   }
   expect(all('.beside-warning')).toEqual([]);
+});
+
+it('opens Side by side at the moment on screen, although the run has later actions', async () => {
+  await openPage(RAFT);
+  await click(node('S1'), 'Crash S1', 'Go to start', 'Tools', 'Side by side');
+  await eventually(() => expect(location.hash).toMatch(/^#\/beside\/.*crash/));
+  await openPage(location.hash);
+  expect([all('[data-side] .node-name').length > 0, all('[data-side] .node-down')]).toEqual([true, []]);
 });
 
 it('applies a fault to both runs side by side, unless that is switched off', async () => {
