@@ -68,6 +68,11 @@ export const releasesWithLectures: Readonly<Record<string, ReleaseWithLectures>>
     load: () => import('./releases/9328c263.steps.json'),
     loadDemos: () => import('./releases/9328c263.demos.json'),
   },
+  '1.3.0': {
+    name: '7c7f2fea',
+    load: () => import('./releases/7c7f2fea.steps.json'),
+    loadDemos: () => import('./releases/7c7f2fea.demos.json'),
+  },
 };
 
 const BY_NUMBER = new Intl.Collator('en', { numeric: true });

@@ -10,6 +10,7 @@ export interface EarlierRelease {
 
 /** Newest first. */
 export const EARLIER_RELEASES: readonly EarlierRelease[] = [
+  { release: '1.3.0', name: '7c7f2fea', engine: 6 },
   { release: '1.2.0', name: '9328c263', engine: 6 },
   { release: '1.1.0', name: '7e31b199', engine: 6 },
   { release: '1.0.0', name: '45e823ff', engine: 5 },
