@@ -61,7 +61,7 @@ export const raftMistakes: readonly Mistake[] = [
   elections('vote-kept-in-new-term', 'elects-again', ['  s.votedFor = null;\n', '']),
   elections('equal-term-clears-vote', 'elects', ['term <= s.currentTerm', 'term < s.currentTerm']),
   elections('any-term-adopted', 'term-grows', ['term <= s.currentTerm', 'term === s.currentTerm']),
-  elections('leader-never-steps-down', 'LEADER', ['  becomeFollower(node);\n', '']),
+  elections('leader-never-steps-down', 'late-votes', ['  becomeFollower(node);\n', '']),
   elections('fixed-timeout', 'elects', ['{ min: 150, max: 300 }', '200']),
 
   heartbeats('one-heartbeat', 'stays', ["  node.setTimer('heartbeat');\n", '']),

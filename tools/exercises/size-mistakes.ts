@@ -40,7 +40,7 @@ export const raftSizeMistakes: readonly Mistake[] = [
   ]),
   mistakesAt(5)('indexes-sorted-as-text', 'commit-has-quorum', [
     COPIES,
-    'index <= [s.log.length, ...Object.values(s.matchIndex)].sort()[node.clusterSize >> 1]',
+    'index <= [s.log.length, ...Object.values(s.matchIndex)].sort()[(node.clusterSize - 1) >> 1]',
   ]),
   mistakesAt(5)('limited-scan', 'figure-8', [
     SCAN,

@@ -66,6 +66,8 @@ export interface ScriptedTest extends Titled {
   play(this: void, cluster: TestCluster): void;
   /** Other ways to test the same thing. Each is played once, on a new cluster of the first size. */
   readonly variants?: readonly ScriptedTest['play'][];
+  /** Variants for another number of servers, such as four, where half of them is no majority. */
+  readonly variantsOn?: Readonly<Record<number, readonly ScriptedTest['play'][]>>;
   /** Variants with long logs or high terms, by their number of servers. They come after the others, whose runs are easier to read. */
   readonly large?: Readonly<Record<number, readonly ScriptedTest['play'][]>>;
 }

@@ -15,7 +15,8 @@ interface AcceptorStep extends Pick<NodeStep<PaxosState>, 'at' | 'node' | 'befor
   /** It answers after `promised` has become a ballot that the message carries. */
   readonly promises: boolean;
   readonly accepted: Proposal | undefined;
-  readonly restarted: () => PaxosState;
+  /** What a restart would bring back from a state of this server. */
+  readonly restarted: (state: PaxosState) => PaxosState;
 }
 
 /** Each server's highest promise. Only ballots that are numbers have a known order. */
@@ -27,9 +28,10 @@ function observed(
   protocol: Protocol,
   { at, node, cause, before, after, received, sent, world }: NodeStep<PaxosState>,
 ): AcceptorStep | undefined {
+  if (cause === 'crash' || before === after || after.$mistake) return undefined;
   // A server that knows the result can answer with that instead.
-  if (cause !== 'message' || !received || before === after || after.learned !== null) return undefined;
-  const answers = sent.filter(({ to }) => to === received.from && to !== node).length;
+  const request = after.learned === null ? received : undefined;
+  const answers = sent.filter(({ to }) => to === request?.from && to !== node).length;
   // What a proposer sends to everyone may be its next request.
   const isAnswer = answers > 0 && (answers === sent.length || after.$commands.length === 0);
   const proposal = acceptedBy(after);
@@ -38,13 +40,13 @@ function observed(
     node,
     before,
     after,
-    proposer: isAnswer ? received.from : undefined,
+    proposer: isAnswer ? request!.from : undefined,
     promises:
       isAnswer &&
       !sameContent(before.promised, after.promised) &&
-      Object.values(received.body).some((value) => sameContent(value, after.promised)),
-    accepted: isSameProposal(proposal, acceptedBy(before)) ? undefined : proposal,
-    restarted: () => stateAfterRestart(protocol, world, node) as PaxosState,
+      Object.values(request!.body).some((value) => sameContent(value, after.promised)),
+    accepted: request && !isSameProposal(proposal, acceptedBy(before)) ? proposal : undefined,
+    restarted: (state) => stateAfterRestart(protocol, world, node, state),
   };
 }
 
@@ -64,13 +66,16 @@ const orderLemmas: AcceptorLemmas = {
   },
 };
 
+const inWords = (proposal: Proposal | undefined): string =>
+  proposal ? `${proposal.value} in ballot ${proposal.ballot}` : 'nothing';
+
 const durabilityLemmas: AcceptorLemmas = {
   'promise-is-saved': {
     name: 'A promise is saved first',
     says: 'An acceptor saves a promise before it answers.',
     cite: 'Paxos Made Simple, §2.5',
     violation({ node, proposer, before, after, promises, accepted, restarted }) {
-      if (!promises || accepted || !sameContent(restarted().promised, before.promised)) return undefined;
+      if (!promises || accepted || !sameContent(restarted(after).promised, before.promised)) return undefined;
       // Anything new on the disk may be the promise in another form.
       const old: Readonly<Record<string, unknown>> = { ...before, ...before.$disk };
       if (Object.entries(after.$disk).some(([name, value]) => !sameContent(value, old[name])))
@@ -83,11 +88,43 @@ const durabilityLemmas: AcceptorLemmas = {
     name: 'An acceptance is saved first',
     says: 'An acceptor saves the ballot and the value that it accepts before it answers.',
     cite: 'Paxos Made Simple, §2.5',
-    violation({ node, proposer, accepted, restarted }) {
-      if (!accepted || proposer === undefined) return undefined;
-      const saved = acceptedBy(restarted());
+    violation({ node, proposer, after, accepted, restarted }) {
+      if (!accepted) return undefined;
+      const saved = acceptedBy(restarted(after));
       if (isSameProposal(saved, accepted)) return undefined;
-      return `${node} accepts ${accepted.value} in ballot ${accepted.ballot} and answers ${proposer} without saving the ${saved?.value === accepted.value ? 'ballot' : 'value'}. After a restart, it could not report this proposal.`;
+      return `${node} accepts ${accepted.value} in ballot ${accepted.ballot}${proposer === undefined ? '' : ` and answers ${proposer}`} without saving the ${saved?.value === accepted.value ? 'ballot' : 'value'}. After a restart, it could not report this proposal.`;
+    },
+  },
+
+  'restart-keeps-proposal': {
+    name: 'A restart keeps the proposal',
+    says: 'After every step, a restart brings back the ballot and the value that the acceptor accepted last.',
+    cite: 'Paxos Made Simple, §2.5',
+    violation({ node, before, after, restarted }) {
+      const [held, saved] = [acceptedBy(after), acceptedBy(restarted(after))];
+      if (isSameProposal(saved, held) && (held || after.learned === null)) return undefined;
+      // Once the result is known, it is enough to save that, or to leave the disk as it was.
+      const earlier = acceptedBy(restarted(before));
+      if (after.learned !== null && (restarted(after).learned !== null || isSameProposal(saved, earlier)))
+        return undefined;
+      return `${node} has accepted ${inWords(held ?? earlier)}, but if it restarted now, it would report ${inWords(saved)}. A restart must bring back the last accepted proposal unchanged.`;
+    },
+  },
+
+  'restart-keeps-promise': {
+    name: 'A restart keeps the promise',
+    says: 'After every step, a restart brings back the highest promise that the acceptor has saved.',
+    cite: 'Paxos Made Simple, §2.5',
+    violation({ node, before, after, restarted }, { [node]: promise }) {
+      const { promised, learned } = restarted(after);
+      if (!promise || learned !== null || typeof promised !== 'number' || promised >= promise.ballot)
+        return undefined;
+      // A promise that was never saved under this name may be on the disk in another form.
+      if (![after.$disk.promised, restarted(before).promised].includes(promise.ballot)) return undefined;
+      return {
+        says: `${node} has promised ballot ${promise.ballot}, but if it restarted now, its promise would be ${promised}, and it could accept a lower ballot.`,
+        evidence: [{ at: promise.at, says: `${node} promises ballot ${promise.ballot}.` }],
+      };
     },
   },
 };

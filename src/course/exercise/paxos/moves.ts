@@ -123,6 +123,20 @@ export function expectLearned(c: TestCluster, among: readonly NodeId[], when: st
   c.expectWithin(TO_LEARN, delay);
 }
 
+/** A proposer that has learned the result, and has no rival, gets no further ballot accepted. */
+export function expectRest(c: TestCluster, id: NodeId): void {
+  // Its last ballot may still be under way.
+  c.wait(2);
+  const { length } = historyOf(c).tallies;
+  c.expectNever(3, () => {
+    const next = historyOf(c).tallies[length];
+    return (
+      next &&
+      `${id} has learned ${stateOf(c, id).learned}, but still starts new ballots, such as ${next.ballot}. A server stops trying when it has learned the result.`
+    );
+  });
+}
+
 /** These proposers keep trying until they have learned a value. */
 export function expectFinished(c: TestCluster, among: readonly NodeId[], when: string): void {
   c.expectWithin(TO_OVERTAKE, (limit) => {

@@ -15,7 +15,7 @@ const stages: readonly Omit<Stage, 'reference'>[] = [
     brief:
       'The servers have to agree on a pet. Each runs this file, and is a proposer, an acceptor and a learner. For now only one of them proposes, but a minority may be down, and messages may be delayed or delivered twice.',
     tasks: [
-      'A proposer sends `Prepare` with a new ballot. When a majority has answered with `Promise`, it sends its value in `Accept`.',
+      'A proposer sends `Prepare` with a new ballot. When a majority, more than half of the servers, has answered with `Promise`, it sends its value in `Accept`.',
       'An acceptor stores the proposal in `acceptedBallot` and `acceptedValue`, and answers with `Accepted`.',
       'A value is chosen when a majority has accepted it in the same ballot. Only then does every server set `learned`.',
     ],
@@ -35,7 +35,7 @@ const stages: readonly Omit<Stage, 'reference'>[] = [
     brief:
       'Any server may now be given a value at any time, even when another is already chosen and nobody knows it. Your acceptors accept whatever arrives, so the second proposer replaces the cat with a dog. A ballot may fail, but it must not undo a choice.',
     tasks: [
-      'Each command starts a higher ballot than the server’s last, and no two servers use the same ballot.',
+      'Each ballot that a server starts is higher than its last, and no two servers use the same ballot.',
       'An acceptor rejects any ballot below the one that it has promised. Its `Promise` reports the proposal that it accepted last.',
       'A proposer adopts the value of the highest ballot reported, and uses its own only if there is none.',
     ],
@@ -55,7 +55,7 @@ const stages: readonly Omit<Stage, 'reference'>[] = [
     brief:
       'Your Paxos is safe, but a few lost messages stop it forever. Crashed servers now come back too: a server restarts from `initialState`, and gets back only the fields that it has persisted.',
     tasks: [
-      'A server that was given a value keeps trying with higher ballots until it has learned the result, or crashes.',
+      'A server that was given a value keeps trying with higher ballots until it has learned the result, or crashes. Then it stops.',
       "`node.persist('name', …)` writes the current values of those fields to disk. Persist what other servers rely on, in the handler that changes it.",
       'A server never uses a ballot for a second value, even after a restart.',
     ],

@@ -1,6 +1,8 @@
 /** The tests of the three stages of Paxos. */
+import { sameContent } from '../../../engine/fingerprint.ts';
 import type { Message, NodeId } from '../../../engine/world.ts';
 import type { Test } from '../exercise.ts';
+import { carries } from '../testing/carries.ts';
 import { type TestCluster, quorum } from '../testing/cluster.ts';
 import {
   type Accepts,
@@ -9,6 +11,7 @@ import {
   expectFinished,
   expectLearned,
   expectProposal,
+  expectRest,
   expireTimers,
   propose,
   raiseBallot,
@@ -16,6 +19,7 @@ import {
   stateOf,
   submit,
 } from './moves.ts';
+import { ballotName } from './state.ts';
 
 const anyServer = (c: TestCluster): NodeId => c.rng.pick(c.ids)!;
 
@@ -108,12 +112,90 @@ function startOver(c: TestCluster): void {
   c.exchange(c.ids, () => retry(c, 'S1'));
 }
 
+function acceptInMinority(c: TestCluster): void {
+  const minority = c.ids.slice(0, c.majority - 1);
+  const accepts = propose(c, 'S1', c.ids)(...minority);
+  c.duplicate(accepts);
+  c.deliver(accepts);
+  c.duplicate(c.world.inFlight.filter(({ from }) => minority.includes(from)));
+  c.exchange(minority, () => c.deliver(c.world.inFlight.filter(({ to }) => minority.includes(to))));
+}
+
+/** S1 hears only from itself and S2, but from S2 more than once. */
+function promiseInMinority(c: TestCluster): void {
+  c.exchange(['S1'], () => submit(c, 'S1'));
+  c.duplicate(c.messages('S1', 'S2'));
+  c.exchange(['S1', 'S2'], () => c.deliver(c.messages('S1', 'S2')));
+  const { acceptedValue } = stateOf(c, 'S2');
+  if (acceptedValue !== null)
+    c.fail(
+      `S1 got ${acceptedValue} accepted, although only S1 and S2 of the ${c.ids.length} servers had promised. A proposer sends Accept only when a majority has answered with Promise.`,
+    );
+}
+
+/** Ballots may have any form, so this only notices one that is not stored at all. */
+function storeBallot(c: TestCluster): void {
+  const { acceptedBallot: initial } = stateOf(c, 'S3');
+  const accepts = propose(c, 'S1', c.ids)('S3');
+  c.deliver(accepts);
+  const { acceptedBallot, acceptedValue } = stateOf(c, 'S3');
+  if (
+    acceptedValue !== null &&
+    sameContent(acceptedBallot, initial) &&
+    !accepts.some((one) => carries(one, initial))
+  )
+    c.fail(
+      `S3 accepted ${acceptedValue}, but its acceptedBallot is still ${ballotName(initial)}. An acceptor stores the proposal’s ballot with its value.`,
+    );
+}
+
+/** S1 is given another value when its first is accepted by S2, and copies of the old promises are still in flight. */
+function proposeAgain(c: TestCluster, restarts: boolean): void {
+  const copies = copyPromises(c);
+  c.deliver(c.messages('S1', 'S2'));
+  if (restarts) c.restart('S1');
+  c.exchange(c.others('S2'), () => {
+    submit(c, 'S1');
+    c.deliver(copies);
+  });
+}
+
+/** S1 hears of two acceptances in one ballot, and of two in its next. Together, they come from a majority. */
+function acceptAcrossBallots(c: TestCluster): void {
+  for (const [other, third] of [
+    ['S2', 'S3'],
+    ['S3', 'S4'],
+  ] as const) {
+    const accepts = propose(c, 'S1', ['S1', other, third])('S1', other);
+    c.exchange(['S1', other], () => c.deliver([...accepts, ...c.messages('S1', 'S1')]));
+  }
+}
+
+/** S1 accepts a value that is not chosen, promises a ballot above the chosen one, restarts, and then reports. */
+function reportAfterPromise(c: TestCluster): void {
+  propose(c, 'S1', ['S1', 'S2']);
+  choose(c, 'S3', ['S2', 'S3']);
+  raiseBallot(c, 'S1', FEW_BALLOTS);
+  c.restart('S1');
+  challenge(c, 'S1', ['S1', 'S2']);
+}
+
+/** S2 accepts a low ballot, promises a high one, restarts, and then gets the Accept of one between them. */
+function acceptAfterPromise(c: TestCluster): void {
+  propose(c, 'S2', ['S1', 'S2']);
+  const middle = propose(c, 'S1', ['S1', 'S3']);
+  const high = propose(c, 'S3', ['S2', 'S3']);
+  c.restart('S2');
+  c.deliver([...middle('S1', 'S2'), ...high('S2', 'S3')]);
+}
+
 export const oneProposerTests: readonly Test[] = [
   {
     id: 'learns',
     kind: 'timed',
     title: 'Every server learns the proposed value',
     play: (c) => learnsEverywhere(c, anyServer(c)),
+    variants: [storeBallot],
   },
   {
     id: 'bare-majority',
@@ -129,14 +211,8 @@ export const oneProposerTests: readonly Test[] = [
     id: 'repeated-replies',
     kind: 'schedule',
     title: 'Learns nothing from a minority, however often it replies',
-    play(c) {
-      const minority = c.ids.slice(0, c.majority - 1);
-      const accepts = propose(c, 'S1', c.ids)(...minority);
-      c.duplicate(accepts);
-      c.deliver(accepts);
-      c.duplicate(c.world.inFlight.filter(({ from }) => minority.includes(from)));
-      c.exchange(minority, () => c.deliver(c.world.inFlight.filter(({ to }) => minority.includes(to))));
-    },
+    play: acceptInMinority,
+    variantsOn: { 4: [acceptInMinority, promiseInMinority], 5: [promiseInMinority] },
   },
   {
     id: 'early-learner',
@@ -214,6 +290,7 @@ export const rivalTests: readonly Test[] = [
       tempt(answersOf('S2'));
     },
     variants: [reportLate, startOver],
+    variantsOn: { 3: [(c) => proposeAgain(c, false)] },
   },
   {
     id: 'late-accepted',
@@ -226,6 +303,7 @@ export const rivalTests: readonly Test[] = [
       const accepts = propose(c, 'S1', ['S1', 'S3', 'S4']);
       c.exchange(['S1', 'S3'], () => c.deliver([...accepts('S1', 'S3'), ...late, ...c.messages('S1', 'S1')]));
     },
+    variants: [acceptAcrossBallots],
   },
   {
     id: 'all-at-once',
@@ -272,6 +350,7 @@ export const failureTests: readonly Test[] = [
       propose(c, 'S1', c.ids);
       c.dropAll();
       expectFinished(c, ['S1'], 'after the last lost message');
+      expectRest(c, 'S1');
     },
   },
   {
@@ -311,6 +390,7 @@ export const failureTests: readonly Test[] = [
       c.restart(...quorum(c, 'S2'));
       c.deliver([...first(...left), ...second(...right)]);
     },
+    variants: [acceptAfterPromise],
     large: { 3: HIGH_ROUNDS.map((rounds) => (c) => acceptFarApart(c, rounds, true)) },
   },
   {
@@ -345,6 +425,7 @@ export const failureTests: readonly Test[] = [
       c.restart(...c.ids);
       challenge(c, 'S1', quorum(c, 'S1', 'S2'));
     },
+    variants: [reportAfterPromise],
     large: { 3: HIGH_ROUNDS.map((rounds) => (c) => reportFarApart(c, rounds, true)) },
   },
   {
@@ -352,15 +433,7 @@ export const failureTests: readonly Test[] = [
     kind: 'schedule',
     title: 'Uses no ballot twice, even across a restart',
     sizes: [3],
-    play(c) {
-      const copies = copyPromises(c);
-      c.deliver(c.messages('S1', 'S2'));
-      c.restart('S1');
-      c.exchange(['S1', 'S3'], () => {
-        submit(c, 'S1');
-        c.deliver(copies);
-      });
-    },
+    play: (c) => proposeAgain(c, true),
   },
   {
     id: 'promises-after-restart',

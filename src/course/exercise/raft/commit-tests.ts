@@ -43,6 +43,19 @@ function commitOne(c: TestCluster, among = c.running): { readonly leader: string
   return { leader, command };
 }
 
+function commitWithBareMajority(c: TestCluster): void {
+  c.crash(...c.ids.slice(c.majority));
+  const { leader } = commitOne(c);
+  c.crash(c.running.find((id) => id !== leader)!);
+  const { commitIndex } = stateOf(c, leader);
+  const command = submit(c, leader);
+  c.expectNever(2, () =>
+    stateOf(c, leader).commitIndex > commitIndex
+      ? `${leader} committed ${command}, although no majority of the ${c.ids.length} servers is running.`
+      : undefined,
+  );
+}
+
 /** S3's request for a vote, which has been in flight, arrives. A voter that ignores it gets a copy after a timeout. */
 function askLate(c: TestCluster, voter: string): void {
   const requests = c.messages('S3', voter);
@@ -208,18 +221,8 @@ export const commitTests: readonly Test[] = [
     id: 'bare-majority',
     kind: 'timed',
     title: 'Commits with a majority, and not with less',
-    play(c) {
-      c.crash(...c.ids.slice(c.majority));
-      const { leader } = commitOne(c);
-      c.crash(c.running.find((id) => id !== leader)!);
-      const { commitIndex } = stateOf(c, leader);
-      const command = submit(c, leader);
-      c.expectNever(2, () =>
-        stateOf(c, leader).commitIndex > commitIndex
-          ? `${leader} committed ${command}, although only a minority of the servers is running.`
-          : undefined,
-      );
-    },
+    play: commitWithBareMajority,
+    variantsOn: { 4: [commitWithBareMajority] },
     large: { 5: [commitWithLaggards] },
   },
   {

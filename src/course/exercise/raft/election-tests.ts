@@ -1,4 +1,6 @@
 /** The tests of the stages about elections and heartbeats. */
+import { latest } from '../../../simulator/drivers/run.ts';
+import type { Message } from '../../../engine/world.ts';
 import type { Test } from '../exercise.ts';
 import type { TestCluster } from '../testing/cluster.ts';
 import { expectElected, HIGH_TERMS, raiseTerm, startBeforeTen } from './large-moves.ts';
@@ -7,9 +9,12 @@ import {
   awaitLeader,
   campaign,
   elect,
+  expectTermAdopted,
   expireElectionTimer,
   leaderOf,
   replicate,
+  restartsTimeout,
+  sendHeartbeats,
   startElection,
   stateOf,
   TO_REPLICATE,
@@ -60,6 +65,81 @@ function voteLate(c: TestCluster): void {
   campaign(c, 'S5', ['S2', 'S4', 'S5']);
 }
 
+/** A term that is no other number in a message of these schedules. */
+const LATER_TERM = 4;
+
+/** The answers to a server's messages that are in flight to S5, once S5 is in a later term. */
+function answersFromLaterTerm(c: TestCluster, id: string): readonly Message[] {
+  const late = c.messages(id, 'S5');
+  raiseTerm(c, 'S5', LATER_TERM);
+  return c.sentDuring('S5', id, () => c.deliver(late));
+}
+
+/** S1's request is refused in a later term. S1 may have won its own term by the time that it hears of that. */
+function refuseLate(c: TestCluster, hasWon: boolean): void {
+  startElection(c, 'S1');
+  const requests = ['S2', 'S3'].flatMap((id) => c.messages('S1', id));
+  const refusals = answersFromLaterTerm(c, 'S1');
+  if (hasWon) c.exchange(['S1', 'S2', 'S3'], () => c.deliver(requests));
+  expectTermAdopted(c, refusals);
+}
+
+/** S2 and S3 get the requests of a candidate whose log is as good as theirs. Returns whether that makes it leader. */
+function winsVotes(c: TestCluster, candidate: string): boolean {
+  const { currentTerm } = stateOf(c, candidate);
+  const requests = (id: string): readonly Message[] => c.messages(candidate, id).slice(-1);
+  const hasRestarted = restartsTimeout(c, 'S2', requests('S2'));
+  const vote = latest(c.run).index;
+  c.deliver(requests('S3'));
+  c.deliver(['S2', 'S3'].flatMap((id) => c.messages(id, candidate)));
+  const hasWon = stateOf(c, candidate).role === 'leader';
+  if (hasWon && !hasRestarted)
+    c.fail(
+      `S2 voted for ${candidate} in term ${currentTerm}, but its election timeout ran on, so it may depose the leader that it has just elected. A server restarts its election timer when it votes.`,
+      vote,
+    );
+  return hasWon;
+}
+
+function voteInNewTerm(c: TestCluster): void {
+  const { currentTerm: before } = stateOf(c, 'S1');
+  startElection(c, 'S1');
+  const { currentTerm } = stateOf(c, 'S1');
+  if (currentTerm > before + 1)
+    c.fail(
+      `S1 went from term ${before} to term ${currentTerm}. A server becomes a candidate in the next term.`,
+    );
+  winsVotes(c, 'S1');
+}
+
+/** S2 learns of S5's term from a refusal, so its vote is still free when S1's request of an earlier term arrives. */
+function askFromEarlierTerm(c: TestCluster): void {
+  for (const id of ['S1', 'S2']) startElection(c, id);
+  const [late, { currentTerm: earlier }] = [c.messages('S1', 'S2'), stateOf(c, 'S1')];
+  c.deliver(answersFromLaterTerm(c, 'S2'));
+  const { currentTerm } = stateOf(c, 'S2');
+  c.deliver(late);
+  const asked = latest(c.run).index;
+  if (currentTerm > earlier && !winsVotes(c, 'S5'))
+    c.fail(
+      `S2 was in term ${currentTerm} when it got S1’s request of term ${earlier}, and then had no vote left for S5, the only candidate of term ${currentTerm}. A server refuses a request from an earlier term.`,
+      asked,
+    );
+}
+
+function waitForMajority(c: TestCluster): void {
+  c.partition(c.ids.slice(0, c.majority - 1), c.ids.slice(-1));
+  c.expectNever(3, () => {
+    const leader = leaderOf(c);
+    return (
+      leader &&
+      `${leader} became leader, although it could not reach a majority of the ${c.ids.length} servers.`
+    );
+  });
+  c.heal();
+  awaitLeader(c, 'of the end of the partition');
+}
+
 export const electionTests: readonly Test[] = [
   {
     id: 'elects',
@@ -82,15 +162,8 @@ export const electionTests: readonly Test[] = [
     id: 'needs-majority',
     kind: 'timed',
     title: 'Waits for a majority, and keeps trying',
-    play(c) {
-      c.partition(c.ids.slice(0, c.majority - 1), c.ids.slice(-1));
-      c.expectNever(3, () => {
-        const leader = leaderOf(c);
-        return leader && `${leader} became leader, although it could reach only a minority of the servers.`;
-      });
-      c.heal();
-      awaitLeader(c, 'of the end of the partition');
-    },
+    play: waitForMajority,
+    variantsOn: { 4: [waitForMajority] },
   },
   {
     id: 'late-votes',
@@ -98,7 +171,7 @@ export const electionTests: readonly Test[] = [
     title: 'Survives votes that arrive late or twice',
     sizes: [5],
     play: voteLate,
-    variants: [collectAcrossTerms],
+    variants: [collectAcrossTerms, (c) => refuseLate(c, false), (c) => refuseLate(c, true)],
     large: { 5: [(c) => voteLate(startBeforeTen(c))] },
   },
   {
@@ -112,6 +185,7 @@ export const electionTests: readonly Test[] = [
       for (let round = 0; round < 2; round++) c.deliver(c.world.inFlight.filter(({ lost }) => lost === ''));
     },
     variants: [askOldLeader],
+    variantsOn: { 5: [voteInNewTerm, askFromEarlierTerm] },
     large: { 3: HIGH_TERMS.map((term) => (c) => askFromLowTerm(c, term)) },
   },
   { id: 'two-leaders', kind: 'search', title: 'Search for two leaders in one term', steps: 1_000 },
@@ -136,6 +210,18 @@ function refuseOldLeader(c: TestCluster, laterTerm = 0): void {
   if (!expireElectionTimer(c, 'S1') && !campaign(c, 'S1', c.others('S2')))
     c.fail(
       'S1 has stepped down, but its election timer is not running. It would never notice that the new leader has crashed.',
+    );
+}
+
+/** The old leader, S1, and its follower, S5, have missed an election, and first hear of it from the winner's heartbeats. */
+function announceLaterTerm(c: TestCluster): void {
+  elect(c, 'S1');
+  raiseTerm(c, 'S2', LATER_TERM);
+  elect(c, 'S2', ['S2', 'S3', 'S4']);
+  for (const id of ['S5', 'S1'])
+    expectTermAdopted(
+      c,
+      c.sentDuring('S2', id, () => sendHeartbeats(c, 'S2')),
     );
 }
 
@@ -188,6 +274,7 @@ export const heartbeatTests: readonly Test[] = [
     title: 'Refuses a deposed leader, and tells it the new term',
     sizes: [3],
     play: refuseOldLeader,
+    variantsOn: { 5: [announceLaterTerm] },
     large: { 3: HIGH_TERMS.map((term) => (c) => refuseOldLeader(startBeforeTen(c), term)) },
   },
   { id: 'two-leaders-beating', kind: 'search', title: 'Search for two leaders in one term', steps: 1_500 },

@@ -1,20 +1,24 @@
 /** The tests of the stages about replication and log repair. */
 import type { Test } from '../exercise.ts';
+import { carries } from '../testing/carries.ts';
 import { quorum, type TestCluster } from '../testing/cluster.ts';
 import { copyLog, extendLog, LAG, startBeforeTen, submitMany } from './large-moves.ts';
 import {
   awaitStableLeader,
+  commandsOf,
   elect,
   expectLogs,
   expectRepair,
   lastingLeader,
   sendHeartbeats,
   replicate,
+  restartsTimeout,
+  stateOf,
   submit,
   randomFaults,
   suspendElections,
 } from './moves.ts';
-import { ELECTION } from './state.ts';
+import { ELECTION, readCommand } from './state.ts';
 
 /** The answer to a heartbeat arrives after the leader has taken a command, whose own messages are lost. */
 function answerLate(c: TestCluster): void {
@@ -39,7 +43,40 @@ function appendLate(c: TestCluster): void {
   const late = c.messages('S1', 'S2');
   submit(c, 'S1');
   replicate(c, 'S1');
+  const { commitIndex } = stateOf(c, 'S2');
   c.deliver(late);
+  if (stateOf(c, 'S2').commitIndex < commitIndex)
+    c.fail(
+      `An old message from S1 lowered S2’s commitIndex from ${commitIndex} to ${stateOf(c, 'S2').commitIndex}. A late or repeated message changes nothing.`,
+    );
+}
+
+/** S2 acknowledges three commands. Its reply to the first arrives last. */
+function acknowledgeLate(c: TestCluster): void {
+  elect(c, 'S1');
+  replicate(c, 'S1');
+  const first = submit(c, 'S1');
+  replicate(c, 'S1', ['S1', 'S2'], () => commandsOf(c, 'S2').includes(first));
+  const late = c.messages('S2', 'S1');
+  // The last entry may be sent again to describe the one before the next.
+  const commands = [first, ...submitMany(c, 'S1', 2).slice(0, -1)];
+  replicate(c, 'S1');
+  expectLogs(c, 'S1', commandsOf(c, 'S1'), 'later');
+  function expectNoneResent(steps: () => void, says: (command: string) => string): void {
+    const sent = c.sentDuring('S1', 'S2', () => (steps(), sendHeartbeats(c, 'S1')));
+    const resent = commands.find((name) => sent.some((one) => carries(one, readCommand(name))));
+    if (resent !== undefined) c.fail(says(resent));
+  }
+  expectNoneResent(
+    () => undefined,
+    (command) =>
+      `S1 keeps sending ${command} to S2, which has long had it. The reply says up to which index the logs match, and the leader sends from the index after it.`,
+  );
+  expectNoneResent(
+    () => c.deliver(late),
+    (command) =>
+      `An old reply from S2 made S1 send ${command} again, although S2 had acknowledged it. A late or repeated message changes nothing, so matchIndex only grows.`,
+  );
 }
 
 /** S3 misses many entries, and the first messages that it missed arrive when it has caught up. */
@@ -92,7 +129,7 @@ export const replicationTests: readonly Test[] = [
       c.setUnreliable(false);
       expectLogs(c, leader, commands, 'after the last lost message');
     },
-    variants: [answerLate],
+    variants: [answerLate, acknowledgeLate],
   },
   {
     id: 'late-append',
@@ -129,6 +166,18 @@ function fillGap(c: TestCluster, repeats: number): void {
   }
   suspendElections(c);
   expectRepair(c, 'S2');
+}
+
+/** S3 cannot take its new leader's entries yet, but has heard from that leader. */
+function refuseAndWait(c: TestCluster): void {
+  elect(c, 'S1');
+  extendLog(c, 'S1', 2, c.others('S3'));
+  elect(c, 'S2', c.others('S1'));
+  const heartbeats = c.sentDuring('S2', 'S3', () => sendHeartbeats(c, 'S2'));
+  if (!restartsTimeout(c, 'S3', heartbeats))
+    c.fail(
+      'S3 heard from S2, the leader of its term, but its election timeout ran on. A follower restarts its election timer even if its log does not match.',
+    );
 }
 
 /** S1 keeps entries of its own while two other leaders come and go. */
@@ -171,7 +220,7 @@ export const repairTests: readonly Test[] = [
     kind: 'schedule',
     title: 'A new leader fills a short log',
     play: (c) => fillGap(c, 0),
-    variants: [(c) => fillGap(c, 5)],
+    variants: [(c) => fillGap(c, 5), refuseAndWait],
   },
   {
     id: 'replaces',

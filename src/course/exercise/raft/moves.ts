@@ -1,11 +1,12 @@
 /** What Raft's tests do to a cluster. They know the documented state and the timer `election`, but no message. */
 import { latest } from '../../../simulator/drivers/run.ts';
 import { listInWords, plural } from '../../../engine/words.ts';
-import type { NodeId } from '../../../engine/world.ts';
+import { type Message, type NodeId, nodeOf } from '../../../engine/world.ts';
+import { carries } from '../testing/carries.ts';
 import { type TestCluster, Unreachable } from '../testing/cluster.ts';
 import { newCommand } from './clients.ts';
 import { ELECTION, entriesOf, isSameEntry, nameOf, type RaftState } from './state.ts';
-import { electionTimeoutOf } from './ticks.ts';
+import { electionTimeoutOf, ticksLeft } from './ticks.ts';
 
 /** Deadlines, in timeouts. A correct Raft misses the first only if about twenty elections in a row are split. */
 export const TO_ELECT = 20;
@@ -62,6 +63,28 @@ export function loseContact(c: TestCluster, id: NodeId): void {
   const hasSent = watchSends(c, id);
   for (let tick = 0; tick <= mostTicks(c) && (leads(c, id) || !hasSent()); tick++)
     for (const timer of c.timersOf(id)) c.timeOut(id, timer);
+}
+
+/** Delivers messages to a server whose election timeout is about to end. Returns whether it has begun a new one. */
+export function restartsTimeout(c: TestCluster, id: NodeId, messages: readonly Message[]): boolean {
+  for (let ticks = ticksLeft(c, id); ticks > 1; ticks--) c.timeOut(id, ELECTION);
+  const startOf = (): number | undefined => nodeOf(c.world, id).timers[ELECTION]?.startedAt;
+  const before = startOf();
+  c.deliver(messages);
+  return ticksLeft(c, id) > 1 || (!countsTicks(c) && startOf() !== before);
+}
+
+/** Delivers messages from a server in a later term. If one of them names that term, its receiver has to adopt it. */
+export function expectTermAdopted(c: TestCluster, messages: readonly Message[]): void {
+  const telling = messages.find((one) => carries(one, stateOf(c, one.from).currentTerm));
+  c.deliver(messages);
+  if (!telling) return;
+  const { from, to, body } = telling;
+  const [{ role, currentTerm }, later] = [stateOf(c, to), stateOf(c, from).currentTerm];
+  if (currentTerm < later || (currentTerm === later && (role === 'leader' || role === 'candidate')))
+    c.fail(
+      `${to} got ${from}’s ${body.type} of term ${later}, but is a ${role} in term ${currentTerm}. A later term in any message makes the receiver a follower in that term.`,
+    );
 }
 
 /** No election starts while time passes. A leader's ticks go on, because they may drive its heartbeats. */

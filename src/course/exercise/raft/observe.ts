@@ -2,6 +2,7 @@
  * Describes a step of a student's Raft to the core lemmas. The messages are the student's own, so what they claim is
  * inferred from states and addressees. A claim that is in doubt is left out.
  */
+import { sameContent } from '../../../engine/fingerprint.ts';
 import type { NodeStep } from '../../../engine/lemma.ts';
 import { Log } from '../../../engine/log.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
@@ -16,14 +17,14 @@ import {
   type RaftObservation,
 } from '../../../protocols/raft/lemmas/observation.ts';
 import { type RaftPast, termRecord } from '../../../protocols/raft/lemmas/past.ts';
+import { remembered } from '../testing/remembered.ts';
 import { stateAfterReceiving, stateAfterRestart } from '../testing/what-if.ts';
 import { conventionsOf, type RaftConventions } from './conventions.ts';
 import { entriesOf, matchIndexOf, nameOf, type RaftState, STAGE } from './state.ts';
 
-function remembered<V>(values: WeakMap<object, V>, key: object, compute: () => V): V {
-  let value = values.get(key);
-  if (value === undefined) values.set(key, (value = compute()));
-  return value;
+export interface StudentStep extends RaftObservation {
+  /** What a restart would bring back before and after a step that writes to the disk. */
+  readonly written: readonly [was: ObservedServer, is: ObservedServer] | undefined;
 }
 
 export class RaftObserver {
@@ -35,7 +36,6 @@ export class RaftObserver {
   private readonly restarts: boolean;
   private readonly logs = new WeakMap<object, ObservedLog>();
   private readonly servers = new WeakMap<object, ObservedServer>();
-  private readonly disks = new WeakMap<object, ObservedServer>();
 
   constructor(protocol: Protocol, stage: number) {
     this.protocol = protocol;
@@ -43,12 +43,13 @@ export class RaftObserver {
     this.restarts = stage >= STAGE.crashes;
   }
 
-  observe(step: NodeStep<RaftState>, past: RaftPast): RaftObservation | undefined {
+  observe(step: NodeStep<RaftState>, past: RaftPast): StudentStep | undefined {
     const { at, node, cause, world } = step;
     if (cause === 'crash' || step.after.$mistake) return undefined;
     const after = this.server(step.after, world);
     const isRestart = cause === 'restart';
-    const seen: RaftObservation = {
+    const writes = this.restarts && !sameContent(step.before.$disk, step.after.$disk);
+    const seen: StudentStep = {
       at,
       node,
       isRestart,
@@ -56,6 +57,7 @@ export class RaftObserver {
       before: isRestart ? after : this.server(step.before, world),
       after,
       saved: this.restarts ? () => this.saved(world, node) : undefined,
+      written: writes ? [this.saved(world, node, step.before), this.saved(world, node)] : undefined,
       received: undefined,
       sent: [],
       seesReplies: false,
@@ -85,11 +87,8 @@ export class RaftObserver {
     });
   }
 
-  private saved(world: World, id: NodeId): ObservedServer {
-    const state = nodeOf(world, id).state as RaftState;
-    return remembered(this.disks, state.$disk, () =>
-      this.server(stateAfterRestart(this.protocol, world, id) as RaftState, world),
-    );
+  private saved(world: World, id: NodeId, state = nodeOf(world, id).state as RaftState): ObservedServer {
+    return this.server(stateAfterRestart(this.protocol, world, id, state), world);
   }
 
   /** What others may rely on after this step. */

@@ -28,7 +28,8 @@ const stages: readonly Omit<Stage, 'reference'>[] = [
       'Every server runs this file, and they start as equals. They have to choose a leader, although messages may be lost, delayed or delivered twice.',
     tasks: [
       'When its `election` timer expires, a server becomes a candidate in the next term and asks for votes.',
-      'A server votes at most once in a term, and restarts its timer when it does. A candidate with a majority, counting itself, becomes leader.',
+      'A server votes at most once in a term, and restarts its timer when it does. It refuses a request from an earlier term.',
+      'A candidate becomes leader with a majority: more than half of the servers, counting itself.',
       'A later term in any message makes the receiver a follower in that term.',
     ],
     hints: [
@@ -47,7 +48,7 @@ const stages: readonly Omit<Stage, 'reference'>[] = [
     brief:
       'Your leader is deposed as soon as another server’s timer expires, because nobody hears from it. It has to show that it is alive, so that an election starts only when it is not.',
     tasks: [
-      'A leader sends `AppendEntries` to every peer when it wins, and again whenever its `heartbeat` timer expires.',
+      'From its election on, a leader sends `AppendEntries` to every peer whenever its `heartbeat` timer expires.',
       'A server that hears from the leader of its term is a follower, and restarts its `election` timer.',
       'A message from an earlier term is refused, and the reply tells the old leader the new term. It steps down, and needs its `election` timer again.',
     ],
@@ -75,7 +76,7 @@ const stages: readonly Omit<Stage, 'reference'>[] = [
     hints: [
       'When a server becomes leader, set `nextIndex[peer]` to `log.length + 1` and `matchIndex[peer]` to 0. Let every heartbeat carry `log.slice(nextIndex[peer] - 1)`, and a lost message is repaired by the next one.',
       'Each entry of a message belongs at a fixed index: the first at `prevLogIndex + 1`. Append it only if the log is too short to have it. Do not cut the log back, because the message may be an old one.',
-      'The leader cannot tell which request a reply answers. Let the reply say how far the logs match, `prevLogIndex + entries.length`, and set `matchIndex` and `nextIndex` from that.',
+      'The leader cannot tell which request a reply answers. Let the reply say how far the logs match, `prevLogIndex + entries.length`, and set `matchIndex` and `nextIndex` from that. The reply may be an old one, so never lower `matchIndex`.',
     ],
     lesson: 'raft-replication',
     stubs: REPLICATION_STUBS,
@@ -129,7 +130,7 @@ const stages: readonly Omit<Stage, 'reference'>[] = [
       'Crashed servers now come back. A server restarts from `initialState`, with an empty state machine, and gets back only the fields that it has persisted. It must not break a promise that it made before the crash.',
     tasks: [
       "`node.persist('name', …)` writes the current values of those fields to disk. Later changes need another call.",
-      'Persist what other servers rely on, in the handler that changes it. A crash happens only between handlers.',
+      'Persist a change before anyone relies on it, which is easiest in the handler that makes it. A crash happens only between handlers.',
     ],
     hints: [
       'Which of your messages are promises? A vote says “I will vote for nobody else in this term”, and an acknowledgment says “I have these entries”.',

@@ -19,11 +19,19 @@ function timeoutAt(protocol: Protocol, start: World, node: NodeId): ElectionTime
   for (let ticks = 1; ticks <= MOST_TICKS; ticks++) {
     const timer = nodeOf(world, node).timers[ELECTION];
     if (!timer) break;
-    ({ world } = perform(protocol, world, { kind: 'fire', node, timer: ELECTION }, timer.dueAt));
+    ({ world } = perform(
+      protocol,
+      world,
+      { kind: 'fire', node, timer: ELECTION },
+      Math.max(world.now, timer.dueAt),
+    ));
     if (world.inFlight.length > 0) return { ticks, ms: ticks > 1 ? world.now : 0 };
   }
   return { ticks: 1, ms: 0 };
 }
+
+/** How often a server's timer has yet to expire before it sends something. */
+export const ticksLeft = (c: TestCluster, id: NodeId): number => timeoutAt(c.run.protocol, c.world, id).ticks;
 
 const measured = new WeakMap<TestCluster, ElectionTimeout>();
 

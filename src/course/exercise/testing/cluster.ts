@@ -206,6 +206,13 @@ export class TestCluster {
       if (findInFlight(this.world, id)) this.take({ kind: 'deliver', message: id });
   }
 
+  /** Takes some steps, and returns the messages that they have put in flight from one server to another. */
+  sentDuring(from: NodeId, to: NodeId, steps: () => void): readonly Message[] {
+    const since = this.world.now;
+    steps();
+    return this.messages(from, to).filter(({ sentAt }) => sentAt > since);
+  }
+
   duplicate(messages: readonly Message[]): void {
     for (const { id } of messages) this.take({ kind: 'duplicate', message: id });
   }

@@ -77,14 +77,18 @@ export const rowsOf = ({ stages }: BuildExercise, stage: number, skipsEarlier = 
 
 const isScenario = (test: Test): test is ScriptedTest => test.kind !== 'search';
 
+const runsBySize = (scripts: NonNullable<ScriptedTest['large']>, isLarge: boolean) =>
+  Object.entries(scripts).flatMap(([size, list]) =>
+    list.map((script) => ({ size: Number(size), script, isLarge })),
+  );
+
 /** The runs of a scenario that ignore the seed. */
-const fixedRunsOf = ({ sizes = SIZES, play, variants = [], large = {} }: ScriptedTest) =>
+const fixedRunsOf = ({ sizes = SIZES, play, variants = [], variantsOn = {}, large = {} }: ScriptedTest) =>
   [
     ...sizes.map((size) => ({ size, script: play, isLarge: false })),
     ...variants.map((script) => ({ size: sizes[0]!, script, isLarge: false })),
-    ...Object.entries(large).flatMap(([size, scripts]) =>
-      scripts.map((script) => ({ size: Number(size), script, isLarge: true })),
-    ),
+    ...runsBySize(variantsOn, false),
+    ...runsBySize(large, true),
   ].map((run) => ({ ...run, seed: FIXED_SEED }));
 
 /** Yields the finished share of a test, and returns its failure, or whether it was played on every size of cluster. */
