@@ -1,12 +1,14 @@
 /**
  * How quickly the exercises' tests catch the wrong programs in tools/exercises, how long a correct one takes to pass, and
  * whether a correct one ever fails. Times are CPU seconds of all threads.
- * PARLEY_PART is `wrong`, `matrix`, `large`, `references` or `designs` (default: all), and PARLEY_ONLY is a regular expression that selects
+ * PARLEY_PART is `wrong`, `matrix`, `large`, `references`, `check` or `designs` (default: all), and PARLEY_ONLY is a regular expression that selects
  * programs by name. The designs get PARLEY_SEEDS seeds (default 100) at PARLEY_EFFORT (default 0.02; the page uses 1).
  */
 import { containedProgram } from '../src/course/exercise/sandbox/contained-program.ts';
 import { wasmEngine } from '../src/course/exercise/sandbox/wasm-engine.ts';
 import { type TestReport, testStage } from '../src/course/exercise/testing/run-tests.ts';
+import { DEFAULT_SECONDS } from '../src/node/cli/exercise/options.ts';
+import { runStages } from '../src/node/cli/exercise/run-stages.ts';
 import { MASKED_IN } from '../tools/exercises/masked-mistakes.ts';
 import {
   designs,
@@ -141,6 +143,29 @@ async function passing(): Promise<readonly Figure[]> {
   ];
 }
 
+/** The work that `parley check` does for a finished reference solution, and that `--seconds` limits. */
+async function checking(): Promise<readonly Figure[]> {
+  const figures: Figure[] = [];
+  for (const { exercise, source, stage } of selected(references)) {
+    if (stage < exercise.stages.length) continue;
+    const statuses: string[] = [];
+    const began = cpuMilliseconds();
+    const job = { exercise: exercise.id, source, stages: stage, seed: 1, seconds: DEFAULT_SECONDS };
+    const interruption = await runStages(
+      job,
+      (result) => 'test' in result && statuses.push(result.test.status),
+    );
+    if (interruption || statuses.some((status) => status !== 'passed'))
+      throw new Error(`The reference solution of ${exercise.id} does not get every point.`);
+    figures.push({
+      figure: `parley check: the ${statuses.length} tests of ${exercise.id}`,
+      ours: (cpuMilliseconds() - began) / 1000,
+      unit: 's',
+    });
+  }
+  return figures;
+}
+
 function falseAlarms(): readonly Figure[] {
   return selected(designs).map(({ name, exercise, source }) => {
     const program = nativeProgram(source);
@@ -168,10 +193,13 @@ const parts = Object.entries({
   matrix,
   large,
   references: passing,
+  check: checking,
   designs: falseAlarms,
 }).filter(([name]) => PARLEY_PART === undefined || name === PARLEY_PART);
 if (parts.length === 0)
-  throw new Error(`PARLEY_PART must be wrong, matrix, large, references or designs, not "${PARLEY_PART}".`);
+  throw new Error(
+    `PARLEY_PART must be wrong, matrix, large, references, check or designs, not "${PARLEY_PART}".`,
+  );
 const figures: Figure[] = [];
 for (const [, measure] of parts) figures.push(...(await measure()));
 if (figures.length === 0)
