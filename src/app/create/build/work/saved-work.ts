@@ -12,6 +12,8 @@ export interface Work {
   readonly begun: readonly string[];
   /** The ids of the stages in which no test failed, but some were skipped. Absent if there are none. */
   readonly partial?: readonly string[] | undefined;
+  /** When other code last took stages off those three lists. Absent if it never has. */
+  readonly restarted?: number | undefined;
   /** The hints that have been opened, such as `elections/1`. Absent if there are none. */
   readonly hints?: readonly string[] | undefined;
 }
@@ -37,6 +39,7 @@ export const isWork = (value: unknown): value is Work =>
   isStrings(value.passed) &&
   isStrings(value.begun) &&
   isStrings(value.partial ?? []) &&
+  Number.isFinite(value.restarted ?? 0) &&
   isStrings(value.hints ?? []);
 
 export const isHistory = (value: unknown): value is readonly Version[] =>
@@ -85,6 +88,23 @@ const union = (a: readonly string[] = [], b: readonly string[] = []): readonly s
   ...new Set([...a, ...b]),
 ];
 
+/** The stages of one attempt add up. Of two attempts, the one with the newer code counts. */
+function stagesOf(
+  stored: Work | undefined,
+  work: Work,
+): Pick<Work, 'passed' | 'begun' | 'partial' | 'restarted'> {
+  const [a, b = a] =
+    !stored || stored.restarted === work.restarted
+      ? [stored ?? work, work]
+      : [work.changed > stored.changed ? work : stored];
+  return {
+    passed: union(a.passed, b.passed),
+    begun: union(a.begun, b.begun),
+    partial: (a.partial ?? b.partial) && union(a.partial, b.partial),
+    restarted: a.restarted,
+  };
+}
+
 /**
  * Saves work whose code was edited from `base`. If the stored code is something else by now, it goes into the history, and
  * `why` says where it came from.
@@ -95,9 +115,7 @@ export function saveWork(exercise: string, work: Work, base: string | undefined,
     keepVersions(exercise, [{ code: stored.code, when: stored.changed, why }]);
   const merged = {
     ...work,
-    passed: union(stored?.passed, work.passed),
-    begun: union(stored?.begun, work.begun),
-    ...((stored?.partial ?? work.partial) && { partial: union(stored?.partial, work.partial) }),
+    ...stagesOf(stored, work),
     ...((stored?.hints ?? work.hints) && { hints: union(stored?.hints, work.hints) }),
   };
   updateTable(storedWork(), { [exercise]: merged });

@@ -9,7 +9,7 @@ import { MenuItem, MenuSeparator } from '../../../../views/ui/Menu.tsx';
 import { offersReferences } from '../references.ts';
 import { downloadCode, readCodeFile } from './code-file.ts';
 import { HistoryDialog } from './HistoryDialog.tsx';
-import { type Offer, OfferedCodeDialog, referenceOffer } from './OfferedCodeDialog.tsx';
+import { type Offer, OfferedCodeDialog, referenceOffer, starterOffer } from './OfferedCodeDialog.tsx';
 import { ShareCodeDialog } from './ShareCodeDialog.tsx';
 import type { WorkStore } from './work-store.ts';
 
@@ -44,8 +44,8 @@ export function useCodeMenu(
   );
   const picker = useRef<HTMLInputElement>(null);
   const onClose = (): void => setDialog(undefined);
-  const replace = (code: string, why: string): void => {
-    work.replace(code, why);
+  const replace = (code: string, why: string, solved?: number): void => {
+    work.replace(code, why, solved);
     onClose();
   };
   const open = (input: HTMLInputElement): void => {
@@ -74,18 +74,7 @@ export function useCodeMenu(
           Reference solution
         </MenuItem>
       )}
-      <MenuItem
-        onClick={() =>
-          setDialog({
-            title: 'Starter code',
-            says: 'This is the file with which stage 1 begins.',
-            code: exercise.starter,
-            why: 'Before starting again',
-          })
-        }
-      >
-        Starter code
-      </MenuItem>
+      <MenuItem onClick={() => setDialog(starterOffer(exercise, stage))}>Starter code</MenuItem>
     </>
   );
   const dialogs = (
@@ -108,7 +97,11 @@ export function useCodeMenu(
         <ShareCodeDialog path={[exercise.id, stage.id]} code={work.store.getState().code} onClose={onClose} />
       )}
       {typeof dialog === 'object' && (
-        <OfferedCodeDialog offer={dialog} onAccept={(code) => replace(code, dialog.why)} onClose={onClose} />
+        <OfferedCodeDialog
+          offer={dialog}
+          onAccept={(code) => replace(code, dialog.why, dialog.solved)}
+          onClose={onClose}
+        />
       )}
     </>
   );

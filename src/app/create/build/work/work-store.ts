@@ -1,5 +1,6 @@
 /** The work on one exercise while its page is open. It saves itself, and follows other tabs. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { sameContent } from '../../../../engine/fingerprint.ts';
 import type { BuildExercise, Stage } from '../../../../course/exercise/exercise.ts';
 import { skippedInWords } from '../../../../course/exercise/skipped.ts';
 import { withStubs } from '../../../../course/exercise/staged-source.ts';
@@ -16,8 +17,11 @@ const SAME_MOMENT = 2000;
 export interface WorkStore {
   readonly store: StoreApi<Work>;
   edit(this: void, code: string): void;
-  /** Keeps the current code in the history under `why`, and replaces it. */
-  replace(this: void, code: string, why: string): void;
+  /**
+   * Keeps the current code in the history under `why`, and replaces it. If the new code is known to solve only the first
+   * `solved` stages, the others are no longer marked as passed.
+   */
+  replace(this: void, code: string, why: string, solved?: number): void;
   /** Notes a test run of this code, with what it failed, or else how many tests were skipped. */
   record(this: void, code: string, stage: Stage, failed?: string, skipped?: number): void;
   /** Opens the stage's next hint. */
@@ -43,6 +47,24 @@ function opened({ id, stages, starter }: BuildExercise, stage: Stage): Work {
   return { ...work, stage: stage.id, code: withStubs(work.code, [stage]), begun: [...work.begun, stage.id] };
 }
 
+/** The work with other code. A stage whose functions go with the old code gets its stubs again. */
+function replaced({ stages }: BuildExercise, work: Work, code: string, solved = stages.length): Work {
+  const hasFunctions = (source: string, stage: Stage): boolean => withStubs(source, [stage]) === source;
+  const unsolved = stages.slice(solved);
+  const emptied = stages.filter((stage) => hasFunctions(work.code, stage) && !hasFunctions(code, stage));
+  const without = (ids: readonly string[], lost: readonly Stage[]): readonly string[] =>
+    ids.filter((id) => !lost.some((stage) => stage.id === id));
+  const { passed, partial, begun } = work;
+  const kept = {
+    passed: without(passed, unsolved),
+    partial: partial && without(partial, unsolved),
+    begun: without(begun, [...unsolved, ...emptied]),
+  };
+  const changed = Math.max(Date.now(), work.changed + 1);
+  const isSame = sameContent(kept, { passed, partial, begun });
+  return { ...work, ...kept, code, changed, restarted: isSame ? work.restarted : changed };
+}
+
 export function createWorkStore(exercise: BuildExercise, stage: Stage): WorkStore {
   const { id } = exercise;
   /** The stored code from which this tab's code was edited. */
@@ -57,8 +79,8 @@ export function createWorkStore(exercise: BuildExercise, stage: Stage): WorkStor
     const work = store.getState();
     const stored = workIn(id);
     // Without an edit here, another tab's code is the newer one.
-    const mine =
-      stored && work.code === base ? { ...work, code: stored.code, changed: stored.changed } : work;
+    const isEdited = work.code !== base || (work.restarted ?? 0) > (stored?.changed ?? 0);
+    const mine = stored && !isEdited ? { ...work, code: stored.code, changed: stored.changed } : work;
     store.setState(saveWork(id, mine, base, 'From another tab'));
     base = mine.code;
   }
@@ -100,9 +122,11 @@ export function createWorkStore(exercise: BuildExercise, stage: Stage): WorkStor
     store,
     edit,
     save,
-    replace(code, why) {
+    replace(code, why, solved) {
       keep(store.getState().code, why);
-      edit(code);
+      typed = code;
+      store.setState(replaced(exercise, store.getState(), code, solved));
+      autosave.edited();
       save();
     },
     record(code, { id: tested, title }, failed, skipped = 0) {

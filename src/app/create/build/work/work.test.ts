@@ -9,7 +9,8 @@ import {
   unreadKeys,
 } from '../../../root/home/progress-file.ts';
 import { readCodeFile } from './code-file.ts';
-import { historyOf, keepVersions, openHints, workIn } from './saved-work.ts';
+import { type Offer, referenceOffer, starterOffer } from './OfferedCodeDialog.tsx';
+import { historyOf, importWork, keepVersions, openHints, workIn } from './saved-work.ts';
 import { createWorkStore } from './work-store.ts';
 
 const [elections, heartbeats] = raft.stages as [(typeof raft.stages)[0], (typeof raft.stages)[0]];
@@ -81,6 +82,51 @@ it('adds the stubs of a stage once, after the stage before it has passed', () =>
   expect(open().store.getState().code).toMatch(/^\/\/ mine\n[^]*function onAppendEntries/);
   saved('// without the stubs', heartbeats);
   expect(open().store.getState().code).toBe('// without the stubs');
+});
+
+const accept = ({ code, why, solved }: Offer, stage = elections): void =>
+  createWorkStore(raft, stage).replace(code!, why, solved);
+
+const codeAt = (stage: typeof elections): string => createWorkStore(raft, stage).store.getState().code;
+
+it('starts again without marks, and brings back the empty functions', () => {
+  saved('// mine', heartbeats).record('// mine', heartbeats);
+  accept(starterOffer(raft, heartbeats), heartbeats);
+  expect(workIn('raft')!.passed).toEqual([]);
+  expect(workIn('raft')!.code).toContain('function onAppendEntries(');
+  accept(starterOffer(raft, elections));
+  expect(codeAt(heartbeats)).toBe(raft.starter);
+  saved('// again').record('// again', elections);
+  expect(workIn('raft')!.passed).toEqual(['elections']);
+  expect(codeAt(heartbeats)).toContain('function onAppendEntries(');
+});
+
+it('clears the marks even if the code is the starter already', () => {
+  saved(raft.starter).record('// earlier', elections, undefined, 1);
+  accept(starterOffer(raft, elections));
+  expect(workIn('raft')!.partial).toEqual([]);
+});
+
+it('does not get the old marks back from an idle tab or an older progress file', () => {
+  const idle = saved('// mine');
+  idle.record('// mine', heartbeats);
+  const exported = workIn('raft')!;
+  accept(starterOffer(raft, elections));
+  idle.save();
+  importWork('raft', exported, []);
+  expect(workIn('raft')).toMatchObject({ code: raft.starter, passed: [] });
+  importWork('raft', { ...exported, changed: Date.now() + 1_000 }, []);
+  expect(workIn('raft')).toMatchObject({ code: '// mine', passed: ['elections', 'heartbeats'] });
+});
+
+it('keeps only the marks that a reference solution earns, and all of them for other code', () => {
+  const work = saved(heartbeats.reference);
+  work.record(heartbeats.reference, heartbeats);
+  work.replace('// an early version', 'Before a version was restored');
+  expect(workIn('raft')!.passed).toEqual(['elections', 'heartbeats']);
+  expect(codeAt(heartbeats)).toContain('function onAppendEntries(');
+  accept(referenceOffer(1, elections.reference));
+  expect(workIn('raft')!.passed).toEqual(['elections']);
 });
 
 it('lets a student go on after skipped tests, without recording a pass', () => {
