@@ -1,7 +1,7 @@
 /** Validates protocols, then the lessons that may use them, and then lectures. */
 import { statSync } from 'node:fs';
 import { dirname, relative } from '../files/paths.ts';
-import { checkLessonFile, type Course, type Totals } from './check-lesson.ts';
+import { checkLessonFile, type Course } from './check-lesson.ts';
 import { type Arguments, EXIT, InputError, UsageError } from './command.ts';
 import { checkExerciseFile } from './exercise/check-file.ts';
 import { isExerciseFile } from './exercise/exercise-file.ts';
@@ -14,6 +14,7 @@ import { guessScores, questionCounts } from './question-stats.ts';
 import { checkRecordings } from './recording/check.ts';
 import { isRecordingFile } from './recording/file-kind.ts';
 import { checkLectureFile, lecturesAmong } from './lecture-file.ts';
+import { printResult, totalInWords, type Totals } from './totals.ts';
 
 const distinct = (files: readonly string[]): readonly string[] =>
   [...new Set(files.map((file) => relative('.', file)))].sort();
@@ -27,19 +28,23 @@ async function checkProtocolFile(file: string, isReported: boolean, totals: Tota
     for (const { protocol, warnings, violations } of diagnosed) {
       for (const warning of warnings) console.log(`${warning}   (only a warning)`);
       for (const violation of violations) console.log(violation);
-      console.log(`${violations.length > 0 ? 'failed' : 'ok'}  ${protocol.id}  ${RANDOM_RUNS} random runs`);
-      totals[violations.length > 0 ? 'failed' : 'passed']++;
+      printResult(
+        totals,
+        violations.length > 0 ? 'failed' : 'ok',
+        `${protocol.id}  ${RANDOM_RUNS} random runs`,
+      );
     }
     return diagnosed.some(({ violations }) => violations.length > 0) ? EXIT.failed : EXIT.ok;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    console.log(`${error.message}\ninvalid  ${file}`);
-    totals.failed++;
+    console.log(error.message);
+    printResult(totals, 'invalid', file);
     return EXIT.invalid;
   }
 }
 
-function printTotals({ eventsPerStop, lessons, passed, failed }: Totals, args: Arguments): void {
+function printTotals(totals: Totals, args: Arguments): void {
+  const { eventsPerStop, lessons } = totals;
   const sorted = eventsPerStop.toSorted((a, b) => a - b);
   if (sorted.length > 0)
     console.log(
@@ -52,7 +57,7 @@ function printTotals({ eventsPerStop, lessons, passed, failed }: Totals, args: A
         `${strategy.padEnd(16)} ${score.toFixed(1)}% (chance ${chance.toFixed(1)}%, ${questions} questions)`,
       );
   }
-  console.log(`${passed} passed, ${failed} failed`);
+  console.log(totalInWords(totals));
 }
 
 /** The lessons among these files whose names or first bytes suggest a recording or a script. */
@@ -74,6 +79,7 @@ export async function checkFiles(args: Arguments, course: Course | undefined): P
   const paths = args.positionals.length === 0 && course ? [course.folder] : args.positionals;
   if (paths.length === 0) throw new UsageError('which files? For the current folder, run: parley check .');
   const exitCodes: number[] = [EXIT.ok];
+  const totals: Totals = { results: [], lessons: [], eventsPerStop: [] };
   const files = distinct(
     paths.flatMap((path) => {
       const stats = statSync(path, { throwIfNoEntry: false });
@@ -82,6 +88,7 @@ export async function checkFiles(args: Arguments, course: Course | undefined): P
           ? filesIn(path).filter((file) => isLessonFile(file) || isProtocolFile(file))
           : path;
       console.error(`there is no ${path}`);
+      printResult(totals, 'unreadable', path);
       exitCodes.push(EXIT.invalid);
       return [];
     }),
@@ -94,7 +101,6 @@ export async function checkFiles(args: Arguments, course: Course | undefined): P
     exitCodes.push(EXIT.invalid);
   }
 
-  const totals: Totals = { passed: 0, failed: 0, lessons: [], eventsPerStop: [] };
   const nearby = [...new Set(lessons.map(dirname))].flatMap(protocolFilesAround);
   const scripts = distinct([...files.filter((file) => !lessons.includes(file)), ...nearby]);
   refuseSubmissions(paths, scripts);
@@ -103,9 +109,8 @@ export async function checkFiles(args: Arguments, course: Course | undefined): P
       exitCodes.push(await checkProtocolFile(file, files.includes(file), totals));
       continue;
     }
-    const exitCode = await checkExerciseFile(file, args);
+    const exitCode = await checkExerciseFile(file, args, totals);
     exitCodes.push(exitCode);
-    totals[exitCode === EXIT.ok ? 'passed' : 'failed']++;
     // The project's lessons may be about it.
     if (exitCode !== EXIT.invalid && lessons.length > 0)
       exitCodes.push(await checkProtocolFile(file, false, totals));

@@ -11,6 +11,7 @@ import { questionCounts } from './question-stats.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';
 import { type Arguments, EXIT } from './command.ts';
 import type { KnownLessons } from './check-lecture.ts';
+import { printResult, type Totals } from './totals.ts';
 
 /** The built-in course, which exists only in a checkout. */
 export interface Course {
@@ -19,15 +20,6 @@ export interface Course {
   readonly syllabusIds: readonly string[];
   readonly lessons: () => KnownLessons;
   readonly onPassed: (text: string, lesson: Lesson) => void;
-}
-
-/** Accumulated over all files. */
-export interface Totals {
-  passed: number;
-  failed: number;
-  readonly lessons: Lesson[];
-  /** Only stops that have events count. */
-  readonly eventsPerStop: number[];
 }
 
 /** Returns the exit code. `name` is the path from the current folder. */
@@ -39,7 +31,8 @@ export async function checkLessonFile(
 ): Promise<number> {
   const opened = await openLesson(name);
   if (!opened.ok) {
-    console.log(`${opened.why}\nunreadable  ${name}`);
+    console.log(opened.why);
+    printResult(totals, 'unreadable', name);
     return EXIT.invalid;
   }
   if (opened.warning !== undefined) console.log(`${opened.warning}   (only a warning)`);
@@ -50,13 +43,16 @@ export async function checkLessonFile(
     console.log(`${problemLine(name, warning)}   (only a warning)`);
   if (!parsed.ok) {
     for (const problem of parsed.problems) console.log(problemLine(name, problem));
-    console.log(`unreadable  ${name}`);
+    printResult(totals, 'unreadable', name);
     return EXIT.invalid;
   }
   const { lesson } = parsed;
   totals.lessons.push(lesson);
   const protocol = await protocolCalled(lesson.protocol);
-  if (!protocol) return EXIT.invalid;
+  if (!protocol) {
+    printResult(totals, 'invalid', name);
+    return EXIT.invalid;
+  }
   const playback = checkLesson(
     lesson,
     protocol,
@@ -89,10 +85,6 @@ export async function checkLessonFile(
     for (const warning of warningsOf(lesson, protocol, playback))
       console.log(`${problemLine(name, warning)}   (only a warning)`);
   for (const problem of problems) console.log(problemLine(name, problem));
-  const wrong = claims.filter(({ holds, expected }) => holds !== expected).length;
-  totals.passed += claims.length - wrong;
-  // An action that cannot be done fails the lesson even if no claim was false.
-  totals.failed += Math.max(wrong, problems.length > 0 ? 1 : 0);
   const predictions = lesson.steps
     .flatMap(({ blocks }) => blocks)
     .filter(({ kind }) => kind === 'predict').length;
@@ -102,8 +94,10 @@ export async function checkLessonFile(
     [predictions, 'prediction'],
   ] as const;
   const summary = counts.map(([count, noun]) => `${count} ${noun}${count === 1 ? '' : 's'}`).join(', ');
-  console.log(
-    `${problems.length === 0 ? 'ok' : 'failed'}  ${lesson.id}  ${summary}${predictions > 0 ? ` (${questionCounts([lesson])})` : ''}`,
+  printResult(
+    totals,
+    problems.length === 0 ? 'ok' : 'failed',
+    `${lesson.id}  ${summary}${predictions > 0 ? ` (${questionCounts([lesson])})` : ''}`,
   );
   if (problems.length > 0) return EXIT.failed;
   const packTo = args.last('pack');

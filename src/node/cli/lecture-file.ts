@@ -20,7 +20,8 @@ import { textEnclosed } from '../../playback/links/embedded-source.ts';
 import { problemLine } from '../../course/lesson/problem.ts';
 import { readLesson } from '../../course/lesson/read.ts';
 import { checkLecture } from './check-lecture.ts';
-import { type Course, pack, type Totals } from './check-lesson.ts';
+import { type Course, pack } from './check-lesson.ts';
+import { printResult, type Totals } from './totals.ts';
 import { type Arguments, EXIT } from './command.ts';
 import { type DeckFile, type DeckOpener, decksAmong, decksBeside } from './deck-file.ts';
 import { embedImages, fileOnDisk, holdsLesson, openLesson } from './lesson-file.ts';
@@ -125,8 +126,8 @@ async function checkLectureSource(
   for (const warning of warnings) console.log(`${problemLine(name, warning)}   (only a warning)`);
   for (const problem of problems) console.log(problemLine(name, problem));
   const isOk = exitCode === EXIT.ok;
-  console.log(lecture ? `${isOk ? 'ok' : 'failed'}  ${lecture.id}  ${summary}` : `unreadable  ${name}`);
-  totals[isOk ? 'passed' : 'failed']++;
+  if (lecture) printResult(totals, isOk ? 'ok' : 'failed', `${lecture.id}  ${summary}`);
+  else printResult(totals, 'unreadable', name);
   const packTo = args.last('pack');
   return lecture && isOk && packTo !== undefined ? packLecture(text, lecture, decks, packTo) : exitCode;
 }
@@ -139,8 +140,8 @@ export async function checkLectureFile(
   course?: Course,
 ): Promise<number> {
   if (typeof lectures === 'string') {
-    console.log(`${lectures}\nunreadable  ${file}`);
-    totals.failed++;
+    console.log(lectures);
+    printResult(totals, 'unreadable', file);
     return EXIT.invalid;
   }
   const exitCodes: number[] = [];

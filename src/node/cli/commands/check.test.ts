@@ -12,9 +12,9 @@ it.each([
     'a true claim',
     claiming('S2 is follower'),
     0,
-    /^ok .* 1 step, 2 claims, 0 predictions\n2 passed, 0 failed$/m,
+    /^ok .* 1 step, 2 claims, 0 predictions\n1 passed, 0 failed$/m,
   ],
-  ['a false claim', claiming('S2 is leader'), 1, /a\.md:8:[^]*^failed [^]*^1 passed, 1 failed$/m],
+  ['a false claim', claiming('S2 is leader'), 1, /a\.md:8:[^]*^failed [^]*^0 passed, 1 failed$/m],
   [
     'an impossible action',
     '## Restart\n\nS1 restarts.\n=> restart S1\n',
@@ -37,9 +37,27 @@ it('checks every lesson of a folder once, and exits with the worst result', asyn
     '.old/c.md': good,
   });
   const { code, out } = await parley('check', folder, join(folder, 'more/b.md'));
-  expect([code, out.split('\n').at(-1)]).toEqual([1, '3 passed, 1 failed']);
+  expect([code, out.split('\n').at(-1)]).toEqual([1, '1 passed, 1 failed']);
   expect((await parley('check', join(folder, 'more'), join(folder, 'missing.md'))).code).toBe(2);
   expect((await parley('check', folderWith())).code).toBe(2);
+});
+
+it('counts one result line for each thing, whatever its kind', async () => {
+  const folder = folderWith({
+    'good.md': claiming('S2 is follower'),
+    'false.md': claiming('S2 is leader\nS3 is leader'),
+    'unknown.md': '---\nprotocol: rfat\n---\n## A\n\nText.\n',
+    'broken.zip': 'PK',
+  });
+  const { out } = await parley('check', folder, join(folder, 'broken.zip'), join(folder, 'missing.md'));
+  expect(out.match(/^\w+(?= {2})/gm)!.sort()).toEqual([
+    'failed',
+    'ok',
+    'unreadable',
+    'unreadable',
+    'unreadable',
+  ]);
+  expect(out.split('\n').at(-1)).toBe('1 passed, 4 failed');
 });
 
 it('adds ids once, and keeps the line endings', async () => {

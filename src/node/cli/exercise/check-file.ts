@@ -3,6 +3,7 @@ import { exerciseCalled } from '../../../course/exercise/index.ts';
 import { skippedInWords } from '../../../course/exercise/skipped.ts';
 import { type Arguments, EXIT } from '../command.ts';
 import { printable } from '../printable.ts';
+import { printResult, type Totals } from '../totals.ts';
 import { declaredBy, readSource } from './exercise-file.ts';
 import { settingsOf } from './options.ts';
 import { invalid, type TestResult } from './result.ts';
@@ -12,7 +13,7 @@ import { verdictOf } from './verdict.ts';
 const print = (line: string): void => console.log(printable(line));
 
 /** Returns the exit code. */
-export async function checkExerciseFile(file: string, args: Arguments): Promise<number> {
+export async function checkExerciseFile(file: string, args: Arguments, totals: Totals): Promise<number> {
   const exercise = (await exerciseCalled(declaredBy(file)!))!;
   const settings = settingsOf(exercise, args);
   const stageName = (number: number): string => `stage ${number}, ${exercise.stages[number - 1]!.title}`;
@@ -41,8 +42,10 @@ export async function checkExerciseFile(file: string, args: Arguments): Promise<
   if (status !== 'invalid') ['', `${points} of ${tests.length} points`, ...notes, ''].forEach(print);
   const summary = `${file}  ${passed} of ${settings.stages} stages with seed ${settings.seed}${skipped.length > 0 ? `, but ${skippedInWords(skipped.length)}` : ''}`;
   if (status === 'passed') {
-    print(
-      `${skipped.length > 0 ? 'partial' : 'ok'}  ${summary}; tests find bugs, but do not prove that there are none`,
+    printResult(
+      totals,
+      skipped.length > 0 ? 'partial' : 'ok',
+      `${summary}; tests find bugs, but do not prove that there are none`,
     );
     return EXIT.ok;
   }
@@ -50,6 +53,7 @@ export async function checkExerciseFile(file: string, args: Arguments): Promise<
     print(`${stageName(passed + 1)}: ${status}${test ? ` "${test}"` : ''}`);
   if (run.length > 0) ['', ...run, ''].forEach(print);
   print(`${file}${line === undefined ? '' : `:${line}`}  ${message}`);
-  print(status === 'invalid' ? `invalid  ${file}` : `failed  ${summary}`);
+  if (status === 'invalid') printResult(totals, 'invalid', file);
+  else printResult(totals, 'failed', summary);
   return status === 'invalid' ? EXIT.invalid : EXIT.failed;
 }
