@@ -63,6 +63,27 @@ test('a lesson’s copy opens at the current stop, follows its preview, and can 
   await expect(page.getByRole('textbox', { name: 'Lesson source' })).toBeFocused();
 });
 
+test('Find keeps the focus when the first check ends', async ({ page }) => {
+  await page.goto('./');
+  // Holds back what is sent to the worker that checks the lesson.
+  await page.evaluate(() => {
+    const send = Reflect.get(Worker.prototype, 'postMessage');
+    Worker.prototype.postMessage = function (text: unknown) {
+      addEventListener('check', () => Reflect.apply(send, this, [text]), { once: true });
+    };
+    location.hash = '#/write/raft-figure-8/three/crash-s5';
+  });
+  await expect(page.getByRole('textbox', { name: 'Lesson source' })).toBeVisible();
+  await page.keyboard.press('ControlOrMeta+f');
+  await page.keyboard.type('S5');
+  await expect(async () => {
+    await page.evaluate(() => dispatchEvent(new Event('check')));
+    await expect(page.locator('.write-figure')).toBeVisible({ timeout: 1000 });
+  }).toPass();
+  await page.keyboard.type(' moves');
+  await expect(page.getByRole('textbox', { name: 'Find' })).toHaveValue('S5 moves');
+});
+
 test('on a phone, a button searches the code of an exercise', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#/build/raft');

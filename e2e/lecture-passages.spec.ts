@@ -80,7 +80,9 @@ test('two passages are trimmed and reworded, presented, exported and opened agai
   expect(mistakes).toEqual([]);
 });
 
-test('the editor’s copy takes the passage’s place, with its sentences, and leads back', async ({ page }) => {
+test('the editor changes the passage, with its sentences, and leads back to where Undo reaches it', async ({
+  page,
+}) => {
   await addToNewLecture(page, 'figure 8');
   await page
     .locator('[data-demo=figure-8]')
@@ -100,6 +102,9 @@ test('the editor’s copy takes the passage’s place, with its sentences, and l
   await page.goto(page.url().replace(/present.*/, 'edit'));
   await expect(itemTitles(page)).toHaveCount(1);
   await expect(page.getByRole('group', { name: 'Stops to show: 5 of 10' })).toBeVisible();
+  await expect(page.locator('.builder-item')).toContainText('Edited');
+  await button(page, 'Undo').click();
+  await expect(field(page, 'Sentence 6')).toHaveValue('Mine.');
 });
 
 test('a ready-made lecture is edited in a copy, at the same stop', async ({ page }) => {

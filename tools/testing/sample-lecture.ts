@@ -41,11 +41,15 @@ class CheckWorker extends EventTarget {
   terminate(): void {}
 }
 
-/** It installs the fake clock, so that the lesson's check cannot time out on a busy machine. */
-export function loadSampleLecture(): Promise<LoadedLecture> {
+/** It installs the fake clock, so that a lesson's check cannot time out on a busy machine. */
+export function stubLessonChecks(): void {
   fakeTime();
   vi.stubGlobal('Worker', CheckWorker);
   vi.stubGlobal('document', Object.assign(new EventTarget(), { querySelector: () => null }));
+}
+
+export function loadSampleLecture(): Promise<LoadedLecture> {
+  stubLessonChecks();
   return prepareLecture('week-1', {
     ...parseLecture(SAMPLE_LECTURE).lecture!,
     lessons: { sample: SAMPLE_LESSON },

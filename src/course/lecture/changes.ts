@@ -12,7 +12,7 @@ import { CURRENT_RELEASE } from '../compat/version.ts';
 import { listInWords } from '../../engine/words.ts';
 import { DEMO_PREFIX } from '../lesson/ids/id.ts';
 import { withItemChanged, withoutItem } from './edits.ts';
-import { isFromLesson, type Lecture, type LectureItem } from './lecture.ts';
+import { isFromLesson, type ItemKind, type Lecture, type LectureItem } from './lecture.ts';
 import { lacksRelease } from './releases.ts';
 import { findStep, type LessonLibrary } from './targets.ts';
 
@@ -92,6 +92,9 @@ async function currentOutline(
   return spanned(lesson.steps, index, currentEnd(item)?.split('/')[0]);
 }
 
+const playsPlace = (item: LectureItem, kind: ItemKind, place: string): boolean =>
+  item.kind === kind && item.edited === undefined && currentPlace(item) === place;
+
 async function changeOf(
   { items }: Lecture,
   index: number,
@@ -102,6 +105,8 @@ async function changeOf(
     const says = await bothReadings(item);
     return says === undefined ? undefined : { index, says };
   }
+  // An update would discard the lecturer's own version.
+  if (item.edited !== undefined) return undefined;
   const { id, kind, target, release = CURRENT_RELEASE } = item;
   if (compareReleases(release, CURRENT_RELEASE) > 0)
     return {
@@ -113,7 +118,7 @@ async function changeOf(
   // What today's course lacks has no update.
   const now = then && (await currentOutline(item, library).catch(() => undefined));
   if (!now) return undefined;
-  const twin = items.findIndex((other) => other.kind === kind && currentPlace(other) === currentPlace(item));
+  const twin = items.findIndex((other) => playsPlace(other, kind, currentPlace(item)));
   const isMerged = twin < index && items[twin]!.target !== target;
   const changes = [
     ...differences(then, now),
@@ -162,9 +167,7 @@ export function withAccepted(lecture: Lecture, changes: readonly StepChange[]): 
   for (const { accepted, isRedundant } of changes) {
     const old = changed.items.find(({ id }) => id === accepted?.id);
     if (!accepted || !old) continue;
-    const heir = isRedundant
-      ? changed.items.find((one) => one.kind === old.kind && currentPlace(one) === accepted.target)!
-      : old;
+    const heir = isRedundant ? changed.items.find((one) => playsPlace(one, old.kind, accepted.target))! : old;
     const was = [...new Set([heir.was, old.was, `${old.target}@${old.release}`])].filter(Boolean).join();
     changed =
       heir === old

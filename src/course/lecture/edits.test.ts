@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { withItemMoved, withItemsAt, withLessonsRenamed } from './edits.ts';
-import { emptyLecture, type Lecture, lessonsUsedBy, newItem } from './lecture.ts';
+import { withItemMoved, withItemsAt, withLessons } from './edits.ts';
+import { emptyLecture, type Lecture, newItem } from './lecture.ts';
 
 const slides = (ids: string) => ids.split(' ').map((id) => ({ ...newItem('slide'), id }));
 const three = { ...emptyLecture('week'), items: slides('a b c') };
@@ -24,9 +24,12 @@ it('moves an item in either direction, but not off the list', () => {
     expect(withItemMoved(three, id, to)).toBe(three);
 });
 
-it('renames a lesson in its steps and its text, and nowhere else', () => {
-  const items = [newItem('step', 'a/a'), newItem('step', 'ab/c'), newItem('practice', 'a/1')];
-  const renamed = withLessonsRenamed({ ...three, items, lessons: { a: 'text' } }, new Map([['a', 'z']]));
-  expect(renamed.items.map(({ target }) => target)).toEqual(['z/a', 'ab/c', 'a/1']);
-  expect([renamed.lessons, lessonsUsedBy(renamed)]).toEqual([{ z: 'text' }, ['z', 'ab']]);
+it('adds copies of lessons, and replaces only one that no item plays', () => {
+  const lecture = { ...three, items: [newItem('step', 'a/one')], lessons: { a: 'played', b: 'left over' } };
+  expect(withLessons(lecture, { a: 'new', b: 'new', c: 'new' }).lessons).toEqual({
+    a: 'played',
+    b: 'new',
+    c: 'new',
+  });
+  expect(withLessons(lecture, { a: 'new' })).toBe(lecture);
 });

@@ -1,5 +1,5 @@
 /** Changes to the list of items. */
-import { derivedId, freeId, type Lecture, type LectureItem } from './lecture.ts';
+import { derivedId, freeId, type Lecture, type LectureItem, lessonsUsedBy } from './lecture.ts';
 
 /** Inserts items at an index, each with an id that is not yet taken. */
 export function withItemsAt(lecture: Lecture, index: number, added: readonly LectureItem[]): Lecture {
@@ -29,14 +29,11 @@ export const withoutItem = (lecture: Lecture, id: string): Lecture => ({
   items: lecture.items.filter((item) => item.id !== id),
 });
 
-/** Follows lessons that were imported under other ids. */
-export function withLessonsRenamed(lecture: Lecture, ids: ReadonlyMap<string, string>): Lecture {
-  const renamed = (id: string): string => ids.get(id) ?? id;
-  return {
-    ...lecture,
-    items: lecture.items.map((item) =>
-      item.kind === 'step' ? { ...item, target: item.target.replace(/^[^/]+/, renamed) } : item,
-    ),
-    lessons: Object.fromEntries(Object.entries(lecture.lessons).map(([id, text]) => [renamed(id), text])),
-  };
+/** Adds copies of own lessons. A lesson that items already play stays as it is. */
+export function withLessons(lecture: Lecture, lessons: Lecture['lessons'] = {}): Lecture {
+  const played = lessonsUsedBy(lecture).filter((id) => Object.hasOwn(lecture.lessons, id));
+  const added = Object.entries(lessons).filter(([id]) => !played.includes(id));
+  return added.length === 0
+    ? lecture
+    : { ...lecture, lessons: { ...lecture.lessons, ...Object.fromEntries(added) } };
 }

@@ -52,7 +52,7 @@ it.each([
 });
 
 it.each([
-  [sample.replace('lecture: 1', 'lecture: 5'), 2, 'newer Parley'],
+  [sample.replace('lecture: 1', 'lecture: 6'), 2, 'newer Parley'],
   [`${HEAD}## A\n\`\`\`\n## B`, 5, 'never closed'],
   [HEAD + '## A\n'.repeat(501), 504, 'at most 500 items'],
   [HEAD + 'x'.repeat(250_000), 1, 'at most 250000 characters'],

@@ -1,10 +1,11 @@
 /** A lecture as plain JSON. Its text stays Markdown, so that an error in one slide cannot damage the others. */
 import { CURRENT_RELEASE } from '../compat/version.ts';
+import { digest } from '../lesson/ids/digest.ts';
 import { idFrom } from '../lesson/ids/id.ts';
 import { questionBlocksIn } from './question-blocks.ts';
 
 /** The highest value of `lecture:` in the front matter that can be read. */
-export const FORMAT_VERSION = 4;
+export const FORMAT_VERSION = 5;
 
 export const MAX_ITEMS = 500;
 
@@ -36,6 +37,8 @@ export interface LectureItem {
   readonly to?: string | undefined;
   /** The sentences of a passage that the lecturer has changed, as lines of `STEP/STOP: sentence`. */
   readonly reworded?: string | undefined;
+  /** The lecturer's version of the target's lesson or demonstration, in Markdown. Its questions keep the target's names. */
+  readonly edited?: string | undefined;
   /** Empty for the title of the target. */
   readonly title: string;
   /** The planned time. Default: that of the target. */
@@ -61,7 +64,7 @@ export interface Lecture {
   readonly items: readonly LectureItem[];
   /** The addresses of `[label]: address` lines by lowercase label. Images are stored here as data URLs. */
   readonly definitions: Readonly<Record<string, string>>;
-  /** The Markdown of lessons that are not part of the course, by the id that items use. */
+  /** The Markdown of lessons that are not part of the course, as they were when they were added, by the id that items use. */
   readonly lessons: Readonly<Record<string, string>>;
 }
 
@@ -89,7 +92,8 @@ export const emptyLecture = (id: string): Lecture => ({
 });
 
 /** The format version that introduced what an item uses. */
-export function itemVersionOf({ kind, layout, text, from, to, reworded }: LectureItem): number {
+export function itemVersionOf({ kind, layout, text, from, to, reworded, edited }: LectureItem): number {
+  if (edited !== undefined) return 5;
   if ((from ?? to ?? reworded) !== undefined) return 4;
   if (kind === 'demo') return 3;
   return kind === 'page' || layout !== undefined || questionBlocksIn(text).length > 0 ? 2 : 1;
@@ -123,7 +127,10 @@ export const derivedId = ({ kind, target, title }: Omit<LectureItem, 'id'>): str
     ? `page-${/\/(\d+)$/.exec(target)?.[1] ?? 1}`
     : idFrom(isFromLesson(kind) || kind === 'practice' ? target : title) || kind;
 
+/** The id of a lecture whose file states none. */
+export const idOfTitle = (title: string): string => idFrom(title) || `lecture-${digest(title, 6)}`;
+
 /** The ids of the lessons that a lecture takes steps from. */
-export const lessonsUsedBy = ({ items }: Lecture): readonly string[] => [
+export const lessonsUsedBy = ({ items }: Pick<Lecture, 'items'>): readonly string[] => [
   ...new Set(items.filter(({ kind }) => kind === 'step').map(({ target }) => target.split('/')[0]!)),
 ];

@@ -9,6 +9,7 @@ const FIELDS = [
   'from',
   'to',
   'reworded',
+  'edited',
   'title',
   'seconds',
   'layout',

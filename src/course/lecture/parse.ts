@@ -2,7 +2,6 @@
 import { isSeq } from 'yaml';
 import { isId } from '../../engine/spelling.ts';
 import { extractImages } from '../lesson/files/image-data.ts';
-import { digest } from '../lesson/ids/digest.ts';
 import { idFrom } from '../lesson/ids/id.ts';
 import { limits, megabytes } from '../lesson/limits.ts';
 import { splitFrontMatter } from '../lesson/parser/frontmatter-text.ts';
@@ -16,6 +15,7 @@ import {
   emptyLecture,
   FORMAT_VERSION,
   freeId,
+  idOfTitle,
   isFromLesson,
   type Lecture,
   type LectureItem,
@@ -153,7 +153,7 @@ function readHead(yaml: string, firstLine: number, report: Report): FrontMatter 
     version,
     release:
       release === undefined ? undefined : readRelease(release, entries.get('release')!.line, 1, report),
-    id: idFrom(id ?? title) || `lecture-${digest(title, 6)}`,
+    id: idFrom(id ?? '') || idOfTitle(title),
     title,
     description: read('description') ?? '',
     ...optional('author'),

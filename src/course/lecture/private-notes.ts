@@ -184,7 +184,12 @@ export const withoutNotes = (lecture: Lecture): Lecture => ({
   ...lecture,
   items: lecture.items.map((item) => {
     const { text } = splitNotes(item.text);
-    return { ...item, text: canAsk(item.kind) ? text : withoutQuestions(text), notes: '' };
+    return {
+      ...item,
+      text: canAsk(item.kind) ? text : withoutQuestions(text),
+      notes: '',
+      ...(item.edited !== undefined && { edited: lessonWithoutNotes(item.edited) }),
+    };
   }),
   lessons: Object.fromEntries(
     Object.entries(lecture.lessons).map(([id, text]) => [id, lessonWithoutNotes(text)]),

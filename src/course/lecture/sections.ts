@@ -11,8 +11,11 @@ import {
   isUnderlined,
 } from './boundaries.ts';
 import { isItemHeading, readItemHeading } from './heading.ts';
-import { type Lecture, type LectureItem, newItem } from './lecture.ts';
+import { isFromLesson, type Lecture, type LectureItem, newItem } from './lecture.ts';
 import type { DividedLine } from './private-notes.ts';
+
+/** Names the fenced block that holds an item's `edited` text. */
+export const EDITED_PASSAGE = 'edited-passage';
 
 /** Lines count from 1. */
 type NumberedLine = DividedLine & { readonly line: number };
@@ -121,11 +124,33 @@ export function readSections(
     return 1;
   }
 
+  /** The text is that between the fences in these two lines. */
+  function readEditedPassage(opening: number, closing: number): void {
+    const last = sections.at(-1);
+    if (!last || waiting || !isFromLesson(last.item.kind) || last.item.edited !== undefined)
+      report(
+        opening + 1,
+        1,
+        'this edited passage belongs to no item',
+        'put it below a heading of its own that has step= or demo=',
+      );
+    else {
+      const edited = restore(texts.slice(opening + 1, closing).join('\n'));
+      sections[sections.length - 1] = { ...last, item: { ...last.item, edited } };
+    }
+  }
+
   let syntaxEnd = 0;
+  let fenceStart = 0;
   for (const [i, divided] of lines.entries()) {
     const { text = '', ...hidden } = divided;
     const before = fence;
     fence = fenceAfter(fence, text);
+    if (!before) fenceStart = i;
+    if ((before ?? fence)?.info === EDITED_PASSAGE) {
+      if (!fence) readEditedPassage(fenceStart, i);
+      continue;
+    }
     const lesson = /^lesson +#?([a-z\d-]+)$/.exec((before ?? fence)?.info ?? '')?.[1];
     if (lesson !== undefined) {
       if (fence) lessons.set(lesson, before ? `${lessons.get(lesson)!}${restore(text)}\n` : '');

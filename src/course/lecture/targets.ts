@@ -28,6 +28,20 @@ export async function findStep<L extends TimedLesson>(
   return { lesson, index, seconds: Math.round(budgets(lesson)[index]!) };
 }
 
+/** The index of an item's first step in the lecturer's version of its lesson. */
+export function findEditedStep(
+  { target }: Pick<LectureItem, 'target'>,
+  steps: readonly { readonly id: string }[],
+): number {
+  const [, step = ''] = target.slice(0, 200).split('/');
+  const index = steps.findIndex(({ id }) => id === step);
+  if (index < 0)
+    throw new Error(
+      `its edited text no longer has the step "${step}"; write {#${step}} in the heading of the first step to show`,
+    );
+  return index;
+}
+
 export function findProblem(target: string): { readonly kind: KindId; readonly seed: number } {
   const [kind = '', number = '1'] = target.slice(0, 200).split('/');
   if (!isKindId(kind))

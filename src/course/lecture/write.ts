@@ -9,6 +9,7 @@ import { formatVersionOf, type Lecture, type LectureItem, lessonsUsedBy } from '
 import { refersTo, splitNotes } from './private-notes.ts';
 import { commonRelease } from './releases.ts';
 import { rewordingBlock } from './rewording.ts';
+import { EDITED_PASSAGE } from './sections.ts';
 
 /** Keeps text from affecting other items: its headings become subheadings, rules go, and an open fence is closed. */
 function contained(text: string): string {
@@ -32,16 +33,17 @@ function writeItem(item: LectureItem, release: string | undefined): string {
   const { text, notes: inText } = splitNotes(item.text);
   const notes = `${inText}\n\n${item.notes}`.trim();
   const quote = notes && `[!speaker]\n${notes}`.replace(/^/gm, '> ').replace(/^> $/gm, '>');
-  return [writeItemHeading(item, release), rewordingBlock(item.reworded), contained(text), quote]
+  const edited = item.edited !== undefined && fenced(EDITED_PASSAGE, item.edited);
+  return [writeItemHeading(item, release), rewordingBlock(item.reworded), contained(text), quote, edited]
     .filter(Boolean)
     .join('\n\n');
 }
 
-function writeLesson(id: string, markdown: string): string {
+function fenced(info: string, markdown: string): string {
   const fence = '`'.repeat(
     (markdown.match(/`{4,}/g) ?? []).reduce((most, run) => Math.max(most, run.length), 3) + 1,
   );
-  return `${fence}lesson ${id}\n${markdown.trimEnd()}\n${fence}`;
+  return `${fence}${info}\n${markdown}\n${fence}`;
 }
 
 /** The text of the file. Images and lessons that no item uses are left out. */
@@ -71,7 +73,7 @@ export function writeLecture(lecture: Lecture): string {
     ...items,
     ...lessonsUsedBy(lecture)
       .filter((one) => Object.hasOwn(lessons, one))
-      .map((one) => writeLesson(one, lessons[one]!)),
+      .map((one) => fenced(`lesson ${one}`, lessons[one]!.trimEnd())),
     ...[...used, ...indirect].map(([label, url]) => `[${label}]: ${url}`),
   ].join('\n\n')}\n`;
 }

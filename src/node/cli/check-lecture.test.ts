@@ -41,6 +41,19 @@ it('checks the claims of a contained lesson', async () => {
   expect((await check(body.replace('S1 is leader', 'S2 is leader'))).exitCode).toBe(EXIT.failed);
 });
 
+it('checks the claims and the first step of an edited passage', async () => {
+  const body = `## {step=raft-log-repair/the-first-step time=3m}\n~~~edited-passage\n${readFileSync('src/app/create/editor/gallery/empty.md', 'utf8')}~~~`;
+  const errorsIn = async (text: string) => (await check(text)).problems.map(({ message }) => message);
+  expect(await check(body)).toMatchObject({ exitCode: EXIT.ok, summary: '1 item, 3 minutes' });
+  expect(await errorsIn(body.replace('S1 is leader', 'S2 is leader'))).toEqual([
+    expect.stringContaining('of its edited passage'),
+  ]);
+  expect(await errorsIn(body.replace('the-first-step', 'probe'))).toEqual([
+    expect.stringContaining('write {#probe}'),
+  ]);
+  expect(await errorsIn(body.replace(/\{.*/, 'A slide'))).toEqual(['this edited passage belongs to no item']);
+});
+
 it('names the line of a missing image tag, and accepts a question on a slide', async () => {
   const file = readFileSync('e2e/fixtures/lectures/other-slide-habits.md', 'utf8');
   const { lecture, problems, warnings } = await checkLecture(file, new Map());

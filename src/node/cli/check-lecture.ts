@@ -20,7 +20,7 @@ import { didYouMean } from '../../engine/spelling.ts';
 import { parseLecture } from '../../course/lecture/parse.ts';
 import type { ItemSection } from '../../course/lecture/sections.ts';
 import { readSlideText } from '../../course/lecture/slide-text.ts';
-import { findProblem, findStep, type LessonLibrary } from '../../course/lecture/targets.ts';
+import { findEditedStep, findProblem, findStep, type LessonLibrary } from '../../course/lecture/targets.ts';
 import { assertDemoId } from '../../course/lesson/course/demo.ts';
 import { DEMO_PREFIX } from '../../course/lesson/ids/id.ts';
 import { inOrder, type Problem, problemAt } from '../../course/lesson/problem.ts';
@@ -43,9 +43,8 @@ export interface CheckedLecture {
   readonly exitCode: number;
 }
 
-async function embeddedLesson(id: string, markdown: string): Promise<LessonOutline> {
-  const failure = ({ line, message }: Problem): Error =>
-    new Error(`in line ${line} of the lesson "${id}": ${message}`);
+async function embeddedLesson(name: string, markdown: string): Promise<LessonOutline> {
+  const failure = ({ line, message }: Problem): Error => new Error(`in line ${line} of ${name}: ${message}`);
   const parsed = await readLesson(markdown);
   if (!parsed.ok) throw failure(parsed.problems[0]!);
   const { lesson } = parsed;
@@ -60,7 +59,8 @@ function libraryOf({ lessons }: Lecture, known: KnownLessons): LessonLibrary<Les
   return {
     ids: [...known.keys(), ...Object.keys(lessons)],
     async load(id) {
-      if (!loaded.has(id)) loaded.set(id, known.get(id)?.() ?? (await embeddedLesson(id, lessons[id]!)));
+      if (!loaded.has(id))
+        loaded.set(id, known.get(id)?.() ?? (await embeddedLesson(`the lesson "${id}"`, lessons[id]!)));
       return loaded.get(id)!;
     },
   };
@@ -88,6 +88,13 @@ async function checkTarget(
   const { kind, target } = item;
   const lessons = { ...library, ids: library.ids.filter((id) => !id.startsWith(DEMO_PREFIX)) };
   const released = isFromLesson(kind) && (await releasedOutline(item));
+  const demos = library.ids.flatMap((id) => (id.startsWith(DEMO_PREFIX) ? id.slice(DEMO_PREFIX.length) : []));
+  if (kind === 'demo' && !released) assertDemoId(target, demos);
+  if (item.edited !== undefined) {
+    const lesson = await embeddedLesson('its edited passage', item.edited);
+    if (kind === 'demo') return checkPassage(item, lesson);
+    return checkPassage(item, lesson, lesson.steps[findEditedStep(item, lesson.steps)]!.id);
+  }
   if (released) {
     if ((item.from ?? item.to ?? item.reworded) !== undefined)
       warn(
@@ -99,11 +106,7 @@ async function checkTarget(
     const { lesson, index } = await findStep(item, lessons);
     return checkPassage(item, lesson, lesson.steps[index]!.id);
   }
-  if (kind === 'demo') {
-    const ids = library.ids.flatMap((id) => (id.startsWith(DEMO_PREFIX) ? id.slice(DEMO_PREFIX.length) : []));
-    assertDemoId(target, ids);
-    return checkPassage(item, await library.load(DEMO_PREFIX + target));
-  }
+  if (kind === 'demo') return checkPassage(item, await library.load(DEMO_PREFIX + target));
   if (kind === 'practice') findProblem(target);
   if (kind === 'lab') {
     const { warnings, isFaulty } = await openLabMoment(target, protocolCalled);

@@ -1,5 +1,5 @@
 /** The lesson editor: source, findings and live preview. */
-import { type ReactElement, useCallback, useEffect, useRef, useState } from 'react';
+import { type ReactElement, type RefObject, useCallback, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { titleIn } from '../../../course/lesson/files/title.ts';
 import { messageOf } from '../../../engine/words.ts';
@@ -17,26 +17,28 @@ import { Findings } from './Findings.tsx';
 import { Preview } from './Preview.tsx';
 import { TextPane } from './TextPane.tsx';
 import { addIdsIn } from './add-ids.ts';
-import { createEditedLesson } from './edited-lesson.ts';
+import type { EditedLesson } from './edited-lesson.ts';
 import type { Editor } from './editor.ts';
 import { saveFile } from '../../parts/own-lessons/files.ts';
 import { imageEdit, isImageFile } from './image-files.ts';
 import { importFiles, importWarning } from './import-files.ts';
-import type { OwnLesson } from '../../parts/own-lessons/own-lessons.ts';
 import { exportHtml } from '../../parts/own-lessons/single-file.ts';
 import { stopAtLine, stopCalled } from './stop-lines.ts';
 import { useControlKey } from './useControlKey.ts';
 import { DROP_HINT, useFileDrop } from './useFileDrop.ts';
 import { useLessonCheck } from './useLessonCheck.ts';
+import './editor.css';
 
 export interface EditorPageProps {
-  readonly own: OwnLesson;
+  readonly edited: EditedLesson;
+  /** The lecture that the text is a passage of, with the address of that item in the builder. */
+  readonly lecture?: { readonly key: string; readonly title: string; readonly address: string };
   /** The ids of the stop to open at. */
   readonly step?: string | undefined;
   readonly stop?: string | undefined;
   /** What to say about where the text comes from. */
   readonly origin?: string | undefined;
-  /** Called with imported text, which becomes a new lesson. */
+  /** Called with imported text. */
   readonly onImported: (markdown: string) => void;
 }
 
@@ -46,31 +48,62 @@ interface StatusMessage {
   readonly says: string;
 }
 
-export function EditorPage({ own, step, stop, origin, onImported }: EditorPageProps): ReactElement {
-  const [{ store, edit: setText, saveNow, watchPage }] = useState(() => createEditedLesson(own));
+/** Whether the user has pressed a key or a pointer since the page opened. */
+function useHasBegun(): RefObject<boolean> {
+  const hasBegun = useRef(false);
+  useEffect(() => {
+    const listeners = new AbortController();
+    for (const type of ['keydown', 'pointerdown'])
+      addEventListener(type, () => (hasBegun.current = true), { capture: true, signal: listeners.signal });
+    return () => listeners.abort();
+  }, []);
+  return hasBegun;
+}
+
+export function EditorPage({
+  edited,
+  lecture,
+  step,
+  stop,
+  origin,
+  onImported,
+}: EditorPageProps): ReactElement {
+  const { store, undo, edit: setText, saveNow, watchPage } = edited;
+  const [opened] = useState(store.getState);
   const { id, text, status } = useStore(store);
   useEffect(() => watchPage(), [watchPage]);
   const [line, setLine] = useState(1);
   const [tab, setTab] = useState<'text' | 'preview'>('text');
   const [news, setNews] = useState<StatusMessage | undefined>(() => {
-    const says = origin ?? importWarning(own.markdown);
+    const says = origin ?? importWarning(opened.text);
     return says === '' ? undefined : { tone: 'plain', says };
   });
   const editor = useRef<Editor>(undefined);
   const { outcome, isReading, good } = useLessonCheck(text);
   const title = titleIn(text) ?? 'Untitled';
-  useTitle(`${title} · Write a lesson`);
+  useTitle(`${title} · ${lecture?.title ?? 'Write a lesson'}`);
 
   useEffect(() => {
     if (outcome && !isReading)
       editor.current?.mark(outcome.problems, [...(outcome.notices ?? []), ...outcome.hints]);
   }, [outcome, isReading]);
 
+  // Another tab or a dropped file may change a passage.
+  useEffect(
+    () =>
+      store.subscribe((now, before) => {
+        if (now.text !== before.text && now.text !== editor.current?.text())
+          editor.current?.replace(now.text);
+      }),
+    [store],
+  );
+
   // The stops are known only after the first check. Whoever has begun to work by then is left in place.
-  const opening = good?.version === 1 && good.text === own.markdown && stopCalled(good.stops, step, stop);
+  const hasBegun = useHasBegun();
+  const opening = good?.version === 1 && good.text === opened.text && stopCalled(good.stops, step, stop);
   useEffect(() => {
-    if (opening && editor.current?.line() === 1) editor.current.goTo(...opening.words);
-  }, [opening]);
+    if (opening && !hasBegun.current) editor.current?.goTo(...opening.words);
+  }, [opening, hasBegun]);
   const followPreview = (index: number): void => {
     if (good?.text === text && index !== stopAtLine(good.stops, line))
       editor.current?.reveal(...good.stops[index]!.words);
@@ -118,10 +151,10 @@ export function EditorPage({ own, step, stop, origin, onImported }: EditorPagePr
     }
   };
   const isTrue = outcome?.problems.length === 0 && !isReading;
-  const lecture = lectureEditing(id);
+  const back = lectureEditing(id) ?? lecture?.address;
   const show = async (): Promise<void> => {
     await saveNow();
-    if (lecture !== undefined) return window.location.assign(lecture);
+    if (back !== undefined) return window.location.assign(back);
     present(true, true);
     // Whoever has come from a stop wants to see the change, and not the beginning.
     const at = step === undefined ? undefined : good?.stops[stopAtLine(good.stops, line)];
@@ -161,7 +194,7 @@ export function EditorPage({ own, step, stop, origin, onImported }: EditorPagePr
         disabled={!isTrue}
         title={isTrue ? undefined : 'Fix the errors first.'}
       >
-        {lecture === undefined ? 'Present' : 'Back to the lecture'}
+        {back === undefined ? 'Present' : 'Back to the lecture'}
       </Button>
     </>
   );
@@ -170,8 +203,8 @@ export function EditorPage({ own, step, stop, origin, onImported }: EditorPagePr
     <div className="write" data-tab={tab}>
       <Header
         crumbs={[
-          <a key="write" href="#/write">
-            Write
+          <a key="up" href={lecture?.address ?? '#/write'}>
+            {lecture?.title ?? 'Write'}
           </a>,
           title,
         ]}
@@ -192,8 +225,8 @@ export function EditorPage({ own, step, stop, origin, onImported }: EditorPagePr
           {actions}
         </div>
         <TextPane
-          text={own.markdown}
-          undo={own.undo}
+          text={opened.text}
+          undo={undo}
           onText={(typed) => setText(typed, () => editor.current?.undo())}
           onLine={setLine}
           onImages={addImages}
@@ -209,13 +242,15 @@ export function EditorPage({ own, step, stop, origin, onImported }: EditorPagePr
               {news.says}
             </Notice>
           )}
-          {status !== 'refused' && <BackupOffer id={id} subject="this lesson" />}
+          {status !== 'refused' && (
+            <BackupOffer id={lecture?.key ?? id} subject={lecture ? 'this lecture' : 'this lesson'} />
+          )}
           {status === 'refused' && (
             <Notice tone="gold">
               This browser’s storage is full or blocked. Save the lesson as a file before you leave.
             </Notice>
           )}
-          {id !== own.id && (
+          {id !== opened.id && (
             <Notice tone="gold">
               This lesson was also changed in another window. Your version is now a separate lesson.
             </Notice>

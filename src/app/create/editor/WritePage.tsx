@@ -5,6 +5,7 @@ import { LoadFailureNotice, Loading } from '../../../views/ui/lazy.tsx';
 import { type RouteOf, writeRoute } from '../../../playback/links/route.ts';
 import { EditorPage } from './EditorPage.tsx';
 import { StartPage } from './StartPage.tsx';
+import { createEditedLesson, type EditedLesson } from './edited-lesson.ts';
 import { lessonToEdit } from './lesson-to-edit.ts';
 import { LESSON_NOT_FOUND, saveLesson, newId, type OwnLesson } from '../../parts/own-lessons/own-lessons.ts';
 import './editor.css';
@@ -12,7 +13,7 @@ import './editor.css';
 const OTHER_EDITION = 'This is a copy of today’s edition, which may differ from the one that you came from.';
 
 export function WritePage({ own: id, step, stop }: Omit<RouteOf<'write'>, 'page'>): ReactElement {
-  const [own, setOwn] = useState<OwnLesson | 'none' | 'failed'>();
+  const [own, setOwn] = useState<EditedLesson | 'none' | 'failed'>();
   useEffect(() => {
     if (id === undefined) return;
     let isCurrent = true;
@@ -21,7 +22,7 @@ export function WritePage({ own: id, step, stop }: Omit<RouteOf<'write'>, 'page'
       // A reload must open this copy instead of making another.
       if (mine && mine.id !== id)
         history.replaceState(null, '', writeRoute({ page: 'write', own: mine.id, step, stop }));
-      setOwn(mine ?? 'none');
+      setOwn(mine ? createEditedLesson(mine) : 'none');
     };
     lessonToEdit(id).then(open, () => isCurrent && setOwn('failed'));
     return () => {
@@ -53,7 +54,7 @@ export function WritePage({ own: id, step, stop }: Omit<RouteOf<'write'>, 'page'
     );
   if (!own) return <Loading />;
   const origin = editionIn(id) && OTHER_EDITION;
-  return <EditorPage {...{ own, step, stop, origin }} onImported={bring} />;
+  return <EditorPage edited={own} {...{ step, stop, origin }} onImported={bring} />;
 }
 
 /** Creates a new lesson from the text, even if the browser cannot save it. */

@@ -17,6 +17,8 @@ const PAUSE = 700;
 export interface EditedLesson extends Pick<Autosave, 'saveNow' | 'watchPage'> {
   /** `id` changes after a conflict. */
   readonly store: StoreApi<{ readonly id: string; readonly text: string; readonly status: SaveStatus }>;
+  /** The editor's undo history when it was last closed. */
+  readonly undo?: unknown;
   /** `undoHistory` is called at the next save, which stores its result with the text. */
   edit(this: void, text: string, undoHistory: () => unknown): void;
 }
@@ -73,6 +75,7 @@ export function createEditedLesson(own: OwnLesson): EditedLesson {
 
   return {
     store,
+    undo: own.undo,
     saveNow,
     watchPage,
     edit(text, currentHistory) {

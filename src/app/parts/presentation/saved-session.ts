@@ -13,15 +13,21 @@ import {
   sharedPresentation,
   type Votes,
 } from './presentation.ts';
-import { LECTURE_PREFIX } from './sequence.ts';
+import { LECTURE_PREFIX, wholeItemId } from './sequence.ts';
 
 /** For each key of `votes`, the name of the question followed by the ids of its options. */
 export const ballotsSchema = v.record(v.string(), v.array(short(300)));
 type Ballots = v.InferOutput<typeof ballotsSchema>;
 
 /** The questions of a lecture come from several lessons, so their ids are unique only within an item. */
-const ballotName = ({ id, steps }: Lesson, { name, step }: Question): string =>
-  id.startsWith(LECTURE_PREFIX) ? `${name}/${steps[step]!.id}` : name;
+const ballotName = ({ id, steps }: Lesson, { name, step, prediction }: Question): string =>
+  id.startsWith(LECTURE_PREFIX) ? `${prediction.id!}/${wholeItemId(steps[step]!.id)}` : name;
+
+/** Up to 1.3.0, such a name began with the lecture's address, and ended with the item's part. */
+const currentBallotName = (name: string): string =>
+  name.startsWith(LECTURE_PREFIX)
+    ? name.replace(/^[^/]*\/([^/]*)\/([^.]*).*/, '$1/$2')
+    : currentQuestion(name);
 
 export const ballotsOf = (lesson: Lesson): Ballots =>
   Object.fromEntries(
@@ -35,6 +41,8 @@ const schema = v.object({
   /** 1 in 4cb0802, which called the blackout `cloth`. */
   v: v.picklist([1, 3]),
   lesson: short(200),
+  /** Its `presentedId`. Absent up to 1.3.0. */
+  presented: v.optional(short(200)),
   ballots: v.optional(ballotsSchema),
   /** The planned seconds up to the end of the current step. */
   planned: v.optional(between(0, 1e9), 0),
@@ -85,7 +93,7 @@ export async function migratedVotes(
   for (const [key, { rounds, round }] of Object.entries(saved.hall.votes)) {
     const [name = '', ...oldIds] = before[key] ?? [];
     const question = questionsOf(lesson).find((one) =>
-      [name, currentQuestion(name)].includes(ballotName(lesson, one)),
+      [name, currentBallotName(name)].includes(ballotName(lesson, one)),
     );
     if (!question) continue;
     const ids = oldIds.map((id) => optionIn(question.prediction, name, id));

@@ -21,6 +21,8 @@ export interface SlideContent {
 }
 
 export interface PlayerSequence {
+  /** The lecture's own id. It outlasts edits, also one that continues in a copy under another address. */
+  readonly id: string;
   readonly lessonPlayer: () => LessonPlayer;
   /** Calls `listener` when another lesson player begins. Returns an unsubscribe function. */
   readonly subscribe: (listener: () => void) => () => void;
@@ -84,6 +86,15 @@ export const SequenceContext = createContext<SequenceParts | undefined>(undefine
 
 /** Starts the id of the lesson that stands for a lecture. */
 export const LECTURE_PREFIX = 'lecture:';
+
+/** What votes, attacks and the timer belong to. */
+export function presentedId(lessonPlayer: SequencedPlayer): string {
+  const { sequence, lesson } = lessonPlayer;
+  return sequence ? LECTURE_PREFIX + sequence.id : lesson.id;
+}
+
+/** The id of the lecture's item that a part belongs to. */
+export const wholeItemId = (partId: string): string => partId.split('.', 1)[0]!;
 
 /** The address of the presenter view of a lesson, or of a lecture at `path`. */
 export const presenterAddress = (session: string, lesson: string, path: readonly string[] = []): string =>

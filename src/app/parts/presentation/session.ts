@@ -29,7 +29,7 @@ import {
 import { ballotsOf, ballotsSchema, carriedOver, migratedVotes, readSavedSession } from './saved-session.ts';
 import { budgets } from '../../../course/lesson/budgets.ts';
 import { paceAt } from './pace.ts';
-import { LECTURE_PREFIX, type PlayerSequence } from './sequence.ts';
+import { LECTURE_PREFIX, type PlayerSequence, presentedId } from './sequence.ts';
 import { keepSession, STORAGE_KEY } from './session-id.ts';
 
 /** The state that the windows exchange. */
@@ -37,6 +37,7 @@ const sharedSchema = v.object({
   /** The format version. Windows with different versions ignore each other. */
   v: v.literal(3),
   lesson: short(200),
+  presented: v.optional(short(200)),
   stage: v.unknown(),
   hall: sharedPresentation,
   ballots: v.optional(ballotsSchema),
@@ -74,6 +75,7 @@ export function joinSession(props: SessionProps): WindowSync {
   const stopCount = sequence ? Infinity : lessonPlayer().playback.stops.length;
   const plan = budgets(lessonPlayer().lesson);
   let ballots = ballotsOf(lessonPlayer().lesson);
+  const presented = presentedId(lessonPlayer());
   const me = newSession().slice(0, 8);
 
   function check(data: unknown): Shared | undefined {
@@ -90,7 +92,7 @@ export function joinSession(props: SessionProps): WindowSync {
   // The theme may have been changed in the builder since the lecture was last shown.
   if (saved?.lesson.startsWith(LECTURE_PREFIX)) saved.hall.theme = themeStore.getState().theme;
   if (saved) {
-    const continues = saved.lesson === lesson && !props.startsOver;
+    const continues = (saved.lesson === lesson || saved.presented === presented) && !props.startsOver;
     // A blackout that was left on must not hide the next lesson that this tab loads.
     if (!continues) saved.hall.blackout = presentingStore.getState().blackout;
     const isUnchanged = continues && JSON.stringify(saved.ballots) === JSON.stringify(ballots);
@@ -126,6 +128,7 @@ export function joinSession(props: SessionProps): WindowSync {
       v: 3,
       ballots,
       lesson,
+      presented,
       stage: saveLessonState(lessonPlayer()),
       planned: paceAt(plan, sequence?.plannedStep() ?? lessonPlayer().currentStop().step, 0).to,
       ...(sequence && { sequence: { revision: sequence.revision, path: sequence.path() } }),

@@ -24,7 +24,6 @@ import { choosePath } from '../../parts/course/learning-path.ts';
 import { isProgress, type Progress, storedProgress } from '../../parts/course/progress.ts';
 import { isSolvedTask, shorterSolution, storedTasks } from '../../parts/course/solved-tasks.ts';
 import { isAttempt, mergedAttempt, storedAttempts } from '../../learn/practice/attempts.ts';
-import { withLessonsRenamed } from '../../../course/lecture/edits.ts';
 import type { Lecture } from '../../../course/lecture/lecture.ts';
 import { type EncodedDeck, isEncodedDeck } from '../../../course/lecture/encoded-deck.ts';
 import type { Deck } from '../../teach/lectures/decks/deck.ts';
@@ -37,6 +36,7 @@ import {
   isSavedLecture,
   isUnsavedLecture,
   savedLectures,
+  withPlayedLessons,
 } from '../../teach/lectures/storage/saved-lectures.ts';
 
 /** Large enough for many lessons with images. */
@@ -205,10 +205,9 @@ export async function importProgress(file: File): Promise<string> {
   }
   for (const deck of decks) await saveDeck((await savedDeck(deck.name)) ?? deck);
   const keys: string[] = [];
-  const lessonIds = new Map(Object.values(lessons).map(({ id }, i) => [id, ids[i]!]));
   const lecturesHere = [...(await savedLectures())];
   for (const saved of Object.values(lectures)) {
-    const lecture = withLessonsRenamed(saved.lecture, lessonIds);
+    const { lecture } = withPlayedLessons(saved, Object.values(lessons));
     const key = await addLecture(lecture, saved.key, lecturesHere);
     keys.push(key);
     lecturesHere.push({ ...saved, key, lecture });

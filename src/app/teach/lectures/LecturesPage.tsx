@@ -12,6 +12,7 @@ import { importLink } from './share/import.ts';
 import './lectures.css';
 
 const PlayPage = fetched(async () => (await import('./play/PlayPage.tsx')).PlayPage);
+const SourcePage = fetched(async () => (await import('./source/SourcePage.tsx')).SourcePage);
 const LectureHandout = fetched(async () => (await import('./share/LectureHandout.tsx')).LectureHandout);
 
 export function LecturesPage({
@@ -28,6 +29,7 @@ export function LecturesPage({
       </Opening>
     );
   if (view === 'edit' && isOwn(key)) return <BuilderPage lectureKey={key} itemId={rest[0]} />;
+  if (view === 'source' && isOwn(key)) return <SourcePage lectureKey={key} path={rest} />;
   if (view === 'handout') return <LectureHandout lectureKey={key} variant={variantAt(rest[0])} />;
   if (view === 'speaker' && isSession(rest[0] ?? ''))
     return <PlayPage lectureKey={key} session={rest[0]} path={rest.slice(1)} />;

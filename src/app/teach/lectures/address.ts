@@ -8,7 +8,7 @@ export const IN_THIS_FILE = 'in-this-file';
 /** `key` names a ready-made lecture, or a copy in this browser if it starts with `own-`. */
 export const lectureAddress = (
   key: string,
-  view: 'edit' | 'read' | 'present' | 'handout',
+  view: 'edit' | 'source' | 'read' | 'present' | 'handout',
   ...rest: readonly string[]
 ): string => writeRoute({ page: 'lectures', path: [key, view, ...rest] });
 

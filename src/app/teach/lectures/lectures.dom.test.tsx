@@ -16,6 +16,7 @@ import {
 import { next, openPage, option } from '../../../../tools/testing/pages.tsx';
 import type { Lecture } from '../../../course/lecture/lecture.ts';
 import { parseLecture } from '../../../course/lecture/parse.ts';
+import { newId } from '../../parts/own-lessons/own-lessons.ts';
 import { presentingStore } from '../../shell/presenting.ts';
 import { savedLecture, saveLecture } from './storage/saved-lectures.ts';
 
@@ -45,7 +46,8 @@ Is two a majority of three?
 `).lecture!;
 
 async function open(path: string): Promise<void> {
-  await saveLecture(KEY, LECTURE);
+  // Under the id of the test before, the builder would continue that test's history.
+  await saveLecture(KEY, { ...LECTURE, id: newId() });
   await openPage(`#/lectures/${path}`);
 }
 

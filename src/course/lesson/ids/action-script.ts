@@ -1,7 +1,7 @@
 /** A lesson without its text: everything that determines which simulated moment each stop shows. */
 import { stopOutlinesOf, setupBlockCount } from '../stops.ts';
 import { digest } from './digest.ts';
-import type { Block, Lesson, Step } from '../lesson.ts';
+import type { Block, ChallengeBlock, Lesson, Step } from '../lesson.ts';
 
 /** The kind of a block, followed by its lines. */
 export type ActionBlock = readonly [kind: 'do' | 'given', ...lines: string[]];
@@ -29,26 +29,27 @@ export function actionsOf(step: Step): {
   };
 }
 
-/** What decides the effect of a challenge's moves. Released hashes leave challenges out, so only one with `Harm:` counts. */
-function challengesOf({ blocks }: Step): readonly unknown[] {
-  return blocks.flatMap((block) => {
-    if (block.kind !== 'challenge' || !block.harm) return [];
-    const {
-      nodes,
-      only,
-      targets,
-      routine,
-      rule,
-      begin,
-      claims,
-      never = [],
-      forbidden = [],
-      sequel = [],
-    } = block;
-    const lines = [begin, claims, never, forbidden, sequel].map((part) => part.map(({ text }) => text));
-    return [nodes, only, targets, routine, rule?.switches, rule?.flaws, lines];
-  });
+/** What decides the effect of a challenge's moves. */
+export function challengeScript(challenge: ChallengeBlock): readonly unknown[] {
+  const {
+    nodes,
+    only,
+    targets,
+    routine,
+    rule,
+    begin,
+    claims,
+    never = [],
+    forbidden = [],
+    sequel = [],
+  } = challenge;
+  const lines = [begin, claims, never, forbidden, sequel].map((part) => part.map(({ text }) => text));
+  return [nodes, only, targets, routine, rule?.switches, rule?.flaws, lines];
 }
+
+/** Released hashes leave challenges out, so only one with `Harm:` counts. */
+const challengesOf = ({ blocks }: Step): readonly unknown[] =>
+  blocks.flatMap((block) => (block.kind === 'challenge' && block.harm ? challengeScript(block) : []));
 
 /** A hash that changes when a stop is added, moved or given other actions, but not when text is reworded. */
 export function scriptHash({ protocol, cluster, beside, steps }: Lesson): string {

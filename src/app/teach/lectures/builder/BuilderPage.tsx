@@ -25,15 +25,15 @@ import { Opening } from '../Opening.tsx';
 import { PresentLink } from '../PresentLink.tsx';
 import { ExportDialog } from '../share/ExportDialog.tsx';
 import { useMissingDecks } from '../share/useMissingDecks.tsx';
-import { findLecture } from '../storage/find-lecture.ts';
-import { isUnsavedLecture, savedLecture } from '../storage/saved-lectures.ts';
+import { isUnsavedLecture } from '../storage/saved-lectures.ts';
 import { useAsync } from '../../../shell/useAsync.ts';
 import { AddDialog } from './AddDialog.tsx';
 import { ChangesNotice } from './ChangesNotice.tsx';
 import { ConflictNotice } from './ConflictNotice.tsx';
-import { createDraft, type LectureDraft } from './draft.ts';
+import { type LectureDraft, openDraft } from './draft.ts';
 import { ItemForm } from './ItemForm.tsx';
 import { ItemList } from './ItemList.tsx';
+import { OwnLessonUpdates } from './OwnLessonUpdates.tsx';
 import { SuggestedDemos, SuggestionsNotice } from './SuggestedDemos.tsx';
 import { useDeckActions } from './useDeckActions.tsx';
 import { useItemActions } from './useItemActions.ts';
@@ -41,11 +41,6 @@ import { useSuggestions } from './useSuggestions.ts';
 import './builder.css';
 
 const NO_ITEMS: readonly LoadedItem[] = [];
-
-async function openDraft(key: string): Promise<LectureDraft> {
-  const [stored, opened] = await Promise.all([savedLecture(key), findLecture(key)]);
-  return createDraft(key, stored ?? opened, opened);
-}
 
 /** Loads the code that every slide and page needs. A failure is reported when one of them is loaded. */
 export const preloadSlides = (): void => void blankTarget().catch(() => undefined);
@@ -181,6 +176,7 @@ function Builder({
           </div>
           <ConflictNotice draft={draft} />
           <ChangesNotice draft={draft} lecture={settled} onSelect={actions.select} />
+          <OwnLessonUpdates draft={draft} lecture={settled} />
           {missing.status}
           {decks.status}
           <SuggestionsNotice {...offer} onReview={() => setDialog('add')} />

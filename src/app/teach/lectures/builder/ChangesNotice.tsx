@@ -10,6 +10,7 @@ import { Notice } from '../../../../views/ui/Notice.tsx';
 import { changesInLecture } from '../content/lesson-library.ts';
 import { useAsync } from '../../../shell/useAsync.ts';
 import type { LectureDraft } from './draft.ts';
+import { focusSelectedItem } from './ItemList.tsx';
 
 interface ChangesNoticeProps {
   readonly draft: LectureDraft;
@@ -32,8 +33,7 @@ export function ChangesNotice({ draft, lecture, onSelect }: ChangesNoticeProps):
   const redundant = changes.filter(({ isRedundant }) => isRedundant).length;
   const asking = changes.filter(({ hasOtherQuestions }) => hasOtherQuestions).length;
   const edit = (change: (old: Lecture) => Lecture): void => {
-    // The focused button is about to disappear.
-    document.querySelector<HTMLElement>('.builder-item[aria-current]')?.focus({ preventScroll: true });
+    focusSelectedItem();
     draft.edit(change);
   };
   return (

@@ -1,38 +1,43 @@
-/** Opens an item's lesson in the editor. The item then plays the user's own copy. */
-import { type ReactElement, useState } from 'react';
+/** Opens a passage in the lesson editor, or discards what was changed there. */
+import type { ReactElement } from 'react';
+import { withItemChanged } from '../../../../course/lecture/edits.ts';
 import type { LectureItem } from '../../../../course/lecture/lecture.ts';
-import { messageOf } from '../../../../engine/words.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { lectureAddress } from '../address.ts';
 import { keptStops, type LoadedPassage } from '../content/load-passage.ts';
-import { EDIT_SOURCE, ownCopyOf } from '../own-copy.ts';
+import { EDIT_SOURCE, openSource } from '../source/open-source.ts';
 import type { LectureDraft } from './draft.ts';
+import { focusSelectedItem } from './ItemList.tsx';
 
 interface EditSourceProps {
   readonly draft: LectureDraft;
   readonly item: LectureItem;
-  readonly passage: LoadedPassage;
+  /** Absent if its text has an error. */
+  readonly passage: LoadedPassage | undefined;
 }
 
-export function EditSource({ draft, item, passage }: EditSourceProps): ReactElement {
-  const [state, setState] = useState<{ readonly isBusy?: true; readonly error?: string }>({});
-  async function edit(): Promise<void> {
-    setState({ isBusy: true });
-    const copy = await ownCopyOf(draft.store.getState().lecture, item, passage);
-    draft.edit(copy.change);
-    copy.open(keptStops(passage)[0]!, lectureAddress(draft.key, 'edit', item.id));
+export function EditSource({
+  draft: { key, edit },
+  item: { id, edited },
+  passage,
+}: EditSourceProps): ReactElement {
+  const place = passage && keptStops(passage)[0]!.place;
+  function discard(): void {
+    focusSelectedItem();
+    edit((old) => withItemChanged(old, id, { edited: undefined }));
   }
   return (
     <div className="flow">
-      <Button
-        disabled={state.isBusy}
-        onClick={() => void edit().catch((cause: unknown) => setState({ error: messageOf(cause) }))}
-      >
+      <Button onClick={() => openSource(key, id, place, lectureAddress(key, 'edit', id))}>
         {EDIT_SOURCE}
       </Button>
-      <span className="mute" role="status">
-        {state.error ?? 'Opens a copy in the lesson editor, which replaces this item.'}
-      </span>
+      {edited === undefined ? (
+        <span className="mute">Your changes apply to this item only.</span>
+      ) : (
+        <Button variant="quiet" onClick={discard}>
+          Discard edits
+        </Button>
+      )}
     </div>
   );
 }

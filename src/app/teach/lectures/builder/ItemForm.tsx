@@ -5,6 +5,7 @@ import { withItemChanged } from '../../../../course/lecture/edits.ts';
 import {
   canAsk,
   DEFAULT_SECONDS,
+  isFromLesson,
   type ItemKind,
   LAYOUTS,
   type LectureItem,
@@ -187,9 +188,9 @@ export function ItemForm({
       </div>
       <div className="builder-beside">
         <ItemPreview loaded={loaded} />
-        {passage && (
+        {isFromLesson(kind) && (
           <div className="lecture-form">
-            <PassageSentences item={item} passage={passage} onChange={set} />
+            {passage && <PassageSentences item={item} passage={passage} onChange={set} />}
             <EditSource {...{ draft, item, passage }} />
           </div>
         )}

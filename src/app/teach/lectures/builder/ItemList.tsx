@@ -27,6 +27,10 @@ function kindOf({ item, error, target: { passage, protocol } }: LoadedItem): str
   return name ?? (first === last ? `Stop ${first + 1}` : `Stops ${first + 1} to ${last + 1}`);
 }
 
+/** For when the focused control is about to disappear. */
+export const focusSelectedItem = (): void =>
+  document.querySelector<HTMLElement>('.builder-item[aria-current]')?.focus({ preventScroll: true });
+
 export function ItemList({ items, loaded, suggestions, actions }: ItemListProps): ReactElement {
   const { index, selected, select, move, remove, message } = actions;
   const list = useRef<HTMLOListElement>(null);
@@ -94,7 +98,9 @@ export function ItemList({ items, loaded, suggestions, actions }: ItemListProps)
                     <small>
                       {kindOf(item)} · {clockText(seconds ?? usualSeconds(item))}
                       {item.questions.length > 0 && ' · Question'}
-                      {item.item.reworded !== undefined && ' · Reworded'}
+                      {item.item.edited === undefined
+                        ? item.item.reworded !== undefined && ' · Reworded'
+                        : ' · Edited'}
                       {item.item.notes !== '' && ' · Notes'}
                       {suggestions.some(({ after, demo }) => after === id && !hasDemo(items, demo)) && (
                         <span className="builder-suggested"> · Suggestion</span>

@@ -3,6 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { type MergeConflict, mergeLectures } from '../../../../course/lecture/merge.ts';
 import { createAutosave, type SaveStatus } from '../../../shell/autosave.ts';
+import { findLecture } from '../storage/find-lecture.ts';
 import { savedLecture, saveLecture } from '../storage/saved-lectures.ts';
 import { hasUnsavedParts } from '../storage/unsaved-work.ts';
 
@@ -25,8 +26,10 @@ interface DraftState {
 export interface LectureDraft {
   readonly key: string;
   readonly store: StoreApi<DraftState>;
-  /** Edits to the same `field` in quick succession are undone together. */
-  readonly edit: (change: (lecture: Lecture) => Lecture, field?: string) => void;
+  /** Edits to the same `field` are undone together, unless `pause` ms lie between them. */
+  readonly edit: (change: (lecture: Lecture) => Lecture, field?: string, pause?: number) => void;
+  /** Resolves once the edits are stored, and those of other tabs are here. */
+  readonly saveNow: () => Promise<void>;
   readonly revert: (direction: 'undo' | 'redo') => void;
   /** Follows other tabs, and warns before unsaved work is closed. Returns a function that stops it. */
   readonly watch: () => () => void;
@@ -71,7 +74,8 @@ export function createDraft(key: string, stored: Lecture, opened: Lecture): Lect
     // The user may have typed on in the meantime.
     const now = store.getState().lecture;
     const lecture = mergeLectures(sent, now, received, onConflict);
-    if (hasChanges || found.length > 0) channel?.postMessage(found);
+    if (channel && (hasChanges || found.length > 0)) channel.postMessage(found);
+    else if (hasChanges) announceChange(key);
     report(found);
     base = now === sent ? lecture : received;
     store.setState({ lecture });
@@ -93,12 +97,13 @@ export function createDraft(key: string, stored: Lecture, opened: Lecture): Lect
   return {
     key,
     store,
-    edit(change, field) {
+    saveNow: autosave.saveNow,
+    edit(change, field, pause = TYPING_PAUSE_MS) {
       const { lecture, undo } = store.getState();
       const [after, last, when] = [change(lecture), undo.at(-1), Date.now()];
       // A missing PDF may have arrived, and been refused.
       if (after === lecture) return synchronize();
-      const continues = field !== undefined && last?.field === field && when - last.when < TYPING_PAUSE_MS;
+      const continues = field !== undefined && last?.field === field && when - last.when < pause;
       const before = continues ? mergeLectures(last.after, last.before, lecture) : lecture;
       commit({
         lecture: after,
@@ -133,4 +138,16 @@ export function createDraft(key: string, stored: Lecture, opened: Lecture): Lect
       };
     },
   };
+}
+
+let lastOpened: LectureDraft | undefined;
+
+/** The builder, the editor and the projector share one draft, so that Undo covers them all. Rejects with a message for the user. */
+export async function openDraft(key: string): Promise<LectureDraft> {
+  const [stored, opened] = await Promise.all([savedLecture(key), findLecture(key)]);
+  if (lastOpened?.key !== key || lastOpened.store.getState().lecture.id !== opened.id)
+    return (lastOpened = createDraft(key, stored ?? opened, opened));
+  const draft = lastOpened;
+  await draft.saveNow();
+  return draft;
 }

@@ -3,13 +3,13 @@ import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { plural } from '../../../../engine/words.ts';
-import { withItemMoved, withItemsAt, withoutItem } from '../../../../course/lecture/edits.ts';
+import { withItemMoved, withItemsAt, withLessons, withoutItem } from '../../../../course/lecture/edits.ts';
 import { type Lecture, type LectureItem, MAX_ITEMS } from '../../../../course/lecture/lecture.ts';
 import { routeIn } from '../../../../playback/links/lab-moment.ts';
 import { writeRoute } from '../../../../playback/links/route.ts';
 import { useStableCallback } from '../../../../views/shared/drawing/memo.ts';
 import { setMomentRequest } from '../../../experiment/lab/lecture-link.ts';
-import { wholeItemId } from '../content/item-parts.ts';
+import { wholeItemId } from '../../../parts/presentation/sequence.ts';
 import type { LectureDraft } from './draft.ts';
 
 export interface ItemActions {
@@ -56,9 +56,7 @@ export function useItemActions(
     select,
     add: useStableCallback((added: readonly LectureItem[], lessons?: Lecture['lessons']) => {
       if (!hasRoomFor(added)) return;
-      edit((old) =>
-        withItemsAt(lessons ? { ...old, lessons: { ...old.lessons, ...lessons } } : old, index + 1, added),
-      );
+      edit((old) => withItemsAt(withLessons(old, lessons), index + 1, added));
       setMessage(`Added ${plural(added.length, 'item')} at position ${index + 2}.`);
       select(index + added.length);
     }),

@@ -9,7 +9,7 @@ import { currentStopView } from '../../../../playback/player/stop-view.ts';
 import { createLecturePlayer } from '../play/lecture-player.ts';
 import { resultsOf } from '../play/results.ts';
 import { findDemo } from './demo-library.ts';
-import { wholeItemId } from './item-parts.ts';
+import { wholeItemId } from '../../../parts/presentation/sequence.ts';
 import { totalSeconds } from './load-items.ts';
 import { prepareLecture } from './load-lecture.ts';
 import { hasMoves } from '../../../parts/workbench/task-input.ts';

@@ -5,9 +5,6 @@
 import type { LectureItem } from '../../../../course/lecture/lecture.ts';
 import type { LoadedTarget } from './load-target.ts';
 
-/** The id of the item that a part belongs to. */
-export const wholeItemId = (partId: string): string => partId.split('.', 1)[0]!;
-
 /** The first part has the item's id and text. All have its notes, and they share its time. */
 export function partsOf(item: LectureItem, targets: readonly LoadedTarget[]): readonly LectureItem[] {
   if (targets.length === 1) return [item];

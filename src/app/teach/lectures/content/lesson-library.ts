@@ -1,23 +1,29 @@
 /** Loads the lessons of a lecture: those of the course, and those that it contains. */
 import { lessons } from 'virtual:lessons';
-import { releasedOutline, UNRECORDED } from '../../../../course/compat/released-steps.ts';
+import {
+  releasedOutline,
+  releasesWithLectures,
+  UNRECORDED,
+} from '../../../../course/compat/released-steps.ts';
 import { demoOutline, type LessonOutline, outlineOf } from '../../../../course/compat/step-outline.ts';
 import { type StepChange, updatesIn } from '../../../../course/lecture/changes.ts';
 import type { Lecture, LectureItem } from '../../../../course/lecture/lecture.ts';
 import { withInferredReleases } from '../../../../course/lecture/releases.ts';
 import { findStep, type LessonLibrary } from '../../../../course/lecture/targets.ts';
-import { DEMO_PREFIX, editionId, editionIn, isOwn } from '../../../../course/lesson/ids/id.ts';
+import { DEMO_PREFIX, editionId, editionIn, isOwn, plainId } from '../../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../../course/lesson/lesson.ts';
 import { createLessonChecker } from '../../../create/editor/lesson-checker.ts';
 import { entryOf, lessonCalled } from '../../../parts/course/load-lesson.ts';
 import { findDemo } from './demo-library.ts';
 
-const checked = new Map<string, { readonly markdown: string; readonly lesson: Promise<Lesson> }>();
+/** How many texts stay checked. Every visit to the editor leaves another. */
+const MAX_CHECKED = 100;
+const checked = new Map<string, Promise<Lesson>>();
 
 /** Checks run one at a time, because each has a worker and a time limit. */
 let lastCheck: Promise<unknown> = Promise.resolve();
 
-async function check(id: string, markdown: string): Promise<Lesson> {
+async function check(markdown: string): Promise<Lesson> {
   const checker = createLessonChecker();
   const {
     lesson,
@@ -25,32 +31,60 @@ async function check(id: string, markdown: string): Promise<Lesson> {
     isUnchecked,
   } = (await checker.check(markdown))!;
   checker.close();
-  if (lesson && !problem) return { ...lesson, id, identity: isOwn(id) ? `own-${lesson.id}` : id };
+  if (lesson && !problem) return lesson;
   if (isUnchecked) throw new Error('its lesson could not be checked, so reload the page to try again');
   throw new Error(`its lesson has an error in line ${problem?.line}: ${problem?.message}`);
 }
 
-/** Parses a user's lesson and checks its claims. Rejects with the first error. */
-export function checkedLesson(id: string, markdown: string): Promise<Lesson> {
-  if (checked.get(id)?.markdown !== markdown) {
-    const lesson = lastCheck.then(() => check(id, markdown));
-    lastCheck = lesson.catch(() => undefined);
-    checked.set(id, { markdown, lesson });
-  }
-  return checked.get(id)!.lesson;
+function cached(key: string, load: () => Promise<Lesson>): Promise<Lesson> {
+  const lesson = checked.get(key) ?? load();
+  checked.delete(key);
+  checked.set(key, lesson);
+  if (checked.size > MAX_CHECKED) checked.delete(checked.keys().next().value!);
+  return lesson;
 }
+
+/** Parses a user's lesson and checks its claims. Rejects with the first error. */
+export const checkedText = (markdown: string): Promise<Lesson> =>
+  cached(`\n${markdown}`, () => {
+    const lesson = lastCheck.then(() => check(markdown));
+    lastCheck = lesson.catch(() => undefined);
+    return lesson;
+  });
+
+/** The same, under the id that a lecture has for it. An own lesson's answers are saved under the id in its text. */
+export const checkedLesson = (id: string, markdown: string): Promise<Lesson> =>
+  cached(`${id}\n${markdown}`, async () => {
+    const lesson = await checkedText(markdown);
+    return { ...lesson, id, identity: isOwn(id) ? `own-${lesson.id}` : plainId(id) };
+  });
 
 const notDownloaded = (): Promise<never> =>
   Promise.reject(new Error('its lesson could not be downloaded; check the network and reload'));
+
+/** The id of the lesson or demonstration that an item is taken from. It names the edition, if that is an earlier one. */
+export async function originOf(
+  item: Pick<LectureItem, 'kind' | 'target' | 'release' | 'edited'>,
+  contained: Lecture['lessons'],
+): Promise<string> {
+  const id = item.kind === 'demo' ? DEMO_PREFIX + item.target : item.target.split('/')[0]!;
+  const { release = UNRECORDED[0] } = item;
+  if (isOwn(id) || Object.hasOwn(contained, id)) return id;
+  // An edited passage may begin at a step that no release had.
+  const isEarlier =
+    item.edited === undefined
+      ? await releasedOutline(item).catch(notDownloaded)
+      : release in releasesWithLectures;
+  return isEarlier ? editionId(id, release) : id;
+}
 
 /** The earlier edition that a step or demonstration plays. Undefined if it plays today's, or a lesson that the lecture contains. */
 export async function editionOfItem(
   item: Pick<LectureItem, 'kind' | 'target' | 'release'>,
   contained: Lecture['lessons'],
 ): Promise<Lesson | undefined> {
-  const id = item.kind === 'demo' ? DEMO_PREFIX + item.target : item.target.split('/')[0]!;
-  if (Object.hasOwn(contained, id) || !(await releasedOutline(item).catch(notDownloaded))) return undefined;
-  const lesson = await lessonCalled(editionId(id, item.release ?? UNRECORDED[0])).catch(notDownloaded);
+  const id = await originOf(item, contained);
+  const lesson = editionIn(id) === undefined ? undefined : await lessonCalled(id).catch(notDownloaded);
   return lesson && editionIn(lesson.id) ? lesson : undefined;
 }
 

@@ -17,6 +17,7 @@ import { keptStops, secondsOf } from './load-passage.ts';
 import { blankTarget, type LoadedTarget, loadTargets } from './load-target.ts';
 import { withQuestions } from './own-questions.ts';
 import { answersProse } from './problem-prose.ts';
+import { withVariantsApart } from './question-variants.ts';
 import { withTopics } from '../../../../course/lesson/default-pictures.ts';
 
 export interface LoadedItem {
@@ -154,11 +155,12 @@ export function createItemLoader(): (lecture: Lecture) => Promise<readonly Loade
     last = lecture;
     return Promise.all(
       lecture.items.map((item) => {
-        const key = [item.kind, item.release, item.target, item.from, item.to, item.reworded].join(' ');
+        const { kind, release, target, from, to, reworded, edited } = item;
+        const key = JSON.stringify([kind, release, target, from, to, reworded, edited]);
         if (!targets.has(key)) targets.set(key, loadTargets(item, lecture));
         if (!loaded.has(item)) loaded.set(item, loadParts(item, lecture, targets.get(key)));
         return loaded.get(item)!;
       }),
-    ).then((parts) => parts.flat());
+    ).then((parts) => withVariantsApart(parts.flat()));
   };
 }

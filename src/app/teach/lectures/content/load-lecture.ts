@@ -26,7 +26,12 @@ export async function prepareLecture(key: string, lecture: Lecture): Promise<Loa
     loadItem({ ...newItem('slide'), id, title: lecture.title, seconds: 0, ...words }, lecture),
   ]);
   const revision = digest(
-    JSON.stringify([lecture.title, lecture.items, items.map(({ target }) => target.lesson.script)]),
+    JSON.stringify([
+      lecture.title,
+      lecture.items,
+      lecture.lessons,
+      items.map(({ target }) => target.lesson.script),
+    ]),
     8,
   );
   return { key, lecture, items, closing, revision };

@@ -1,16 +1,18 @@
 /** Finds the lesson or demonstration that an item is taken from, and the item's stops in it. */
+import { withErrata } from '../../../../course/compat/errata.ts';
 import type { Lecture, LectureItem } from '../../../../course/lecture/lecture.ts';
 import { type FoundRange, rangeOf } from '../../../../course/lecture/passage.ts';
 import { type PassageStop, passageStopsOf } from '../../../../course/lesson/passage-stops.ts';
-import { findStep } from '../../../../course/lecture/targets.ts';
+import { findEditedStep, findStep } from '../../../../course/lecture/targets.ts';
 import { budgets } from '../../../../course/lesson/budgets.ts';
 import type { Demo } from '../../../../course/lesson/course/demo.ts';
+import { editionIn } from '../../../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../../../course/lesson/lesson.ts';
 import { findDemo } from './demo-library.ts';
-import { editionOfItem, libraryOf } from './lesson-library.ts';
+import { checkedLesson, editionOfItem, libraryOf, originOf } from './lesson-library.ts';
 
 export interface LoadedPassage extends FoundRange {
-  /** The whole source, in its own words. */
+  /** The whole source, without the item's reworded sentences. */
   readonly lesson: Lesson;
   readonly demo?: Demo;
   readonly stops: readonly PassageStop[];
@@ -18,12 +20,24 @@ export interface LoadedPassage extends FoundRange {
 
 type Source = Pick<LoadedPassage, 'lesson' | 'demo'> & { readonly index?: number };
 
+/** A false statement of an earlier edition keeps its correction until the lecturer rewrites it. */
+async function editedLesson(origin: string, markdown: string): Promise<Lesson> {
+  const [lesson, release] = [await checkedLesson(origin, markdown), editionIn(origin)];
+  if (release === undefined) return lesson;
+  const { releasedCourse } = await import('../../../parts/course/editions.ts');
+  return withErrata(lesson, (await releasedCourse(release)).errata);
+}
+
 async function sourceOf(item: LectureItem, lessons: Lecture['lessons']): Promise<Source> {
-  const edition = await editionOfItem(item, lessons);
+  const edited =
+    item.edited === undefined ? undefined : await editedLesson(await originOf(item, lessons), item.edited);
   if (item.kind === 'demo') {
-    const demo = await findDemo(item.target, edition);
-    return { demo, lesson: demo.lesson };
+    const demo = await findDemo(item.target, await editionOfItem(item, lessons));
+    const lesson = edited ?? demo.lesson;
+    return { demo: { ...demo, lesson }, lesson };
   }
+  if (edited) return { lesson: edited, index: findEditedStep(item, edited.steps) };
+  const edition = await editionOfItem(item, lessons);
   return edition
     ? { lesson: edition, index: stepCalled(edition, item.target.split('/')[1]!) }
     : findStep(item, libraryOf(lessons));

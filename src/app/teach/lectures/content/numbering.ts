@@ -1,5 +1,5 @@
 /** Numbers the items of a lecture as the builder does: a passage is one item, however many parts it plays in. */
-import { wholeItemId } from './item-parts.ts';
+import { wholeItemId } from '../../../parts/presentation/sequence.ts';
 import type { LoadedItem } from './load-items.ts';
 
 export interface NumberedItem {

@@ -1,7 +1,6 @@
 /** Changes the sentence on the projector in the lecture itself, and then shows it. */
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { withItemChanged } from '../../../../course/lecture/edits.ts';
-import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { MAX_SENTENCE_LENGTH } from '../../../../course/lecture/rewording.ts';
 import { isOwn } from '../../../../course/lesson/ids/id.ts';
 import { messageOf } from '../../../../engine/words.ts';
@@ -10,11 +9,10 @@ import { Dialog } from '../../../../views/ui/Dialog.tsx';
 import { Notice } from '../../../../views/ui/Notice.tsx';
 import { isPresenting } from '../../../shell/presenting.ts';
 import { lectureAddress } from '../address.ts';
-import { announceChange } from '../builder/draft.ts';
+import { openDraft } from '../builder/draft.ts';
 import { rewordedWith, shownSentence } from '../content/own-sentences.ts';
-import { EDIT_SOURCE, ownCopyOf } from '../own-copy.ts';
+import { EDIT_SOURCE, openSource } from '../source/open-source.ts';
 import { copyLecture } from '../storage/copy-lecture.ts';
-import { savedLecture, saveLecture } from '../storage/saved-lectures.ts';
 import type { EditedPassage } from './edited-stop.ts';
 import type { LecturePlayer } from './lecture-player.ts';
 import type { AddressOf } from './resume.ts';
@@ -40,27 +38,27 @@ export function EditStopDialog({
   useEffect(() => queueMicrotask(() => field.current?.focus()), []);
   const reworded = rewordedWith(item, passage.lesson, stop, sentence.trim() || undefined);
 
-  /** Returns the address of this stop in the saved lecture. */
-  async function save(change: (lecture: Lecture) => Lecture): Promise<string> {
-    const key = isOwn(player.key) ? player.key : await copyLecture(player.lecture);
-    const before = (await savedLecture(key)) ?? player.lecture;
-    await saveLecture(key, change(before), before);
-    announceChange(key);
-    return key === player.key
-      ? addressOf(player.path())
-      : lectureAddress(key, isPresenting() ? 'present' : 'read', ...player.path());
+  /** Returns the key of the saved lecture, and the address of this stop in it. */
+  async function save(): Promise<readonly [key: string, address: string]> {
+    const { lecture } = player;
+    const key = isOwn(player.key) ? player.key : await copyLecture(lecture, lecture.id);
+    const draft = await openDraft(key);
+    if (reworded !== item.reworded) draft.edit((old) => withItemChanged(old, item.id, { reworded }));
+    await draft.saveNow();
+    const view = isPresenting() ? 'present' : 'read';
+    return [key, key === player.key ? addressOf(player.path()) : lectureAddress(key, view, ...player.path())];
   }
   const attempt = (work: () => Promise<void>) => (): void => {
     setState({ isBusy: true });
     work().catch((cause: unknown) => setState({ error: messageOf(cause) }));
   };
   const onSave = attempt(async () => {
-    history.replaceState(null, '', await save((old) => withItemChanged(old, item.id, { reworded })));
+    history.replaceState(null, '', (await save())[1]);
     window.dispatchEvent(new Event('hashchange'));
   });
   const onEditSource = attempt(async () => {
-    const copy = await ownCopyOf(player.lecture, { ...item, reworded }, passage);
-    copy.open(stop, await save(copy.change));
+    const [key, back] = await save();
+    openSource(key, item.id, stop.place, back);
   });
   return (
     <Dialog title="Edit this stop" onClose={onClose} wide>

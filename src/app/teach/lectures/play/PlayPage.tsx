@@ -5,7 +5,12 @@ import { isOwn } from '../../../../course/lesson/ids/id.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { PresentationLayer } from '../../../parts/presentation/PresentationLayer.tsx';
 import { PresenterView } from '../../../parts/presentation/PresenterView.tsx';
-import { LECTURE_PREFIX, presenterAddress, SequenceContext } from '../../../parts/presentation/sequence.ts';
+import {
+  LECTURE_PREFIX,
+  presenterAddress,
+  SequenceContext,
+  wholeItemId,
+} from '../../../parts/presentation/sequence.ts';
 import { type Shortcut, useShortcuts } from '../../../shell/keyboard.ts';
 import { isPresenting, present, presentingStore } from '../../../shell/presenting.ts';
 import { EditedStopContext, type StopEditor } from '../../../parts/controls/EditItem.tsx';
@@ -15,7 +20,6 @@ import { type PageState, usePage } from '../../../parts/controls/usePage.ts';
 import { lectureAddress } from '../address.ts';
 import { PREVIEW_WIDTH } from '../../../parts/presentation/NextStop.tsx';
 import { InlineText } from '../../../parts/stop/ProseView.tsx';
-import { wholeItemId } from '../content/item-parts.ts';
 import { isSlideAt, titleOf } from '../content/load-items.ts';
 import { Opening } from '../Opening.tsx';
 import { PageNotes } from '../decks/PageNotes.tsx';
@@ -121,7 +125,7 @@ function Playing({
         <Thumbnail of={upcoming} width={upcoming.target.demo ? PREVIEW_WIDTH : 1.7 * PREVIEW_WIDTH} />
         {upcoming.target.demo && (
           <p className="presenter-next-words">
-            <InlineText text={upcoming.target.step.headlines![0]!} />
+            <InlineText text={upcoming.target.step.headlines?.[0] ?? []} />
           </p>
         )}
       </>

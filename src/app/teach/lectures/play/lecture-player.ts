@@ -16,9 +16,9 @@ import {
   LECTURE_PREFIX,
   type SequencedPlayer,
   type PlayerSequence,
+  wholeItemId,
 } from '../../../parts/presentation/sequence.ts';
 import { demoWithPartId } from '../content/demo-library.ts';
-import { wholeItemId } from '../content/item-parts.ts';
 import { itemPlayer } from '../content/item-player.ts';
 import { stepWithItemId } from '../content/lesson-library.ts';
 import { isSlideAt, type LoadedItem } from '../content/load-items.ts';
@@ -166,6 +166,7 @@ export function createLecturePlayer(
 
   const self: LecturePlayer = {
     ...loaded,
+    id: lecture.id,
     store,
     subscribe: store.subscribe,
     lessonPlayer: () => store.getState().lessonPlayer,

@@ -1,7 +1,8 @@
 /** A student's results in a lecture, read from the answers that lessons and practice problems save. */
+import { copiedNames } from '../../../../course/compat/copied-questions.ts';
 import { plain } from '../../../../course/lesson/lesson.ts';
 import { gradedQuestionsOf } from '../../../../course/lesson/questions.ts';
-import { answersIn } from '../../../parts/course/answers.ts';
+import { allAnswers, answersIn } from '../../../parts/course/answers.ts';
 import { attemptAt } from '../../../learn/practice/attempts.ts';
 import type { LoadedItem } from '../content/load-items.ts';
 
@@ -42,5 +43,13 @@ function resultsIn({ target: { problem, lesson, step } }: LoadedItem, index: num
 }
 
 /** One result for each question and problem, even if the lecture uses it twice. */
-export const resultsOf = (items: readonly LoadedItem[]): readonly ItemResult[] =>
-  items.flatMap(resultsIn).filter(({ name }, i, all) => all.findIndex((other) => other.name === name) === i);
+export function resultsOf(items: readonly LoadedItem[]): readonly ItemResult[] {
+  const results = items
+    .flatMap(resultsIn)
+    .filter(({ name }, i, all) => all.findIndex((other) => other.name === name) === i);
+  const answers = allAnswers();
+  return results.map((result) => {
+    const [copied] = copiedNames(result.name, results).flatMap((name) => answers[name] ?? []);
+    return copied && result.score === undefined ? { ...result, score: Number(copied.right) } : result;
+  });
+}

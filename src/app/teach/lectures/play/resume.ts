@@ -6,6 +6,8 @@ import {
   readLessonState,
   saveLessonState,
 } from '../../../../playback/player/lesson-state.ts';
+import { contentHash, fingerprint } from '../../../../engine/fingerprint.ts';
+import { ballotsOf } from '../../../parts/presentation/saved-session.ts';
 import { keepAddress } from '../../../shell/address.ts';
 import { keepState, recallState } from '../../../shell/session-storage.ts';
 import { isTable, readTable, type StoredTable, updateTable } from '../../../shell/stored-table.ts';
@@ -20,7 +22,16 @@ const STATE_KEY = 'parley.lecture';
 const bookmarks = (): StoredTable<string> =>
   readTable('lecture-places', (value) => typeof value === 'string');
 
-const placeOf = ({ revision, path }: LecturePlayer): string => [revision, ...path()].join('/');
+/** A stop and its moment. Rewording changes neither, so an attack that is under way outlasts it. */
+function placeOf({ id, path, lessonPlayer }: LecturePlayer): string {
+  const { playback } = lessonPlayer();
+  const { to } = lessonPlayer().currentStop();
+  return [id, ...path(), to, fingerprint(playback.branch.moments[to]!.world)].join('/');
+}
+
+/** Picks are kept by the positions of the questions and their options. */
+const questionsIn = ({ lessonPlayer }: LecturePlayer): number =>
+  contentHash(ballotsOf(lessonPlayer().lesson));
 
 export type AddressOf = (path: readonly string[]) => string;
 
@@ -45,7 +56,12 @@ export async function openLecture(
   const lessonPlayer = player.lessonPlayer();
   const saved = recallState(STATE_KEY, (state) =>
     isTable(state) && state.place === placeOf(player)
-      ? readLessonState(state.stage, lessonPlayer.playback.stops.length)
+      ? readLessonState(
+          isTable(state.stage) && state.questions !== questionsIn(player)
+            ? { ...state.stage, picks: {} }
+            : state.stage,
+          lessonPlayer.playback.stops.length,
+        )
       : undefined,
   );
   if (saved && path.length > 0) restoreLessonState(lessonPlayer, saved.state);
@@ -67,7 +83,11 @@ export function useSavedPosition(player: LecturePlayer, isReading: boolean, addr
       keepState(STATE_KEY, {
         rev: 0,
         by: '',
-        state: { place: placeOf(player), stage: saveLessonState(player.lessonPlayer()) },
+        state: {
+          place: placeOf(player),
+          questions: questionsIn(player),
+          stage: saveLessonState(player.lessonPlayer()),
+        },
       });
     keep();
     window.addEventListener('pagehide', keep);

@@ -20,12 +20,11 @@ import { deckList } from '../decks/deck-list.ts';
 import type { LectureDecks } from '../decks/find-deck.ts';
 import { resourcesElement } from '../decks/pdf-resources.ts';
 import { resourcesUsedBy } from '../decks/used-resources.ts';
-import { withCurrentLessons } from '../storage/find-lecture.ts';
 import { type IncludedNotes, withDecksFor } from './copied-decks.ts';
 
 /** The text of a copy that contains every lesson that is not built in. */
 export async function lectureText(lecture: Lecture, withNotes: boolean): Promise<string> {
-  const lessons = { ...(await withCurrentLessons(lecture)).lessons };
+  const lessons = { ...lecture.lessons };
   for (const { id, source } of (await loadProject())?.lessons ?? [])
     if (lessonsUsedBy(lecture).includes(id)) lessons[id] = (await source()).markdown;
   return writeLecture(withNotes ? { ...lecture, lessons } : withoutNotes({ ...lecture, lessons }));

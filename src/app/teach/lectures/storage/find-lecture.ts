@@ -1,13 +1,12 @@
 /** Finds a lecture in this browser, the course, the user's project or the exported page. */
 import { toDataUrl } from '../../../../course/encoding/base64.ts';
-import { type Lecture, lessonsUsedBy } from '../../../../course/lecture/lecture.ts';
+import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
 import { withInferredReleases } from '../../../../course/lecture/releases.ts';
 import { imageDefinition, unattachedImages } from '../../../../course/lesson/files/image-data.ts';
 import { DEMO_PREFIX, editionIn, isOwn, plainId } from '../../../../course/lesson/ids/id.ts';
 import { enclosedLesson } from '../../../../playback/links/embedded-source.ts';
 import { lessonCalled } from '../../../parts/course/load-lesson.ts';
-import { ownLesson } from '../../../parts/own-lessons/own-lessons.ts';
 import { loadProject } from '../../../parts/project/project.ts';
 import { IN_THIS_FILE } from '../address.ts';
 import { demoLecture, findDemo } from '../content/demo-library.ts';
@@ -56,16 +55,6 @@ export async function readyMadeLectures(): Promise<readonly KeyedLecture[]> {
   return (await Promise.all(found)).flat();
 }
 
-/** Updates a lecture's copies of the user's own lessons. A copy outlasts the deletion of its lesson. */
-export async function withCurrentLessons(lecture: Lecture): Promise<Lecture> {
-  let { lessons } = lecture;
-  for (const id of lessonsUsedBy(lecture).filter(isOwn)) {
-    const own = await ownLesson(id);
-    if (own && own.markdown !== lessons[id]) lessons = { ...lessons, [id]: own.markdown };
-  }
-  return lessons === lecture.lessons ? lecture : { ...lecture, lessons };
-}
-
 /** Rejects with a message for the user if there is none. */
 export async function findLecture(key: string): Promise<Lecture> {
   if (key.startsWith(DEMO_PREFIX)) {
@@ -76,8 +65,7 @@ export async function findLecture(key: string): Promise<Lecture> {
   const lecture = isOwn(key)
     ? await savedLecture(key)
     : parseLecture((await (await sources()).get(key)?.()) ?? '').lecture;
-  if (lecture)
-    return withInferredReleases(isOwn(key) ? await withCurrentLessons(lecture) : lecture, isOwn(key));
+  if (lecture) return withInferredReleases(lecture, isOwn(key));
   throw new Error(
     isOwn(key)
       ? 'This address works only in the browser where the lecture was saved. Ask its author for the link or file from Export.'

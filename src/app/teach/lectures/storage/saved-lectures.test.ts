@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type FakeIndexedDb, stubIndexedDb } from '../../../../../tools/testing/indexed-db.ts';
-import { emptyLecture } from '../../../../course/lecture/lecture.ts';
+import { emptyLecture, newItem } from '../../../../course/lecture/lecture.ts';
+import { saveLesson } from '../../../parts/own-lessons/own-lessons.ts';
 import { addMoment } from '../from-lab/add-moment.ts';
 import {
   addLecture,
@@ -56,4 +57,17 @@ it('adds a lab moment last, after an item or in its place', async () => {
   expect((await items()).map(({ target }) => /at=(\d)/.exec(target)![1])).toEqual(['4', '3', '2']);
   await deleteLecture(key);
   await expect(add(5)).rejects.toThrow('has been deleted');
+});
+
+it('gives a lecture of 1.3.0 the own lesson that it played, once', async () => {
+  const old = {
+    ...lecture,
+    items: [newItem('step', 'own-a/one')],
+    lessons: { 'own-a': 'When it was added' },
+  };
+  database.records('lectures').set(key, { key, lecture: old, changed: 1 });
+  for (const markdown of ['What it played', 'A later change']) {
+    await saveLesson({ id: 'own-a', markdown, changed: 2 });
+    expect((await savedLecture(key))!.lessons).toEqual({ 'own-a': 'What it played' });
+  }
 });

@@ -1,10 +1,17 @@
 /** Stores the user's lectures in IndexedDB. One that the browser refuses stays in memory until the page closes. */
 import { del, get, update, values } from 'idb-keyval';
 import * as v from 'valibot';
-import { ITEM_KINDS, LAYOUTS, type Lecture, MAX_ITEMS } from '../../../../course/lecture/lecture.ts';
+import {
+  ITEM_KINDS,
+  LAYOUTS,
+  type Lecture,
+  lessonsUsedBy,
+  MAX_ITEMS,
+} from '../../../../course/lecture/lecture.ts';
 import { type MergeConflict, mergeLectures } from '../../../../course/lecture/merge.ts';
 import { withInferredReleases } from '../../../../course/lecture/releases.ts';
-import { newId } from '../../../parts/own-lessons/own-lessons.ts';
+import { isOwn } from '../../../../course/lesson/ids/id.ts';
+import { newId, type OwnLesson, ownLessons } from '../../../parts/own-lessons/own-lessons.ts';
 import { openDatabase } from '../../../shell/database.ts';
 import { requestPersistence } from '../../../shell/persistence.ts';
 
@@ -14,6 +21,8 @@ export interface SavedLecture {
   readonly lecture: Lecture;
   /** In ms since 1970. */
   readonly changed: number;
+  /** Absent up to 1.3.0, where a lecture played the browser's own lessons instead of its copies of them. */
+  readonly playsItsCopies?: boolean | undefined;
 }
 
 const text = v.string();
@@ -26,6 +35,7 @@ const itemSchema = v.object({
   from: v.optional(text),
   to: v.optional(text),
   reworded: v.optional(text),
+  edited: v.optional(text),
   title: text,
   seconds: v.optional(v.number()),
   layout: v.optional(v.picklist(LAYOUTS)),
@@ -49,6 +59,7 @@ const schema = v.object({
   key: v.pipe(text, v.regex(/^own-[a-z\d]+$/)),
   lecture: lectureSchema,
   changed: v.number(),
+  playsItsCopies: v.optional(v.boolean()),
 });
 
 export const isSavedLecture = (value: unknown): value is SavedLecture => v.is(schema, value);
@@ -60,14 +71,39 @@ export const isUnsavedLecture = (key: string): boolean => unsaved.has(key);
 
 const database = openDatabase('parley-lectures', 'lectures');
 
+/** Gives a record of an earlier release the text that it played, given the own lessons that were beside it. */
+export function withPlayedLessons(saved: SavedLecture, own: readonly OwnLesson[]): SavedLecture {
+  if (saved.playsItsCopies) return saved;
+  const { lecture } = saved;
+  const played = own.filter(({ id }) => lessonsUsedBy(lecture).includes(id));
+  const lessons = {
+    ...lecture.lessons,
+    ...Object.fromEntries(played.map(({ id, markdown }) => [id, markdown])),
+  };
+  return { ...saved, lecture: { ...lecture, lessons }, playsItsCopies: true };
+}
+
+/** The result is stored, so that no later change to an own lesson reaches the lecture. */
+async function migrated(saved: SavedLecture): Promise<SavedLecture> {
+  if (saved.playsItsCopies || !lessonsUsedBy(saved.lecture).some(isOwn)) return saved;
+  const own = await ownLessons();
+  await update<unknown>(
+    saved.key,
+    (now) => (isSavedLecture(now) ? withPlayedLessons(now, own) : now),
+    database,
+  ).catch(() => undefined);
+  return withPlayedLessons(saved, own);
+}
+
 export async function savedLecture(key: string): Promise<Lecture | undefined> {
   const found = unsaved.get(key)?.record ?? (await get<unknown>(key, database).catch(() => undefined));
-  return isSavedLecture(found) ? found.lecture : undefined;
+  return isSavedLecture(found) ? (await migrated(found)).lecture : undefined;
 }
 
 /** Newest first. */
 export async function savedLectures(): Promise<readonly SavedLecture[]> {
-  const stored = (await values<unknown>(database).catch((): unknown[] => [])).filter(isSavedLecture);
+  const records = await values<unknown>(database).catch((): unknown[] => []);
+  const stored = await Promise.all(records.filter(isSavedLecture).map(migrated));
   return [
     ...stored.filter(({ key }) => !unsaved.has(key)),
     ...[...unsaved.values()].map(({ record }) => record),
@@ -88,7 +124,7 @@ export async function saveLecture(
   onConflict?: (conflict: MergeConflict) => void,
 ): Promise<Lecture> {
   const base = unsaved.get(key)?.base ?? since;
-  const record = { key, lecture, changed: Date.now() };
+  const record = { key, lecture, changed: Date.now(), playsItsCopies: true };
   let merged = lecture;
   requestPersistence();
   try {

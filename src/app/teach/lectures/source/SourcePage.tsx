@@ -1,0 +1,28 @@
+/** The lesson editor on a passage of a lecture. */
+import type { ReactElement } from 'react';
+import { EditorPage } from '../../../create/editor/EditorPage.tsx';
+import { lectureAddress } from '../address.ts';
+import { openDraft } from '../builder/draft.ts';
+import { Opening } from '../Opening.tsx';
+import { openEditedPassage } from './edited-passage.ts';
+
+export interface SourcePageProps {
+  readonly lectureKey: string;
+  /** `ITEM/STEP/STOP`, of which the last two are optional. */
+  readonly path: readonly string[];
+}
+
+const ORIGIN =
+  'Changes apply to this item only. It still shows just the stops that you chose in the builder.';
+
+export function SourcePage({ lectureKey, path: [item = '', step, stop] }: SourcePageProps): ReactElement {
+  async function load(): Promise<ReactElement> {
+    const draft = await openDraft(lectureKey);
+    const edited = await openEditedPassage(draft, item);
+    const { title } = draft.store.getState().lecture;
+    const lecture = { key: lectureKey, title, address: lectureAddress(lectureKey, 'edit', item) };
+    const replace = (markdown: string): void => edited.edit(markdown, () => undefined);
+    return <EditorPage {...{ edited, lecture, step, stop }} origin={ORIGIN} onImported={replace} />;
+  }
+  return <Opening load={load}>{(page) => page}</Opening>;
+}
