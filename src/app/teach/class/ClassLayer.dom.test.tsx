@@ -43,7 +43,7 @@ beforeEach(() => {
     return Promise.resolve(status as never);
   });
   keepSession(OWN);
-  setRoom({ code: 'BCDFG', key: '0'.repeat(24), showsCode: false, revealed: [] });
+  setRoom({ code: 'BCDFG', key: '0'.repeat(24), showsCode: false, namesPollsByWording: false, revealed: [] });
 });
 afterEach(async () => {
   cleanup();

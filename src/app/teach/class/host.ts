@@ -187,6 +187,7 @@ export async function openRoom(secret: string | undefined): Promise<boolean> {
       code: reply.code,
       key,
       server: separateServer(),
+      namesPollsByWording: false,
       opened: Date.now(),
       showsCode: true,
       revealed: [],

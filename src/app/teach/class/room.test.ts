@@ -17,7 +17,7 @@ beforeEach(() => {
   fakeTime();
   stubClassPage();
   stubLocalStorage();
-  setRoom({ code: 'BCDFG', key: '0'.repeat(24), showsCode: true, revealed: [] });
+  setRoom({ code: 'BCDFG', key: '0'.repeat(24), showsCode: true, namesPollsByWording: false, revealed: [] });
 });
 afterEach(() => setRoom(undefined));
 

@@ -1,9 +1,11 @@
 /** The lecturer's room. It is kept in localStorage, which both presentation windows share and a reload keeps. */
 import * as v from 'valibot';
 import { createStore } from 'zustand/vanilla';
+import { readAs } from '../../../playback/player/validation.ts';
 import { roomCode, token } from '../../../playback/voting/messages.ts';
 import { separateServer } from '../../shell/class-server.ts';
 import { recall, remember } from '../../shell/local-storage.ts';
+import { isTable } from '../../shell/stored-table.ts';
 import { currentSession } from '../../parts/presentation/session-id.ts';
 
 const roomSchema = v.object({
@@ -13,6 +15,8 @@ const roomSchema = v.object({
   server: v.optional(v.string()),
   /** In ms since 1970. */
   opened: v.optional(v.number()),
+  /** False in every room since 1.4.0. One that was open before keeps the ids of its polls and challenges. */
+  namesPollsByWording: v.optional(v.boolean(), true),
   showsCode: v.boolean(),
   /** What the server last reported. It is kept, so that a reload does not interrupt the phones' challenge. */
   takesAttacks: v.optional(v.boolean()),
@@ -36,7 +40,7 @@ export type HostedRoom = v.InferOutput<typeof roomSchema>;
 export type FaultVote = NonNullable<HostedRoom['fault']>;
 
 function stored(): HostedRoom | undefined {
-  const room = recall('class', (value) => v.is(roomSchema, value));
+  const room = readAs(roomSchema, recall('class', isTable));
   return room && room.server === separateServer() ? room : undefined;
 }
 

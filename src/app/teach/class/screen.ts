@@ -13,7 +13,8 @@ import { type Inline, plain, type Prose, takesMany } from '../../../course/lesso
 import { type LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { PresentationState } from '../../parts/presentation/presentation.ts';
 import type { FaultVote, HostedRoom } from './room.ts';
-import { sequenceOf } from '../../parts/presentation/sequence.ts';
+import { ballotsOf } from '../../parts/presentation/saved-session.ts';
+import { presentedId, sequenceOf } from '../../parts/presentation/sequence.ts';
 import { screenProse, screenText } from './screen-text.ts';
 import { currentStopView } from '../../../playback/player/stop-view.ts';
 import { clamp } from '../../../views/ui/clamp.ts';
@@ -26,7 +27,7 @@ import { projectedExplanation } from '../../parts/workbench/shown-explanation.ts
 import { plainSentences } from '../../parts/stop/task/task-words.ts';
 
 export const stopName = (lessonPlayer: LessonPlayer): string =>
-  `${lessonPlayer.lesson.id}/${lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!.id}/${lessonPlayer.currentStop().stopNumber}`;
+  `${presentedId(lessonPlayer)}/${lessonPlayer.lesson.steps[lessonPlayer.currentStop().step]!.id}/${lessonPlayer.currentStop().stopNumber}`;
 
 /** The poll on the screen. */
 export interface CurrentPoll {
@@ -43,7 +44,7 @@ export interface CurrentPoll {
 export function currentPoll(
   lessonPlayer: LessonPlayer,
   hands: PresentationState['votes'],
-  { fault, revealed, restarts }: Pick<HostedRoom, 'fault' | 'revealed' | 'restarts'>,
+  { fault, revealed, restarts, namesPollsByWording }: Partial<HostedRoom> & Pick<HostedRoom, 'revealed'>,
   tallies: Readonly<Record<string, PollTally>>,
 ): CurrentPoll | undefined {
   if (fault?.at === stopName(lessonPlayer) && !lessonPlayer.player.task()) {
@@ -64,16 +65,12 @@ export function currentPoll(
   const { prediction, key, state } = shown;
   const isAnswered = state === 'answered';
   const options = prediction.options.map(({ text }) => screenText(text));
+  // The server counts by position, so other options make another poll.
+  const name = namesPollsByWording
+    ? [lessonPlayer.lesson.id, prediction.id ?? '', plain(prediction.question), options]
+    : [presentedId(lessonPlayer), ballotsOf(lessonPlayer.lesson)[key]!];
   const poll: Poll = {
-    id: Math.abs(
-      contentHash([
-        lessonPlayer.lesson.id,
-        prediction.id ?? '',
-        plain(prediction.question),
-        options,
-        ...(restarts ? [restarts] : []),
-      ]),
-    ).toString(36),
+    id: Math.abs(contentHash([...name, ...(restarts ? [restarts] : [])])).toString(36),
     round: hands[key]?.round ?? 0,
     question: screenText(prediction.question),
     options,

@@ -1,5 +1,6 @@
 /** A challenge on its way to the phones, where it becomes a lesson of one stop. */
 import * as v from 'valibot';
+import { challengeScript } from '../../../../course/lesson/ids/action-script.ts';
 import type { ChallengeBlock, Lesson, Prose } from '../../../../course/lesson/lesson.ts';
 import { challengeAt, type LessonStop } from '../../../../course/lesson/stops.ts';
 import type { OpenChallenge } from '../../../../course/lesson/task/challenge.ts';
@@ -14,6 +15,7 @@ import { readAs, short } from '../../../../playback/player/validation.ts';
 import { type ClassScreen, screenPassages } from '../../../../playback/voting/messages.ts';
 import { challengeInTrace, readTrace, writeTrace } from '../../../../playback/voting/trace.ts';
 import { latest } from '../../../../simulator/drivers/run.ts';
+import { presentedId } from '../../../parts/presentation/sequence.ts';
 import { screenProse } from '../screen-text.ts';
 import { challengeSchema } from './challenge-schema.ts';
 
@@ -26,11 +28,20 @@ const stepSchema = v.object({
   block: challengeSchema,
 });
 
-/** The id under which a room keeps the attacks on the current challenge. It changes when the presentation starts over. */
-export function challengeId({ lesson, player }: LessonPlayer, restarts = 0): string | undefined {
-  const weak = player.task()?.challenge.weak;
-  const parts = weak && [lesson.id, weak.task, fingerprint(latest(weak.run).world), restarts];
-  return parts && Math.abs(contentHash(parts)).toString(36);
+/** The id under which a room keeps the attacks on the current challenge. It outlasts rewording, and changes when the presentation starts over. */
+export function challengeId(
+  lessonPlayer: LessonPlayer,
+  restarts = 0,
+  isByWording = false,
+): string | undefined {
+  const { lesson, player } = lessonPlayer;
+  const [weak, stop] = [player.task()?.challenge.weak, lessonPlayer.currentStop()];
+  const challenge = challengeAt(lesson.steps[stop.step]!, stop);
+  if (!weak || !challenge) return undefined;
+  const name = isByWording
+    ? [lesson.id, weak.task]
+    : [presentedId(lessonPlayer), JSON.stringify([challengeScript(challenge), challenge.moves])];
+  return Math.abs(contentHash([...name, fingerprint(latest(weak.run).world), restarts])).toString(36);
 }
 
 /** Only the switches that the attack needs remain of the rule. */

@@ -27,11 +27,13 @@ function tallyOf(key: string, open: OpenTask): AttackTally {
 export function useClassAttacks(lessonPlayer: LessonPlayer): ClassAttacks | undefined {
   const { room } = useStore(roomStore);
   const open = useStore(lessonPlayer.player.store, () => lessonPlayer.player.task()?.challenge.weak);
-  const [code, restarts] = room?.takesAttacks ? [room.code, ownRestarts(room)] : [];
+  const [code, restarts, isByWording] = room?.takesAttacks
+    ? [room.code, ownRestarts(room), room.namesPollsByWording]
+    : [];
   const current = useMemo(() => {
-    const id = open && code && challengeId(lessonPlayer, restarts);
+    const id = open && code && challengeId(lessonPlayer, restarts, isByWording);
     return id ? { id, tally: tallyOf(`${code} ${id}`, open) } : undefined;
-  }, [lessonPlayer, open, code, restarts]);
+  }, [lessonPlayer, open, code, restarts, isByWording]);
   const sent = useStore(sentAttacks, (all) => current && all[current.id]?.attacks);
   useEffect(() => sent && current?.tally.update(sent), [current, sent]);
   const wins = useStore(current?.tally.store ?? NO_WINS);
