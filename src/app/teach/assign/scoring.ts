@@ -1,4 +1,5 @@
 /** What an assignment scores, and a student's work on it. */
+import { copiedNames } from '../../../course/compat/copied-questions.ts';
 import { compareReleases } from '../../../course/compat/released-steps.ts';
 import { plural } from '../../../engine/words.ts';
 import { digest } from '../../../course/lesson/ids/digest.ts';
@@ -78,6 +79,23 @@ export function mergedWork(earlier: StudentWork, later: Partial<StudentWork>): S
   }
   const [release] = [earlier.release ?? [], later.release ?? []].flat().sort(compareReleases);
   return { ...earlier, ...later, entries, ...(release && { release }) };
+}
+
+/**
+ * The answers that count for these exercises although they were saved under a copy's name, by key. A student who was asked under
+ * both names may have been told either score, and so keeps the better one.
+ */
+export function answersToCopies(
+  exercises: readonly Pick<Exercise, 'name' | 'key'>[],
+  { entries }: StudentWork,
+): ReadonlyMap<string, WorkEntry> {
+  const found = new Map<string, WorkEntry>();
+  for (const { name, key } of exercises)
+    for (const other of copiedNames(name, exercises)) {
+      const [entry, best] = [entries.get(exerciseKey(other)), found.get(key) ?? entries.get(key)];
+      if (entry && (entry.score ?? -1) > (best?.score ?? -1)) found.set(key, entry);
+    }
+  return found;
 }
 
 /** In a results file of 1.0.0, one that did not count for the student is out of 0. */

@@ -3,7 +3,14 @@ import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { createItemLoader } from '../../lectures/content/load-items.ts';
 import { type LoadedLecture, prepareLecture } from '../../lectures/content/load-lecture.ts';
 import { resultsOf } from '../../lectures/play/results.ts';
-import { type Exercise, NO_WORK, type StudentWork, withKeys, type WorkEntry } from '../scoring.ts';
+import {
+  answersToCopies,
+  type Exercise,
+  NO_WORK,
+  type StudentWork,
+  withKeys,
+  type WorkEntry,
+} from '../scoring.ts';
 import { bundledExports } from './bundled.ts';
 import { stepKeys, withRecordedSteps } from './recorded-steps.ts';
 import {
@@ -16,7 +23,7 @@ import {
 
 export interface Assignment extends LoadedLecture {
   readonly exercises: readonly Exercise[];
-  /** Answers that were saved under another edition's name for the question, by this edition's keys. */
+  /** Answers that were saved under another name for the question, by this edition's keys. */
   readonly renamed: ReadonlyMap<string, WorkEntry>;
 }
 
@@ -45,11 +52,10 @@ function withPointsFrom(
   return { ...assignment, exercises, renamed };
 }
 
-/** Rejects with a message for the student if an item cannot be loaded. */
-export async function assignmentFor(
+async function assignmentAsBegun(
   exported: LoadedLecture,
-  work = NO_WORK,
-  evidence: WorkEvidence = {},
+  work: StudentWork,
+  evidence: WorkEvidence,
 ): Promise<Assignment> {
   const { key, lecture } = exported;
   const { steps } = work;
@@ -75,9 +81,27 @@ export async function assignmentFor(
     const items = await load({ ...one.lecture, lessons: lecture.lessons });
     all.push({ ...one, itemIds: items.map(({ item }) => item.id), exercises: withKeys(resultsOf(items)) });
   }
+  // A point stays with a student although the lecturer has deleted its question from a passage.
+  const unedited = lecture.items.map((item) =>
+    item.edited === undefined ? item : { ...item, edited: undefined },
+  );
   return withPointsFrom(
-    all.flatMap(({ exercises }) => exercises),
+    [
+      ...all.flatMap(({ exercises }) => exercises),
+      ...withKeys(resultsOf(await load({ ...lecture, items: unedited }))),
+    ],
     recorded ?? assignmentOf(await prepareLecture(key, likeliestExport(all, work, evidence).lecture)),
     work,
   );
+}
+
+/** Rejects with a message for the student if an item cannot be loaded. */
+export async function assignmentFor(
+  exported: LoadedLecture,
+  work = NO_WORK,
+  evidence: WorkEvidence = {},
+): Promise<Assignment> {
+  const assignment = await assignmentAsBegun(exported, work, evidence);
+  const renamed = new Map([...assignment.renamed, ...answersToCopies(assignment.exercises, work)]);
+  return { ...assignment, renamed };
 }

@@ -38,8 +38,6 @@ const lessonsByAssignment = new Map(
 /** The lesson of which this is the assignment, if any. */
 export const assignedLesson = (id: string): string | undefined => lessonsByAssignment.get(id);
 
-export const isBundled = (id: string): boolean => isReadyMade(id) || assignedLesson(id) !== undefined;
-
 const assignedSteps = async (lesson: string, release: string): Promise<readonly string[]> =>
   (await releasedOutlines('step', release))
     .filter(({ id, isOptional }) => id.startsWith(`${lesson}/`) && !isOptional)

@@ -52,7 +52,10 @@ export function withSteps(lecture: Lecture, steps: readonly (readonly LectureIte
     const [{ target, release } = item, ...more] = steps[i]!;
     const added = more.map((one) => ({ ...one, id: freeId(derivedId(one), taken) }));
     for (const { id } of added) taken.add(id);
-    return [{ ...item, target, release, title: target === item.target ? item.title : '' }, ...added];
+    const title = target === item.target ? item.title : '';
+    // The lecturer edited a later edition than the one that is put back.
+    const edited = target === item.target && release === item.release ? item.edited : undefined;
+    return [{ ...item, target, release, title, edited }, ...added];
   });
   return { ...lecture, items };
 }

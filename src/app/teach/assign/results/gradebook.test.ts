@@ -1,5 +1,6 @@
 import { strToU8, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
+import { idOfTitle } from '../../../../course/lecture/lecture.ts';
 import { csvRows, gradebooksOf } from './gradebook.ts';
 import { readSubmissions, type SubmissionBatch } from './read-submissions.ts';
 import { type StudentResults, writeResults } from './results-file.ts';
@@ -12,7 +13,7 @@ const results = (
   title = 'Week 3',
 ): string =>
   writeResults({
-    assignment: { id: title, title },
+    assignment: { id: idOfTitle(title), title },
     student: { name, id },
     saved: `2026-03-0${day}T10:00:00.000Z`,
     exercises: scores.map((score, i) => ({ name: `q/${i}`, label: 'Who leads?', outOf: 2, score })),

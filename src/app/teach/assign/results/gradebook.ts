@@ -5,7 +5,7 @@ import { comparable, studentKey } from '../identity.ts';
 import { type ScoredExercise, type ScoreTotals, totalsOf, updateNote } from '../scoring.ts';
 import type { Submission } from './read-submissions.ts';
 import type { StudentResults } from './results-file.ts';
-import { askedIn, isSameAssignment } from './versions.ts';
+import { askedIn, isSameAssignment, withCopiesRejoined } from './versions.ts';
 
 export interface GradebookRow extends StudentResults, ScoreTotals {
   readonly file: string;
@@ -106,7 +106,7 @@ function byAssignment(submissions: readonly Submission[]): readonly (readonly (r
 
 /** The table with the most students comes first. It has a column for each question of any version. */
 export function gradebooksOf(submissions: readonly Submission[]): readonly Gradebook[] {
-  return byAssignment(submissions)
+  return byAssignment(submissions.map((one) => ({ ...one, results: withCopiesRejoined(one.results) })))
     .map((versions) => {
       const latest = versions[0]![0]!;
       const asked = versions.flatMap(([first]) => askedIn(first!.results));

@@ -1,16 +1,38 @@
-/** Decides whether two results files are for the same assignment, although an update of Parley changed its questions. */
+/** Decides whether two results files are for the same assignment, although an edit or an update of Parley changed its questions. */
 import { questionChanges } from 'virtual:question-changes';
+import { originalQuestion } from '../../../../course/compat/copied-questions.ts';
 import { currentQuestion } from '../../../../course/compat/redirects.ts';
-import { idFrom } from '../../../../course/lesson/ids/id.ts';
+import { idOfTitle } from '../../../../course/lecture/lecture.ts';
 import { isKindId } from '../../../../course/practice/catalog.ts';
 import { entryOf } from '../../../parts/course/load-lesson.ts';
-import { isBundled } from '../editions/bundled.ts';
-import type { ScoredExercise } from '../scoring.ts';
+import { assignedLesson } from '../editions/bundled.ts';
+import { answersToCopies, exerciseKey, type ScoredExercise } from '../scoring.ts';
+import { readWork } from '../student/suspend-data.ts';
 import type { StudentResults } from './results-file.ts';
 
 /** The exercises of the export that saved the file. */
 export const askedIn = ({ exercises }: StudentResults): readonly ScoredExercise[] =>
   exercises.filter(({ isWithdrawn }) => !isWithdrawn);
+
+/** A file in which 1.3.0 named questions after a copy of their lesson, with their original names and the points earned under either. */
+export function withCopiesRejoined(results: StudentResults): StudentResults {
+  const exercises = results.exercises.map((one) => ({ ...one, key: exerciseKey(one.name) }));
+  const work = readWork(results.work);
+  const found = work && answersToCopies(exercises, work);
+  return {
+    ...results,
+    exercises: exercises.map(({ key, ...one }) => {
+      const original = originalQuestion(one.name);
+      const isShared = exercises.some(({ name }) => name !== one.name && originalQuestion(name) === original);
+      const score = found?.get(key)?.score;
+      return {
+        ...one,
+        name: isShared ? one.name : original,
+        score: score === undefined ? one.score : Math.min(score, one.outOf),
+      };
+    }),
+  };
+}
 
 const namesIn = (results: StudentResults): readonly string[] =>
   askedIn(results).map(({ name }) => currentQuestion(name));
@@ -44,17 +66,24 @@ const hasAddedSteps = (earlier: readonly string[], later: readonly string[]): bo
   includesAll(later, earlier) &&
   later.every((name) => earlier.includes(name) || isFromCourse(name));
 
-/** A lecture file called “Raft lecture” gets the id of a ready-made lecture from its title. */
-const isFromParley = ({ assignment: { id, title } }: StudentResults): boolean =>
-  isBundled(id) && id !== idFrom(title);
+/** An edit changes what a passage asks, but not which step or demonstration it is. */
+function haveSamePassages(a: StudentResults, b: StudentResults): boolean {
+  const [ofA = [], ofB = []] = [a, b].map(({ work }) => readWork(work)?.steps);
+  return ofA.length > 0 && ofA.length === ofB.length && includesAll(ofA, ofB);
+}
 
-/** The id does not suffice, because that of a lecture file defaults to its title, and two may be called “Quiz”. */
+/** The id of a lecture file defaults to its title, and two may be called “Quiz”. So may two own lessons. */
+const hasChosenId = ({ assignment: { id, title } }: StudentResults): boolean =>
+  id !== idOfTitle(title) && !/^(lesson|problems)-/.test(id);
+
+/** The id alone does not suffice, because a lecturer may copy it into another file. */
 export function isSameAssignment(a: StudentResults, b: StudentResults): boolean {
   if (a.assignment.id !== b.assignment.id) return false;
-  if (isFromParley(a) && isFromParley(b)) return true;
   const [ofA, ofB] = [namesIn(a), namesIn(b)];
+  const asksTheSame = ofA.length > 0 && includesAll(ofA, ofB) && includesAll(ofB, ofA);
+  if (asksTheSame || haveSamePassages(a, b) || assignedLesson(a.assignment.id) !== undefined) return true;
   return (
     a.assignment.title === b.assignment.title &&
-    [hasAddedSteps, isUpdate].some((follows) => follows(ofA, ofB) || follows(ofB, ofA))
+    (hasChosenId(a) || [hasAddedSteps, isUpdate].some((follows) => follows(ofA, ofB) || follows(ofB, ofA)))
   );
 }

@@ -59,8 +59,13 @@ export function startSession(assignment: Assignment, storage: WorkStorage): Assi
   const player = createLecturePlayer(assignment, () => undefined);
   // A step that the lecturer has removed stays on record, in case it returns.
   const steps = [...new Set([...(storage.read().steps ?? []), ...stepKeys(lecture)])];
-  const given = { steps, release: CURRENT_RELEASE, entries: renamed };
-  const savedWork = (): StudentWork => mergedWork(storage.read(), given);
+  function savedWork(): StudentWork {
+    const work = mergedWork(storage.read(), { steps, release: CURRENT_RELEASE });
+    const better = [...renamed].filter(
+      ([key, { score = -1 }]) => score > (work.entries.get(key)?.score ?? -1),
+    );
+    return { ...work, entries: new Map([...work.entries, ...better]) };
+  }
   const store = createStore(() => ({ work: savedWork(), hasFailed: false, isClosed: false }));
   const keys = new Map(exercises.map(({ name, key }) => [name, key]));
   const entryOf = (name: string): WorkEntry | undefined => store.getState().work.entries.get(keys.get(name)!);
