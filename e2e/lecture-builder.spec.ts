@@ -81,8 +81,7 @@ test('a lecture with four protocols is built, given in two windows, and opened o
   await button(page, 'Export').click();
   const html = await download(page, 'Offline page (.html)');
   expect(readFileSync(html, 'utf8')).not.toMatch(/PRIVATE(:| comment)/);
-  await page.getByText('With notes', { exact: true }).click();
-  expect(readFileSync(await download(page, 'Lecture file (.md)'), 'utf8')).toContain(
+  expect(readFileSync(await download(page, 'Backup (.md)'), 'utf8')).toContain(
     '## A follower falls behind {step=raft-diverging-logs/nap}\n\n> [!speaker]\n> PRIVATE: wait for hands.',
   );
   await button(page, 'Close').click();
@@ -160,10 +159,7 @@ test('a step of an own lesson travels in the link and in the progress export', a
   await button(other, 'Next').click();
   await expect(other.locator('article').getByText('The text that students read.')).toBeVisible();
   await button(other, 'Export').click();
-  await other.getByText('With notes', { exact: true }).click();
-  expect(readFileSync(await download(other, 'Lecture file (.md)'), 'utf8')).not.toMatch(
-    /PRIVATE|What you say/,
-  );
+  expect(readFileSync(await download(other, 'Backup (.md)'), 'utf8')).not.toMatch(/PRIVATE|What you say/);
   await other.goto('./#/');
   await other.getByLabel('Import progress').setInputFiles(progress);
   await expect(other.getByText('with 1 lecture')).toBeVisible();

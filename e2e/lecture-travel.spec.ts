@@ -66,8 +66,7 @@ test('one file takes a lecture and its PDF to another browser @ci', async ({ pag
   expect(Object.keys(students)).toEqual(['week-3.md', expect.stringMatching(/^slides-\w+\.pdf$/)]);
   expect(strFromU8(students['week-3.md']!)).not.toContain(NOTE);
   expect(Buffer.from(Object.values(students)[1]!)).toEqual(SLIDES.buffer);
-  await page.getByText('With notes', { exact: true }).click();
-  const zip = await download(page, 'Lecture file (.zip)');
+  const zip = await download(page, 'Backup (.zip)');
 
   const other = await elsewhere();
   const mistakes = mistakesOf(other);
@@ -103,8 +102,7 @@ test('an archive that was packed again can be dropped', async ({ page }) => {
 
 test('a lecture file without its PDF asks for it, and loses nothing', async ({ page, elsewhere }) => {
   await openExport(page);
-  await page.getByText('With notes', { exact: true }).click();
-  const files = unzipSync(readFileSync(await download(page, 'Lecture file (.zip)')));
+  const files = unzipSync(readFileSync(await download(page, 'Backup (.zip)')));
   const exported = { ...LECTURE, buffer: Buffer.from(files['week-3-with-notes.md']!) };
   for (const file of [exported, LECTURE]) {
     const other = await elsewhere();

@@ -66,8 +66,7 @@ export async function ownSlides(page: Page, site: string): Promise<OwnSlidesFixt
   const origin = { ...stored, indexedDB: indexedDB.filter(({ name }) => name !== 'parley-decks') };
 
   await button(page, 'Export').click();
-  await page.getByText('With notes', { exact: true }).click();
-  const zip = (await download(page, button(page, 'Lecture file (.zip)'))).toString('base64');
+  const zip = (await download(page, button(page, 'Backup (.zip)'))).toString('base64');
   await page.getByRole('link', { name: 'Assign', exact: true }).click();
   const scormPackage = unzipSync(await download(page, button(page, 'SCORM package (.zip)')));
   await page.goto(`${site}#/`);

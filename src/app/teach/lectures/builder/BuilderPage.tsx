@@ -185,7 +185,7 @@ function Builder({
           )}
           {status === 'refused' && isUnsavedLecture(key) && (
             <Notice tone="bad">
-              The browser refused to save this lecture. Export it with notes before you close the page.
+              The browser refused to save this lecture. Export a backup before you close the page.
             </Notice>
           )}
           {excess !== undefined && (

@@ -1,13 +1,13 @@
-/** Exports a lecture, by default without the lecturer's notes. */
+/** Exports a lecture. Each copy has its own buttons, so that no forgotten switch gives students the notes, or a backup none. */
 import { type ComponentProps, type ReactElement, useCallback, useState } from 'react';
 import { messageOf } from '../../../../engine/words.ts';
+import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { decksUsedBy } from '../../../../course/lecture/pages.ts';
 import { fileStemFrom } from '../../../../course/lesson/ids/id.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { lazyPart } from '../../../../views/ui/lazy.tsx';
 import { Dialog } from '../../../../views/ui/Dialog.tsx';
 import { Notice } from '../../../../views/ui/Notice.tsx';
-import { Segmented } from '../../../../views/ui/Segmented.tsx';
 import { save, savedMessage } from '../../../shell/download.ts';
 import { CopyField } from '../../../parts/share/link/CopyField.tsx';
 import { lectureHandoutAddress } from '../address.ts';
@@ -28,33 +28,51 @@ interface ExportDialogProps {
   readonly item?: ComponentProps<typeof ItemExports>;
 }
 
-const COPIES = [
-  { value: 'students', label: 'For students' },
-  { value: 'notes', label: 'With notes' },
-] as const;
+type Copy = 'own' | 'students';
 
-export function ExportDialog({ of: { key, lecture }, onClose, item }: ExportDialogProps): ReactElement {
-  const [copy, setCopy] = useState<'students' | 'notes'>('students');
-  const [status, setStatus] = useState('');
-  const [withPdfNotes, setWithPdfNotes] = useState(false);
-  const withNotes = copy === 'notes';
+function LinkField({
+  lecture,
+  copy,
+}: {
+  readonly lecture: Lecture;
+  readonly copy: Copy;
+}): ReactElement | null {
   const { value: link } = useAsync(
     useCallback(
-      async () => ({ withNotes, hash: lectureLink(await lectureText(lecture, withNotes)) }),
-      [lecture, withNotes],
+      async () => ({ hash: lectureLink(await lectureText(lecture, copy === 'own')) }),
+      [lecture, copy],
     ),
   );
+  if (!link) return null;
+  return link.hash === undefined ? (
+    <p>This lecture is too long for a link. Share it as a file instead.</p>
+  ) : (
+    <CopyField
+      label={copy === 'own' ? 'Link with notes' : 'Link'}
+      says="The link contains the lecture as it is now."
+      text={new URL(link.hash, location.href).href}
+      testid={copy === 'own' ? 'own-link' : 'share-link'}
+    />
+  );
+}
+
+export function ExportDialog({ of: { key, lecture }, onClose, item }: ExportDialogProps): ReactElement {
+  const [status, setStatus] = useState<Partial<Record<Copy, string>>>({});
+  const [withPdfNotes, setWithPdfNotes] = useState(false);
+  const [showsOwnLink, setShowsOwnLink] = useState(false);
 
   // No file is offered before the warnings about its PDFs are known.
   const { value: found } = useAsync(useCallback(() => decksOf(lecture), [lecture]));
   const names = decksUsedBy(lecture);
   const missing = found?.missing ?? [];
   const leftOut = leftOutWarning(lecture, found?.decks ?? []);
+  const ending = names.length > missing.length ? 'zip' : 'md';
+  const canLink = names.length === 0 && location.protocol !== 'file:';
 
-  async function download(form: 'file' | 'page'): Promise<string> {
-    setStatus('Exporting…');
-    const exported = await lectureCopy(lecture, withNotes ? 'all' : withPdfNotes ? 'pdf' : 'none');
-    const stem = `${fileStemFrom(lecture.title) || lecture.id}${withNotes ? '-with-notes' : ''}`;
+  async function download(copy: Copy, form: 'file' | 'page'): Promise<string> {
+    setStatus({ [copy]: 'Exporting…' });
+    const exported = await lectureCopy(lecture, copy === 'own' ? 'all' : withPdfNotes ? 'pdf' : 'none');
+    const stem = `${fileStemFrom(lecture.title) || lecture.id}${copy === 'own' ? '-with-notes' : ''}`;
     const file =
       form === 'file'
         ? await lectureFile(exported, stem)
@@ -62,66 +80,70 @@ export function ExportDialog({ of: { key, lecture }, onClose, item }: ExportDial
     save(file, file.name);
     return savedMessage(file.name);
   }
+  const downloading = (
+    copy: Copy,
+    form: 'file' | 'page',
+  ): Pick<ComponentProps<typeof Button>, 'disabled' | 'onClick'> => ({
+    disabled: !found,
+    onClick: () =>
+      void download(copy, form)
+        .catch(messageOf)
+        .then((says) => setStatus({ [copy]: says })),
+  });
 
   return (
     <Dialog title="Export the lecture" onClose={onClose}>
       <div className="lecture-form">
-        <Segmented label="Copy" value={copy} choices={COPIES} onChoose={setCopy} />
-        <p>
-          {withNotes
-            ? 'This copy includes your private notes. Use it as a backup or on another computer.'
-            : `This copy leaves out ${withPdfNotes ? 'the notes that you typed in Parley' : 'your private notes'}. For a backup, choose With notes.`}
-        </p>
         {missing.length > 0 && (
           <Notice tone="bad">
             This browser does not have {deckList(missing)}, so a lecture file would lack those pages. Edit the
             lecture, and choose what is missing first.
           </Notice>
         )}
-        {!withNotes && (
-          <PdfNotesChoice decks={found?.decks ?? []} isIncluded={withPdfNotes} onChoose={setWithPdfNotes} />
-        )}
-        {!withNotes && leftOut !== '' && <Notice tone="gold">{leftOut}</Notice>}
-        <div className="flow">
-          <Button disabled={!found} onClick={() => void download('file').catch(messageOf).then(setStatus)}>
-            {`Lecture file (.${names.length > missing.length ? 'zip' : 'md'})`}
-          </Button>
-          <Button disabled={!found} onClick={() => void download('page').catch(messageOf).then(setStatus)}>
-            Offline page (.html)
-          </Button>
-          <a
-            className="button button-default"
-            href={lectureHandoutAddress(key, withNotes ? 'notes' : 'questions')}
-          >
-            Handout
-          </a>
-          <a className="button button-default" href={`#/assign/lecture/${key}`}>
-            Assign
-          </a>
-        </div>
-        <p className="mute">Import opens the lecture file or the offline page for editing again.</p>
-        <p className="share-status" role="status">
-          {status}
-        </p>
-        {names.length > 0 && (
-          <p>
-            A link cannot hold a PDF or images. Share the lecture file or the offline page, which include
-            them.
+        <section className="lecture-copy" aria-label="Your own copy">
+          <h3>Your own copy</h3>
+          <p>It has everything, including your private notes. Import restores it in any browser.</p>
+          <div className="flow">
+            <Button variant="primary" {...downloading('own', 'file')}>{`Backup (.${ending})`}</Button>
+            <Button {...downloading('own', 'page')}>Page with notes (.html)</Button>
+            {canLink && (
+              <Button
+                variant="quiet"
+                aria-expanded={showsOwnLink}
+                onClick={() => setShowsOwnLink(!showsOwnLink)}
+              >
+                Link with notes
+              </Button>
+            )}
+          </div>
+          {showsOwnLink && <LinkField lecture={lecture} copy="own" />}
+          <p className="share-status" role="status">
+            {status.own}
           </p>
-        )}
-        {names.length === 0 &&
-          link?.withNotes === withNotes &&
-          location.protocol !== 'file:' &&
-          (link.hash === undefined ? (
-            <p>This lecture is too long for a link. Share it as a file instead.</p>
-          ) : (
-            <CopyField
-              label="Link"
-              says="The link contains the whole lecture as it is now."
-              text={new URL(link.hash, location.href).href}
-              testid="share-link"
-            />
-          ))}
+        </section>
+        <section className="lecture-copy" aria-label="For students">
+          <h3>For students</h3>
+          <p>It leaves out {withPdfNotes ? 'the notes that you typed in Parley' : 'your private notes'}.</p>
+          <PdfNotesChoice decks={found?.decks ?? []} isIncluded={withPdfNotes} onChoose={setWithPdfNotes} />
+          {leftOut !== '' && <Notice tone="gold">{leftOut}</Notice>}
+          <div className="flow">
+            <Button {...downloading('students', 'file')}>{`Lecture file (.${ending})`}</Button>
+            <Button {...downloading('students', 'page')}>Offline page (.html)</Button>
+            <a className="button button-default" href={lectureHandoutAddress(key, 'questions')}>
+              Handout
+            </a>
+            <a className="button button-default" href={`#/assign/lecture/${key}`}>
+              Assign
+            </a>
+          </div>
+          <p className="share-status" role="status">
+            {status.students}
+          </p>
+          {names.length > 0 && (
+            <p className="mute">A link cannot hold a PDF or images, so share one of these files.</p>
+          )}
+          {canLink && <LinkField lecture={lecture} copy="students" />}
+        </section>
         {item && <ItemExports {...item} />}
       </div>
     </Dialog>
