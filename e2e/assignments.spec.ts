@@ -317,9 +317,9 @@ test('students share a browser offline, and their files become a table and a CSV
   expect(await faultsOf(page)).toEqual([]);
   const csv = readFileSync(await download(page, 'Export CSV'), 'utf8');
   expect(csv).toContain(`\n"'=1+1","B",${n - 1},${n},`);
-  expect(csv).toContain(`\n"Zoë 李","'007",${n},${n},100,1,`);
+  expect(csv).toContain(`\n"Zoë 李","007",${n},${n},100,1,`);
   await page.getByLabel('CSV separator').selectOption('with semicolons');
   expect(readFileSync(await download(page, 'Export CSV'), 'utf8')).toContain(
-    `\n"Zoë 李";"'007";${n};${n};100;1;`,
+    `\n"Zoë 李";"007";${n};${n};100;1;`,
   );
 });

@@ -2,10 +2,17 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { csvFile, SEPARATORS } from './csv.ts';
 
-it.each(['=1+1', ' +A1', ' @SUM(A1)', '-x', '007', '1/2', '1e5', 'TRUE'])(
+it.each(['=1+1', ' +A1', '\u00a0@SUM(A1)', '-x', '-1+1', '\u200b=1', '＝1'])(
   'keeps %j as text',
   async (text) => {
     expect(await csvFile([[text]]).text()).toContain(`"'${text}"`);
+  },
+);
+
+it.each(['20270001', '00123', '2027-001', '12/345', '1e5', '1234567890123456789', '2', 'TRUE'])(
+  'writes the ID or option %j as it is',
+  async (text) => {
+    expect(await csvFile([['Ada', text]]).text()).toContain(`"Ada","${text}"\r\n`);
   },
 );
 

@@ -3,7 +3,7 @@ import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { plural } from '../../../engine/words.ts';
 import { exerciseCalled } from '../../../course/exercise/index.ts';
-import { csvFile, type Separator, SEPARATORS } from '../../../course/lesson/files/csv.ts';
+import { csvText, type Separator, SEPARATORS } from '../../../course/lesson/files/csv.ts';
 import { type Arguments, EXIT, InputError, UsageError } from '../command.ts';
 import { VERSION } from '../../../course/compat/version.ts';
 import { printableJson } from '../printable.ts';
@@ -106,7 +106,7 @@ export async function checkSubmissions(args: Arguments): Promise<number> {
   if (args.has('json'))
     console.log(printableJson({ version: VERSION, ...settings, sources: read, submissions: rows }));
   if (csv !== undefined) {
-    writeFileSync(csv, Buffer.from(await csvFile(csvRows(rows, settings), separator).arrayBuffer()));
+    writeFileSync(csv, csvText(csvRows(rows, settings), separator));
     print(`wrote ${csv}`);
   }
   return passed === rows.length ? EXIT.ok : EXIT.failed;

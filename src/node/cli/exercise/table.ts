@@ -123,10 +123,6 @@ export function terminalTable(submissions: readonly Submitter[], { stages }: Set
   };
 }
 
-/** Digits as text would get an apostrophe, and then match no id in a gradebook. Spreadsheets keep 15 digits. */
-const idCell = (id: string | null): string | number | null =>
-  /^[1-9]\d{0,14}$/.test(id ?? '') ? Number(id) : id;
-
 /** Released columns keep their positions, so new ones come after them. */
 const COLUMNS =
   'Submission,File,Result,Stages passed,Stages tested,Failed stage,Test,Line,Message,Exercise,Seed,Tests skipped,Skipped tests,Student,ID,Points,Points possible,Notes';
@@ -151,7 +147,7 @@ export const csvRows = (rows: readonly SubmissionRow[], { exercise, stages, seed
       skipped.length,
       titles,
       row.student,
-      idCell(row.id),
+      row.id,
       row.points,
       row.maxPoints,
       row.notes.join(' '),

@@ -124,7 +124,7 @@ it('writes ids as numbers, and names as text', async () => {
     `${path}.csv`,
   );
   expect(readFileSync(`${path}.csv`, 'utf8')).toMatch(
-    /"Student","ID","Points"[^]*"'=1\+1",71,0,[^]*"ng",6,0,\d+,"Handed in late\."/,
+    /"Student","ID","Points"[^]*"'=1\+1","71",0,[^]*"ng","6",0,\d+,"Handed in late\."/,
   );
 });
 
