@@ -25,14 +25,14 @@ export function LogTable({
         </tr>
       </thead>
       <tbody>
-        {logs.map(({ id, start, entries }) => (
+        {logs.map(({ id, start, from, entries }) => (
           <tr key={id}>
             <th scope="row" translate="no">
               {id}
             </th>
             {indexes.map((index) => {
               const entry = entries.find((one) => one.index === index);
-              const isBefore = start !== '' && index < (entries[0]?.index ?? 0);
+              const isBefore = start !== '' && index < from;
               return (
                 <td key={index}>
                   {entry ? [entry.value, entry.marks].filter(Boolean).join(', ') : isBefore ? start : 'none'}

@@ -22,6 +22,8 @@ export interface SpokenLog {
   readonly id: NodeId;
   /** What precedes the entries, such as a snapshot. */
   readonly start: string;
+  /** The first index that `start` does not cover. */
+  readonly from: number;
   readonly entries: readonly SpokenEntry[];
 }
 
@@ -46,7 +48,7 @@ export const spokenLogs = (reading: LogReading): readonly SpokenLog[] =>
       const value = stories.map(({ text }) => text).join(' or ');
       return stories[0] ? [{ index, value, marks: marksOf(stories[0], reading) }] : [];
     });
-    return { id, start: startOf(log, from), entries };
+    return { id, start: startOf(log, from), from, entries };
   });
 
 /** `X=1, X=2 at 1 to 2 (term 1, committed); X=3 at 3 (term 2)` */
