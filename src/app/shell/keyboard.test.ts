@@ -54,6 +54,22 @@ it('tells keys apart by their modifiers', () => {
   expect(press('µ', { altKey: true, code: 'KeyM' })).toBe('Alt M');
 });
 
+it.each([
+  ['French', 'm', { code: 'Semicolon', altKey: true }, 'Alt M'],
+  ['French', ',', { code: 'KeyM', altKey: true }, ''],
+  ['French Mac', 'µ', { code: 'Semicolon', altKey: true }, 'Alt M'],
+  ['French', 'z', { code: 'KeyW', ctrlKey: true }, 'Ctrl Z'],
+  ['German', '[', { code: 'Digit8', altKey: true, ctrlKey: true }, '['],
+  ['German Mac', '[', { code: 'Digit5', altKey: true }, '['],
+  ['Dvorak', 'v', { code: 'Period' }, 'V'],
+  ['Russian', 'ь', { code: 'KeyM', altKey: true }, 'Alt M'],
+  ['Russian', 'я', { code: 'KeyZ', ctrlKey: true }, 'Ctrl Z'],
+  ['Greek', 'ω', { code: 'KeyV' }, 'V'],
+])('on a %s keyboard takes %s with %o for %j', (_, key, fields, expected) => {
+  const { press } = listen(...['code:Period', 'V', '[', 'Ctrl Z', 'Alt M'].map((name) => ({ keys: [name] })));
+  expect(press(key, fields)).toBe(expected);
+});
+
 it('runs the first active shortcut, repeats only those that say so, and ends with its component', () => {
   const { press, unmount } = listen(
     { keys: ['off', 'A'], when: () => false },

@@ -45,16 +45,28 @@ const CAPS: Readonly<Record<string, string>> = {
   ' ': 'Space',
 };
 
+/** The character that a key press stands for. Where that is none of ours, it is the letter at the key's place in QWERTY. */
+function characterOf({ key, code, altKey }: KeyboardEvent): string {
+  // On a Mac, Alt changes the character: M becomes µ, wherever the layout has that key.
+  if (altKey && key === 'µ') return 'm';
+  const isForeign = altKey ? !/^[ -~]$/.test(key) : /^(?!\p{Script=Latin})[\p{L}\p{M}]$/u.test(key);
+  return isForeign && code.startsWith('Key') ? code.slice('Key'.length) : key;
+}
+
 /** The names of a key press, as in `Shortcut.keys`. */
-function namesOf({ key, code, shiftKey, ctrlKey, metaKey, altKey }: KeyboardEvent): readonly string[] {
-  // On a Mac, Alt changes the character.
-  if (altKey) return [`Alt ${code.slice('Key'.length)}`];
+function namesOf(event: KeyboardEvent): readonly string[] {
+  const { code, shiftKey, ctrlKey, metaKey, altKey } = event;
+  const key = characterOf(event);
   const shift = shiftKey ? 'Shift ' : '';
   const cap = CAPS[key] ?? (key.length === 1 ? key.toUpperCase() : key);
+  // Many layouts type brackets with AltGr or Option.
+  if (altKey) return [/^[[\]]$/.test(key) && !metaKey ? key : `Alt ${cap}`];
   if (ctrlKey || metaKey) return [`Ctrl ${shift}${cap}`];
+  // A letter is never a physical key: Dvorak has V in the place of the period.
+  if (/^[a-z]$/i.test(key)) return [`${shift}${cap}`];
   const names = [`${shift}code:${code}`, `${shift}${cap}`, `code:${code}`];
   // Shift is implied by characters such as `?`, `+` and `_`.
-  return key.length === 1 && !/[a-z ]/i.test(key) ? [cap, ...names] : names;
+  return key.length === 1 && key !== ' ' ? [cap, ...names] : names;
 }
 
 const TEXT =

@@ -203,7 +203,8 @@ export function presentationShortcuts(handlers: PresentationActions): readonly S
         vote(lessonPlayer, presentation, (votes) => addVotes(votes, n - 1, by));
       return [
         { keys: [`Shift code:Digit${n}`], when: isVoting, run: count(-1) },
-        { keys: [String(n)], when: isVoting, repeats: true, run: count(1) },
+        // A French keyboard types digits with Shift.
+        { keys: [String(n), `code:Digit${n}`], when: isVoting, repeats: true, run: count(1) },
       ];
     }),
     {
