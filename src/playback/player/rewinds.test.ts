@@ -88,6 +88,21 @@ it('takes back the moves of a challenge, but not the run from which it branched'
   expect(spans).toEqual([`${index} to ${stops[4]!.to}`]);
 });
 
+it('stops at a given state, because the empty cluster before it is no part of the story', () => {
+  const lessonPlayer = samplePlayer(
+    sampleLesson(
+      LESSON.replace('Nothing has', '```given\nS1 S2 S3 follower term 1 : 1:a\n```\n\nNothing has'),
+    ),
+  );
+  lessonPlayer.go(2);
+  const ends: unknown[] = [];
+  watchRewinds(lessonPlayer.player, (span) => {
+    if (span) ends.push(span.run.branch.moments[span.to]!.world.nodes.map(span.protocol.facts.log));
+  });
+  lessonPlayer.next();
+  expect(ends).toMatchObject([[{ last: 1 }, { last: 1 }, { last: 1 }]]);
+});
+
 it('takes back a what-if', () => {
   const { lessonPlayer, spans, stops } = watchedAt(2);
   lessonPlayer.player.act({ kind: 'crash', node: 'S2' });

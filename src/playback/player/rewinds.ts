@@ -44,7 +44,10 @@ function spanBetween({ run, protocol, index: from }: Sight, now: Sight): Rewound
   let shared = Math.min(from, now.index);
   while (shared > 0 && left[shared]!.world !== entered[shared]!.world) shared--;
   const isReset = entered.slice(shared + 1, now.index + 1).some(({ action }) => action?.kind === 'again');
-  const to = Math.max(runStart(run.branch, from), isReset ? 0 : shared);
+  const earliest = Math.max(runStart(run.branch, from), isReset ? 0 : shared);
+  // What precedes a given state only sets it up, and is no part of the story.
+  const given = left.slice(earliest, from + 1).findLast(({ action }) => action?.kind === 'given');
+  const to = given?.index ?? earliest;
   return to < from ? { run, protocol, from, to } : undefined;
 }
 
