@@ -188,6 +188,11 @@
   correction: S2 is shut out once a majority of logs end in a later term than its own. Their last entries need not be the same, or committed. Committing an entry from a later term is one way to guarantee such a majority.
 
 - quotes:
+    - The checker counts an entry as committed only once
+    - the checker reports that Leader Completeness is violated on the right
+  correction: The checker now counts an entry as committed once a majority has stored it in its own term. It therefore reports the violation as soon as S3 is elected.
+
+- quotes:
     - top row
     - Committed row
   correction: The logs no longer have a separate row of committed entries. Green lies behind each copy of a committed entry instead.

@@ -74,6 +74,18 @@ export type KeyEventFinder = (
 export const isSameValue = (a: Value, b: Value): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && sameContent(a, b));
 
+type Copy = Pick<CommittedEntry, 'value' | 'epoch'> | undefined;
+
+/**
+ * Whether two entries at one position are the same. Unless positions are decided `bySlot`, the same command in another
+ * epoch is a client's retry. An entry is committed if it is the same as the `Commitment`'s.
+ */
+export const isSameEntry = (a: Copy, b: Copy, bySlot: boolean | undefined): boolean =>
+  a !== undefined &&
+  b !== undefined &&
+  isSameValue(a.value, b.value) &&
+  (bySlot === true || (a.epoch ?? b.epoch) === (b.epoch ?? a.epoch));
+
 export const entryAt = (log: LogFacts | undefined, position: number): EntryFacts | undefined =>
   log && position >= log.first && position <= log.last ? log.entry(position) : undefined;
 

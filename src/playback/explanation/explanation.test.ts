@@ -128,7 +128,15 @@ describe('an outcome', () => {
 
   it('admits that committed data is gone when every replica has lost its memory', () => {
     const run = played('vr/three', 'settle; crash S1; crash S2; crash S3');
-    expect(outcomeOf(run).safety).toEqual({
+    expect(outcomeOf(run).reasons).toEqual([
+      'S3 loses the last copy of X=1, which is committed at op-number 1.',
+      'More replicas have crashed at once than the protocol tolerates, and a crash erases what is only in memory.',
+    ]);
+    const unchecked = { ...run.protocol, properties: {} };
+    const { scenarios } = unchecked;
+    const three = scenarios.find(({ id }) => id === 'three')!;
+    const script = [...(three.script ?? []), 'settle', 'crash S1', 'crash S2', 'crash S3'];
+    expect(outcomeOf(openScenario(unchecked, { ...three, script }).run).safety).toEqual({
       holds: false,
       says: 'X=1 was committed, but no replica holds it at that position any more.',
     });

@@ -116,7 +116,7 @@ function changedCorrectServer(event: RunEvent): Change<Node<ServiceState>> | und
 }
 
 /** The requests executed in a step, with their indexes. */
-function* executionsIn({
+export function* executionsIn({
   fired,
 }: RunEvent): Generator<readonly [index: number, request: ServiceRequest, fresh: boolean]> {
   for (const { notes } of fired)
@@ -171,7 +171,7 @@ export const serviceHistory: History<ServiceHistory> = {
   },
 };
 
-const nameOf = (request: ServiceRequest): string =>
+export const nameOf = (request: ServiceRequest): string =>
   commandOrNoOp(request) + (request.client ? ` from ${request.client}` : '');
 
 /** A property that is checked whenever a correct server changes. */

@@ -4,6 +4,7 @@ import { type QuorumNeed, sizeContext } from '../../engine/quorum.ts';
 import type { Message, World } from '../../engine/world.ts';
 import { refusesClient } from '../kit/client-facts.ts';
 import type { CommittedRequests } from '../kit/decided.ts';
+import { isLost } from '../kit/durability.ts';
 import { commitment, firstOf, fromNotes, leadership } from '../kit/key-events.ts';
 import { chosenIn, type PaxosHistory, serversOf } from './history.ts';
 import { quorum as quorumSize } from './shared-steps.ts';
@@ -51,7 +52,7 @@ export function chosenLog(world: World, past: unknown): CommittedRequests {
     at(slot) {
       const [first, ...others] = chosenIn(history, slot, world);
       if (!first) return undefined;
-      const lost = others.some(({ entry }) => !isSameValue(entry, first.entry));
+      const lost = isLost(history, slot) || others.some(({ entry }) => !isSameValue(entry, first.entry));
       return { ...first.entry, epoch: first.ballot, lost };
     },
   };

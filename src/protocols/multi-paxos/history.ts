@@ -8,6 +8,7 @@ import type { RunEvent } from '../../engine/view-model.ts';
 import type { History } from '../../engine/property.ts';
 import { indexOf, type Node, type NodeId, type World } from '../../engine/world.ts';
 import { newlyKnown } from './learned.ts';
+import { type LossHistory, lostCopies, withLosses } from '../kit/durability.ts';
 import { Slots } from '../kit/slots.ts';
 import * as judging from '../kit/judging.ts';
 import type { Change as ChangeOf } from '../kit/judging.ts';
@@ -20,7 +21,7 @@ export interface Vote extends Cell {
   readonly by: number;
 }
 
-export interface PaxosHistory {
+export interface PaxosHistory extends LossHistory {
   /** All votes ever cast in each slot, grouped by ballot and value. */
   readonly votes: Slots<readonly Vote[]>;
   /** Every phase 1 won, in order. */
@@ -136,6 +137,23 @@ function afterServer(past: PaxosHistory, event: RunEvent, { was, is }: Change): 
   return same ? past : { ...past, votes, executed, leaderships, submittedDirectly };
 }
 
+/** An acceptor that replaces a chosen value has violated another property already. */
+function afterForgetting(past: PaxosHistory, event: RunEvent, { was, is }: Change): PaxosHistory {
+  if (event.action.kind !== 'crash' || is.state.log === was.state.log) return past;
+  const committedAt = (slot: number): Entry | undefined => chosenIn(past, slot, event.after)[0]?.entry;
+  const losses = lostCopies<ServerState>(event, {
+    from: 1,
+    to: was.state.log.length,
+    status: 'chosen in slot',
+    committedAt,
+    holds({ log }, slot) {
+      const cell = log.at(slot);
+      return cell !== undefined && isSameValue(cell.entry, committedAt(slot)!);
+    },
+  });
+  return withLosses(past, losses);
+}
+
 /** Records a client's new request. */
 function afterClient(past: PaxosHistory, was: Node<ClientState>, is: Node<ClientState>): PaxosHistory {
   if (is.state.nextSeq === was.state.nextSeq) return past;
@@ -147,7 +165,7 @@ function afterEvent(past: PaxosHistory, event: RunEvent): PaxosHistory {
   const change = judging.changedNode(event);
   if (!change) return past;
   return change.is.kind === 'server'
-    ? afterServer(past, event, change as Change)
+    ? afterServer(afterForgetting(past, event, change as Change), event, change as Change)
     : afterClient(past, change.was as Node<ClientState>, change.is as Node<ClientState>);
 }
 
@@ -158,6 +176,7 @@ export const history: History<PaxosHistory> = {
     asked: {},
     submittedDirectly: Log.of<string>(),
     executed: Slots.of<Entry>(),
+    losses: [],
   }),
 
   next: (past, event) => eventsByCopy(event).reduce(afterEvent, past),

@@ -77,7 +77,7 @@ export const multiPaxos = defineProtocol({
   switches,
   history,
   properties,
-  auxiliary: ['P2c', 'X4', 'X5'],
+  auxiliary: ['P2c', 'X4', 'X5', 'X9'],
   sometimes,
   keyEvent,
   isRefusal,

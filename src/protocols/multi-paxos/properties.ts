@@ -2,6 +2,7 @@
 import type { RunEvent } from '../../engine/view-model.ts';
 import type { Property } from '../../engine/property.ts';
 import { indexOf, type NodeId, type World } from '../../engine/world.ts';
+import { durability } from '../kit/durability.ts';
 import { type Finding, propertyOfEachCopy } from '../kit/judging.ts';
 import { atMostOnce } from '../kit/service.ts';
 import {
@@ -227,6 +228,8 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
   },
 
   X8: atMostOnce('X8', 'Kirsch & Amir 2008, Paxos for System Builders: Last_Executed') as Property,
+
+  X9: durability('X9', `${PMS}, §2.5`, 'Some server stores each chosen value, even after a crash.'),
 };
 
 /** The slots voted on in this step, by rules or by a `given` state. */

@@ -44,7 +44,7 @@ export const paxos = defineProtocol({
     forViews: (past: PaxosHistory, event) => withKnowledge(withViolations(past, event), event),
   },
   properties,
-  auxiliary: ['P1a', 'P2', 'P2a', 'P2b', 'P2c', 'X4', 'X5', 'X6', 'Q'],
+  auxiliary: ['P1a', 'P2', 'P2a', 'P2b', 'P2c', 'X4', 'X5', 'X6', 'X7', 'Q'],
   sometimes,
   keyEvent,
   isRefusal,

@@ -335,6 +335,24 @@ export const properties: Readonly<Record<string, Property<PaxosHistory>>> = {
     ),
   },
 
+  X7: {
+    name: 'Durability',
+    cite: 'PMS §2.5',
+    says: 'Some acceptor stores the chosen value, even after a crash.',
+    judge({ action, before, after }, { chosen: [first] }) {
+      if (action.kind !== 'crash' || !first) return undefined;
+      const holds = (world: World, id: NodeId): boolean => stateOf(world, id).va === first.v;
+      const { node } = action;
+      return holds(before, node) && !holds(after, node) && !after.nodes.some(({ id }) => holds(after, id))
+        ? {
+            property: 'X7',
+            says: `${node} loses the last copy of ${first.v}, which is chosen.`,
+            nodes: [node],
+          }
+        : undefined;
+    },
+  },
+
   Q: {
     aliases: ['Quorums meet'],
     ...onNote(

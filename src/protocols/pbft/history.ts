@@ -8,18 +8,24 @@ import {
   NO_REQUESTS,
 } from '../kit/client-history.ts';
 import { changedNode } from '../kit/judging.ts';
-import { isFaultyClient, type ServiceHistory, serviceHistory } from '../kit/service.ts';
-import { withCommitment } from './commitment.ts';
+import { isFaultyClient, serviceHistory } from '../kit/service.ts';
+import { Slots } from '../kit/slots.ts';
+import { type Commitment, withCommitment } from './commitment.ts';
 
-export interface PbftHistory extends ServiceHistory {
+export interface PbftHistory extends Commitment {
   readonly clients: ClientHistory;
 }
 
 export const history: History<PbftHistory> = {
-  start: (event) => ({ ...serviceHistory.start(event), clients: NO_REQUESTS }),
-  forViews: withCommitment,
+  start: (event) => ({
+    ...serviceHistory.start(event),
+    clients: NO_REQUESTS,
+    committed: Slots.of(),
+    preparers: Slots.of(),
+    losses: [],
+  }),
   next(past, event) {
-    const now = serviceHistory.next(past, event) as PbftHistory;
+    const now = withCommitment(serviceHistory.next(past, event) as PbftHistory, event);
     const actor = changedNode(event)?.is.id;
     let clients = isFaultyClient(now, actor)
       ? afterReply(past.clients, actor!)

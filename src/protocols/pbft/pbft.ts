@@ -83,6 +83,7 @@ export const pbft = defineProtocol({
   switches,
   history,
   properties: propertiesOf(cite),
+  auxiliary: ['KEPT'],
   sometimes,
   keyEvent,
   isRefusal: refusesClient,

@@ -1,5 +1,6 @@
 /** The safety properties of PBFT. */
 import type { Property } from '../../engine/property.ts';
+import { durability } from '../kit/durability.ts';
 import { noStaleReads } from '../kit/reads.ts';
 import { serviceProperties } from '../kit/service.ts';
 import type { PbftHistory } from './history.ts';
@@ -26,5 +27,10 @@ export function propertiesOf(cite: string): Readonly<Record<string, Property<Pbf
     ...common,
     TOLD: withForgedResults(common.TOLD!),
     READ: noStaleReads('READ', 'Castro & Liskov 1999 §5.1'),
+    KEPT: durability(
+      'KEPT',
+      'Castro & Liskov 1999 §4.5.1',
+      'A committed request keeps its sequence number in every later view.',
+    ),
   };
 }

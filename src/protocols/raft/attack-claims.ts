@@ -5,7 +5,7 @@ import { notesOf } from '../kit/fact-claims.ts';
 import { claim, unless } from '../kit/phrases.ts';
 import { clients } from '../kit/replicas.ts';
 import { valueClaim } from '../kit/value-claim.ts';
-import { committedEntries, type RaftHistory, serversOf } from './history.ts';
+import { type RaftHistory, serversOf } from './history.ts';
 import { staleReads } from './stale-reads.ts';
 import type { RaftBody } from './state.ts';
 
@@ -25,7 +25,7 @@ const awaitsVotes = ({ world }: ClaimContext, node: NodeId): boolean =>
   );
 
 function latestWrite({ history }: ClaimContext): string | undefined {
-  const entries = committedEntries(history as RaftHistory);
+  const entries = (history as RaftHistory).committed;
   for (let index = entries.length; index > entries.base; index--) {
     const { command } = entries.at(index)!;
     if (command.includes('=')) return command;

@@ -7,9 +7,10 @@ import type { QuorumNeed, QuorumRule } from '../../engine/quorum.ts';
 import { type Message, type NodeId, type World, type Node, nodesOf } from '../../engine/world.ts';
 import { refusesClient } from '../kit/client-facts.ts';
 import type { CommittedRequests } from '../kit/decided.ts';
+import { isLost } from '../kit/durability.ts';
 import { commitment, firstOf, fromNotes, leadership } from '../kit/key-events.ts';
 import { quorumSize, setsOf, mayCampaign, allMembers } from './configuration.ts';
-import { changedServer, committedEntries, type RaftHistory } from './history.ts';
+import { changedServer, type RaftHistory } from './history.ts';
 import { isIndex, type RaftBody, type ServerState, type Members } from './state.ts';
 
 const isPreCandidate = ({ role, preVotesFrom }: ServerState): boolean =>
@@ -90,13 +91,12 @@ export function isRefusal(message: Message): boolean {
 }
 
 export function committedLog(_: World, history: unknown): CommittedRequests {
-  const { overwritten } = history as RaftHistory;
-  const committed = committedEntries(history as RaftHistory);
+  const { committed } = history as RaftHistory;
   return {
     through: committed.length,
     at(index) {
       const entry = committed.at(index);
-      return entry && { ...entry, epoch: entry.term, lost: overwritten.includes(index) };
+      return entry && { ...entry, epoch: entry.term, lost: isLost(history as RaftHistory, index) };
     },
   };
 }

@@ -11,9 +11,11 @@ import {
   propertyOfEachCopy,
   propertyOfServers,
 } from '../kit/judging.ts';
+import { durability } from '../kit/durability.ts';
 import { firstMembers } from '../kit/members.ts';
 import { noStaleReads } from '../kit/reads.ts';
-import { type RaftHistory, type Server, serversOf, sameEntry } from './history.ts';
+import { committedBy, sameEntry } from './commitment.ts';
+import { type RaftHistory, type Server, serversOf } from './history.ts';
 import { configurationIn, isQuorum, membersInWords } from './configuration.ts';
 import { replayed } from './replay.ts';
 import { disjointWinners } from './electable.ts';
@@ -79,10 +81,10 @@ const inWords = (entry: Entry | undefined): string =>
   entry ? `${entry.members ? 'a configuration' : entry.command} (term ${entry.term})` : 'nothing';
 
 /** Checks Leader Completeness: a leader has every entry committed in an earlier term. */
-function missingCommittedEntry(leader: Server, { committed, commitments }: RaftHistory): Finding | undefined {
+export function missingCommittedEntry(leader: Server, history: RaftHistory): Finding | undefined {
+  const { committed } = history;
   // Delayed votes can elect it after a later leader has committed more, so only earlier terms count.
-  const earlier = commitments.filter(({ term }) => term < leader.state.currentTerm);
-  const through = Math.max(0, ...earlier.map((each) => each.through));
+  const through = committedBy(history, leader.state.currentTerm - 1);
   const at = firstDifference(leader.state.log, committed, through);
   return at === 0
     ? undefined
@@ -196,6 +198,12 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
       }
       return undefined;
     },
+  ),
+
+  I16: durability(
+    'I16',
+    'Raft §5.3',
+    'Some server stores each committed entry, and no server discards it in the term of its commitment or a later one.',
   ),
 
   I6: property(
@@ -344,7 +352,7 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
       const at = firstDifference(is.state.log, history.committed, to);
       return at > 0
         ? violation(
-            `${is.id} applies entry ${at}, ${inWords(is.state.log.recall(at, at)[0])}, which no leader has committed.`,
+            `${is.id} applies entry ${at}, ${inWords(is.state.log.recall(at, at)[0])}, which is not committed there.`,
             [is.id],
             at,
           )

@@ -138,7 +138,7 @@ export const raft = defineProtocol({
   symmetric: ({ cluster }) => (cluster.byKind.has('client') ? [] : ['server']),
   history,
   properties,
-  auxiliary: ['I2', 'I3', 'I6', 'I7', 'I8', 'I9', 'I10', 'I11', 'I14', 'I15'],
+  auxiliary: ['I2', 'I3', 'I6', 'I7', 'I8', 'I9', 'I10', 'I11', 'I14', 'I15', 'I16'],
   sometimes,
   keyEvent,
   isRefusal,

@@ -6,11 +6,11 @@ import type { ClaimContext } from '../../engine/protocol.ts';
 import { type Node, nodesOf, type World } from '../../engine/world.ts';
 import type { ClientState } from '../kit/client.ts';
 import { isQuery, readOf } from '../kit/machine.ts';
-import { committedEntries, type RaftHistory, serversOf } from './history.ts';
+import { type RaftHistory, serversOf } from './history.ts';
 
 /** For each read that has ended in these events, whether its result had been overwritten, and that write applied, before it began. */
 export function staleReads({ before, events, history }: ClaimContext): readonly boolean[] {
-  const log = committedEntries(history as RaftHistory);
+  const log = (history as RaftHistory).committed;
   function isStale(read: string, response: string, applied: number): boolean {
     for (let index = log.length; index > log.base; index--) {
       const { command } = log.at(index)!;

@@ -10,11 +10,12 @@ import type {
 } from '../../engine/view-model.ts';
 import type { Node, NodeId, World } from '../../engine/world.ts';
 import { declaredFacts } from '../../engine/declared-facts.ts';
-import { changedServer, committedEntries, type RaftHistory, type Server, serversOf } from './history.ts';
+import { changedServer, type RaftHistory, type Server, serversOf } from './history.ts';
 import type { ClientState } from '../kit/client.ts';
 import { decidedBy } from '../kit/decided.ts';
 import { clientDisplay } from '../kit/client-view-model.ts';
-import { lastTerm, type ServerState, termAt } from './state.ts';
+import { missingCommittedEntry } from './properties.ts';
+import { type ServerState, termAt } from './state.ts';
 import type { StorageState } from './storage.ts';
 import { isMember, setsOf } from './configuration.ts';
 import { canBeOverwritten } from './electable.ts';
@@ -152,14 +153,6 @@ function quorumOutlines(
   });
 }
 
-/** Whether a new leader lacks an entry that was committed in an earlier term, even if no server knows of the commit. */
-function lacksCommitted({ log, currentTerm }: ServerState, history: RaftHistory): boolean {
-  const entries = committedEntries(history);
-  const term = lastTerm(entries);
-  // Delayed votes can elect a leader after a later one has committed more, which is safe.
-  return term < currentTerm && entries.length > log.base && termAt(log, entries.length) !== term;
-}
-
 /**
  * The majority behind this step's election or commit, or one that stores an old-term entry without committing
  * it.
@@ -176,7 +169,7 @@ function quorums(event: RunEvent, history?: unknown): readonly Quorum[] {
       `${is.id} leads term ${is.state.currentTerm}`,
       true,
     );
-    return history && lacksCommitted(is.state, history as RaftHistory)
+    return history && missingCommittedEntry(is, history as RaftHistory)
       ? outlines.map((outline) => ({ ...outline, tone: 'bad' }))
       : outlines;
   }

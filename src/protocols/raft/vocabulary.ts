@@ -3,7 +3,7 @@ import type { Action } from '../../engine/action.ts';
 import type { Electability } from '../../engine/view-model.ts';
 import type { ClaimContext, ClaimSpec, ScriptDriver, VerbSpec } from '../../engine/protocol.ts';
 import { type Node, type NodeId, nodeOf, type World } from '../../engine/world.ts';
-import { committedEntries, type RaftHistory, type Server, serversOf } from './history.ts';
+import { type RaftHistory, type Server, serversOf } from './history.ts';
 import { attackClaims } from './attack-claims.ts';
 import { lockCommands } from './lock-commands.ts';
 import type { StorageState } from './storage.ts';
@@ -187,7 +187,7 @@ export const claims: readonly ClaimSpec[] = [
   claim<{ number: number }>(
     'committed entries are {number}',
     'committed entries are 3',
-    ({ history }, { number }) => countIs(committedEntries(history as RaftHistory).length, number),
+    ({ history }, { number }) => countIs((history as RaftHistory).committed.length, number),
   ),
   claim<{ node: NodeId; number: number }>(
     '{node} would get {number} votes',

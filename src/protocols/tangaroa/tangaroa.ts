@@ -5,6 +5,7 @@
 import { nextWrite } from '../../engine/workload.ts';
 import type { Node } from '../../engine/world.ts';
 import { entriesOf } from '../kit/decided.ts';
+import { durability } from '../kit/durability.ts';
 import { toleratedFaults, someCorrectServer } from '../kit/lies.ts';
 import { quorumClientOf } from '../kit/client-kinds.ts';
 import { waiting } from '../kit/client.ts';
@@ -14,10 +15,10 @@ import { clientRetry } from '../kit/options.ts';
 import { messagesSent, messagesWere } from '../kit/phrases.ts';
 import { defineProtocol } from '../kit/protocol.ts';
 import { askVerb, clientClaims, machineClaim, requestsOf } from '../kit/replicas.ts';
-import { type ServiceHistory, serviceHistory, serviceProperties } from '../kit/service.ts';
+import { type ServiceHistory, serviceProperties } from '../kit/service.ts';
 import { fieldClaims } from '../kit/field-claims.ts';
 import { adversary } from './adversary.ts';
-import { withCommitment } from './commitment.ts';
+import { history, type TangaroaHistory } from './commitment.ts';
 import { viewModel } from './view-model.ts';
 import { scenarios } from './scenarios.ts';
 import { server } from './server.ts';
@@ -60,7 +61,7 @@ export const tangaroa = defineProtocol({
   },
   network: { latencyMin: 10, latencyMax: 24, loss: 0, duplication: 0 },
   switches,
-  history: { ...serviceHistory, forViews: withCommitment },
+  history,
   properties: {
     ...serviceProperties(cite),
     'ONE-LEADER': propertyOf<ServiceHistory>(
@@ -92,7 +93,9 @@ export const tangaroa = defineProtocol({
           : undefined;
       },
     ),
+    KEPT: durability<TangaroaHistory>('KEPT', cite, 'A committed entry keeps its index in every later term.'),
   },
+  auxiliary: ['KEPT'],
   keyEvent,
   isRefusal,
   viewModel,
@@ -104,7 +107,7 @@ export const tangaroa = defineProtocol({
   waiting,
   adversary,
   tolerates: ({ cluster }) => toleratedFaults(cluster.byKind.get('server')!.length),
-  unsafe: ['AGREE', 'RESULT', 'TOLD'],
+  unsafe: ['AGREE', 'RESULT', 'TOLD', 'KEPT'],
   sometimes: {
     LEADER: someCorrectServer<ServerState>(
       'a correct server accepts a leader',

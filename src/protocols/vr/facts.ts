@@ -2,11 +2,12 @@
 import type { Declarations } from '../../engine/declarations.ts';
 import { indexedLog } from '../../engine/declared-facts.ts';
 import type { QuorumRule } from '../../engine/quorum.ts';
-import { type Node, nodesOf, type World } from '../../engine/world.ts';
+import type { World } from '../../engine/world.ts';
 import type { CommittedRequests } from '../kit/decided.ts';
+import { isLost } from '../kit/durability.ts';
 import { commitment, firstOf, leadership } from '../kit/key-events.ts';
 import { groupAskedFor } from './epochs.ts';
-import { isSameRequest, type VrHistory } from './history.ts';
+import type { VrHistory } from './history.ts';
 import { primaryOf, quorumOf } from './shared-steps.ts';
 import type { ReplicaState } from './state.ts';
 
@@ -41,25 +42,17 @@ export const replicaFacts: Declarations<ReplicaState> = {
   },
 };
 
-export function committedLog(world: World, history: unknown): CommittedRequests {
-  const { committed, requests, disputed } = history as VrHistory;
+export function committedLog(_: World, past: unknown): CommittedRequests {
+  const history = past as VrHistory;
   return {
-    through: committed.length,
+    through: history.committed.length,
     at(n) {
-      const entry = committed.at(n);
-      if (!entry) return undefined;
-      const { request, epoch, view } = entry;
-      const isDropped = (nodesOf(world, 'server') as readonly Node<ReplicaState>[]).some(
-        ({ id, state }) =>
-          primaryOf(state.lastNormal, state.members) === id &&
-          state.epoch === epoch &&
-          state.lastNormal > view &&
-          !isSameRequest(state.log.at(n), request),
-      );
-      return {
-        ...request,
-        lost: isDropped || disputed.includes(n) || !isSameRequest(requests.at(n) ?? request, request),
-      };
+      const entry = history.committed.at(n)?.request;
+      const lost =
+        isLost(history, n) ||
+        history.omissions.some(({ index }) => index === n) ||
+        history.disputed.includes(n);
+      return entry && { ...entry, epoch: entry.view, lost };
     },
   };
 }

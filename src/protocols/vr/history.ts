@@ -1,16 +1,19 @@
 /** What the VR properties remember of a run: which operations are committed, and in which view. */
 import { Log } from '../../engine/log.ts';
 import type { History } from '../../engine/property.ts';
+import type { RunEvent } from '../../engine/event.ts';
+import { eventsByCopy } from '../../engine/copies.ts';
 import type { Node, NodeId } from '../../engine/world.ts';
 import { type Change, changedServer } from '../kit/judging.ts';
-import type { ServiceRequest } from '../kit/machine.ts';
+import { type Loss, type LossHistory, lostCopies, withLosses } from '../kit/durability.ts';
 import { afterClientStep, type ClientHistory, NO_REQUESTS } from '../kit/client-history.ts';
 import { type ServiceHistory, serviceHistory } from '../kit/service.ts';
 import { quorumOf } from './shared-steps.ts';
 import type { Entry, ReplicaState } from './state.ts';
 
 interface Committed {
-  readonly request: ServiceRequest;
+  readonly request: Entry;
+  /** When it became committed, which may be after the view that logged it. */
   readonly epoch: number;
   readonly view: number;
 }
@@ -21,23 +24,77 @@ interface Prepared {
   readonly lengths: Readonly<Record<NodeId, number>>;
 }
 
-export interface VrHistory extends ServiceHistory {
+export interface VrHistory extends ServiceHistory, LossHistory {
   readonly clients: ClientHistory;
   /** An operation is committed once f + 1 replicas have held it in the same view, whether or not any of them knows. */
   readonly committed: Log<Committed>;
+  /** The committed operations that a later view has started without. */
+  readonly omissions: readonly Loss[];
   /** By epoch and view; only the views whose log extends beyond `committed`. */
   readonly prepared: Readonly<Record<string, Prepared>>;
 }
 
-export const isSameRequest = (a: ServiceRequest | undefined, b: ServiceRequest): boolean =>
-  a !== undefined && a.client === b.client && a.seq === b.seq;
+/** A client's retry that a later view logs at the same op-number is another entry. */
+const isSameEntry = (a: Entry | undefined, b: Entry): boolean =>
+  a !== undefined && a.client === b.client && a.seq === b.seq && a.view === b.view;
+
+const isBefore = ({ epoch, view }: Committed, laterEpoch: number, laterView: number): boolean =>
+  epoch === laterEpoch ? view <= laterView : epoch < laterEpoch;
+
+/** The committed operations that are missing from a view that starts in this step. */
+function omitted(
+  { committed }: VrHistory,
+  { fired }: RunEvent,
+  { was, is }: Change<Node<ReplicaState>>,
+): readonly Loss[] {
+  const started = fired.flatMap(({ notes }) => notes).find(({ what }) => what === 'leads')?.at;
+  if (started === undefined) return [];
+  // Delayed messages can start a view after its successor. That is harmless, because it can never commit.
+  return committed.slice(1).flatMap((one, i) =>
+    isBefore(one, was.state.epoch, started) && !isSameEntry(is.state.log.at(i + 1), one.request)
+      ? {
+          index: i + 1,
+          says: `View ${started} starts without ${one.request.command}, which was committed at op-number ${i + 1}.`,
+        }
+      : [],
+  );
+}
+
+function withLostOperations(past: VrHistory, event: RunEvent): VrHistory {
+  const change = changedServer<Node<ReplicaState>>(event);
+  if (!change) return past;
+  const more = omitted(past, event, change).filter(
+    ({ index }) => !past.omissions.some((one) => one.index === index),
+  );
+  const now = more.length > 0 ? { ...past, omissions: [...past.omissions, ...more] } : past;
+  if (change.is.state.log.extends(change.was.state.log)) return now;
+  const { committed } = past;
+  const losses = lostCopies<ReplicaState>(event, {
+    from: 1,
+    to: committed.length,
+    status: 'committed at op-number',
+    committedAt: (n) => committed.at(n)?.request,
+    holds: ({ log }, n) => isSameEntry(log.at(n), committed.at(n)!.request),
+    // The published state transfer shortens a log before it fetches the rest, so only another entry counts.
+    hadToKeep: ({ epoch, lastNormal, log }, n) =>
+      n <= log.length && isBefore(committed.at(n)!, epoch, lastNormal),
+  });
+  return withLosses(now, losses);
+}
 
 function withCommits(past: VrHistory, { was, is }: Change<Node<ReplicaState>>): VrHistory {
   const { log, epoch, lastNormal: view, members } = is.state;
   let { committed, prepared } = past;
   // With a rule off, a primary can commit an operation that no quorum holds.
-  for (let request; (request = past.requests.at(committed.length + 1));)
-    committed = committed.append({ request, epoch: was.state.epoch, view: was.state.view });
+  for (let request; (request = past.requests.at(committed.length + 1));) {
+    const { epoch: itsEpoch, view: itsView } = was.state;
+    const entry = log.at(committed.length + 1);
+    committed = committed.append({
+      request: entry ?? { ...request, view: itsView },
+      epoch: itsEpoch,
+      view: itsView,
+    });
+  }
   const key = `${epoch}.${view}`;
   const known = prepared[key];
   if (log.length > Math.max(committed.length, known?.lengths[is.id] ?? 0)) {
@@ -59,11 +116,13 @@ export const history: History<VrHistory> = {
     clients: NO_REQUESTS,
     committed: Log.of(),
     prepared: {},
+    omissions: [],
+    losses: [],
   }),
   next(past, event) {
     const now = serviceHistory.next(past, event) as VrHistory;
     const change = changedServer<Node<ReplicaState>>(event);
-    if (change) return withCommits(now, change);
+    if (change) return withCommits(eventsByCopy(event).reduce(withLostOperations, now), change);
     const clients = afterClientStep(past.clients, event);
     return clients === past.clients ? now : { ...now, clients };
   },

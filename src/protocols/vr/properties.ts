@@ -1,10 +1,11 @@
 /** The safety properties of Viewstamped Replication, and the situations that a search should reach. */
 import type { Property, Sometimes } from '../../engine/property.ts';
-import type { Node, World } from '../../engine/world.ts';
-import { propertyOfEachCopy, serversOf } from '../kit/judging.ts';
+import type { World } from '../../engine/world.ts';
+import { durability, newLoss } from '../kit/durability.ts';
+import { propertyOf, serversOf } from '../kit/judging.ts';
 import { noStaleReads } from '../kit/reads.ts';
 import { serviceProperties } from '../kit/service.ts';
-import { isSameRequest, type VrHistory } from './history.ts';
+import type { VrHistory } from './history.ts';
 import { VR } from './shared-steps.ts';
 import type { ReplicaState } from './state.ts';
 
@@ -18,28 +19,23 @@ export const properties: Readonly<Record<string, Property<VrHistory>>> = {
       test: ({ fired }, _is, { committed }) =>
         committed.length > 0 && fired.some(({ notes }) => notes.some(({ what }) => what === 'leads')),
     },
-    ...propertyOfEachCopy<Node<ReplicaState>, VrHistory>(
+    ...propertyOf<VrHistory>(
       'KEPT',
-      'Durability',
-      `${VR} §8.1`,
-      'A new view starts with every operation that was committed in an earlier view.',
-      ({ was, is }, { fired }, _, { committed }) => {
-        const started = fired.flatMap(({ notes }) => notes).find(({ what }) => what === 'leads')?.at;
-        if (started === undefined) return undefined;
-        for (let n = 1; n <= committed.length; n++) {
-          const { request, epoch, view } = committed.at(n)!;
-          // Delayed messages can start a view after its successor. That is harmless, because it can never commit.
-          const isLater = epoch === was.state.epoch ? view > started : epoch > was.state.epoch;
-          if (!isLater && !isSameRequest(is.state.log.at(n), request))
-            return {
-              says: `View ${started} starts without ${request.command}, which was committed at op-number ${n}.`,
-              nodes: [is.id],
-              index: n,
-            };
-        }
-        return undefined;
+      {
+        name: 'Durability',
+        cite: `${VR} §8.1`,
+        says: 'A new view starts with every operation that was committed in an earlier view.',
       },
+      (event, is, was) => newLoss(event, is.omissions, was.omissions),
     ),
+  },
+  HELD: {
+    ...durability<VrHistory>(
+      'HELD',
+      `${VR} §8.2`,
+      'Some replica holds each committed operation, and no replica replaces it in the view of its commitment or a later one.',
+    ),
+    name: 'No lost operations',
   },
 };
 

@@ -123,6 +123,7 @@ export const vr = defineProtocol({
   switches,
   history,
   properties,
+  auxiliary: ['HELD'],
   sometimes,
   keyEvent,
   isRefusal: refusesClient,

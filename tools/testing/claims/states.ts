@@ -6,9 +6,11 @@ import * as causes from '../../../src/playback/explanation/claims/causes.ts';
 import type { RunContext } from '../../../src/playback/explanation/claims/claim.ts';
 import * as entries from '../../../src/playback/explanation/claims/entries.ts';
 import * as moves from '../../../src/playback/explanation/claims/moves.ts';
+import * as reads from '../../../src/playback/explanation/claims/reads.ts';
 import * as safety from '../../../src/playback/explanation/claims/safety.ts';
 import * as steps from '../../../src/playback/explanation/claims/steps.ts';
 import { allProtocols } from '../../../src/protocols/index.ts';
+import type { ClientState } from '../../../src/protocols/kit/client.ts';
 import { endOf } from '../../../src/simulator/timeline/messages.ts';
 import {
   define,
@@ -264,6 +266,23 @@ export const STATES: readonly Definition[] = [
     (_, context) =>
       !protocols[context.protocol.id]!.viewModel.faultBound!(context.world, context.moment.history)!.holds,
   ),
+  define(causes.tooManyCrashes, (_, context) =>
+    pastOf(context).some(({ world }) => {
+      const servers = nodesOf(world, 'server');
+      const lost = servers.filter(({ id, up }) => !up || factsAt(context, world, id).role === 'recovering');
+      // The smallest group that tolerates a crash has three members.
+      return lost.length > (servers.length < 3 ? 0 : 1);
+    }),
+  ),
+  define(reads.overlapsWrite, ({ writer, write, began }, { protocol, branch, moment }) => {
+    const { world, history } = branch.moments[began]!;
+    const { through, at } = protocol.commitment!.log(world, history);
+    return (
+      moment.broken.length === 0 &&
+      (nodeOf(world, writer).state as ClientState).pending?.command === write &&
+      Array.from({ length: through }, (_, i) => at(i + 1)?.value).includes(write)
+    );
+  }),
   define(causes.commanded, (_, { moment }) => moment.action!.kind === 'command'),
   define(causes.knownFlaw, ({ violation }, { protocol }) => protocol.unsafe!.includes(violation.property)),
   define(causes.noRuleOff, (_, context) =>

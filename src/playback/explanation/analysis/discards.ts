@@ -1,6 +1,6 @@
 /** Finds the uncommitted entries that replicas give up because of an action. */
 import type { Value } from '../../../engine/declarations.ts';
-import { entryAt, isSameValue, type LogFacts } from '../../../engine/facts.ts';
+import { entryAt, isSameEntry, isSameValue, type LogFacts } from '../../../engine/facts.ts';
 import { type Node, type NodeId, nodeOf } from '../../../engine/world.ts';
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import { deletionsIn } from '../../../simulator/timeline/deletions.ts';
@@ -61,7 +61,7 @@ export function discardOf({ fork, actual, baseline }: Futures, id: NodeId): Disc
         entry.position <= committed.through &&
         (!holds(fork, entry) || holds(latest(other), entry)) &&
         removalOf(entry) &&
-        (isRewritten(end, entry.position) || !isSameValue(committed.at(entry.position)?.value, entry.value)),
+        !isSameEntry(committed.at(entry.position), log.entry(entry.position), protocol.commitment!.bySlot),
     );
   const step = entries[0] && removalOf(entries[0]);
   // What a crash erases is not given up.

@@ -13,6 +13,7 @@ import { nodesIn } from '../../../views/shared/subject/marks.ts';
 import { failedAttempts } from '../analysis/attempt.ts';
 import { type Claim, type RunContext, contextAt } from '../claims/claim.ts';
 import { storedByQuorum, unaware } from '../claims/entries.ts';
+import { overlapsWrite } from '../claims/reads.ts';
 import {
   commanded,
   exemptFromRule,
@@ -120,9 +121,12 @@ export function explainKeyEvent(run: Run, index: number): StepAnswer | undefined
   const key = explainedEventAt(run.protocol, run.branch, index);
   if (!key) return undefined;
   const explain = key.kind === 'committed' || key.kind === 'chosen' ? explainCommit : explainStep;
-  return explain(
+  const context = contextAt(run, index);
+  const answer = explain(
     run,
-    [keyEvent(contextAt(run, index), { isHeadline: true })],
+    [keyEvent(context, { isHeadline: true })],
     NEWS.includes(key.kind) ? { ...key, evidence: key.evidence.slice(-1) } : key,
   );
+  const why = key.kind === 'answered' && overlapsWrite(context, {});
+  return why ? { ...answer, why, reasons: [...answer.how, why] } : answer;
 }

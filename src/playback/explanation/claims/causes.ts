@@ -108,6 +108,18 @@ export const boundExceeded = claimKind(
   (_, context) => `The run exceeds what the algorithm promises. ${exceededBound(context)}`,
 );
 
+export const tooManyCrashes = claimKind(
+  'too many crashes',
+  (context) =>
+    pastOf(context, context.index).some(
+      ({ action, index }) =>
+        action?.kind === 'crash' &&
+        context.protocol.mayCrash?.(context.branch.moments[index - 1]!.world) === false,
+    ),
+  () =>
+    'More replicas have crashed at once than the protocol tolerates, and a crash erases what is only in memory.',
+);
+
 export const commanded = claimKind(
   'commanded',
   ({ protocol, moment }) => moment.action?.kind === 'command' && teachingOf(protocol).idle !== undefined,

@@ -1,7 +1,13 @@
 /** Claims about an entry of a log, or about the value of a protocol that decides once. */
 import { highestEpoch } from '../../../simulator/checker/timed/time-scale.ts';
 import type { EntryFacts } from '../../../engine/declarations.ts';
-import { type CommittedEntry, entryAt, isSameValue, type LogFacts } from '../../../engine/facts.ts';
+import {
+  type CommittedEntry,
+  entryAt,
+  isSameEntry,
+  isSameValue,
+  type LogFacts,
+} from '../../../engine/facts.ts';
 import { collectorsOf, isMetBy, needsOf, type QuorumNeed } from '../../../engine/quorum.ts';
 import { teachingOf } from '../../../engine/teaching.ts';
 import { listInWords, pluralOf, withVerb } from '../../../engine/words.ts';
@@ -35,15 +41,15 @@ export function standingOf({ protocol, world, moment }: RunContext, { node, posi
   const owner = nodeOf(world, node);
   const entry = entryAt(facts.log(owner), position)!;
   const { at, bySlot = commitment!.bySlot } = commitment!.log(world, moment.history);
-  const isSame = ({ value, epoch = entry.epoch }: CommittedEntry): boolean =>
-    isSameValue(value, entry.value) && (bySlot === true || epoch === entry.epoch);
   const winner = at(position);
-  const isCommitted = winner !== undefined && isSame(winner);
+  const isCommitted = isSameEntry(winner, entry, bySlot);
   const peers = nodesOf(world, owner.kind);
   const holders = peers.flatMap((peer) => {
     const log = facts.log(peer);
     const copy = entryAt(log, position);
-    return (copy ? isSame(copy) : isCommitted && position < (log?.first ?? 0)) ? peer.id : [];
+    return (copy ? isSameEntry(copy, entry, bySlot) : isCommitted && position < (log?.first ?? 0))
+      ? peer.id
+      : [];
   });
   // A switch can make a node settle for fewer copies, but those do not commit anything.
   const needs = [protocol.quorum?.({ ...world, off: [] }, owner) ?? []].flat();

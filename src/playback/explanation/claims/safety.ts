@@ -1,5 +1,5 @@
 /** Claims that a property is violated, or that nothing is lost. */
-import { type CommittedLog, entryAt, isSameValue, keepsLogs, type LogFacts } from '../../../engine/facts.ts';
+import { type CommittedLog, entryAt, isSameEntry, keepsLogs, type LogFacts } from '../../../engine/facts.ts';
 import type { Violation } from '../../../engine/property.ts';
 import { nodeOf } from '../../../engine/world.ts';
 import type { Forecast } from '../analysis/forecast.ts';
@@ -90,26 +90,29 @@ export const averted = claimKind(
 const LATEST = 20;
 
 /** The position of a committed entry that no log or snapshot has there. */
-function missingEntry(decided: CommittedLog, logs: readonly (LogFacts | undefined)[]): number | undefined {
+function missingEntry(
+  decided: CommittedLog,
+  logs: readonly (LogFacts | undefined)[],
+  bySlot: boolean | undefined,
+): number | undefined {
   for (let position = decided.through; position > Math.max(0, decided.through - LATEST); position--) {
     const entry = decided.at(position);
     if (
       entry &&
-      !logs.some(
-        (log) => log && (position < log.first || isSameValue(entryAt(log, position)?.value, entry.value)),
-      )
+      !logs.some((log) => log && (position < log.first || isSameEntry(entryAt(log, position), entry, bySlot)))
     )
       return position;
   }
   return undefined;
 }
 
-/** Where no property is violated: whether every committed entry still exists. */
+/** Where no property is violated: whether every committed entry still exists. A user's protocol may have no property for that. */
 export const kept = claimKind(
   'kept',
   ({ protocol: { facts, commitment }, world, moment }) => {
     const decided = keepsLogs(facts, world) ? commitment?.log(world, moment.history) : undefined;
-    const gone = decided && missingEntry(decided, world.nodes.map(facts.log));
+    const gone =
+      decided && missingEntry(decided, world.nodes.map(facts.log), decided.bySlot ?? commitment!.bySlot);
     return (
       moment.broken.length === 0 && {
         hasEntries: (decided?.through ?? 0) > 0,

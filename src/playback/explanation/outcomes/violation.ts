@@ -18,6 +18,7 @@ const causeOf = (context: RunContext, terms: Violated): Claim | undefined =>
   causes.commanded(context, terms) ??
   causes.blamed(context, terms) ??
   causes.boundExceeded(context, terms) ??
+  causes.tooManyCrashes(context, terms) ??
   causes.knownFlaw(context, terms) ??
   causes.noRuleOff(context, terms);
 

@@ -19,6 +19,7 @@ import {
   wins,
   higherEpoch,
 } from '../claims/leadership.ts';
+import { overlapsWrite } from '../claims/reads.ts';
 import { idle } from '../claims/stalls.ts';
 import { rationale, step } from '../claims/steps.ts';
 import { bound, fallsBehind, staysBehind, whyTolerated } from '../claims/tolerance.ts';
@@ -137,6 +138,7 @@ const nobodyAsks: Answerer = ({ end, focus }) => {
 
 /** What the figure shows besides the outcome, and what would mislead if it were left out. */
 export const AFTERMATH: readonly Answerer[] = [
+  ({ how }) => how?.why?.kind === overlapsWrite.kind && how.why,
   otherReply,
   secondLeader,
   // After a leader that steps down, the picture rests before the election.

@@ -1,6 +1,6 @@
 /** Computes the inspector's content from the selection and the current and previous states. */
 import { unsyncedFields } from '../../../engine/disk.ts';
-import { entryAt, isSameValue } from '../../../engine/facts.ts';
+import { entryAt, isSameEntry } from '../../../engine/facts.ts';
 import { isPaused, timerTime } from '../../../engine/node-faults.ts';
 import { faultLabels } from '../../shared/labels/fault-labels.ts';
 import {
@@ -220,7 +220,7 @@ function inEntry(id: string, index: number, world: World, { viewModel, facts, ep
   }[cell.kind ?? 'none'];
   const symmetric = world.nodes.filter((node) => {
     const [own, copy] = [nodeNamed(world, id)!, node].map((one) => entryAt(facts.log(one), index));
-    return copy && isSameValue(copy.value, own?.value) && (log!.bySlot === true || copy.epoch === own?.epoch);
+    return isSameEntry(copy, own, log!.bySlot);
   });
   const copies = `Stored on ${symmetric.map((node) => node.id).join(', ')}.`;
   if (cell.finder)

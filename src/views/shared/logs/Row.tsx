@@ -36,7 +36,7 @@ interface SlotProps {
 }
 
 function SlotView({ node, slot, playhead, isSelected, isTabStop, onPress }: SlotProps): ReactElement {
-  const { index, left, width, cells, stripes, votes, isEntry, isKnown, says } = slot;
+  const { index, left, width, cells, stripes, votes, isEntry, isKnown, isViolated, says } = slot;
   const content = cells.map((cell, i) => (
     <Entry key={`${i} ${cell.corner} ${cell.text}`} {...{ cell, playhead }} />
   ));
@@ -62,6 +62,7 @@ function SlotView({ node, slot, playhead, isSelected, isTabStop, onPress }: Slot
     <span
       className={stripes ? 'log-slot log-fold' : 'log-slot'}
       style={{ left, width }}
+      data-violated={isViolated || undefined}
       {...(says && { role: 'img', 'aria-label': says })}
     >
       {content}

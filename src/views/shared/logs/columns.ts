@@ -2,7 +2,7 @@
 import type { LogDisplay } from '../../../engine/view-model.ts';
 import { textWidth } from '../drawing/text-width.ts';
 import type { Marks } from '../subject/marks.ts';
-import { cellAt, isSameEntry, type LogReading, type LogSource } from '../value/entries.ts';
+import { cellAt, isSameCell, type LogReading, type LogSource } from '../value/entries.ts';
 import { clamp } from '../../ui/clamp.ts';
 
 /** One index or, if it is folded, several. */
@@ -71,7 +71,7 @@ function firstDisagreement(logs: readonly LogDisplay[], last: number, isBroken: 
     .flatMap((end) => range(Math.max(agreed + 1, end - MOST), end))
     .find((index) => {
       const [one, ...others] = logs.flatMap((log) => cellAt(log, index) ?? []);
-      return others.some((other) => !isSameEntry(logs[0]!, one!, other));
+      return others.some((other) => !isSameCell(logs[0]!, one!, other));
     });
 }
 
@@ -84,7 +84,9 @@ export function keptIndexes(
   const logs = [...reading.logs.values()];
   const named = (marks.subject?.entries ?? []).flatMap(({ indexes }) => indexes);
   return [
+    reading.violated[0],
     ...compared,
+    ...reading.violated.slice(1, MOST),
     firstDisagreement(logs, reading.last, moment.broken.length > 0),
     ...[...new Set(named)].sort((a, b) => a - b).slice(0, 8),
     ...reading.deletions.map(({ entries }) => entries[0]?.index),

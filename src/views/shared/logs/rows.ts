@@ -19,6 +19,8 @@ export interface RowSlot {
   /** The colors of the folded entries. A log that ends within the fold has blanks at the end. */
   readonly stripes?: readonly string[];
   readonly isCommitted: boolean;
+  /** There are more violated indexes than columns, and this fold has some of them. */
+  readonly isViolated?: boolean;
   /** A folded entry has the server's bookmark. */
   readonly isKnown?: boolean;
   /** The slot holds an entry, and so can be selected. */
@@ -90,7 +92,7 @@ export function rowsOf(
       ? `${id}, stable checkpoint at ${index}`
       : `${id}, snapshot of entries 1 to ${index}; the last is from ${viewModel.nodeDisplay(nodeOf(world, id), world).epoch?.word ?? 'epoch'} ${epoch}`;
     return [
-      { ...box, index, says, cells: [cell], isEntry: true, isCommitted: reading.decided !== undefined },
+      { ...box, index, says, cells: [cell], isEntry: true, isCommitted: reading.isCommitted(id, 1, index) },
     ];
   }
 
@@ -103,16 +105,19 @@ export function rowsOf(
       const cell = cellAt(log, index);
       return cell ? hueOfCell(cell, firstEpoch).ink : index < log.first ? 'var(--mute)' : 'transparent';
     });
-    const isCommitted = end >= first && reading.entriesAt(id, end)[0]?.marks.includes('committed') === true;
+    const isCommitted = end >= first && reading.isCommitted(id, first, end);
+    const violated = reading.violated.find((index) => first <= index && index <= last);
+    const status = violated
+      ? `, ${reading.names.violation} at ${violated}`
+      : isCommitted
+        ? `, ${reading.names.committed}`
+        : '';
     return {
       ...boxOf(column),
       ...{ index: last, cells: [], isEntry: false, isCommitted },
-      ...(end >= first && { stripes }),
+      ...(end >= first && { stripes, isViolated: violated !== undefined }),
       isKnown: first <= log.commit && log.commit <= last && !viewModel.hidden?.includes('commitIndex'),
-      says:
-        end >= first
-          ? `${id}, entries ${first} to ${end}${isCommitted ? `, ${reading.names.committed}` : ''}`
-          : '',
+      says: end >= first ? `${id}, entries ${first} to ${end}${status}` : '',
     };
   }
 

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { testRandomRuns } from '../../../../tools/testing/random-runs.ts';
 import { act, advance, latest, type Run, startRun } from '../../../simulator/drivers/run.ts';
 import { setupOf } from '../../../simulator/drivers/setup.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
@@ -9,9 +8,6 @@ import { multiPaxos } from '../../../protocols/multi-paxos/multi-paxos.ts';
 import { raft } from '../../../protocols/raft/raft.ts';
 import type { Moment } from '../../../simulator/timeline/timeline.ts';
 import { playLines, readScene, runOf, sceneFiles } from '../../../../tools/testing/scenes.ts';
-import { mixedOptions } from '../../../simulator/checker/models.ts';
-import { faultRatesOf, randomWalk } from '../../../simulator/drivers/random-walk.ts';
-import { committedEntries, type RaftHistory } from '../../../protocols/raft/history.ts';
 
 const protocols = await allProtocols();
 
@@ -53,29 +49,6 @@ it('in Raft an entry is committed once its leader has replicated it on a majorit
   playLines(run, ['deliver AppendEntries S1->S3']);
   expect([decided(raft, latest(run)), known(raft, latest(run))]).toEqual([1, 0]);
 });
-
-testRandomRuns(
-  'what is drawn as committed in Raft is never overwritten and agrees with every commitIndex',
-  { all: 400, quick: 100 },
-  ({ first, last, count }) => {
-    let ahead = 0;
-    for (let seed = first; seed <= last; seed++) {
-      const setup = setupOf(raft, {
-        nodes: raft.searchClusters[seed % raft.searchClusters.length]!,
-        seed,
-        options: mixedOptions(raft, seed),
-      });
-      const run = startRun(raft, setup);
-      for (const action of randomWalk(raft, setup, seed, 200, { faultRates: faultRatesOf(seed) }).actions)
-        act(run, action);
-      const history = latest(run).history as RaftHistory;
-      const row = committedEntries(history);
-      expect([history.overwritten, row.extends(history.committed)], `seed ${seed}`).toEqual([[], true]);
-      if (row.length > history.committed.length) ahead++;
-    }
-    expect(ahead).toBeGreaterThan(count / 40);
-  },
-);
 
 describe('a decided entry is struck out', () => {
   const lostIn = ({ viewModel }: Protocol, { world, history }: Moment): readonly number[] => {

@@ -1,7 +1,8 @@
 /** Decides how each entry of a log is marked and what is said about it. Every picture of a log asks here. */
-import type { StateFacts } from '../../../engine/facts.ts';
+import { isSameEntry, type StateFacts } from '../../../engine/facts.ts';
 import {
   type Decided,
+  type DecidedCell,
   type LogCell,
   type LogDisplay,
   shownViolations,
@@ -56,7 +57,11 @@ export interface LogReading {
   readonly deletions: readonly DeletedEntries[];
   /** The protocol's words for the marks. */
   readonly names: Readonly<Record<EntryMark, string>>;
+  /** The indexes at which a committed entry is lost, two servers know of different ones, or a property is violated. Ascending. */
+  readonly violated: readonly number[];
   isViolated(this: void, index: number): boolean;
+  /** Whether a node holds the committed entry at every one of these indexes, and none of them is violated. */
+  isCommitted(this: void, node: NodeId, first: number, last: number): boolean;
   /** The entry at an index, if any. A liar that has told two stories about it has two. */
   entriesAt(this: void, node: NodeId, index: number): readonly MarkedEntry[];
 }
@@ -82,15 +87,8 @@ export const cellAt = (log: LogDisplay, index: number): LogCell | undefined =>
 
 export const knows = (log: LogDisplay, cell: LogCell): boolean => cell.known ?? cell.index <= log.commit;
 
-/** Entries that are decided one by one are equal if their values are, whatever their epochs. */
-export const isSameEntry = ({ bySlot }: LogDisplay, a: LogCell, b: LogCell): boolean =>
-  a.text === b.text && (bySlot === true || a.epoch === b.epoch);
-
-/** Whether a server's entry is the one that is committed at its index, whether or not the server knows. */
-function isDecided(cell: LogCell, { bySlot }: LogDisplay, decided: Decided | undefined): boolean {
-  const common = decided?.at(cell.index);
-  return cell.text === common?.text && (bySlot === true || (common.epoch ?? cell.epoch) === cell.epoch);
-}
+export const isSameCell = ({ bySlot }: LogDisplay, a: DecidedCell, b: DecidedCell | undefined): boolean =>
+  isSameEntry({ value: a.text, epoch: a.epoch }, b && { value: b.text, epoch: b.epoch }, bySlot);
 
 /** The nodes that have a log. */
 export const logsIn = (world: World, viewModel: ViewModel): ReadonlyMap<NodeId, LogDisplay> =>
@@ -126,7 +124,12 @@ export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks:
     .filter(({ from }) => from in world.byzantine)
     .map((message) => ({ from: message.from, cells: viewModel.messageDisplay(message, world).cells ?? [] }));
 
-  const isBroken = !hidesHints && shownViolations(viewModel, moment.broken).length > 0;
+  /** Whether a server's entry is the one that is committed at its index, whether or not the server knows. */
+  const isDecided = (log: LogDisplay, cell: LogCell): boolean =>
+    isSameCell(log, cell, decided?.at(cell.index));
+
+  const broken = hidesHints ? [] : shownViolations(viewModel, moment.broken);
+  const isBroken = broken.length > 0;
   const knownTexts = (index: number): readonly string[] =>
     correct.flatMap(({ log }) => {
       const cell = cellAt(log, index);
@@ -134,6 +137,23 @@ export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks:
     });
   const isViolated = (index: number): boolean =>
     isBroken && (decided?.at(index)?.lost === true || new Set(knownTexts(index)).size > 1);
+
+  const end = isBroken ? Math.max(decided?.through ?? 0, ...correct.map(({ log }) => log.last)) : 0;
+  const violated = Array.from({ length: end }, (_, i) => i + 1).filter(
+    (index) => broken.some((violation) => violation.index === index) || isViolated(index),
+  );
+
+  function isCommitted(id: NodeId, first: number, last: number): boolean {
+    const log = logs.get(id)!;
+    if (!decided || violated.some((index) => first <= index && index <= last)) return false;
+    // While safety holds, an entry vouches for those before it. Slots do not, beyond what the server knows.
+    const from = isBroken ? first : log.bySlot ? Math.min(last, Math.max(first, log.commit + 1)) : last;
+    for (let index = last; index >= Math.max(from, log.first); index--) {
+      const cell = cellAt(log, index);
+      if (!cell || id in world.byzantine || !isDecided(log, cell)) return false;
+    }
+    return true;
+  }
 
   /** Whether the leader will overwrite it. It cannot overwrite the log of a node in a later epoch. */
   function conflicts({ id, log, epoch = 0 }: (typeof nodes)[number], cell: LogCell): boolean {
@@ -194,7 +214,7 @@ export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks:
     const { log } = node;
     const cell = cellAt(log, index);
     if (!cell) return [];
-    const isCommon = isDecided(cell, log, decided);
+    const isCommon = isDecided(log, cell);
     const isNamed =
       subject?.at === now && subject.entries.some((one) => one.node === id && one.indexes.includes(index));
     return [
@@ -220,7 +240,7 @@ export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks:
     const entries = indexes
       .flatMap((index) => cellAt(log, index) ?? [])
       .map((cell) => {
-        const isLoss = isViolated(cell.index) && isDecided(cell, log, decided);
+        const isLoss = isViolated(cell.index) && isDecided(log, cell);
         return marked(before.id, cell, isLoss && 'committed', 'deleted');
       });
     return [{ ...deletion, node: before.id, entries }];
@@ -237,7 +257,9 @@ export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks:
     decided,
     deletions,
     names,
+    violated,
     isViolated,
+    isCommitted,
     entriesAt,
   };
 }

@@ -83,7 +83,7 @@ export function slotsOf(
         ...place,
         cell: { ...cell, width, marks: ['snapshot'] },
         rival: undefined,
-        isCommitted: reading.decided !== undefined,
+        isCommitted: reading.isCommitted(id, index, index),
         says: `${id}, entry ${index}: in a ${snapshot.isCheckpoint ? 'checkpoint' : 'snapshot'}`,
       };
     }
