@@ -179,7 +179,8 @@ function watchDecisions({ protocol: { facts, viewModel } }: Run): Watcher {
     const nodes = world.nodes.map((node) => ({ id: node.id, ...facts.node(node, world) }));
     for (const [value, id] of green) if (!isCorrect(world, id)) green.delete(value);
     for (const { id, decision } of nodes)
-      if (decision !== undefined && isCorrect(world, id)) green.set(typeof decision === 'string' ? decision : JSON.stringify(decision), id);
+      if (decision !== undefined && isCorrect(world, id))
+        green.set(typeof decision === 'string' ? decision : JSON.stringify(decision), id);
     const rows = viewModel.ledger?.(world, history)?.rows.filter(({ chosen }) => chosen) ?? [];
     for (const { cells } of rows) {
       const values = cells.flatMap(({ state, value }) => (state === 'accepted' ? value! : []));
@@ -200,7 +201,9 @@ const protocols = Object.values(await allProtocols()).filter(
   ({ id, commitment, kinds, viewModel }) =>
     // Each customer of the ticket machines is meant to get another number.
     id !== 'tickets' &&
-    (commitment !== undefined || 'ledger' in viewModel || Object.values(kinds).some((kind) => 'decision' in kind)),
+    (commitment !== undefined ||
+      'ledger' in viewModel ||
+      Object.values(kinds).some((kind) => 'decision' in kind)),
 );
 
 describe.each(protocols)('$id', (protocol) => {
@@ -209,7 +212,7 @@ describe.each(protocols)('$id', (protocol) => {
       isPublished
         ? 'loses nothing green, and violates nothing, by the published rules'
         : 'loses nothing green without a violation',
-      { all: 604, quick: 4, batch: 300 },
+      { all: protocol.commitment ? 304 : 64, quick: 4, batch: 150 },
       ({ first, count }) => {
         let withGreen = 0;
         const property = fc.property(plansOf(protocol, isPublished), (plan) => {

@@ -83,10 +83,11 @@ export function keptIndexes(
 ): readonly number[] {
   const logs = [...reading.logs.values()];
   const named = (marks.subject?.entries ?? []).flatMap(({ indexes }) => indexes);
+  const violated = reading.violated();
   return [
-    reading.violated[0],
+    violated[0],
     ...compared,
-    ...reading.violated.slice(1, MOST),
+    ...violated.slice(1, MOST),
     firstDisagreement(logs, reading.last, moment.broken.length > 0),
     ...[...new Set(named)].sort((a, b) => a - b).slice(0, 8),
     ...reading.deletions.map(({ entries }) => entries[0]?.index),

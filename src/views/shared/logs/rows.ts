@@ -106,7 +106,7 @@ export function rowsOf(
       return cell ? hueOfCell(cell, firstEpoch).ink : index < log.first ? 'var(--mute)' : 'transparent';
     });
     const isCommitted = end >= first && reading.isCommitted(id, first, end);
-    const violated = reading.violated.find((index) => first <= index && index <= last);
+    const violated = reading.violated().find((index) => first <= index && index <= last);
     const status = violated
       ? `, ${reading.names.violation} at ${violated}`
       : isCommitted

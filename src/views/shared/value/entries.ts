@@ -47,6 +47,12 @@ export interface DeletedEntries extends Labeled<Pick<Deletion, 'at' | 'isLost'>>
   readonly entries: readonly MarkedEntry[];
 }
 
+interface Comparison {
+  readonly index: number;
+  readonly isDisputed: boolean;
+  readonly strays: readonly NodeId[];
+}
+
 export interface LogReading {
   /** In the order of the cluster. */
   readonly logs: ReadonlyMap<NodeId, LogDisplay>;
@@ -58,7 +64,7 @@ export interface LogReading {
   /** The protocol's words for the marks. */
   readonly names: Readonly<Record<EntryMark, string>>;
   /** The indexes at which a committed entry is lost, two servers know of different ones, or a property is violated. Ascending. */
-  readonly violated: readonly number[];
+  violated(this: void): readonly number[];
   isViolated(this: void, index: number): boolean;
   /** Whether a node holds the committed entry at every one of these indexes, and none of them is violated. */
   isCommitted(this: void, node: NodeId, first: number, last: number): boolean;
@@ -130,24 +136,39 @@ export function readLogs({ moment, branch, facts, viewModel }: LogSource, marks:
 
   const broken = hidesHints ? [] : shownViolations(viewModel, moment.broken);
   const isBroken = broken.length > 0;
-  const knownTexts = (index: number): readonly string[] =>
-    correct.flatMap(({ log }) => {
-      const cell = cellAt(log, index);
-      return cell && knows(log, cell) ? cell.text : [];
-    });
-  const isViolated = (index: number): boolean =>
-    isBroken && (decided?.at(index)?.lost === true || new Set(knownTexts(index)).size > 1);
 
+  /** Compares the copies at an index. `strays` are the nodes that lack the committed entry there. */
+  function compare(index: number): Comparison {
+    const common = decided?.at(index);
+    const strays: NodeId[] = [];
+    let [isDisputed, known] = [common?.lost === true, undefined as string | undefined];
+    for (const { id, log } of correct) {
+      const cell = cellAt(log, index);
+      if (cell ? !isSameCell(log, cell, common) : index >= log.first) strays.push(id);
+      if (cell && knows(log, cell) && (known ??= cell.text) !== cell.text) isDisputed = true;
+    }
+    return { index, isDisputed, strays };
+  }
+  const isViolated = (index: number): boolean => isBroken && compare(index).isDisputed;
+
+  // After a violation no entry vouches for another, so a picture that folds them has to compare them all.
+  let flaws: readonly Comparison[] | undefined;
+  const isNamedByViolation = (index: number): boolean => broken.some((one) => one.index === index);
   const end = isBroken ? Math.max(decided?.through ?? 0, ...correct.map(({ log }) => log.last)) : 0;
-  const violated = Array.from({ length: end }, (_, i) => i + 1).filter(
-    (index) => broken.some((violation) => violation.index === index) || isViolated(index),
-  );
+  const allFlaws = (): readonly Comparison[] =>
+    (flaws ??= Array.from({ length: end }, (_, i) => compare(i + 1))
+      .map((one) => (isNamedByViolation(one.index) ? { ...one, isDisputed: true } : one))
+      .filter(({ isDisputed, strays }) => isDisputed || strays.length > 0));
+  const violated = (): readonly number[] =>
+    allFlaws().flatMap(({ index, isDisputed }) => (isDisputed ? index : []));
 
   function isCommitted(id: NodeId, first: number, last: number): boolean {
     const log = logs.get(id)!;
-    if (!decided || violated.some((index) => first <= index && index <= last)) return false;
-    // While safety holds, an entry vouches for those before it. Slots do not, beyond what the server knows.
-    const from = isBroken ? first : log.bySlot ? Math.min(last, Math.max(first, log.commit + 1)) : last;
+    const spoils = ({ index, isDisputed, strays }: Comparison): boolean =>
+      first <= index && index <= last && (isDisputed || strays.includes(id));
+    if (!decided || allFlaws().some(spoils)) return false;
+    // An entry vouches for those before it. Slots do not, beyond what the server knows.
+    const from = log.bySlot ? Math.min(last, Math.max(first, log.commit + 1)) : last;
     for (let index = last; index >= Math.max(from, log.first); index--) {
       const cell = cellAt(log, index);
       if (!cell || id in world.byzantine || !isDecided(log, cell)) return false;
