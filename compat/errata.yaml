@@ -200,3 +200,30 @@
 - quotes:
     - lies in the large numbers
   correction: An entry’s term is now the small number in its corner.
+
+- quotes:
+    - so there you may start the replacement first
+  correction: A replacement may start first only at a new address. At the dead server's address it could vote in that server's place, so remove the old peer first.
+
+- quotes:
+    - so by default a wiped server comes back with a new one
+  correction: Letting even one wiped Consul server rejoin can lose acknowledged writes, because it can vote in its old peer's place. Remove the old peer, wait until list-peers no longer shows it, and only then start the server.
+
+- quotes:
+    - and know each other only by the old ones, it takes the recovery
+    - 'If a majority has moved, it takes '
+  correction: A recovery can lose writes although every disk is intact, so it is the last resort. First make the servers reachable at their old addresses again, which loses nothing, and then move one at a time.
+
+- quotes:
+    - The restored cluster has a new ID, so it ignores old members
+  correction: With the old addresses and token, the restored cluster keeps its ID, so an old member can rejoin with different data. Restore with a new --initial-cluster-token.
+
+- quotes:
+    - Save a snapshot from each survivor
+    - to a survivor that is still running, or use
+  correction: Save the snapshot before you restart a survivor, because one that restarts without a quorum may not give one. In etcd, you can then copy its file member/snap/db, and restore that with --skip-hash-check, but the copy can lack the latest writes.
+
+- quotes:
+    - so keep one cluster, and add the other servers to it
+    - Stop it, and add it as a new member if you need it
+  correction: A server joins only with an empty data directory, so whatever was written to its own cluster is lost. Back that up first.

@@ -24,7 +24,7 @@ export const INTEGRATION_TESTS: readonly string[] = [
   'src/views/shared/value/{decided,every-picture.dom}',
   'tools/course/{algorithm,challenges,continue-in-lab,*figures,hints,holdings,message-faces,violations,weakened-runs}',
   'tools/course/picture-truth/random-runs',
-  'tools/course/action-words',
+  'tools/course/{action-words,operations-advice}',
   // Whole pages and all figures
   'src/app/{experiment/lab,learn/{practice,puzzles,task},parts/explanation,root,teach/lectures}/*.dom',
   'src/app/root/prerender/reference-pages',
