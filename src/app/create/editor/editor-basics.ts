@@ -1,5 +1,10 @@
 /** What every CodeMirror editor here has: line numbers, undo, search, the theme and the keys. */
-import { acceptCompletion, completionKeymap } from '@codemirror/autocomplete';
+import {
+  acceptCompletion,
+  closeCompletion,
+  completionKeymap,
+  selectedCompletion,
+} from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { lintGutter, nextDiagnostic, previousDiagnostic } from '@codemirror/lint';
 import { EditorState, type Extension, Prec } from '@codemirror/state';
@@ -24,6 +29,15 @@ const letTabLeave = (view: EditorView): boolean => {
   return false;
 };
 
+/** A suggestion that is already typed in full gives Enter back to the text. Tab still accepts it. */
+function closeTypedCompletion(view: EditorView): boolean {
+  const { state } = view;
+  const label = selectedCompletion(state)?.label.trimEnd();
+  const { head } = state.selection.main;
+  if (label && state.sliceDoc(Math.max(head - label.length, 0), head) === label) closeCompletion(view);
+  return false;
+}
+
 export const editorBasics = (label: string): Extension => [
   lineNumbers(),
   lintGutter(),
@@ -39,6 +53,7 @@ export const editorBasics = (label: string): Extension => [
   EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': KEYBOARD_HELP, tabindex: '0' }),
   // After Esc, Tab always leaves the editor.
   Prec.highest(keymap.of([{ key: 'Escape', run: letTabLeave }])),
+  Prec.highest(keymap.of([{ key: 'Enter', run: closeTypedCompletion }])),
   keymap.of([
     { key: 'Tab', run: acceptCompletion },
     { key: 'F8', run: nextDiagnostic, shift: previousDiagnostic },
