@@ -62,7 +62,8 @@ describe('the home page', () => {
     await openPage('#/');
     expect(hrefOf(`Continue with “${title}”`)).toBe(`#/lesson/${id}`);
     expect(text('.lesson-next')).toContain(`step 2 of ${steps}`);
-    await click('Reset progress');
+    const reset = button('Reset progress');
+    await click(reset, reset, 'Cancel', reset, reset);
     expect(text('.hero-buttons')).toContain('Continue');
     await click('Confirm reset');
     expect(text('.hero-buttons')).toMatch(/^Start the course/);

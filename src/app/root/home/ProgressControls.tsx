@@ -25,13 +25,11 @@ export function ProgressControls({
     onChange();
   };
   const reset = (): void => {
-    if (isConfirming) {
-      resetProgress();
-      setHasUnread(false);
-      onChange();
-      setStatus('Your progress and answers were deleted. Your code, own lessons and lectures were kept.');
-    }
-    setConfirming(!isConfirming);
+    resetProgress();
+    setHasUnread(false);
+    setConfirming(false);
+    onChange();
+    setStatus('Your progress and answers were deleted. Your code, own lessons and lectures were kept.');
   };
   return (
     <section className="completed flow" aria-label="Saved progress">
@@ -49,9 +47,21 @@ export function ProgressControls({
         />
       </label>
       {(hasAny || hasUnread) && (
-        <Button size="small" onClick={reset} onBlur={() => setConfirming(false)}>
-          {isConfirming ? 'Confirm reset' : 'Reset progress'}
+        <Button size="small" aria-expanded={isConfirming} onClick={() => setConfirming(true)}>
+          Reset progress
         </Button>
+      )}
+      {/* On a row of its own, where the second click of a double click cannot land. */}
+      {isConfirming && (
+        <div className="reset-confirmation flow" role="group" aria-label="Reset progress">
+          <span role="alert">This deletes your progress and answers, and cannot be undone.</span>
+          <Button size="small" onClick={() => setConfirming(false)}>
+            Cancel
+          </Button>
+          <Button size="small" onClick={reset}>
+            Confirm reset
+          </Button>
+        </div>
       )}
       <span role="status">{status}</span>
       {hasUnread && (
