@@ -48,7 +48,8 @@ export interface PriorRun {
   readonly userActions: string;
 }
 
-export type Level = 'beginner' | 'intermediate' | 'advanced';
+export const LEVELS = ['beginner', 'intermediate', 'advanced'] as const;
+export type Level = (typeof LEVELS)[number];
 
 /** The nodes and simulation settings of a lesson. */
 export interface ClusterSpec {

@@ -1,4 +1,5 @@
 /** Computes the completions at a position in lesson source. */
+import { LEVELS } from '../../../course/lesson/lesson.ts';
 import { moveSpellings, panelSpellings, pictureSpellings } from '../../../course/lesson/parser/spellings.ts';
 import { protocols } from '../../../protocols/index.ts';
 import { continuationsOf, type Suggestion } from './phrases.ts';
@@ -262,7 +263,7 @@ function inHead(before: string, main: Vocabulary | undefined, head: FrontMatterF
     case 'protocol':
       return words(before, Object.keys(protocols), titles());
     case 'level':
-      return words(before, ['beginner', 'intermediate', 'advanced']);
+      return words(before, LEVELS);
     case 'lang':
       return words(before, ['en', 'de']);
     default:

@@ -1,5 +1,6 @@
 /** Validates prerequisites and recommends which lessons to take. */
 import { didYouMean } from '../../../engine/spelling.ts';
+import { LEVELS } from '../lesson.ts';
 import type { CoursePlan, LessonCard } from './catalog.ts';
 import type { LearningPath } from './topics.ts';
 
@@ -126,8 +127,8 @@ export function pathTo(course: CoursePlan, id: string, done: Iterable<string>): 
 }
 
 /**
- * The lesson to recommend after `from`: the next on the learning path, or else the next listed one whose
- * prerequisites are met, wrapping around. Undefined if none is left or `from` is not in the course.
+ * The lesson to recommend after `from`: the next on the learning path, or else a listed one whose prerequisites
+ * are met, at most one level harder and in the same topic if possible. Undefined if none is left or `from` is not in the course.
  */
 export function nextLesson(
   course: CoursePlan,
@@ -142,11 +143,21 @@ export function nextLesson(
   const stops = path ? lessonsOnPath(path) : [];
   const stop = stops.slice(stops.indexOf(from ?? '') + 1 || Infinity).find((id) => !taken.has(id));
   if (stop !== undefined) return all.find(({ id }) => id === stop);
-  // Assume that earlier lessons of the same topic are known.
-  const behind = all.slice(0, at + 1).filter(({ topic }) => topic === all[at]?.topic);
-  const known = required(course, [...taken, ...behind.map(({ id }) => id)]);
+  const known = required(course, from === undefined ? taken : [...taken, from]);
   const round = [...all.slice(at + 1), ...all.slice(0, at + 1)];
-  const isOpen = ({ id, after, isSpecialist }: LessonCard): boolean =>
-    !isSpecialist && id !== from && !taken.has(id) && after.every((first) => known.has(first));
-  return round.find((card) => isOpen(card) && !known.has(card.id)) ?? round.find(isOpen);
+  const open = round.filter(
+    ({ id, after, isSpecialist }) =>
+      !isSpecialist && id !== from && !taken.has(id) && after.every((first) => known.has(first)),
+  );
+  const last = all[at];
+  // In the order of their importance. Of equally suitable lessons, the first in the course's order wins.
+  const preferences: readonly ((card: LessonCard) => boolean)[] = [
+    ({ id }) => !known.has(id),
+    ({ level }) => !last || LEVELS.indexOf(level) <= LEVELS.indexOf(last.level) + 1,
+    ({ topic }) => topic === last?.topic,
+  ];
+  return preferences.reduce(
+    (cards, isPreferred) => (cards.some(isPreferred) ? cards.filter(isPreferred) : cards),
+    open,
+  )[0];
 }

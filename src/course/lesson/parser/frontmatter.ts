@@ -3,7 +3,7 @@ import type { Protocol } from '../../../engine/protocol.ts';
 import { didYouMean, isId } from '../../../engine/spelling.ts';
 import { readCluster, readOneOf, readOptions, textsOf } from './cluster.ts';
 import type { WrittenName } from './hidden-marks.ts';
-import type { Beside, Lesson, Level } from '../lesson.ts';
+import { type Beside, type Lesson, type Level, LEVELS } from '../lesson.ts';
 import type { Report } from '../problem.ts';
 import { readYaml, type YamlReader, type YamlValue } from './yaml-reader.ts';
 import { readWeakeningLabels } from './weakening-labels.ts';
@@ -39,7 +39,6 @@ const keys = [
   'weakened',
   'scenery',
 ] as const;
-const levels: readonly Level[] = ['beginner', 'intermediate', 'advanced'];
 
 /** Reads the YAML between the two `---` lines; `firstLine` is the line after the first of them. */
 export function readFrontMatter(
@@ -84,7 +83,7 @@ export function readFrontMatter(
     protocol,
     level: at(
       'level',
-      (value) => readOneOf(yaml, value, 'level', levels, report) as Level | undefined,
+      (value) => readOneOf(yaml, value, 'level', LEVELS, report) as Level | undefined,
       'beginner',
     ),
     minutes: at('minutes', (value) => readPositive(yaml, value, 'minutes', report), 0),
