@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Browser, chromium, expect, type Frame, type FrameLocator, type Page } from '@playwright/test';
+import { packLesson } from '../src/playback/links/short-link.ts';
 import { fixture } from '../tools/release/fixture-files.ts';
 import type { RecordFixture } from '../tools/release/fixtures.ts';
 import { mistakesOf, test } from './helpers.ts';
@@ -276,6 +277,19 @@ test('in reveal.js, the clicker enters and leaves the lesson, and copies and rel
   await expect.poll(() => focused(page)).toBe('IFRAME');
   await page.keyboard.press('o');
   await expect(page.locator('.reveal.overview')).toBeVisible();
+  await page.context().close();
+});
+
+test('Open in Parley takes a user’s own lesson out of a frame on another site', async ({ baseURL }) => {
+  const markdown = '## First {#first}\n\nOne.\n\n## Second {#second}\n\nA lesson of my own.\n';
+  const page = await show('plain.html');
+  const address = `${baseURL}?embed=1${packLesson('#/lesson/own-mine/second', markdown)}`;
+  await page.locator('iframe').evaluate((frame, src) => frame.setAttribute('src', src), address);
+  await expect(title(page)).toHaveText('Second');
+  const link = inside(page).getByRole('link', { name: 'Open in Parley' });
+  await expect(link).toHaveAttribute('href', /#\/s\//);
+  const [opened] = await Promise.all([page.context().waitForEvent('page'), link.click()]);
+  await expect(opened.locator('.lesson-column')).toContainText('A lesson of my own.');
   await page.context().close();
 });
 

@@ -1,11 +1,13 @@
 /** The controls of an embedded view: back, position, next and a link to the full app. */
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, type SyntheticEvent, useMemo } from 'react';
 import { IconButton } from '../../../views/ui/Button.tsx';
-import { fullAddress } from './address.ts';
+import { useFullAddress } from './useFullAddress.ts';
 
 export interface FrameNavProps {
   /** Omitted if the content already shows the title. */
   readonly title?: string;
+  /** The id of the lesson, if the frame shows one. */
+  readonly lesson?: string;
   /** The position, such as `2 / 7`. */
   readonly place: string;
   readonly onBack: (() => void) | undefined;
@@ -13,7 +15,15 @@ export interface FrameNavProps {
   readonly children: ReactNode;
 }
 
-export function FrameNav({ title, place, onBack, children }: FrameNavProps): ReactElement {
+export function FrameNav({ title, lesson, place, onBack, children }: FrameNavProps): ReactElement {
+  const fullAddress = useFullAddress(lesson);
+  // Packing a lesson is too slow for every frame of an animation.
+  const { href } = window.location;
+  const address = useMemo(() => fullAddress(href), [fullAddress, href]);
+  // The URL can change without a render, so it is read again before any use of the link.
+  const refresh = ({ currentTarget }: SyntheticEvent<HTMLAnchorElement>): void => {
+    currentTarget.href = fullAddress(window.location.href);
+  };
   return (
     <nav className="embed-nav" aria-label="Steps" data-step-controls>
       <IconButton icon="step-back" name="Back" variant="default" onClick={onBack} disabled={!onBack} />
@@ -31,11 +41,9 @@ export function FrameNav({ title, place, onBack, children }: FrameNavProps): Rea
         title="Open in Parley"
         target="_blank"
         rel="noopener"
-        href={fullAddress(window.location.href)}
-        // The URL can change without a render, so read it on click.
-        onClick={(event) => {
-          event.currentTarget.href = fullAddress(window.location.href);
-        }}
+        href={address}
+        onClick={refresh}
+        onPointerDown={refresh}
       >
         <span aria-hidden="true">↗</span>
       </a>
