@@ -5,7 +5,17 @@ import { readFileSync } from 'node:fs';
 import { readPaths } from '../src/course/lesson/course/topics.ts';
 import { lessonsOnPath } from '../src/course/lesson/course/order.ts';
 import { faultsOf } from './checks.ts';
-import { arrive, mistakesOf, navigate, node, openLesson, placeOf, pressUntilState, test } from './helpers.ts';
+import {
+  arrive,
+  mistakesOf,
+  navigate,
+  node,
+  openLesson,
+  placeOf,
+  pressUntil,
+  pressUntilState,
+  test,
+} from './helpers.ts';
 
 const mainButton = (page: Page): Locator => page.locator('.lesson-nav .button-primary');
 
@@ -66,7 +76,7 @@ test('the course finishes, and offers the challenges that are left @ci', async (
     ids.slice(0, -1),
   );
   await openLesson(page, ids.at(-1)!);
-  await page.keyboard.press('End');
+  await pressUntil(page, 'ArrowDown', '.lesson-end');
   await page.locator('.lesson-end').click();
   await expect(page.locator('.task h1')).toBeFocused();
   expect(await readEnding(page)).toMatch(/You have finished the core course.*exam questions/);

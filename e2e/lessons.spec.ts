@@ -144,7 +144,10 @@ async function walkLesson(page: Page, lesson: Lesson, answersRightly: boolean): 
   });
   const back = stops.length - 1;
   const main = mainSteps(lesson).length;
-  const deeper = lesson.steps[main]?.stops?.[1] ? ['ArrowDown', 'ArrowUp'] : ['ArrowDown'];
+  // The Down arrow leads to the first question of the next step, or else to its end.
+  const optional = stops.filter(({ step }) => step === main);
+  const landing = optional.find(({ asks }) => asks !== undefined) ?? optional.at(-1);
+  const deeper = landing?.stopNumber ? ['ArrowDown', 'ArrowUp'] : ['ArrowDown'];
   const walked = await walk(page, picks, back, deeper);
   for (const [i, { step, asks, answers }] of stops.entries()) {
     const stop = walked.there[i]!;

@@ -529,8 +529,19 @@ export async function walk([width, height, andFullText, moves = 0, challenges = 
     for (const key of ['End', 'ArrowDown']) await press(key).then(settle);
     return window.location.hash;
   };
+  // End and Back stop at a reader's questions, until the reader has gone past them.
+  const goPastQuestions = async (): Promise<string> => {
+    await press(...Array<string>(80).fill('ArrowDown')).then(settle);
+    return window.location.hash;
+  };
   const isLecture = first.startsWith('#/lectures/');
-  let here = await (embed ? goToEnd() : isLecture ? goToEndOfLecture() : goTo('End'));
+  let here = await (embed
+    ? goToEnd()
+    : isLecture
+      ? goToEndOfLecture()
+      : presentation
+        ? goTo('End')
+        : goPastQuestions());
   if (here === first) throw new Error(`${first} leads to no other stop`);
   await lookAtStop();
   while (here !== first) {

@@ -41,10 +41,12 @@ class CheckWorker extends EventTarget {
   terminate(): void {}
 }
 
+export const stubCheckWorker = (): void => void vi.stubGlobal('Worker', CheckWorker);
+
 /** It installs the fake clock, so that a lesson's check cannot time out on a busy machine. */
 export function stubLessonChecks(): void {
   fakeTime();
-  vi.stubGlobal('Worker', CheckWorker);
+  stubCheckWorker();
   vi.stubGlobal('document', Object.assign(new EventTarget(), { querySelector: () => null }));
 }
 

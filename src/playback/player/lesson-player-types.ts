@@ -31,6 +31,8 @@ export interface LessonState extends Pick<PlayerPosition, 'stopIndex' | 'runNumb
   /** The options picked, by `step.block`. */
   readonly picks: Readonly<Record<string, readonly number[]>>;
   readonly audience: Audience;
+  /** Revealing an answer uses up the attempt, so only Next may do it. */
+  readonly isScored: boolean;
   /** The most common winning attack of the class, on the challenge of that stop. */
   readonly classAttack?: { readonly stopIndex: number; readonly attack: Track } | undefined;
   /** Explanations load after the lesson. Without them, a what-if plays freely. */
@@ -70,6 +72,8 @@ export interface LessonPlayer {
   /** The player of the second run, if the lesson has one. */
   readonly beside: Player | undefined;
   readonly store: StoreApi<LessonState>;
+  /** The questions that the reader has gone past, by their keys in `picks`. Jumps and the timeline stop at the others. */
+  readonly passedQuestions: Set<string>;
   currentStop(): LessonStop;
   /** The animation that leads to a stop. */
   scheduleOf(stop: LessonStop): Schedule;
@@ -88,6 +92,8 @@ export interface LessonPlayer {
   nextAttack(): Track | undefined;
   /** Ends a what-if, or goes back one stop. */
   back(): void;
+  /** Goes to a stop for the reader, or to a question that it would give away. */
+  jump(stopIndex: number): void;
   /** Jumps to the next step end without animation. `previousStep` jumps to the previous step start. */
   nextStep(this: void): void;
   previousStep(this: void): void;

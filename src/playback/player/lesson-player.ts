@@ -15,13 +15,13 @@ import {
   type LessonPlayer,
   type LessonState,
   type LessonSurroundings,
-  pickKey,
   type ReadingTurn,
 } from './lesson-player-types.ts';
 import { lessonScript } from './lesson-script.ts';
 import type { PlayCause } from './player-types.ts';
 import { createPlayers, type Player, type PlayerRules } from './player.ts';
 import { isOffScript, type PlayerPosition } from './position.ts';
+import { endOfJump, lastVisibleMoment, questionsBefore, shownQuestion } from './question-guard.ts';
 import { invitationAt, skippedMoveAt } from './script-positions.ts';
 import { animateStop, stopSchedule } from './stop-animation.ts';
 import type { Intent } from './intent.ts';
@@ -88,13 +88,16 @@ export function playRecording(
     turn: 'read',
     picks: {},
     audience: 'nobody',
+    isScored: false,
   });
+  const passedQuestions = new Set<string>();
   const state = (): LessonState => store.getState();
   const currentStop = (): LessonStop => stops[state().stopIndex]!;
   const rules: PlayerRules = {
     script,
     pace,
     onShow,
+    lastVisibleMoment: () => lastVisibleMoment(self),
     aftermath: (action) => aftermathFor(state().audience, action),
     // A figure's runs have already hidden theirs.
     present: (own, side) =>
@@ -111,6 +114,7 @@ export function playRecording(
 
   function onShow(position: PlayerPosition): void {
     const { stopIndex, runNumber, mode } = position;
+    for (const key of questionsBefore(stops, stopIndex)) passedQuestions.add(key);
     const turn = turnAt(position, stopIndex === state().stopIndex ? state().turn : 'watching');
     const next = { ...state(), stopIndex, runNumber, mode, turn, invitation: invitationAt(script, position) };
     if (!shallow(next, state())) store.setState(next);
@@ -131,6 +135,14 @@ export function playRecording(
     player.dispatch(intent);
   }
 
+  /** The stop before a step's first is the end of another step. */
+  function goBack(): void {
+    const previous = state().stopIndex - 1;
+    const [end, taskState] = [endOfJump(self, previous), player.task()];
+    if (end === previous || (taskState && !isUntouched(taskState))) navigate({ kind: 'back' });
+    else self.go(end);
+  }
+
   function continueWhatIf(): void {
     const step = whatIfStep(self);
     if (player.store.getState().playing) {
@@ -144,7 +156,7 @@ export function playRecording(
     nextStep() {
       const here = currentStop().step;
       const last = stops.findLastIndex(({ step }) => step === here);
-      self.go(state().stopIndex < last ? last : stops.findLastIndex(({ step }) => step === here + 1));
+      self.jump(state().stopIndex < last ? last : stops.findLastIndex(({ step }) => step === here + 1));
     },
     previousStep() {
       const here = currentStop().step;
@@ -156,7 +168,7 @@ export function playRecording(
   const { nextStep, previousStep, goToStep } = surroundings ?? stepNavigation;
 
   const self: LessonPlayer = {
-    ...{ lesson, protocol, playback, script, player, beside, store },
+    ...{ lesson, protocol, playback, script, player, beside, store, passedQuestions },
     ...{ currentStop, nextStep, previousStep, goToStep },
     scheduleOf: (stop) => stopSchedule(self, stop),
     comparison: () => script.comparison(state().stopIndex),
@@ -182,8 +194,9 @@ export function playRecording(
     },
     back() {
       if (self.canEndWhatIf()) self.endWhatIf();
-      else if (!surroundings?.turn(-1)) navigate({ kind: 'back' });
+      else if (!surroundings?.turn(-1)) goBack();
     },
+    jump: (stopIndex) => self.go(endOfJump(self, stopIndex)),
     go: (stopIndex, isAnimated = false) =>
       batch(() => {
         if (isAnimated && stops[stopIndex]) store.setState({ turn: 'watching' });
@@ -192,9 +205,8 @@ export function playRecording(
     stop: () => navigate({ kind: 'stop' }),
     replayStop: () => navigate({ kind: 'replay' }),
     pick(option) {
-      const question = self.openQuestion();
-      if (!question || option < 0 || option >= question.prediction.options.length) return;
-      const key = pickKey(currentStop(), question.block);
+      const [question, key] = [self.openQuestion(), shownQuestion(self)];
+      if (!question || !key || option < 0 || option >= question.prediction.options.length) return;
       const picked = state().picks[key] ?? [];
       const next = takesMany(question.prediction)
         ? picked.includes(option)

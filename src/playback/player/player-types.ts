@@ -63,6 +63,8 @@ export interface PlayerRules extends ActionRules {
   readonly onAct?: (standIn: Player, ...actions: readonly Action[]) => void;
   /** Is told of every new position before the views are. */
   readonly onShow?: (position: PlayerPosition) => void;
+  /** How far the reader may move along the script's timeline. */
+  readonly lastVisibleMoment?: () => number;
   /** Whether an action from before the history sets up a game, so that Undo leaves it. */
   readonly isSetup?: (action: Action) => boolean;
   /** Players that take each other's place share one. */

@@ -39,8 +39,16 @@ export function createPlayers(
       batch(() => {
         transport.stop();
         if (!controls.task()) move(...args);
+        if (kind === 'pause') keepToVisibleMoments();
         dispatch({ kind });
       });
+
+  function keepToVisibleMoments(): void {
+    const last = rules.lastVisibleMoment?.() ?? Infinity;
+    const { fork, index } = position().tracks[0]!;
+    if (fork === undefined && index > last && !controls.task())
+      transport.moveTo(last, runs[0]!.branch.moments[last]!.world.now);
+  }
 
   function stepping(step: Player['stepEvent']): Player['stepEvent'] {
     const stepInRun = browsing('pause', (direction: 1 | -1) => {

@@ -1,6 +1,6 @@
 /** The editor's preview: the headline, the figure and the lesson column. */
 import { type ReactElement, useEffect, useState } from 'react';
-import { createLessonPlayer, type LessonPlayer } from '../../../playback/player/lesson-player.ts';
+import { createLessonPlayer, type LessonPlayer, pickKey } from '../../../playback/player/lesson-player.ts';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { usePlayedFaults } from '../../parts/stop/audience.ts';
@@ -107,6 +107,9 @@ export function Preview({ loaded, stop, onStop }: PreviewProps): ReactElement {
 /** Creates a player at the cursor's stop. */
 function openAt({ lesson, protocol, beside }: LoadedLesson, stop: number): LessonPlayer {
   const lessonPlayer = createLessonPlayer(lesson, protocol, beside);
+  // The author knows the answers.
+  for (const one of lessonPlayer.playback.stops)
+    if (one.asks !== undefined) lessonPlayer.passedQuestions.add(pickKey(one, one.asks));
   lessonPlayer.go(stop);
   return lessonPlayer;
 }

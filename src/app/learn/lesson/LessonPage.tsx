@@ -77,6 +77,8 @@ export function LessonPage({
       : undefined,
   );
   if (visited && visited !== step) setVisited(undefined);
+  // An earlier edition saves nothing before its end.
+  const [stepsSeen] = useState(() => new Set<string>());
   useTitle(`${step.title} · ${lesson.title}`);
 
   useEffect(() => () => lessonPlayer.close(), [lessonPlayer]);
@@ -93,8 +95,9 @@ export function LessonPage({
 
   useEffect(() => {
     const address = addressOf(lessonPlayer);
+    stepsSeen.add(lesson.steps[here.step]!.id);
     if (!isOff && !visited && (isLast || !editionIn(lesson.id)))
-      noteProgress(lesson, here.step, address, isLast);
+      noteProgress(lesson, here.step, address, isLast, stepsSeen);
     return keepAddress(address);
   }, [
     stopIndex,
@@ -102,6 +105,7 @@ export function LessonPage({
     isLast,
     isOff,
     visited,
+    stepsSeen,
     state.playing,
     state.index,
     state.version,

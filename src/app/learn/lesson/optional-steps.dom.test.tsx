@@ -67,6 +67,7 @@ it('leaves optional steps out of the planned time until a class reaches them', (
 });
 
 it('folds a question away after its answer, and ends the lesson at the task', async () => {
+  await openAt('crash');
   await openAt('survivors');
   await click(option('S2'));
   await next();
@@ -99,7 +100,8 @@ it('does not take a visit to the optional steps for the lesson', async () => {
 
 it('finishes the lesson of a reader who had come as far as a step that has since become optional', async () => {
   const steps = sample.lesson.steps.map(({ isOptional: _, ...step }) => step);
-  noteProgress({ ...sample.lesson, steps }, 3, '#/lesson/sample/second', false);
+  for (const step of [0, 1, 2, 3])
+    noteProgress({ ...sample.lesson, steps }, step, '#/lesson/sample/second', false);
   await openAt('second');
   expect(allProgress().sample!.done).toBe(false);
   await next();

@@ -135,7 +135,7 @@ export function lessonShortcuts(
     },
     { keys: ['Shift ←'], run: () => lesson.previousStep() },
     { keys: ['Home'], does: 'First step', run: () => lesson.go(0) },
-    { keys: ['End'], does: 'Last step', run: () => lesson.go(lesson.playback.stops.length - 1) },
+    { keys: ['End'], does: 'Last step', run: () => lesson.jump(lesson.playback.stops.length - 1) },
     { keys: ['1–5'], does: 'Pick an answer' },
     ...[1, 2, 3, 4, 5].map((n): Shortcut => ({ keys: [String(n)], run: () => lesson.pick(n - 1) })),
     { keys: ['A'], does: 'Reveal the answer', run: () => lesson.openQuestion() && onNext() },

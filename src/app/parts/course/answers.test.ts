@@ -6,7 +6,7 @@ import { questionsOf } from '../../../course/lesson/questions.ts';
 import { saveFailed } from '../../shell/local-storage.ts';
 import { createLessonPlayer, type LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { raft } from '../../../protocols/raft/raft.ts';
-import { allAnswers, keepAnswers, mistakesIn, answersIn } from './answers.ts';
+import { allAnswers, keepAnswers, mistakesIn, answersIn, resumePicks } from './answers.ts';
 import { exportProgress, importProgress, resetProgress, unreadKeys } from '../../root/home/progress-file.ts';
 import { allProgress, noteProgress, placeIn } from './progress.ts';
 import { attemptAt, saveAttempt } from '../../learn/practice/attempts.ts';
@@ -35,6 +35,40 @@ const reveal = (lessonPlayer: LessonPlayer): void =>
   lessonPlayer.go(lessonPlayer.store.getState().stopIndex + 1);
 
 describe('answers', () => {
+  const NAME = 'raft-one-leader/majority';
+  function choose(lessonPlayer: LessonPlayer, isRight: boolean): void {
+    answer(lessonPlayer, NAME);
+    lessonPlayer.pick(
+      lessonPlayer.openQuestion()!.prediction.options.findIndex(({ right }) => right === isRight),
+    );
+    reveal(lessonPlayer);
+  }
+
+  it('agree with the verdict on the page, however often it changes', () => {
+    const lessonPlayer = createLessonPlayer(lesson, raft);
+    keepAnswers(lessonPlayer);
+    for (const isRight of [false, true, false, true]) {
+      choose(lessonPlayer, isRight);
+      expect(mistakesIn([lesson])).toEqual(isRight ? [] : [NAME]);
+    }
+    lessonPlayer.close();
+  });
+
+  it('stay corrected when the reader returns from a review to the lesson', () => {
+    const [first, review, second] = [0, 1, 2].map(() => createLessonPlayer(lesson, raft));
+    const leave = [resumePicks(first!), keepAnswers(first!)];
+    choose(first!, false);
+    for (const stop of leave) stop();
+    keepAnswers(review!);
+    choose(review!, true);
+    second!.go(first!.store.getState().stopIndex);
+    resumePicks(second!);
+    keepAnswers(second!);
+    reveal(second!);
+    expect(mistakesIn([lesson])).toEqual([]);
+    for (const one of [first, review, second]) one!.close();
+  });
+
   it('are saved only when revealed', () => {
     const lessonPlayer = createLessonPlayer(lesson, raft);
     const stop = keepAnswers(lessonPlayer);
@@ -44,10 +78,6 @@ describe('answers', () => {
     lessonPlayer.pick(lessonPlayer.openQuestion()!.prediction.options.findIndex(({ id }) => id === 'b'));
     reveal(lessonPlayer);
     expect(allAnswers()).toMatchObject({ 'raft-one-leader/majority': { picked: [1], right: true } });
-    // A second attempt after the reveal does not count.
-    answer(lessonPlayer, 'raft-one-leader/majority', 2);
-    reveal(lessonPlayer);
-    expect(allAnswers()).toMatchObject({ 'raft-one-leader/majority': { picked: [1] } });
     answer(lessonPlayer, 'raft-one-leader/conclude', 0);
     stop();
     reveal(lessonPlayer);
@@ -71,7 +101,13 @@ describe('answers', () => {
 });
 
 const visit = (id: string, step: number, done = false) =>
-  noteProgress({ ...lesson, id }, step, `#/lesson/${id}/${step}`, done);
+  noteProgress(
+    { ...lesson, id },
+    step,
+    `#/lesson/${id}/${step}`,
+    done,
+    lesson.steps.slice(0, step).map((one) => one.id),
+  );
 const importText = (text: BlobPart) => importProgress(new File([text], 'saved.json'));
 
 function answerOne() {

@@ -80,21 +80,25 @@ export function answersIn(lesson: Lesson): readonly (readonly [Question, Answer]
   });
 }
 
-/** Saves each answer when it is revealed. Returns an unsubscribe function. */
+/** Option ids by question name. Unlike the saved answers, they end with the visit, so a later one can answer afresh. */
+const recent = new Map<string, readonly string[]>();
+
+/** Saves each answer when it is revealed, and again if it is changed. Returns an unsubscribe function. */
 export function keepAnswers(lessonPlayer: LessonPlayer): () => void {
   const { stops } = lessonPlayer.playback;
-  const open = new Map(
+  const revealedAt = new Map(
     gradedQuestionsOf(lessonPlayer.lesson).map((question) => [
       question,
       stops.findIndex(({ step, answers }) => step === question.step && answers.includes(question.block)),
     ]),
   );
+  const saved = new Map<Question, readonly number[]>();
   const listener = (): void => {
     const { stopIndex, picks } = lessonPlayer.store.getState();
-    for (const [question, answered] of open) {
+    for (const [question, answered] of revealedAt) {
       const picked = picks[pickKey(question, question.block)] ?? [];
-      if (picked.length === 0 || stopIndex < answered) continue;
-      open.delete(question);
+      if (picked.length === 0 || stopIndex < answered || picked === saved.get(question)) continue;
+      saved.set(question, picked);
       const given: Answer = {
         picked: fileIndexes(question.prediction, picked),
         options: optionIds(question.prediction, picked),
@@ -103,17 +107,16 @@ export function keepAnswers(lessonPlayer: LessonPlayer): () => void {
         when: Date.now(),
       };
       updateTable(storedAnswers(), { [question.name]: given });
+      recent.set(question.name, given.options);
       requestPersistence();
     }
   };
   return lessonPlayer.store.subscribe(listener);
 }
 
-/** Option ids by question name. Unlike the saved answers, they end with the visit, so a later one can answer afresh. */
-const recent = new Map<string, readonly string[]>();
-
-/** Restores the picks of the questions that lie behind the current stop. Returns a function to call on leaving. */
-export function resumePicks({ lesson, playback, store }: LessonPlayer): () => void {
+/** Restores the picks of the questions that lie behind the current stop, and lets jumps pass those that were ever answered. Returns a function to call on leaving. */
+export function resumePicks({ lesson, playback, store, passedQuestions }: LessonPlayer): () => void {
+  for (const [question] of answersIn(lesson)) passedQuestions.add(pickKey(question, question.block));
   const questions = questionsOf(lesson);
   const behind = playback.stops.slice(0, store.getState().stopIndex + 1);
   const restored = questions.flatMap(({ name, step, block, prediction }) => {

@@ -43,16 +43,21 @@ function runName(lessonPlayer: LessonPlayer, number: number): string | undefined
   return run && `${number}.${momentCheck(run.branch.moments[run.to]!.world)}`;
 }
 
-/** Opens a lesson or a range of its steps, with a warning if the position does not exist. */
+/**
+ * Opens a lesson or a range of its steps, with a warning if the position does not exist. One that `isScored` opens at a
+ * question instead of giving it away.
+ */
 export function openLesson(
   whole: Lesson,
   protocol: Protocol,
   beside: SecondRun | undefined,
   route: LessonRoute,
   part?: StepRange,
+  isScored = false,
 ): { readonly lessonPlayer: LessonPlayer; readonly warning: string | undefined } {
   const lessonPlayer = createLessonPlayer(whole, protocol, beside, part);
   const { stops } = lessonPlayer.playback;
+  lessonPlayer.store.setState({ isScored });
   let warning = route.notice;
   if (route.step !== undefined) {
     const called = stepCalled(whole, route.step);
@@ -61,9 +66,9 @@ export function openLesson(
       (candidate) => candidate.step === step && candidate.stopNumber === (route.stopNumber ?? 0),
     );
     if (called < 0) warning = unknownStepWarning(route.step.slice(0, 40));
-    lessonPlayer.go(
-      Math.max(stopIndex >= 0 ? stopIndex : stops.findIndex((candidate) => candidate.step === step), 0),
-    );
+    const target = Math.max(stopIndex >= 0 ? stopIndex : stops.findIndex((one) => one.step === step), 0);
+    lessonPlayer.jump(target);
+    if (lessonPlayer.store.getState().stopIndex !== target) return { lessonPlayer, warning };
   }
   let failure: string | undefined;
   try {

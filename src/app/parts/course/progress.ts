@@ -10,6 +10,8 @@ export interface Progress {
   /** The index of the furthest step reached, as of the last visit, and its id. */
   readonly furthest: number;
   readonly step?: string | undefined;
+  /** The ids of the steps that have been on screen. */
+  readonly seen?: readonly string[] | undefined;
   readonly done: boolean;
   /** The address last visited, and when, in ms since 1970. */
   readonly at?: string | undefined;
@@ -53,24 +55,42 @@ export function placeIn(lesson: string): string | undefined {
   return done || typeof at !== 'string' ? undefined : at;
 }
 
-/** Records that the user is at the step with this index. Optional steps finish a lesson only for a reader who has reached its last main step. */
+/** The steps up to the furthest count as seen, because a record of an earlier release or another browser may not list them. */
+function stepsSeen({ seen, furthest, step }: Progress, steps: Lesson['steps']): readonly string[] {
+  const known = steps.findIndex(({ id }) => id === step);
+  const reached = furthest === 0 ? [] : steps.slice(0, (known < 0 ? furthest : known) + 1);
+  return [...(Array.isArray(seen) ? (seen as readonly string[]) : []), ...reached.map(({ id }) => id)];
+}
+
+/**
+ * Records that the user is at the step with this index, and has also been at the steps `visited`. A link or a search hit can open
+ * any step, so one counts as reached only for a reader who has seen most of the main steps up to it.
+ */
 export function noteProgress(
   { id, identity = plainId(id), steps }: Lesson,
   step: number,
   at: string,
   isAtEnd: boolean,
+  visited: Iterable<string> = [],
 ): void {
   const before = allProgress()[identity];
-  const isMain = !steps[step]?.isOptional;
+  const seen = new Set([...(before ? stepsSeen(before, steps) : []), ...visited, steps[step]!.id]);
+  const main = steps.filter(({ isOptional }, i) => !isOptional && i <= step);
+  const isReached = main.filter((one) => seen.has(one.id)).length > main.length / 2;
+  const isMain = !steps[step]!.isOptional;
   const known = steps.findIndex((one) => one.id === before?.step && !one.isOptional);
-  const furthest = Math.max(isMain ? step : 0, known < 0 ? (before?.furthest ?? 0) : known);
+  const furthest = Math.max(isMain && isReached ? step : 0, known < 0 ? (before?.furthest ?? 0) : known);
+  // Optional steps finish a lesson only for a reader who has reached its last main step.
   const lastMain = steps.findLastIndex(({ isOptional }) => !isOptional);
+  const isFinished = isAtEnd && ((isMain && isReached) || furthest >= lastMain);
+  const placeBefore = furthest > 0 ? before?.at : undefined;
   const now = {
     furthest,
     step: steps[furthest]?.id,
-    done: (isAtEnd && (isMain || furthest >= lastMain)) || (before?.done ?? false),
-    // A reader who has seen only the optional steps continues with the lesson's start.
-    at: isAtEnd && !isMain ? undefined : at,
+    seen: [...seen],
+    done: isFinished || (before?.done ?? false),
+    // A reader who has seen only an ending does not continue there.
+    at: isAtEnd && !isFinished ? placeBefore : at,
     when: Date.now(),
   };
   updateTable(storedProgress(), { [identity]: { ...before, ...now } });

@@ -34,6 +34,7 @@ import { SelectionMenu } from '../../parts/workbench/lazy-parts.ts';
 import { keepAddress } from '../../shell/address.ts';
 import { useStopView } from '../../parts/stop/useStopView.ts';
 import { isOffScript, isUnderWay } from '../../../playback/player/position.ts';
+import { awaitsNext } from '../../../playback/player/question-guard.ts';
 import { useRevealStop } from '../../parts/stop/reveal-stop.ts';
 import { READ_ON, readOnOr, unreadStore, useHasUnread } from '../../parts/stop/read-on.ts';
 import { StopAnnouncer } from '../../parts/stop/StopAnnouncer.tsx';
@@ -132,6 +133,7 @@ export function EmbedLesson({ route, ...loaded }: EmbedLessonProps): ReactElemen
       )}
       <GradeNotice blocker={connection.blocker} onFirstAttempt={connection.assumeNoRecord} />
       <FrameNav
+        lesson={lesson.id}
         {...(look === 'page' && { title: step.title })}
         place={(look === 'presentation' && warning) || `${here.step + 1} / ${lesson.steps.length}`}
         onBack={stopIndex > 0 || hasMoves(player) ? () => lessonPlayer.back() : undefined}
@@ -271,7 +273,8 @@ function lessonKeys(
     { keys: ['PageUp', '←', 'Shift Space', 'Backspace', 'P'], when: hasBack, run: () => lessonPlayer.back() },
     {
       keys: ['↓'],
-      when: () => lessonPlayer.currentStop().step < lesson.steps.length - 1,
+      // At a question that it may not pass, the key is left to scroll.
+      when: () => lessonPlayer.currentStop().step < lesson.steps.length - 1 && !awaitsNext(lessonPlayer),
       run: () => lessonPlayer.nextStep(),
     },
     { keys: ['↑'], when: hasBack, run: () => lessonPlayer.previousStep() },

@@ -19,6 +19,7 @@ import {
   saveLessonState,
 } from '../../../playback/player/lesson-state.ts';
 import { isOffScript, isUnderWay } from '../../../playback/player/position.ts';
+import { shownQuestion } from '../../../playback/player/question-guard.ts';
 import { addressOf } from '../../parts/course/open-lesson.ts';
 import type { AnsweredQuestion, EmbeddedProgress, EmbeddedView } from './embedded-view.ts';
 import { type Grade, mergedGrades, scoreOf } from './grade.ts';
@@ -47,6 +48,7 @@ export function embeddedLesson(
   lessonPlayer: LessonPlayer,
   part = '',
   whole: Lesson = lessonPlayer.lesson,
+  isGraded = false,
 ): EmbeddedView {
   const { lesson, player, playback } = lessonPlayer;
   const { stops } = playback;
@@ -56,8 +58,8 @@ export function embeddedLesson(
   const graded = gradedQuestionsOf(lesson);
   const grade = createStore<Grade>(() => ({ answers: {}, earned: 0 }));
   let isRestoring = false;
-  /** A restored position may reveal the answer to a question that was added since. That is not an attempt. */
-  let restoredStop = -1;
+  /** The questions that have been on screen and open. An answer that a link or a restored position shows first is no attempt. */
+  const asked = new Set<string>();
 
   function progress(): EmbeddedProgress {
     const { stopIndex, mode } = lessonPlayer.store.getState();
@@ -77,17 +79,37 @@ export function embeddedLesson(
     };
   }
 
+  function noteAsked(): void {
+    const key = shownQuestion(lessonPlayer);
+    if (key) asked.add(key);
+  }
+
+  /** A student who returns has seen the questions that they answered, and one whose answer was about to follow. */
+  function noteRestored({ answers }: Grade): void {
+    const { stopIndex } = lessonPlayer.store.getState();
+    for (const { name, step, block } of graded) {
+      const key = pickKey({ step }, block);
+      const isAnswerAhead = stops
+        .slice(stopIndex + 1)
+        .some((stop) => stop.step === step && stop.answers.includes(block));
+      if (isAnswerAhead && lessonPlayer.passedQuestions.has(key)) asked.add(key);
+      if (answers[name]?.right !== undefined) lessonPlayer.passedQuestions.add(key);
+    }
+    noteAsked();
+  }
+
   /** Records the verdict when an answer is revealed for the first time. */
   function noteAnswers(onAnswer: (answered: AnsweredQuestion) => void): void {
-    const { picks, stopIndex } = lessonPlayer.store.getState();
-    if (isRestoring || stopIndex === restoredStop) return;
-    restoredStop = -1;
+    if (isRestoring) return;
+    noteAsked();
+    const { picks } = lessonPlayer.store.getState();
     const here = lessonPlayer.currentStop();
     const step = lesson.steps[here.step]!.id;
     for (const { name, block, prediction } of graded.filter((question) => question.step === here.step)) {
       const { answers } = grade.getState();
-      if (!here.answers.includes(block) || answers[name]?.right !== undefined) continue;
-      const picked = picks[pickKey(here, block)] ?? [];
+      const key = pickKey(here, block);
+      if (!here.answers.includes(block) || !asked.has(key) || answers[name]?.right !== undefined) continue;
+      const picked = picks[key] ?? [];
       const answer = {
         options: optionIds(prediction, picked),
         right: isCorrectAnswer(prediction, picked),
@@ -157,7 +179,8 @@ export function embeddedLesson(
         (candidate) => candidate.step === step && candidate.stopNumber === (stopNumber ?? number),
       );
       if (stopIndex < 0) return false;
-      lessonPlayer.go(stopIndex);
+      if (isGraded) lessonPlayer.jump(stopIndex);
+      else lessonPlayer.go(stopIndex);
       return true;
     },
     play: () => {
@@ -194,7 +217,7 @@ export function embeddedLesson(
       isRestoring = true;
       grade.setState(record.grade!);
       restoreLessonState(lessonPlayer, record.stage);
-      restoredStop = record.stage.cue;
+      noteRestored(record.grade!);
       isRestoring = false;
     },
     changeKey: (of) => {
@@ -204,6 +227,7 @@ export function embeddedLesson(
     score: () =>
       graded.length + grade.getState().earned === 0 ? undefined : scoreOf(lesson, grade.getState()),
     listen: (onChange, onAnswer) => {
+      noteAsked();
       const onUpdate = (): void => {
         noteAnswers(onAnswer);
         onChange();

@@ -23,15 +23,22 @@ export interface LessonFrame {
   readonly embedded: EmbeddedView;
 }
 
+/** Elsewhere, an address or a `goto` shows the stop that the page's author chose, even if that is an outcome. */
+const isGraded = ({ host }: EmbedParams): boolean => host === 'splice';
+
+/** Any host may keep the score, except that a slide has a presenter in place of a student. */
+const isScored = (params: EmbedParams): boolean => isGraded(params) || params.look === 'page';
+
 /** Opens the requested range of steps, with a warning if it does not exist. */
 function opened(
   { lesson, protocol, beside }: LoadedLesson,
   route: LessonRoute,
-  from: string,
-  to?: string,
+  params: EmbedParams,
 ): FrameContent {
+  const { from, to } = params;
   const part = to === undefined ? undefined : stepRange(lesson, from, to);
-  const { lessonPlayer, warning } = openLesson(lesson, protocol, beside, route, part);
+  const { lessonPlayer, warning } = openLesson(lesson, protocol, beside, route, part, isGraded(params));
+  lessonPlayer.store.setState({ isScored: isScored(params) });
   // A frame plays nothing by itself, but it offers the move with which a lesson opens.
   if (route.step === undefined && lessonPlayer.currentStop().invitations) {
     lessonPlayer.replayStop();
@@ -41,19 +48,19 @@ function opened(
   return {
     lessonPlayer,
     warning: warning ?? noPart,
-    view: embeddedLesson(lessonPlayer, part ? `/${from}..${to}` : '', lesson),
+    view: embeddedLesson(lessonPlayer, part ? `/${from}..${to}` : '', lesson, isGraded(params)),
   };
 }
 
-async function contentOf({ lesson, range, part }: FramedSteps): Promise<FrameContent> {
+async function contentOf({ lesson, range, part }: FramedSteps, params: EmbedParams): Promise<FrameContent> {
   const { protocol, beside } = (await withRuns(lesson))!;
   const lessonPlayer = createLessonPlayer(lesson, protocol, beside, range);
-  return { lessonPlayer, view: embeddedLesson(lessonPlayer, part, lesson) };
+  lessonPlayer.store.setState({ isScored: isScored(params) });
+  return { lessonPlayer, view: embeddedLesson(lessonPlayer, part, lesson, isGraded(params)) };
 }
 
 export function lessonFrame(loaded: LoadedLesson, route: LessonRoute, params: EmbedParams): LessonFrame {
-  const { from, to } = params;
-  const first = opened(loaded, route, from, to);
+  const first = opened(loaded, route, params);
   const shown = createStore(() => first);
   const view = (): EmbeddedView => shown.getState().view;
   const state = (): LessonRecord => view().state() as LessonRecord;
@@ -89,19 +96,19 @@ export function lessonFrame(loaded: LoadedLesson, route: LessonRoute, params: Em
     async loadStop(step, stop) {
       // In the edition that the owner chose, the range and the stops of a step are as the owner meant them.
       const isMistake =
-        namesEdition(params) && (to !== undefined || view().steps.some(({ id }) => id === step));
+        namesEdition(params) && (params.to !== undefined || view().steps.some(({ id }) => id === step));
       if (isMistake || hasAnswers()) return;
       const steps = await (
         await import('./other-edition.ts')
       ).stepsWithStop(loaded.lesson, params, step, stop);
-      const content = steps && (await contentOf(steps));
+      const content = steps && (await contentOf(steps, params));
       if (content && !hasAnswers()) shown.setState(content, true);
     },
     async migrate(data) {
       const record = readRecord(data);
       const steps =
         record && (await (await import('./other-edition.ts')).stepsOfRecord(record, loaded.lesson));
-      const content = steps ? await contentOf(steps) : first;
+      const content = steps ? await contentOf(steps, params) : first;
       const migrated = content.view.read(data) ?? (await content.view.migrate(data));
       if (migrated) contents.set(migrated, content);
       return migrated;

@@ -104,6 +104,7 @@ export function startSession(assignment: Assignment, storage: WorkStorage): Assi
       const answer = entry && { options: entry.answers, right: entry.score === 1 };
       // Back leads to an item's last stop, which would reveal a question that was skipped.
       if (!answer && lessonPlayer.currentStop().stopNumber > stop) lessonPlayer.go(stop);
+      lessonPlayer.passedQuestions[answer ? 'add' : 'delete'](slot);
       if (answer && hasSameVerdict(prediction, answer))
         lessonPlayer.store.setState(({ picks }) => ({
           picks: { ...picks, [slot]: pickedIn(prediction, answer) },
