@@ -1,6 +1,7 @@
 /** A lecture with a PDF arrives whole, by every way that it can leave a browser. */
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
+import { PDFDocument } from '@cantoo/pdf-lib';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { strFromU8, unzipSync, zipSync } from 'fflate';
 import { pdfFile } from './decks/make-pdf.ts';
@@ -60,12 +61,11 @@ async function openExport(page: Page): Promise<void> {
 test('one file takes a lecture and its PDF to another browser @ci', async ({ page, elsewhere }) => {
   await openExport(page);
   await expect(page.getByText('A link cannot hold a PDF')).toBeVisible();
-  await expect(page.getByText('slides.pdf is included whole, with 1 page that')).toBeVisible();
   await expect(page.getByTestId('share-link')).toBeHidden();
   const students = unzipSync(readFileSync(await download(page, 'Lecture file (.zip)')));
   expect(Object.keys(students)).toEqual(['week-3.md', expect.stringMatching(/^slides-\w+\.pdf$/)]);
   expect(strFromU8(students['week-3.md']!)).not.toContain(NOTE);
-  expect(Buffer.from(Object.values(students)[1]!)).toEqual(SLIDES.buffer);
+  expect((await PDFDocument.load(Object.values(students)[1]!)).getPageCount()).toBe(2);
   const zip = await download(page, 'Backup (.zip)');
 
   const other = await elsewhere();
@@ -182,7 +182,6 @@ test('only an export with a PDF contains pdf.js', async ({ page, elsewhere }) =>
 test('a SCORM package draws its pages in an LMS', async ({ page, elsewhere }) => {
   await openExport(page);
   await page.getByRole('link', { name: 'Assign', exact: true }).click();
-  await expect(page.getByText('slides.pdf is included whole')).toBeVisible();
   const zip = await download(page, 'SCORM package (.zip)');
   const other = await elsewhere(true);
   await expectDrawn(await new Lms().launch(other, zip, 'Ada'), BLUE);

@@ -36,7 +36,7 @@ test('check finds a missing PDF, and packs one file that passes', () => {
 
 test('a built site serves the PDF without the notes, and a copy keeps the PDF', async ({ page }) => {
   writeFileSync(path('course/slides.pdf'), SLIDES.buffer);
-  expect(parley('build course')).toContain('slides.pdf is served whole, with 1 page');
+  parley('build course');
   const site = new Map(
     filesBelow(path('site')).map((name) => [name, readFileSync(join(path('site'), name))]),
   );

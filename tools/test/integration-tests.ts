@@ -18,7 +18,7 @@ export const INTEGRATION_TESTS: readonly string[] = [
   'src/app/teach/{assign/student/{first-attempts,scorm,session},class/{screen,attacks/attacks},lectures/*/lecture-{handout,player}}',
   'src/app/{create/editor/demo-markdown,teach/lectures/content/item-parts}',
   'src/app/teach/{assign/editions/edited-lectures,class/edited-in-class,lectures/source/edited-passage}',
-  'src/course/{lecture/file,lesson/{checks/check-claims,read},recording/reading/reader}',
+  'src/course/{lecture/{file,students/students-lesson},lesson/{checks/check-claims,read},recording/reading/reader}',
   'src/playback/{lab/workload,links/short-link,player/{all-scenarios,live-stops,random-walk}}',
   'src/views/{figures/space-time/sequence/{examples,display},panels/pseudocode/trace}',
   'src/views/shared/value/{decided,every-picture.dom}',
@@ -34,6 +34,6 @@ export const INTEGRATION_TESTS: readonly string[] = [
   'src/app/create/editor/{check-text,hostile}',
   'src/node/cli/check-lecture',
   'src/course/exercise/sandbox/contained-program',
-  'src/node/{class-server/sockets,cli/{exercise/run-stages,pdf-pages,project/{load-protocols,students-decks}}}',
+  'src/node/{class-server/sockets,cli/{exercise/run-stages,pdf-pages,project/{load-protocols,for-students}}}',
   'tools/{course/check-lessons,{package,recorder,test}/*}',
 ].map((pattern) => `${pattern}.test.{ts,tsx}`);

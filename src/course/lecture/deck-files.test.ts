@@ -1,12 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  baseName,
-  candidatesFor,
-  folderOf,
-  hasSameContent,
-  pagesLeftOut,
-  withDecksRenamed,
-} from './deck-files.ts';
+import { baseName, candidatesFor, folderOf, hasSameContent, withDecksRenamed } from './deck-files.ts';
 import { emptyLecture, newItem } from './lecture.ts';
 import { decksUsedBy, isPageOf } from './pages.ts';
 
@@ -20,10 +13,9 @@ const showing = {
   ],
 };
 
-it('counts each existing page of a deck once', () => {
+it('lists each deck once', () => {
   expect(decksUsedBy(showing)).toEqual(['a.pdf', 'b.pdf']);
   expect(showing.items.filter((item) => isPageOf(item, 'a.pdf'))).toHaveLength(5);
-  expect(pagesLeftOut(showing, 'a.pdf', 4)).toBe(2);
 });
 
 it('renames a deck in pages only, and keeps a lecture that does not change', () => {

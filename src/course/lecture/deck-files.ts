@@ -80,10 +80,3 @@ export function withDecksRenamed(lecture: Lecture, names: ReadonlyMap<string, st
   });
   return items.every((item, i) => item === lecture.items[i]) ? lecture : { ...lecture, items };
 }
-
-/** How many pages of a deck the lecture does not show. They still travel with it, because no page is ever taken out of a PDF. */
-export function pagesLeftOut({ items }: Lecture, name: string, pageCount: number): number {
-  const places = items.filter(({ kind }) => kind === 'page').map(({ target }) => pagePlace(target));
-  const shown = places.filter(({ deck, number }) => deck === name && number >= 1 && number <= pageCount);
-  return pageCount - new Set(shown.map(({ number }) => number)).size;
-}

@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseLesson } from '../lesson/parser/parse.ts';
+import { studentsText } from '../../../tools/testing/students-text.ts';
 import { emptyLecture, newItem } from './lecture.ts';
 import { parseLecture } from './parse.ts';
-import { withoutNotes } from './private-notes.ts';
 import { writeLecture } from './write.ts';
 
 const HEAD = '---\nlecture: 1\n---\n';
@@ -68,7 +67,7 @@ it('keeps the items that have errors', () => {
   expect(lecture!.items.map(({ title }) => title)).toEqual(['A', 'B', 'The set {1, 2}']);
 });
 
-it('keeps whatever is typed into an item within that item, and its notes private', () => {
+it('keeps whatever is typed into an item within that item, and its notes private', async () => {
   const pieces = [
     '## ',
     '# ',
@@ -94,14 +93,14 @@ it('keeps whatever is typed into an item within that item, and its notes private
   ];
   const text = (...more: string[]) => fc.string({ unit: fc.constantFrom(...pieces, ...more) });
   const typed = fc.record({ title: text(), text: text('\n', '\n\n'), notes: text('\n', '\n\n', 'PRIVATE') });
-  fc.assert(
-    fc.property(fc.array(typed, { maxLength: 3 }), (fields) => {
+  await fc.assert(
+    fc.asyncProperty(fc.array(typed, { maxLength: 3 }), async (fields) => {
       const items = fields.map((one, i) => ({ ...newItem('slide'), ...one, id: `s${i}` }));
       const back = read(writeLecture({ ...emptyLecture('a'), items }));
       expect(back.items.map(({ id, title }) => [id, title])).toEqual(
         items.map(({ id, title }) => [id, title.trim()]),
       );
-      expect(writeLecture(withoutNotes(back))).not.toContain('PRIVATE');
+      expect(await studentsText(back)).not.toContain('PRIVATE');
     }),
     { seed: 1, numRuns: 1000 },
   );
@@ -116,19 +115,15 @@ describe('the students’ copy', () => {
     '- point\n  > [!speaker] PRIVATE',
     '<!--\n## PRIVATE\n-->',
     '> [!speaker] ![a][b]\n\n[b]: data:image/png;base64,PRIVATE',
-  ])('leaves out %j', (note) => {
+  ])('leaves out %j', async (note) => {
     const lecture = read(`${HEAD}## A\n\n${note}\n\nPublic`);
     expect(writeLecture(lecture)).toContain('PRIVATE');
-    expect(writeLecture(withoutNotes(lecture)).match(/PRIVATE|Public/g)).toEqual(['Public']);
+    expect((await studentsText(lecture)).match(/PRIVATE|Public/g)).toEqual(['Public']);
   });
+});
 
-  it('removes the notes of a contained lesson without changing its script', () => {
-    const markdown = readFileSync('lessons/raft/log-repair.md', 'utf8');
-    const lecture = { ...read(`${HEAD}## {step=own-a/nap}`), lessons: { 'own-a': markdown } };
-    expect(read(writeLecture(lecture))).toEqual(lecture);
-    const copy = read(writeLecture(withoutNotes(lecture))).lessons['own-a']!;
-    expect(copy).not.toContain(/\[!speaker\]\n> (.*)/.exec(markdown)![1]);
-    const original = parseLesson(markdown);
-    expect(parseLesson(copy)).toMatchObject({ lesson: { script: original.ok && original.lesson.script } });
-  });
+it('reads a contained lesson back as it was written', () => {
+  const markdown = readFileSync('lessons/raft/log-repair.md', 'utf8');
+  const lecture = { ...read(`${HEAD}## {step=own-a/nap}`), lessons: { 'own-a': markdown } };
+  expect(read(writeLecture(lecture))).toEqual(lecture);
 });

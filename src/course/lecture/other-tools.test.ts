@@ -1,12 +1,14 @@
 /** Lectures written with the habits of Pandoc, reveal.js, remark, Marp, Slidev and Beamer. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { studentsText } from '../../../tools/testing/students-text.ts';
 import { unattachedImages } from '../lesson/files/image-data.ts';
 import { parseLesson } from '../lesson/parser/parse.ts';
 import { plainProse } from '../lesson/rich-text.ts';
 import { emptyLecture, type Lecture, newItem } from './lecture.ts';
 import { parseLecture } from './parse.ts';
-import { splitNotes, withoutNotes } from './private-notes.ts';
+import { splitNotes } from './private-notes.ts';
+import { studentsLesson } from './students/students-lesson.ts';
 import { readSlideText } from './slide-text.ts';
 import { writeLecture } from './write.ts';
 
@@ -15,7 +17,6 @@ const PNG =
   'data:image/png;base64,iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==';
 
 const read = (body: string): Lecture => parseLecture(HEAD + body).lecture!;
-const studentsCopy = (lecture: Lecture): string => writeLecture(withoutNotes(lecture));
 const outline = ({ items }: Lecture) =>
   items.map(({ title, target, text }) => [title, target, text].join('|'));
 const shown = (text: string) => readSlideText(text, emptyLecture('a'));
@@ -37,25 +38,25 @@ const NOTES = [
 describe('a speaker note', () => {
   const inSlides = [...NOTES, 'Note: PRIVATE\nPRIVATE', '::: notes\n## PRIVATE\n---\nPRIVATE\n:::'];
 
-  it.each(inSlides)('written as %j stays private and within its slide', (note) => {
+  it.each(inSlides)('written as %j stays private and within its slide', async (note) => {
     for (const next of ['\n\n## B\n', '\n---\n## B\n', '\n\n---\n\n### B\n', '\n\nB\n=====\n']) {
       const lecture = read(`## A\nOne\n${note}${next}Two`);
       expect(outline(lecture), next).toEqual(['A||One', 'B||Two']);
       expect(lecture.items[0]!.notes.match(/PRIVATE/g)).toEqual(note.match(/PRIVATE/g));
       expect(outline(parseLecture(writeLecture(lecture)).lecture!)).toEqual(outline(lecture));
-      expect(studentsCopy(lecture)).not.toContain('PRIVATE');
+      expect(await studentsText(lecture)).not.toContain('PRIVATE');
     }
   });
 
-  it.each(inSlides)('written as %j stays private in the text of a stored slide', (note) => {
+  it.each(inSlides)('written as %j stays private in the text of a stored slide', async (note) => {
     const text = `One\n\n${note}`;
     expect(splitNotes(text).text).toBe('One');
-    expect(studentsCopy({ ...emptyLecture('a'), items: [{ ...newItem('slide'), text }] })).not.toContain(
-      'PRIVATE',
-    );
+    expect(
+      await studentsText({ ...emptyLecture('a'), items: [{ ...newItem('slide'), text }] }),
+    ).not.toContain('PRIVATE');
   });
 
-  it.each(NOTES)('written as %j is private in a lesson, whose actions still run', (note) => {
+  it.each(NOTES)('written as %j is private in a lesson, whose actions still run', async (note) => {
     const markdown = `---\nprotocol: raft\n---\n## A\nOne\n\n${note}\n=> crash S1\n\n> [!key] Two\n\n## B\nThree\n`;
     const summary = (text: string) => {
       const parsed = parseLesson(text);
@@ -69,7 +70,7 @@ describe('a speaker note', () => {
             : block.kind,
       );
     };
-    const copy = withoutNotes({ ...emptyLecture('a'), lessons: { a: markdown } }).lessons.a!;
+    const copy = await studentsLesson(markdown);
     expect(copy).not.toContain('PRIVATE');
     for (const text of [markdown, copy]) expect(summary(text)).toEqual(['One', 'do', 'Two', 'Three']);
   });
@@ -166,16 +167,16 @@ it.each(['<b>a</b>', '::: columns', 'See {step=a/b} here', '\\(a', '***'])('name
 
 it.each(['```predict\nQ\n- [x] Two\n```', '> ~~~Predict pick=one\n> - [x] Two\n> ~~~'])(
   'hides the question %j below a step, which cannot ask it',
-  (block) => {
+  async (block) => {
     const text = `One\n\n${block}`;
     expect(shown(text)).toMatchObject({ prose: shown('One').prose, notices: [{ line: 3 }] });
     const lecture = read(`## {step=five-servers/crash}\n${text}`);
     expect(writeLecture(lecture)).toContain('[x] Two');
-    expect(studentsCopy(lecture)).not.toContain('Two');
+    expect(await studentsText(lecture)).not.toContain('Two');
   },
 );
 
-it('reads a file that mixes these habits', () => {
+it('reads a file that mixes these habits', async () => {
   const file = readFileSync('e2e/fixtures/lectures/other-slide-habits.md', 'utf8');
   expect(unattachedImages(file)).toEqual(['a.png']);
   const { lecture, problems } = parseLecture(`${file}\n[a.png]: ${PNG}`);
@@ -193,6 +194,6 @@ it('reads a file that mixes these habits', () => {
     title: 'A step on the next line',
     target: 'raft-log-repair/nap',
   });
-  expect(studentsCopy(lecture!)).toContain(PNG);
-  expect(studentsCopy(lecture!)).not.toMatch(/on the exam/);
+  expect(await studentsText(lecture!)).toContain(PNG);
+  expect(await studentsText(lecture!)).not.toMatch(/on the exam/);
 });

@@ -8,8 +8,6 @@ import { plainSpaces } from '../lesson/parser/typography.ts';
 import { fenceAfter, type OpenFence } from '../lesson/parser/open-fence.ts';
 import { type Problem, problemAt } from '../lesson/problem.ts';
 import { DEFINITION, endsSlide, isRule } from './boundaries.ts';
-import { canAsk, type Lecture } from './lecture.ts';
-import { withoutQuestions } from './question-blocks.ts';
 
 const COMMENT_START = /(?<!\\)<!(?:--|[–—])/;
 const COMMENT_END = /-->|[–—]>|[→\uf0e0] *$/;
@@ -154,44 +152,3 @@ export function splitNotes(markdown: string): ReturnType<typeof joinLines> & Pic
   const { divided, notices } = divideLines(markdown.split('\n'));
   return { ...joinLines(divided), notices };
 }
-
-const OMITTED = '> [!speaker] Omitted from this copy.';
-
-/** A note separates passages and so affects a lesson's stops. It therefore keeps its place, without its text. */
-function lessonWithoutNotes(markdown: string): string {
-  const lines = divideLines(markdown.split('\n'), 'lesson').divided.flatMap(({ text, startsNote }) => {
-    if (startsNote === 'quote') return OMITTED;
-    return text ?? (startsNote === 'foreign' ? [OMITTED, ''] : startsNote ? '' : []);
-  });
-  const imageLabel = (line: string): string | undefined =>
-    /^\[([^\]]+)\]:\s*<?data:/.exec(line)?.[1]?.toLowerCase();
-  const prose = lines
-    .filter((line) => imageLabel(line) === undefined)
-    .join('\n')
-    .toLowerCase();
-  return lines.filter((line) => refersTo(prose, imageLabel(line))).join('\n');
-}
-
-/** Whether lowercase Markdown uses the definition with this label, if there is one. */
-export const refersTo = (markdown: string, label: string | undefined): boolean =>
-  label === undefined ||
-  [`[${label}]`, `(${label})`, `(${label} `, `<${label}>`, `]: ${label}`].some((use) =>
-    markdown.includes(use),
-  );
-
-/** The students' copy. `writeLecture` then leaves out the images that only notes used. */
-export const withoutNotes = (lecture: Lecture): Lecture => ({
-  ...lecture,
-  items: lecture.items.map((item) => {
-    const { text } = splitNotes(item.text);
-    return {
-      ...item,
-      text: canAsk(item.kind) ? text : withoutQuestions(text),
-      notes: '',
-      ...(item.edited !== undefined && { edited: lessonWithoutNotes(item.edited) }),
-    };
-  }),
-  lessons: Object.fromEntries(
-    Object.entries(lecture.lessons).map(([id, text]) => [id, lessonWithoutNotes(text)]),
-  ),
-});

@@ -22,9 +22,8 @@ export function questionBlocksIn(markdown: string): readonly QuestionBlock[] {
 }
 
 /** Blanks the lines of each block, so that the others keep their numbers. */
-export function withoutQuestions(markdown: string): string {
+export function withoutQuestions(markdown: string, blocks = questionBlocksIn(markdown)): string {
   const lines = markdown.split('\n');
-  for (const block of questionBlocksIn(markdown))
-    lines.fill('', block.start, block.start + block.lines.length);
+  for (const block of blocks) lines.fill('', block.start, block.start + block.lines.length);
   return lines.join('\n');
 }

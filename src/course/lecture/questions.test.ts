@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { studentsText } from '../../../tools/testing/students-text.ts';
 import { plain, plainProse, takesMany } from '../lesson/lesson.ts';
 import { emptyLecture, formatVersionOf, type Lecture, newItem } from './lecture.ts';
 import { pageItem } from './pages.ts';
 import { parseLecture } from './parse.ts';
-import { splitNotes, withoutNotes } from './private-notes.ts';
+import { splitNotes } from './private-notes.ts';
 import { divideText, fieldsOf, joinText, type QuestionFields, writeQuestion } from './question-edits.ts';
 import { replaceDeck } from './replace-deck.ts';
 import { readSlideText } from './slide-text.ts';
@@ -85,9 +86,9 @@ it('points out a claim, and text that could give the answer away', () => {
   expect(notices.map(({ line }) => line).sort()).toEqual([3, 7]);
 });
 
-it('writes version 2, because earlier releases would project the answer, and keeps the question for students', () => {
+it('writes version 2, because earlier releases would project the answer, and keeps the question for students', async () => {
   expect(formatVersionOf(withText(block('x = 1', 'python')))).toBe(1);
-  const file = writeLecture(withoutNotes(withText(block(BODY))));
+  const file = await studentsText(withText(block(BODY)));
   expect(file).toContain('lecture: 2');
   expect(read(parseLecture(file).lecture!.items[0]!.text).questions).toHaveLength(1);
 });

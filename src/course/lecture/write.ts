@@ -6,7 +6,7 @@ import { plainSpaces } from '../lesson/parser/typography.ts';
 import { isAttributeLine, isRule, isTargetSubheading, isUnderlined } from './boundaries.ts';
 import { isItemHeading, writeItemHeading, writeTime } from './heading.ts';
 import { formatVersionOf, type Lecture, type LectureItem, lessonsUsedBy } from './lecture.ts';
-import { refersTo, splitNotes } from './private-notes.ts';
+import { splitNotes } from './private-notes.ts';
 import { commonRelease } from './releases.ts';
 import { rewordingBlock } from './rewording.ts';
 import { EDITED_PASSAGE } from './sections.ts';
@@ -46,6 +46,21 @@ function fenced(info: string, markdown: string): string {
   return `${fence}${info}\n${markdown}\n${fence}`;
 }
 
+type Definition = readonly [label: string, url: string];
+
+/** The definitions that some Markdown uses. Their labels are in lowercase. */
+export function usedDefinitions(markdown: string, all: readonly Definition[]): readonly Definition[] {
+  const text = withMarkdownImages(markdown).toLowerCase();
+  const isUsed = ([label]: Definition): boolean =>
+    [`[${label}]`, `(${label})`, `(${label} `, `<${label}>`, `]: ${label}`].some((use) => text.includes(use));
+  const used = all.filter(isUsed);
+  // A label may name a path, which in turn names the image data.
+  return [
+    ...used,
+    ...all.filter((one) => !isUsed(one) && used.some(([, url]) => url.toLowerCase() === one[0])),
+  ];
+}
+
 /** The text of the file. Images and lessons that no item uses are left out. */
 export function writeLecture(lecture: Lecture): string {
   const { id, title, description, author, date, lang, pageSeconds, definitions, lessons } = lecture;
@@ -62,18 +77,14 @@ export function writeLecture(lecture: Lecture): string {
     'page-time': pageSeconds === undefined ? undefined : writeTime(pageSeconds),
   };
   const items = lecture.items.map((item) => writeItem(item, release));
-  const text = withMarkdownImages(items.join('\n')).toLowerCase();
-  const used = Object.entries(definitions).filter(([label]) => refersTo(text, label));
-  // A label may name a path, which in turn names the image data.
-  const indirect = Object.entries(definitions).filter(
-    ([label]) => !refersTo(text, label) && used.some(([, url]) => url.toLowerCase() === label),
-  );
   return `${[
     `---\n${stringify(head, { lineWidth: 0 })}---`,
     ...items,
     ...lessonsUsedBy(lecture)
       .filter((one) => Object.hasOwn(lessons, one))
       .map((one) => fenced(`lesson ${one}`, lessons[one]!.trimEnd())),
-    ...[...used, ...indirect].map(([label, url]) => `[${label}]: ${url}`),
+    ...usedDefinitions(items.join('\n'), Object.entries(definitions)).map(
+      ([label, url]) => `[${label}]: ${url}`,
+    ),
   ].join('\n\n')}\n`;
 }

@@ -9,7 +9,7 @@ const lessonWith = (body: string) =>
   `## One\n\nS1 wins.\n=> elect S1\n\n${body}\n\n${fence('check', 'S1 is leader')}\n`;
 
 async function checked(text: string, isStrict = false) {
-  const parsed = await readLesson(text, undefined, isStrict);
+  const parsed = await readLesson(text, { isCurrent: isStrict });
   const problems = parsed.ok ? checkLesson(parsed.lesson, raft, undefined).problems : parsed.problems;
   const blocks = parsed.ok ? parsed.lesson.steps.flatMap((step) => step.blocks) : [];
   return {

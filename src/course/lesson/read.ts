@@ -4,22 +4,21 @@ import { protocolCalled, protocols } from '../../protocols/index.ts';
 import { parseAsReleased } from './earlier-reading.ts';
 import type { Lesson } from './lesson.ts';
 import { limits, onBudget, within } from './limits.ts';
+import type { ParseOptions } from './parser/frontmatter.ts';
 import { type Parsed, parseLesson, protocolsNamedIn } from './parser/parse.ts';
 import { type CheckedPlayback, checkClaims } from './checks/check-claims.ts';
 import { checkFigures } from './checks/check-figures.ts';
 import { checkTask } from './checks/check-task.ts';
 import { checkChallenges } from './checks/check-challenges.ts';
 
-/**
- * Loads the protocols that a lesson names, and parses it. `teaches` are the valid syllabus ids, if they are to be checked.
- * `isCurrent` if the lesson is known to be written for this release.
- */
-export async function readLesson(
-  text: string,
-  teaches?: readonly string[],
-  isCurrent = false,
-): Promise<Parsed> {
-  const known = { protocols: Object.keys(protocols), ...(teaches && { teaches }) };
+interface ReadOptions extends Pick<ParseOptions, 'teaches' | 'keepsSource'> {
+  /** The lesson is known to be written for this release. */
+  readonly isCurrent?: boolean;
+}
+
+/** Loads the protocols that a lesson names, and parses it. */
+export async function readLesson(text: string, { isCurrent, ...options }: ReadOptions = {}): Promise<Parsed> {
+  const known = { protocols: Object.keys(protocols), ...options };
   const loaded = await Promise.all(protocolsNamedIn(text, known).map((id) => protocolCalled(id)));
   const [protocol, beside] = loaded;
   const parse = (markdown: string): Parsed =>

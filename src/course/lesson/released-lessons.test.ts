@@ -22,7 +22,7 @@ describe.each(releasesWith('lesson-files'))('of %s', (release) => {
   const isLast = release === releasesWith('lesson-files')[0];
   for (const [i, file] of Object.keys(files).entries())
     it(`accepts ${file} as released`, { tags: isLast || i % 3 === 0 ? [] : ['slow'] }, async () => {
-      const parsed = await readLesson(files[file]!, undefined, true);
+      const parsed = await readLesson(files[file]!, { isCurrent: true });
       if (!parsed.ok) throw new Error(problemLine(file, parsed.problems[0]!));
       const { lesson } = parsed;
       const beside = lesson.beside && (await protocolCalled(lesson.beside.protocol));

@@ -11,6 +11,7 @@ import {
   type ChallengeBlock,
   type Lesson,
 } from './lesson.ts';
+import { isOmittedStop } from './ids/id.ts';
 import type { Invitation } from './playback/invitation.ts';
 
 /** The part of a step that one press of Next reveals. */
@@ -77,6 +78,16 @@ export function setupBlockCount({ blocks }: Step): number {
   return first < 0 ? 0 : blocks.slice(0, first).findLastIndex(acts) + 1;
 }
 
+/** What stands for omitted stops in a students' copy ends at `=> stop`, so that any stop can follow it. */
+function endsOmittedStop(blocks: readonly Block[]): boolean {
+  const last = blocks.at(-1);
+  return (
+    last?.kind === 'do' &&
+    last.lines.length === 0 &&
+    blocks.some((block) => block.kind === 'prose' && isOmittedStop(block.prose[0]?.id))
+  );
+}
+
 /**
  * A passage followed by actions starts a new stop, and a question ends one. Other passages join the previous
  * stop.
@@ -94,7 +105,8 @@ export function stopOutlinesOf(step: Step, index: number): readonly StopOutline[
   for (let i = setupBlockCount(step); i < blocks.length; i++) {
     const { kind } = blocks[i]!;
     const bordersChallenge = kind === 'challenge' || (isChallenge && kind !== 'note');
-    if (isFull && (hasActions(i) || blocks[i - 1]!.kind === 'predict' || bordersChallenge)) {
+    const isForced = blocks[i - 1]?.kind === 'predict' || endsOmittedStop(blocks.slice(cuts.at(-1), i));
+    if (isFull && (hasActions(i) || isForced || bordersChallenge)) {
       cuts.push(i);
       [isFull, isChallenge] = [false, false];
     }

@@ -37,6 +37,8 @@ export interface CheckedLecture {
   readonly lecture?: Lecture;
   /** By the names that the lecture has for them. */
   readonly decks: ReadonlyMap<string, DeckFile>;
+  /** The stops that each passage shows, by its item's id. Those of an earlier edition are not known. */
+  readonly places: ReadonlyMap<string, readonly string[]>;
   readonly problems: readonly Problem[];
   readonly warnings: readonly Problem[];
   readonly summary: string;
@@ -66,8 +68,13 @@ function libraryOf({ lessons }: Lecture, known: KnownLessons): LessonLibrary<Les
   };
 }
 
-/** Returns its default time. */
-function checkPassage(item: LectureItem, { stops }: LessonOutline, step?: string): number {
+interface CheckedTarget {
+  /** Its default time. */
+  readonly seconds: number;
+  readonly places?: readonly string[];
+}
+
+function checkPassage(item: LectureItem, { stops }: LessonOutline, step?: string): CheckedTarget {
   const { range, problems } = rangeOf(stops, item, step);
   if (problems[0]) throw new Error(problems[0]);
   const places = stops.map(({ place }) => place);
@@ -76,15 +83,19 @@ function checkPassage(item: LectureItem, { stops }: LessonOutline, step?: string
     throw new Error(
       `there is no stop "${unknown.slice(0, 80)}" to reword; ${didYouMean(unknown.slice(0, 80), places) ?? `use one of: ${places.join(' ')}`}`,
     );
-  return Math.round(stops.slice(range[0], range[1] + 1).reduce((sum, { seconds }) => sum + seconds, 0));
+  const shown = stops.slice(range[0], range[1] + 1);
+  return {
+    seconds: Math.round(shown.reduce((sum, { seconds }) => sum + seconds, 0)),
+    places: shown.map(({ place }) => place),
+  };
 }
 
-/** Returns the default time of the item, or rejects if its target cannot be shown as written. */
+/** Rejects if the item's target cannot be shown as written. */
 async function checkTarget(
   item: LectureItem,
   library: LessonLibrary<LessonOutline>,
   warn: (message: string) => void,
-): Promise<number> {
+): Promise<CheckedTarget> {
   const { kind, target } = item;
   const lessons = { ...library, ids: library.ids.filter((id) => !id.startsWith(DEMO_PREFIX)) };
   const released = isFromLesson(kind) && (await releasedOutline(item));
@@ -100,7 +111,7 @@ async function checkTarget(
       warn(
         `the stops of release ${item.release ?? UNRECORDED[0]} are not checked here; the builder checks them`,
       );
-    return released.seconds;
+    return { seconds: released.seconds };
   }
   if (kind === 'step') {
     const { lesson, index } = await findStep(item, lessons);
@@ -113,7 +124,7 @@ async function checkTarget(
     if (isFaulty) throw new Error(warnings.join(' '));
     if (warnings.length > 0) warn(warnings.join(' '));
   }
-  return DEFAULT_SECONDS[kind];
+  return { seconds: DEFAULT_SECONDS[kind] };
 }
 
 /** A warning for each item that an update would change. */
@@ -142,18 +153,27 @@ export async function checkLecture(
 ): Promise<CheckedLecture> {
   const { lecture: written, sections, problems: syntax, notices } = parseLecture(text);
   if (!written)
-    return { decks: new Map(), problems: syntax, warnings: [], summary: '', exitCode: EXIT.invalid };
+    return {
+      decks: new Map(),
+      places: new Map(),
+      problems: syntax,
+      warnings: [],
+      summary: '',
+      exitCode: EXIT.invalid,
+    };
   const lecture = await withInferredReleases(written);
   const library = libraryOf(lecture, known);
   const { decks, problems: ofDecks } = await checkDecks(sections, openDeck);
   const problems = [...syntax, ...ofDecks];
   const warnings = [...(await changeWarnings(lecture, sections, library)), ...notices];
+  const places = new Map<string, readonly string[]>();
   let seconds = 0;
   for (const [i, item] of lecture.items.entries()) {
     const { line, body } = sections[i]!;
     try {
       const usual = await checkTarget(item, library, (message) => warnings.push(problemAt(line, 1, message)));
-      seconds += item.seconds ?? (item.kind === 'page' ? lecture.pageSeconds : undefined) ?? usual;
+      seconds += item.seconds ?? (item.kind === 'page' ? lecture.pageSeconds : undefined) ?? usual.seconds;
+      if (usual.places) places.set(item.id, usual.places);
     } catch (error) {
       problems.push(problemAt(line, 1, messageOf(error)));
     }
@@ -179,6 +199,7 @@ export async function checkLecture(
   return {
     lecture,
     decks,
+    places,
     problems: inOrder(problems),
     warnings: inOrder(warnings),
     summary: `${plural(sections.length, 'item')}, ${plural(Math.round(seconds / 60), 'minute')}`,

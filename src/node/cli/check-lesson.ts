@@ -38,7 +38,10 @@ export async function checkLessonFile(
   if (opened.warning !== undefined) console.log(`${opened.warning}   (only a warning)`);
   const { text } = opened;
   const isBundled = course !== undefined && name.startsWith(`${course.folder}/`);
-  const parsed = await readLesson(text, course?.syllabusIds, isBundled);
+  const parsed = await readLesson(text, {
+    ...(course && { teaches: course.syllabusIds }),
+    isCurrent: isBundled,
+  });
   for (const warning of [...parsed.notices, ...parsed.warnings])
     console.log(`${problemLine(name, warning)}   (only a warning)`);
   if (!parsed.ok) {

@@ -2,11 +2,17 @@ import { readFileSync } from 'node:fs';
 import { degrees, PDFDocument, PDFName, PDFRawStream } from '@cantoo/pdf-lib';
 import { expect, it } from 'vitest';
 import { textInFile } from '../../../e2e/decks/text-in-file.ts';
+import type { DeckPage } from '../../course/lecture/pages.ts';
 import { deckPagesOf } from '../../course/lecture/second-screen.ts';
-import { inspectPdf, type PdfFacts, pdfWithoutNotes, readPdfPages } from './pdf-pages.ts';
+import { copyPages, inspectPdf, type PdfFacts, readPdfPages } from './pdf-pages.ts';
 
 const fixture = (name: string): Uint8Array => new Uint8Array(readFileSync(`e2e/fixtures/decks/${name}.pdf`));
 const pagesOf = async (bytes: Uint8Array) => ((await inspectPdf(bytes)) as PdfFacts).pagesWithNotes!;
+const pdfWithoutNotes = (bytes: Uint8Array, pages: readonly DeckPage[]) =>
+  copyPages(
+    bytes,
+    pages.map((page, i) => ({ number: i + 1, page })),
+  );
 
 /** As pdfpages or a printer driver leaves it: each page is one form, on a sheet that is turned for display. */
 async function wrappedAndTurned(bytes: Uint8Array): Promise<Uint8Array> {
@@ -51,4 +57,13 @@ it('refuses a file in which one line of text runs through both halves', async ()
   pdf.getPage(0).drawText(`Slide${' '.repeat(80)}secret`, { x: 20, y: 20, size: 24 });
   const bytes = await pdf.save();
   expect(await pdfWithoutNotes(bytes, await pagesOf(bytes))).toBeUndefined();
+});
+
+it.each(['chinese-beamer', 'codecs', 'frames-fixed', 'japanese'])('copies some pages of %s', async (name) => {
+  const pages = deckPagesOf(await readPdfPages(fixture(name)));
+  const kept = pages.map((page, i) => ({ number: i + 1, page })).filter(({ number }) => number % 2 === 1);
+  const copy = (await copyPages(fixture(name), kept))!;
+  expect((await readPdfPages(copy)).map(({ pieces }) => pieces.length)).toEqual(
+    (await readPdfPages(fixture(name))).filter((_, i) => i % 2 === 0).map(({ pieces }) => pieces.length),
+  );
 });

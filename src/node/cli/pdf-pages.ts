@@ -3,6 +3,7 @@ import type * as PdfJs from 'pdfjs-dist/legacy/build/pdf.mjs';
 import { DECK_LIMITS, type DeckPage, hasNotes } from '../../course/lecture/pages.ts';
 import { type PdfPage, readPdfPage } from '../../course/lecture/pdf-page.ts';
 import { deckPagesOf, possibleSides } from '../../course/lecture/second-screen.ts';
+import type { KeptPage } from '../../course/lecture/slides-only/slides-only.ts';
 
 /** pdf.js looks for a canvas package when it loads, and warns if there is none. Nothing is drawn here. */
 async function load(): Promise<typeof PdfJs> {
@@ -61,10 +62,10 @@ export const readPdfPages = (bytes: Uint8Array): Promise<readonly PdfPage[]> =>
   withPdf(bytes, async (pdf) => Promise.all((await pagesOf(pdf)).map(readPdfPage)));
 
 /** See `slidesOnly`. */
-export async function pdfWithoutNotes(
+export async function copyPages(
   bytes: Uint8Array,
-  pages: readonly DeckPage[],
-): Promise<Uint8Array | undefined> {
+  kept: readonly KeptPage[],
+): Promise<Uint8Array<ArrayBuffer> | undefined> {
   const { slidesOnly } = await import('../../course/lecture/slides-only/slides-only.ts');
-  return slidesOnly(bytes, pages, readPdfPages);
+  return slidesOnly(bytes, kept, readPdfPages);
 }

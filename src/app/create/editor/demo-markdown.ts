@@ -1,5 +1,6 @@
 /** Writes a demonstration as a lesson of its own, which shows the same stops and can be edited. */
 import type { Demo } from '../../../course/lesson/course/demo.ts';
+import { actionFence, actionLines, isActions } from '../../../course/lesson/files/action-markdown.ts';
 import { inlineMarkdown } from '../../../course/lesson/files/inline-markdown.ts';
 import { blocksOfStop } from '../../../course/lesson/ids/assign-ids.ts';
 import {
@@ -51,30 +52,12 @@ function frontMatter({ id, lesson }: Demo, source: string): string {
   );
 }
 
-/**
- * Each block gets its own fence, because a second run catches up with the first between blocks. Actions that run before
- * their step are not `isSeen`, so they invite no move and reveal nothing.
- */
-function actions(blocks: readonly Block[], isSeen: boolean): string {
-  const fences = blocks.map((block): Optional => {
-    if (block.kind === 'given')
-      return fence(
-        ['given', block.impossible && 'impossible=yes'],
-        block.lines.map(({ text }) => text),
-      );
-    if (block.kind !== 'do') return undefined;
-    const lines = [
-      isSeen && block.reveal && 'reveal',
-      isSeen && block.montage && 'montage',
-      ...block.lines.flatMap(({ text, invitation }) => [
-        isSeen && invitation !== undefined && joined(['your move', invitation], ': '),
-        text,
-      ]),
-    ];
-    return lines.some(Boolean) && fence(['do'], lines);
-  });
-  return joined(fences, '\n\n');
-}
+const actions = (blocks: readonly Block[], isSeen: boolean): string =>
+  blocks
+    .filter(isActions)
+    .filter((block) => actionLines(block, isSeen).length > 0)
+    .map((block) => actionFence(block, isSeen))
+    .join('\n\n');
 
 function figure({ lines, caption, focus, form }: FigureBlock): string {
   const implied = figureBlock(0, lines, undefined);

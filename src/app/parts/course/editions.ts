@@ -58,7 +58,9 @@ export async function releasedPuzzle(id: string, release: string): Promise<Puzzl
 const parsed: Record<string, Promise<readonly [released: string, edition: Lesson]>> = {};
 
 async function parse(markdown: string): Promise<Lesson> {
-  const result = await (await import('../../../course/lesson/read.ts')).readLesson(markdown, undefined, true);
+  const result = await (
+    await import('../../../course/lesson/read.ts')
+  ).readLesson(markdown, { isCurrent: true });
   if (!result.ok) throw new Error(result.problems[0]!.message);
   return result.lesson;
 }

@@ -29,16 +29,24 @@ export interface ShareDialogProps {
   readonly onClose: () => void;
 }
 
-/** The source of a user's lesson: empty for a bundled one, undefined while loading. */
+async function studentsTextOf(id: string): Promise<string> {
+  const [{ ownLesson }, { studentsLesson }] = await Promise.all([
+    import('../own-lessons/own-lessons.ts'),
+    import('../../../course/lecture/students/students-lesson.ts'),
+  ]);
+  const own = await ownLesson(id);
+  return own ? studentsLesson(own.markdown) : '';
+}
+
+/** The students' copy of a user's lesson: empty for a bundled one, undefined while loading. */
 function useOwnText(id: string): string | undefined {
   const [text, setText] = useState(isOwn(id) ? undefined : '');
   useEffect(() => {
     if (!isOwn(id)) return;
     let isCurrent = true;
-    void import('../own-lessons/own-lessons.ts')
-      .then(({ ownLesson }) => ownLesson(id))
-      .catch(() => undefined)
-      .then((found) => isCurrent && setText(found?.markdown ?? ''));
+    void studentsTextOf(id)
+      .catch(() => '')
+      .then((found) => isCurrent && setText(found));
     return () => {
       isCurrent = false;
     };

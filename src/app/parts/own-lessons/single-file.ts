@@ -22,14 +22,15 @@ const PLACE = '<!--lesson-->';
 /** Whether this page is the single file itself. */
 const isSingle = import.meta.env.MODE === 'single';
 
-/** Downloads the export and returns a status message. Rejects if the template is unavailable. */
+/** Downloads the students' copy and returns a status message. Rejects if the template is unavailable. */
 export async function exportHtml(markdown: string): Promise<string> {
   if (await loadProject())
     await (await import('../project/export-guard.ts')).requireBuiltInProtocols(markdown);
-  const page = await singleFileWith(markdown, titleIn(markdown) ?? 'Untitled');
+  const { studentsLesson } = await import('../../../course/lecture/students/students-lesson.ts');
+  const page = await singleFileWith(await studentsLesson(markdown), titleIn(markdown) ?? 'Untitled');
   const name = fileName(markdown, 'html');
   save(page, name);
-  return `${name} (${kilobytes(page.size)} kB) runs from any disk, without a network.`;
+  return `${name} (${kilobytes(page.size)} kB) runs from any disk, without a network. It is for students, so it has no speaker notes.`;
 }
 
 interface Extras {

@@ -1,4 +1,4 @@
-/** Builds a new PDF from what is painted on the slides. Annotations, bookmarks, attachments and metadata stay behind, since any of them may hold notes. */
+/** Builds a new PDF from what is painted on the slides. Comments, links, bookmarks, attachments and metadata stay behind, since any of them may hold notes. */
 // `PDFDocument` would bring fonts, forms and SVG with it, which are four fifths of the library.
 import {
   decodePDFRawStream,
@@ -27,12 +27,13 @@ import {
   IDENTITY,
   type Matrix,
   matrixOf,
+  overlaps,
   product,
 } from './geometry.ts';
 import { type Halves, isImageOnSlide, isOnSlide, slideContent } from './slide-content.ts';
 
-/** The side of each page that holds notes, if one does. */
-export type NotesSides = readonly (PageSide | undefined)[];
+/** The numbers of the pages to copy, each with the side to remove, if there is one. */
+export type NotesSides = ReadonlyMap<number, PageSide | undefined>;
 
 export interface CopiedSlides {
   /** With pages of the old size, on which a reader can see whether any notes are left. */
@@ -41,11 +42,18 @@ export interface CopiedSlides {
 }
 
 const CLOCKWISE: readonly PageSide[] = ['top', 'right', 'bottom', 'left'];
-const NOWHERE: PageBox = [Infinity, Infinity, -Infinity, -Infinity];
 /** Forms may refer to each other in a circle. */
 const MAX_DEPTH = 30;
 /** The page can respond after this many. */
 const OBJECTS_PER_TASK = 500;
+
+/** These annotations are not drawn, or only as an icon that stands for their content. */
+const UNDRAWN = ['Text', 'Popup', 'Link', 'FileAttachment', 'Sound'];
+/** The flags Hidden and NoView. */
+const HIDDEN = 2 | 32;
+/** The entries of an annotation that decide how it is drawn. */
+const APPEARANCE =
+  'Type Subtype Rect F AP AS OC C IC CA BM BS Border QuadPoints InkList L LE Vertices RD DA Q'.split(' ');
 
 const key = (name: string): PDFName => PDFName.of(name);
 
@@ -65,7 +73,7 @@ const rotationOf = (page: PDFPageLeaf): number => page.Rotate()?.asNumber() ?? 0
 
 function halvesOf(page: PDFPageLeaf, side: PageSide | undefined): Halves {
   const whole = visibleBox(page);
-  if (side === undefined) return { slide: whole, notes: NOWHERE };
+  if (side === undefined) return { slide: whole };
   const [left, bottom, right, top] = whole;
   const [middleX, middleY] = [(left + right) / 2, (bottom + top) / 2];
   const clockwise: readonly PageBox[] = [
@@ -113,7 +121,7 @@ class SlideCopier {
     for (const name of names.map(key)) if (from.has(name)) to.set(name, this.copier.copy(from.get(name)!));
   }
 
-  /** The content, and resources with only the images and forms that it still uses. */
+  /** The content, and resources with only the pictures that it still uses. */
   paint(painting: Painting): { readonly stream: PDFRawStream; readonly resources: PDFDict } {
     const context = this.to;
     const available = painting.resources?.lookupMaybe(key('XObject'), PDFDict);
@@ -128,15 +136,30 @@ class SlideCopier {
     });
     const resources = context.obj({ XObject: used });
     if (painting.resources)
-      this.copyEntries(painting.resources, resources, [
-        'Font',
-        'ExtGState',
-        'ColorSpace',
-        'Pattern',
-        'Shading',
-        'Properties',
-      ]);
+      this.copyEntries(painting.resources, resources, ['Font', 'ColorSpace', 'Properties']);
+    // All pages may share their resources, and these can hold the pictures of another page.
+    const names = [...new Set(content.match(/(?<=\/)[^\s/[\]()<>{}%]+/g))];
+    for (const kind of ['ExtGState', 'Pattern', 'Shading'].map(key)) {
+      const [all, own] = [painting.resources?.lookupMaybe(kind, PDFDict), context.obj({})];
+      if (all) this.copyEntries(all, own, names);
+      resources.set(kind, own);
+    }
     return { stream: context.flateStream(Uint8Array.from(content, (one) => one.charCodeAt(0))), resources };
+  }
+
+  /** What a lecturer has highlighted, drawn or typed on a slide, without its author or the comment on it. */
+  marks(page: PDFPageLeaf, { slide }: Halves): readonly PDFRef[] {
+    return (page.Annots()?.asArray() ?? []).flatMap((ref) => {
+      const mark = page.context.lookup(ref);
+      if (!(mark instanceof PDFDict)) return [];
+      const kind = mark.lookupMaybe(key('Subtype'), PDFName)?.decodeText() ?? '';
+      const box = boxAround(cornersOf(numbersIn(mark.lookup(key('Rect')))), IDENTITY);
+      const flags = mark.lookupMaybe(key('F'), PDFNumber)?.asNumber() ?? 0;
+      if (UNDRAWN.includes(kind) || (flags & HIDDEN) !== 0 || !overlaps(box, grown(slide, -1))) return [];
+      const copy = this.to.obj({});
+      this.copyEntries(mark, copy, kind === 'FreeText' ? [...APPEARANCE, 'Contents'] : APPEARANCE);
+      return this.to.register(copy);
+    });
   }
 
   private object(object: PDFRawStream, outer: Painting): PDFRef | undefined {
@@ -187,8 +210,9 @@ export async function copySlides(bytes: Uint8Array, sides: NotesSides): Promise<
   to.trailerInfo.Root = to.register(root);
   // Without it, hidden layers would appear.
   copier.copyEntries(catalog, root, ['OCProperties']);
-  const copies = pages.map((page, i) => {
-    const halves = halvesOf(page, sides[i]);
+  const copies = [...sides].map(([number, side]) => {
+    const page = pages[number - 1]!;
+    const halves = halvesOf(page, side);
     const { stream, resources } = copier.paint({
       content: textOf(page.Contents()),
       resources: page.Resources(),
@@ -202,11 +226,14 @@ export async function copySlides(bytes: Uint8Array, sides: NotesSides): Promise<
     copy.set(key('Rotate'), to.obj(rotationOf(page)));
     copy.set(key('Contents'), to.register(stream));
     copy.set(key('Resources'), resources);
+    const marks = copier.marks(page, halves);
+    if (marks.length > 0) copy.set(key('Annots'), to.obj([...marks]));
     tree.pushLeafNode(to.register(copy));
     return { copy, slide: halves.slide };
   });
   const written = (): Promise<Uint8Array> => PDFWriter.forContext(to, OBJECTS_PER_TASK).serializeToBuffer();
   const uncropped = await written();
+  if ([...sides.values()].every((side) => side === undefined)) return { uncropped, cropped: uncropped };
   for (const { copy, slide } of copies) copy.set(key('MediaBox'), to.obj([...slide]));
   return { uncropped, cropped: await written() };
 }

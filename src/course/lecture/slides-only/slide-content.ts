@@ -19,7 +19,8 @@ import { operationsIn } from './operations.ts';
 
 export interface Halves {
   readonly slide: PageBox;
-  readonly notes: PageBox;
+  /** Absent if the whole page is the slide. */
+  readonly notes?: PageBox;
 }
 
 /** Returns the name under which the slide's copy has this image or form, or undefined to leave it out. */
@@ -33,7 +34,7 @@ const MARGIN = 40;
 /** Whether something with this bounding box belongs to the slide. */
 export const isOnSlide = (box: PageBox, { slide, notes }: Halves): boolean =>
   overlaps(box, grown(slide, -SEAM)) ||
-  (overlaps(box, grown(slide, MARGIN)) && !overlaps(box, grown(notes, MARGIN)));
+  (overlaps(box, grown(slide, MARGIN)) && !(notes && overlaps(box, grown(notes, MARGIN))));
 
 /** Text runs to the right and stands on its baseline, which decides for a line that starts exactly between the halves. */
 const isLineOnSlide = ([, , , , x, y]: Matrix, halves: Halves): boolean =>
@@ -43,7 +44,8 @@ const isLineOnSlide = ([, , , , x, y]: Matrix, halves: Halves): boolean =>
 export function isImageOnSlide(matrix: Matrix, halves: Halves): boolean {
   const box = boxAround(cornersOf([0, 0, 1, 1]), matrix);
   if (!isOnSlide(box, halves)) return false;
-  if (contains(box, grown(halves.notes, -MARGIN))) throw new Error('an image covers both halves');
+  if (halves.notes && contains(box, grown(halves.notes, -MARGIN)))
+    throw new Error('an image covers both halves');
   return true;
 }
 

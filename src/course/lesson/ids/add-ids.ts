@@ -39,7 +39,8 @@ function* missingIn(step: Step, source: readonly string[]): Generator<MissingId>
     const id = step.stops![stop.stopNumber]!;
     // A stop with neither a passage nor a fence has no place for an id, and no wording that could change it.
     const anchor = blocks.find(
-      ({ kind, line }) => kind === 'prose' || ((kind === 'do' || kind === 'given') && FENCE.test(at(line))),
+      ({ kind, line }) =>
+        kind === 'prose' || (['do', 'given', 'challenge'].includes(kind) && FENCE.test(at(line))),
     );
     if (anchor?.kind === 'prose') {
       const { kind, endLine = anchor.line } = anchor.prose.at(-1)!;
@@ -58,7 +59,7 @@ function* missingIn(step: Step, source: readonly string[]): Generator<MissingId>
 }
 
 /** The ids of `lesson` that are not written in `text`, from which it was parsed. */
-export function missingIds(text: string, lesson: Lesson): readonly MissingId[] {
+export function missingIds(text: string, lesson: Pick<Lesson, 'steps'>): readonly MissingId[] {
   const source = text.split(/\r\n?|\n/);
   return lesson.steps.flatMap((step) => [...missingIn(step, source)]);
 }

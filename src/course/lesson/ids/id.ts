@@ -41,3 +41,7 @@ export const isOwn = (id: string): boolean => id.startsWith('own-');
 
 /** Starts the ids of a demonstration's lesson and of the lecture that presents it alone. No author can write such an id. */
 export const DEMO_PREFIX = 'demo--';
+
+/** The id of what stands for unshown steps and stops in a students' copy. */
+export const omittedId = (index: number): string => `omitted-${index + 1}`;
+export const isOmittedStop = (id = ''): boolean => /^omitted-\d+$/.test(id);

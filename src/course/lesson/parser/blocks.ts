@@ -121,7 +121,7 @@ export function actionBlock(
 
 const TASK_ARROW = new RegExp(`^(?![èð?])${LEADING_ARROW}`, 'u');
 
-function cleanTaskLine(written: ScriptLine): ScriptLine {
+export function cleanTaskLine(written: ScriptLine): ScriptLine {
   const text = plainSpaces(written.text).replace(TASK_ARROW, '=>').replace(/^≔/, ':=');
   if (text.startsWith('=>')) return cleanScript({ ...written, text });
   if (!/^(:=|never\s?:)/i.test(text)) return written;
@@ -160,7 +160,7 @@ function linesOf(code: Code, source: readonly string[], line: number, report: Re
 }
 
 /** Restores ASCII punctuation and removes a comment, which starts with `#` at the start of the line or after a space. */
-function cleanScript({ text, ...place }: ScriptLine): ScriptLine {
+export function cleanScript({ text, ...place }: ScriptLine): ScriptLine {
   return {
     ...place,
     text: plainScript(text)

@@ -9,6 +9,8 @@ import type {
   Step,
   TaskClaim,
 } from '../lesson.ts';
+import { blocksOfStop, explicitStopId } from '../ids/assign-ids.ts';
+import { isOmittedStop } from '../ids/id.ts';
 import type { Report } from '../problem.ts';
 import { challengeAt, stopOutlinesOf } from '../stops.ts';
 import { type Attribute, type Attributes, listIn } from './attributes.ts';
@@ -144,7 +146,9 @@ export function reportMisplacedChallenges(step: Step, report: Report): void {
       report(line, 1, 'this challenge ends its step', 'add a passage below it that says what it shows');
     else if (line && unanswered > 0)
       report(line, 1, 'this challenge comes before the answer to a question', 'start a new step above it');
-    const isBrokenLater = stops.slice(stop.stopNumber + 1).some((one) => one.challenge !== undefined);
+    const isBrokenLater = stops
+      .slice(stop.stopNumber + 1)
+      .some((one) => one.challenge !== undefined || isOmittedStop(explicitStopId(blocksOfStop(step, one))));
     if (line && challengeAt(step, stop)?.rule?.flaws && !isBrokenLater)
       report(
         line,

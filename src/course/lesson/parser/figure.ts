@@ -9,7 +9,7 @@ import { joinLines } from './line-breaks.ts';
 const CAPTION = /^(caption|article):?\s+"?(.*?)"?$/i;
 
 /** Like an action, except that a label keeps its punctuation and may contain `#`. */
-function cleaned({ text, ...place }: ScriptLine): ScriptLine {
+export function cleanFigureLine({ text, ...place }: ScriptLine): ScriptLine {
   if (text.startsWith('|')) return { ...place, text: plainSpaces(text) };
   const plain = text
     .split(/["“”„«»]/)
@@ -36,7 +36,7 @@ export function figureBlock(
   written: readonly ScriptLine[],
   named: Picture | undefined,
 ): FigureBlock {
-  const all = written.map(cleaned).filter(({ text }) => text !== '');
+  const all = written.map(cleanFigureLine).filter(({ text }) => text !== '');
   const lines = all.filter(({ text }) => !CAPTION.test(text));
   const [caption, article] = ['caption', 'article'].map((key) =>
     joinLines(

@@ -19,6 +19,8 @@ export interface ParseOptions {
   readonly loaded?: readonly Protocol[];
   /** Ids of syllabus items. */
   readonly teaches?: readonly string[];
+  /** The result has the text that was read. */
+  readonly keepsSource?: boolean;
 }
 
 const keys = [

@@ -1,4 +1,5 @@
 /** Parses the text of a lesson. Never throws: the result is a lesson or a list of errors. */
+import type { RootContent } from 'mdast';
 import { messageOf } from '../../../engine/words.ts';
 import type { ScanContext } from './context.ts';
 import { splitFrontMatter } from './frontmatter-text.ts';
@@ -21,6 +22,16 @@ import { shuffled } from './shuffle.ts';
 import { withDefaultPictures } from '../default-pictures.ts';
 import { countWords } from '../../../engine/segments.ts';
 
+/** The text from which a lesson was read. Its lines have the file's numbers, but no comments and no `=>` actions. */
+export interface LessonSource {
+  readonly yaml: string;
+  readonly lines: readonly string[];
+  readonly nodes: readonly RootContent[];
+  readonly definitions: ReadonlyMap<string, string>;
+  /** Puts the data of the images back into some of the text. */
+  readonly restore: (text: string) => string;
+}
+
 /** A lesson, or the errors in its text. */
 export type Parsed = {
   /** Advice on length and timing. */
@@ -28,7 +39,7 @@ export type Parsed = {
   /** Text that may have been read differently from what its author intended. */
   readonly notices: readonly Problem[];
 } & (
-  | { readonly ok: true; readonly lesson: Lesson }
+  | { readonly ok: true; readonly lesson: Lesson; readonly source?: LessonSource }
   | {
       readonly ok: false;
       readonly problems: readonly Problem[];
@@ -52,11 +63,12 @@ export function parseLesson(markdown: string, known: ParseOptions = {}): Parsed 
   const notices: Problem[] = [];
   const [report, warn, notice] = [collect(problems), collect(warnings), collect(notices)];
   let draft: Lesson | undefined;
+  let source: LessonSource | undefined;
   try {
     const text = normalizeText(markdown);
     const long = tooLong(text);
     if (long) return { ok: false, problems: [long], warnings, notices };
-    draft = read(text, known, { report, notice }, warn);
+    [draft, source] = read(text, known, { report, notice }, warn);
     const large = tooLarge(draft);
     if (large.length > 0) return { ok: false, problems: large, warnings: [], notices: [] };
     draft = withDefaultPictures(identify(draft, report));
@@ -65,7 +77,8 @@ export function parseLesson(markdown: string, known: ParseOptions = {}): Parsed 
     report(1, 1, `this file cannot be read: ${messageOf(error)}`);
   }
   const remarks = { warnings: inOrder(warnings), notices: inOrder(notices) };
-  if (draft && problems.length === 0) return { ok: true, lesson: draft, ...remarks };
+  if (draft && problems.length === 0)
+    return { ok: true, lesson: draft, ...remarks, ...(known.keepsSource && source && { source }) };
   return { ok: false, problems: inOrder(problems), ...remarks, ...(draft && { draft }) };
 }
 
@@ -92,7 +105,7 @@ function read(
   known: ParseOptions,
   { report, notice }: Omit<ScanContext, 'matcher'>,
   warn: Report,
-): Lesson {
+): readonly [Lesson, LessonSource] {
   const { text, restore } = extractImages(markdown);
   const { yaml, firstLine, body } = splitFrontMatter(text.split('\n'), report);
   const { hide, ...head } = readFrontMatter(yaml, firstLine, known, report);
@@ -104,12 +117,13 @@ function read(
   ]);
   const { source, actions } = scan(body, { report, notice, matcher });
   const tree = parseMarkdown(source.join('\n'));
+  const definitions = definitionsIn(tree);
   const { title, steps, task } = readSteps(tree.children, actions, {
     report,
     notice,
     matcher,
     source,
-    definitions: definitionsIn(tree),
+    definitions,
     restoreImages: imageBudget(restore),
     lang: head.lang,
   });
@@ -124,7 +138,7 @@ function read(
       `this lesson gets the id "${id}", because an id keeps only the Latin letters of a title`,
       'write an id in the front matter, so that no other lesson shares it',
     );
-  return {
+  const lesson = {
     ...head,
     title: called,
     id,
@@ -132,6 +146,7 @@ function read(
     steps: withHiddenMarks(steps, hide, protocols, report),
     ...(task && { task }),
   };
+  return [lesson, { yaml, lines: source, nodes: tree.children, definitions, restore }];
 }
 
 /** The total duration in whole minutes. An untimed step counts as one. */

@@ -20,7 +20,7 @@ const isFile = (path: string): boolean =>
 
 async function projectIn(folder: string): Promise<Project> {
   requireFolder(folder);
-  const project = await compileInWorker(folder);
+  const project = await compileInWorker(folder, 'students');
   if (project.errors.length > 0) throw new InputError(project.errors.map(({ text }) => text).join('\n'));
   return project;
 }

@@ -32,7 +32,7 @@ Writes the course as a static site. Only unmodified files of an earlier build ar
     let added: Project | undefined;
     if (folder !== undefined) {
       requireFolder(folder);
-      const project = await compileInWorker(folder);
+      const project = await compileInWorker(folder, 'students');
       printProject(project);
       if (project.errors.length > 0) {
         console.error('nothing was written');

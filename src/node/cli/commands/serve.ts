@@ -28,7 +28,7 @@ Serves the course on localhost.
       await watchProject(folder, (project) => {
         const errors = project.errors.map(({ text }) => text).join('\n');
         const previous = built;
-        built = siteWith(prebuilt, project, true);
+        built = siteWith(prebuilt, project);
         site = withoutOfflineCache(withLiveReload(withModulesOf(previous, built), errors));
         printProject(project, url);
         console.log('');

@@ -2,14 +2,14 @@
 import { Worker } from 'node:worker_threads';
 import { EXIT } from '../command.ts';
 import { packagePath } from '../package-files.ts';
-import { emptyProject, type Project } from './project.ts';
+import { type Audience, emptyProject, type Project } from './project.ts';
 
 const SECONDS_PER_FILE = 60;
 
 /** Never rejects: a failure is among the project's errors. */
-export function compileInWorker(folder: string, signal?: AbortSignal): Promise<Project> {
+export function compileInWorker(folder: string, audience: Audience, signal?: AbortSignal): Promise<Project> {
   return new Promise((resolve) => {
-    const worker = new Worker(packagePath('lib/compile.worker.js'), { workerData: folder });
+    const worker = new Worker(packagePath('lib/compile.worker.js'), { workerData: [folder, audience] });
     let file = folder;
     const finish = (project: Project): void => {
       clearTimeout(timer);

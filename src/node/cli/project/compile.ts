@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { join, relative } from '../../files/paths.ts';
 import { didYouMean } from '../../../engine/spelling.ts';
-import { messageOf, plural } from '../../../engine/words.ts';
+import { messageOf } from '../../../engine/words.ts';
 import { currentLessonId } from '../../../course/compat/moved-lessons.ts';
 import { isOwn } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
@@ -14,19 +14,16 @@ import { EXIT, InputError } from '../command.ts';
 import { openLesson } from '../lesson-file.ts';
 import { outlineOf } from '../../../course/compat/step-outline.ts';
 import { builtInLessonIds, builtInLessons } from '../package-files.ts';
-import { emptyProject, type Project } from './project.ts';
+import { type Audience, emptyProject, type Project } from './project.ts';
 import { FREE_LESSON_IDS, FREE_PROTOCOL_IDS, replacementWarning } from './free-ids.ts';
 import { loadProtocols } from './load-protocols.ts';
 import { filesExceptDrafts, isLessonFile, isProtocolFile, SETTINGS_FILE } from './sources.ts';
 import { isArchiveName } from '../../../course/lecture/archive.ts';
-import { pagesLeftOut } from '../../../course/lecture/deck-files.ts';
-import { deckLabel } from '../../../course/lecture/pages.ts';
-import { withoutNotes } from '../../../course/lecture/private-notes.ts';
 import { parseLecture } from '../../../course/lecture/parse.ts';
 import { writeLecture } from '../../../course/lecture/write.ts';
 import { checkLecture } from '../check-lecture.ts';
 import { type LectureSource, lecturesAmong, withContentNames } from '../lecture-file.ts';
-import { studentsDecks } from './students-decks.ts';
+import { lectureForStudents, lessonForStudents } from './for-students.ts';
 
 const Settings = v.pipe(
   v.string(),
@@ -37,6 +34,7 @@ const Settings = v.pipe(
       description: v.string(),
       referenceSolutions: v.boolean(),
       pdfNotes: v.boolean(),
+      lessonNotes: v.boolean(),
     }),
   ),
 );
@@ -45,7 +43,7 @@ function addSettings(project: Project, file: string): void {
   const result = v.safeParse(Settings, readFileSync(file, 'utf8').trim());
   if (!result.success)
     throw new InputError(
-      `${file}  ${result.issues[0].message}   hint: write { "title": "…", "description": "…", "referenceSolutions": false, "pdfNotes": true }; each is optional`,
+      `${file}  ${result.issues[0].message}   hint: write { "title": "…", "description": "…", "referenceSolutions": false, "pdfNotes": true, "lessonNotes": true }; each is optional`,
     );
   Object.assign(project, result.output);
 }
@@ -121,7 +119,9 @@ async function addLesson(project: Project, file: string): Promise<void> {
   const { problems } = checkLesson(lesson, (await protocolCalled(lesson.protocol))!, beside);
   if (problems.length > 0)
     project.errors.push({ file, text: lines(problems).join('\n'), exitCode: EXIT.failed });
-  else project.lessons.push({ file, id: lesson.id, lesson, markdown: opened.text });
+  else if (project.audience === 'author' || project.lessonNotes)
+    project.lessons.push({ file, id: lesson.id, lesson, markdown: opened.text });
+  else project.lessons.push({ file, id: lesson.id, ...(await lessonForStudents(lesson, opened.text)) });
 }
 
 async function addLecture(project: Project, { name: file, text, openDeck }: LectureSource): Promise<void> {
@@ -129,7 +129,8 @@ async function addLecture(project: Project, { name: file, text, openDeck }: Lect
     ...builtInLessons(),
     ...project.lessons.map(({ id, lesson }) => [id, () => outlineOf(lesson)] as const),
   ]);
-  const { lecture, decks, problems, warnings, exitCode } = await checkLecture(text, known, openDeck);
+  const checked = await checkLecture(text, known, openDeck);
+  const { lecture, decks, problems, warnings, exitCode } = checked;
   project.warnings.push(...warnings.map((warning) => problemLine(file, warning)));
   if (problems.length > 0)
     project.errors.push({
@@ -143,26 +144,17 @@ async function addLecture(project: Project, { name: file, text, openDeck }: Lect
     throw new InputError(
       problemLine(file, problemAt(1, 1, `the id "${id}" is taken`, 'set another id in the front matter')),
     );
-  // Browsers keep a deck under its name, so the name must change with the content.
-  const named = withContentNames(lecture, decks);
-  for (const { name, pageCount } of decks.values()) {
-    const count = pagesLeftOut(named, name, pageCount);
-    if (count > 0)
-      project.warnings.push(
-        `${file}  ${deckLabel(name)} is served whole, with ${plural(count, 'page')} that the lecture does not show`,
-      );
-  }
-  const students = project.pdfNotes ? { decks, errors: [] } : await studentsDecks(decks);
-  for (const error of students.errors)
-    project.errors.push({ file, text: `${file}  ${error}`, exitCode: EXIT.failed });
-  project.lectures.push({
-    file,
-    id,
-    markdown: named === lecture ? text : writeLecture(named),
-    studentsCopy: writeLecture(withoutNotes(withContentNames(lecture, students.decks))),
-    decks: [...decks.values()],
-    studentsDecks: [...students.decks.values()],
-  });
+  if (project.audience === 'author') {
+    // Browsers keep a deck under its name, so the name must change with the content.
+    const named = withContentNames(lecture, decks);
+    const markdown = named === lecture ? text : writeLecture(named);
+    project.lectures.push({ file, id, markdown, decks: [...decks.values()] });
+  } else if (problems.length === 0)
+    await lectureForStudents(lecture, checked, project.pdfNotes).then(
+      (copy) => project.lectures.push({ file, id, markdown: copy.text, decks: copy.decks }),
+      (error: unknown) =>
+        project.errors.push({ file, text: `${file}  ${messageOf(error)}`, exitCode: EXIT.failed }),
+    );
 }
 
 /** An archive is often a backup, or the one that a lecture was unpacked from, so it is not served. */
@@ -175,8 +167,12 @@ async function noteArchive(project: Project, file: string): Promise<void> {
 }
 
 /** Registers the project's protocols, so it can run only once per process. `onFile` is called before each file. */
-export async function compileProject(folder: string, onFile: (file: string) => void): Promise<Project> {
-  const project = emptyProject();
+export async function compileProject(
+  folder: string,
+  onFile: (file: string) => void,
+  audience?: Audience,
+): Promise<Project> {
+  const project = emptyProject(audience);
   const files = filesExceptDrafts(folder);
   const texts = files.filter(isLessonFile).map((path) => relative('.', path));
   const lectures = await lecturesAmong(texts);

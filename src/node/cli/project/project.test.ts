@@ -10,9 +10,7 @@ const projectOf = (ids: string[], ...broken: (string | undefined)[]): Project =>
     id,
     file: `${id}.md`,
     markdown: '',
-    studentsCopy: '',
     decks: [],
-    studentsDecks: [],
   })),
   errors: broken.map((file) => ({ ...(file && { file }), text: '', exitCode: 2 })),
 });

@@ -16,31 +16,37 @@ type CompiledProtocol = Entry & {
     | { readonly exercise: string; readonly source: string }
   );
 
+/** Only the author's own server has private notes, and what lectures leave out. */
+export type Audience = 'author' | 'students';
+
 export interface Project {
+  readonly audience: Audience;
   readonly title: string;
   readonly description: string;
   /** Whether the exercises offer their reference solutions. */
   readonly referenceSolutions: boolean;
   /** Whether students get the speaker notes on the second screen of a PDF. */
   readonly pdfNotes: boolean;
+  /** Whether they get the lessons as they are written, with speaker notes and comments. */
+  readonly lessonNotes: boolean;
   readonly protocols: CompiledProtocol[];
   readonly lessons: (Entry & { readonly lesson: Lesson; readonly markdown: string })[];
   readonly lectures: (Entry & {
     readonly markdown: string;
-    readonly studentsCopy: string;
-    readonly decks: readonly DeckFile[];
-    readonly studentsDecks: readonly DeckFile[];
+    readonly decks: readonly Pick<DeckFile, 'name' | 'bytes'>[];
   })[];
   /** An error without a file stopped the whole compilation. */
   readonly errors: { readonly file?: string; readonly text: string; readonly exitCode: number }[];
   readonly warnings: string[];
 }
 
-export const emptyProject = (): Project => ({
+export const emptyProject = (audience: Audience = 'students'): Project => ({
+  audience,
   title: 'Added lessons',
   description: '',
   referenceSolutions: true,
   pdfNotes: false,
+  lessonNotes: false,
   protocols: [],
   lessons: [],
   lectures: [],

@@ -37,7 +37,7 @@ export function watchProject(folder: string, onCompiled: (project: Project) => v
       last = current;
       running?.abort();
       const { signal } = (running = new AbortController());
-      const next = await compileInWorker(folder, signal);
+      const next = await compileInWorker(folder, 'author', signal);
       if (signal.aborted) return;
       project = withLastWorking(next, project);
       onCompiled(project);

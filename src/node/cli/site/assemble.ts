@@ -35,8 +35,7 @@ export function topicOf({ title, description, lessons }: Project): CourseTopic {
   return { id: topic, title, description, objective: '', lessons: cards };
 }
 
-/** `withNotes` includes the private notes of lectures, for a site that only their author can reach. */
-export function siteWith(prebuilt: Files, project: Project, withNotes = false): Files {
+export function siteWith(prebuilt: Files, project: Project): Files {
   const added = new Map<string, string>();
   /** Named by content, like every file in assets/, so that it can be cached forever. */
   const addModule = (code: string): string => {
@@ -62,14 +61,14 @@ export function siteWith(prebuilt: Files, project: Project, withNotes = false): 
     const source = importOf(`export const markdown = ${json(markdown)};`);
     return `{ ...${json({ id, protocol: lesson.protocol })}, load: () => ${load}, source: () => ${source} }`;
   });
-  const lectures = project.lectures.map(({ id, markdown, studentsCopy }) => {
-    const source = importOf(`export const markdown = ${json(withNotes ? markdown : studentsCopy)};`);
+  const lectures = project.lectures.map(({ id, markdown }) => {
+    const source = importOf(`export const markdown = ${json(markdown)};`);
     return `{ id: ${json(id)}, source: () => ${source} }`;
   });
   // They are not precached: every visitor would download the slides of every lecture.
   const deckFiles = new Map<string, Buffer>();
   const decks = project.lectures.flatMap((lecture) =>
-    (withNotes ? lecture.decks : lecture.studentsDecks).map(({ name, bytes }) => {
+    lecture.decks.map(({ name, bytes }) => {
       deckFiles.set(`decks/${name}`, Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
       return { name, url: `./decks/${name}` };
     }),

@@ -78,7 +78,7 @@ export function LinkSection({ hash, others, own, isLarge, onLarge }: LinkSection
                   ? 'This link leads to a file on this computer: nobody else can open it.'
                   : own === ''
                     ? 'Opens this exact moment, including your actions so far.'
-                    : 'The link contains your whole lesson and opens at this moment.'
+                    : 'The link contains your lesson, without speaker notes, and opens at this moment.'
               }
               text={link}
               testid="share-link"

@@ -1,4 +1,5 @@
 /** Gives a student the assignment as it was when they began, whatever has been revised since. */
+import { copiedNames } from '../../../../course/compat/copied-questions.ts';
 import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { createItemLoader } from '../../lectures/content/load-items.ts';
 import { type LoadedLecture, prepareLecture } from '../../lectures/content/load-lecture.ts';
@@ -6,6 +7,7 @@ import { resultsOf } from '../../lectures/play/results.ts';
 import {
   answersToCopies,
   type Exercise,
+  exerciseKey,
   NO_WORK,
   type StudentWork,
   withKeys,
@@ -52,6 +54,14 @@ function withPointsFrom(
   return { ...assignment, exercises, renamed };
 }
 
+/** A point stays although an edit has deleted its question, of which the students' copy has not even the name. */
+function deletedQuestions(known: readonly Exercise[], { entries }: StudentWork): readonly Exercise[] {
+  const keys = new Set(known.flatMap(({ name, key }) => [key, ...copiedNames(name, []).map(exerciseKey)]));
+  return [...entries.keys()]
+    .filter((key) => !keys.has(key) && entries.get(key)!.score === 1)
+    .map((key) => ({ key, name: `deleted/${key}`, label: 'A deleted question', outOf: 1, index: -1 }));
+}
+
 async function assignmentAsBegun(
   exported: LoadedLecture,
   work: StudentWork,
@@ -81,16 +91,21 @@ async function assignmentAsBegun(
     const items = await load({ ...one.lecture, lessons: lecture.lessons });
     all.push({ ...one, itemIds: items.map(({ item }) => item.id), exercises: withKeys(resultsOf(items)) });
   }
-  // A point stays with a student although the lecturer has deleted its question from a passage.
+  // These name the questions of the course that the lecturer has deleted.
   const unedited = lecture.items.map((item) =>
     item.edited === undefined ? item : { ...item, edited: undefined },
   );
+  const others = [
+    ...all.flatMap(({ exercises }) => exercises),
+    ...withKeys(resultsOf(await load({ ...lecture, items: unedited }))),
+  ];
+  const assignment =
+    recorded ?? assignmentOf(await prepareLecture(key, likeliestExport(all, work, evidence).lecture));
+  const hasEveryPassage = steps?.every((step) => stepKeys(assignment.lecture).includes(step));
+  const known = [...others, ...assignment.exercises];
   return withPointsFrom(
-    [
-      ...all.flatMap(({ exercises }) => exercises),
-      ...withKeys(resultsOf(await load({ ...lecture, items: unedited }))),
-    ],
-    recorded ?? assignmentOf(await prepareLecture(key, likeliestExport(all, work, evidence).lecture)),
+    [...others, ...(hasEveryPassage ? deletedQuestions(known, work) : [])],
+    assignment,
     work,
   );
 }

@@ -6,7 +6,7 @@ import { releasedOutlines, releasesWithLectures } from '../../../../course/compa
 import { type Lecture, type LectureItem, newItem } from '../../../../course/lecture/lecture.ts';
 import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
-import { withoutNotes } from '../../../../course/lecture/private-notes.ts';
+import { studentsItem } from '../../../../course/lecture/students/students-item.ts';
 import { withRelease } from '../../../../course/lecture/releases.ts';
 import { digest } from '../../../../course/lesson/ids/digest.ts';
 import { editionsOf, releasedCourse } from '../../../parts/course/editions.ts';
@@ -84,7 +84,9 @@ export async function bundledExports(lecture: Lecture): Promise<readonly Earlier
   if (!isReadyMade(id) || targetsOf(await findLecture(id)) !== targetsOf(lecture)) return [];
   const found = Object.keys(releasesWithLectures).map(async (release) => {
     const then = parseLecture((await releasedCourse(release)).lectures[id] ?? '').lecture;
-    return then ? [{ release, lecture: { ...withoutNotes(withRelease(then, release)), title } }] : [];
+    if (!then) return [];
+    const items = withRelease(then, release).items.map((item) => studentsItem(item, then));
+    return [{ release, lecture: { ...then, title, items } }];
   });
   return (await Promise.all(found)).flat().reverse();
 }

@@ -28,8 +28,7 @@ import { readWork, writeWork } from '../student/suspend-data.ts';
 
 withEmptyBrowser();
 
-const earned = (scores: readonly ScoredExercise[]) =>
-  scores.flatMap(({ name, score }) => (score ? name : [])).sort();
+const earned = (scores: readonly ScoredExercise[]) => totalsOf(scores).points;
 
 async function editLecture(key: string, change: (lecture: Lecture) => Lecture) {
   const draft = await openDraft(key);
@@ -85,7 +84,7 @@ async function editAtRandom(seed: number) {
   const lectures = [];
   for (const key of [await importItems(ITEMS), await importItems(ITEMS)])
     lectures.push({ key, backups: [await backupOf(key)], points: earned(await doHomework(key, () => true)) });
-  expect(lectures[0]!.points.length).toBeGreaterThan(2);
+  expect(lectures[0]!.points).toBeGreaterThan(2);
   const steps = fc.tuple(fc.nat(1), fc.constantFrom(...ACTIONS), fc.constantFrom('a', 'b', 'c'), fc.nat(99));
   for (const [which, action, item, n] of fc.sample(fc.noBias(steps), { seed, numRuns: 40 })) {
     const [one, other] = [lectures[which]!, lectures[1 - which]!];

@@ -5,9 +5,8 @@ import { fileStemFrom } from '../../../../course/lesson/ids/id.ts';
 import type { AssignmentFormat } from '../../../../playback/links/embedded-source.ts';
 import { createItemLoader } from '../../lectures/content/load-items.ts';
 import { numberedItemAt } from '../../lectures/content/numbering.ts';
-import { decksOf } from '../../lectures/decks/find-deck.ts';
 import { resultsOf } from '../../lectures/play/results.ts';
-import { lectureCopy, lecturePage, leftOutWarning } from '../../lectures/share/export.ts';
+import { lectureCopy, lecturePage } from '../../lectures/share/export.ts';
 import { save, savedMessage } from '../../../shell/download.ts';
 import { MAX_EXERCISES } from '../scoring.ts';
 import { scormPackage } from './scorm-package.ts';
@@ -33,7 +32,7 @@ export async function describeAssignment(lecture: Lecture): Promise<string> {
       : `${plural(lecture.items.length, 'item')}, with ${plural(exercises.length, 'question')} worth ${plural(points, 'point')}. The first attempt counts.`;
   const earlier = [...new Set(items.flatMap(({ step }) => step.edition?.release ?? []))];
   const changes = earlier.length === 0 ? '' : ` It plays the earlier edition of ${listInWords(earlier)}.`;
-  return `${summary}${changes} ${leftOutWarning(lecture, (await decksOf(lecture)).decks)}`.trim();
+  return summary + changes;
 }
 
 /** Downloads the students' copy and returns a status message. */

@@ -1,6 +1,7 @@
 /** Puts the lecturer's own sentences into a step. */
 import { emptyLecture } from '../../../../course/lecture/lecture.ts';
 import type { PassageStop } from '../../../../course/lesson/passage-stops.ts';
+import { splitNotes } from '../../../../course/lecture/private-notes.ts';
 import { readSlideText } from '../../../../course/lecture/slide-text.ts';
 import { type Inline, plain, plainProse, type Step } from '../../../../course/lesson/lesson.ts';
 
@@ -19,7 +20,7 @@ export function rewordedStep(
   sentences: ReadonlyMap<string, string>,
 ): Step {
   const texts = stops
-    .map(({ place }) => sentences.get(place)?.trim())
+    .map(({ place }) => splitNotes(sentences.get(place) ?? '').text.trim())
     .map((one) => (one ? inlineOf(one) : undefined));
   if (!texts.some(Boolean)) return step;
   return {

@@ -20,5 +20,4 @@ function reader(): typeof Reader {
 
 export const openPdf: typeof Reader.openPdf = async (...args) => await reader().openPdf(...args);
 
-export const pdfWithoutNotes: typeof Reader.pdfWithoutNotes = async (...args) =>
-  await reader().pdfWithoutNotes(...args);
+export const copyPages: typeof Reader.copyPages = async (...args) => await reader().copyPages(...args);

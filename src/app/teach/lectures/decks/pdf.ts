@@ -6,9 +6,10 @@ import { AnnotationMode, getDocument, PDFWorker, VerbosityLevel } from 'pdfjs-di
 import dingbats from 'pdfjs-dist/standard_fonts/FoxitDingbats.pfb?url&inline';
 import symbols from 'pdfjs-dist/standard_fonts/FoxitSymbol.pfb?url&inline';
 import { fromDataUrl } from '../../../../course/encoding/base64.ts';
-import type { DeckPage, PageSide } from '../../../../course/lecture/pages.ts';
+import type { PageSide } from '../../../../course/lecture/pages.ts';
 import { type PdfPage, readPdfPage } from '../../../../course/lecture/pdf-page.ts';
 import { HALVES } from '../../../../course/lecture/second-screen.ts';
+import type { KeptPage } from '../../../../course/lecture/slides-only/slides-only.ts';
 import type { ResourceLoader } from './pdf-resources.ts';
 import PdfWorker from './pdf.worker.ts?worker';
 import { hasStandardWidths } from './system-fonts.ts';
@@ -126,9 +127,9 @@ export async function openPdf(
 }
 
 /** See `slidesOnly`. It is here because the single file has the code for PDFs in one element. */
-export async function pdfWithoutNotes(
+export async function copyPages(
   bytes: Uint8Array,
-  pages: readonly DeckPage[],
+  kept: readonly KeptPage[],
   options: PdfOptions,
 ): Promise<Uint8Array<ArrayBuffer> | undefined> {
   const { slidesOnly } = await import('../../../../course/lecture/slides-only/slides-only.ts').catch(() => {
@@ -136,7 +137,7 @@ export async function pdfWithoutNotes(
       'The export needs a file that has not been downloaded yet. Connect to the network and reload.',
     );
   });
-  return slidesOnly(bytes, pages, async (copy) => {
+  return slidesOnly(bytes, kept, async (copy) => {
     const pdf = await openPdf(copy, options);
     return Promise.all(Array.from({ length: pdf.pageCount }, (_, i) => pdf.readPage(i + 1))).finally(
       pdf.close,

@@ -15,7 +15,7 @@ import { deckList } from '../decks/deck-list.ts';
 import { decksOf } from '../decks/find-deck.ts';
 import type { KeyedLecture } from '../storage/find-lecture.ts';
 import { useAsync } from '../../../shell/useAsync.ts';
-import { lectureCopy, lectureFile, lectureLink, lecturePage, lectureText, leftOutWarning } from './export.ts';
+import { lectureCopy, lectureFile, lectureLink, lecturePage, lectureText } from './export.ts';
 import { PdfNotesChoice } from './PdfNotesChoice.tsx';
 import '../../../parts/share/share.css';
 
@@ -65,7 +65,6 @@ export function ExportDialog({ of: { key, lecture }, onClose, item }: ExportDial
   const { value: found } = useAsync(useCallback(() => decksOf(lecture), [lecture]));
   const names = decksUsedBy(lecture);
   const missing = found?.missing ?? [];
-  const leftOut = leftOutWarning(lecture, found?.decks ?? []);
   const ending = names.length > missing.length ? 'zip' : 'md';
   const canLink = names.length === 0 && location.protocol !== 'file:';
 
@@ -123,9 +122,11 @@ export function ExportDialog({ of: { key, lecture }, onClose, item }: ExportDial
         </section>
         <section className="lecture-copy" aria-label="For students">
           <h3>For students</h3>
-          <p>It leaves out {withPdfNotes ? 'the notes that you typed in Parley' : 'your private notes'}.</p>
+          <p>
+            It has only what the lecture shows: no {withPdfNotes ? 'typed' : 'private'} notes, and no stops or
+            pages that you left out.
+          </p>
           <PdfNotesChoice decks={found?.decks ?? []} isIncluded={withPdfNotes} onChoose={setWithPdfNotes} />
-          {leftOut !== '' && <Notice tone="gold">{leftOut}</Notice>}
           <div className="flow">
             <Button {...downloading('students', 'file')}>{`Lecture file (.${ending})`}</Button>
             <Button {...downloading('students', 'page')}>Offline page (.html)</Button>

@@ -1,12 +1,9 @@
 /** Turns a lecture into a file, a link or an offline page. */
-import { plural } from '../../../../engine/words.ts';
 import { writeArchive } from '../../../../course/lecture/archive.ts';
-import { pagesLeftOut } from '../../../../course/lecture/deck-files.ts';
 import { decksElement } from '../../../../course/lecture/encoded-deck.ts';
 import { type Lecture, lessonsUsedBy } from '../../../../course/lecture/lecture.ts';
-import { deckLabel, isPdfName } from '../../../../course/lecture/pages.ts';
+import { isPdfName } from '../../../../course/lecture/pages.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
-import { withoutNotes } from '../../../../course/lecture/private-notes.ts';
 import { writeLecture } from '../../../../course/lecture/write.ts';
 import { limits } from '../../../../course/lesson/limits.ts';
 import { singleFileWith } from '../../../parts/own-lessons/single-file.ts';
@@ -14,31 +11,41 @@ import { loadProject } from '../../../parts/project/project.ts';
 import type { AssignmentFormat } from '../../../../playback/links/embedded-source.ts';
 import { LONGEST_LINK, packLesson } from '../../../../playback/links/short-link.ts';
 import { createItemLoader } from '../content/load-items.ts';
-import type { Deck } from '../decks/deck.ts';
 import { encodedDeck } from '../decks/deck-json.ts';
 import { deckList } from '../decks/deck-list.ts';
-import type { LectureDecks } from '../decks/find-deck.ts';
+import { decksOf, type LectureDecks } from '../decks/find-deck.ts';
 import { resourcesElement } from '../decks/pdf-resources.ts';
 import { resourcesUsedBy } from '../decks/used-resources.ts';
-import { type IncludedNotes, withDecksFor } from './copied-decks.ts';
 
-/** The text of a copy that contains every lesson that is not built in. */
-export async function lectureText(lecture: Lecture, withNotes: boolean): Promise<string> {
+/** Which private notes a copy has: none, those on the second screen of its PDFs, or all. Only the last is not for students. */
+export type IncludedNotes = 'none' | 'pdf' | 'all';
+
+/** A copy contains every lesson that is not built in. */
+async function withProjectLessons(lecture: Lecture): Promise<Lecture> {
   const lessons = { ...lecture.lessons };
   for (const { id, source } of (await loadProject())?.lessons ?? [])
     if (lessonsUsedBy(lecture).includes(id)) lessons[id] = (await source()).markdown;
-  return writeLecture(withNotes ? { ...lecture, lessons } : withoutNotes({ ...lecture, lessons }));
+  return { ...lecture, lessons };
 }
 
 export interface LectureCopy extends LectureDecks {
   readonly text: string;
 }
 
-/** Every export starts here, so that its text and its decks agree about the notes. Rejects with a message for the user. */
-export async function lectureCopy(original: Lecture, notes: IncludedNotes): Promise<LectureCopy> {
-  const { lecture, decks, missing } = await withDecksFor(original, notes);
-  return { text: await lectureText(lecture, notes === 'all'), decks, missing };
+async function copyWith(original: Lecture, notes: IncludedNotes, found: LectureDecks): Promise<LectureCopy> {
+  const lecture = await withProjectLessons(original);
+  if (notes === 'all') return { ...found, text: writeLecture(lecture) };
+  const { forStudents } = await import('./for-students.ts');
+  return { ...found, ...(await forStudents(lecture, found.decks, notes === 'pdf')) };
 }
+
+/** Every export starts here. Rejects with a message for the user. */
+export const lectureCopy = async (lecture: Lecture, notes: IncludedNotes): Promise<LectureCopy> =>
+  copyWith(lecture, notes, await decksOf(lecture));
+
+/** The same without the decks, for a link. */
+export const lectureText = async (lecture: Lecture, withNotes: boolean): Promise<string> =>
+  (await copyWith(lecture, withNotes ? 'all' : 'none', { decks: [], missing: [] })).text;
 
 /** The Markdown, in an archive with the decks if there are any. `stem` is the file's name without its ending. */
 export async function lectureFile(
@@ -50,17 +57,6 @@ export async function lectureFile(
   for (const { name, file } of decks) files.set(name, new Uint8Array(await file.arrayBuffer()));
   return new File([writeArchive(`${stem}.md`, text, files)], `${stem}.zip`, { type: 'application/zip' });
 }
-
-/** Says which pages students could find in a copy although the lecture does not show them, such as solutions. Empty if there are none. */
-export const leftOutWarning = (lecture: Lecture, decks: readonly Deck[]): string =>
-  decks
-    .flatMap(({ name, pages }) => {
-      const count = pagesLeftOut(lecture, name, pages.length);
-      return count === 0
-        ? []
-        : `${deckLabel(name)} is included whole, with ${plural(count, 'page')} that the lecture does not show.`;
-    })
-    .join(' ');
 
 /** The part of the link from `#` on, or undefined if the lecture does not fit. */
 export function lectureLink(text: string): string | undefined {
