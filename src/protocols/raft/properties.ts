@@ -352,7 +352,7 @@ export const properties: Readonly<Record<string, Property<RaftHistory>>> = {
       const at = firstDifference(is.state.log, history.committed, to);
       return at > 0
         ? violation(
-            `${is.id} applies entry ${at}, ${inWords(is.state.log.recall(at, at)[0])}, which is not committed there.`,
+            `${is.id} applies entry ${at}, ${inWords(is.state.log.recall(at, at)[0])}, but ${inWords(history.committed.at(at))} was committed there.`,
             [is.id],
             at,
           )

@@ -44,11 +44,11 @@ it('reports the loss of a green entry that no leader knew to be committed', () =
 });
 
 it('keeps a lost slot out of the folds of a long log', () => {
-  const run = played(
+  const { run } = opened(
     multiPaxos,
-    'switch off PSW-VALUE; elect S1; settle; write a to S1; accept 1 from S1 with S2; drop all; elect S3; write b to S3; settle',
+    '#/lab/multi-paxos/three?do=0.0.hold.yes~1.0.switch.PSW-VALUE.off~2.0.fire.S1.election~9.48%2E97218809090555.command.S1.a~11.63%2E638678218238056.drop.S1>S3%232~12.63%2E638678218238056.drop.S2>S1%231~13.63%2E638678218238056.fire.S3.election~20.122%2E33348148036748.command.S3.b~25.157%2E74836040707305.command.S3.c~30.201%2E16546990675852.command.S3.d~35.241%2E86151529708877.command.S3.e~40.277%2E96116060903296.command.S3.f~45.313%2E53927549161017.command.S3.g~50.356%2E2641521911137.command.S3.h~55.391%2E9623169382103.command.S3.i~60.431%2E0302623519674.command.S3.j~65.461%2E7269664183259.command.S3.k~70.495%2E7920823255554.command.S3.l~75.540%2E3035523341969.command.S3.m~80.575%2E6560929846019.command.S3.n~85.608%2E3609216809273.fire.S3.heartbeat&at=88&rev=6',
   );
-  for (const value of 'cdefghijklmn') playLines(run, [`write ${value} to S3`, 'settle']);
+  advance(run, Infinity, 2);
   const { rows } = logsDisplay({
     ...multiPaxos,
     ...{ moment: latest(run), branch: run.branch, marks: NO_MARKS, quorums: [] },
