@@ -43,7 +43,7 @@ test('three pasted logs and the run that produces them take five interactions @c
   open: page,
 }) => {
   const mistakes = mistakesOf(page);
-  await openLab(page);
+  await openLab(page, 'raft/three');
   await paste(page, '3\n3 3 4\n3 3 5');
   await expect(dialog(page)).toContainText('This state can arise.');
   await button(page, 'Start').click();
@@ -56,7 +56,7 @@ test('three pasted logs and the run that produces them take five interactions @c
 });
 
 test('an impossible state is explained, and bad input is marked at its cell', async ({ open: page }) => {
-  await openLab(page);
+  await openLab(page, 'raft/three');
   await paste(page, '1 1\n1 2\n1 3');
   await expect(dialog(page).getByRole('status')).toContainText(
     /impossible.*Election restriction.*leader of term 3.*1 of the 2 votes/,
@@ -132,7 +132,7 @@ test('a paste says how its nodes are renamed, and a rejected one gets no verdict
   const box = page.getByLabel('Paste one line per');
   await expect(page.locator('.setup-readings')).toContainText('R0 is S1, R1 is S2 and R2 is S3');
   await expect(dialog(page).getByRole('status')).toContainText('This state can arise.');
-  await box.fill('1 0\n0');
+  await box.fill('0\n'.repeat(8));
   await expect(box).toHaveAccessibleDescription(/3 to 7 rows/);
   await expect(dialog(page).getByRole('status')).toBeEmpty();
 });
@@ -149,7 +149,9 @@ test('an ambiguous paste offers its readings, which the keyboard switches', asyn
   await expect(page.getByLabel('Log of S1')).toHaveValue('1:1 2:1 3:2');
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByLabel('Log of S1')).toHaveValue('1 1 2');
-  await expect(dialog(page).getByRole('status')).toContainText('This state can arise.');
+  await expect(dialog(page).getByRole('status')).toContainText(
+    /The state in the grid can arise.*leaves out “lastApplied 0”/,
+  );
   await button(page, 'Start').click();
   await expectLogs(page, [[1, 1, 2], [1, 1], [1]]);
   await expect(node(page, 'S1')).toHaveAccessibleName(/leader/i);

@@ -29,11 +29,16 @@ export const isBlank = (grid: Grid): boolean => grid.every((row) => row.every((c
 export const rowName = (protocol: Protocol, { kind }: StateModel, row: number): string =>
   nameOf(protocol.kinds[kind]!, row);
 
+export const sizeRangeOf = (
+  protocol: Protocol,
+  { kind }: StateModel,
+): readonly [least: number, most: number] => protocol.sizes.find((size) => size[kind])![kind]!;
+
 /** Says why a state cannot have this many rows. */
-export function sizeProblem(protocol: Protocol, { kind }: StateModel, rows: number): string | undefined {
-  const [least, most] = protocol.sizes.find((size) => size[kind])![kind]!;
+export function sizeProblem(protocol: Protocol, model: StateModel, rows: number): string | undefined {
+  const [least, most] = sizeRangeOf(protocol, model);
   return rows < least || rows > most
-    ? `A state has ${least} to ${most} rows, one per ${kind}, but this one has ${rows}.`
+    ? `A state has ${least} to ${most} rows, one per ${model.kind}, but this one has ${rows}.`
     : undefined;
 }
 

@@ -117,6 +117,7 @@ test.each([
 test('a failed search states its bounds', () => {
   expect(reach(vr, '0 0/0 0/0 1').origin).toEqual({
     kind: 'not found',
+    subject: 'state',
     says: expect.stringContaining('up to view 4') as string,
   });
 });

@@ -13,7 +13,7 @@ import {
   STATUS,
 } from '../../protocols/kit/states/model.ts';
 import { type Script, type Witness, witnessOf } from '../../protocols/kit/states/witness.ts';
-import { encodeGrid, gridProblem, rowName } from './grid.ts';
+import { encodeGrid, gridProblem, isBlank, rowName } from './grid.ts';
 
 interface Reached {
   readonly kind: 'reached';
@@ -23,7 +23,7 @@ interface Reached {
   readonly isPartial: boolean;
 }
 
-export type StateOrigin = Reached | Impossible | NotFound;
+export type StateOrigin = (Reached | Impossible | NotFound) & { readonly subject: 'state' | 'history' };
 
 export interface ReachedState {
   readonly origin: StateOrigin;
@@ -34,9 +34,11 @@ export interface ReachedState {
 /** The answer to “Can this state arise?”, without its reason. */
 export function verdictOf(origin: StateOrigin): string {
   if (origin.kind === 'reached')
-    return origin.isPartial ? 'Only the logs and terms were shown to be possible.' : 'This state can arise.';
+    return origin.isPartial
+      ? 'Only the logs and terms were shown to be possible.'
+      : `This ${origin.subject} can arise.`;
   return origin.kind === 'impossible'
-    ? `This state is impossible. Violated invariant: ${origin.invariant}.`
+    ? `This ${origin.subject} is impossible. Violated invariant: ${origin.invariant}.`
     : 'No run was found within these bounds.';
 }
 
@@ -62,6 +64,14 @@ function summaryOf(model: StateModel, grid: Grid, run: Run, { steps }: Witness, 
       : [],
   );
   return `A run of ${plural(steps.length, 'step')} produces ${isPartial ? 'them' : 'it'}.${chosen.join('')}`;
+}
+
+/** The size of the cluster decides what a quorum is, so the verdict names the nodes that were left blank. */
+function describeEmptyRows(protocol: Protocol, model: StateModel, grid: Grid): string | undefined {
+  const names = rowsWhere(grid, (row) => isBlank([row])).map((row) => rowName(protocol, model, row));
+  return names.length === 0
+    ? undefined
+    : `This assumes a cluster of ${plural(grid.length, model.kind)}, in which ${listInWords(names)} ${names.length === 1 ? 'holds' : 'hold'} no value.`;
 }
 
 export function appendWitness(run: Run, { actions }: Witness): void {
@@ -112,9 +122,11 @@ export function reachState(
     }
     return undefined;
   };
-  const withRemark = (says: string): string => `${says} ${model.remark?.(grid) ?? ''}`.trim();
-  const unreached = (origin: StateOrigin): ReachedState => ({
-    origin: { ...origin, says: withRemark(origin.says) },
+  const subject = model.subjectOf?.(grid) ?? 'state';
+  const withRemark = (says: string): string =>
+    [says, describeEmptyRows(protocol, model, grid), model.remark?.(grid)].filter(Boolean).join(' ');
+  const unreached = (origin: Impossible | NotFound): ReachedState => ({
+    origin: { ...origin, subject, says: withRemark(origin.says) },
     run: model.force && execute(model.force(grid))?.run,
   });
 
@@ -125,7 +137,8 @@ export function reachState(
     row.map((cell, i) => (model.columns[i]!.isOptional && cell !== CRASHED ? '' : cell)),
   );
   let failure: NotFound | undefined;
-  for (const goal of encodeGrid(essentials) === encodeGrid(grid) ? [grid] : [grid, essentials]) {
+  const hasFallback = model.unmet !== undefined && encodeGrid(essentials) !== encodeGrid(grid);
+  for (const goal of hasFallback ? [grid, essentials] : [grid]) {
     const plan = model.plan(goal, options);
     failure = plan.kind === 'planned' ? undefined : plan;
     const done = plan.kind === 'planned' && execute(plan.script);
@@ -137,7 +150,7 @@ export function reachState(
         ? ` The run differs from your state: ${unmet.join('; ')}. Your values were neither reproduced nor shown to be impossible.`
         : '';
     const says = withRemark(summaryOf(model, grid, run, witness, unmet.length > 0) + caveat);
-    return { origin: { kind: 'reached', says, witness, isPartial: unmet.length > 0 }, run };
+    return { origin: { kind: 'reached', subject, says, witness, isPartial: unmet.length > 0 }, run };
   }
   if (failure) return unreached(failure);
   const clients = clusters.length > 1 ? ` and up to ${plural(clusters.at(-1)!.client!, 'client')}` : '';

@@ -353,3 +353,11 @@ it('applies a fault to both runs side by side, unless that is switched off', asy
   );
   expect(down()).toEqual([['S1'], ['S1', 'S2']]);
 });
+
+it('keeps the size of the cluster for a paste with fewer logs, until the user shrinks it', async () => {
+  await openPage('#/lab/raft/five?mode=setup');
+  await fill(/Paste one line/, 'S1: 1 1 2\nS2: 1 1 3');
+  await eventually(() => expect(text('.origin-verdict')).toMatch(/can arise.*cluster of 5 servers/));
+  await click('Use a cluster of 2 servers');
+  await eventually(() => expect(text('.origin-verdict')).toContain('impossible'));
+});

@@ -84,12 +84,14 @@ export interface StateModel {
   /** Why states cannot be entered with these options, if so. */
   unsupported(options: Options): string | undefined;
   gridOf(world: World): Grid;
+  /** What the verdict is about. By default, a state. */
+  subjectOf?(grid: Grid): 'state' | 'history';
   /** `violation` and `plan` expect a grid whose cells have no problems, and `plan` one without a violation. */
   violation(grid: Grid, options: Options): Impossible | undefined;
   plan(grid: Grid, options: Options): Planned | NotFound;
   /** Names the optional cells that a run ending in `world` did not reproduce. */
   unmet?(grid: Grid, world: World): readonly string[];
-  /** Explains how the figure shows the grid, if that is not as it was typed. */
+  /** Says what the verdict assumes, and how the figure shows the grid if that is not as it was typed. */
   remark?(grid: Grid): string | undefined;
   /** Sets the state without a run, if the protocol can. */
   force?(grid: Grid): Script;

@@ -2,9 +2,19 @@
 import { isUp } from '../../kit/states/faults.ts';
 import { CRASHED, numberProblem, type StateModel, statusColumn, WORD } from '../../kit/states/model.ts';
 import { acceptorsOf, idsIn, quorumsOf } from '../roles.ts';
-import { describeBallots, readAcceptors, rowsOf } from './acceptors.ts';
+import {
+  describeBallots,
+  hasHistories,
+  readAcceptors,
+  readHistories,
+  rowsOf,
+  unusedValue,
+} from './acceptors.ts';
+import { historyProblem } from './histories.ts';
+import { planHistories } from './history-run.ts';
+import { ballotsOf, completed, illegalStep } from './illegal-step.ts';
 import { violation } from './invariants.ts';
-import { plan } from './plan.ts';
+import { belowOffset, plan } from './plan.ts';
 import { questions } from './questions.ts';
 
 const MAX_BALLOT = 9_999_999;
@@ -30,6 +40,7 @@ export const paxosStates: StateModel = {
     { label: 'Accepted ballot', blank: 'none', problem: ballotProblem },
     { label: 'Accepted value', blank: 'none', problem: valueProblem },
     statusColumn(),
+    { label: 'History', blank: 'any', isList: true, isOptional: true, problem: historyProblem },
   ],
   help: 'For each acceptor, give the highest ballot that it has promised and the last proposal that it has accepted. A blank promise equals the accepted ballot, or the highest ballot if all promises are blank.',
   example: 'A1: promised 1, accepted 1 cat\nA2: promised 2\nA3: promised 2, accepted 2 dog',
@@ -44,9 +55,22 @@ export const paxosStates: StateModel = {
       String(na || ''),
       va ?? '',
       isUp(world, acceptorsOf(idsIn(world))[row]!) ? '' : CRASHED,
+      '',
     ]),
-  violation: (grid, options) => violation(readAcceptors(grid), quorumsOf(options, grid.length).phase1),
-  plan: (grid, options) => plan(readAcceptors(grid), options),
+  subjectOf: (grid) => (hasHistories(grid) ? 'history' : 'state'),
+  violation(grid, options) {
+    const [rows, { phase1 }] = [readAcceptors(grid), quorumsOf(options, grid.length)];
+    return illegalStep(rows, readHistories(grid), phase1) ?? violation(rows, phase1);
+  },
+  plan(grid, options) {
+    const rows = readAcceptors(grid);
+    if (!hasHistories(grid)) return plan(rows, options);
+    const histories = completed(rows, readHistories(grid));
+    return (
+      belowOffset(ballotsOf(histories), options) ??
+      planHistories(histories, quorumsOf(options, grid.length).phase1, unusedValue(rows))
+    );
+  },
   remark: describeBallots,
   questions,
 };

@@ -13,14 +13,16 @@ interface State {
   readonly ballot?: PlannedBallot;
 }
 
+export const belowOffset = (ballots: readonly number[], { first }: Options): NotFound | undefined =>
+  ballots.some((n) => n <= Number(first))
+    ? { kind: 'not found', says: `Ballots start above ${first} here. Lower the option “Ballot offset”.` }
+    : undefined;
+
 export function plan(rows: readonly AcceptorRow[], options: Options): Planned | NotFound {
   const { phase1 } = quorumsOf(options, rows.length);
   const shown = rows.flatMap(({ np, na }) => [np, na]).filter((n) => n > 0);
-  if (shown.some((n) => n <= Number(options.first)))
-    return {
-      kind: 'not found',
-      says: `Ballots start above ${options.first} here. Lower the option “Ballot offset”.`,
-    };
+  const tooLow = belowOffset(shown, options);
+  if (tooLow) return tooLow;
   // A vote that has since been overwritten can explain a later proposal, so ballots that left no trace are tried too.
   const numbers = [...new Set(shown.flatMap((n) => [n, n + 1]))].sort((a, b) => a - b);
 

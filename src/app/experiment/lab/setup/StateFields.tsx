@@ -1,5 +1,7 @@
 /** The starting state in the setup form: a grid, a box to paste into, and whether the state can arise. */
 import { type ClipboardEvent, type ReactElement, useState } from 'react';
+import { plural } from '../../../../engine/words.ts';
+import { isBlank, rowName, sizeProblem } from '../../../../playback/lab/grid.ts';
 import type { Grid, StateModel } from '../../../../protocols/kit/states/model.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { type DraftProps, typedGrid } from './draft.ts';
@@ -33,21 +35,21 @@ export function StateFields({
   const [pasted, setPasted] = useState(NOTHING_PASTED);
   const [showsAll, setShowsAll] = useState(false);
   const grid = typedGrid(model, draft);
-  const fill = (rows: Grid): void =>
-    onChange({ rows, nodes: { ...draft.nodes, [model.kind]: rows.length || grid.length } });
+  const fill = (rows: Grid, size = rows.length || grid.length): void =>
+    onChange({ rows, nodes: { ...draft.nodes, [model.kind]: size } });
   const replace = (rows: Grid): void => {
     setPasted(NOTHING_PASTED);
     fill(rows);
   };
-  const choose = (next: Pasted): void => {
+  const choose = (next: Pasted, size?: number): void => {
     setPasted(next);
     const reading = next.readings[next.chosen];
-    if (reading) fill(reading.grid);
+    if (reading) fill(reading.grid, size);
   };
-  const read = (text: string): void =>
+  const read = (text: string, size = grid.length): void =>
     choose({
       ...NOTHING_PASTED,
-      ...(text.trim() !== '' && readPaste(text, protocol)),
+      ...(text.trim() !== '' && readPaste(text, protocol, size)),
       text: text.slice(0, MAX_PASTE + 1),
     });
   // Several lines pasted into one cell are a whole state.
@@ -67,6 +69,11 @@ export function StateFields({
   const shown = model.columns.flatMap(({ isOptional }, i) =>
     !isOptional || showsAll || grid.some((row) => row[i] !== '') ? [i] : [],
   );
+  const { extent = grid.length } = pasted;
+  const cutOff = draft.rows.flatMap((cells, row) =>
+    row < grid.length || isBlank([cells]) ? [] : `the row of ${rowName(protocol, model, row)}`,
+  );
+  const unchecked = [...(pasted.readings[pasted.chosen]?.unchecked ?? []), ...cutOff];
 
   return (
     <fieldset>
@@ -87,7 +94,7 @@ export function StateFields({
             )}
           </Field>
           <div className="flow">
-            <Button size="small" onClick={() => read(model.example)}>
+            <Button size="small" onClick={() => read(model.example, 0)}>
               Example
             </Button>
             <Button size="small" onClick={() => replace(model.gridOf(player.moment().world))}>
@@ -98,7 +105,7 @@ export function StateFields({
             </Button>
           </div>
         </div>
-        <PasteReadings {...pasted} onChoose={(chosen) => choose({ ...pasted, chosen })} />
+        <PasteReadings {...pasted} onChoose={(chosen) => choose({ ...pasted, chosen }, grid.length)} />
         <div>
           <StateGrid
             protocol={protocol}
@@ -116,7 +123,14 @@ export function StateFields({
           )}
         </div>
       </div>
-      <div role="status">{origin && pasted.problem === undefined && <Verdict origin={origin} />}</div>
+      <div role="status">
+        {origin && pasted.problem === undefined && <Verdict {...{ origin, unchecked }} />}
+      </div>
+      {extent < grid.length && sizeProblem(protocol, model, extent) === undefined && (
+        <Button size="small" onClick={() => read(pasted.text, 0)}>
+          Use a cluster of {plural(extent, model.kind)}
+        </Button>
+      )}
     </fieldset>
   );
 }

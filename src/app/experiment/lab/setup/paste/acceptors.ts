@@ -1,8 +1,13 @@
 /** Reads the rows of a pasted Paxos state. */
+import {
+  endOf,
+  type WrittenHistory,
+  writeHistoryCell,
+} from '../../../../../protocols/paxos/states/histories.ts';
 import { isUnset, type PasteReading, statusCell, unwrapped } from './cells.ts';
 import { type PasteContext, type PastedField, onlyField } from './fields.ts';
 import { isGroup, isQuoted, membersOf, nonEmpty, phrasesOf, quote, splitAt, wordOf } from './groups.ts';
-import { readHistory } from './paxos-history.ts';
+import { readHistory, withRefusals } from './paxos-history.ts';
 import type { Row } from './tables.ts';
 import { isNothing, isSymbol, PasteError, type Tokens } from './tokens.ts';
 
@@ -134,51 +139,97 @@ function acceptorOf(fields: readonly PastedField[], context: PasteContext): Acce
   return withUnnamed(named, whole ?? loose, whole !== undefined || proposal.length > 0, context);
 }
 
-/** In the TLA+ specification the first ballot is 0, which the lab uses for “none”. */
-function fromBallotOne(grid: PasteReading['grid'], context: PasteContext): PasteReading['grid'] {
-  if (!grid.some(([, ballot, value]) => ballot === '0' && value !== '')) return grid;
-  context.note('The lab numbers ballots from 1, so each of yours is raised by 1.');
-  const raised = (ballot: string): string => ballot.replace(/^\d+/, (round) => String(Number(round) + 1));
-  return grid.map(([promised, ballot, value, ...rest]) => [
-    raised(promised!),
-    ballot === '0' && value === '' ? '' : raised(ballot!),
-    value!,
-    ...rest,
-  ]);
+/** One of the ways in which the rows can be meant. */
+interface Interpretation {
+  readonly isValueFirst: boolean;
+  readonly listsRefused: boolean;
 }
 
-export function readPaxos(rows: readonly Row[], context: PasteContext): readonly PasteReading[] {
-  const acceptors = rows.map(({ fields }) => {
-    const state = fields.filter(({ name }) => name !== 'status' && name !== 'ignored');
-    return readHistory(state, context) ?? acceptorOf(state, context);
-  });
-  const statuses = rows.map(({ fields }) => statusCell(fields, [], context));
-  const orders = acceptors.map((acceptor) => ('order' in acceptor ? acceptor.order : undefined));
+/** A row's ballots as they were written. */
+interface WrittenRow {
+  readonly promised: string;
+  readonly ballot: string;
+  readonly value: string;
+  readonly history: WrittenHistory;
+}
 
-  function read(isValueFirst: boolean): PasteReading {
-    const notes: string[] = [];
-    const grid = acceptors.map((acceptor, row) => {
-      if ('cells' in acceptor) return [...acceptor.cells, statuses[row]!];
-      const { promised, ballot, value, order } = acceptor;
-      const [n, v] = isValueFirst && order === 'either' ? [value, ballot] : [ballot, value];
-      return [
-        ballotCell(promised, context),
-        ballotCell(n, context),
-        isEmpty(v) ? '' : wordOf(isTuple(v!) ? v! : unwrapped(v!)),
-        statuses[row]!,
-      ];
-    });
-    const label = orders.includes('either')
-      ? isValueFirst
-        ? '(value, ballot)'
-        : '(ballot, value)'
-      : undefined;
-    return { label, grid: fromBallotOne(grid, { ...context, note: (text) => notes.push(text) }), notes };
+/** In the TLA+ specification the first ballot is 0, which the lab uses for “none”. */
+function fromBallotOne(rows: readonly WrittenRow[], notes: string[]): readonly WrittenRow[] {
+  const usesZero = ({ ballot, value, history }: WrittenRow): boolean =>
+    (ballot === '0' && value !== '') || history.some(({ n }) => n === '0');
+  if (!rows.some(usesZero)) return rows;
+  notes.push('The lab numbers ballots from 1, so each of yours is raised by 1.');
+  const raised = (ballot: string): string => ballot.replace(/^\d+/, (round) => String(Number(round) + 1));
+  return rows.map(({ promised, ballot, value, history }) => ({
+    promised: raised(promised),
+    ballot: ballot === '0' && value === '' ? '' : raised(ballot),
+    value,
+    history: history.map((step) => ({ ...step, n: raised(step.n) })),
+  }));
+}
+
+/** “promised: none” says that there is no promise. A dash may be an empty cell, which leaves it open. */
+const deniesPromise = ({ promised = [] }: Acceptor): boolean =>
+  promised.length === 1 && promised[0]!.kind !== 'symbol' && isUnset(promised[0]!);
+
+export function readPaxos(rows: readonly Row[], context: PasteContext): readonly PasteReading[] {
+  const states = rows.map(({ fields }) =>
+    fields.filter(({ name }) => name !== 'status' && name !== 'ignored'),
+  );
+  const histories = states.map((fields) => readHistory(fields) ?? []);
+  const acceptors = states.map((fields, row) =>
+    histories[row]!.length > 0 ? {} : acceptorOf(fields, context),
+  );
+  const statuses = rows.map(({ fields }) => statusCell(fields, [], context));
+  const orders = acceptors.map(({ order }) => order);
+  const hasPromises = histories.flat().some(({ value }) => value === null);
+  const mayBeRefused = histories.flatMap(withRefusals).some(({ isRefused }) => isRefused);
+
+  function writtenRow(row: number, { isValueFirst, listsRefused }: Interpretation): WrittenRow {
+    const history = listsRefused ? withRefusals(histories[row]!) : histories[row]!;
+    if (history.length > 0) {
+      const [promised, ballot, value] = endOf(history);
+      return { promised: hasPromises ? promised : '', ballot, value, history };
+    }
+    const { promised, ballot, value, order } = acceptors[row]!;
+    const [n, v] = isValueFirst && order === 'either' ? [value, ballot] : [ballot, value];
+    return {
+      promised: ballotCell(promised, context),
+      ballot: ballotCell(n, context),
+      value: isEmpty(v) ? '' : wordOf(isTuple(v!) ? v! : unwrapped(v!)),
+      history,
+    };
   }
-  if (!orders.includes('either')) return [read(false)];
+
+  function read(meant: Interpretation): PasteReading {
+    const notes: string[] = [];
+    const written = fromBallotOne(
+      rows.map((_, row) => writtenRow(row, meant)),
+      notes,
+    );
+    const isOpen = written.every(({ promised }) => promised === '');
+    const grid = written.map(({ promised, ballot, value, history }, row) => [
+      // Otherwise a blank already means that there is none.
+      deniesPromise(acceptors[row]!) && (isOpen || value !== '') ? '0' : promised,
+      ballot,
+      value,
+      statuses[row]!,
+      writeHistoryCell(history),
+    ]);
+    const labels = [
+      orders.includes('either') && (meant.isValueFirst ? '(value, ballot)' : '(ballot, value)'),
+      histories.flat().length > 0 &&
+        (meant.listsRefused
+          ? 'the requests that arrived, some of them too late'
+          : 'what each acceptor promised and accepted, in order'),
+    ];
+    return { label: labels.filter(Boolean).join('; ') || undefined, grid, notes };
+  }
   // A row whose value is a word shows which order the others use.
   const shown = [...new Set(orders)].filter((order) => order === 'ballot first' || order === 'value first');
-  return shown.length === 1 && shown[0] === 'value first'
-    ? [read(true), read(false)]
-    : [read(false), read(true)];
+  const isLikelyValueFirst = shown.length === 1 && shown[0] === 'value first';
+  const valueFirst = orders.includes('either') ? [isLikelyValueFirst, !isLikelyValueFirst] : [false];
+  return (mayBeRefused ? [false, true] : [false]).flatMap((listsRefused) =>
+    valueFirst.map((isValueFirst) => read({ isValueFirst, listsRefused })),
+  );
 }

@@ -10,6 +10,8 @@ export interface PasteReading {
   readonly label: string | undefined;
   readonly grid: Grid;
   readonly notes: readonly string[];
+  /** The parts of the text that the grid does not hold. */
+  readonly unchecked?: readonly string[];
 }
 
 /** A value without the brackets around it. */

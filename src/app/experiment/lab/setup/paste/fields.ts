@@ -25,10 +25,16 @@ export interface PasteContext {
   readonly notation: Notation;
   /** Tells the user about an assumption, or about text that has no effect. */
   readonly note: (text: string) => void;
+  /** Collects what the grid does not hold, which the verdict must name. */
+  readonly unchecked: Set<string>;
+  /** The number of the first entry, if a heading numbers the entries. */
+  firstIndex?: number;
 }
 
-export function noteIgnored({ note }: PasteContext, tokens: Tokens, reason: string): void {
-  if (tokens.length > 0) note(`Line ${tokens[0]!.line}: ${quote(tokens)} is ignored, because ${reason}.`);
+export function noteIgnored({ note, unchecked }: PasteContext, tokens: Tokens, reason: string): void {
+  if (tokens.length === 0) return;
+  note(`Line ${tokens[0]!.line}: ${quote(tokens)} is ignored, because ${reason}.`);
+  unchecked.add(quote(tokens));
 }
 
 /** The field as it could be quoted. */

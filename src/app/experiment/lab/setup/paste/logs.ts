@@ -1,9 +1,7 @@
 /** Decides what the numbers in pasted logs mean, and lists the readings that fit. */
 import { type LogWords, MAX_EPOCH } from '../../../../../protocols/kit/states/log-grid.ts';
-import type { PasteContext } from './fields.ts';
 import { isGroup, membersOf, quote } from './groups.ts';
 import { entriesOf, type PastedEntry, isGap, isSingleEntryTuple, notAnEntry } from './log-entries.ts';
-import { noteFirstIndex } from './tables.ts';
 import { isSymbol, PasteError, type Tokens } from './tokens.ts';
 
 export interface LogsReading {
@@ -11,7 +9,8 @@ export interface LogsReading {
   readonly label: string | undefined;
   /** Each row's log, as the grid takes it. */
   readonly logs: readonly string[];
-  readonly notes: readonly string[];
+  /** The index of the first entry, as the entries give it. */
+  readonly first: number;
 }
 
 type Part = 'epoch' | 'index' | 'command';
@@ -65,16 +64,9 @@ const cellOf = (log: readonly PastedEntry[]): string =>
     )
     .join(' ');
 
-function readInOrder(
-  logs: Logs,
-  order: Order,
-  words: LogWords,
-  context: PasteContext,
-): LogsReading & { readonly first: number } {
+function readInOrder(logs: Logs, order: Order, words: LogWords): LogsReading {
   const resolved = logs.map((log) => log.map((entry) => resolve(entry, order, words)));
   const first = firstIndexOf(resolved, words);
-  const notes: string[] = [];
-  noteFirstIndex({ ...context, note: (text) => notes.push(text) }, first);
   const pair = logs.flat().find(isPair);
   const names = order.map((part) => (part === 'command' ? part : words[part]));
   const separator =
@@ -82,7 +74,7 @@ function readInOrder(
     (isGroup(pair.source[0]) ? undefined : (pair.source.find(({ kind }) => kind === 'symbol')?.text ?? '.'));
   const third = pair && (pair.numbers.length > 2 || pair.command !== undefined) ? ['command'] : [];
   const label = pair && (separator ? names.join(separator) : `(${[...names, ...third].join(', ')})`);
-  return { label, logs: resolved.map(cellOf), notes, first };
+  return { label, logs: resolved.map(cellOf), first };
 }
 
 /** The orders worth trying, the most usual first. */
@@ -95,7 +87,7 @@ function ordersFor(logs: Logs): readonly Order[] {
   return isGridForm ? [WITH_COMMAND, INDEX_FIRST] : [INDEX_FIRST, EPOCH_FIRST, WITH_COMMAND];
 }
 
-function readPairs(logs: Logs, words: LogWords, context: PasteContext): readonly LogsReading[] {
+function readPairs(logs: Logs, words: LogWords): readonly LogsReading[] {
   for (const log of logs) {
     const pair = log.find((entry) => isPair(entry) && !isSymbol(entry.source[1], ':'));
     const plain = log.find((entry) => !isPair(entry) && !isGap(entry) && entry.command === undefined);
@@ -108,7 +100,7 @@ function readPairs(logs: Logs, words: LogWords, context: PasteContext): readonly
   const errors: unknown[] = [];
   const readings = ordersFor(logs).flatMap((order) => {
     try {
-      return [{ ...readInOrder(logs, order, words, context), order }];
+      return [{ ...readInOrder(logs, order, words), order }];
     } catch (error) {
       errors.push(error);
       return [];
@@ -141,11 +133,7 @@ function readDigits(logs: Logs, plain: LogsReading, words: LogWords): readonly L
 }
 
 /** `values` holds the tokens of each row's log. The likeliest reading comes first. */
-export function readLogs(
-  values: readonly Tokens[],
-  words: LogWords,
-  context: PasteContext,
-): readonly LogsReading[] {
+export function readLogs(values: readonly Tokens[], words: LogWords): readonly LogsReading[] {
   const isEnclosed = (value: Tokens): boolean =>
     value.length === 1 && isGroup(value[0]) && !isSingleEntryTuple(value[0]!);
   const couldBeTuple = ([group]: Tokens): boolean => group!.items.length > 0 && !group!.items.some(isGroup);
@@ -161,7 +149,7 @@ export function readLogs(
       : value.filter((token) => isGroup(token) && membersOf(token).length > 1).map(({ text }) => text),
   );
   const logs = parse((value) => couldBeTuple(value) && brackets.includes(value[0]!.text));
-  const readings = readPairs(logs, words, context);
+  const readings = readPairs(logs, words);
   if (logs.flat().some(isPair)) return readings;
   const filled = values.filter((_, row) => logs[row]!.length > 0);
   const arePairs =
@@ -176,7 +164,7 @@ export function readLogs(
   if (arePairs)
     return [
       { ...readings[0]!, label: `a list of ${words.epoch}s` },
-      ...readPairs(parse(couldBeTuple), words, context),
+      ...readPairs(parse(couldBeTuple), words),
     ];
   return readDigits(logs, readings[0]!, words);
 }

@@ -100,7 +100,8 @@ test('quotes a misspelled column name', () => {
 test.each([
   ['leader: 1\n(a) 1', 'leader is S1 and (a) is S2.'],
   ['R1: 1\nR0: 1', 'R0 is S1 and R1 is S2.'],
-  ['S1: 1\nS5: 1', 'S5 is S2.'],
+  ['S1: 1\nS5: 1', undefined],
+  ['S11: 1\nS15: 1', 'S11 is S1 and S15 is S2.'],
   ['Server 2: 1\nServer 1: 1', undefined],
   ['1 1\n1', undefined],
 ])('says how the nodes in %j are renamed', (text, renaming) => {
@@ -117,7 +118,7 @@ test.each<[Protocol, string, string, string?]>([
   [paxos, 'S1: (3.1, X) / S2: (3.1, X) / S3: (4.5, X)', ';3.1;X/;3.1;X/;4.5;X'],
   [paxos, 'A1 promised 5 and accepted (3, blue) / A2 promised 5 / A3 nothing', '5;3;blue/5/-'],
   [paxos, 'A1: maxBal=2, maxVBal=1, maxVal=x', '2;1;x'],
-  [paxos, 'S1: p1 a1A p2 / S2: p1 p2 a2B / S3: p2 a2B', '2;1;A/2;2;B/2;2;B', 'read as a history'],
+  [paxos, 'S1: p1 a1A p2 / S2: p1 p2 a2B / S3: p2 a2B', '2;1;A;;p1_a1:A_p2/2;2;B;;p1_p2_a2:B/2;2;B;;p2_a2:B'],
   [raft, 'S1: (1,1) (2,1) (3,2) / S2: (1,1) (2,1) / S3: (1,1)', '1_1_2/1_1/1'],
   [raft, 'S1: (1,1) (1,2) / S2: (1,1) (1,2) / S3: (1,1)', '1_1/1_1/1'],
   [raft, '10 11 12 / S1: 3 / S2: 3 3 4 / S3: 3 3 5', '3/3_3_4/3_3_5', 'your index 10 is now 1'],

@@ -4,7 +4,13 @@
  */
 import type { Protocol } from '../../../../../engine/protocol.ts';
 import { listInWords } from '../../../../../engine/words.ts';
-import { encodeGrid, gridProblem, rowName, sizeProblem } from '../../../../../playback/lab/grid.ts';
+import {
+  encodeGrid,
+  gridProblem,
+  rowName,
+  sizeProblem,
+  sizeRangeOf,
+} from '../../../../../playback/lab/grid.ts';
 import { stateModelOf } from '../../../../../protocols/kit/states/model.ts';
 import { readPaxos } from './acceptors.ts';
 import { noteUnusedFields, type PasteReading } from './cells.ts';
@@ -14,6 +20,7 @@ import { rowsOf } from './rows.ts';
 import { readRaft, readVr } from './servers.ts';
 import type { Row } from './tables.ts';
 import { PasteError } from './tokens.ts';
+import { isPasted, wholeCluster } from './whole-cluster.ts';
 
 export const MAX_PASTE = 10_000;
 
@@ -21,6 +28,8 @@ export const MAX_PASTE = 10_000;
 export interface Paste {
   readonly readings: readonly PasteReading[];
   readonly problem?: string;
+  /** The number of rows up to the last one that was pasted. */
+  readonly extent?: number;
 }
 
 interface Reader {
@@ -43,8 +52,8 @@ function describeRenaming(rows: readonly Row[], nameOf: (row: number) => string)
   return renamed.length === 0 ? [] : [`The lab numbers the rows from 1, so your ${listInWords(renamed)}.`];
 }
 
-/** The protocol must have a state model. */
-export function readPaste(text: string, protocol: Protocol): Paste {
+/** The protocol must have a state model. Each grid has at least `size` rows, which is the size of the cluster. */
+export function readPaste(text: string, protocol: Protocol, size = 0): Paste {
   if (text.length > MAX_PASTE)
     return {
       readings: [],
@@ -58,9 +67,10 @@ export function readPaste(text: string, protocol: Protocol): Paste {
     };
   const { notation, read } = READERS[model.notation]!;
   const notes = new Set<string>();
-  const context: PasteContext = { notation, note: (note) => notes.add(note) };
+  const context: PasteContext = { notation, note: (note) => notes.add(note), unchecked: new Set() };
   try {
-    const rows = rowsOf(text, context);
+    const pasted = rowsOf(text, context);
+    const rows = pasted.length === 0 ? [] : wholeCluster(pasted, size, sizeRangeOf(protocol, model)[1]);
     const problem = sizeProblem(protocol, model, rows.length);
     if (problem !== undefined)
       return { readings: [], problem: [problem, ...[...notes].slice(0, 3)].join(' ') };
@@ -76,8 +86,12 @@ export function readPaste(text: string, protocol: Protocol): Paste {
       .filter(
         ({ grid }, i, list) => list.findIndex((other) => encodeGrid(other.grid) === encodeGrid(grid)) === i,
       )
-      .map((reading) => ({ ...reading, notes: [...notes, ...reading.notes, ...renaming] }));
-    return { readings };
+      .map((reading) => ({
+        ...reading,
+        notes: [...notes, ...reading.notes, ...renaming],
+        unchecked: [...context.unchecked, ...(reading.unchecked ?? [])],
+      }));
+    return { readings, extent: rows.findLastIndex(isPasted) + 1 };
   } catch (error) {
     if (error instanceof PasteError) return { readings: [], problem: error.message };
     throw error;

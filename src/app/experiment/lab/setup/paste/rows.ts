@@ -10,7 +10,6 @@ import {
   headerOf,
   isIndexHeading,
   nodeHeaderOf,
-  noteFirstIndex,
   type Row,
   tableRows,
 } from './tables.ts';
@@ -183,7 +182,7 @@ function freeRows(pasted: readonly Tokens[], context: PasteContext): readonly Ro
                 .some((above) => isLabeled(above) && !isTitle(above) && !isProse(above, notation, true)),
           )
         : undefined;
-    if (first !== undefined) noteFirstIndex(context, first);
+    if (first !== undefined) context.firstIndex = first;
     else if (isTitle(line) || isProse(line, notation, areRowsLabeled))
       noteIgnored(context, trim(line), 'it is not the state of a node');
     else return true;

@@ -8,21 +8,33 @@ import { type PasteContext, noteIgnored, onlyField, tokensOf } from './fields.ts
 import { quote } from './groups.ts';
 import { labelOf } from './labels.ts';
 import { readLogs } from './logs.ts';
+import { firstNumberOf } from './whole-cluster.ts';
 import type { Row } from './tables.ts';
 import { isWord, PasteError } from './tokens.ts';
 
+/** `cellsOf` gets the pasted index of the first entry. */
 function withLogs(
   rows: readonly Row[],
-  cells: readonly (readonly string[])[],
+  cellsOf: (row: number, first: number) => readonly string[],
   words: LogWords,
   context: PasteContext,
 ): readonly PasteReading[] {
   const values = rows.map(({ fields }) => onlyField(fields, 'log', 'unnamed')?.value ?? []);
-  return readLogs(values, words, context).map(({ label, logs, notes }) => ({
-    label,
-    notes,
-    grid: logs.map((log, row) => [log, ...cells[row]!]),
-  }));
+  return readLogs(values, words).map(({ label, logs, first: ownFirst }) => {
+    const first = ownFirst === 1 ? (context.firstIndex ?? 1) : ownFirst;
+    return {
+      label,
+      notes: first === 1 ? [] : [`The lab numbers entries from 1, so your index ${first} is now 1.`],
+      unchecked: first > 1 ? [`the entries before ${words.index} ${first}`] : [],
+      grid: logs.map((log, row) => [log, ...cellsOf(row, first)]),
+    };
+  });
+}
+
+/** The commitIndex is renumbered along with the entries. */
+function commitCell({ fields }: Row, first: number): string {
+  const cell = numberCell(onlyField(fields, 'commitIndex'));
+  return cell && String(Math.max(0, Number(cell) - first + 1));
 }
 
 /** A vote names a server as the paste does, which may not be as the lab does. */
@@ -36,10 +48,10 @@ function voteCell(rows: readonly Row[], row: number, context: PasteContext): str
   const bare = (name: string): string => name.toLowerCase().replace(/[()]|^(?:server|node) /g, '');
   const byName = rows.findIndex(({ label }) => label && bare(label.text) === bare(text));
   const byNumber = /^\p{L}* ?\d+$/u.test(text)
-    ? rows.findIndex(({ label }, i) => (label?.number ?? i + 1) === number)
+    ? rows.findIndex(({ label }, i) => (label?.number ?? i + firstNumberOf(rows)) === number)
     : -1;
   if (byName >= 0 || byNumber >= 0) return serverId(byName >= 0 ? byName : byNumber);
-  noteIgnored(context, tokensOf(field), 'that server has no row');
+  noteIgnored(context, tokensOf(field), 'the cluster has no such server');
   return '';
 }
 
@@ -48,9 +60,8 @@ export function readRaft(rows: readonly Row[], context: PasteContext): readonly 
     numberCell(onlyField(fields, 'epoch')),
     statusCell(fields, ROLES, context),
     voteCell(rows, row, context),
-    numberCell(onlyField(fields, 'commitIndex')),
   ]);
-  return withLogs(rows, cells, RAFT_WORDS, context);
+  return withLogs(rows, (row, first) => [...cells[row]!, commitCell(rows[row]!, first)], RAFT_WORDS, context);
 }
 
 /** The view-number is the last normal view, unless a view change is in progress. */
@@ -67,7 +78,7 @@ function lastNormalCell({ fields }: Row, context: PasteContext): string {
 
 export function readVr(rows: readonly Row[], context: PasteContext): readonly PasteReading[] {
   const cells = rows.map((row) => [lastNormalCell(row, context), statusCell(row.fields, [], context)]);
-  const readings = withLogs(rows, cells, VR_WORDS, context);
+  const readings = withLogs(rows, (row) => cells[row]!, VR_WORDS, context);
   const mismatchIn = ({ grid }: PasteReading): PasteError | undefined =>
     rows.flatMap(({ fields }, row) => {
       const field = onlyField(fields, 'opNumber');

@@ -120,11 +120,9 @@ export function headerOf(line: Tokens, notation: Notation): Header | undefined {
 export const areIndexes = (tokens: Tokens): boolean =>
   tokens.every(({ kind, text }, i) => kind === 'number' && Number(text) === Number(tokens[0]!.text) + i);
 
-export function noteFirstIndex({ note }: PasteContext, first: number): void {
-  if (first !== 1)
-    note(
-      `The lab numbers entries from 1, so your index ${first} is now 1.${first > 1 ? ' Earlier entries are left out.' : ''}`,
-    );
+function setFirstIndex(context: PasteContext, index: PasteToken): void {
+  if (context.notation.list === 'log') context.firstIndex = Number(index.text);
+  else noteIgnored(context, [index], 'only the entries of a log are numbered');
 }
 
 /** Joins cells that hold one entry each into a log. */
@@ -209,7 +207,7 @@ function tableRow(line: Tokens, header: Header, context: PasteContext): Row {
 
 export function tableRows(header: Header, body: readonly Tokens[], context: PasteContext): readonly Row[] {
   const first = header.headings.find(({ holds }) => holds === 'entry');
-  if (first) noteFirstIndex(context, Number(first.words.at(-1)!.text));
+  if (first) setFirstIndex(context, first.words.at(-1)!);
   for (const { words, holds } of header.headings)
     if (holds === 'unknown') noteIgnored(context, words, 'the grid has no such column');
     else noteIgnored(context, words.filter(isGroup), 'it is a remark in a heading');
@@ -275,7 +273,7 @@ export function columnRows(
   const indexes = entries.map(({ heading }) => heading.words.at(-1)!);
   if (!areIndexes(indexes))
     throw new PasteError(indexes[0]!, 'The indexes must be consecutive, because a log has no gaps.');
-  if (indexes[0]) noteFirstIndex(context, Number(indexes[0].text));
+  if (indexes[0]) setFirstIndex(context, indexes[0]);
   return nodes.map((node, i) => ({
     label: labelOf(node, 'node'),
     fields: [
