@@ -28,8 +28,8 @@ export type Action =
   | { readonly kind: 'disk'; readonly node: NodeId; readonly syncs: boolean }
   /** Messages that are sent on these one-way links take `by` ms longer than on the others. */
   | { readonly kind: 'slow'; readonly links: readonly Link[]; readonly by: number }
-  /** Blocks these one-way links. */
-  | { readonly kind: 'cut'; readonly links: readonly Link[] }
+  /** Blocks these one-way links. A message that is past the middle of its link still arrives, unless the cut `stopsAll`. */
+  | { readonly kind: 'cut'; readonly links: readonly Link[]; readonly stopsAll?: true }
   /** Restores these links, or all links if none are given, whether they are cut or slow. */
   | { readonly kind: 'heal'; readonly links?: readonly Link[] }
   /** A rule switch is turned off or on again, at one node or else at all. */
@@ -59,6 +59,10 @@ export type Action =
 
 /** A one-way link. */
 export type Link = readonly [from: NodeId, to: NodeId];
+
+/** An action as it is taken by hand. Messages then wait instead of traveling, so none has got past a cut. */
+export const byHand = (action: Action): Action =>
+  action.kind === 'cut' ? { ...action, stopsAll: true } : action;
 
 /** Both directions of every link between two groups: what a partition cuts. */
 export function linksBetween(left: readonly NodeId[], right: readonly NodeId[]): readonly Link[] {

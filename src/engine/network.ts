@@ -61,15 +61,21 @@ export function endsBefore(a: Message, b: Message): boolean {
   return a.endsAt < b.endsAt || (a.endsAt === b.endsAt && a.id < b.id);
 }
 
-/** Applies new cuts: a message that has not passed the midpoint of a cut link is lost there. */
-export function applyCuts(world: World, cuts: readonly number[], now: number): readonly Message[] {
+/** Applies new cuts: a message that has not passed the midpoint of a cut link is lost there. On the `stopped` links, every message is. */
+export function applyCuts(
+  world: World,
+  cuts: readonly number[],
+  stopped: readonly Link[],
+): readonly Message[] {
   const { index } = world.setup.cluster;
   const result: Message[] = [];
   for (const message of world.inFlight) {
     const severed =
       message.lost === '' && (cuts[index.get(message.from)!]! & (1 << index.get(message.to)!)) !== 0;
     const middle = (message.sentAt + message.endsAt) / 2;
-    enqueue(result, severed && now <= middle ? { ...message, endsAt: middle, lost: 'cut' } : message);
+    const isCaught =
+      world.now <= middle || stopped.some(([from, to]) => from === message.from && to === message.to);
+    enqueue(result, severed && isCaught ? { ...message, endsAt: middle, lost: 'cut' } : message);
   }
   return result;
 }

@@ -101,7 +101,8 @@ export function perform(protocol: Protocol, before: World, action: Action, at = 
       return withoutFirings({ ...world, network: withSlowLinks(world, action.links, action.by) });
     case 'cut': {
       const cuts = changedLinks(world, action.links, (bits, bit) => bits | bit);
-      return withoutFirings({ ...world, cuts, inFlight: applyCuts(world, cuts, world.now) });
+      const inFlight = applyCuts(world, cuts, action.stopsAll ? action.links : []);
+      return withoutFirings({ ...world, cuts, inFlight });
     }
     case 'heal':
       return withoutFirings({

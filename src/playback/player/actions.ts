@@ -1,5 +1,5 @@
 /** Adds the reader's actions to a position. They apply to the moments on screen, before anything that is due. */
-import type { Action } from '../../engine/action.ts';
+import { type Action, byHand } from '../../engine/action.ts';
 import { mayHappen } from '../../engine/enabled.ts';
 import { ifPossible } from '../../engine/impossible.ts';
 import type { Protocol } from '../../engine/protocol.ts';
@@ -25,6 +25,8 @@ export interface ActionRules {
   readonly aftermath?: (action: Action) => Aftermath;
   /** Whether an action in one run of a comparison is repeated in the other. By default it is. */
   readonly isMirrored?: () => boolean;
+  /** What the other run does along with this action, if that is already decided. */
+  readonly counterpartOf?: (action: Action) => Action | undefined;
 }
 
 interface ShownRun {
@@ -73,13 +75,14 @@ export function withActions(
       (why) => (notice = prefix + sentence(why)),
     );
 
-  for (const action of actions) {
+  for (const action of isManual ? actions.map(byHand) : actions) {
     const { protocol, moment } = drafts[side];
     const isMidRound = isManual && action.kind === 'fire' && !mayHappen(protocol, moment.world, action);
     if (isMidRound) return { notice: ROUND_NOT_OVER };
     if (!add(side, action)) return { notice };
     const other = rules.isMirrored?.() === false ? undefined : drafts[1 - side];
-    const copy = other && mirrored(action, moment.world, other.moment.world);
+    const copy =
+      rules.counterpartOf?.(action) ?? (other && mirrored(action, moment.world, other.moment.world));
     if (copy) add(1 - side, copy, 'That action was not possible in the other run. ');
   }
 

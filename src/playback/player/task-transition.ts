@@ -3,6 +3,7 @@ import type { OpenChallenge } from '../../course/lesson/task/challenge.ts';
 import { plain } from '../../course/lesson/lesson.ts';
 import { allows, canSettle, isSameMove, makeMove, type Move } from '../../course/lesson/task/moves.ts';
 import { attemptStatus } from '../../course/lesson/task/task.ts';
+import { byHand } from '../../engine/action.ts';
 import { mayHappen } from '../../engine/enabled.ts';
 import { findInFlight } from '../../engine/world.ts';
 import { ifPossible } from '../../engine/impossible.ts';
@@ -161,7 +162,7 @@ export function taskTransition(taskState: TaskState, intent: Intent): PlayerTran
   const { challenge, at, run } = taskState;
   switch (intent.kind) {
     case 'act':
-      return withMoves(taskState, intent.actions);
+      return withMoves(taskState, intent.actions.map(byHand));
     case 'settle':
       return withMoves(taskState, [{ kind: 'settle' }]);
     case 'show-attack':

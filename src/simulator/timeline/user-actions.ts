@@ -22,6 +22,9 @@ export interface UserAction {
 /** Replaces the word `command` for a command of the workload. */
 const WORKLOAD_WORD = 'auto';
 
+/** Precedes the links of a cut that stops all messages on them. */
+const STOPS_ALL = 'all';
+
 /** The user actions on a branch after moment `from`. */
 export function userActionsOf(branch: Branch, from = 0): readonly UserAction[] {
   const userActions: UserAction[] = [];
@@ -61,7 +64,7 @@ function wordsOf(cluster: Cluster, action: Action): readonly (string | number)[]
     case 'slow':
       return [action.kind, action.by, ...action.links.map(linkText)];
     case 'cut':
-      return [action.kind, ...action.links.map(linkText)];
+      return [action.kind, ...(action.stopsAll ? [STOPS_ALL] : []), ...action.links.map(linkText)];
     case 'heal':
       return [action.kind, ...(action.links ?? []).map(linkText)];
     case 'switch':
@@ -225,7 +228,9 @@ function actionFrom(cluster: Cluster, kind: string, words: readonly string[]): A
     case 'slow':
       return { kind, links: words.slice(1).map((word) => linkFrom(cluster, word)), by: time(a) };
     case 'cut':
-      return { kind, links: words.map((word) => linkFrom(cluster, word)) };
+      return a === STOPS_ALL
+        ? { kind, links: words.slice(1).map((word) => linkFrom(cluster, word)), stopsAll: true }
+        : { kind, links: words.map((word) => linkFrom(cluster, word)) };
     case 'heal':
       return words.length === 0 ? { kind } : { kind, links: words.map((word) => linkFrom(cluster, word)) };
     case 'switch':

@@ -1,4 +1,5 @@
 /** The rules of a task, independent of the interface: setup, goals and the reference solution. */
+import { byHand } from '../../../engine/action.ts';
 import { act, forkRun, latest, type Run } from '../../../simulator/drivers/run.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { messageOf } from '../../../engine/words.ts';
@@ -208,7 +209,7 @@ export function movesFor(
     const actions = scripted.branch.moments
       .slice(from + 1)
       .filter((moment) => !deliversRoutine(board, moment))
-      .flatMap(({ action }) => action ?? []);
+      .flatMap(({ action }) => (action ? byHand(action) : []));
     for (const move of said.text === 'settle' ? [{ kind: 'settle' } as const] : actions) {
       solution.push({ in: latest(run).world, move });
       try {
