@@ -24,6 +24,8 @@ export interface RuleSwitch {
   readonly breaks: readonly string[];
   /** Why progress can stop without the rule. The model checker quotes it beside a stall that the switch causes. */
   readonly stalls?: string;
+  /** Why turning it off changes nothing in this cluster, if so. */
+  readonly noEffect?: (world: World) => string | undefined;
 }
 
 /** What a lesson calls its protocol while all of these switches are off, or these options weaken it. */

@@ -1,5 +1,7 @@
 /** Switches that disable parts of Multi-Paxos. */
 import type { RuleSwitch } from '../../engine/protocol.ts';
+import { nodesOf } from '../../engine/world.ts';
+import { halfIsMajority } from '../kit/half-quorum.ts';
 
 export const switches: Readonly<Record<string, RuleSwitch>> = {
   'PSW-NOOP': {
@@ -43,6 +45,7 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'Half of the servers count as a quorum.',
     rules: ['MP.3', 'LR.2'],
     breaks: ['P2c', 'X3', 'X7'],
+    noEffect: (world) => halfIsMajority([nodesOf(world, 'server').length]),
   },
   'PSW-LARGEST': {
     says: 'A new leader adopts the value of the lowest ballot reported.',

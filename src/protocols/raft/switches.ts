@@ -1,5 +1,9 @@
 /** Switches that disable parts of Raft. */
 import type { RuleSwitch } from '../../engine/protocol.ts';
+import { nodesOf } from '../../engine/world.ts';
+import { halfIsMajority } from '../kit/half-quorum.ts';
+import { setsOf } from './configuration.ts';
+import type { ServerState } from './state.ts';
 
 export const switches: Readonly<Record<string, RuleSwitch>> = {
   'SW-VOTE1': {
@@ -58,6 +62,12 @@ export const switches: Readonly<Record<string, RuleSwitch>> = {
     says: 'Half of the servers count as a quorum.',
     rules: ['SRV.C2w', 'SRV.L4'],
     breaks: ['I1'],
+    noEffect: (world) =>
+      halfIsMajority(
+        nodesOf(world, 'server')
+          .flatMap(({ state }) => setsOf((state as ServerState).members).map(({ length }) => length))
+          .filter((size) => size > 0),
+      ),
   },
   'SW-DEDUP': { says: 'A duplicate request is executed again.', rules: ['SRV.A1'], breaks: ['I12'] },
   'SW-SESSION': {

@@ -37,6 +37,16 @@ const pbft = (nodes: string): string =>
 it.each([
   ['the real protocol', LABELS, '', []],
   ['a rule without a label', 'id: a', OFF, ['Weakened protocol: A server can vote more than once per term.']],
+  ...['raft SW-QUORUM', 'multi-paxos PSW-MAJ'].flatMap((pair): [string, string, string, string[]][] => {
+    const [protocol, rule] = pair.split(' ');
+    const head = (nodes: string): string => `protocol: ${protocol}\ncluster: { nodes: [${nodes}] }`;
+    const [off, says] = [`=> switch off ${rule}\n`, 'Half of the servers count as a quorum.'];
+    const why = 'Half of 3 rounds up to a majority. Try an even number of servers.';
+    return [
+      [`half of three in ${protocol}`, head('S1, S2, S3'), off, [`No effect: ${says} ${why}`]],
+      [`half of four in ${protocol}`, head('S1, S2, S3, S4'), off, [`Weakened protocol: ${says}`]],
+    ];
+  }),
   ['a hidden rule', 'hide: [SW-VOTE1]', OFF, ['Weakened protocol']],
   ['an open question', 'id: a', OFF + figure('S1') + QUESTION, ['Weakened protocol']],
   ['one node', LABELS, '=> switch off SW-VOTE1 at S2', ['Many votes at S2']],

@@ -22,14 +22,16 @@ function noteOnState(protocol: Protocol, world: World, isBrief: boolean): string
         here.map(({ id }) => id),
       );
       const rest = here.filter(({ id }) => !labels.some(({ ids }) => ids.includes(id)));
-      const details = rest
+      const told = rest
         .filter(({ id }) => !isBrief && !protocol.viewModel.hidden?.includes(id))
-        .map(({ says }) => says)
-        .join(' ');
+        .map(({ id, says }) => ({ says, noEffect: protocol.switches[id]?.noEffect?.(world) }));
+      const details = told.flatMap(({ says, noEffect }) => (noEffect ? [says, noEffect] : says)).join(' ');
+      const title =
+        told.filter(({ noEffect }) => noEffect).length === rest.length ? 'No effect' : 'Weakened protocol';
       const where = place && ` at ${listInWords(here[0]!.at)}`;
       return [
         ...labels.map(({ text }) => text + where),
-        ...(rest.length > 0 ? [`Weakened protocol${where}${details && `: ${details}`}`] : []),
+        ...(rest.length > 0 ? [`${title}${where}${details && `: ${details}`}`] : []),
       ];
     })
     .join(SEPARATOR);
