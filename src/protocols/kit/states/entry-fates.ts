@@ -4,13 +4,16 @@ import { majorityOf, type StateAnswer, type StateQuestion, rowsWhere, type Situa
 import type { WitnessRecorder } from './witness.ts';
 import type { World } from '../../../engine/world.ts';
 
-/** Longer logs would make the runs too long for a link. */
-const MAX_ENTRIES = 40;
+/** A new leader repairs each of these entries with messages of its own, and a link must hold that run. */
+const MAX_UNSHARED = 40;
 
-export const tooLongToAsk = (rows: readonly LogRow[]): string | undefined =>
-  rows.some(({ log }) => log.length > MAX_ENTRIES)
-    ? `Questions cover logs of at most ${MAX_ENTRIES} entries.`
+export function tooLongToAsk(rows: readonly LogRow[]): string | undefined {
+  const [longest = []] = rows.map(({ log }) => log).sort((a, b) => b.length - a.length);
+  const shared = longest.findIndex(({ epoch }, i) => rows.some(({ log }) => log[i]?.epoch !== epoch));
+  return shared >= 0 && longest.length - shared > MAX_UNSHARED
+    ? `Questions cover logs that differ in at most their last ${MAX_UNSHARED} entries, and these differ in ${longest.length - shared}. Let the servers that are behind catch up, or go back to an earlier moment.`
     : undefined;
+}
 
 interface LeaderChanges {
   readonly words: LogWords;

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { playLines } from '../../../../../tools/testing/scenes.ts';
 import { faultRatesOf, randomWalk } from '../../../../simulator/drivers/random-walk.ts';
-import { act, after, latest } from '../../../../simulator/drivers/run.ts';
+import { act, after, latest, startRun } from '../../../../simulator/drivers/run.ts';
 import { setupOf } from '../../../../simulator/drivers/setup.ts';
 import type { Action, Link } from '../../../../engine/action.ts';
 import type { Protocol } from '../../../../engine/protocol.ts';
@@ -164,4 +165,27 @@ describe.each([raft, vr, paxos] as readonly Protocol[])('in random states of $id
       }
     expect(runs).toBeGreaterThan(30);
   });
+});
+
+test.each([
+  [raft, ['elect S1', 'settle'], 'S1'],
+  [vr, [], 'C1'],
+] as const)('long logs get answers, unless they differ in too many entries (%#)', (protocol, start, node) => {
+  const run = startRun(protocol, setupOf(protocol, { nodes: { server: 3, client: 1 }, held: true }));
+  function write(first: number, last: number): void {
+    for (let i = first; i <= last; i++) {
+      act(run, { kind: 'command', node, command: `X=${i}` });
+      playLines(run, ['settle']);
+    }
+  }
+  playLines(run, start);
+  write(1, 45);
+  playLines(run, ['crash S3']);
+  write(46, 47);
+  const answers = ask(protocol, latest(run), RESTART).flatMap((question) => question.answers);
+  expect(answers.map(({ verdict }) => verdict)).toEqual(expect.arrayContaining(['yes', 'committed']));
+  expect(answers.map(({ verdict }) => verdict)).not.toContain('no run found');
+
+  write(48, 86);
+  expect(ask(protocol, latest(run), NO_REPAIRS)).toContain('differ in at most their last 40 entries');
 });
