@@ -159,3 +159,10 @@ test('a presentation has the same moves', async ({ page }) => {
   await clicksFor(page, 'Propose cat: P1', 'Deliver P1’s Prepare to A1, A2 and A3', DELIVER, /P1 to A1/);
   await expect(node(page, 'A1')).toHaveAccessibleName(/cat/);
 });
+
+test('by hand, pointing at a server in the logs offers its links', async ({ open: page }) => {
+  await openLab(page, 'raft/three?at=30&mode=by-hand&rev=6');
+  await settled(page);
+  await node(page, 'S1').hover();
+  await expect(page.locator('.network-logs [data-link="S1 S3"]')).toHaveCount(1);
+});

@@ -98,3 +98,14 @@ test.describe('on a phone', () => {
       await expectAboveBar(page, page.locator('.figure-main [data-node]').last());
     });
 });
+
+test('on a low screen, the inspector shows all of a leader’s variables beside the live line', async ({
+  open: page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openLab(page, 'raft/five?at=60&rev=6');
+  await settled(page);
+  await page.keyboard.press('i');
+  await expect(page.locator('.lab-variables').getByText(/ms left/)).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.lab-algorithm').getByText('if success:')).toBeInViewport();
+});

@@ -30,6 +30,8 @@ export interface ColumnRequest {
 
 /** The width of a column: with only its term, at least, as usual on a phone and elsewhere, at most, and for a long text. */
 const PITCH = { term: 20, least: 30, narrow: 44, usual: 52, most: 84, longest: 130 };
+/** The widths to which the columns narrow in free play. */
+const NARROWER = [36, PITCH.least, PITCH.term];
 /** The width of a fold, in tall rows and in low ones. */
 const FOLD = { tall: 34, low: 24 };
 const SNAPSHOT = 52;
@@ -143,14 +145,13 @@ export function columnsOf({
 
   // A step shows all of its entries if they fit at all. Where terms differ, they alone can tell entries apart.
   const end = Math.max(Math.max(last, reach ?? 0) || FEWEST, floor);
-  if (reach !== undefined && end - floor < MOST) {
-    const all = range(floor, end);
-    const hasTerms =
-      !logs.some(({ bySlot }) => bySlot) &&
-      new Set(logs.flatMap((log) => all.flatMap((i) => cellAt(log, i)?.epoch ?? []))).size > 2;
-    for (let pitch = PITCH.most; pitch >= (hasTerms ? PITCH.term : PITCH.least); pitch--)
+  const all = end - floor < MOST ? range(floor, end) : undefined;
+  const hasTerms = (): boolean =>
+    !logs.some(({ bySlot }) => bySlot) &&
+    new Set(logs.flatMap((log) => all!.flatMap((i) => cellAt(log, i)?.epoch ?? []))).size > 2;
+  if (reach !== undefined && all)
+    for (const pitch of range(hasTerms() ? PITCH.term : PITCH.least, PITCH.most).toReversed())
       if (fits(spansOf(all, pitch))) return placed(spansOf(all, pitch), left);
-  }
 
   const usual =
     reach === undefined && room >= 5 * PITCH.usual
@@ -159,7 +160,14 @@ export function columnsOf({
         ? PITCH.narrow
         : PITCH.least + (isLow ? 0 : 6);
   // The last entry shares the room with at least what stands for the earlier ones.
-  const pitch = Math.floor(room / Math.max(last > 1 ? 2 : 1, Math.floor(room / usual)));
+  const wide = Math.floor(room / Math.max(last > 1 ? 2 : 1, Math.floor(room / usual)));
+  // In free play the columns narrow in a few steps before any is folded. Only a conflict is worth hiding the commands.
+  const fitting = (): number | undefined => {
+    if (reach !== undefined || !all || last < FEWEST || fits(spansOf(all, wide))) return undefined;
+    const least = firstDisagreement(logs, last, true) !== undefined && hasTerms() ? PITCH.term : PITCH.least;
+    return NARROWER.find((one) => one >= least && fits(spansOf(all, one)));
+  };
+  const pitch = fitting() ?? wide;
   let shown: readonly number[] = [Math.max(last, floor)];
   const add = (indexes: readonly number[]): boolean => {
     if (!fits(spansOf([...shown, ...indexes], pitch))) return false;

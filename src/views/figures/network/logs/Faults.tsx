@@ -75,7 +75,7 @@ export function Faults(props: Props): ReactElement {
   const { invited } = useMarks();
   const selected = selection?.kind === 'link' ? [selection.from, selection.to] : [];
   // While a question or a move waits, the pointer is on its way to a node.
-  const offersLinks = onPartition !== undefined && !props.pickable && !invited && !props.isManual;
+  const offersLinks = onPartition !== undefined && !props.pickable && !invited;
   const offered = useOfferedLinks(root, offersLinks);
   const links = linksOf(world, layout, selected.length > 0 ? selected : offered);
   const rows: Rows = { ids: ring, edges: heights.edges, span: [0, right], sides: groups };

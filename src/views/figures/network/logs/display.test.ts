@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { playLines } from '../../../../../tools/testing/scenes.ts';
 import { raft } from '../../../../protocols/raft/raft.ts';
-import { latest, startRun } from '../../../../simulator/drivers/run.ts';
+import { act, latest, startRun } from '../../../../simulator/drivers/run.ts';
 import { setupOf } from '../../../../simulator/drivers/setup.ts';
 import { emptySubject } from '../../../../simulator/timeline/subject.ts';
 import { annotationsOf } from '../../../shared/arrows/annotations.ts';
@@ -103,6 +103,19 @@ it('moves no entry for most appends to a long log', () => {
   const run = after(writes(1, 30));
   const lefts = run.branch.moments.map((moment) => unfolded(run.show(LAPTOP, { moment }))[0]);
   expect(new Set(lefts).size).toBeLessThan(16);
+});
+
+it('narrows the columns before it folds any, so that Figure 7 is whole', () => {
+  const run = startRun(raft, setupOf(raft, { nodes: { server: 7, client: 1 }, held: true }));
+  const logs = ['1114455666', '111445566', '1114', '11144556666', '111445566677', '1114444', '11122233333'];
+  for (const [i, log] of logs.entries()) {
+    const entries = Array.from(log, (term) => `${term}:x`).join(' ');
+    act(run, { kind: 'given', node: `S${i + 1}`, text: `follower term 7 : ${entries}` });
+  }
+  const source = { moment: latest(run), branch: run.branch, facts: raft.facts, viewModel: raft.viewModel };
+  const display = logsDisplay({ ...source, size: LAPTOP, marks: NO_MARKS });
+  expect(unfolded(display).slice(0, 12)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
+  expect(display.right).toBeLessThanOrEqual(LAPTOP.width);
 });
 
 it('unfolds earlier entries on request, and keeps the end in sight', () => {
