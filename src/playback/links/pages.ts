@@ -47,8 +47,28 @@ const withPath = page<{ readonly path: readonly string[] }>({
 const unlessEmpty = (step: string | undefined): string | undefined => (step === '' ? undefined : step);
 const unlessZero = (number: number | undefined): number | undefined => (number === 0 ? undefined : number);
 
+/** What a figure shows, where the reader has chosen it. */
+export interface ViewRoute {
+  readonly picture?: string | undefined;
+  /** The panel below the picture, or `none`. */
+  readonly panel?: string | undefined;
+}
+
+const viewIn = ({ query, decoded }: Address, prefix = ''): ViewRoute => ({
+  ...(query.has(`${prefix}picture`) && { picture: decoded(`${prefix}picture`) }),
+  ...(query.has(`${prefix}panel`) && { panel: decoded(`${prefix}panel`) }),
+});
+
+const viewQuery = (
+  { picture = '', panel = '' }: ViewRoute,
+  prefix = '',
+): Readonly<Record<string, string>> => ({
+  [`${prefix}picture`]: encodeURIComponent(picture),
+  [`${prefix}panel`]: encodeURIComponent(panel),
+});
+
 /** One of two runs. */
-export interface SideRoute {
+export interface SideRoute extends ViewRoute {
   readonly protocol: string;
   readonly scenario: string;
   readonly options: string;
@@ -229,40 +249,67 @@ export const PAGES = {
     query: ({ stopNumber }) => ({ beat: unlessZero(stopNumber) }),
   }),
 
-  lab: page<{
-    readonly protocol: string;
-    readonly scenario: string;
-    readonly seed?: number | undefined;
-    readonly options: string;
-    readonly userActions: string;
-    /** The moment to show; undefined for the last. */
-    readonly at?: number | undefined;
-    /** The id of a question about that moment; see `explanation/answers/questions.ts`. */
-    readonly why?: string | undefined;
-    /** The tool to open: `find` for the model checker, `adversary`, `setup` or `ask`; or `paused` or `by-hand`. Empty for none. */
-    readonly mode?: string;
-    /** `on` or `off`. By default, only a lab that opens running has a workload. */
-    readonly workload?: string | undefined;
-    /** The adversary's goal; empty for none. */
-    readonly goal?: string;
-    /** The revision that the link was made with; see `compat/revision.ts`. */
-    readonly rev?: string | undefined;
-  }>({
-    read: ({ path: [protocol = 'raft', scenario = ''], query, text, decoded, number }) => ({
-      protocol,
-      scenario,
-      seed: number('seed'),
-      options: decoded('o'),
-      userActions: text('do'),
-      at: number('at'),
-      ...(query.has('why') && { why: decoded('why') }),
-      mode: text('mode'),
-      goal: decoded('goal'),
-      workload: query.get('workload'),
-      rev: query.get('rev'),
-    }),
+  lab: page<
+    ViewRoute & {
+      readonly protocol: string;
+      readonly scenario: string;
+      readonly seed?: number | undefined;
+      readonly options: string;
+      readonly userActions: string;
+      /** The moment to show; undefined for the last. */
+      readonly at?: number | undefined;
+      /** The id of a question about that moment; see `explanation/answers/questions.ts`. */
+      readonly why?: string | undefined;
+      /** The tool to open: `find` for the model checker, `adversary`, `setup` or `ask`; or `paused` or `by-hand`. Empty for none. */
+      readonly mode?: string;
+      /** `on` or `off`. By default, only a lab that opens running has a workload. */
+      readonly workload?: string | undefined;
+      /** The adversary's goal; empty for none. */
+      readonly goal?: string;
+      /** The side column, if it is not the usual one: `events`, `ask`, or `inspector.S2` with the inspected node. */
+      readonly column?: string | undefined;
+      /** The revision that the link was made with; see `compat/revision.ts`. */
+      readonly rev?: string | undefined;
+    }
+  >({
+    read(address) {
+      const {
+        path: [protocol = 'raft', scenario = ''],
+        query,
+        text,
+        decoded,
+        number,
+      } = address;
+      return {
+        protocol,
+        scenario,
+        seed: number('seed'),
+        options: decoded('o'),
+        userActions: text('do'),
+        at: number('at'),
+        ...(query.has('why') && { why: decoded('why') }),
+        mode: text('mode'),
+        goal: decoded('goal'),
+        workload: query.get('workload'),
+        ...viewIn(address),
+        ...(query.has('column') && { column: decoded('column') }),
+        rev: query.get('rev'),
+      };
+    },
     path: ({ protocol, scenario }) => [protocol, scenario],
-    query: ({ seed, options, userActions, at, mode = '', goal = '', workload, rev, why = '' }) => ({
+    query: ({
+      seed,
+      options,
+      userActions,
+      at,
+      mode = '',
+      goal = '',
+      workload,
+      rev,
+      why = '',
+      column = '',
+      ...view
+    }) => ({
       seed,
       o: encodeURIComponent(options),
       do: userActions,
@@ -271,6 +318,8 @@ export const PAGES = {
       mode: encodeURIComponent(mode),
       goal: encodeURIComponent(goal),
       workload,
+      ...viewQuery(view),
+      column: encodeURIComponent(column),
       rev: rev ?? (userActions || at ? ENGINE_REVISION : undefined),
     }),
   }),
@@ -284,13 +333,17 @@ export const PAGES = {
     readonly seed?: number | undefined;
     /** The playhead in virtual microseconds; undefined for the end. */
     readonly at?: number | undefined;
+    /** `on` if both runs get automatic requests. */
+    readonly workload?: string | undefined;
   }>({
-    read({ path, query, text, decoded, number }) {
+    read(address) {
+      const { path, query, text, decoded, number } = address;
       const side = ([protocol = 'raft', scenario = '']: readonly string[], prefix: string): SideRoute => ({
         protocol,
         scenario,
         options: decoded(`${prefix}o`),
         userActions: text(`${prefix}do`),
+        ...viewIn(address, prefix),
       });
       return {
         left: side(path, ''),
@@ -298,16 +351,20 @@ export const PAGES = {
         rev: query.get('rev'),
         seed: number('seed'),
         at: number('at'),
+        ...(query.has('workload') && { workload: text('workload') }),
       };
     },
     path: ({ left, right }) => [left.protocol, left.scenario, right.protocol, right.scenario],
-    query: ({ left, right, seed, at, rev }) => ({
+    query: ({ left, right, seed, at, workload, rev }) => ({
       seed,
       o: encodeURIComponent(left.options),
       do: left.userActions,
       vo: encodeURIComponent(right.options),
       vdo: right.userActions,
       at,
+      workload,
+      ...viewQuery(left),
+      ...viewQuery(right, 'v'),
       rev: rev ?? (left.userActions || right.userActions || at ? ENGINE_REVISION : undefined),
     }),
   }),

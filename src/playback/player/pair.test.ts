@@ -4,6 +4,7 @@ import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Action } from '../../engine/action.ts';
 import { raft } from '../../protocols/raft/raft.ts';
 import { type FakeTime, fakeTime } from '../../../tools/testing/fake-time.ts';
+import { issuedCommands } from '../lab/commands.ts';
 import { mirrored } from './mirror.ts';
 import { createPair, type Pair } from './pair.ts';
 
@@ -90,6 +91,29 @@ describe('two runs under one playhead', () => {
     pair.left.act({ kind: 'switch', rule: 'SW-VOTE1', on: false });
     expect(both(pair, (player) => player.run().branch.forked !== undefined)).toEqual([true, true]);
     expect(both(pair, (player) => player.moment().world.off.length)).toEqual([1, 0]);
+  });
+
+  it('both get automatic requests, until those are stopped', () => {
+    const pair = createPair(runOf(3), runOf(5));
+    const issued = () => both(pair, (player) => issuedCommands(player.run().branch).byWorkload);
+    pair.setWorkload(true);
+    pair.left.play();
+    time.pass(20_000);
+    const counts = issued();
+    expect(Math.min(...counts)).toBeGreaterThan(1);
+    pair.setWorkload(false);
+    time.pass(10_000);
+    expect(issued()).toEqual(counts);
+  });
+
+  it('both get a request as one action, even while faults are not mirrored', () => {
+    const pair = createPair(runOf(3), runOf(5));
+    const kinds = () => both(pair, (player) => player.moment().action?.kind);
+    pair.setMirror(false);
+    expect(pair.sendRequest()).toBe(true);
+    expect(kinds()).toEqual(['command', 'command']);
+    pair.left.undo();
+    expect(kinds()).toEqual([undefined, undefined]);
   });
 
   it('keep playing while either side has pending events', () => {

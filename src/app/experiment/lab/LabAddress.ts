@@ -9,12 +9,14 @@ import { writeRoute } from '../../../playback/links/route.ts';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
 import { SETTLING_MS } from '../../../views/ui/Settled.tsx';
 import type { LabRoute } from './open-lab.ts';
+import type { LabPanels } from './useLabPanels.ts';
 
 interface LabAddressProps {
   readonly player: Player;
   readonly labStart: LabStart;
   readonly mode: string;
   readonly goal: string;
+  readonly shown: LabPanels['shown'];
 }
 
 /** The run up to the moment on screen. */
@@ -28,9 +30,9 @@ export const momentRoute = (player: Player, { start, ...setup }: LabStart): LabR
 
 /**
  * During playback the URL would change many times a second, so it is written only while paused and after an action
- * of the user. Until then it names the run from its start. It is a component so that a seek rerenders nothing else.
+ * or a choice of the user. Until then it names the run from its start. It is a component so that a seek rerenders nothing else.
  */
-export function LabAddress({ player, labStart, mode, goal }: LabAddressProps): null {
+export function LabAddress({ player, labStart, mode, goal, shown }: LabAddressProps): null {
   const { playing, index, version, moment, workload, why } = usePlayer(player, Infinity);
   const [actions, countAction] = useReducer((count: number) => count + 1, 0);
   useEffect(
@@ -46,20 +48,27 @@ export function LabAddress({ player, labStart, mode, goal }: LabAddressProps): n
     readonly store: Player['store'];
     readonly pausedAt: number | undefined;
     readonly length: number;
+    readonly shown: LabPanels['shown'];
   }>(undefined);
   useEffect(() => {
     // The lab may have started since this render.
     const state = player.store.getState();
     const isFresh = state.playing && written.current?.store !== player.store;
-    if (state.playing && written.current?.actions === actions && !isFresh) return undefined;
     const last = written.current;
+    if (state.playing && last?.actions === actions && last.shown === shown && !isFresh) return undefined;
     const { length } = player.run().branch.moments;
     const isSeek =
       !state.playing &&
       last?.actions === actions &&
       last.length === length &&
       (last.pausedAt ?? index) !== index;
-    written.current = { actions, store: player.store, length, pausedAt: state.playing ? undefined : index };
+    written.current = {
+      actions,
+      store: player.store,
+      length,
+      shown,
+      pausedAt: state.playing ? undefined : index,
+    };
     return keepAddress(
       writeRoute({
         ...momentRoute(player, labStart),
@@ -67,6 +76,7 @@ export function LabAddress({ player, labStart, mode, goal }: LabAddressProps): n
         why,
         mode: mode || (player.position().time === 'paused' ? 'paused' : ''),
         goal,
+        ...shown,
         // A link to a moment has no workload unless it says so, and a lab that opens running has one.
         workload:
           isFresh === (workload !== undefined) || !workloadOf(player.protocol)
@@ -77,6 +87,6 @@ export function LabAddress({ player, labStart, mode, goal }: LabAddressProps): n
       }),
       isSeek ? SETTLING_MS : 0,
     );
-  }, [player, labStart, mode, goal, playing, index, version, moment, workload, why, actions]);
+  }, [player, labStart, mode, goal, shown, playing, index, version, moment, workload, why, actions]);
   return null;
 }

@@ -20,7 +20,7 @@ interface LabPresentationProps {
   readonly start: number;
   /** The sentence until something happens. */
   readonly title: string;
-  readonly figure: Pick<RunFigureProps, 'view' | 'selection' | 'onSelect'>;
+  readonly figure: Pick<RunFigureProps, 'view' | 'selection' | 'onSelect' | 'onChoose'>;
   /** The menu of what is selected. */
   readonly menu: ReactNode;
   /** The moves of a run by hand. */
@@ -41,7 +41,12 @@ export function LabPresentation({
   const magnified = magnificationOf(size);
   const { view, selection } = figure;
   const { player } = view;
-  const choice = usePictureChoice(useFeaturedSpan(player)?.span.picture ?? view.focus);
+  const choice = usePictureChoice(
+    useFeaturedSpan(player)?.span.picture ?? view.focus,
+    '',
+    undefined,
+    figure.onChoose,
+  );
   useEffect(watchFullscreen, []);
   useEffect(() => root.current?.focus(), []);
   useShortcuts(

@@ -37,7 +37,8 @@ import { canContinue } from './pacing.ts';
 import { LabPresentation } from './LabPresentation.tsx';
 import { LabTools } from './LabTools.tsx';
 import { LectureLinkContext, momentRequest } from './lecture-link.ts';
-import { firstPicture, isCustom, type Lab, needsNoTable, scenarioTitle } from './open-lab.ts';
+import { isCustom, type Lab, needsNoTable, scenarioTitle } from './open-lab.ts';
+import { useSendRequest } from './requests.tsx';
 import { RunPrompt } from './RunPrompt.tsx';
 import { RunStrip } from './RunStrip.tsx';
 import { TryThis } from './TryThis.tsx';
@@ -49,7 +50,7 @@ import { reportingFailure } from '../../parts/explanation/report-failure.ts';
 import { baseOf } from '../../parts/checker/adversary-game.ts';
 import { HoldTime } from '../../parts/workbench/hold-time.ts';
 import { HidesPointers } from '../../../views/panels/logs/hides-pointers.ts';
-import { nextRequest, takesRequests } from '../../../playback/lab/next-request.ts';
+import { nextRequest } from '../../../playback/lab/next-request.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { useResumption } from './useResumption.ts';
 import { HealInBar } from '../../parts/workbench/heal-in-bar.ts';
@@ -90,7 +91,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     [protocol, scenario, seed, options, start],
   );
   const panels = useLabPanels(lab);
-  const { panel, checker, isByHand, goal, mode, onChecker, inspected, onInspect } = panels;
+  const { panel, checker, isByHand, goal, mode, shown, view, onChecker, inspected, onInspect } = panels;
   const suggestion = useSuggestion(lab);
   const quietAt = useStore(pacing.quietAt);
   const onNext = (): void => {
@@ -157,18 +158,16 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     if (leader) player.act({ kind: 'crash', node: leader.id });
     else player.store.setState({ notice: 'There is no leader. Select the node that you want to crash.' });
   };
-  const hasRequests = useMemo(() => takesRequests(player.run()), [player]);
-  const onRequest = (): void => {
+  const onRequest = useSendRequest([player], () => {
     const action = nextRequest(player.run(), player.moment().world);
     if (action) player.act(action);
-    else
-      player.store.setState({ notice: 'No node that could make a request is running, or nobody leads yet.' });
-  };
+    return action !== undefined;
+  });
   const onFill = (): void => present(!presenting, true);
   useShortcuts(
     labShortcuts({
       ...page.handlers,
-      ...(hasRequests && { onRequest }),
+      ...(onRequest && { onRequest }),
       onSelect,
       onInspect: () =>
         panel === 'inspector'
@@ -184,7 +183,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
     }),
   );
 
-  const figure = { view: { player, focus: firstPicture(lab) }, selection, onSelect };
+  const figure = { view: { player, focus: view.picture }, selection, onSelect, onChoose: panels.onView };
   const playback = (
     <PlaybackControls
       player={player}
@@ -197,7 +196,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
       showsSliders={!presenting && !isByHand}
       onPartition={page.handlers.onPartition}
       onNextKeyEvent={onNext}
-      onRequest={hasRequests && !isByHand ? onRequest : undefined}
+      onRequest={isByHand ? undefined : onRequest}
       aside={
         <>
           <Button aria-keyshortcuts="R" onClick={onReset}>
@@ -250,6 +249,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
               <Figure
                 {...figure}
                 switchScope=""
+                firstPanel={view.panel}
                 startsWithoutPanel={needsNoTable(lab)}
                 panelsElsewhere={stateModelOf(protocol) ? IN_PICTURES_AND_QUESTIONS : IN_PICTURES}
                 narratesWhenPaused
@@ -301,7 +301,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
           {menu}
         </div>
       )}
-      <LabAddress {...{ player, labStart, mode, goal }} />
+      <LabAddress {...{ player, labStart, mode, goal, shown }} />
       <Announcer player={player} />
       <PageDialogs page={page} player={player} start={start} />
       {adding !== undefined && <lectures.Dialog address={adding} onClose={() => setAdding(undefined)} />}

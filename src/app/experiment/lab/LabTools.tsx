@@ -8,18 +8,23 @@ import { stateModelOf } from '../../../protocols/kit/states/model.ts';
 import { writeScenarioActions } from '../../../simulator/drivers/scenario-actions.ts';
 import { MenuItem, MenuSeparator } from '../../../views/ui/Menu.tsx';
 import { exerciseOfProtocol } from '../../shell/exercises.ts';
+import type { ChosenView } from '../../parts/workbench/picture-choice.ts';
+import { writeView } from './chosen-view.ts';
 import type { Lab } from './open-lab.ts';
+import { WorkloadItem } from './requests.tsx';
 import type { LabPanels } from './useLabPanels.ts';
 
 /** The route that shows this run on both sides, at the moment on screen. */
-function besideOf({ protocol, scenario, seed, options, player, start }: Lab): Route {
+function besideOf({ protocol, scenario, seed, options, player, start }: Lab, view: ChosenView): Route {
   const side = {
     protocol: protocol.id,
     scenario: scenario.id,
     options: writeProtocolOptions(protocol, scenario, options),
     userActions: writeScenarioActions(player.run().branch, start),
+    ...writeView({ picture: view.picture }, 'network'),
   };
-  return { page: 'beside', left: side, right: side, seed, at: Math.ceil(player.head.t * 1000) };
+  const workload = player.store.getState().workload && 'on';
+  return { page: 'beside', left: side, right: side, seed, at: Math.ceil(player.head.t * 1000), workload };
 }
 
 interface LabToolsProps {
@@ -40,9 +45,10 @@ export function LabTools({ lab, panels, onAddToLecture }: LabToolsProps): ReactE
       </MenuItem>
       {stateModelOf(protocol) && <MenuItem onClick={() => onPanel('ask')}>Ask about this state</MenuItem>}
       {available && (
-        <MenuItem onClick={() => pacing.setWorkload(workload ? undefined : available)}>
-          {workload ? 'Stop automatic requests' : 'Start automatic requests'}
-        </MenuItem>
+        <WorkloadItem
+          isOn={workload !== undefined}
+          onSwitch={(isOn) => pacing.setWorkload(isOn ? available : undefined)}
+        />
       )}
       {exerciseOfProtocol(protocol.id) === undefined && (
         <>
@@ -53,7 +59,9 @@ export function LabTools({ lab, panels, onAddToLecture }: LabToolsProps): ReactE
           <MenuItem onClick={() => onChecker('adversary')} kbd="V">
             Be the adversary
           </MenuItem>
-          <MenuItem onClick={() => (window.location.hash = writeRoute(besideOf(lab)))}>Side by side</MenuItem>
+          <MenuItem onClick={() => (window.location.hash = writeRoute(besideOf(lab, panels.view)))}>
+            Side by side
+          </MenuItem>
           <MenuItem onClick={onAddToLecture}>Add to a lecture</MenuItem>
         </>
       )}

@@ -4,7 +4,7 @@ import type { Replay } from '../../../simulator/drivers/replay.ts';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import { cutBetween, groupsOfRing } from '../../../views/shared/partition/cuts.ts';
 import type { Protocol, Scenario } from '../../../engine/protocol.ts';
-import type { Options, World } from '../../../engine/world.ts';
+import type { NodeId, Options, World } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { stateModelOf } from '../../../protocols/kit/states/model.ts';
 import type { CheckerMode } from '../../parts/checker/CheckerColumn.tsx';
@@ -17,6 +17,9 @@ import type { StateOrigin } from '../../../playback/lab/reach-state.ts';
 import { type LabPacing, labPacing } from './pacing.ts';
 import { createHistory, type UndoHistory } from '../../../playback/player/history.ts';
 import type { Aftermath } from '../../../playback/player/actions.ts';
+import type { ChosenView } from '../../parts/workbench/picture-choice.ts';
+import { readView } from './chosen-view.ts';
+import type { LabPanel } from './LabColumn.tsx';
 import { protocols } from '../../../protocols/index.ts';
 
 /** The route of the lab page. */
@@ -46,6 +49,9 @@ export interface Lab {
   readonly checker: CheckerSettings | undefined;
   /** The tool that the route opens instead, if any. */
   readonly tool: (typeof TOOLS)[number] | undefined;
+  /** What the route asks the figure and the side column to show. */
+  readonly view: ChosenView;
+  readonly column: LabColumnChoice | undefined;
   /** Whether it starts playing by itself, unless the user prefers reduced motion. */
   readonly opensRunning: boolean;
 }
@@ -121,6 +127,21 @@ function readCheckerSettings(
   };
 }
 
+interface LabColumnChoice {
+  readonly panel: LabPanel;
+  readonly inspected?: NodeId;
+}
+
+function readColumn(
+  protocol: Protocol,
+  world: World,
+  { column = '' }: LabRoute,
+): LabColumnChoice | undefined {
+  if (column === 'events' || (column === 'ask' && stateModelOf(protocol))) return { panel: column };
+  const inspected = world.setup.cluster.ids.find((id) => column === `inspector.${id}`);
+  return inspected === undefined ? undefined : { panel: 'inspector', inspected };
+}
+
 /** What the labs that replace each other on one page share. */
 export interface LabSeries {
   readonly history: UndoHistory;
@@ -157,7 +178,11 @@ export function* openingLab(
     protocol,
     tool || route.mode === 'paused' || route.mode === BY_HAND ? { ...route, mode: '' } : route,
   );
-  const warnings = [...runWarnings, ...modeWarnings];
+  const { world } = opened.player.moment();
+  const { view, warnings: viewWarnings } = readView(protocol, world, route);
+  const column = readColumn(protocol, world, route);
+  const warnings = [...runWarnings, ...modeWarnings, ...viewWarnings];
+  if (route.column && !column) warnings.push(`The side column cannot show “${route.column.slice(0, 40)}”.`);
   const isFresh =
     route.userActions === '' &&
     route.at === undefined &&
@@ -178,6 +203,8 @@ export function* openingLab(
     pacing: labPacing(opened.player, opened.start),
     checker,
     tool,
+    view,
+    column,
     // A protocol that decides once would be over before the user could cause a fault.
     opensRunning: isFresh && !isByHand && !decidesOnce(protocol),
     warning: warnings.length > 0 ? warnings.join(' ') : undefined,

@@ -1,12 +1,15 @@
-/** State of the lab's side column: the open panel, the inspected node, and the checker's mode and goal. A goal lasts only while the run is by hand. */
-import { useState } from 'react';
+/** What the lab shows: the figure's picture, and in the side column the open panel, the inspected node, and the checker's mode and goal. A goal lasts only while the run is by hand. */
+import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/world.ts';
 import { leaderIn } from '../../../playback/lab/workload.ts';
 import type { CheckerMode } from '../../parts/checker/CheckerColumn.tsx';
 import { endGame } from '../../parts/checker/adversary-game.ts';
 import type { LabPanel } from './LabColumn.tsx';
-import { BY_HAND, type CheckerSettings, type Lab } from './open-lab.ts';
+import { writeView } from './chosen-view.ts';
+import { BY_HAND, type CheckerSettings, firstPicture, type Lab, type LabRoute } from './open-lab.ts';
+import type { Picture } from '../../../course/lesson/picture.ts';
+import type { ChosenView } from '../../parts/workbench/picture-choice.ts';
 
 export interface LabPanels {
   readonly panel: LabPanel;
@@ -14,8 +17,11 @@ export interface LabPanels {
   readonly isByHand: boolean;
   /** The adversary's goal; empty if there is none. */
   readonly goal: string;
-  /** As the address names it. */
+  /** As the address names them. */
   readonly mode: string;
+  readonly shown: Pick<LabRoute, 'picture' | 'panel' | 'column'>;
+  readonly view: ChosenView & { readonly picture: Picture };
+  readonly onView: (chosen: ChosenView) => void;
   readonly onPanel: (next: LabPanel) => void;
   /** The node that the inspector shows. */
   readonly inspected: NodeId;
@@ -33,11 +39,21 @@ export function useLabPanels(lab: Lab): LabPanels {
   const { player, start } = lab;
   const [checker, setChecker] = useState(lab.checker);
   const [panel, setPanel] = useState<LabPanel>(
-    lab.checker ? 'checker' : lab.origin || lab.tool === 'ask' ? 'ask' : 'events',
+    lab.column?.panel ?? (lab.checker ? 'checker' : lab.origin || lab.tool === 'ask' ? 'ask' : 'events'),
   );
-  const [chosen, setChosen] = useState<NodeId>();
-  const isByHand = useStore(player.store, ({ mode }) => mode === 'manual');
+  const [chosen, setChosen] = useState(lab.column?.inspected);
+  const [chosenView, setView] = useState(lab.view);
+  const isByHand = useStore(player.store, (state) => state.mode === 'manual');
   const goal = isByHand && checker?.mode === 'adversary' ? checker.goal : '';
+  const inspected = chosen ?? player.moment().world.nodes[0]!.id;
+  const mode = goal !== '' || panel === 'checker' ? checker!.mode : isByHand ? BY_HAND : '';
+  const usualPanel = mode === checker?.mode ? 'checker' : lab.origin ? 'ask' : 'events';
+  const column = panel === usualPanel ? undefined : panel === 'inspector' ? `${panel}.${inspected}` : panel;
+  const usualPicture = firstPicture(lab);
+  const shown = useMemo(
+    () => ({ ...writeView(chosenView, usualPicture), column }),
+    [chosenView, usualPicture, column],
+  );
 
   const leaveGoal = (): void => {
     if (goal === '') return;
@@ -54,24 +70,24 @@ export function useLabPanels(lab: Lab): LabPanels {
     setPanel('events');
   };
   return {
-    ...{ panel, checker, isByHand, goal, onBack },
-    mode: goal !== '' || panel === 'checker' ? checker!.mode : isByHand ? BY_HAND : '',
+    ...{ panel, checker, isByHand, goal, onBack, mode, shown, inspected },
+    view: { ...chosenView, picture: chosenView.picture ?? usualPicture },
+    onView: (next) => setView((before) => ({ ...before, ...next })),
     onPanel(next) {
       if (next === 'ask') player.pause();
       setPanel(next);
     },
-    inspected: chosen ?? player.moment().world.nodes[0]!.id,
     onInspect(node) {
       const { fired, world } = player.moment();
       const actor = player.store.getState().playing ? undefined : fired[0]?.node;
       setChosen(node ?? actor ?? chosen ?? leaderIn(player.protocol, world)?.id);
       setPanel('inspector');
     },
-    onChecker(mode, wanted = mode === 'adversary' ? goal : '') {
+    onChecker(next, wanted = next === 'adversary' ? goal : '') {
       if (wanted !== goal) leaveGoal();
-      setMode(mode === 'adversary');
-      if (mode === 'find') player.pause();
-      setChecker({ mode, goal: wanted });
+      setMode(next === 'adversary');
+      if (next === 'find') player.pause();
+      setChecker({ mode: next, goal: wanted });
       setPanel('checker');
     },
     setByHand(isOn) {

@@ -7,6 +7,7 @@ import { allProtocols, protocols } from '../../../protocols/index.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { Figure } from '../../parts/workbench/Figure.tsx';
+import type { ChosenView } from '../../parts/workbench/picture-choice.ts';
 import { tallyOf } from './tally.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from '../../parts/workbench/hooks.ts';
 import { PropertyStatus } from '../../parts/workbench/lazy-figure-parts.ts';
@@ -25,6 +26,8 @@ interface Props {
   readonly onSelect: (selection: Selection | undefined) => void;
   readonly onChoose: (protocol: string, scenario: string) => void;
   readonly onRules: () => void;
+  readonly view: ChosenView;
+  readonly onView: (chosen: ChosenView) => void;
 }
 
 /** All protocols once they have loaded; until then only the current one. */
@@ -45,13 +48,14 @@ function useProtocols(shown: Protocol): Readonly<Record<string, Protocol>> {
 }
 
 export function RunColumn(props: Props): ReactElement {
-  const { side, player, scenario, selection, onSelect, onChoose, onRules } = props;
+  const { side, player, scenario, selection, onSelect, onChoose, onRules, view, onView } = props;
   const { moment } = usePlayer(player, TEXT_THROTTLE_MS);
   const { protocol } = player;
   const all = useProtocols(protocol);
   const { off } = moment.world;
   return (
     <div className="beside-side" data-side={side}>
+      <h2 className="visually-hidden">{protocol.title}</h2>
       <div className="beside-head flow">
         <label className="header-pick">
           <span className="visually-hidden">Protocol on the {side}</span>
@@ -81,10 +85,12 @@ export function RunColumn(props: Props): ReactElement {
         </Button>
       </div>
       <Figure
-        view={{ player }}
+        view={{ player, focus: view.picture }}
+        switchScope=""
+        firstPanel={view.panel}
+        onChoose={onView}
         selection={selection}
         onSelect={onSelect}
-        title={protocol.title}
         name={sideName(protocol.title, side)}
         compact
       />

@@ -11,11 +11,16 @@ import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
 import { writeScenarioActions } from '../../../simulator/drivers/scenario-actions.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
+import { Menu } from '../../../views/ui/Menu.tsx';
 import { Switch } from '../../../views/ui/Switch.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { Announcer } from '../../parts/workbench/Announcer.tsx';
 import { sideName, RunColumn, type Side } from './RunColumn.tsx';
 import { Header } from '../../shell/Header.tsx';
+import { workloadOf } from '../../../playback/lab/workload.ts';
+import type { ChosenView } from '../../parts/workbench/picture-choice.ts';
+import { readView, writeView } from '../lab/chosen-view.ts';
+import { useSendRequest, WorkloadItem } from '../lab/requests.tsx';
 import { ReplayProgress } from '../lab/ReplayProgress.tsx';
 import { PlaybackControls } from '../../parts/workbench/PlaybackControls.tsx';
 import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
@@ -46,6 +51,7 @@ interface Opened {
   readonly pair: Pair;
   readonly left: OpenRun;
   readonly right: OpenRun;
+  readonly views: Readonly<Record<Side, ChosenView>>;
 }
 
 function* openingBeside([left, right]: Protocols, route: BesideRoute): Replay<Opened> {
@@ -66,33 +72,43 @@ function* openingBeside([left, right]: Protocols, route: BesideRoute): Replay<Op
     ...revisionNotices(one.run, { ...route, ...route.left }),
     ...revisionNotices(other.run, { ...route, ...route.right }),
   ];
+  const [leftView, rightView] = [
+    readView(left, latest(one.run).world, route.left),
+    readView(right, latest(other.run).world, route.right),
+  ];
   const warnings = [
     // Both sides share the moment, so one notice says that it may differ.
     ...notices.slice(0, 1),
     ...one.warnings,
+    ...leftView.warnings,
+    ...rightView.warnings,
     ...(warning === undefined ? [] : [partialReplayWarning(warning)]),
   ];
+  const pair = createPair(one.run, other.run, {
+    t,
+    starts: [one, other].map(({ run, start }) => run.branch.firstFork ?? start),
+  });
+  if (route.workload === 'on') pair.setWorkload(true);
   return {
-    pair: createPair(one.run, other.run, {
-      t,
-      starts: [one, other].map(({ run, start }) => run.branch.firstFork ?? start),
-    }),
+    pair,
+    views: { left: leftView.view, right: rightView.view },
     left: { ...one, warnings },
     right: other,
   };
 }
 
 /** A side's route without user actions. */
-const startOf = ({ scenario, options }: OpenRun, { protocol }: Player): SideRoute => ({
+const startOf = ({ scenario, options }: OpenRun, { protocol }: Player, view: ChosenView): SideRoute => ({
   protocol: protocol.id,
   scenario: scenario.id,
   options: writeProtocolOptions(protocol, scenario, options),
   userActions: '',
+  ...writeView(view, 'network'),
 });
 
 /** The address of what a side shows. */
-const routeOf = (opened: OpenRun, player: Player): SideRoute => ({
-  ...startOf(opened, player),
+const routeOf = (opened: OpenRun, player: Player, view: ChosenView): SideRoute => ({
+  ...startOf(opened, player, view),
   userActions: writeScenarioActions(player.run().branch, opened.start),
 });
 
@@ -116,6 +132,7 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
   const { left, right } = pair;
   const [picked, setPicked] = useState<{ readonly side: Side; readonly selection: Selection }>();
   const [ruling, setRuling] = useState<Side>();
+  const [views, setViews] = useState(opened.views);
   const { mirror } = useStore(pair.store);
   const leftState = usePlayer(left, Infinity);
   const rightState = usePlayer(right, Infinity);
@@ -128,18 +145,26 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
   useTitle(`${left.protocol.title} and ${right.protocol.title}`);
   useEffect(() => left.close, [left]);
 
-  // Update the URL only while paused, because during playback it would change many times a second.
+  const hasWorkload = useStore(left.store, (state) => state.workload !== undefined);
+  const hasOtherWorkload = useStore(right.store, (state) => state.workload !== undefined);
+  const isSending = hasWorkload || hasOtherWorkload;
+  const workload = isSending ? 'on' : undefined;
+
+  // During playback only the reader's choices update the URL, because it would otherwise change many times a second.
+  const restingAt = leftState.playing ? undefined : `${leftState.version} ${rightState.version}`;
   useEffect(() => {
-    if (leftState.playing) return undefined;
-    const [a, b] = [routeOf(opened.left, left), routeOf(opened.right, right)];
+    const [a, b] = [routeOf(opened.left, left, views.left), routeOf(opened.right, right, views.right)];
     const at = Math.ceil(left.head.t * 1000);
-    return keepAddress(writeRoute({ page: 'beside', left: a, right: b, seed, at }));
-  }, [leftState.playing, leftState.version, rightState.version, opened, left, right, seed]);
+    return keepAddress(writeRoute({ page: 'beside', left: a, right: b, seed, at, workload }));
+  }, [restingAt, views, workload, opened, left, right, seed]);
+
+  const canSend = [left, right].some(({ protocol }) => workloadOf(protocol));
+  const onRequest = useSendRequest([left, right], () => pair.sendRequest());
 
   /** Restarts both runs, with a different setup for a side. */
   const startOver = (wanted: Partial<Record<Side, SideRoute>>): void => {
-    const [a, b] = [startOf(opened.left, left), startOf(opened.right, right)];
-    visit({ page: 'beside', left: a, right: b, ...wanted, seed });
+    const [a, b] = [startOf(opened.left, left, views.left), startOf(opened.right, right, views.right)];
+    visit({ page: 'beside', left: a, right: b, ...wanted, seed, workload });
   };
   // A link that leaves its scenario's script early does not hold the rest of it.
   const onReset = (): void =>
@@ -153,6 +178,7 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
       onSelect: select(picked?.side ?? 'left'),
       beside: right,
       onReset,
+      ...(onRequest && { onRequest }),
     }),
   );
 
@@ -163,9 +189,16 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
       <Header
         crumbs={['Side by side']}
         actions={
-          <Button variant="default" icon="link" onClick={page.handlers.onShare}>
-            Share
-          </Button>
+          <>
+            {canSend && (
+              <Menu label="Tools">
+                <WorkloadItem isOn={isSending} onSwitch={(isOn) => pair.setWorkload(isOn)} />
+              </Menu>
+            )}
+            <Button variant="default" icon="link" onClick={page.handlers.onShare}>
+              Share
+            </Button>
+          </>
         }
         onHelp={page.handlers.onHelp}
       />
@@ -188,6 +221,8 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
               startOver({ [side]: { protocol, scenario, options: '', userActions: '' } })
             }
             onRules={() => setRuling(side)}
+            view={views[side]}
+            onView={(next) => setViews((before) => ({ ...before, [side]: { ...before[side], ...next } }))}
           />
         ))}
       </main>
@@ -196,6 +231,7 @@ function Both({ opened }: { readonly opened: Opened }): ReactElement {
         kind="lab"
         onToggle={() => left.toggle()}
         onPartition={page.handlers.onPartition}
+        onRequest={onRequest}
         aside={
           <>
             <Button onClick={onReset}>Reset</Button>

@@ -98,7 +98,7 @@ export function labDocuments(protocols: readonly Protocol[]): readonly SearchDoc
         title: 'Side by side',
         context: '',
         excerpt: 'Apply the same faults to two runs or two protocols.',
-        href: '#/beside/raft/five/multi-paxos/five',
+        href: '#/beside/raft/five/multi-paxos/five?workload=on&picture=logs&vpicture=logs',
       },
       terms: ['side by side', 'compare two runs'],
     },

@@ -166,7 +166,7 @@ it.each([
   ['is this raft log possible', '#/lesson/raft-replication'],
   ['paxos lab', '#/lab/paxos/three'],
   ['pbft simulator', '#/lab/pbft/four'],
-  ['side by side', '#/beside/raft/five/multi-paxos/five'],
+  ['side by side', '#/beside/raft/five/multi-paxos/five?workload=on&picture=logs&vpicture=logs'],
   ['What is a quorum?', '#/glossary/quorum'],
   ['practice raft elections', '#/practice/raft-election'],
   ['practice', '#/practice'],

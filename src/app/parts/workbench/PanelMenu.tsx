@@ -13,7 +13,7 @@ interface PanelMenuProps {
   readonly show: readonly Panel[];
   /** The panels that are offered only while they are shown. */
   readonly omits: readonly Panel[] | undefined;
-  readonly onChoose: (show: readonly Panel[]) => void;
+  readonly onChoose: (panel: Panel) => void;
 }
 
 export function PanelMenu({ player, main, show, omits, onChoose }: PanelMenuProps): ReactElement | null {
@@ -32,7 +32,7 @@ export function PanelMenu({ player, main, show, omits, onChoose }: PanelMenuProp
           ...all.map(({ id, title }) => ({ value: id, label: title })),
           { value: 'network', label: 'No panel' },
         ]}
-        onChoose={(id) => onChoose([id as Panel])}
+        onChoose={(id) => onChoose(id as Panel)}
       />
     </label>
   );

@@ -22,7 +22,7 @@ import {
   TableFigure,
   ViewpointMenu,
 } from './lazy-figure-parts.ts';
-import { usePictureChoice } from './picture-choice.ts';
+import { type ChosenView, usePictureChoice } from './picture-choice.ts';
 import './figure.css';
 import './rewind.css';
 import './run-switch.css';
@@ -64,6 +64,10 @@ export interface RunFigureProps {
   readonly suggested?: Picture | undefined;
   /** Lets the reader choose the pictures. The choice lasts until this value or `focus` changes. */
   readonly switchScope?: string | undefined;
+  /** The panel that the reader chose before this figure appeared. */
+  readonly firstPanel?: Panel | undefined;
+  /** Reports each choice of a picture or a panel, so that the page can keep it. */
+  readonly onChoose?: ((chosen: ChosenView) => void) | undefined;
   /** The network has no panel until the reader chooses one. */
   readonly startsWithoutPanel?: boolean;
   /** The page has these in another place, so the menu of panels leaves them out. */
@@ -143,8 +147,10 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
     useFeaturedSpan(props.view.player)?.span.picture ?? focus,
     props.switchScope,
     props.suggested,
+    props.onChoose,
   );
-  const [readersPanels, setChosenPanels] = useState<readonly Panel[]>();
+  const [readersPanel, setReadersPanel] = useState(props.firstPanel);
+  const readersPanels = useMemo(() => readersPanel && [readersPanel], [readersPanel]);
   const chosenPanels =
     readersPanels ?? (props.startsWithoutPanel && choice.main === 'network' ? NETWORK_ALONE : []);
   // The user's viewpoint lasts until a step requests a different one.
@@ -220,7 +226,10 @@ function MarkedFigure(props: MarkedFigureProps): ReactElement {
               main={main}
               show={chosenPanels}
               omits={props.panelsElsewhere}
-              onChoose={setChosenPanels}
+              onChoose={(next) => {
+                setReadersPanel(next);
+                props.onChoose?.({ panel: next });
+              }}
             />
           )}
           {props.tools}

@@ -1,6 +1,13 @@
 /** The reader's choice of the main picture. */
 import { useState } from 'react';
+import type { Panel } from '../../../course/lesson/lesson.ts';
 import type { Picture } from '../../../course/lesson/picture.ts';
+
+/** What the reader has chosen in a figure. The rest is as the page suggests. */
+export interface ChosenView {
+  readonly picture?: Picture | undefined;
+  readonly panel?: Panel | undefined;
+}
 
 export interface PictureChoice {
   readonly main: Picture;
@@ -14,6 +21,7 @@ export function usePictureChoice(
   requested: Picture = 'network',
   scope = '',
   suggested = requested,
+  onChoose?: (chosen: ChosenView) => void,
 ): PictureChoice {
   const key = `${requested} ${scope}`;
   const [chosen, setChosen] = useState<{ readonly key: string; readonly picture: Picture }>();
@@ -21,6 +29,9 @@ export function usePictureChoice(
   return {
     main: chosen?.picture ?? suggested,
     requested: suggested,
-    choose: (picture) => setChosen({ key, picture }),
+    choose(picture) {
+      setChosen({ key, picture });
+      onChoose?.({ picture });
+    },
   };
 }

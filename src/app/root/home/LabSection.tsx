@@ -31,7 +31,7 @@ const tools: readonly {
     icon: 'beside',
     title: 'Side by side',
     says: 'The same faults for Raft and Multi-Paxos.',
-    href: '#/beside/raft/five/multi-paxos/five',
+    href: '#/beside/raft/five/multi-paxos/five?workload=on&picture=logs&vpicture=logs',
   },
   {
     icon: 'link',

@@ -13,6 +13,7 @@ import { Figure } from '../../parts/workbench/Figure.tsx';
 import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
 import { useShortcuts } from '../../shell/keyboard.ts';
 import { openingPlayer } from '../../../playback/lab/open-run.ts';
+import { readView, writeView } from '../../experiment/lab/chosen-view.ts';
 import { ReplayProgress } from '../../experiment/lab/ReplayProgress.tsx';
 import { type Route, writeRoute } from '../../../playback/links/route.ts';
 import { GradeNotice } from './GradeNotice.tsx';
@@ -39,7 +40,9 @@ function open(hash: string): void {
 /** Opens the run an address asks for. */
 function* openingAt(protocol: Protocol, route: LabRoute) {
   const opened = yield* openingPlayer(protocol, route);
-  return { ...opened, embedded: embeddedLab(opened.player, opened.scenario, open) };
+  const { view, warnings } = readView(protocol, opened.player.moment().world, route);
+  const embedded = embeddedLab(opened.player, opened.scenario, open);
+  return { ...opened, view, warnings: [...opened.warnings, ...warnings], embedded };
 }
 
 export interface EmbedLabProps {
@@ -57,7 +60,7 @@ export function EmbedLab({ protocol, route }: EmbedLabProps): ReactElement {
 
 function OpenLab({
   protocol,
-  lab: { player, embedded, scenario, seed, options, start, warnings },
+  lab: { player, embedded, scenario, seed, options, start, view, warnings },
 }: {
   readonly protocol: Protocol;
   readonly lab: ReturnType<typeof openingAt> extends Replay<infer T> ? T : never;
@@ -68,6 +71,7 @@ function OpenLab({
   const root = useRef<HTMLDivElement>(null);
   const size = useSize(root);
   const layout = layOut(size ?? { width: 640, height: 480 }, false);
+  const show = layout.low ? NETWORK_ALONE : view.panel && [view.panel];
   useTitle(`${scenario.title} · ${protocol.title}`);
   useEffect(() => () => player.close(), [player]);
 
@@ -82,10 +86,25 @@ function OpenLab({
       userActions: writeScenarioActions(player.run().branch, start),
       at: index,
       why,
+      ...writeView(view),
     });
     embedded.written(hash);
     return keepAddress(hash);
-  }, [playing, index, version, moment, why, player, protocol, scenario, seed, options, start, embedded]);
+  }, [
+    playing,
+    index,
+    version,
+    moment,
+    why,
+    player,
+    protocol,
+    scenario,
+    seed,
+    options,
+    start,
+    view,
+    embedded,
+  ]);
 
   // Register our shortcuts first, so that only unhandled keys go to the host.
   useShortcuts([
@@ -116,7 +135,7 @@ function OpenLab({
             </p>
           )}
           <Figure
-            view={{ player, ...(layout.low && { show: NETWORK_ALONE }) }}
+            view={{ player, focus: view.picture, ...(show && { show }) }}
             selection={selection}
             onSelect={onSelect}
           />
