@@ -10,6 +10,7 @@ import { latest } from '../src/simulator/drivers/run.ts';
 import { findChromium } from '../tools/browser/chromium.mjs';
 import { courseChallenges, randomAttempt } from '../tools/course/challenges.ts';
 import { simulatedPhone } from '../tools/testing/class-clients.ts';
+import { admit } from '../tools/testing/lecturer.ts';
 import { SHOWN_URL, startClass, unusedPort } from '../tools/testing/processes.ts';
 import { type Figure, median, report } from './measure.ts';
 
@@ -72,6 +73,7 @@ async function measure(href: string, wins: readonly string[]): Promise<readonly 
   const url = `http://127.0.0.1:${port}/`;
   const browser = await chromium.launch({ executablePath: findChromium(), args: ['--disable-gpu'] });
   const projector = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+  await admit(projector, server);
   const code = await openRoom(projector, url + href);
   const phones = Array.from({ length: PHONES }, () => simulatedPhone(url, code));
   await until(() => phones.every(({ store }) => store.getState().screen.challenge));

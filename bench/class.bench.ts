@@ -48,7 +48,7 @@ async function measure(size: number): Promise<readonly Figure[]> {
   const port = await unusedPort();
   const server = await startClass(port, '--journal', join(folder, 'journal'));
   const url = `http://127.0.0.1:${port}/`;
-  const lecturer = await openTestRoom(url);
+  const lecturer = await openTestRoom(url, server.password);
   const watching = setInterval(() => void lecturer.tally(), 500);
   const phones = Array.from({ length: size }, () => simulatedPhone(url, lecturer.control.code));
   await timesUntil(phones, ({ isJoined }) => isJoined);

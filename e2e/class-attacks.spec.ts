@@ -10,7 +10,7 @@ const server = withClassServer();
 async function device(browser: Browser, address: string, isPhone = true) {
   const page = await (isPhone
     ? server.device(browser, 390, 844, { hasTouch: true })
-    : server.device(browser, 1280, 720));
+    : server.lecturer(browser));
   await page.goto(address);
   return page;
 }

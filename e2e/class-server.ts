@@ -1,12 +1,13 @@
 /** The built `parley class`, started for each test of a file, and the devices that use it. */
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
-import { type ServerProcess, SHOWN_URL, startClass, unusedPort } from '../tools/testing/processes.ts';
+import { type ClassProcess, SHOWN_URL, startClass, unusedPort } from '../tools/testing/processes.ts';
+import { admit } from '../tools/testing/lecturer.ts';
 import { test } from './helpers.ts';
 import { newDevice } from './new-device.ts';
 
 interface ClassServer {
   /** Starts it again, on the same port and journal. */
-  readonly start: (...flags: readonly string[]) => Promise<void>;
+  readonly start: (...flags: readonly string[]) => Promise<ClassProcess>;
   readonly kill: () => Promise<unknown>;
   readonly device: (
     browser: Browser,
@@ -14,11 +15,13 @@ interface ClassServer {
     height: number,
     more?: BrowserContextOptions,
   ) => Promise<Page>;
+  /** A device that has opened the lecturer's address. */
+  readonly lecturer: (browser: Browser, more?: BrowserContextOptions) => Promise<Page>;
 }
 
 export function withClassServer(): ClassServer {
   let port = 0;
-  let server: ServerProcess;
+  let server: ClassProcess;
   const opened: Page[] = [];
   const start: ClassServer['start'] = async (...flags) => {
     server = await startClass(
@@ -29,6 +32,7 @@ export function withClassServer(): ClassServer {
       test.info().outputPath('journal'),
       ...flags,
     );
+    return server;
   };
   const kill = (): Promise<unknown> => server.kill();
   test.beforeEach(async () => {
@@ -51,5 +55,10 @@ export function withClassServer(): ClassServer {
     opened.push(page);
     return page;
   };
-  return { start, kill, device };
+  const lecturer: ClassServer['lecturer'] = async (browser, more) => {
+    const page = await device(browser, 1280, 720, more);
+    await admit(page, server);
+    return page;
+  };
+  return { start, kill, device, lecturer };
 }

@@ -11,7 +11,7 @@ import {
   samplePoll as poll,
   simulatedPhone,
 } from '../tools/testing/class-clients.ts';
-import { type ServerProcess, startClass, unusedPort } from '../tools/testing/processes.ts';
+import { type ClassProcess, type ServerProcess, startClass, unusedPort } from '../tools/testing/processes.ts';
 import { startRedis } from '../tools/testing/redis.ts';
 import { test } from './helpers.ts';
 
@@ -22,7 +22,7 @@ test.afterEach(async () => {
   for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
 });
 
-async function running(starting: Promise<ServerProcess>) {
+async function running<T extends ServerProcess>(starting: Promise<T>) {
   cleanups.push((await starting).kill);
   return starting;
 }
@@ -31,9 +31,9 @@ const isCounted = ({ store }: Phone, round = 0) =>
   store.getState().votes[`q1/${round}`]?.status === 'counted';
 
 /** Sixty phones vote, 45 of them attack, and the server is killed at the first acknowledgment. */
-async function interruptedVote(port: number, victim: ServerProcess) {
+async function interruptedVote(port: number, victim: ClassProcess) {
   const url = `http://127.0.0.1:${port}/`;
-  const lecturer = await openTestRoom(url);
+  const lecturer = await openTestRoom(url, victim.password);
   const phones = Array.from({ length: 60 }, () => simulatedPhone(url, lecturer.control.code));
   cleanups.push(() => [lecturer.socket, ...phones].forEach((client) => client.close()));
   await expect.poll(() => phones.every(({ store }) => store.getState().isJoined)).toBe(true);
@@ -72,6 +72,7 @@ test('two servers share a room on Redis, and it survives one of them and a resta
   const servers = await Promise.all(
     ports.map((port) => running(startClass(port, '--redis', `redis://127.0.0.1:${redisPort}`))),
   );
+  expect(servers[1]!.password).toBe(servers[0]!.password);
   let turn = 0;
   const balancer = createServer((client) => {
     const forward = (port: number) => {
@@ -117,8 +118,12 @@ test('two servers share a room on Redis, and it survives one of them and a resta
 test('the class server serves only the site, and explains why it cannot start', async () => {
   const port = await unusedPort();
   const journal = ['--journal', test.info().outputPath('journal')];
-  const { output } = await running(startClass(port, ...journal, '--url', 'https://vote.example/cs'));
-  expect(output).toContain('Lecturer: https://vote.example/cs/\nStudents: https://vote.example/cs/join');
+  const { output, password } = await running(
+    startClass(port, ...journal, '--url', 'https://vote.example/cs'),
+  );
+  expect(output).toContain(
+    `Lecturer: https://vote.example/cs/#/teach/${password}\nStudents: https://vote.example/cs/join`,
+  );
   for (const path of ['join', 'join/', 'join?x=1'])
     expect((await fetch(`http://127.0.0.1:${port}/${path}`)).url).toBe(`http://127.0.0.1:${port}/join.html`);
   await expect(startClass(0, '--secret-file', 'package.json')).rejects.toThrow('must contain one line');

@@ -9,7 +9,7 @@ import { addQuestion, importTwoPages, PAGE_COLORS, presentItem, QUESTION } from 
 const NOTE = 'This will be on the exam';
 
 const server = withClassServer();
-const { device } = server;
+const { device, lecturer } = server;
 
 async function vote(phone: Page, name: string): Promise<void> {
   await phone.getByRole('radio', { name }).check();
@@ -30,7 +30,7 @@ async function expectPage(phone: Page, color: readonly number[]): Promise<void> 
 }
 
 test('two phones see a page of a PDF, vote on its question, and follow to a poll', async ({ browser }) => {
-  const projector = await device(browser, 1280, 720);
+  const projector = await lecturer(browser);
   await importTwoPages(projector);
   await field(projector, 'Private notes').fill(NOTE);
   await addQuestion(projector, QUESTION);

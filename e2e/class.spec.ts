@@ -12,7 +12,7 @@ const [PENDING, CORRECT, REJECTS] = [/cannot commit it yet/, /commits it without
 const WHY = 'A majority is enough';
 
 const server = withClassServer();
-const { device } = server;
+const { device, lecturer } = server;
 
 const button = (page: Page, name: string) => page.getByRole('button', { name });
 const badge = (page: Page) => page.locator('.class-badge');
@@ -50,7 +50,7 @@ const resultsOf = (projector: Page) =>
   projector.getByRole('region', { name: 'Results of the vote' }).getByRole('listitem');
 
 test('three phones vote in two rounds, see the answer, and choose a fault @ci', async ({ browser }) => {
-  const projector = await device(browser, 1280, 720);
+  const projector = await lecturer(browser);
   const link = await openRoom(projector, scanInvitation);
   const phones = [
     await device(browser, 390, 844),
@@ -163,7 +163,7 @@ test('three phones vote in two rounds, see the answer, and choose a fault @ci', 
 test('without the server the lecture continues with hands, and the room returns with it', async ({
   browser,
 }) => {
-  const projector = await device(browser, 1280, 720, { serviceWorkers: 'allow' });
+  const projector = await lecturer(browser, { serviceWorkers: 'allow' });
   await installOffline(projector);
   const phone = await device(browser, 390, 844);
   await phone.goto(await openRoom(projector));
@@ -206,7 +206,7 @@ test('the static site loads and caches none of the voting code', async ({ page }
 });
 
 test('a phone follows a lecture through slides and questions', async ({ browser }) => {
-  const [projector, phone] = [await device(browser, 1280, 720), await device(browser, 390, 844)];
+  const [projector, phone] = [await lecturer(browser), await device(browser, 390, 844)];
   await phone.goto(await openRoom(projector));
   const address = await importLecture(projector);
   await projector.goto(`${address}/present/nap/4`);
@@ -222,7 +222,7 @@ test('a phone follows a lecture through slides and questions', async ({ browser 
 test('reloading the only window keeps the presentation, the round and the hand count', async ({
   browser,
 }) => {
-  const projector = await device(browser, 1280, 720);
+  const projector = await lecturer(browser);
   const phone = await device(browser, 390, 844);
   await phone.goto(await openRoom(projector));
   for (const key of ['1', 'i', 'v']) await projector.keyboard.press(key);
@@ -259,7 +259,7 @@ async function expectFirstRound(projector: Page, phone: Page): Promise<void> {
 }
 
 test('a new room starts without the rounds and hand counts of the last', async ({ browser }) => {
-  const [projector, phone] = [await device(browser, 1280, 720), await device(browser, 390, 844)];
+  const [projector, phone] = [await lecturer(browser), await device(browser, 390, 844)];
   await openRoom(projector);
   for (const key of ['3', 'v', '3', 'u']) await projector.keyboard.press(key);
   for (const name of ['Close room…', 'Close and delete the votes', 'Open a room'])
@@ -272,7 +272,7 @@ test('a new room starts without the rounds and hand counts of the last', async (
 test('presenting a lecture or lesson from its start forgets a rehearsal, even in the same room', async ({
   browser,
 }) => {
-  const [projector, phone] = [await device(browser, 1280, 720), await device(browser, 390, 844)];
+  const [projector, phone] = [await lecturer(browser), await device(browser, 390, 844)];
   await phone.goto(await openRoom(projector));
   await vote(phone, PENDING);
   await rehearse(projector);
@@ -289,6 +289,25 @@ test('presenting a lecture or lesson from its start forgets a rehearsal, even in
   await rehearse(projector);
   await presentFromStart(projector, address);
   await expectFirstRound(projector, phone);
+});
+
+test('by default, only a browser that has opened the lecturer’s address or types its password opens a room', async ({
+  browser,
+}) => {
+  const own = await lecturer(browser);
+  await server.kill();
+  const { password } = await server.start();
+  await openRoom(own);
+
+  // It arrives from loopback, as every student does through a tunnel.
+  const other = await device(browser, 1280, 720);
+  await other.goto('./#/lectures/raft-lecture/present');
+  await badge(other).click();
+  await button(other, 'Open a room').click();
+  await expect(other.getByText('Only a lecturer can open a room.')).toBeVisible();
+  await other.getByLabel('Server password').fill(password);
+  await button(other, 'Open a room').click();
+  await expect(other.locator('.class-code')).toBeVisible();
 });
 
 test('a server asks for its password, and a locked room keeps a latecomer waiting', async ({ browser }) => {
@@ -323,7 +342,7 @@ test('a server asks for its password, and a locked room keeps a latecomer waitin
 });
 
 test('U and Enter open a room, and phones show a practice problem with its table', async ({ browser }) => {
-  const projector = await device(browser, 1280, 720);
+  const projector = await lecturer(browser);
   const phone = await device(browser, 390, 844);
   await projector.goto('./#/lectures/raft-lecture/present/raft-election-3');
   await expect(badge(projector)).toBeVisible();
@@ -339,7 +358,7 @@ test('U and Enter open a room, and phones show a practice problem with its table
 });
 
 test('the dialog responds to the clicker and I, and opens on the closing slide', async ({ browser }) => {
-  const projector = await device(browser, 1280, 720);
+  const projector = await lecturer(browser);
   await openRoom(projector);
   for (const key of ['PageDown', 'u', 'i']) {
     await projector.keyboard.press('u');
@@ -360,7 +379,7 @@ test('the dialog responds to the clicker and I, and opens on the closing slide',
 test('the screen says what to check until a phone joins, and a room expires without its server', async ({
   browser,
 }) => {
-  const [projector, phone] = [await device(browser, 1280, 720), await device(browser, 390, 844)];
+  const [projector, phone] = [await lecturer(browser), await device(browser, 390, 844)];
   const now = Date.now();
   await projector.clock.setFixedTime(now);
   const link = await openRoom(projector);

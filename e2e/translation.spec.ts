@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { test as base, type BrowserContextOptions, expect, type Page } from '@playwright/test';
 import { parse } from 'yaml';
+import { admit } from '../tools/testing/lecturer.ts';
 import { SHOWN_URL, startClass, unusedPort } from '../tools/testing/processes.ts';
 import { hiddenContent } from './checks.ts';
 import { navigate, node, openLab, openLesson, stayInWindow } from './helpers.ts';
@@ -126,6 +127,7 @@ test('a vote in two rounds', async ({ newReaders }) => {
     const baseURL = `http://127.0.0.1:${port}/`;
     const projectors = await newReaders({ baseURL });
     const phones = await newReaders({ baseURL, viewport: { width: 390, height: 844 } });
+    await projectors.do((page) => admit(page, server));
     await present(projectors, 'raft-diverging-logs/nap?stop=crash-s4');
     await projectors.do((page) => page.locator('.class-badge').click());
     await projectors.click('Open a room');

@@ -216,8 +216,11 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
 
   'a student votes, and the projector counts it': async ({ open, folder, defer }) => {
     const port = await unusedPort();
-    defer((await startClass(port, '--journal', join(folder, 'journal'))).kill);
+    const server = await startClass(port, '--journal', join(folder, 'journal'));
+    defer(server.kill);
     const projector = await open();
+    await projector.goTo(server.lecturerAddress);
+    await projector.until(() => location.hash === '#/teach');
     await projector.goTo(`http://127.0.0.1:${port}/#/lesson/raft-diverging-logs/nap?stop=crash-s4`);
     await projector.see(node('S1'));
     await projector.press('h');
@@ -237,8 +240,11 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
 
   'a student breaks a challenge, and the projector plays the attack': async ({ open, folder, defer }) => {
     const port = await unusedPort();
-    defer((await startClass(port, '--journal', join(folder, 'journal'))).kill);
+    const server = await startClass(port, '--journal', join(folder, 'journal'));
+    defer(server.kill);
     const projector = await open();
+    await projector.goTo(server.lecturerAddress);
+    await projector.until(() => location.hash === '#/teach');
     await projector.goTo(`http://127.0.0.1:${port}/#/lesson/raft-one-leader/rivals`);
     await projector.click('button', 'Present');
     await projector.click('.class-badge');

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import type { Locator, Page, ViewportSize } from '@playwright/test';
 import { raft } from '../../src/course/exercise/raft/raft.ts';
 import { join } from '../../src/node/files/paths.ts';
+import { admit } from '../testing/lecturer.ts';
 import { SHOWN_URL, startClass, unusedPort } from '../testing/processes.ts';
 import { startRecorder } from './recorder.ts';
 import { smallPng } from './small-png.ts';
@@ -85,10 +86,11 @@ const ofStop = (file: string, stop: string): Screenshot => ({
 });
 
 /** Runs the built `parley class` while `work` needs its address. */
-async function withClassServer<T>(work: (address: string) => Promise<T>): Promise<T> {
+async function withClassServer<T>(page: Page, work: (address: string) => Promise<T>): Promise<T> {
   const [port, folder] = [await unusedPort(), mkdtempSync(join(tmpdir(), 'parley-pictures-'))];
   const server = await startClass(port, '--url', SHOWN_URL, '--journal', join(folder, 'journal'));
   try {
+    await admit(page, server);
     return await work(`http://127.0.0.1:${port}/`);
   } finally {
     await server.kill();
@@ -261,7 +263,7 @@ export const screenshots: readonly Screenshot[] = [
   {
     file: 'class.png',
     take: (page) =>
-      withClassServer(async (address) => {
+      withClassServer(page, async (address) => {
         await page.goto(`${address}#/lesson/raft-one-leader/rivals`);
         await page.locator('.task-bar').waitFor();
         await page.keyboard.press('h');

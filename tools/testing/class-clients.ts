@@ -31,10 +31,13 @@ export interface Lecturer {
   readonly attacks: (challenge?: string) => Promise<readonly SentAttack[] | undefined>;
 }
 
-export async function openTestRoom(url: string): Promise<Lecturer> {
+/** The password of the servers that run in a test's own process. */
+export const TEST_SECRET = 'correct horse battery';
+
+export async function openTestRoom(url: string, secret = TEST_SECRET): Promise<Lecturer> {
   const socket = connect(url);
   const key = newSession();
-  const created = await request(socket, 'create', { key });
+  const created = await request(socket, 'create', { key, secret });
   if (!created.ok) throw new Error(created.message);
   const control = { code: created.code, key };
   return {

@@ -7,6 +7,7 @@ import { openMemoryStore } from '../../src/node/class-server/memory-store.ts';
 import { serveRooms, type SocketOptions } from '../../src/node/class-server/sockets.ts';
 import { listen } from '../../src/node/cli/site/server.ts';
 import { CLASS_LIMITS } from '../../src/playback/voting/limits.ts';
+import { TEST_SECRET } from './class-clients.ts';
 
 /** Returns its address. It stops when the test ends. */
 export async function startClassServer(options: Partial<SocketOptions> = {}): Promise<string> {
@@ -14,7 +15,13 @@ export async function startClassServer(options: Partial<SocketOptions> = {}): Pr
   const store = await openMemoryStore(join(folder, 'journal'), CLASS_LIMITS.records);
   const { server, port } = await listen(0, '127.0.0.1', (_, response) => response.end());
   const url = `http://127.0.0.1:${port}/`;
-  const sockets = serveRooms(server, { store, limits: CLASS_LIMITS, url: () => url, ...options });
+  const sockets = serveRooms(server, {
+    store,
+    limits: CLASS_LIMITS,
+    url: () => url,
+    secret: TEST_SECRET,
+    ...options,
+  });
   onTestFinished(async () => {
     await sockets.close();
     await store.close();

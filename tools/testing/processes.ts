@@ -49,13 +49,27 @@ export async function unusedPort(): Promise<number> {
   return probe.port;
 }
 
+export interface ClassProcess extends ServerProcess {
+  /** The one that it printed. Empty with `--secret-file`. */
+  readonly password: string;
+  /** The address that it printed for the lecturer, on the loopback interface. */
+  readonly lecturerAddress: string;
+}
+
 /** Runs the built `parley class`. */
-export const startClass = (port: number, ...options: readonly string[]): Promise<ServerProcess> =>
-  startProcess(
+export async function startClass(port: number, ...options: readonly string[]): Promise<ClassProcess> {
+  const server = await startProcess(
     process.execPath,
     ['lib/parley.js', 'class', '--host', '127.0.0.1', '--port', String(port), ...options],
     /Ctrl\+C/,
   );
+  const printed = (pattern: RegExp): string => pattern.exec(server.output)?.[1] ?? '';
+  return {
+    ...server,
+    password: printed(/password: (\S+)/),
+    lecturerAddress: `http://127.0.0.1:${port}/${printed(/Lecturer: \S+(#\S+)/)}`,
+  };
+}
 
 /** For `--url`, because a loopback address gets a warning instead of a QR code. It is shown, and never contacted. */
 export const SHOWN_URL = 'http://laptop.example:4290/';

@@ -8,6 +8,7 @@ import type { RoomStore, StoredValue, TableId } from './store.ts';
 
 /** A sorted set of room codes, scored by expiry. */
 const ROOMS = 'parley:rooms';
+const PASSWORD = 'parley:password';
 /** The set of a room's table keys. */
 const indexKey = (room: string): string => `parley:room:${room}`;
 const tableKey = ([room, table]: TableId): string => `${indexKey(room)}:${table}`;
@@ -55,6 +56,8 @@ return 'ok'`;
 export interface RedisBackend {
   readonly store: RoomStore;
   readonly adapter: ReturnType<typeof createAdapter>;
+  /** The password that the first server proposed, because a lecturer may reach any of them. */
+  readonly sharedPassword: (proposed: string) => Promise<string>;
 }
 
 export async function openRedis(url: string): Promise<RedisBackend> {
@@ -111,6 +114,10 @@ export async function openRedis(url: string): Promise<RedisBackend> {
   };
   return {
     store,
+    async sharedPassword(proposed) {
+      await redis.set(PASSWORD, proposed, 'NX');
+      return (await redis.get(PASSWORD)) ?? proposed;
+    },
     adapter: createAdapter(relay, {
       streamName: 'parley:stream',
       channelPrefix: 'parley',

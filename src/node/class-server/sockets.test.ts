@@ -18,6 +18,7 @@ import {
   sampleChallenge as challenge,
   samplePoll as poll,
   simulatedPhone,
+  TEST_SECRET as secret,
 } from '../../../tools/testing/class-clients.ts';
 import { unusedPort } from '../../../tools/testing/processes.ts';
 import { startRedis } from '../../../tools/testing/redis.ts';
@@ -49,10 +50,10 @@ const backends = {
 
 const eventually = (check: () => unknown) => vi.waitFor(check, 20_000);
 
-async function serve(options: Omit<SocketOptions, 'url'>): Promise<string> {
+async function serve(options: Omit<SocketOptions, 'url' | 'secret'>): Promise<string> {
   const { server, port } = await listen(0, '127.0.0.1', (_, response) => response.end());
   const url = `http://127.0.0.1:${port}/`;
-  const sockets = serveRooms(server, { ...options, url: () => url });
+  const sockets = serveRooms(server, { ...options, secret, url: () => url });
   cleanups.push(
     () => options.store.close(),
     () => sockets.close(),
@@ -261,10 +262,10 @@ function testRooms(name: keyof typeof backends) {
     expect((await student()).joined).toMatchObject({ error: 'full' });
     expect((await request(first.socket, 'join', first.seat)).ok).toBe(true);
     await expect(show({ poll: { ...poll, id: 'q2' } })).rejects.toThrow('The limit is 1 polls');
-    expect(await request(socket, 'create', { key: control.key })).toMatchObject({ error: 'full' });
+    expect(await request(socket, 'create', { key: control.key, secret })).toMatchObject({ error: 'full' });
     await request(socket, 'end', control);
     expect(await first.vote([0])).toMatchObject({ error: 'no-room' });
-    expect((await request(socket, 'create', { key: control.key })).ok).toBe(true);
+    expect((await request(socket, 'create', { key: control.key, secret })).ok).toBe(true);
   });
 
   it('frees the seat of a phone that leaves, and keeps its vote', async () => {
@@ -334,29 +335,11 @@ function testRooms(name: keyof typeof backends) {
     );
   });
 
-  it('counts only the open rooms of an address, and limits how fast it opens them', async () => {
-    const { socket, control, store } = await start({ roomsPerAddress: 2, creates: 7 });
-    const create = () => request(socket, 'create', { key: control.key });
-    expect((await Promise.all([create(), create()])).filter(({ ok }) => ok)).toHaveLength(1);
-    await request(socket, 'end', control);
-    const reopened = await create();
-    expect([reopened.ok, await create()]).toMatchObject([true, { error: 'full' }]);
-    // Another server closes it.
-    await store.remove(reopened.ok ? reopened.code : '');
-    expect([await create(), await create(), await create()]).toMatchObject([
-      { ok: true },
-      { error: 'full' },
-      { error: 'busy' },
-    ]);
-  });
-
-  it('is opened only with the secret, if the server has one, and then without a quota', async () => {
-    const secret = 'correct horse battery';
-    const limits = { ...CLASS_LIMITS, roomsPerAddress: 1, creates: 1 };
-    const socket = connect(await serve({ ...(await backends[name]()), limits, secret }));
-    cleanups.push(() => socket.close());
+  it('is opened only with the password, even by a page of the server on its own machine', async () => {
+    const { withHeaders, url } = await start();
+    const socket = withHeaders({ origin: new URL(url).origin });
     const create = (tried?: string) => request(socket, 'create', { key: newSession(), secret: tried });
-    for (const tried of [undefined, '', 'correct horse'])
+    for (const tried of [undefined, '', secret.slice(0, -1)])
       expect(await create(tried)).toMatchObject({ error: 'secret' });
     expect([await create(secret), await create(secret)]).toMatchObject([{ ok: true }, { ok: true }]);
   });
@@ -383,10 +366,8 @@ function testRooms(name: keyof typeof backends) {
   );
 
   it.each([true, false])('believes X-Forwarded-For only from a trusted proxy: %s', async (trustProxy) => {
-    const { withHeaders } = await start({ roomsPerAddress: 1 }, trustProxy);
-    expect(
-      (await request(withHeaders({ 'x-forwarded-for': '192.0.2.1' }), 'create', { key: newSession() })).ok,
-    ).toBe(trustProxy);
+    const { connects } = await start({ connects: 1 }, trustProxy);
+    expect(await connects({ 'x-forwarded-for': '192.0.2.1' })).toBe(trustProxy);
   });
 
   it('expires', async () => {

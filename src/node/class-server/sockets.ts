@@ -12,11 +12,10 @@ import {
 } from '../../playback/voting/messages.ts';
 import { incompatibility } from '../../playback/voting/version.ts';
 import { messageOf } from '../../engine/words.ts';
-import { openingWithQuota, openingWithSecret } from './admission.ts';
 import { limiter } from './limiter.ts';
 import { isAcceptedOrigin } from './origins.ts';
 import type { RedisBackend } from './redis-store.ts';
-import { RequestRefusal, Rooms } from './rooms.ts';
+import { hashOf, RequestRefusal, Rooms } from './rooms.ts';
 import type { RoomStore } from './store.ts';
 
 export interface SocketOptions {
@@ -27,8 +26,8 @@ export interface SocketOptions {
   readonly url: () => string;
   /** Take the client's address from the last entry of X-Forwarded-For. */
   readonly trustProxy?: boolean;
-  /** If set, it is needed to open a room. */
-  readonly secret?: string | undefined;
+  /** The password for opening a room. */
+  readonly secret: string;
   /** The other sites whose pages may connect. */
   readonly origins?: readonly string[];
   /** Called at most every ten seconds. A browser does not tell its page why a connection failed. */
@@ -44,7 +43,6 @@ export function serveRooms(
   const rooms = new Rooms(store, limits);
   const mayConnect = limiter(limits.connects, 60);
   const maySend = limiter(limits.messages, 10);
-  const openRoom = secret === undefined ? openingWithQuota(rooms, limits) : openingWithSecret(rooms, secret);
   const mayLog = limiter(1, 10);
   const addressOf = ({ headers, socket }: IncomingMessage): string =>
     (trustProxy ? headers['x-forwarded-for']?.toString().split(',').at(-1)?.trim() : undefined) ??
@@ -68,7 +66,16 @@ export function serveRooms(
   });
 
   const handlers: Handlers = {
-    create: (data, socket) => openRoom(data, addressOf(socket.request)),
+    create(data) {
+      // The comparison is between hashes, so its timing says nothing about the secret.
+      if (hashOf(data.secret ?? '') === hashOf(secret)) return rooms.create(data);
+      throw new RequestRefusal(
+        'secret',
+        data.secret === undefined
+          ? 'Only a lecturer can open a room. Enter the password that “parley class” printed, or that its administrator gave you.'
+          : 'That is not the password of this server.',
+      );
+    },
     async publish(data) {
       io.to(data.code).emit('screen', await rooms.publish(data));
       return {};

@@ -19,6 +19,9 @@ export const joinsFromCache = (address: string): boolean =>
 
 export const DEFAULT_CLASS_PORT = 4290;
 
+/** Of the password for opening a room. */
+export const MAX_SECRET_LENGTH = 200;
+
 /** `server` is the address of the server's folder, or of a page in it. */
 export const socketAddress = (server: string): URL => new URL('socket.io/', server);
 
@@ -31,3 +34,9 @@ export const LECTURE_FOLDER = 'class-lecture/';
 
 /** The route that fetches and presents that lecture. */
 export const classLectureRoute = (key: string): string => `#/lectures/link/class/${key}`;
+
+/** The header in which that lecture comes with the password for opening rooms. */
+export const PASSWORD_HEADER = 'parley-password';
+
+/** The route that gives a browser that password, if there is no lecture. A fragment reaches no proxy's log. */
+export const lecturerRoute = (password: string): string => `#/teach/${encodeURIComponent(password)}`;

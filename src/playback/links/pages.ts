@@ -425,5 +425,6 @@ export const PAGES = {
   cost: withoutParams,
   papers: withoutParams,
   recording: withoutParams,
-  teach: withoutParams,
+  /** In the address that `parley class` prints, `name` is the password for opening rooms. */
+  teach: withName,
 };

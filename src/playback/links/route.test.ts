@@ -5,7 +5,7 @@ import { readRoute, type Route, writeRoute } from './route.ts';
 const routes: readonly Route[] = [
   { page: 'home' },
   { page: 'home', isAtCourse: true },
-  { page: 'teach' },
+  { page: 'teach', name: '' },
   { page: 'short', link: '1.wxFB4LIAajwA.kAIz' },
   { page: 'handout', lesson: 'raft-log-repair', notes: false, seen: false },
   { page: 'handout', lesson: 'shuttle', notes: false, seen: false, withheld: true },
@@ -101,7 +101,7 @@ describe('a route', () => {
         roll(n, 3) < 0.2
           ? base.slice(0, at)
           : base.slice(0, at) + odd + base.slice(at + Math.floor(roll(n, 4) * 4));
-      expect(['home', 'lab', 'lesson', 'beside', 'short', 'handout', 'not-found']).toContain(
+      expect(['home', 'lab', 'lesson', 'beside', 'short', 'handout', 'teach', 'not-found']).toContain(
         readRoute(hash).page,
       );
     }

@@ -8,10 +8,6 @@ export const CLASS_LIMITS = {
   connects: 20_000,
   connections: 10_000,
   rooms: 200,
-  /** Open at the same time. */
-  roomsPerAddress: 30,
-  /** New rooms for each address, in a minute. */
-  creates: 60,
   roomHours: 12,
   /** Connected to a room at the same time. */
   phones: 5000,

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import type { Panel } from '../../course/lesson/lesson.ts';
 import { currentPanelName, panels, pictures } from '../../course/lesson/picture.ts';
 import { QUORUM_DIAGRAM } from '../../course/lesson/quorum-diagram.ts';
+import { MAX_SECRET_LENGTH } from '../links/class-addresses.ts';
 import { between, short, upTo } from '../player/validation.ts';
 
 /** Consonants only, so that a code spells no word and has no O or I to mistake for a digit. */
@@ -12,7 +13,6 @@ export const MAX_TRACE_LENGTH = 36_000;
 /** In base64. It leaves room in a message for a slide's text and question. */
 export const MAX_PICTURE_LENGTH = 70_000;
 export const MAX_PICTURE_TEXT = 3000;
-export const MAX_SECRET_LENGTH = 200;
 export const MAX_ATTACK_LENGTH = 4000;
 export const MAX_ATTACK_MOVES = 60;
 const MAX_OPTIONS = 30;
@@ -32,7 +32,7 @@ const round = v.picklist([0, 1]);
 const choices = list(upTo(MAX_OPTIONS - 1), MAX_OPTIONS);
 const counts = list(upTo(1e6), MAX_OPTIONS);
 
-/** Anyone can open a room, so its text has no links or images. */
+/** A phone cannot tell who opened a room, so its text has no links or images. */
 const text = list(
   v.variant('kind', [
     v.strictObject({ kind: v.literal('text'), text: short(4000) }),

@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { TEST_SECRET } from '../../../tools/testing/class-clients.ts';
 import { startClassServer } from '../../../tools/testing/class-server.ts';
 import { digest } from '../../course/lesson/ids/digest.ts';
 import { newSession } from '../player/channels.ts';
@@ -18,7 +19,7 @@ it.each([
   onTestFinished(() => void socket.close());
   expect(socket.auth).toEqual({ version: VOTING_VERSION });
   socket.auth = { version };
-  const reply = await request(socket, 'create', { key: newSession() });
+  const reply = await request(socket, 'create', { key: newSession(), secret: TEST_SECRET });
   expect(reply.ok ? 'opened' : `${reply.error}: ${reply.message}`).toMatch(answer);
 });
 

@@ -35,8 +35,9 @@ export function SetupSteps({ presented }: { readonly presented: string }): React
               <Command command={classCommand([])} />
             </li>
             <li>
-              Present from <a href={plan.address}>the same page on that server</a>, and press U. Phones on the
-              same network join by scanning the code.
+              The first time, open the lecturer’s address that it prints. Then present from{' '}
+              <a href={plan.address}>the same page on that server</a>, and press U. Phones on the same network
+              join by scanning the code.
             </li>
           </ol>
         ) : (

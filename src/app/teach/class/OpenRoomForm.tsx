@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../../views/ui/Button.tsx';
-import { MAX_SECRET_LENGTH } from '../../../playback/voting/messages.ts';
+import { MAX_SECRET_LENGTH } from '../../../playback/links/class-addresses.ts';
 import { hostStore, openRoom } from './host.ts';
 
 export function OpenRoomForm({ onOpen }: { readonly onOpen: () => void }): ReactElement {

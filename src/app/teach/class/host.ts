@@ -14,6 +14,7 @@ import type {
   SentAttack,
 } from '../../../playback/voting/messages.ts';
 import { newSession } from '../../../playback/player/channels.ts';
+import { keptClassPassword } from '../../shell/class-password.ts';
 import { classServer, separateServer } from '../../shell/class-server.ts';
 import { type JoinAddress, joinAddress } from './join-address.ts';
 import { type Publication, publicationOf } from './publication.ts';
@@ -173,11 +174,11 @@ function whyUnreachable(): string {
     : `The class server at ${new URL(server).host} cannot be reached. Check your network, or ask its administrator whether it is running and accepts ${location.origin}. ${permissionAdvice()}`;
 }
 
-export async function openRoom(secret: string | undefined): Promise<boolean> {
+export async function openRoom(typed: string | undefined): Promise<boolean> {
   hostStore.setState({ error: '', outage: undefined });
   const key = newSession();
   const reply = await Promise.race([
-    request(socket(), 'create', { key, secret }),
+    request(socket(), 'create', { key, secret: typed ?? keptClassPassword() }),
     new Promise<Refused>((resolve) => socket().once('connect_error', () => resolve(UNREACHABLE))),
   ]);
   // The other window has opened one meanwhile.
@@ -197,6 +198,12 @@ export async function openRoom(secret: string | undefined): Promise<boolean> {
   disconnect();
   if (isTemporary(reply))
     hostStore.setState({ outage: reply === UNREACHABLE ? whyUnreachable() : reply.message });
+  else if (reply.error === 'secret' && typed === undefined && keptClassPassword() !== undefined)
+    report({
+      ...reply,
+      message:
+        'This server has a new password. Enter it, or open the lecturer’s address that it printed last.',
+    });
   else report(reply);
   return false;
 }

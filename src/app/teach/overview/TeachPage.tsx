@@ -1,6 +1,8 @@
 /** The lecturer's starting point, at `#/teach`: demonstrations, lectures and homework. */
-import type { ReactElement, ReactNode } from 'react';
+import { type ReactElement, type ReactNode, useEffect } from 'react';
 import { demos } from 'virtual:demos';
+import { keepAddress } from '../../shell/address.ts';
+import { keepClassPassword } from '../../shell/class-password.ts';
 import { hasClassServer } from '../../shell/class-server.ts';
 import { EXERCISE_TITLES } from '../../shell/exercises.ts';
 import { Header } from '../../shell/Header.tsx';
@@ -107,8 +109,14 @@ const Homework = (): ReactElement => (
   </section>
 );
 
-export function TeachPage(): ReactElement {
+export function TeachPage({ name: password }: { readonly name: string }): ReactElement {
   useTitle('Teach');
+  useEffect(() => {
+    if (password === '') return undefined;
+    if (hasClassServer()) keepClassPassword(password);
+    // The address bar may be on the projector.
+    return keepAddress('#/teach');
+  }, [password]);
   return (
     <>
       <Header section="Teach" />

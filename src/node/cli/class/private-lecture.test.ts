@@ -6,8 +6,11 @@ const ARCHIVE = new Uint8Array([1]);
 const [LAPTOP, PHONE] = ['192.0.2.1', '192.0.2.2'];
 
 function server(isLocalOnly: boolean) {
-  const { route, handler } = privateLecture(ARCHIVE, isLocalOnly, (_, response) =>
-    response.writeHead(404).end(),
+  const { route, handler } = privateLecture(
+    ARCHIVE,
+    isLocalOnly,
+    (_, response) => response.writeHead(404).end(),
+    () => undefined,
   );
   const key = route.split('/').at(-1)!;
   function get(remoteAddress: string, given = key) {

@@ -5,7 +5,11 @@
 import { randomBytes } from 'node:crypto';
 import type { RequestListener } from 'node:http';
 import { hashOf } from '../../class-server/rooms.ts';
-import { classLectureRoute, LECTURE_FOLDER } from '../../../playback/links/class-addresses.ts';
+import {
+  classLectureRoute,
+  LECTURE_FOLDER,
+  PASSWORD_HEADER,
+} from '../../../playback/links/class-addresses.ts';
 
 interface PrivateLecture {
   /** Contains the key. */
@@ -21,11 +25,15 @@ interface Connection {
 const isFromThisMachine = ({ localAddress, remoteAddress = '' }: Connection): boolean =>
   remoteAddress === localAddress || /^(::ffff:)?127\./.test(remoteAddress);
 
-/** `isLocalOnly` also keeps out a student who has read the key on the projector. Other requests go to `serveSite`. */
+/**
+ * `isLocalOnly` also keeps out a student who has read the key on the projector. Other requests go to `serveSite`.
+ * The `password` for opening rooms, if there is one, goes with the lecture.
+ */
 export function privateLecture(
   archive: Uint8Array,
   isLocalOnly: boolean,
   serveSite: RequestListener,
+  password: () => string | undefined,
 ): PrivateLecture {
   const key = randomBytes(12).toString('hex');
   return {
@@ -37,7 +45,11 @@ export function privateLecture(
       else if (isLocalOnly && !isFromThisMachine(request.socket)) response.writeHead(403).end();
       else
         response
-          .writeHead(200, { 'content-type': 'application/zip', 'cache-control': 'no-store' })
+          .writeHead(200, {
+            'content-type': 'application/zip',
+            'cache-control': 'no-store',
+            [PASSWORD_HEADER]: encodeURIComponent(password() ?? ''),
+          })
           .end(archive);
     },
   };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { join } from '../../files/paths.ts';
-import { MAX_SECRET_LENGTH } from '../../../playback/voting/messages.ts';
+import { MAX_SECRET_LENGTH } from '../../../playback/links/class-addresses.ts';
 import { folderWith, parley } from '../../../../tools/testing/command-line.ts';
 
 /** Two folders are refused after the options and before anything is served, so no test starts a server. */

@@ -1,45 +1,30 @@
 /** `parley class`: serves the course to the network, with rooms in which students vote. */
-import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from '../../files/paths.ts';
-import { messageOf } from '../../../engine/words.ts';
 import { CLASS_LIMITS } from '../../../playback/voting/limits.ts';
-import { MAX_SECRET_LENGTH } from '../../../playback/voting/messages.ts';
 import { isWildcard, joinRedirect, siteAddresses } from '../../class-server/addresses.ts';
 import { openMemoryStore } from '../../class-server/memory-store.ts';
 import { withVoting } from '../site/voting.ts';
 import { serveRooms } from '../../class-server/sockets.ts';
 import { StartupError } from '../../class-server/startup-error.ts';
-import { DEFAULT_CLASS_PORT, isLoopback, JOIN_PAGE } from '../../../playback/links/class-addresses.ts';
+import {
+  DEFAULT_CLASS_PORT,
+  isLoopback,
+  JOIN_PAGE,
+  lecturerRoute,
+} from '../../../playback/links/class-addresses.ts';
 import { readOrigin } from '../class/address-options.ts';
 import { classContent } from '../class/content.ts';
+import { newPassword, passwordBeside, readPassword } from '../class/password.ts';
 import { privateLecture } from '../class/private-lecture.ts';
 import { type Command, EXIT, InputError, portOption, UsageError } from '../command.ts';
 import { printable } from '../printable.ts';
 import { fileHandler, listen } from '../site/server.ts';
 
-/** Guesses are not limited, because a limit would let a neighbor lock the lecturers out. */
-const MIN_SECRET_LENGTH = 12;
-
 function checkedUrl(option: string, value: string | undefined, scheme: 'http' | 'redis'): string | undefined {
   if (value === undefined || (new RegExp(`^${scheme}s?://[^/]`).test(value) && URL.canParse(value)))
     return value;
   throw new UsageError(`--${option} must be an address that starts with ${scheme}:// or ${scheme}s://`);
-}
-
-/** The secret is read from a file, because other users of the machine can see a command line. */
-function readSecret(file: string): string {
-  let secret: string;
-  try {
-    secret = readFileSync(file, 'utf8').trim();
-  } catch (error) {
-    throw new InputError(`cannot read ${file} (${messageOf(error)}); correct --secret-file`);
-  }
-  if (secret.length >= MIN_SECRET_LENGTH && secret.length <= MAX_SECRET_LENGTH && !secret.includes('\n'))
-    return secret;
-  throw new InputError(
-    `${file} must contain one line of ${MIN_SECRET_LENGTH} to ${MAX_SECRET_LENGTH} characters`,
-  );
 }
 
 export const classCommand: Command = {
@@ -54,7 +39,7 @@ Serves the course to your network, and lets students vote from their phones.
   --journal FILE   where votes are saved for a restart; default ~/.parley/class-PORT.jsonl
   --redis URL      share rooms with other servers through Redis or Valkey, instead of a journal
   --secret-file FILE
-                   require the password in this file for opening a room
+                   ask for the password in this file to open a room, instead of a generated one
   --allow-origin URL
                    accept the site at this address, built with --class-server; may be repeated
   --trust-proxy    take clients' addresses from X-Forwarded-For`,
@@ -74,19 +59,20 @@ Serves the course to your network, and lets students vote from their phones.
     const redis = checkedUrl('redis', args.last('redis'), 'redis');
     if (redis !== undefined && args.has('journal'))
       throw new UsageError('use --redis or --journal, not both');
-    const secret = args.has('secret-file') ? readSecret(args.last('secret-file')!) : undefined;
+    const chosenPassword = args.has('secret-file') ? readPassword(args.last('secret-file')!) : undefined;
     const origins = args.all('allow-origin').map(readOrigin);
     const { site, lecture } = await classContent(args);
     const files = withVoting(site);
     const serveFile = fileHandler(() => files);
-    const { route, handler } = lecture
-      ? privateLecture(lecture.archive, publicUrl === undefined, serveFile)
-      : { route: '', handler: serveFile };
+    /** It is known once the store is open. A password that the administrator chose is never handed out. */
+    let generatedPassword: string | undefined;
+    const served =
+      lecture && privateLecture(lecture.archive, publicUrl === undefined, serveFile, () => generatedPassword);
     // Listen first: a second server on this port must fail before it touches the journal.
     const { server, port } = await listen(portOption(args, DEFAULT_CLASS_PORT), host, (request, response) => {
       const location = joinRedirect(request.url ?? '', JOIN_PAGE);
       if (location !== undefined) response.writeHead(302, { location }).end();
-      else handler(request, response);
+      else (served?.handler ?? serveFile)(request, response);
     });
     const journal = args.last('journal') ?? join(homedir(), '.parley', `class-${port}.jsonl`);
     const addresses = (): readonly string[] =>
@@ -96,12 +82,15 @@ Serves the course to your network, and lets students vote from their phones.
         redis === undefined
           ? { store: await openMemoryStore(journal, CLASS_LIMITS.records) }
           : await (await import('../../class-server/redis-store.ts')).openRedis(redis);
+      if (chosenPassword === undefined)
+        generatedPassword =
+          'sharedPassword' in backend ? await backend.sharedPassword(newPassword()) : passwordBeside(journal);
       serveRooms(server, {
         ...backend,
         limits: CLASS_LIMITS,
         url: () => addresses()[0]!,
         trustProxy: args.has('trust-proxy'),
-        secret,
+        secret: chosenPassword ?? generatedPassword!,
         origins,
         onRefusedOrigin: (origin) =>
           console.error(
@@ -114,6 +103,7 @@ Serves the course to your network, and lets students vote from their phones.
     }
     const [first, ...others] = addresses();
     const local = siteAddresses(isWildcard(host) ? 'localhost' : host, port)[0]!;
+    const route = served?.route ?? (generatedPassword === undefined ? '' : lecturerRoute(generatedPassword));
     console.log(`Lecturer: ${publicUrl ?? local}${route}\nStudents: ${first}join`);
     // Over plain HTTP, only the local address works offline.
     if (publicUrl !== undefined) console.log(`On this machine, the lecturer can also use ${local}${route}`);
@@ -121,15 +111,17 @@ Serves the course to your network, and lets students vote from their phones.
     if (isLoopback(first!))
       console.log('Only this machine can open that address. Check the network, --host and --url.');
     if (origins.length > 0) console.log(`Pages of ${origins.join(' and ')} may use this server.`);
-    if (origins.length > 0 && secret === undefined)
-      console.log('Any of their visitors can open a room. To require a password, add --secret-file.');
+    if (generatedPassword !== undefined)
+      console.log(
+        `The lecturer's address lets a browser open rooms. Any other asks for this password: ${generatedPassword}`,
+      );
     console.log(
       `Votes are saved in ${redis === undefined ? journal : 'Redis'} for ${CLASS_LIMITS.roomHours} hours.`,
     );
     if (lecture)
       console.log(`The lecturer's address presents ${lecture.summary} with your notes, so do not share it.`);
     console.log(
-      `${lecture ? 'Open it' : 'Present a lesson or lecture'}, and press U to open a room. Press Ctrl+C here to stop.`,
+      `${lecture ? 'Open it' : "Open the lecturer's address, present a lesson or lecture"}, and press U to open a room. Press Ctrl+C here to stop.`,
     );
     return EXIT.ok;
   },

@@ -1,4 +1,4 @@
-/** A challenge as a room may carry it. Anyone can open a room, so its text has no links or images. */
+/** A challenge as a room may carry it. A phone cannot tell who opened it, so its text has no links or images. */
 import * as v from 'valibot';
 import { type ChallengeBlock, type Inline, moveKinds } from '../../../../course/lesson/lesson.ts';
 import { pictures } from '../../../../course/lesson/picture.ts';

@@ -1,6 +1,7 @@
 /** Imports the lecture that `parley class LECTURE` holds. Once it is in this browser, it outlasts a failure of the server. */
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
-import { LECTURE_FOLDER } from '../../../../playback/links/class-addresses.ts';
+import { LECTURE_FOLDER, PASSWORD_HEADER } from '../../../../playback/links/class-addresses.ts';
+import { keepClassPassword } from '../../../shell/class-password.ts';
 import { deckList } from '../decks/deck-list.ts';
 import { decksOf } from '../decks/find-deck.ts';
 import { findLecture } from '../storage/find-lecture.ts';
@@ -32,6 +33,7 @@ async function download(secret: string): Promise<File> {
     );
   if (answer.status >= 500) unreachable();
   if (!answer.ok) throw new Error(OUTDATED);
+  keepClassPassword(decodeURIComponent(answer.headers.get(PASSWORD_HEADER) ?? ''));
   return new File([await answer.arrayBuffer().catch(unreachable)], 'lecture.zip');
 }
 
