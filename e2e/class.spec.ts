@@ -5,7 +5,7 @@ import { SHOWN_URL } from '../tools/testing/processes.ts';
 import { faultsOf } from './checks.ts';
 import { withClassServer } from './class-server.ts';
 import { installOffline, menuOf, mistakesOf, node, pressUntil, test } from './helpers.ts';
-import { importLecture } from './lecture-helpers.ts';
+import { download, importLecture } from './lecture-helpers.ts';
 import { scanCode } from './qr-code.ts';
 
 const [PENDING, CORRECT, REJECTS] = [/cannot commit it yet/, /commits it without S4/, /It rejects it/];
@@ -147,20 +147,16 @@ test('three phones vote in two rounds, see the answer, and choose a fault @ci', 
   await projector.keyboard.press('k');
   await expect.poll(() => decodeURIComponent(projector.url())).toMatch(/\.cut\.S1>S5/);
 
-  const [download] = await Promise.all([
-    presenter.waitForEvent('download'),
-    button(presenter, 'Export CSV').click(),
-  ]);
-  const csv = readFileSync(await download.path(), 'utf8');
-  expect(csv).toContain('commits it without S4.","yes",1,3,3,3\r\n');
-  expect(csv).toContain('2,"Which node should we crash?","S3","",2,0,3,0\r\n');
+  const csv = readFileSync(await download(presenter, 'Export CSV'), 'utf8');
+  expect(csv).toContain('commits it without S4.","yes",1,3,3,3,0,0\r\n');
+  expect(csv).toContain('2,"Which node should we crash?","S3","",2,0,3,0,0,0\r\n');
   await button(presenter, 'Close room…').click();
-  await button(presenter, 'Close and delete the votes').click();
+  await button(presenter, 'Close and keep the totals').click();
   await expect(a.getByRole('alert')).toHaveText('The lecturer has closed this room.');
   expect(mistakes.flat()).toEqual([]);
 });
 
-test('without the server the lecture continues with hands, and the room returns with it', async ({
+test('without the server the lecture continues with hands, the room returns with it, and its totals outlast both', async ({
   browser,
 }) => {
   const projector = await lecturer(browser, { serviceWorkers: 'allow' });
@@ -185,6 +181,13 @@ test('without the server the lecture continues with hands, and the room returns 
   await expect(projector.locator('.presentation [data-node=A1]').first()).toBeVisible();
   await server.start();
   await expect(node(phone, 'A1')).toBeVisible();
+
+  await server.kill();
+  await projector.clock.setFixedTime(Date.now() + 7 * 24 * 3_600_000);
+  await projector.goto('about:blank');
+  await projector.goto('./#/teach');
+  const csv = readFileSync(await download(projector, 'Export CSV'), 'utf8');
+  expect(csv).toContain('commits it without S4.","yes",2,0,2,0,1,0\r\n');
 });
 
 test('the static site loads and caches none of the voting code', async ({ page }) => {
@@ -262,7 +265,7 @@ test('a new room starts without the rounds and hand counts of the last', async (
   const [projector, phone] = [await lecturer(browser), await device(browser, 390, 844)];
   await openRoom(projector);
   for (const key of ['3', 'v', '3', 'u']) await projector.keyboard.press(key);
-  for (const name of ['Close room…', 'Close and delete the votes', 'Open a room'])
+  for (const name of ['Close room…', 'Close and keep the totals', 'Open a room'])
     await button(projector, name).click();
   await phone.goto(`./#/join/${await projector.locator('.class-code').textContent()}`);
   await button(projector, 'Continue').click();

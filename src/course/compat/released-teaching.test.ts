@@ -1,8 +1,10 @@
 /** Lectures, assignments, practice problems and class journals of the releases that have them. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { join } from '../../node/files/paths.ts';
+import { csvText } from '../lesson/files/csv.ts';
+import { votesTable } from '../../playback/voting/votes-table.ts';
 import { openMemoryStore } from '../../node/class-server/memory-store.ts';
 import { Rooms } from '../../node/class-server/rooms.ts';
 import {
@@ -91,5 +93,20 @@ describe.each(releasesWith('teaching'))('of %s', (release) => {
     await rooms.vote({ code, phone, vote: { poll: 'q2', round: 0, choices: [1], seq: 2 } });
     expect((await rooms.status(control)).tally!.counts[0]).toEqual([0, 2, 1]);
     await store.close();
+  });
+
+  it('a class journal that has expired leaves its totals', async () => {
+    const { written, text, control, polls } = fixture<JournalFixture>(release, 'class-journal');
+    const folder = mkdtempSync(join(tmpdir(), 'parley-journal-'));
+    writeFileSync(join(folder, 'class.jsonl'), text);
+    const clock = vi.spyOn(Date, 'now').mockReturnValue(written + 7 * 24 * 3_600_000);
+    onTestFinished(() => {
+      clock.mockRestore();
+      rmSync(folder, { recursive: true });
+    });
+    await (await openMemoryStore(join(folder, 'class.jsonl'), CLASS_LIMITS.records)).close();
+    const [name = ''] = readdirSync(join(folder, 'class-votes'));
+    expect(name).toMatch(new RegExp(`^\\d{4}-\\d\\d-\\d\\d-${control.code}.csv$`));
+    expect(readFileSync(join(folder, 'class-votes', name), 'utf8')).toBe(csvText(votesTable(polls)));
   });
 });

@@ -1,7 +1,9 @@
-/** Keeps rooms in memory, with a journal from which a restarted server rebuilds them. */
+/** Keeps rooms in memory, with a journal from which a restarted server rebuilds them. A room that ends leaves its totals in a file. */
 import * as v from 'valibot';
+import { messageOf } from '../../engine/words.ts';
 import { createJournal, readJournal } from './journal.ts';
 import type { RoomStore, StoredValue, TableId } from './store.ts';
+import { saveTotals, totalsFolder } from './totals.ts';
 
 const SWEEP_MS = 60_000;
 
@@ -60,17 +62,26 @@ export async function openMemoryStore(file: string, maxRecords: number): Promise
     ]),
   );
 
-  function remove(room: string): Promise<void> {
+  async function remove(room: string): Promise<void> {
+    const tables = rooms.get(room)?.tables;
+    await saveTotals(totalsFolder(file), room, <T>(table: string) =>
+      Promise.resolve([...(tables?.get(table)?.values() ?? [])].map(({ value }) => value as T)),
+    );
     for (const fields of rooms.get(room)?.tables.values() ?? []) records -= fields.size;
     rooms.delete(room);
-    return journal.compact();
+    await journal.compact();
   }
+  /** A room whose totals cannot be saved stays in the journal, and is tried again. */
+  const expire = (room: string): Promise<void> =>
+    remove(room).catch((error: unknown) =>
+      console.error(`cannot save the totals of room ${room} yet: ${messageOf(error)}`),
+    );
   const sweep = (): Promise<unknown> =>
-    Promise.all([...rooms.keys()].filter((room) => !isLive(room)).map(remove));
+    Promise.all([...rooms.keys()].filter((room) => !isLive(room)).map(expire));
 
   readJournal(file, (value) => v.is(changeSchema, value)).forEach(apply);
   await Promise.all([sweep(), journal.compact()]);
-  const sweeper = setInterval(() => void sweep().catch(console.error), SWEEP_MS);
+  const sweeper = setInterval(() => void sweep(), SWEEP_MS);
 
   return {
     remove,

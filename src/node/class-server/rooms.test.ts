@@ -1,5 +1,5 @@
 /** The rules of a room, without sockets. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { join } from '../files/paths.ts';
@@ -25,6 +25,11 @@ async function openRoom() {
     rooms,
     control,
     restart,
+    folder,
+    totals: () =>
+      readdirSync(join(folder, 'journal-votes')).map((name) =>
+        readFileSync(join(folder, 'journal-votes', name), 'utf8'),
+      ),
     show: (poll: Partial<Poll>) =>
       rooms.publish({ ...control, screen: { ...EMPTY_SCREEN, poll: { ...samplePoll, ...poll } } }),
     vote: (phone: string, choices: number[], poll = 'q1', round: 0 | 1 = 0) =>
@@ -79,4 +84,37 @@ it('closes after its hours have passed', async () => {
   expect(await rooms.exists(control.code)).toBe(true);
   vi.setSystemTime(Date.now() + 1);
   await expect(rooms.status(control)).rejects.toMatchObject({ code: 'no-room' });
+});
+
+const NEXT_WEEK = 7 * 24 * 3_600_000;
+const TOTALS = [expect.stringContaining('1,"Who wins?","S3","",1,0,1,0,"",""')];
+
+it.each(['is closed', 'expires', 'expires while the server is off'])(
+  'saves the totals of a room that %s, and forgets its phones',
+  async (end) => {
+    vi.useFakeTimers({ toFake: ['Date'] });
+    const { rooms, control, restart, show, vote, totals, folder } = await openRoom();
+    await show({});
+    await vote('phone-a', [2]);
+    if (end === 'is closed') await rooms.end(control);
+    vi.setSystemTime(Date.now() + NEXT_WEEK);
+    await (end === 'expires' ? rooms.create({ key: 'other' }) : restart());
+    expect(totals()).toEqual(TOTALS);
+    expect(totals()[0]! + readFileSync(join(folder, 'journal'), 'utf8')).not.toContain('phone-a');
+  },
+);
+
+it('keeps an expired room in the journal until its totals can be saved', async () => {
+  vi.useFakeTimers({ toFake: ['Date'] });
+  const errors = vi.spyOn(console, 'error').mockReturnValue();
+  const { restart, show, vote, totals, folder } = await openRoom();
+  await show({});
+  await vote('a', [2]);
+  vi.setSystemTime(Date.now() + NEXT_WEEK);
+  writeFileSync(join(folder, 'journal-votes'), 'in the way');
+  await restart();
+  expect(errors).toHaveBeenCalledWith(expect.stringContaining('cannot save the totals'));
+  rmSync(join(folder, 'journal-votes'));
+  await restart();
+  expect(totals()).toEqual(TOTALS);
 });

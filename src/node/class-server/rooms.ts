@@ -7,8 +7,6 @@ import {
   CODE_LETTERS,
   EMPTY_SCREEN,
   type PhoneVote,
-  type PollResult,
-  type PollTally,
   type RefusalCode,
   type Replies,
   type RequestOf,
@@ -17,6 +15,7 @@ import {
 } from '../../playback/voting/messages.ts';
 import { plain } from '../../course/lesson/rich-text.ts';
 import type { RoomStore, StoredValue, TableId } from './store.ts';
+import { type ReadTable, resultsOf, type StoredPoll, tallyOf, votesOf } from './totals.ts';
 
 /** A request that is answered with an error. */
 export class RequestRefusal extends Error {
@@ -30,14 +29,12 @@ export class RequestRefusal extends Error {
 
 type Control = RequestOf<'status'>;
 type Choices = PhoneVote['choices'];
-/** `asked` orders the polls in the results. */
-type StoredPoll = Omit<PollResult, 'voters' | 'counts'> & { readonly asked: number };
 
 /** How much of a question or option is kept for the results. */
 const MAX_LABEL = 300;
 
 export const hashOf = (key: string): string => createHash('sha256').update(key).digest('hex');
-const votesTable = (code: string, poll: string, round: number): TableId => [code, `votes:${poll}:${round}`];
+const votesTable = (code: string, poll: string, round: number): TableId => [code, votesOf(poll, round)];
 const attacksTable = (code: string, challenge: string): TableId => [code, `attacks:${challenge}`];
 /** A seat belongs to a connection, so the late end of an old one cannot free the seat of a phone that is back. */
 const seatOf = (phone: string, connection: string): string => `${phone} ${connection}`;
@@ -111,7 +108,7 @@ export class Rooms {
       connected: connected.size,
       participants: new Set([...connected, ...voters, ...attackers]).size,
       locked: await this.#isLocked(code),
-      tally: poll && (await this.#tally(code, poll.id, poll.options.length)),
+      tally: poll && (await tallyOf(this.#tables(code), poll.id, poll.options.length)),
       takesAttacks: true,
       attacked: challenge && { challenge: challenge.id, phones: attackers.length },
     };
@@ -119,12 +116,7 @@ export class Rooms {
 
   async results({ code, key }: Control): Promise<Replies['results']> {
     await this.#authorize({ code, key });
-    const polls: PollResult[] = [];
-    for (const { asked: _, ...poll } of (await this.#store.values<StoredPoll>([code, 'polls'])).toSorted(
-      (a, b) => a.asked - b.asked,
-    ))
-      polls.push({ ...poll, ...(await this.#tally(code, poll.id, poll.options.length)) });
-    return { polls };
+    return { polls: await resultsOf(this.#tables(code)) };
   }
 
   async lock({ code, key, locked }: RequestOf<'lock'>): Promise<void> {
@@ -231,17 +223,8 @@ export class Rooms {
     return { version: stored.version, screen: stored.value };
   }
 
-  async #tally(code: string, id: string, options: number): Promise<PollTally> {
-    const rounds = await Promise.all(
-      [0, 1].map((round) => this.#store.values<Choices>(votesTable(code, id, round))),
-    );
-    return {
-      id,
-      voters: rounds.map(({ length }) => length),
-      counts: rounds.map((votes) =>
-        Array.from({ length: options }, (_, i) => votes.filter((choices) => choices.includes(i)).length),
-      ),
-    };
+  #tables(code: string): ReadTable {
+    return (table) => this.#store.values([code, table]);
   }
 
   async #put(

@@ -92,7 +92,7 @@ export const TOOL_PAGES: readonly PageLink[] = [
     title: 'Teach',
     says: 'Lectures, voting, assignments and handouts.',
     href: '#/teach',
-    keywords: 'lecturer instructor class projector present',
+    keywords: 'lecturer instructor class projector present votes results export CSV',
   },
   {
     title: 'Demonstrations',

@@ -87,12 +87,12 @@ export function ClassControls({ onDone, isFolded = false, ...props }: ClassContr
                     {`Vote to ${action}`}
                   </Button>
                 ))}
-              <CsvExport onExport={(separator) => void exportResults(room.code, separator)} />
+              <CsvExport onExport={(separator) => void exportResults(room, separator)} />
               <Button onClick={() => setClosing(closing === room.code ? undefined : room.code)}>
                 {closing === room.code ? 'Keep room open' : 'Close room…'}
               </Button>
               {closing === room.code && (
-                <Button onClick={() => void closeRoom()}>Close and delete the votes</Button>
+                <Button onClick={() => void closeRoom()}>Close and keep the totals</Button>
               )}
             </>
           )}

@@ -1,5 +1,6 @@
 /** The room's controls in a dialog. */
 import { type ReactElement, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
 import { VotingDialog } from '../../parts/presentation/VotingDialog.tsx';
 import { useShortcuts } from '../../shell/keyboard.ts';
 import { useTaskState } from '../../parts/stop/task/useTaskState.ts';
@@ -7,6 +8,8 @@ import { AttackList } from './attacks/AttackList.tsx';
 import { isUnbroken } from './attacks/sent-challenge.ts';
 import { useClassAttacks } from './attacks/useClassAttacks.ts';
 import { ClassControls } from './ClassControls.tsx';
+import { PastVotes } from './PastVotes.tsx';
+import { roomStore } from './room.ts';
 import type { ClassProps } from './usePoll.ts';
 
 interface ClassDialogProps extends ClassProps {
@@ -20,6 +23,7 @@ export function ClassDialog({ onClose, onToggleResults, ...props }: ClassDialogP
   useEffect(() => controls.current?.querySelector<HTMLElement>('input, button')?.focus(), []);
   useShortcuts([{ keys: ['I'], always: true, run: onToggleResults }], true);
   const { lessonPlayer } = props;
+  const { room } = useStore(roomStore);
   const attacks = useClassAttacks(lessonPlayer);
   const { taskState } = useTaskState(lessonPlayer.player);
   // The class sees this dialog, and must not read the attacks while it still looks for one.
@@ -30,6 +34,7 @@ export function ClassDialog({ onClose, onToggleResults, ...props }: ClassDialogP
         <ClassControls {...props} onDone={onClose} />
       </div>
       {wins?.[0] && <AttackList {...{ lessonPlayer, wins }} onPlay={onClose} />}
+      {!room && <PastVotes heading="h3" />}
     </VotingDialog>
   );
 }

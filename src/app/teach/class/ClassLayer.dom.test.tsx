@@ -40,7 +40,7 @@ beforeEach(() => {
   vi.spyOn(connection, 'connect').mockReturnValue(socket as never);
   vi.spyOn(connection, 'request').mockImplementation((_, name, data) => {
     if (name === 'publish') sent.push((data as RequestOf<'publish'>).screen);
-    return Promise.resolve(status as never);
+    return Promise.resolve((name === 'results' ? { ok: true, polls: [] } : status) as never);
   });
   keepSession(OWN);
   setRoom({ code: 'BCDFG', key: '0'.repeat(24), showsCode: false, namesPollsByWording: false, revealed: [] });

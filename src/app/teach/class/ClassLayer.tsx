@@ -13,6 +13,7 @@ import { FaultPanel } from './FaultPanel.tsx';
 import { hostStore } from './host.ts';
 import { JoinPanel } from './JoinPanel.tsx';
 import { keepPolls, roomStore, setRevealed } from './room.ts';
+import { useKeptPoll } from './useKeptPoll.ts';
 import { type ClassProps, usePoll } from './usePoll.ts';
 import { usePublishing } from './usePublishing.ts';
 import { useIsLastUsed, useTakeOver } from './last-used.ts';
@@ -35,6 +36,7 @@ export function ClassLayer({
   const { taskState } = useTaskState(props.lessonPlayer.player);
   useOfferToNext(props.lessonPlayer, attacks);
   usePublishing(props, poll, attacks?.id, publishesTo);
+  useKeptPoll(props, isOriginal ? current : undefined);
   useEffect(() => {
     if (publishesTo !== undefined) keepPolls();
   }, [publishesTo]);

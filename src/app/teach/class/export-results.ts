@@ -1,31 +1,16 @@
-/** Downloads a room's phone votes as CSV, with one row per option. */
+/** Downloads a room's votes as CSV. */
 import { csvFile, type Separator } from '../../../course/lesson/files/csv.ts';
+import { votesTable } from '../../../playback/voting/votes-table.ts';
 import { save } from '../../shell/download.ts';
-import { fetchResults } from './host.ts';
+import { fetchTotals } from './host.ts';
+import { keptRoom } from './kept-votes.ts';
+import type { HostedRoom } from './room.ts';
 
-const COLUMNS = [
-  'Number',
-  'Question',
-  'Option',
-  'Correct',
-  'Votes in round 1',
-  'Votes in round 2',
-  'Voters in round 1',
-  'Voters in round 2',
-];
-
-export async function exportResults(code: string, separator: Separator): Promise<void> {
-  const rows = (await fetchResults())
-    ?.filter(({ voters }) => voters.some((count) => count > 0))
-    .flatMap(({ question, options, correct = [], counts, voters }, number) =>
-      options.map((option, i) => [
-        number + 1,
-        question,
-        option,
-        correct.length === 0 ? '' : correct.includes(i) ? 'yes' : 'no',
-        ...counts.map((round) => round[i]!),
-        ...voters,
-      ]),
-    );
-  if (rows) save(csvFile([COLUMNS, ...rows], separator), `parley-votes-${code}.csv`);
+/** It needs neither the room nor its server. */
+export async function exportResults(
+  room: Pick<HostedRoom, 'code' | 'opened'>,
+  separator: Separator,
+): Promise<void> {
+  await fetchTotals();
+  save(csvFile(votesTable(keptRoom(room).polls), separator), `parley-votes-${room.code}.csv`);
 }

@@ -5,7 +5,6 @@ import { connect, isTemporary, request, UNREACHABLE } from '../../../playback/vo
 import { CLASS_LIMITS } from '../../../playback/voting/limits.ts';
 import type {
   ClassScreen,
-  PollResult,
   PollTally,
   Refused,
   Replies,
@@ -19,6 +18,7 @@ import { classServer, separateServer } from '../../shell/class-server.ts';
 import { type JoinAddress, joinAddress } from './join-address.ts';
 import { type Publication, publicationOf } from './publication.ts';
 import { roomStore, setRoom, updateRoom } from './room.ts';
+import { keepTallies } from './kept-votes.ts';
 import { lastUsed } from './last-used.ts';
 import { permissionAdvice } from './local-network.ts';
 
@@ -67,7 +67,10 @@ let connection: Socket | undefined;
 const socket = (): Socket =>
   (connection ??= connect(classServer()).on('disconnect', noteOutage).on('connect_error', noteOutage));
 
-const noteOutage = (): void => hostStore.setState({ outage: UNREACHABLE.message });
+function noteOutage(): void {
+  fetchedAt = undefined;
+  hostStore.setState({ outage: UNREACHABLE.message });
+}
 
 /** Without a room, the server is not contacted. */
 function disconnect(): void {
@@ -133,6 +136,28 @@ async function fetchAttacks(room: RequestOf<'status'>, { attacked }: Replies['st
     sentAttacks.setState({ [challenge]: { phones, attacks: reply.attacks } });
 }
 
+/** Brings the kept totals up to date. Returns whether the server has answered. */
+export async function fetchTotals(): Promise<boolean> {
+  const { room } = roomStore.getState();
+  if (!room || !socket().connected) return false;
+  const reply = await request(socket(), 'results', { code: room.code, key: room.key });
+  if (reply.ok) keepTallies(room, reply.polls);
+  return reply.ok;
+}
+
+/** The poll that was on the screen when the totals were last fetched. */
+let fetchedAt: string | undefined;
+
+/** The last votes on a poll may have arrived after its last tally, so all are fetched when another takes its place. */
+async function followTally(tally: PollTally | undefined): Promise<void> {
+  const room = roomStore.getState().room!;
+  if (tally) keepTallies(room, [tally]);
+  const now = tally?.id ?? '';
+  if (now === fetchedAt) return;
+  fetchedAt = now;
+  if (!(await fetchTotals())) fetchedAt = undefined;
+}
+
 async function watchRoom(): Promise<void> {
   // A server that is gone for good cannot say that the room has expired.
   if (roomAge() > CLASS_LIMITS.roomHours * 3_600_000) setRoom(undefined);
@@ -144,6 +169,7 @@ async function watchRoom(): Promise<void> {
   const { url, phones, connected, participants, locked, tally, takesAttacks = false } = reply;
   if (takesAttacks !== roomStore.getState().room!.takesAttacks) updateRoom({ takesAttacks });
   void fetchAttacks(room, reply);
+  void followTally(tally);
   const before = hostStore.getState();
   const after = {
     ...before,
@@ -162,6 +188,7 @@ void watchRoom();
 roomStore.subscribe(({ room }, before) => {
   if (room?.code === before.room?.code) return;
   if (!room) disconnect();
+  fetchedAt = undefined;
   hostStore.setState(hostStore.getInitialState());
   sentAttacks.setState({}, true);
 });
@@ -214,13 +241,9 @@ export async function setLocked(locked: boolean): Promise<void> {
   else report(reply);
 }
 
-export async function fetchResults(): Promise<readonly PollResult[] | undefined> {
-  hostStore.setState({ error: '' });
-  const reply = await request(socket(), 'results', control()!);
-  return reply.ok ? reply.polls : report(reply);
-}
-
 export async function closeRoom(): Promise<void> {
+  await fetchTotals();
+  if (!control()) return;
   const reply = await request(socket(), 'end', control()!);
   if (reply.ok) setRoom(undefined);
   else report(reply);

@@ -34,6 +34,8 @@ export interface CurrentPoll {
   /** What the phones may know. */
   readonly poll: Poll;
   readonly tally: PollTally | undefined;
+  /** The right options, which phones learn only from `poll`. */
+  readonly correct: readonly number[];
   /** The lecturer can still open and close it. */
   readonly isAsking: boolean;
   /** The key of the lesson's question, unless the poll is about a fault. */
@@ -56,6 +58,7 @@ export function currentPoll(
     return {
       fault,
       tally,
+      correct: [],
       isAsking: true,
       poll: revealed.includes(voteKey(poll)) ? { ...poll, closed: { counts: tally?.counts } } : poll,
     };
@@ -82,12 +85,16 @@ export function currentPoll(
   const counts = [0, 1].map((round) =>
     options.map((_, i) => (hands[key]?.rounds[round]?.[i] ?? 0) + (tally?.counts[round]?.[i] ?? 0)),
   );
-  const answer = {
-    correct: prediction.options.flatMap(({ right }, i) => (right ? [i] : [])),
-    why: screenText(prediction.why),
-  };
+  const correct = prediction.options.flatMap(({ right }, i) => (right ? [i] : []));
+  const answer = { correct, why: screenText(prediction.why) };
   const closed = { ...(showsCounts && { counts }), ...(isAnswered && { answer }) };
-  return { question: key, tally, isAsking, poll: isAsking && !showsCounts ? poll : { ...poll, closed } };
+  return {
+    question: key,
+    tally,
+    correct,
+    isAsking,
+    poll: isAsking && !showsCounts ? poll : { ...poll, closed },
+  };
 }
 
 const paragraph = (text: readonly Inline[]): Prose => [{ kind: 'paragraph', text }];

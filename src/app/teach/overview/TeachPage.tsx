@@ -1,6 +1,7 @@
 /** The lecturer's starting point, at `#/teach`: demonstrations, lectures and homework. */
 import { type ReactElement, type ReactNode, useEffect } from 'react';
 import { demos } from 'virtual:demos';
+import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { keepAddress } from '../../shell/address.ts';
 import { keepClassPassword } from '../../shell/class-password.ts';
 import { hasClassServer } from '../../shell/class-server.ts';
@@ -10,6 +11,12 @@ import { useTitle } from '../../parts/workbench/hooks.ts';
 import { FeaturedDemos } from './FeaturedDemos.tsx';
 import { LessonTools } from './LessonTools.tsx';
 import './teach.css';
+
+/** Only a site with a class server has the code for votes. */
+const PastVotes =
+  import.meta.env.MODE !== 'single' && hasClassServer()
+    ? lazyPart(async () => (await import('../class/PastVotes.tsx')).PastVotes, { isWanted: () => false })
+    : undefined;
 
 interface IntroductionProps {
   readonly title: string;
@@ -69,7 +76,8 @@ const Lectures = (): ReactElement => (
         To vote by phone, press U while you present.{' '}
         {hasClassServer() ? (
           <>
-            That opens a room, which students <a href="#/join">join</a>.
+            That opens a room, which students <a href="#/join">join</a>. Afterward, you can export its totals
+            from this page.
           </>
         ) : (
           'It shows how to start the server that phones need.'
@@ -122,6 +130,7 @@ export function TeachPage({ name: password }: { readonly name: string }): ReactE
       <Header section="Teach" />
       <main id="main" className="teach">
         <h1>Teach with Parley</h1>
+        {PastVotes && <PastVotes heading="h2" />}
         <Demonstrations />
         <Lectures />
         <Homework />

@@ -6,6 +6,7 @@ import { isWildcard, joinRedirect, siteAddresses } from '../../class-server/addr
 import { openMemoryStore } from '../../class-server/memory-store.ts';
 import { withVoting } from '../site/voting.ts';
 import { serveRooms } from '../../class-server/sockets.ts';
+import { totalsFolder } from '../../class-server/totals.ts';
 import { StartupError } from '../../class-server/startup-error.ts';
 import {
   DEFAULT_CLASS_PORT,
@@ -116,7 +117,7 @@ Serves the course to your network, and lets students vote from their phones.
         `The lecturer's address lets a browser open rooms. Any other asks for this password: ${generatedPassword}`,
       );
     console.log(
-      `Votes are saved in ${redis === undefined ? journal : 'Redis'} for ${CLASS_LIMITS.roomHours} hours.`,
+      `The lecturer's browser keeps each room's totals, under Teach.${redis === undefined ? ` When a room ends, the phones' totals are also saved in ${totalsFolder(journal)}.` : ''}`,
     );
     if (lecture)
       console.log(`The lecturer's address presents ${lecture.summary} with your notes, so do not share it.`);
