@@ -1,5 +1,5 @@
 /**
- * Importing a deck of 120 pages into the built site, turning its pages at 4K, and the memory that this takes.
+ * Importing a deck of 120 pages into the built site, turning its pages at 4K, the memory that this takes, and its backup.
  *
  * PARLEY_DECK      a PDF to use instead
  * PARLEY_BASELINE  the folder of another built site, whose imports alternate with ours
@@ -17,6 +17,7 @@ const { PARLEY_DECK, PARLEY_BASELINE, PARLEY_IMPORTS } = process.env;
 const IMPORTS = Number(PARLEY_IMPORTS ?? 5);
 if (!Number.isInteger(IMPORTS) || IMPORTS < 1) throw new Error('PARLEY_IMPORTS must be a positive integer.');
 const PASSES = 3;
+const BACKUP_MB = 30;
 /** A lecturer who skips through the slides. */
 const PAUSE_MS = 300;
 
@@ -150,6 +151,34 @@ async function present(deck: Buffer, screen: string, scale: number): Promise<rea
   ];
 }
 
+/** The PDF is padded with a comment to the size of a deck full of photographs. */
+async function backUp(deck: Buffer): Promise<readonly Figure[]> {
+  const [page] = await importDeck(
+    Buffer.concat([deck, Buffer.alloc(BACKUP_MB * 1e6, '%'), deck.subarray(deck.lastIndexOf('\nstartxref'))]),
+    1,
+  );
+  await page.evaluate(
+    `void (window.showSaveFilePicker = async () => (await navigator.storage.getDirectory()).getFileHandle('a.zip', { create: true }))`,
+  );
+  const [done, waiting] = [page.getByText('Backed up ·'), page.getByText('Backing up…')];
+  await page.getByRole('button', { name: 'Keep a backup file…' }).click();
+  await done.waitFor();
+  await page.getByRole('textbox', { name: 'Description' }).fill('Edited');
+  await waiting.waitFor();
+  const start = performance.now();
+  await page.waitForTimeout(1500);
+  await page.evaluate(
+    `{ let last = performance.now(); window.stall = 0; setInterval(() => { stall = Math.max(stall, performance.now() - last); last = performance.now(); }) }`,
+  );
+  await done.waitFor();
+  const [time, stall] = [performance.now() - start, await page.evaluate<number>('stall')];
+  await page.close();
+  return [
+    { figure: `backup of ${BACKUP_MB} MB: from an edit until it is written`, ours: time, unit: 'ms' },
+    { figure: `backup of ${BACKUP_MB} MB: longest stall of the page`, ours: stall, unit: 'ms' },
+  ];
+}
+
 async function imports(deck: Buffer): Promise<readonly Figure[]> {
   const sites = baseline ? [server, baseline] : [server];
   const times = new Map(sites.map((site): [PreviewServer, ImportTimes[]] => [site, []]));
@@ -181,7 +210,11 @@ try {
   const deck = PARLEY_DECK === undefined ? await printedDeck(browser) : readFileSync(PARLEY_DECK);
   const figures = [...(await imports(deck))];
   if (PARLEY_IMPORTS === undefined)
-    figures.push(...(await present(deck, '1080p', 1)), ...(await present(deck, '4K', 2)));
+    figures.push(
+      ...(await present(deck, '1080p', 1)),
+      ...(await present(deck, '4K', 2)),
+      ...(await backUp(deck)),
+    );
   report(figures);
 } finally {
   await browser.close();

@@ -1,5 +1,5 @@
 /** A lecture and its decks as one file: a ZIP archive with the Markdown beside the decks, or an exported page. */
-import { strToU8, zipSync } from 'fflate';
+import { strToU8, Zip, ZipPassThrough, zipSync } from 'fflate';
 import { fromBase64 } from '../encoding/base64.ts';
 import type { LessonFile } from '../lesson/files/file.ts';
 import { limits } from '../lesson/limits.ts';
@@ -28,6 +28,30 @@ export const writeArchive = (
     [name]: strToU8(markdown),
     ...Object.fromEntries([...decks].map(([deck, bytes]) => [deck, [bytes, { level: 0 }]])),
   });
+
+/** The checksum of a piece takes a few milliseconds. */
+const PIECE_BYTES = 1 << 20;
+
+/** Such an archive in pieces, for a page that must stay responsive while it is written. */
+export async function* archivePieces(
+  files: ReadonlyMap<string, Pick<Blob, 'arrayBuffer'>>,
+): AsyncGenerator<Uint8Array<ArrayBuffer>> {
+  const pieces: Uint8Array<ArrayBuffer>[] = [];
+  const zip = new Zip((error, piece) => {
+    if (error) throw error;
+    pieces.push(piece);
+  });
+  for (const [name, file] of files) {
+    const [entry, bytes] = [new ZipPassThrough(name), new Uint8Array(await file.arrayBuffer())];
+    zip.add(entry);
+    for (let at = 0; at <= bytes.length; at += PIECE_BYTES) {
+      entry.push(bytes.subarray(at, at + PIECE_BYTES), at + PIECE_BYTES > bytes.length);
+      yield* pieces.splice(0);
+    }
+  }
+  zip.end();
+  yield* pieces;
+}
 
 const tooLarge = (name: string): Error =>
   new Error(

@@ -31,8 +31,8 @@ import './editor.css';
 
 export interface EditorPageProps {
   readonly edited: EditedLesson;
-  /** The lecture that the text is a passage of, with the address of that item in the builder. */
-  readonly lecture?: { readonly key: string; readonly title: string; readonly address: string };
+  /** The lecture that the text is a passage of, with the address of that item in the builder, and the notice about its backup. */
+  readonly lecture?: { readonly title: string; readonly address: string; readonly backup: ReactElement };
   /** The ids of the stop to open at. */
   readonly step?: string | undefined;
   readonly stop?: string | undefined;
@@ -242,9 +242,7 @@ export function EditorPage({
               {news.says}
             </Notice>
           )}
-          {status !== 'refused' && (
-            <BackupOffer id={lecture?.key ?? id} subject={lecture ? 'this lecture' : 'this lesson'} />
-          )}
+          {lecture?.backup ?? (status !== 'refused' && <BackupOffer id={id} subject="this lesson" />)}
           {status === 'refused' && (
             <Notice tone="gold">
               This browser’s storage is full or blocked. Save the lesson as a file before you leave.

@@ -4,6 +4,7 @@ import { emptyLecture, type LectureItem, MAX_ITEMS } from '../../../course/lectu
 import type { MomentRequest } from '../../experiment/lab/lecture-link.ts';
 import { newId } from '../../parts/own-lessons/own-lessons.ts';
 import { lectureAddress } from './address.ts';
+import { backUpSoon } from './backup/backup-file.ts';
 import { announceChange } from './builder/draft.ts';
 import { isUnsavedLecture, savedLecture, saveLecture } from './storage/saved-lectures.ts';
 
@@ -31,6 +32,7 @@ export async function addItem(
     : withItemsAt(before, index, [added]);
   await saveLecture(key, after, before);
   announceChange(key);
+  backUpSoon(key);
   const warning = isUnsavedLecture(key)
     ? ' The browser refused to save it, so open the lecture and export it.'
     : '';

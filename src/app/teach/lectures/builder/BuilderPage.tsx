@@ -11,11 +11,11 @@ import { Notice } from '../../../../views/ui/Notice.tsx';
 import { newId } from '../../../parts/own-lessons/own-lessons.ts';
 import { formatMinutes } from '../../../parts/course/duration.ts';
 import { keepAddress } from '../../../shell/address.ts';
-import { BackupOffer } from '../../../shell/BackupOffer.tsx';
 import { Header } from '../../../shell/Header.tsx';
 import { SAVE_STATUS_TEXT } from '../../../shell/autosave.ts';
 import { useTitle } from '../../../parts/workbench/hooks.ts';
 import { lectureAddress, lectureHandoutAddress } from '../address.ts';
+import { BackupNotice, BackupStatus } from '../backup/BackupFile.tsx';
 import { createItemLoader, type LoadedItem, secondsOnPhones, totalSeconds } from '../content/load-items.ts';
 import { blankTarget } from '../content/load-target.ts';
 import { DeckDrop } from '../decks/DeckDrop.tsx';
@@ -166,7 +166,9 @@ function Builder({
             <Button onClick={() => actions.chooseMoment(false)}>Add lab moment</Button>
             <Button onClick={() => addBlank('practice', 'raft-election/1')}>Add practice problem</Button>
             <p className="builder-total">
-              <span className="mute">{SAVE_STATUS_TEXT[status]} · </span>
+              <span className="mute">
+                {SAVE_STATUS_TEXT[status]} · <BackupStatus lectureKey={key} />
+              </span>
               <b>
                 {plural(lecture.items.length, 'item')}, {formatMinutes(Math.round(totalSeconds(items) / 60))}
               </b>
@@ -180,9 +182,7 @@ function Builder({
           {missing.status}
           {decks.status}
           <SuggestionsNotice {...offer} onReview={() => setDialog('add')} />
-          {status !== 'refused' && lecture.items.length > 0 && (
-            <BackupOffer id={key} subject="this lecture" />
-          )}
+          <BackupNotice lectureKey={key} offers={status !== 'refused' && lecture.items.length > 0} />
           {status === 'refused' && isUnsavedLecture(key) && (
             <Notice tone="bad">
               The browser refused to save this lecture. Export a backup before you close the page.

@@ -3,6 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { type MergeConflict, mergeLectures } from '../../../../course/lecture/merge.ts';
 import { createAutosave, type SaveStatus } from '../../../shell/autosave.ts';
+import { backUpSoon } from '../backup/backup-file.ts';
 import { findLecture } from '../storage/find-lecture.ts';
 import { savedLecture, saveLecture } from '../storage/saved-lectures.ts';
 import { hasUnsavedParts } from '../storage/unsaved-work.ts';
@@ -76,6 +77,7 @@ export function createDraft(key: string, stored: Lecture, opened: Lecture): Lect
     const lecture = mergeLectures(sent, now, received, onConflict);
     if (channel && (hasChanges || found.length > 0)) channel.postMessage(found);
     else if (hasChanges) announceChange(key);
+    if (hasChanges) backUpSoon(key);
     report(found);
     base = now === sent ? lecture : received;
     store.setState({ lecture });
@@ -102,7 +104,10 @@ export function createDraft(key: string, stored: Lecture, opened: Lecture): Lect
       const { lecture, undo } = store.getState();
       const [after, last, when] = [change(lecture), undo.at(-1), Date.now()];
       // A missing PDF may have arrived, and been refused.
-      if (after === lecture) return synchronize();
+      if (after === lecture) {
+        backUpSoon(key);
+        return synchronize();
+      }
       const continues = field !== undefined && last?.field === field && when - last.when < pause;
       const before = continues ? mergeLectures(last.after, last.before, lecture) : lecture;
       commit({

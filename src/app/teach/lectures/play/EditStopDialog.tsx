@@ -9,6 +9,7 @@ import { Dialog } from '../../../../views/ui/Dialog.tsx';
 import { Notice } from '../../../../views/ui/Notice.tsx';
 import { isPresenting } from '../../../shell/presenting.ts';
 import { lectureAddress } from '../address.ts';
+import { BackupNotice } from '../backup/BackupFile.tsx';
 import { openDraft } from '../builder/draft.ts';
 import { rewordedWith, shownSentence } from '../content/own-sentences.ts';
 import { EDIT_SOURCE, openSource } from '../source/open-source.ts';
@@ -78,6 +79,7 @@ export function EditStopDialog({
         {!isOwn(player.key) && (
           <p className="mute">This lecture cannot be changed, so Save continues in a copy of your own.</p>
         )}
+        {isOwn(player.key) && <BackupNotice lectureKey={player.key} offers={false} />}
         {state.error !== undefined && <Notice tone="bad">{state.error}</Notice>}
       </div>
       <div className="dialog-buttons flow">

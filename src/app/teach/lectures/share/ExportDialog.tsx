@@ -3,7 +3,7 @@ import { type ComponentProps, type ReactElement, useCallback, useState } from 'r
 import { messageOf } from '../../../../engine/words.ts';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { decksUsedBy } from '../../../../course/lecture/pages.ts';
-import { fileStemFrom } from '../../../../course/lesson/ids/id.ts';
+import { fileStemFrom, isOwn } from '../../../../course/lesson/ids/id.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { lazyPart } from '../../../../views/ui/lazy.tsx';
 import { Dialog } from '../../../../views/ui/Dialog.tsx';
@@ -11,6 +11,7 @@ import { Notice } from '../../../../views/ui/Notice.tsx';
 import { save, savedMessage } from '../../../shell/download.ts';
 import { CopyField } from '../../../parts/share/link/CopyField.tsx';
 import { lectureHandoutAddress } from '../address.ts';
+import { BackupControls } from '../backup/BackupFile.tsx';
 import { deckList } from '../decks/deck-list.ts';
 import { decksOf } from '../decks/find-deck.ts';
 import type { KeyedLecture } from '../storage/find-lecture.ts';
@@ -115,6 +116,7 @@ export function ExportDialog({ of: { key, lecture }, onClose, item }: ExportDial
               </Button>
             )}
           </div>
+          {isOwn(key) && <BackupControls lectureKey={key} />}
           {showsOwnLink && <LinkField lecture={lecture} copy="own" />}
           <p className="share-status" role="status">
             {status.own}

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react';
 import { EditorPage } from '../../../create/editor/EditorPage.tsx';
 import { lectureAddress } from '../address.ts';
+import { BackupNotice } from '../backup/BackupFile.tsx';
 import { openDraft } from '../builder/draft.ts';
 import { Opening } from '../Opening.tsx';
 import { openEditedPassage } from './edited-passage.ts';
@@ -20,7 +21,11 @@ export function SourcePage({ lectureKey, path: [item = '', step, stop] }: Source
     const draft = await openDraft(lectureKey);
     const edited = await openEditedPassage(draft, item);
     const { title } = draft.store.getState().lecture;
-    const lecture = { key: lectureKey, title, address: lectureAddress(lectureKey, 'edit', item) };
+    const lecture = {
+      title,
+      address: lectureAddress(lectureKey, 'edit', item),
+      backup: <BackupNotice lectureKey={lectureKey} offers />,
+    };
     const replace = (markdown: string): void => edited.edit(markdown, () => undefined);
     return <EditorPage {...{ edited, lecture, step, stop }} origin={ORIGIN} onImported={replace} />;
   }
