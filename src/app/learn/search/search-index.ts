@@ -41,13 +41,16 @@ export function createIndex(
 
 const phraseTokens = (words: readonly string[]): readonly string[] => [...stemsOf(words), ...pairsOf(words)];
 
+/** The folders in a file's path. As words, those of `member/snap/db` would keep `snap` from being completed to `snapshot`. */
+const FOLDERS = /\b(?:[a-z]+\/){2,}(?=[a-z])/g;
+
 export function addDocuments(
   { engine, items, words }: SearchIndex,
   documents: readonly SearchDocument[],
 ): void {
   const field = (texts: readonly string[], tokensOf: typeof phraseTokens): string =>
     texts
-      .map(wordsOf)
+      .map((text) => wordsOf(text.replace(FOLDERS, '')))
       .flatMap((found) => {
         for (const word of found) words.set(word, (words.get(word) ?? 0) + 1);
         return tokensOf(found);
