@@ -163,7 +163,7 @@ async function backUp(deck: Buffer): Promise<readonly Figure[]> {
   const [done, waiting] = [page.getByText('Backed up ·'), page.getByText('Backing up…')];
   await page.getByRole('button', { name: 'Keep a backup file…' }).click();
   await done.waitFor();
-  await page.getByRole('textbox', { name: 'Description' }).fill('Edited');
+  await page.getByRole('textbox', { name: 'Description', exact: true }).fill('Edited');
   await waiting.waitFor();
   const start = performance.now();
   await page.waitForTimeout(1500);
