@@ -164,11 +164,12 @@ it('lists a saved lecture, deletes it and restores it', async () => {
   await eventually(() => expect(own()).toEqual(['Week 1']));
   expect(text('.lecture-cards .mute')).toMatch(/^3 items · Saved/);
   expect(hrefOf('Edit')).toBe(`#/lectures/${KEY}/edit`);
+  const { id } = (await savedLecture(KEY))!;
   await click('Delete');
   await eventually(() => expect(own()).toEqual([]));
   await click('Undo');
   await eventually(() => expect(own()).toEqual(['Week 1']));
-  expect(await savedLecture(KEY)).toEqual(LECTURE);
+  expect(await savedLecture(KEY)).toEqual({ ...LECTURE, id });
 });
 
 it('reads a lecture item by item, and scores its question at the end', async () => {
