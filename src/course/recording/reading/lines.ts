@@ -18,6 +18,8 @@ export class LineSplitter {
   private gunzip: GzipReader | false | undefined;
   private decoder: InstanceType<typeof TextDecoder> | undefined;
   private rest = '';
+  /** A chunk may end between the CR and the LF of one line end. */
+  private endsInReturn = false;
   private lines = 0;
   private bytes = 0;
 
@@ -58,7 +60,10 @@ export class LineSplitter {
     if (bytes.length === 0) return;
     refuseIfTooLarge((this.bytes += bytes.length));
     this.decoder ??= new TextDecoder(encodingOf(bytes));
-    const parts = this.decoder.decode(bytes, { stream: true }).split('\n');
+    const decoded = this.decoder.decode(bytes, { stream: true });
+    if (decoded === '') return;
+    const parts = (this.endsInReturn ? decoded.replace(/^\n/, '') : decoded).split(/\r\n?|\n/);
+    this.endsInReturn = decoded.endsWith('\r');
     parts[0] = this.rest + parts[0]!;
     this.rest = parts.pop()!;
     for (const text of parts) this.emit(text);
