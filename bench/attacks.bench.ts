@@ -132,7 +132,7 @@ async function measure(href: string, wins: readonly string[]): Promise<readonly 
       figure: `${id}: key meanwhile, slowest of ${busy.length}`,
       ours: Math.max(...busy),
       unit: 'ms',
-      target: { is: 'at most', number: 100 },
+      target: { is: 'at most', number: 50 },
     },
   ];
 }

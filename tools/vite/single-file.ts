@@ -34,6 +34,8 @@ const inlineWorkers = (): Plugin => ({
   name: 'parley-inline-workers',
   apply: 'build',
   enforce: 'pre',
+  // A single file cannot open a room, and this worker would bring another copy of every protocol.
+  load: (id) => (id.includes('/judge.worker.ts?') ? 'export default undefined;' : undefined),
   resolveId(source, importer) {
     return source.endsWith('?worker')
       ? this.resolve(`${source}&inline`, importer, { skipSelf: true })

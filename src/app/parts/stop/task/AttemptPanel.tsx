@@ -13,12 +13,12 @@ import { refusalOf, type TaskState } from '../../../../playback/player/task-tran
 import { Button } from '../../../../views/ui/Button.tsx';
 import { pressNode, pressVerb, pressAnyNode, dragHint } from '../../workbench/fault-hints.ts';
 import { UndoButtons } from '../../workbench/UndoButtons.tsx';
-import { settleLabel } from './next-label.ts';
+import { moveInWords, settleLabel } from './move-words.ts';
 import { ReplayControls } from './ReplayControls.tsx';
 import { Sentences } from './Sentences.tsx';
 import { deliversAtOnce, hasMessageMenus, playMove } from '../../workbench/task-input.ts';
 import { currentAdvice } from './task-marks.ts';
-import { moveInWords, taskWords } from './task-words.ts';
+import { taskWords } from './task-words.ts';
 import { HintsInWordsOnly } from './words-only.ts';
 import './attempt.css';
 

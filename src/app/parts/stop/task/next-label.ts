@@ -1,12 +1,8 @@
 /** The labels of the buttons that move a task on. */
 import { DEMO_PREFIX } from '../../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../../course/lesson/lesson.ts';
-import { advancesRounds } from '../../../../course/lesson/task/moves.ts';
 import { nextInTask, type TaskState } from '../../../../playback/player/task-transition.ts';
-import { latest, type Run } from '../../../../simulator/drivers/run.ts';
-
-export const settleLabel = (run: Run): string =>
-  advancesRounds(run.protocol, latest(run).world) ? 'Run all rounds' : 'Deliver all messages';
+import { settleLabel } from './move-words.ts';
 
 /** Whether Next would do the reader's thinking. It is then not the most prominent button. */
 export const givesUp = (taskState: TaskState | undefined): boolean =>

@@ -14,8 +14,7 @@ import { keyEventsOf, type RunKeyEvent } from '../../../../simulator/timeline/ke
 import { eventAt } from '../../../../simulator/timeline/timeline.ts';
 import { keyEventText } from '../../../../views/narration/key-event-text.ts';
 import { narrate, sentencesOf } from '../../../../views/narration/narration.ts';
-import { offeredWords } from '../../../../views/narration/action.ts';
-import { settleLabel } from './next-label.ts';
+import { moveInWords } from './move-words.ts';
 import { remarkOn } from '../../../../course/lesson/task/remarks.ts';
 
 /** A string is the interface's own English, and anything else is the author's. */
@@ -34,11 +33,6 @@ const MOST_NAMED = 2;
 
 /** A lost election is noticed only when the next one starts, which is the news. */
 const UNTOLD: readonly RunKeyEvent['kind'][] = ['user action', 'lost election', 'decided while faulty'];
-
-export const moveInWords = (run: Run, { move, in: world }: KnownMove): string =>
-  move.kind === 'settle'
-    ? settleLabel(run)
-    : offeredWords(run.protocol, world, move).imperative.replace(/: (?=tells |says )/, ' that ');
 
 export const solutionInWords = ({ run, solution }: OpenTask): string =>
   `One solution: ${solution.map((move) => `${moveInWords(run, move)}.`).join(' ')}`;

@@ -1,16 +1,13 @@
-/** Judges the attacks of a class a few milliseconds at a time, so that the projector keeps answering keys, and counts those that win. */
+/** Counts the winning attacks of a class. A worker judges them, so that the projector keeps answering keys. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { OpenTask } from '../../../../course/lesson/task/task.ts';
 import type { Track } from '../../../../playback/player/position.ts';
 import type { SentAttack } from '../../../../playback/voting/messages.ts';
-import { judgeAttack, type WinningAttack, withoutSpareMoves } from './attack.ts';
-
-const SLICE_MS = 4;
-/** Each new count renders the screen. */
-const REPORT_MS = 250;
+import { projectUrl } from '../../../parts/project/project.ts';
+import type { JudgedAttack, JudgeRequest, Verdicts } from './judge.ts';
+import JudgeWorker from './judge.worker.ts?worker';
 
 /** The most common spelling of one idea without its spare moves, and how many phones had that idea. */
-export interface CountedAttack extends WinningAttack {
+export interface CountedAttack extends JudgedAttack {
   readonly phones: number;
   /** Every spelling. The most common one may change while an attack is shown. */
   readonly tracks: readonly Track[];
@@ -26,13 +23,23 @@ export interface AttackTally {
 export const countPhones = (attacks: readonly { readonly phones: number }[]): number =>
   attacks.reduce((sum, { phones }) => sum + phones, 0);
 
-export function createAttackTally(open: OpenTask): AttackTally {
+let worker: Worker | undefined;
+
+function startedWorker(): Worker {
+  if (worker) return worker;
+  worker = new JudgeWorker({ name: projectUrl() });
+  // The next attack that arrives starts another, which is sent them all.
+  worker.addEventListener('error', () => (worker = undefined));
+  return worker;
+}
+
+/** `trace` is the challenge as the phones get it, and `id` names it. */
+export function createAttackTally(id: string, trace: string): AttackTally {
   const store = createStore<readonly CountedAttack[]>(() => []);
-  const verdicts = new Map<string, WinningAttack | undefined>();
-  const shortened = new Map<string, WinningAttack>();
+  const verdicts = new Map<string, JudgedAttack>();
+  const shortened = new Map<string, JudgedAttack>();
   let sent: readonly SentAttack[] = [];
-  let work: Generator<void, void> | undefined;
-  let reported = -Infinity;
+  let judge: { readonly worker: Worker; readonly asked: Set<string> } | undefined;
 
   function report(): void {
     const byIdea = new Map<string, CountedAttack>();
@@ -47,49 +54,32 @@ export function createAttackTally(open: OpenTask): AttackTally {
         tracks: [...first.tracks, win.track, whole.track],
       });
     }
-    reported = performance.now();
     store.setState(
       [...byIdea.values()].sort((a, b) => b.phones - a.phones || a.moves.length - b.moves.length),
       true,
     );
   }
 
-  /** Every win is counted before any is shortened, which takes longer. */
-  function* judgeAll(): Generator<void, void> {
-    for (;;) {
-      const { moves } =
-        sent.find((one) => !verdicts.has(one.moves)) ??
-        sent.find((one) => verdicts.get(one.moves) && !shortened.has(one.moves)) ??
-        {};
-      if (moves === undefined) return;
-      const win = verdicts.get(moves);
-      // Whatever a phone sends, it must not end the presentation.
-      try {
-        if (win) shortened.set(moves, yield* withoutSpareMoves(open, win));
-        else verdicts.set(moves, yield* judgeAttack(open, moves));
-      } catch {
-        if (win) shortened.set(moves, win);
-        else verdicts.set(moves, undefined);
-      }
-      yield;
-    }
-  }
-
-  function judgeSome(): void {
-    const end = performance.now() + SLICE_MS;
-    do if (work!.next().done) work = undefined;
-    while (work && performance.now() < end);
-    if (!work || end > reported + REPORT_MS) report();
-    if (work) setTimeout(judgeSome);
+  function receive({ data }: MessageEvent<Verdicts>): void {
+    if (data.id !== id) return;
+    for (const { written, attack, isShortened } of data.wins)
+      (isShortened ? shortened : verdicts).set(written, attack);
+    report();
   }
 
   return {
     store,
     update(all) {
       sent = all;
-      if (work) return;
-      work = judgeAll();
-      setTimeout(judgeSome);
+      if (judge?.worker !== startedWorker()) {
+        judge = { worker: startedWorker(), asked: new Set() };
+        judge.worker.addEventListener('message', receive);
+      }
+      const { asked } = judge;
+      const attacks = all.map(({ moves }) => moves).filter((moves) => !asked.has(moves));
+      for (const moves of attacks) asked.add(moves);
+      judge.worker.postMessage({ id, trace, attacks } satisfies JudgeRequest);
+      if (attacks.length < all.length) report();
     },
   };
 }

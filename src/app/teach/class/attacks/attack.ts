@@ -15,7 +15,7 @@ import type { Track } from '../../../../playback/player/position.ts';
 import { trackOf } from '../../../../playback/player/task-positions.ts';
 import { latest, type Run } from '../../../../simulator/drivers/run.ts';
 import { readAction, writeAction } from '../../../../simulator/timeline/user-actions.ts';
-import { moveInWords } from '../../../parts/stop/task/task-words.ts';
+import { moveInWords } from '../../../parts/stop/task/move-words.ts';
 import { offeredMove } from './offered-moves.ts';
 
 /** Undefined unless the attempt has won by moment `index`. */
@@ -64,8 +64,8 @@ function isAllowed(open: OpenTask, run: Run, move: Move): boolean {
   );
 }
 
-/** Yields after each move. Returns undefined if the attack does not win, and throws if a move is unreadable or impossible. */
-export function* judgeAttack(open: OpenTask, written: string): Generator<void, WinningAttack | undefined> {
+/** Returns undefined if the attack does not win, and throws if a move is unreadable or impossible. */
+export function judgeAttack(open: OpenTask, written: string): WinningAttack | undefined {
   const run = attemptWith(open);
   const { cluster } = latest(run).world.setup;
   for (const text of written.split('~')) {
@@ -84,41 +84,30 @@ export function* judgeAttack(open: OpenTask, written: string): Generator<void, W
       };
     }
     if (isOver) return undefined;
-    yield;
   }
   return undefined;
 }
 
 /** The attack without one move, and without those that are then impossible, if that still wins. */
-function* without(
-  open: OpenTask,
-  { known }: WinningAttack,
-  at: number,
-): Generator<void, WinningAttack | undefined> {
+function without(open: OpenTask, { known }: WinningAttack, at: number): WinningAttack | undefined {
   const run = attemptWith(open);
   for (const move of known.toSpliced(at, 1)) {
     repeatMove(open, run, move);
     const written = writeAttack(open, run, latest(run).index);
-    if (written !== undefined) return yield* judgeAttack(open, written);
-    yield;
+    if (written !== undefined) return judgeAttack(open, written);
   }
   return undefined;
 }
 
-/** Takes moves out until the attack needs every one. Yields after each move that it tries. */
-export function* withoutSpareMoves(open: OpenTask, attack: WinningAttack): Generator<void, WinningAttack> {
+/** Takes moves out until the attack needs every one. */
+export function withoutSpareMoves(open: OpenTask, attack: WinningAttack): WinningAttack {
   for (let at = 0; at < attack.known.length; at++) {
-    const shorter = yield* without(open, attack, at);
-    if (shorter && shorter.known.length < attack.known.length) return yield* withoutSpareMoves(open, shorter);
+    const shorter = without(open, attack, at);
+    if (shorter && shorter.known.length < attack.known.length) return withoutSpareMoves(open, shorter);
   }
   return attack;
 }
 
 /** Whether the lecturer's browser will count this attack. */
-export function countsInClass(open: OpenTask, written: string): boolean {
-  const judge = judgeAttack(open, written);
-  for (;;) {
-    const step = ifPossible(() => judge.next());
-    if (!step || step.done) return step?.value !== undefined;
-  }
-}
+export const countsInClass = (open: OpenTask, written: string): boolean =>
+  ifPossible(() => judgeAttack(open, written)) !== undefined;

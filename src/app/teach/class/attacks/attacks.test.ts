@@ -1,8 +1,8 @@
 /** From the projector to a phone and back, for every challenge of the course. */
 import * as v from 'valibot';
-import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { courseChallenges, randomAttempt } from '../../../../../tools/course/challenges.ts';
-import { fakeTime } from '../../../../../tools/testing/fake-time.ts';
+import { type FakeTime, fakeTime } from '../../../../../tools/testing/fake-time.ts';
 import { compressJson, decompressJson } from '../../../../course/encoding/deflate.ts';
 import { type Inline, plain } from '../../../../course/lesson/lesson.ts';
 import { adviceFor } from '../../../../course/lesson/task/advice.ts';
@@ -19,13 +19,15 @@ import { plainSentences, taskWords } from '../../../parts/stop/task/task-words.t
 import { screenOf } from '../screen.ts';
 import { countsInClass, judgeAttack, withoutSpareMoves, writeAttack } from './attack.ts';
 import { countPhones, createAttackTally } from './attack-tally.ts';
+import { createJudge, type JudgeRequest, type Verdicts } from './judge.ts';
 import { challengeId, receivedChallenge } from './sent-challenge.ts';
 
 const protocols = await allProtocols();
 const CHALLENGES = courseChallenges();
 const called = (id: string) => CHALLENGES.find((one) => one.id === id)!;
 
-beforeEach(() => void fakeTime());
+let time: FakeTime;
+beforeEach(() => void (time = fakeTime()));
 
 function projectorAt({ lesson, stopIndex }: (typeof CHALLENGES)[number]) {
   const beside = lesson.beside && { protocol: protocols[lesson.beside.protocol]! };
@@ -38,14 +40,17 @@ const published = (projector: LessonPlayer) => screenOf(projector, undefined, {}
 const written = (open: OpenTask, run: Run) => writeAttack(open, run, latest(run).index);
 const stateOf = ({ player }: LessonPlayer) => fingerprint(player.moment().world);
 
-function finished<T>(work: Generator<void, T>) {
-  for (;;) {
-    const step = work.next();
-    if (step.done) return step.value;
-  }
+/** The worker's first verdict on a win. */
+async function verdictOn(trace: string, moves: string) {
+  const replies: Verdicts[] = [];
+  await createJudge((verdicts) => replies.push(structuredClone(verdicts)))({
+    id: '',
+    trace,
+    attacks: [moves],
+  });
+  time.pass(0);
+  return replies[0]!.wins[0]!.attack;
 }
-
-const judged = (open: OpenTask, moves: string) => finished(judgeAttack(open, moves));
 
 function pressUntil(lessonPlayer: LessonPlayer, stage: string) {
   for (let i = 0; i < 40 && lessonPlayer.player.task()!.at.stage.name !== stage; i++) {
@@ -84,9 +89,9 @@ describe.each(CHALLENGES)('$id', (one) => {
     for (const seed of seeds) {
       const run = winFrom(theirs!, seed);
       const moves = v.parse(requestSchemas.attack.entries.moves, written(theirs!, run));
-      const win = judged(own!, moves);
-      expect(win, moves).toBeDefined();
-      projector.player.dispatch({ kind: 'show-attack', attack: win!.track });
+      const win = await verdictOn(screen.challenge!.trace, moves);
+      expect(judgeAttack(own!, moves), moves).toMatchObject(win);
+      projector.player.dispatch({ kind: 'show-attack', attack: win.track });
       projector.player.finish();
       expect(published(projector).challenge!.isOpen).toBe(false);
       for (let i = 1; i < movesIn(theirs!, run.branch, latest(run).index).length; i++) {
@@ -101,11 +106,11 @@ describe.each(CHALLENGES)('$id', (one) => {
   it('shortens a win to one that still counts, and that has no spare move', () => {
     const { weak } = one.challenge;
     const run = winFrom(weak, 3);
-    const short = finished(withoutSpareMoves(weak, judged(weak, written(weak, run)!)!));
+    const short = withoutSpareMoves(weak, judgeAttack(weak, written(weak, run)!)!);
     const again = attemptWith(weak);
     for (const move of short.known) repeatMove(weak, again, move);
     expect(countsInClass(weak, written(weak, again)!)).toBe(true);
-    expect(finished(withoutSpareMoves(weak, short))).toBe(short);
+    expect(withoutSpareMoves(weak, short)).toBe(short);
   });
   it('counts every win from the menus', { tags: 'slow' }, () =>
     expectWinsToCount(Array.from({ length: 25 }, (_, i) => i + 2)),
@@ -172,7 +177,7 @@ describe('what a phone types', () => {
     const { weak } = CHALLENGES.find(({ id }) => id.startsWith('raft-log-repair/'))!.challenge;
     const typed = solutionOf(weak).replace(/(command\.\w+)\.[^~.]+/g, '$1.RUDE%3DWORD');
     expect(typed).toContain('RUDE');
-    const win = judged(weak, typed);
+    const win = judgeAttack(weak, typed);
     expect(win!.moves.join()).toMatch(/Submit [A-Z]=\d/);
     expect(JSON.stringify(win)).not.toContain('RUDE');
   });
@@ -180,8 +185,8 @@ describe('what a phone types', () => {
   it('does not count as a lie', () => {
     const { weak } = called('generals-camp/traitor').challenge;
     const moves = solutionOf(weak);
-    expect(judged(weak, moves)).toBeDefined();
-    expect(judged(weak, moves.replace('RETREAT', 'RUDE'))).toBeUndefined();
+    expect(judgeAttack(weak, moves)).toBeDefined();
+    expect(judgeAttack(weak, moves.replace('RETREAT', 'RUDE'))).toBeUndefined();
     // The phone knows that too, so it does not claim that the attack has arrived.
     expect([moves, moves.replace('RETREAT', 'RUDE')].map((one) => countsInClass(weak, one))).toEqual([
       true,
@@ -191,7 +196,8 @@ describe('what a phone types', () => {
 });
 
 describe('the tally', () => {
-  const { weak } = called('raft-one-leader/rivals').challenge;
+  const chosen = called('raft-one-leader/rivals');
+  const { weak } = chosen.challenge;
 
   /** `2` fires the timer of S2, and `21` delivers its message to S1. */
   function attack(keys: string) {
@@ -209,35 +215,48 @@ describe('the tally', () => {
     return written(weak, run)!;
   }
 
-  function tallyOf(...sent: readonly (readonly [string, number])[]) {
-    vi.useFakeTimers({ toFake: ['setTimeout'] });
-    onTestFinished(() => void vi.useRealTimers());
-    const tally = createAttackTally(weak);
+  let received: Promise<void>;
+  class JudgeInThisThread extends EventTarget {
+    readonly judge = createJudge((data) => this.dispatchEvent(new MessageEvent('message', { data })));
+    postMessage(request: JudgeRequest) {
+      received = this.judge(request);
+    }
+  }
+
+  async function tallyOf(...sent: readonly (readonly [string, number])[]) {
+    vi.stubGlobal('Worker', JudgeInThisThread);
+    vi.stubGlobal('document', { querySelector: () => null });
+    const tally = createAttackTally(JSON.stringify(sent), published(projectorAt(chosen)).challenge!.trace);
     tally.update(sent.map(([moves, phones]) => ({ moves, phones })));
-    vi.runAllTimers();
+    await received;
+    time.pass(0);
     return tally.store.getState();
   }
 
-  it('joins attacks that differ only in names or order, and puts the most common first', () => {
+  it('joins attacks that differ only in names or order, and puts the most common first', async () => {
     const [usual, mirrored, reordered, longer] = [
       '1 3 12 32',
       '2 3 31 21',
       '1 12 3 32',
       '1 1 3 3 12 12 32 32',
     ].map(attack);
-    const wins = tallyOf([longer!, 4], [mirrored!, 3], [usual!, 1], [reordered!, 1]);
+    const wins = await tallyOf([longer!, 4], [mirrored!, 3], [usual!, 1], [reordered!, 1]);
     expect(wins.map(({ phones, moves }) => [phones, moves.length, moves[0]])).toEqual([
       [5, 4, 'Fire S2’s election timer'],
       [4, 6, 'Fire S1’s election timer'],
     ]);
   });
 
-  it('joins attacks that differ only in spare moves, and plays them without those', () => {
-    const wins = tallyOf([attack('1 3 13 12 32'), 2], [attack('2 1 3 12 32'), 1], [attack('1 3 12 32'), 1]);
+  it('joins attacks that differ only in spare moves, and plays them without those', async () => {
+    const wins = await tallyOf(
+      [attack('1 3 13 12 32'), 2],
+      [attack('2 1 3 12 32'), 1],
+      [attack('1 3 12 32'), 1],
+    );
     expect(wins.map(({ phones, moves }) => [phones, moves.length])).toEqual([[4, 4]]);
   });
 
-  it('counts nothing that does not win by allowed moves', () => {
+  it('counts nothing that does not win by allowed moves', async () => {
     const win = attack('1 3 12 32');
     const others = [
       win.slice(0, win.lastIndexOf('~')),
@@ -249,6 +268,6 @@ describe('the tally', () => {
       'fire.%',
       'settle',
     ];
-    expect(countPhones(tallyOf([win, 1], ...others.map((moves) => [moves, 100] as const)))).toBe(1);
+    expect(countPhones(await tallyOf([win, 1], ...others.map((moves) => [moves, 100] as const)))).toBe(1);
   });
 });

@@ -1,7 +1,6 @@
-/** A challenge on its way to the phones, where it becomes a lesson of one stop. */
-import * as v from 'valibot';
+/** A challenge on its way to the phones. */
 import { challengeScript } from '../../../../course/lesson/ids/action-script.ts';
-import type { ChallengeBlock, Lesson, Prose } from '../../../../course/lesson/lesson.ts';
+import type { ChallengeBlock, Prose } from '../../../../course/lesson/lesson.ts';
 import { challengeAt, type LessonStop } from '../../../../course/lesson/stops.ts';
 import type { OpenChallenge } from '../../../../course/lesson/task/challenge.ts';
 import { attemptStatus, taskPicture } from '../../../../course/lesson/task/task.ts';
@@ -11,22 +10,15 @@ import { labelsFor, weakeningsIn } from '../../../../engine/weakenings.ts';
 import { type LessonPlayer, playRecording } from '../../../../playback/player/lesson-player.ts';
 import { isGuarded } from '../../../../playback/player/position.ts';
 import type { TaskState } from '../../../../playback/player/task-transition.ts';
-import { readAs, short } from '../../../../playback/player/validation.ts';
-import { type ClassScreen, screenPassages } from '../../../../playback/voting/messages.ts';
-import { challengeInTrace, readTrace, writeTrace } from '../../../../playback/voting/trace.ts';
+import { readAs } from '../../../../playback/player/validation.ts';
+import type { ClassScreen } from '../../../../playback/voting/messages.ts';
+import { writeTrace } from '../../../../playback/voting/trace.ts';
 import { latest } from '../../../../simulator/drivers/run.ts';
 import { presentedId } from '../../../parts/presentation/sequence.ts';
 import { screenProse } from '../screen-text.ts';
-import { challengeSchema } from './challenge-schema.ts';
+import { readSentChallenge, stepSchema } from './received-challenge.ts';
 
 export type SentChallenge = NonNullable<ClassScreen['challenge']>;
-
-const stepSchema = v.object({
-  title: short(300),
-  lang: short(40),
-  passage: screenPassages,
-  block: challengeSchema,
-});
 
 /** The id under which a room keeps the attacks on the current challenge. It outlasts rewording, and changes when the presentation starts over. */
 export function challengeId(
@@ -98,24 +90,8 @@ export async function receivedChallenge(
   trace: string,
   load: (id: string) => Promise<Protocol | undefined>,
 ): Promise<LessonPlayer> {
-  const { protocol, branch } = await readTrace(trace, load);
-  const { title, lang, passage, block } = v.parse(stepSchema, challengeInTrace(trace));
-  const { index, world } = branch.moments.at(-1)!;
-  const { cluster, seed, options, timeouts } = world.setup;
-  const lesson: Lesson = {
-    ...{ id: 'class', title, lang, protocol: protocol.id },
-    ...{ level: 'beginner', minutes: 0, objectives: [], teaches: [] },
-    cluster: { nodes: cluster.ids, clients: [], seed, options, timers: 'held', timeouts },
-    steps: [
-      {
-        id: 'challenge',
-        title,
-        line: 0,
-        show: [],
-        blocks: [{ kind: 'prose', line: 0, prose: passage }, block],
-      },
-    ],
-  };
+  const { lesson, run } = await readSentChallenge(trace, load);
+  const [{ protocol, branch }, { index }] = [run, latest(run)];
   const stop: LessonStop = {
     ...{ step: 0, stopNumber: 0, blocks: [0, 2], after: 2, answers: [] },
     ...{ challenge: 1, from: index, to: index },

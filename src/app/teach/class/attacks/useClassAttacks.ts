@@ -1,12 +1,11 @@
 /** Tracks the winning attacks of the class on the challenge that a presentation shows. */
 import { useEffect, useMemo } from 'react';
 import { createStore, useStore } from 'zustand';
-import type { OpenTask } from '../../../../course/lesson/task/task.ts';
 import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
 import { sentAttacks } from '../host.ts';
 import { ownRestarts, roomStore } from '../room.ts';
 import { type AttackTally, type CountedAttack, createAttackTally } from './attack-tally.ts';
-import { challengeId } from './sent-challenge.ts';
+import { challengeId, sentChallenge } from './sent-challenge.ts';
 
 export interface ClassAttacks {
   readonly id: string;
@@ -18,9 +17,11 @@ export interface ClassAttacks {
 const tallies = new Map<string, AttackTally>();
 const NO_WINS = createStore<readonly CountedAttack[]>(() => []);
 
-function tallyOf(key: string, open: OpenTask): AttackTally {
-  if (!tallies.has(key)) tallies.set(key, createAttackTally(open));
-  return tallies.get(key)!;
+/** Undefined for a challenge that is too large to be sent. */
+function tallyOf(key: string, lessonPlayer: LessonPlayer): AttackTally | undefined {
+  const sent = !tallies.has(key) && sentChallenge(lessonPlayer, key, []);
+  if (sent) tallies.set(key, createAttackTally(key, sent.trace));
+  return tallies.get(key);
 }
 
 /** Undefined unless there is a challenge, and a room in which phones can play it. */
@@ -32,11 +33,11 @@ export function useClassAttacks(lessonPlayer: LessonPlayer): ClassAttacks | unde
     : [];
   const current = useMemo(() => {
     const id = open && code && challengeId(lessonPlayer, restarts, isByWording);
-    return id ? { id, tally: tallyOf(`${code} ${id}`, open) } : undefined;
+    return id ? { id, tally: tallyOf(`${code} ${id}`, lessonPlayer) } : undefined;
   }, [lessonPlayer, open, code, restarts, isByWording]);
   const sent = useStore(sentAttacks, (all) => current && all[current.id]?.attacks);
-  useEffect(() => sent && current?.tally.update(sent), [current, sent]);
-  const wins = useStore(current?.tally.store ?? NO_WINS);
+  useEffect(() => sent && current?.tally?.update(sent), [current, sent]);
+  const wins = useStore(current?.tally?.store ?? NO_WINS);
   return useMemo(() => current && { id: current.id, wins }, [current, wins]);
 }
 
