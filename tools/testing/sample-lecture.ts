@@ -34,7 +34,7 @@ Is two a majority of three?
 /** Checks lessons in this thread. */
 class CheckWorker extends EventTarget {
   postMessage(text: string): void {
-    void checkText(text, () => 0).then((outcome) =>
+    void checkText(text).then((outcome) =>
       this.dispatchEvent(new MessageEvent('message', { data: outcome })),
     );
   }
@@ -43,7 +43,7 @@ class CheckWorker extends EventTarget {
 
 export const stubCheckWorker = (): void => void vi.stubGlobal('Worker', CheckWorker);
 
-/** It installs the fake clock, so that a lesson's check cannot time out on a busy machine. */
+/** Checks lessons without a worker, and installs the fake clock. */
 export function stubLessonChecks(): void {
   fakeTime();
   stubCheckWorker();

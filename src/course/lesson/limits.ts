@@ -203,24 +203,16 @@ function count(text: readonly Inline[], depth = 0): number {
   );
 }
 
-/** The resources for checking a lesson, shared by all its runs. */
-export interface Budget {
-  /** The remaining events. */
-  moments: number;
-  /** Whether the time is up. */
-  readonly isOver: () => boolean;
-}
+/** The events that are left to the check in progress, for all its runs. */
+let budget = Infinity;
 
-/** The budget of the check in progress. */
-let budget: Budget | undefined;
-
-/** Runs `work` with this budget applied to all `onBudget` protocols. */
-export function within<T>(limit: Budget, work: () => T): T {
-  budget = limit;
+/** Runs `work` with the limit on events applied to all `onBudget` protocols. */
+export function withinBudget<T>(work: () => T): T {
+  budget = limits.moments;
   try {
     return work();
   } finally {
-    budget = undefined;
+    budget = Infinity;
   }
 }
 
@@ -240,11 +232,10 @@ export function onBudget(protocol: Protocol): Protocol {
         start: (event) => history.start(event),
         forViews: (now, event) => history.forViews?.(now, event) ?? now,
         next: (before, event) => {
-          if (budget && --budget.moments < 0)
+          if (--budget < 0)
             throw new Error(
               `the simulation exceeds the limit of ${limits.moments} events; shorten the waits or split the lesson`,
             );
-          if (budget?.isOver()) throw new Error('this lesson takes too long to play');
           return history.next(before, event);
         },
       },
@@ -255,4 +246,4 @@ export function onBudget(protocol: Protocol): Protocol {
 }
 
 /** Whether the current budget is spent, so that any further event would throw. */
-export const isOverBudget = (): boolean => budget !== undefined && (budget.moments < 0 || budget.isOver());
+export const isOverBudget = (): boolean => budget < 0;

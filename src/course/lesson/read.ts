@@ -3,7 +3,7 @@ import type { Protocol } from '../../engine/protocol.ts';
 import { protocolCalled, protocols } from '../../protocols/index.ts';
 import { parseAsReleased } from './earlier-reading.ts';
 import type { Lesson } from './lesson.ts';
-import { limits, onBudget, within } from './limits.ts';
+import { onBudget, withinBudget } from './limits.ts';
 import type { ParseOptions } from './parser/frontmatter.ts';
 import { type Parsed, parseLesson, protocolsNamedIn } from './parser/parse.ts';
 import { type CheckedPlayback, checkClaims } from './checks/check-claims.ts';
@@ -34,7 +34,7 @@ export function checkLesson(
   protocol: Protocol,
   beside: Protocol | undefined,
 ): CheckedPlayback {
-  return within({ moments: limits.moments, isOver: () => false }, () => {
+  return withinBudget(() => {
     const playback = checkClaims(lesson, onBudget(protocol), beside && onBudget(beside));
     return playback.problems.length > 0
       ? playback

@@ -5,7 +5,7 @@ import { limits } from '../../../course/lesson/limits.ts';
 import { checkText } from './check-text.ts';
 
 // A frozen clock makes the result independent of machine load.
-const checked = (text: string) => checkText(text, () => 0);
+const checked = (text: string) => checkText(text);
 
 /** Wraps a body in minimal lesson source. */
 const lesson = (body: string, head = '') => `---

@@ -2,7 +2,7 @@
 import { withResetHint } from '../../../course/lesson/checks/reset-hint.ts';
 import { stopOutlinesOf } from '../../../course/lesson/stops.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
-import { limits, onBudget, within } from '../../../course/lesson/limits.ts';
+import { onBudget, withinBudget } from '../../../course/lesson/limits.ts';
 import { lint } from '../../../course/lesson/checks/lint.ts';
 import type { Parsed } from '../../../course/lesson/parser/parse.ts';
 import { type Problem, problemAt } from '../../../course/lesson/problem.ts';
@@ -27,20 +27,14 @@ export interface CheckOutcome {
   readonly isUnchecked?: boolean;
 }
 
-/** The time limit for playing a lesson, in ms. Any longer and its page would seem to hang. */
-const LONGEST_PLAY = 1_200;
-
-/**
- * Parses and plays a lesson and checks every claim. Bad input never throws. `now` returns ms. The caller
- * enforces the overall timeout by terminating the worker.
- */
-export async function checkText(text: string, now: () => number): Promise<CheckOutcome> {
+/** Parses and plays a lesson and checks every claim. Bad input never throws. Every limit is a count, so a slow machine reaches the same result. */
+export async function checkText(text: string): Promise<CheckOutcome> {
   const parsed = await readLesson(text);
-  const outcome = await checkParsed(parsed, now);
+  const outcome = await checkParsed(parsed);
   return parsed.notices.length > 0 ? { ...outcome, notices: parsed.notices } : outcome;
 }
 
-async function checkParsed(parsed: Parsed, now: () => number): Promise<CheckOutcome> {
+async function checkParsed(parsed: Parsed): Promise<CheckOutcome> {
   const known = parsed.ok ? [] : parsed.problems;
   const lesson = parsed.ok ? parsed.lesson : parsed.draft;
   if (!lesson) return broken(known);
@@ -56,12 +50,7 @@ async function checkParsed(parsed: Parsed, now: () => number): Promise<CheckOutc
   const withFixes = (problems: readonly Problem[]): readonly Problem[] =>
     withResetHint(lesson, problems, (other) => checkLesson(other, protocol, beside).problems);
   // First play it as the page will. Claims can be slow, so they are checked in a separate pass.
-  const began = now();
-  const played = within({ moments: limits.moments, isOver: () => now() - began > LONGEST_PLAY }, () =>
-    playLesson(lesson, onBudget(protocol), beside && onBudget(beside)),
-  );
-  if (played.problems.length === 0 && now() - began > LONGEST_PLAY)
-    return broken([problemAt(1, 1, 'this lesson takes too long to play')]);
+  const played = withinBudget(() => playLesson(lesson, onBudget(protocol), beside && onBudget(beside)));
   const isWhole =
     played.problems.length === 0 && played.stops.length === lesson.steps.flatMap(stopOutlinesOf).length;
   if (!isWhole) return { ...broken(withFixes(played.problems)), hints: lint(lesson, protocol) };

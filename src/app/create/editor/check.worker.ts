@@ -6,7 +6,7 @@ import { loadProject } from '../../parts/project/project.ts';
 import { withHeartbeat } from '../../shell/workers/heartbeat.ts';
 
 self.addEventListener('message', ({ data: text }: MessageEvent<string>) => {
-  void withHeartbeat(() => loadProject().then(() => checkText(text, () => performance.now())))
+  void withHeartbeat(() => loadProject().then(() => checkText(text)))
     .catch((error: unknown): CheckOutcome => ({
       lesson: undefined,
       problems: [problemAt(1, 1, `this lesson cannot be read: ${messageOf(error)}`)],

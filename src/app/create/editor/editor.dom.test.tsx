@@ -10,7 +10,7 @@ import { StartPage } from './StartPage.tsx';
 withCleanPage();
 
 async function showFindings(source: string) {
-  const [outcome, onGoTo] = [await checkText(source, () => 0), vi.fn()];
+  const [outcome, onGoTo] = [await checkText(source), vi.fn()];
   await show(<Findings outcome={outcome} isReading={false} onGoTo={onGoTo} onInsert={vi.fn()} />);
   return { outcome, onGoTo };
 }

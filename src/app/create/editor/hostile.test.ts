@@ -154,7 +154,7 @@ describe('hostile lessons', () => {
       for (let seed = first; seed <= last; seed++) {
         const text = hostile(seed);
         // A frozen clock makes the result independent of machine load.
-        const outcome = await checkText(text, () => 0).catch((error: unknown) => {
+        const outcome = await checkText(text).catch((error: unknown) => {
           throw new Error(`seed ${seed} throws`, { cause: error });
         });
         if (outcome.lesson) played++;
@@ -183,7 +183,7 @@ describe('hostile lessons', () => {
     ['nothing but NULs', '\0'.repeat(200_000)],
     ['nothing', ''],
   ])('%s is rejected with an error message', async (_, text) => {
-    const { lesson, problems } = await checkText(text, () => 0);
+    const { lesson, problems } = await checkText(text);
     expect(lesson === undefined).toBe(true);
     expect(problems[0]?.message).toBeTruthy();
   });

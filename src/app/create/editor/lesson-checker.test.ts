@@ -43,7 +43,7 @@ it('reuses its worker, and gives each check the whole time limit', async () => {
   time.pass(900);
   expect([workers.length, workers[0]!.terminate.mock.calls.length]).toEqual([1, 0]);
   time.pass(100);
-  expect((await endless)!.problems[0]!.message).toContain('takes too long');
+  expect(await endless).toMatchObject({ isUnchecked: true });
   expect(workers[0]!.terminate).toHaveBeenCalledOnce();
 });
 
@@ -55,4 +55,13 @@ it('does not blame the lesson if its worker cannot start, and tries a new one ne
   const second = check('good');
   workers[1]!.reply('checked');
   expect(await second).toBe('checked');
+});
+
+it('does not count the time in which the whole browser stood still', async () => {
+  const result = createLessonChecker(1000).check('good');
+  workers[0]!.reply(HEARTBEAT);
+  time.stall(60_000);
+  time.pass(0);
+  workers[0]!.reply('checked');
+  expect(await result).toBe('checked');
 });

@@ -1,12 +1,12 @@
-/** Checks lessons in a worker, and terminates it if a check takes too long. */
+/** Checks lessons in a worker, and terminates one that hangs. */
 import { problemAt } from '../../../course/lesson/problem.ts';
 import CheckWorker from './check.worker.ts?worker';
 import type { CheckOutcome } from './check-text.ts';
 import { projectUrl } from '../../parts/project/project.ts';
 import { watchWorker } from '../../shell/workers/watch-worker.ts';
 
-/** How long one check may compute without a pause, in ms. Downloads do not count. */
-const TIMEOUT_MS = 8_000;
+/** A check is limited by counting its work. This ends one that a project's protocol has sent into an endless loop. */
+const TIMEOUT_MS = 60_000;
 
 /** Checks one text at a time. */
 export interface LessonChecker {
@@ -36,10 +36,16 @@ export function createLessonChecker(timeoutMs = TIMEOUT_MS): LessonChecker {
     worker?.terminate();
     worker = undefined;
   };
-  /** Terminates the worker and reports the message as a problem. */
-  const giveUp = (message: string, isUnchecked: boolean): void => {
+  /** Terminates the worker and reports the message, which says nothing about the lesson. */
+  const giveUp = (message: string): void => {
     end();
-    settle({ lesson: undefined, problems: [problemAt(1, 1, message)], hints: [], claims: 0, isUnchecked });
+    settle({
+      lesson: undefined,
+      problems: [problemAt(1, 1, message)],
+      hints: [],
+      claims: 0,
+      isUnchecked: true,
+    });
   };
 
   return {
@@ -52,16 +58,9 @@ export function createLessonChecker(timeoutMs = TIMEOUT_MS): LessonChecker {
         const stopWatching = watchWorker(worker, {
           silenceMs: timeoutMs,
           onMessage: settle,
-          onStuck: () =>
-            giveUp(
-              `this lesson was stopped after ${timeoutMs / 1000} seconds: it takes too long to read or to play`,
-              false,
-            ),
+          onStuck: () => giveUp('The check did not finish. Close other programs, and reload the page.'),
           onUnavailable: () =>
-            giveUp(
-              'The lesson checker could not be started. Check your connection, and reload the page.',
-              true,
-            ),
+            giveUp('The lesson checker could not be started. Check your connection, and reload the page.'),
         });
         waiting = { done, stopWatching };
         worker.postMessage(text);

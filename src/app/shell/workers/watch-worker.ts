@@ -3,6 +3,8 @@ import { HEARTBEAT } from './heartbeat.ts';
 
 /** How long the worker's own script may take to arrive, in ms. Until it has, the worker cannot send heartbeats. */
 const START_MS = 120_000;
+/** Time is counted in ticks of the page's own timer, so none passes while the whole browser stands still. */
+const TICK_MS = 100;
 
 export interface WorkerWatcher<Message> {
   /** How long the worker may be silent once it has begun, in ms. */
@@ -21,10 +23,14 @@ export function watchWorker<Message>(
 ): () => void {
   const listening = new AbortController();
   const { signal } = listening;
-  let timer = setTimeout(onUnavailable, START_MS);
-  const receive = ({ data }: MessageEvent<Message | typeof HEARTBEAT>): void => {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  function wait(ms: number, onEnd: () => void): void {
     clearTimeout(timer);
-    timer = setTimeout(onStuck, silenceMs);
+    timer = setTimeout(ms > TICK_MS ? () => wait(ms - TICK_MS, onEnd) : onEnd, Math.min(ms, TICK_MS));
+  }
+  wait(START_MS, onUnavailable);
+  const receive = ({ data }: MessageEvent<Message | typeof HEARTBEAT>): void => {
+    wait(silenceMs, onStuck);
     if (data !== HEARTBEAT) onMessage(data);
   };
   worker.addEventListener('message', receive, { signal });

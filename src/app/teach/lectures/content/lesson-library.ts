@@ -20,7 +20,7 @@ import { findDemo } from './demo-library.ts';
 const MAX_CHECKED = 100;
 const checked = new Map<string, Promise<Lesson>>();
 
-/** Checks run one at a time, because each has a worker and a time limit. */
+/** Checks run one at a time, because each has a worker. */
 let lastCheck: Promise<unknown> = Promise.resolve();
 
 async function check(markdown: string): Promise<Lesson> {
@@ -38,6 +38,8 @@ async function check(markdown: string): Promise<Lesson> {
 
 function cached(key: string, load: () => Promise<Lesson>): Promise<Lesson> {
   const lesson = checked.get(key) ?? load();
+  // The next attempt may find a checker that works.
+  lesson.catch(() => checked.get(key) === lesson && checked.delete(key));
   checked.delete(key);
   checked.set(key, lesson);
   if (checked.size > MAX_CHECKED) checked.delete(checked.keys().next().value!);
