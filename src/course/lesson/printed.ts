@@ -5,10 +5,13 @@ import {
   isPoll,
   isReasoned,
   type Lesson,
+  type Prediction,
   type Step,
   type ChallengeBlock,
   ruleHeading,
   type Inline,
+  plain,
+  plainProse,
 } from './lesson.ts';
 import { picturedStop, type StopOutline, stopOutlinesOf, challengeAt } from './stops.ts';
 
@@ -28,7 +31,10 @@ export type PrintedBlock = Extract<Block, { readonly kind: 'prose' | 'predict' |
 export type PrintedPart = PrintedBlock | PrintedFigure;
 
 /** A part of one step. A figure has no number yet, and `stop` counts within the step. */
-export type StepPart = PrintedBlock | Omit<PrintedFigure, 'number'>;
+export type StepPart = (PrintedBlock | Omit<PrintedFigure, 'number'>) & {
+  /** A question cannot be answered without it. */
+  readonly isSetup?: true;
+};
 
 /** A figure of `stop` that stands before block `before`. */
 interface Placement {
@@ -71,23 +77,36 @@ function defaultPlacements(step: Step, stops: readonly StopOutline[]): readonly 
   });
 }
 
-/** For a reader who sees nothing after the step's first question: it has its picture, and no caption above it sums up the step. */
-function withQuestionFigure(
+/** For a reader who sees no answers: each question has its picture, and no caption above one sums up the step. */
+function withQuestionFigures(
   step: Step,
   stops: readonly StopOutline[],
   placements: readonly Placement[],
 ): readonly Placement[] {
-  const before = step.blocks.findIndex((block) => block.kind === 'predict' && !isPoll(block));
-  const asking = stops.find(({ asks }) => asks === before);
-  if (!asking) return placements;
+  const asking = stops.filter(({ asks }) => asks !== undefined && !isPoll(step.blocks[asks] as Prediction));
   const pictureOf = (stop: StopOutline): StopOutline => picturedStop(step, stops, stop, true).stop;
-  const isShown = placements.some((one) => one.before <= before && pictureOf(one.stop) === pictureOf(asking));
-  return [
-    ...placements.map((one) =>
-      one.before <= before && one.caption === step.fig ? { ...one, caption: step.title } : one,
+  const setup = setupStops(stops);
+  const end = asking.at(-1)?.asks ?? -1;
+  return asking.reduce<readonly Placement[]>(
+    (all, stop) =>
+      all.some(
+        (one) =>
+          one.before <= stop.asks! && setup.includes(one.stop) && pictureOf(one.stop) === pictureOf(stop),
+      )
+        ? all
+        : [...all, { before: stop.asks!, stop, caption: step.title }],
+    placements.map((one) =>
+      one.before <= end && one.caption === step.fig ? { ...one, caption: step.title } : one,
     ),
-    ...(isShown ? [] : [{ before, stop: asking, caption: step.title }]),
-  ];
+  );
+}
+
+/** The stops that ask a question, and those that lead to one since the last answer. */
+function setupStops(stops: readonly StopOutline[]): readonly StopOutline[] {
+  return stops.filter((stop, i) => {
+    const next = stops.slice(i).find(({ asks, answers }) => asks !== undefined || answers.length > 0);
+    return stop.asks !== undefined || (next?.asks !== undefined && next.answers.length === 0);
+  });
 }
 
 /** A passage below the actions, or an answer, already tells what the move did. */
@@ -105,7 +124,7 @@ function challengeParts(
   stop: number,
   solution = '',
 ): readonly StepPart[] {
-  const words = (plain: string): Inline => ({ kind: 'text', text: plain });
+  const words = (said: string): Inline => ({ kind: 'text', text: said });
   const strong = (...inner: readonly Inline[]): Inline => ({ kind: 'strong', text: inner });
   const passage = (...paragraphs: readonly (readonly Inline[])[]): StepPart => ({
     kind: 'prose',
@@ -127,28 +146,56 @@ interface StepOptions {
   readonly hasChoice: boolean;
   /** Narrates the reader's moves, by stop. */
   readonly moves: readonly string[];
-  /** What follows the first question will be left out, or printed elsewhere. */
+  /** The answers will be left out, or printed elsewhere. */
   readonly endsAtQuestion?: boolean;
+  /** By stop, a lecturer's own sentences. */
+  readonly sentences?: readonly (readonly Inline[] | undefined)[];
+}
+
+/** It heads its stop, unless it is that stop's text already. */
+function sentenceParts(
+  { blocks, line }: Step,
+  stop: StopOutline,
+  text?: readonly Inline[],
+): readonly StepPart[] {
+  return !text ||
+    blocks
+      .slice(...stop.blocks)
+      .some((block) => block.kind === 'prose' && plainProse(block.prose) === plain(text))
+    ? []
+    : [{ kind: 'prose', line, prose: [{ kind: 'paragraph', text: [{ kind: 'strong', text }] }] }];
 }
 
 export function printedStep(
   step: Step,
   stops: readonly StopOutline[],
-  { hasChoice, moves, endsAtQuestion }: StepOptions,
+  { hasChoice, moves, endsAtQuestion, sentences = [] }: StepOptions,
 ): readonly StepPart[] {
   const inStep = (hasChoice ? chosenPlacements : defaultPlacements)(step, stops);
-  const placements = endsAtQuestion ? withQuestionFigure(step, stops, inStep) : inStep;
+  const placements = endsAtQuestion ? withQuestionFigures(step, stops, inStep) : inStep;
+  const setup = endsAtQuestion ? setupStops(stops) : [];
+  const of = (stop: StopOutline | undefined, parts: readonly StepPart[]): readonly StepPart[] =>
+    stop && setup.includes(stop) ? parts.map((part) => ({ ...part, isSetup: true })) : parts;
   return [...step.blocks, undefined].flatMap((block, at): readonly StepPart[] => [
     ...stops
       .filter(({ after, challenge }) => after === at && challenge === undefined)
-      .flatMap((stop) => narration(step, stop, moves[stop.stopNumber])),
+      .flatMap((stop) => of(stop, narration(step, stop, moves[stop.stopNumber]))),
     ...placements
       .filter(({ before }) => before === at)
-      .map(({ stop, caption }): StepPart => ({ kind: 'printed', caption, stop: stop.stopNumber })),
+      .flatMap(({ stop, caption }) => of(stop, [{ kind: 'printed', caption, stop: stop.stopNumber }])),
+    ...stops
+      .filter(({ blocks }) => blocks[0] === at)
+      .flatMap((stop) => of(stop, sentenceParts(step, stop, sentences[stop.stopNumber]))),
     ...stops
       .filter(({ challenge }) => challenge === at)
       .flatMap((stop) => challengeParts(challengeAt(step, stop)!, stop.stopNumber, moves[stop.stopNumber])),
-    ...(block?.kind === 'prose' || block?.kind === 'predict' || block?.kind === 'note' ? [block] : []),
+    ...(block?.kind === 'prose'
+      ? of(
+          stops.find(({ blocks }) => at < blocks[1]),
+          [block],
+        )
+      : []),
+    ...(block?.kind === 'predict' || block?.kind === 'note' ? [block] : []),
   ]);
 }
 

@@ -5,7 +5,7 @@ import { entryParts, KeyPoint, type Numbering, PaperProse } from './entry-parts.
 import { head, type HandoutPart, objectivesOf, type PendingPart, SectionHeading } from './part.tsx';
 import { Answer, questionParts } from './questions.tsx';
 import { type Handout, hasAnswer, isQuestion, type Section } from './section.ts';
-import { splitAtQuestion, untilAnswered, withoutAnswers } from './withhold.ts';
+import { fromFirstQuestion, untilAnswered, withoutAnswers } from './withhold.ts';
 
 const heading = (title: string, first: boolean): HandoutPart => ({
   first,
@@ -38,8 +38,7 @@ function answerParts(
   const answers = sections.flatMap((section): readonly PendingPart[] => {
     const questions = section.entries.filter(hasAnswer);
     if (!isDeferred || questions.length === 0) return questions.flatMap(answer);
-    const entries = [questions[0]!, ...splitAtQuestion(section)[1]];
-    return entryParts(entries, { numbering, withNotes: false, question: answer });
+    return entryParts(fromFirstQuestion(section), { numbering, withNotes: false, question: answer });
   });
   const keys = sections.flatMap(({ entries }) =>
     entries.flatMap((entry) =>

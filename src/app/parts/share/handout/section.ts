@@ -17,7 +17,7 @@ export interface PageEntry {
   readonly draw: () => Promise<Prose>;
 }
 
-export type HandoutEntry = PrintedBlock | FigureEntry | PageEntry;
+export type HandoutEntry = (PrintedBlock | FigureEntry | PageEntry) & Pick<StepPart, 'isSetup'>;
 
 /** A step of a lesson, or an item of a lecture. */
 export interface Section {
@@ -67,6 +67,11 @@ export const entriesOf = (
 ): readonly HandoutEntry[] =>
   parts.map((part) =>
     part.kind === 'printed'
-      ? { kind: 'figure', caption: part.caption, draw: () => drawStop(part.stop, part.isSolution) }
+      ? {
+          kind: 'figure',
+          caption: part.caption,
+          draw: () => drawStop(part.stop, part.isSolution),
+          ...(part.isSetup && { isSetup: true }),
+        }
       : { ...part },
   );

@@ -1,52 +1,36 @@
 /** Takes out of a handout what would answer its questions. */
 import { type HandoutEntry, hasAnswer, isQuestion, type Section } from './section.ts';
 
-const WHEN_TO_ANSWER: HandoutEntry = {
-  kind: 'prose',
-  line: 0,
-  prose: [
-    {
-      kind: 'paragraph',
-      text: [{ kind: 'text', text: 'Answer each of these in class, when you see its figure.' }],
-    },
-  ],
-};
+const isAsked = (entry: HandoutEntry): boolean => isQuestion(entry) || entry.isSetup === true;
 
-/** The entries up to the first question that has an answer, and those after it. */
-export function splitAtQuestion({
-  entries,
-}: Section): readonly [readonly HandoutEntry[], readonly HandoutEntry[]] {
-  const end = entries.findIndex(hasAnswer) + 1 || entries.length;
-  return [entries.slice(0, end), entries.slice(end)];
-}
+const endOfFirstQuestion = ({ entries }: Section): number =>
+  entries.findIndex(hasAnswer) + 1 || entries.length;
 
-/** A section without the text and figures that follow its question. */
+/** A section up to its first question, and then each further question with its figure and setup. */
 export function untilAnswered(section: Section): Section {
-  const [before, after] = splitAtQuestion(section);
-  return { ...section, entries: [...before, ...after.filter(isQuestion)] };
+  const end = endOfFirstQuestion(section);
+  return { ...section, entries: section.entries.filter((entry, i) => i < end || isAsked(entry)) };
 }
+
+/** The questions of a section, with what that left out. */
+export const fromFirstQuestion = (section: Section): readonly HandoutEntry[] =>
+  section.entries.slice(endOfFirstQuestion(section) - 1).filter(({ isSetup }) => !isSetup);
 
 /**
- * A lesson builds on each answer: the next step's title, text and figure all show what happened. So after its first question
- * only the further questions are left. Notes and key points go too, since they anticipate or sum up.
+ * A lesson builds on each answer, so after its first question only the further questions are left, with their setup.
+ * Notes and key points go too, since they anticipate or sum up.
  */
 export function withoutAnswers(sections: readonly Section[]): readonly Section[] {
   const asked = new Set<string | undefined>();
-  const kept: Section[] = [];
-  let further: HandoutEntry[] | undefined;
-  for (const section of sections) {
-    const { lesson, standsAlone, entries } = section;
-    const questions = entries.filter(isQuestion);
-    if (lesson === undefined || standsAlone || !asked.has(lesson)) {
-      const withoutNotes = entries.filter(({ kind }) => kind !== 'note');
-      kept.push(untilAnswered({ ...section, entries: withoutNotes, solution: undefined }));
-      further = undefined;
-    } else if (further) further.push(...questions);
-    else if (questions.length > 0) {
-      further = [WHEN_TO_ANSWER, ...questions];
-      kept.push({ title: 'Further questions', isWhole: true, entries: further });
-    }
-    if (questions.some(hasAnswer)) asked.add(lesson);
-  }
-  return kept;
+  return sections.flatMap((section) => {
+    const { lesson, standsAlone } = section;
+    const followsQuestion = lesson !== undefined && !standsAlone && asked.has(lesson);
+    const entries = section.entries.filter((entry) =>
+      followsQuestion ? isAsked(entry) : entry.kind !== 'note',
+    );
+    if (entries.some(hasAnswer)) asked.add(lesson);
+    return followsQuestion && entries.length === 0
+      ? []
+      : untilAnswered({ ...section, entries, solution: undefined });
+  });
 }

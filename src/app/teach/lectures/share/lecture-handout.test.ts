@@ -1,4 +1,4 @@
-/** Without its answers, no handout has anything that the class would see only after a question. */
+/** Without its answers, a handout has each question with its figure and setup, and nothing else that follows a question. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { createElement, Fragment, type ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
@@ -77,23 +77,29 @@ function wordsIn(block: Block): readonly string[] {
   return 'prose' in block ? textsIn(block.prose).map(plain) : [];
 }
 
-/** Every question of `steps` is printed, but no note, no explanation, and no text or figure from after the first question. */
+/** The blocks of a step that lead to a question: from the last answer on, or from the start of the stop that asks. */
+function setupOf(step: Step): readonly Block[] {
+  const stops = stopOutlinesOf(step, 0);
+  return stops.flatMap(({ asks: at }, i) => {
+    const answered = stops.slice(0, i + 1).findLastIndex(({ answers }) => answers.length > 0);
+    return at === undefined ? [] : step.blocks.slice(stops[Math.min(answered + 1, i)]!.blocks[0], at);
+  });
+}
+
+/** Every question of `steps` is printed with its setup, but no note, no explanation, and nothing else from after the first. */
 function expectWithheld(steps: readonly Step[], { markup, text, figures }: Printed): void {
   const blocks = steps.flatMap((step) => step.blocks);
   const end = blocks.findIndex(asks) + 1 || blocks.length;
   const questions = blocks.filter((block) => block.kind === 'predict');
   const asking = steps.findIndex((step) => step.blocks.some(asks));
-  const later = asking < 0 ? [] : steps.slice(asking + 1);
+  const setup = steps.flatMap(setupOf).filter(({ kind }) => kind !== 'note');
   const seen = lettersOf(
     [
-      ...blocks
-        .slice(0, end)
-        .filter(({ kind }) => kind !== 'note')
-        .flatMap(wordsIn),
+      ...[...blocks.slice(0, end), ...setup].filter(({ kind }) => kind !== 'note').flatMap(wordsIn),
       ...questions.flatMap(({ question, options }) =>
         [question, ...options.map((one) => one.text)].map(plain),
       ),
-      ...steps.slice(0, asking + 1 || steps.length).map(({ title }) => title),
+      ...steps.map(({ title }) => title),
     ].join(),
   );
   const secrets = [
@@ -104,13 +110,17 @@ function expectWithheld(steps: readonly Step[], { markup, text, figures }: Print
     ...(asking < 0 ? [] : steps.slice(asking).map(({ fig = '' }) => fig)),
   ].map(lettersOf);
   expect(secrets.filter((one) => one.length > 20 && !seen.includes(one) && text.includes(one))).toEqual([]);
+  // A formula is printed with other letters than it is written.
+  const needed = setup.filter((block) => block.kind === 'prose' && !JSON.stringify(block).includes('"math"'));
+  expect(needed.flatMap(wordsIn).filter((words) => !text.includes(lettersOf(words)))).toEqual([]);
   expect(markup).not.toMatch(/paper-(right|answer|why|key|note|objectives)|✓/);
   expect(markup.match(/class="paper-question"/g) ?? []).toHaveLength(questions.length);
-  expect(figures.filter(({ step }) => later.some(({ id }) => id === step.id))).toEqual([]);
-  if (asking < 0) return;
-  const own = figures.filter(({ step }) => step.id === steps[asking]!.id);
-  expect(own.length).toBeGreaterThan(0);
-  for (const { step, stop } of own) expect(stop.blocks[0]).toBeLessThanOrEqual(step.blocks.findIndex(asks));
+  for (const one of asking < 0 ? [] : steps.slice(asking)) {
+    const own = figures.filter(({ step }) => step.id === one.id);
+    if (one.blocks.some(asks)) expect(own.length, one.id).toBeGreaterThan(0);
+    const last = one.blocks.findLastIndex(({ kind }) => kind === 'predict');
+    for (const { stop } of own) expect(stop.blocks[0], one.id).toBeLessThanOrEqual(last);
+  }
 }
 
 it.each(Object.keys(lessons))('withholds the answers of the lesson %s', { tags: 'slow' }, async (id) => {
@@ -143,7 +153,30 @@ it.each(demos.map((demo) => [demo.id, demo] as const))(
   },
 );
 
-it('withholds the later steps of a lesson in a lecture, and prints a note on a demonstration once', async () => {
+it.each(['questions', 'answers', 'notes'] as const)(
+  'prints each reworded sentence once, with %s',
+  async (variant) => {
+    const { print } = await variantsOf({
+      ...emptyLecture('reworded'),
+      items: [
+        {
+          ...newItem('step', 'raft-log-repair/conflict'),
+          id: 'a',
+          text: 'First.',
+          reworded: 'conflict/rejects: MINE one.',
+        },
+        { ...newItem('demo', 'split-vote'), id: 'b', reworded: 'cut/partition-s3: MINE two.' },
+      ],
+    });
+    expect((await print(variant)).text.match(/First(?=MINE)|MINE.../g)).toEqual([
+      'First',
+      'MINEone',
+      'MINEtwo',
+    ]);
+  },
+);
+
+it('gives the later questions of a lesson in a lecture their setup, and prints a note on a demonstration once', async () => {
   const { lesson } = await lessons['raft-log-repair']!.load();
   const items = lesson.steps.map(({ id }) => ({ ...newItem('step', `${lesson.id}/${id}`), id }));
   const fromSteps = await variantsOf({ ...emptyLecture('steps'), items });

@@ -1,4 +1,5 @@
 /** The handout of a lecture, with one section for each item of the builder. */
+import { sentencesIn } from '../../../../course/lecture/rewording.ts';
 import { plainId } from '../../../../course/lesson/ids/id.ts';
 import type { Prose } from '../../../../course/lesson/lesson.ts';
 import { choosesFigures, printedStep } from '../../../../course/lesson/printed.ts';
@@ -45,7 +46,7 @@ function figureEntries(
   index: number,
   variant: HandoutVariant,
 ): readonly HandoutEntry[] {
-  const { item, step, questions } = items[index]!;
+  const { item, step, target, questions } = items[index]!;
   const draw = (stopNumber: number, isSolution?: boolean): Promise<Drawing> => {
     const lessonPlayer = itemPlayer(items, index, lecture);
     return drawStop(lessonPlayer, stopNumber, isSolution).finally(() => lessonPlayer.close());
@@ -56,8 +57,13 @@ function figureEntries(
   lessonPlayer.close();
   // A demonstration is cut out of a lesson, and may lack the figures that its article chose.
   const hasChoice = item.kind === 'step' && choosesFigures([step]);
+  const [reworded, ids = []] = [sentencesIn(item.reworded), target.step.stops];
+  // The lecturer's introduction may come before the passage's stops.
+  const sentences = stops.map((_, i) =>
+    reworded.has(`${target.step.id}/${ids[i + ids.length - stops.length]}`) ? step.headlines?.[i] : undefined,
+  );
   const entries = entriesOf(
-    printedStep(step, stops, { hasChoice, moves, endsAtQuestion: variant !== 'notes' }),
+    printedStep(step, stops, { hasChoice, moves, sentences, endsAtQuestion: variant !== 'notes' }),
     draw,
   );
   const isNarrated = item.kind === 'lab' && questions.length === 0;
