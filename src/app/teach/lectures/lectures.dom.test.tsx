@@ -14,7 +14,7 @@ import {
   withCleanPage,
 } from '../../../../tools/testing/dom.ts';
 import { next, openPage, option } from '../../../../tools/testing/pages.tsx';
-import type { Lecture } from '../../../course/lecture/lecture.ts';
+import { type Lecture, newItem } from '../../../course/lecture/lecture.ts';
 import { parseLecture } from '../../../course/lecture/parse.ts';
 import { newId } from '../../parts/own-lessons/own-lessons.ts';
 import { presentingStore } from '../../shell/presenting.ts';
@@ -94,6 +94,15 @@ describe('the builder', () => {
       });
     });
     await eventually(() => expect(text('.builder-item[aria-current] small')).toMatch(/1:30 · Notes/));
+  });
+
+  it('shortens the planned time of a passage with its stops', async () => {
+    const item = { ...newItem('demo', 'figure-8'), id: 'demo', seconds: 540 };
+    await saveLecture(KEY, { ...LECTURE, id: newId(), items: [item] });
+    await openPage(`#/lectures/${KEY}/edit`);
+    await eventually(() => expect(text('.builder-total b')).toBe('1 item, 9 min'));
+    await fill(all('.builder-range select')[1]!, '0');
+    await eventually(() => expect(text('.builder-total b')).toMatch(/^1 item, [01] min$/));
   });
 
   it('moves, duplicates and removes items, with undo and redo', async () => {

@@ -170,7 +170,8 @@ function Builder({
                 {SAVE_STATUS_TEXT[status]} · <BackupStatus lectureKey={key} />
               </span>
               <b>
-                {plural(lecture.items.length, 'item')}, {formatMinutes(Math.round(totalSeconds(items) / 60))}
+                {plural(lecture.items.length, 'item')}
+                {items !== NO_ITEMS && `, ${formatMinutes(Math.round(totalSeconds(items) / 60))}`}
               </b>
               {onPhones > 0 &&
                 ` (${formatMinutes(Math.round((totalSeconds(items) + onPhones) / 60))} with challenges on phones)`}

@@ -5,7 +5,7 @@ import { fieldsFor, namedRanges, type StopRange, widened } from '../../../../cou
 import { MAX_SENTENCE_LENGTH, sentencesIn } from '../../../../course/lecture/rewording.ts';
 import { plain } from '../../../../course/lesson/lesson.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
-import { keptStops, type LoadedPassage } from '../content/load-passage.ts';
+import { keptStops, type LoadedPassage, secondsOf } from '../content/load-passage.ts';
 import { originalSentence, rewordedWith, shownSentence } from '../content/own-sentences.ts';
 
 interface PassageFieldsProps {
@@ -20,7 +20,13 @@ export function PassageRange({ item, passage, onChange }: PassageFieldsProps): R
   const choose = (wanted: StopRange): void => {
     // A title that was copied from the first step does not suit other steps.
     const isCopied = item.kind === 'step' && item.title === lesson.steps[stops[first]!.step]!.title;
-    onChange({ ...fieldsFor(item, stops, widened(stops, wanted)), ...(isCopied && { title: '' }) });
+    const next = { ...passage, range: widened(stops, wanted) };
+    const share = secondsOf(passage, keptStops(next)) / Math.max(1, secondsOf(passage, keptStops(passage)));
+    onChange({
+      ...fieldsFor(item, stops, next.range),
+      ...(isCopied && { title: '' }),
+      ...(item.seconds !== undefined && { seconds: Math.round(item.seconds * share) }),
+    });
   };
   const options = (isAllowed: (index: number) => boolean): readonly ReactElement[] =>
     stops.map((stop, i) => (
