@@ -62,7 +62,7 @@ test('a lecture’s link', async ({ page }) => {
 test('a lesson’s page and link', async ({ page }) => {
   await page.goto('./#/write');
   await stayInWindow(page);
-  await page.getByLabel('Import').setInputFiles(file('lesson.md', MARKED_LESSON));
+  await page.getByLabel('Open a file…').setInputFiles(file('lesson.md', MARKED_LESSON));
   expect(await markersInDownload(page, 'Export HTML')).toEqual(SHOWN_IN_LESSON);
   await button(page, 'Present').click();
   await expect(page.locator('.presentation-screen [data-node]').first()).toBeVisible();

@@ -115,13 +115,16 @@ MARKbrokenquestion
 
 ## {page=slides.pdf/2}
 
-Note: MARKpagenote
+::: notes
+MARKpagenote
+:::
 
 ## {step=own-marked/crash from=crash/shown to=crash/wins}
 
 ~~~reword
 crash/shown: MARKreworded <!-- MARKrewordcomment --> \\note{MARKrewordbeamer}
-crash/wins: > [!speaker] MARKrewordnote
+crash/wins: S2 wins.
+> [!speaker] MARKrewordnote
 solution/write-y: MARKrewordtrimmed
 ~~~
 

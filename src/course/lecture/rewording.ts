@@ -1,10 +1,19 @@
 /** The sentences of a passage that the lecturer has changed. Each is a line `STEP/STOP: sentence` of a `reword` block. */
 import { fenceAfter, type OpenFence } from '../lesson/parser/open-fence.ts';
 import type { Report } from '../lesson/problem.ts';
+import { divideLines, joinLines } from './private-notes.ts';
 
 export const MAX_SENTENCE_LENGTH = 300;
 
 const LINE = /^\s*([\w-]+\/[\w-]+)\s*[:：] ?(.*)$/;
+
+/** A line that begins like one of those, with the colon or a part of the place mistyped. */
+const MISTYPED =
+  /^(?:([a-z][\w-]*) ?[/\\] ?([a-z\d][\w-]*)[\s;=:]+|[a-z][\w-]*(?:[ .][a-z\d][\w-]*)?[:：])(.*)$/;
+
+/** A sentence without its private notes. A quote may have been joined to it from the next line. */
+export const shownWords = (sentence: string): string =>
+  joinLines(divideLines(sentence.split(/\s(?=>\s?\[\s?!)/), 'lesson').divided).text;
 
 /** Markdown by place. */
 export const sentencesIn = (reworded = ''): ReadonlyMap<string, string> =>
@@ -47,9 +56,13 @@ export function splitRewording<Line extends BodyLine>(
     fence = fenceAfter(fence, text);
     if ((before ?? fence)?.info.toLowerCase() !== 'reword') return true;
     if (!before || !fence || text.trim() === '') return false;
-    if (LINE.test(text)) lines.push(text.trim());
-    else if (lines.length > 0) lines.push(`${lines.pop()!} ${text.trim()}`);
-    else report(line, 1, 'this sentence names no stop', 'begin the line with STEP/STOP and a colon');
+    const words = text.trim();
+    const [mistyped, step, stop, sentence] = (!LINE.test(words) && MISTYPED.exec(words)) || [];
+    if (mistyped ?? (lines.length === 0 && !LINE.test(words)))
+      report(line, 1, 'this sentence names no stop', 'begin the line with STEP/STOP and a colon');
+    if (LINE.test(words)) lines.push(words);
+    else if (step) lines.push(`${step}/${stop!}: ${sentence!}`);
+    else if (lines.length > 0) lines.push(`${lines.pop()!} ${words}`);
     return false;
   });
   return { rest, reworded: lines.join('\n') || undefined };

@@ -28,6 +28,22 @@ it('accepts the former id of every step that has moved', async () => {
   expect((await check(body)).problems).toEqual([]);
 });
 
+it.each([
+  'trap/waits S1 waits.',
+  'trap / waits: S1 waits.',
+  'trap/waits; S1 waits.',
+  'trap: S1 waits.',
+  'trap waits: S1 waits.',
+])('names the mistyped line %j of a rewording, and keeps its words', async (typed) => {
+  const block = (line: string) => `## {demo=figure-8}\n~~~reword\ntwo/write-b: S1 crashes,\n${line}\n~~~`;
+  const { problems, lecture } = await check(block(typed));
+  expect(problems).toContainEqual(
+    expect.objectContaining({ line: 7, message: 'this sentence names no stop' }),
+  );
+  expect(lecture!.items[0]!.reworded).toContain('S1 waits.');
+  expect((await check(block('and so S5 leads: it has 3/5 of the votes.'))).problems).toEqual([]);
+});
+
 it('counts the time of a demonstration', async () => {
   expect(await check('## {demo=figure-8}')).toMatchObject({
     exitCode: EXIT.ok,

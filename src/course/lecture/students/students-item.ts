@@ -2,7 +2,7 @@
 import { canAsk, type Lecture, type LectureItem } from '../lecture.ts';
 import { splitNotes } from '../private-notes.ts';
 import { questionBlocksIn, withoutQuestions } from '../question-blocks.ts';
-import { sentencesIn, withSentence } from '../rewording.ts';
+import { sentencesIn, shownWords, withSentence } from '../rewording.ts';
 import { readSlideText } from '../slide-text.ts';
 
 /** A question with an error is not asked, and neither is one below a passage. */
@@ -22,7 +22,7 @@ export function studentsItem(item: LectureItem, lecture: Lecture, places?: reado
   const reworded = [...sentencesIn(item.reworded)]
     .filter(([place]) => places?.includes(place) ?? true)
     .reduce<string | undefined>(
-      (all, [place, sentence]) => withSentence(all, place, splitNotes(sentence).text.trim() || undefined),
+      (all, [place, sentence]) => withSentence(all, place, shownWords(sentence).trim() || undefined),
       undefined,
     );
   const text = shownText(item, lecture);

@@ -1,7 +1,7 @@
 /** Puts the lecturer's own sentences into a step. */
 import { emptyLecture } from '../../../../course/lecture/lecture.ts';
 import type { PassageStop } from '../../../../course/lesson/passage-stops.ts';
-import { splitNotes } from '../../../../course/lecture/private-notes.ts';
+import { shownWords } from '../../../../course/lecture/rewording.ts';
 import { readSlideText } from '../../../../course/lecture/slide-text.ts';
 import { type Inline, plain, plainProse, type Step } from '../../../../course/lesson/lesson.ts';
 
@@ -20,7 +20,7 @@ export function rewordedStep(
   sentences: ReadonlyMap<string, string>,
 ): Step {
   const texts = stops
-    .map(({ place }) => splitNotes(sentences.get(place) ?? '').text.trim())
+    .map(({ place }) => shownWords(sentences.get(place) ?? '').trim())
     .map((one) => (one ? inlineOf(one) : undefined));
   if (!texts.some(Boolean)) return step;
   return {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import {
   backupOf,
   editPassage,
@@ -133,6 +133,31 @@ it('says which step an edit has lost, and opens that text again', async () => {
   expect((await loadLecture(key)).items[0]!.error).toContain('write {#crash} in the heading');
   await editPassage(key, 'a', (text) => reword(text.replace('{#other}', '{#crash}')));
   expect(await words(key)).toContain('S2 takes over.');
+});
+
+it('checks a lesson again after its checker could not be started', async () => {
+  const key = await importItems(OWN.replace('Nothing else', 'No other server'));
+  const working = Worker;
+  class Failing extends EventTarget {
+    postMessage = () => this.dispatchEvent(new Event('error'));
+    terminate = vi.fn();
+  }
+  vi.stubGlobal('Worker', Failing);
+  expect((await loadLecture(key)).items[0]!.error).toContain('could not be checked');
+  vi.stubGlobal('Worker', working);
+  expect(await words(key)).toContain('S2 wins term 2.');
+});
+
+it('keeps the notes in a reworded sentence off the projector', async () => {
+  const key = await importItems(
+    '## {#a demo=figure-8}\n~~~reword\ntwo/write-b: Mine. <!-- PRIVATE --> \\note{PRIVATE}\n> [!speaker] PRIVATE\n~~~',
+  );
+  await editPassage(key, 'a', touch);
+  expect([await words(key), await backupOf(key)].map((text) => text.match(/Mine|PRIVATE/g)!.at(-1))).toEqual([
+    'Mine',
+    'PRIVATE',
+  ]);
+  expect(await words(key)).not.toContain('PRIVATE');
 });
 
 describe('an edit starts from what the item plays', () => {

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { currentPlace } from '../../../../course/compat/released-steps.ts';
 import { withItemChanged, withItemsAt } from '../../../../course/lecture/edits.ts';
 import { isFromLesson, type Lecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
-import { sentencesIn, withSentence } from '../../../../course/lecture/rewording.ts';
+import { sentencesIn, shownWords, withSentence } from '../../../../course/lecture/rewording.ts';
 import { addIds } from '../../../../course/lesson/ids/add-ids.ts';
 import { editionIn } from '../../../../course/lesson/ids/id.ts';
 import type { EditedLesson } from '../../../create/editor/edited-lesson.ts';
@@ -43,7 +43,10 @@ async function openingText(
   const { text, replaced } = withHeadlinesReplaced(
     await checkedText(withIds),
     withIds,
-    sentencesIn(item.reworded),
+    // A headline cannot hold a private note.
+    new Map(
+      [...sentencesIn(item.reworded)].filter(([, sentence]) => shownWords(sentence) === sentence.trimEnd()),
+    ),
   );
   return {
     text,
