@@ -24,19 +24,20 @@ export const editionNamedIn = (id: string): EditionEntry | undefined =>
     [release, release.replace(/\.0$/, ''), script].includes(editionIn(id) ?? ''),
   );
 
-/** The edition in which a link to a moment was made. */
-export function editionOfLink(route: RouteOf<'lesson'>): EditionEntry | undefined {
+/** The editions in which a link to a moment may have been made, the likeliest first. */
+export function editionsOfLink(route: RouteOf<'lesson'>): readonly EditionEntry[] {
   const { lesson, step = '1', stop, rev } = route;
-  if (rev === undefined && (stop !== undefined || editionIn(lesson) || !namesMoment(route))) return undefined;
+  if (rev === undefined && (stop !== undefined || editionIn(lesson) || !namesMoment(route))) return [];
   const [engine = '1', script] = rev?.split('.') ?? [];
   const fitting = editionsOf(lesson).filter(
     (one) => stepCalled(one, step) >= 0 && (rev === undefined || one.script === script),
   );
   const releases = EARLIER_RELEASES.flatMap((one) => (one.engine === Number(engine) ? one.release : []));
-  return (
-    fitting.find(({ release }) => releases.includes(release)) ?? (rev === undefined ? undefined : fitting[0])
-  );
+  const ofEngine = fitting.filter(({ release }) => releases.includes(release));
+  return ofEngine.length > 0 || rev === undefined ? ofEngine : fitting;
 }
+
+export const editionOfLink = (route: RouteOf<'lesson'>): EditionEntry | undefined => editionsOfLink(route)[0];
 
 const loadedCourses: Record<string, ReleasedCourse> = {};
 

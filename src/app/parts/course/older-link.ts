@@ -3,7 +3,7 @@ import type { LessonSource } from '../../../course/compat/lesson-source.ts';
 import { resolveLink } from '../../../course/compat/resolve-link.ts';
 import { editionIn } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
-import { editionOfLink, loadEdition } from './editions.ts';
+import { editionOfLink, editionsOfLink, loadEdition } from './editions.ts';
 import { type LessonRoute, openLesson } from './open-lesson.ts';
 
 /** The moments of the script that a link's branches start from. Those in `also` count from the branch on screen. */
@@ -54,8 +54,11 @@ export async function translateRoute(
   const { lesson, step, stopNumber, notice, keepsBranches } = found;
   if (route.run !== undefined && edition && mayBeEarlier && !editionIn(lesson.id)) {
     const isLost = !(await hasRun(lesson, { ...route, step, stopNumber }, source));
-    const earlier = isLost && (await loadEdition(route.lesson, edition.release).catch(() => undefined));
-    if (earlier && (await hasRun(earlier, route, source))) return [earlier, { ...route, lesson: earlier.id }];
+    for (const { release } of isLost ? editionsOfLink(route) : []) {
+      const earlier = await loadEdition(route.lesson, release).catch(() => undefined);
+      if (earlier && (await hasRun(earlier, route, source)))
+        return [earlier, { ...route, lesson: earlier.id }];
+    }
   }
   // A what-if in a figure's run has a checksum of its own, which `openLesson` compares.
   const isKept = keepsBranches || (route.run !== undefined && notice === undefined);
