@@ -39,7 +39,10 @@ test('a lecture’s file, page, assignment, package and handout @ci', async ({ p
   expect(await markersInDownload(page, 'Backup (.zip)')).toEqual(
     expect.arrayContaining(['speaker', 'lastpage', 'solution']),
   );
-  const handout = (await page.getByRole('link', { name: 'Handout' }).getAttribute('href'))!;
+  const handout = (await page
+    .getByRole('dialog')
+    .getByRole('link', { name: 'Handout' })
+    .getAttribute('href'))!;
   await page.getByRole('link', { name: 'Assign', exact: true }).click();
   for (const name of ['SCORM package (.zip)', 'Assignment page (.html)'])
     expect(await markersInDownload(page, name), name).toEqual(SHOWN_IN_LECTURE);
