@@ -1,11 +1,10 @@
 /**
- * The names that the protocol API had in earlier releases, which keep working. This is the only module that knows them;
+ * The names that the protocol API had in earlier releases, which keep working. Only this module and `old-context-names.ts` know them;
  * `old-name-types.d.ts` declares them for users' type checkers.
  */
 import type { Protocol, ScriptDriver } from './protocol.ts';
-import type { Context } from './rule.ts';
 import type { ViewModel } from './view-model.ts';
-import type { Body, Setup, World } from './world.ts';
+import type { Setup, World } from './world.ts';
 
 export { sendSigned as state } from './effect.ts';
 export type { RunEvent as Happening, ViewModel as Portrait } from './view-model.ts';
@@ -58,19 +57,6 @@ const RESULTS: Readonly<Record<string, Names>> = {
 };
 const SCENERIES: Names = { theatre: 'ticket-office', post: 'valency' };
 const RULE: Names = { tells: 'narrate' };
-
-/** The base of a rule's context. Methods on the prototype cost protocols nothing unless they call them. */
-export abstract class OldContextNames {
-  kin(this: Context<unknown, Body>, kind: string): readonly string[] {
-    return this.idsOf(kind);
-  }
-  keeps(this: Context<unknown, Body>, rule: string): boolean {
-    return this.isEnabled(rule);
-  }
-  runs(this: Context<unknown, Body>, timer: string): boolean {
-    return this.isRunning(timer);
-  }
-}
 
 const isTable = (value: unknown): value is Table =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;

@@ -1,5 +1,5 @@
 /** Rule dispatch: runs the rules of one node for one stimulus and applies their effects. */
-import { OldContextNames } from './old-names.ts';
+import { OldContextNames } from './old-context-names.ts';
 import type { Effect, Note } from './effect.ts';
 import { sameContent } from './fingerprint.ts';
 import type { Fired } from './event.ts';

@@ -15,7 +15,7 @@ const WORKBENCH = new RegExp(
     '/src/simulator/drivers/(run|replay|setup|script)\\.ts',
     '/src/playback/player/(player|clock|cursor|transport|navigation|branching)\\.ts',
     // Small helpers that nearly all protocols use.
-    '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims|client-kinds|leader-phrases)\\.ts',
+    '/src/protocols/kit/(protocol|rule-text|phrases|judging|decided|scenarios|field|client-view-model|reads|members|replicas|options|replica-view-model|client-facts|message-display|fact-claims|client-kinds|leader-phrases|half-quorum)\\.ts',
     // Helpers that only panels use are left to load with the panels.
     '/src/views/shared/(drawing|motion|input|subject|labels)/(?!membership|operation-words|abbreviate|complete-view-model|latest-votes|glide|entrance|kept-messages|Symbols)[\\w-]+\\.ts',
     // Every figure draws messages and nodes.
@@ -34,6 +34,9 @@ const WORKBENCH = new RegExp(
     '/node_modules/(zustand|react-dom|scheduler)/',
   ].join('|'),
 );
+
+/** The workbench imports these, but only a user's own protocol runs them. */
+const OLD_API = /\/src\/(engine\/old-names|protocols\/kit\/view-model-adapter)\.ts/;
 
 /** The picture of the logs. The table of logs and the legend each use some of it, which would split it into small files. */
 const LOGS =
@@ -70,6 +73,8 @@ export function chunks(): Plugin {
     apply: 'build',
     // The site reads only the version from it.
     load: (id) => (id === MANIFEST ? JSON.stringify({ version: manifest.version }) : undefined),
+    // Otherwise, the workbench would load them for their side effects.
+    transform: { filter: { id: OLD_API }, handler: () => ({ moduleSideEffects: false }) },
     buildEnd() {
       const inWorkers = modulesOfWorkers(this);
       const workbench = reachable(
@@ -90,6 +95,7 @@ export function chunks(): Plugin {
               name.endsWith('.css') ? 'assets/a[hash:7].css' : 'assets/[name]-[hash][extname]',
             codeSplitting: {
               groups: [
+                { name: 'old-api', test: OLD_API, priority: 2, includeDependenciesRecursively: false },
                 { name: 'simulator', test: (id) => simulator.has(id), priority: 1 },
                 { name: 'workbench', test: WORKBENCH },
                 { name: 'raft-state', test: RAFT_STATE },

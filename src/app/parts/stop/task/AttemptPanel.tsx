@@ -13,7 +13,8 @@ import { refusalOf, type TaskState } from '../../../../playback/player/task-tran
 import { Button } from '../../../../views/ui/Button.tsx';
 import { pressNode, pressVerb, pressAnyNode, dragHint } from '../../workbench/fault-hints.ts';
 import { UndoButtons } from '../../workbench/UndoButtons.tsx';
-import { moveInWords, settleLabel } from './move-words.ts';
+import { moveInWords } from './move-words.ts';
+import { settleLabel } from './settle-label.ts';
 import { ReplayControls } from './ReplayControls.tsx';
 import { Sentences } from './Sentences.tsx';
 import { deliversAtOnce, hasMessageMenus, playMove } from '../../workbench/task-input.ts';

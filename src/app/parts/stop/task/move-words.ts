@@ -1,10 +1,8 @@
 /** Names a move of a task. */
-import { advancesRounds, type KnownMove } from '../../../../course/lesson/task/moves.ts';
-import { latest, type Run } from '../../../../simulator/drivers/run.ts';
+import type { KnownMove } from '../../../../course/lesson/task/moves.ts';
+import type { Run } from '../../../../simulator/drivers/run.ts';
 import { offeredWords } from '../../../../views/narration/action.ts';
-
-export const settleLabel = (run: Run): string =>
-  advancesRounds(run.protocol, latest(run).world) ? 'Run all rounds' : 'Deliver all messages';
+import { settleLabel } from './settle-label.ts';
 
 export const moveInWords = (run: Run, { move, in: world }: KnownMove): string =>
   move.kind === 'settle'

@@ -2,7 +2,7 @@
 import { DEMO_PREFIX } from '../../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../../course/lesson/lesson.ts';
 import { nextInTask, type TaskState } from '../../../../playback/player/task-transition.ts';
-import { settleLabel } from './move-words.ts';
+import { settleLabel } from './settle-label.ts';
 
 /** Whether Next would do the reader's thinking. It is then not the most prominent button. */
 export const givesUp = (taskState: TaskState | undefined): boolean =>
