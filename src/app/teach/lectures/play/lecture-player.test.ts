@@ -30,7 +30,17 @@ beforeEach(async () => {
 it('goes through the stops of each item, and past the solution of a problem, to the closing slide', () => {
   const places = ['step/0', 'step/1', 'own/0', 'own/1', 'problem/0', 'lab/0', 'end/0'];
   expect(placesAfter('next', 8)).toEqual([...places, 'end/0']);
+  lecture.lessonPlayer().store.setState({ picks: { '1.0': [0], '2.0': [0] } });
   expect(placesAfter('back', 8)).toEqual([...places.toReversed().slice(1), 'welcome/0', 'welcome/0']);
+});
+
+it.each([
+  ['reader', ['own/0', 'step/0']],
+  ['class', ['own/1', 'own/0']],
+] as const)('takes a %s back to a question that was skipped, or to its answer', (audience, places) => {
+  lecture.lessonPlayer().store.setState({ audience });
+  lecture.go(3);
+  expect(placesAfter('back', 2)).toEqual(places);
 });
 
 it('shows the solution of a problem to a class', () => {

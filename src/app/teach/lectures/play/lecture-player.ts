@@ -2,10 +2,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { messageOf } from '../../../../engine/words.ts';
 import { isPoll } from '../../../../course/lesson/lesson.ts';
-import type {
-  LessonPlayer,
-  LessonState,
-  LessonSurroundings,
+import {
+  type LessonPlayer,
+  type LessonState,
+  type LessonSurroundings,
+  pickKey,
 } from '../../../../playback/player/lesson-player-types.ts';
 import {
   restoreLessonState,
@@ -58,6 +59,16 @@ export interface LecturePlayer extends LoadedLecture, PlayerSequence {
   /** Goes to `ITEM/STOP`, or to a detour from there: `ITEM/STOP/LESSON/STEP/STOP`. */
   readonly open: (path: readonly string[], prepare?: Prepare) => Promise<void>;
   readonly endDetour: () => void;
+}
+
+/** Back must not show a reader the answer to a question that they have skipped. */
+function lastStopToShow({ playback: { stops }, store, lesson }: LessonPlayer): number {
+  const { picks, audience } = store.getState();
+  const skipped = stops.findIndex(({ step, asks }) => {
+    const question = lesson.steps[step]!.blocks[asks ?? -1];
+    return question?.kind === 'predict' && !isPoll(question) && !picks[pickKey({ step }, asks!)]?.length;
+  });
+  return skipped < 0 || audience === 'class' ? stops.length - 1 : skipped;
 }
 
 /** `onOtherRevision` is called when another window shows a different version of the lecture. */
@@ -145,7 +156,7 @@ export function createLecturePlayer(
   function turnBack(): boolean {
     if (!isAtStart()) return false;
     if (hidesSolution(items[store.getState().index - 1])) turn(-1);
-    else turn(-1, (previous) => previous.go(previous.playback.stops.length - 1));
+    else turn(-1, (previous) => previous.go(lastStopToShow(previous)));
     return true;
   }
 
