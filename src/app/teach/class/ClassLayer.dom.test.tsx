@@ -13,7 +13,6 @@ import { createPresentation } from '../../parts/presentation/presentation.ts';
 import { keepSession } from '../../parts/presentation/session-id.ts';
 import { remember } from '../../shell/local-storage.ts';
 
-// The host starts its timer when it is imported.
 vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
 const { ClassLayer } = await import('./ClassLayer.tsx');
 const { PresenterVoting } = await import('./PresenterVoting.tsx');

@@ -158,12 +158,19 @@ async function followTally(tally: PollTally | undefined): Promise<void> {
   if (!(await fetchTotals())) fetchedAt = undefined;
 }
 
+let watchTimer: ReturnType<typeof setTimeout> | undefined;
+
+function watchSoon(ms: number): void {
+  clearTimeout(watchTimer);
+  if (control()) watchTimer = setTimeout(() => void watchRoom(), ms);
+}
+
 async function watchRoom(): Promise<void> {
   // A server that is gone for good cannot say that the room has expired.
   if (roomAge() > CLASS_LIMITS.roomHours * 3_600_000) setRoom(undefined);
   const room = control();
   const reply = room && (await request(socket(), 'status', room));
-  setTimeout(() => void watchRoom(), STATUS_MS);
+  watchSoon(STATUS_MS);
   if (!reply || room.code !== control()?.code) return;
   if (!reply.ok) return isTemporary(reply) ? hostStore.setState({ outage: reply.message }) : report(reply);
   const { url, phones, connected, participants, locked, tally, takesAttacks = false } = reply;
@@ -184,10 +191,11 @@ async function watchRoom(): Promise<void> {
   if (JSON.stringify(after) !== JSON.stringify(before)) hostStore.setState(after);
 }
 
-void watchRoom();
+watchSoon(0);
 roomStore.subscribe(({ room }, before) => {
   if (room?.code === before.room?.code) return;
   if (!room) disconnect();
+  watchSoon(0);
   fetchedAt = undefined;
   hostStore.setState(hostStore.getInitialState());
   sentAttacks.setState({}, true);

@@ -11,7 +11,6 @@ import { addVotes, createPresentation } from '../../parts/presentation/presentat
 import { keepSession } from '../../parts/presentation/session-id.ts';
 import * as download from '../../shell/download.ts';
 
-// The host starts its timer when it is imported.
 vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date'] });
 const { ClassLayer } = await import('./ClassLayer.tsx');
 const { PastVotes } = await import('./PastVotes.tsx');
