@@ -190,6 +190,8 @@ function freeRows(pasted: readonly Tokens[], context: PasteContext): readonly Ro
   });
   const lines = nodeLines(withNumberedRoles(kept.map(trimLine)), notation);
   const hasLetters = areLettered(lines);
+  // A name may have stood in the middle of its line.
+  const hasNames = lines.some((line) => splitLabel(line, notation)?.label.kind === 'node');
   const rows: Row[] = [];
   /** Whether the last row so far has one field per line, like YAML. */
   let isBlock = false;
@@ -221,7 +223,7 @@ function freeRows(pasted: readonly Tokens[], context: PasteContext): readonly Ro
     if (continues) rows[rows.length - 1] = { label: last.label, fields: [...last.fields, ...own] };
     else if (
       !label &&
-      areRowsLabeled &&
+      (areRowsLabeled || hasNames) &&
       fields.every(({ name }) => name !== 'unnamed' && name !== notation.list)
     )
       noteIgnored(context, line, 'it does not say which node it is about');

@@ -167,3 +167,9 @@ test('a promise that is denied is not left open', () => {
   expect(judge(paxos, 'A1: (1, x) / A2: promised none / A3: promised none')).toContain('Phase 1 quorum');
   expect(judge(paxos, 'A1: promised none, accepted (1, x) / A2: promised 1')).toContain('Accepting implies');
 });
+
+test('a field in front of a name is no further server', () => {
+  const { grid, notes } = readingsOf(raft, 'term 3,S1: 1 1 2 / term 3,S2: 1 1 / term 2,S3: 1', 3)[0]!;
+  expect(grid.map(([log]) => log)).toEqual(['1 1 2', '1 1', '1']);
+  expect(notes.join()).toContain('which node');
+});
