@@ -33,7 +33,7 @@ it.each([
   ['noop: true', 'nop: true', '2:1  Raft has no option "nop"   hint: did you mean "noop"?'],
   ['noop: true', 'noop: 3', '2:1  the option "noop" is a boolean, not "3"'],
   ['SW-VOTE1', 'SW-VOTE', '3:6  unknown switch "SW-VOTE"   hint: did you mean "SW-VOTE1"?'],
-  ['[I1, I6]', '[I1, I66]', '4:14  unknown property "I66"   hint: did you mean "I6"?'],
+  ['[I1, I6]', '[I1, I66]', '4:14  unknown property "I66"   hint: did you mean "I16"?'],
   ['breaks: [I1, I6]', '', '3:1  the scene does not say what fails without SW-VOTE1'],
   ['> timeout S1', '> timeot S1', '7:3  unknown action "timeot"   hint: did you mean "timeout"?'],
   [

@@ -88,7 +88,7 @@ it('leaves out a property and its violation, by name or id', async () => {
     propertyItemsOf(protocol, moment)
       .map(({ id }) => id)
       .slice(0, 5),
-  ).toEqual(['I1', 'I3', 'I4', 'I5', 'I7']);
+  ).toEqual(['I1', 'I3', 'I4', 'I5', 'I16']);
 });
 
 it.each([

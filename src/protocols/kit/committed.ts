@@ -3,7 +3,7 @@ import type { Decided, RunEvent } from '../../engine/view-model.ts';
 import type { ClaimSpec } from '../../engine/protocol.ts';
 import type { World } from '../../engine/world.ts';
 import { type CommittedRequests, decidedBy } from './decided.ts';
-import { isLost, type Loss, type LossHistory, withLosses } from './durability.ts';
+import { isLost, type EntryLoss, type LossHistory, withLosses } from './durability.ts';
 import type { ServiceRequest } from './machine.ts';
 import { claim, unless } from './phrases.ts';
 import { executionsIn, nameOf, type ServiceHistory } from './service.ts';
@@ -29,7 +29,7 @@ export function withDisplaced<H extends CommitHistory>(
   event: RunEvent,
   newlyCommitted: readonly number[],
 ): H {
-  const losses: Loss[] = [];
+  const losses: EntryLoss[] = [];
   const check = (index: number, executed: ServiceRequest | undefined): void => {
     const request = past.committed.at(index)?.request;
     if (request && executed && !isSameRequest(request, executed))

@@ -5,20 +5,20 @@ import type { Node } from '../../engine/world.ts';
 import { changedNode, changedServer, type Finding, propertyOf, serversOf } from './judging.ts';
 import { commandOrNoOp, type ServiceRequest } from './machine.ts';
 
-export interface Loss {
+export interface EntryLoss {
   readonly index: number;
   readonly says: string;
 }
 
 export interface LossHistory {
   /** The first loss at each index, oldest first. */
-  readonly losses: readonly Loss[];
+  readonly losses: readonly EntryLoss[];
 }
 
 export const isLost = ({ losses }: LossHistory, index: number): boolean =>
   losses.some((loss) => loss.index === index);
 
-export function withLosses<H extends LossHistory>(past: H, found: readonly Loss[]): H {
+export function withLosses<H extends LossHistory>(past: H, found: readonly EntryLoss[]): H {
   const fresh = found.filter(({ index }) => !isLost(past, index));
   return fresh.length > 0 ? { ...past, losses: [...past.losses, ...fresh] } : past;
 }
@@ -40,9 +40,9 @@ export interface Copies<S> {
 export function lostCopies<S>(
   event: RunEvent,
   { from, to, status, committedAt, holds, hadToKeep }: Copies<S>,
-): readonly Loss[] {
+): readonly EntryLoss[] {
   const { was, is } = changedServer<Node<S>>(event)!;
-  const losses: Loss[] = [];
+  const losses: EntryLoss[] = [];
   if (is.id in event.after.byzantine) return losses;
   for (let index = from; index <= to; index++) {
     const request = committedAt(index);
@@ -58,7 +58,11 @@ export function lostCopies<S>(
 }
 
 /** The violation that a step causes by adding to a list of losses. */
-export function newLoss(event: RunEvent, is: readonly Loss[], was: readonly Loss[]): Finding | undefined {
+export function newLoss(
+  event: RunEvent,
+  is: readonly EntryLoss[],
+  was: readonly EntryLoss[],
+): Finding | undefined {
   const loss = is[was.length];
   const node = loss && changedNode(event)?.is.id;
   return loss && { ...loss, nodes: node ? [node] : [] };

@@ -5,7 +5,7 @@ import type { RunEvent } from '../../engine/event.ts';
 import { eventsByCopy } from '../../engine/copies.ts';
 import type { Node, NodeId } from '../../engine/world.ts';
 import { type Change, changedServer } from '../kit/judging.ts';
-import { type Loss, type LossHistory, lostCopies, withLosses } from '../kit/durability.ts';
+import { type EntryLoss, type LossHistory, lostCopies, withLosses } from '../kit/durability.ts';
 import { afterClientStep, type ClientHistory, NO_REQUESTS } from '../kit/client-history.ts';
 import { type ServiceHistory, serviceHistory } from '../kit/service.ts';
 import { quorumOf } from './shared-steps.ts';
@@ -29,7 +29,7 @@ export interface VrHistory extends ServiceHistory, LossHistory {
   /** An operation is committed once f + 1 replicas have held it in the same view, whether or not any of them knows. */
   readonly committed: Log<Committed>;
   /** The committed operations that a later view has started without. */
-  readonly omissions: readonly Loss[];
+  readonly omissions: readonly EntryLoss[];
   /** By epoch and view; only the views whose log extends beyond `committed`. */
   readonly prepared: Readonly<Record<string, Prepared>>;
 }
@@ -46,7 +46,7 @@ function omitted(
   { committed }: VrHistory,
   { fired }: RunEvent,
   { was, is }: Change<Node<ReplicaState>>,
-): readonly Loss[] {
+): readonly EntryLoss[] {
   const started = fired.flatMap(({ notes }) => notes).find(({ what }) => what === 'leads')?.at;
   if (started === undefined) return [];
   // Delayed messages can start a view after its successor. That is harmless, because it can never commit.

@@ -6,7 +6,7 @@ import type { AnyTask, Block, Step } from '../../lesson/lesson.ts';
 import { cleanScript, cleanTaskLine } from '../../lesson/parser/blocks.ts';
 import { fenceKind } from '../../lesson/parser/fences.ts';
 import { cleanFigureLine } from '../../lesson/parser/figure.ts';
-import type { LessonSource } from '../../lesson/parser/parse.ts';
+import type { ScannedText } from '../../lesson/parser/parse.ts';
 import { stopOutlinesOf } from '../../lesson/stops.ts';
 
 export const OMITTED = 'Omitted from this copy.';
@@ -18,7 +18,7 @@ interface Piece {
 
 const startOf = ({ position }: RootContent): number => position!.start.line;
 
-const linesOf = ({ position }: RootContent, { lines }: LessonSource): readonly string[] =>
+const linesOf = ({ position }: RootContent, { lines }: ScannedText): readonly string[] =>
   lines.slice(position!.start.line - 1, position!.end.line);
 
 const CLEANERS = {
@@ -29,7 +29,7 @@ const CLEANERS = {
 };
 
 /** Without its comments, and without the attempts that test a task. */
-function fenceText(node: RootContent, block: Block | AnyTask, source: LessonSource): string {
+function fenceText(node: RootContent, block: Block | AnyTask, source: ScannedText): string {
   const lines = linesOf(node, source);
   if (!(block.kind in CLEANERS)) return lines.join('\n');
   const clean = CLEANERS[block.kind as keyof typeof CLEANERS];
@@ -41,7 +41,7 @@ function fenceText(node: RootContent, block: Block | AnyTask, source: LessonSour
     .join('\n');
 }
 
-export function taskText(task: AnyTask, source: LessonSource): string {
+export function taskText(task: AnyTask, source: ScannedText): string {
   return fenceText(
     source.nodes.find((node) => startOf(node) === task.line)!,
     task,
@@ -61,7 +61,7 @@ function inPlaceOfNote({ blocks }: Step, note: Block): string | undefined {
 function nodeText(
   node: RootContent,
   step: Step,
-  source: LessonSource,
+  source: ScannedText,
   isSearched: boolean,
 ): string | undefined {
   const text = linesOf(node, source).join('\n');
@@ -75,7 +75,7 @@ function nodeText(
 }
 
 /** A passage knows only where it ends, and that may be at an id in a paragraph of its own. */
-function firstLineOf(block: Block, nodes: readonly RootContent[], source: LessonSource): number {
+function firstLineOf(block: Block, nodes: readonly RootContent[], source: ScannedText): number {
   if (block.kind !== 'prose') return block.line;
   const isId = (node: RootContent): boolean =>
     /^\s*(\{(#|focus=)[^{}]*\}\s*)+$/.test(linesOf(node, source).join());
@@ -85,7 +85,7 @@ function firstLineOf(block: Block, nodes: readonly RootContent[], source: Lesson
 /** The Markdown of each stop of a step. `isSearched` keeps the questions that only search reads. */
 export function stopTexts(
   step: Step,
-  source: LessonSource,
+  source: ScannedText,
   isSearched: boolean,
 ): readonly (readonly string[])[] {
   const below = source.nodes.filter((node) => startOf(node) > step.line);

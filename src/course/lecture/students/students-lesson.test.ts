@@ -1,10 +1,11 @@
 /** A students' copy shows exactly what the original shows. What it leaves out is tested with markers, in each kind of export. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { demosOnFile } from '../../../../tools/demos/demos-on-file.ts';
 import { demoMarkdown } from '../../../app/create/editor/demo-markdown.ts';
 import { fingerprint } from '../../../engine/fingerprint.ts';
+import { filesBelow } from '../../../node/files/paths.ts';
 import { protocolCalled } from '../../../protocols/index.ts';
 import { type Block, type Lesson, plainProse } from '../../lesson/lesson.ts';
 import { passageStopsOf } from '../../lesson/passage-stops.ts';
@@ -13,9 +14,9 @@ import { widened } from '../passage.ts';
 import { readWithSource, writeStudentsLesson } from './students-lesson.ts';
 
 const FILES = ['lessons', 'src/app/create/editor/gallery'].flatMap((folder) =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  filesBelow(folder)
     .filter((name) => name.endsWith('.md') && !name.endsWith('README.md'))
-    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`),
+    .map((name) => `${folder}/${name}`),
 );
 
 const withoutPositions = (value: unknown): unknown =>

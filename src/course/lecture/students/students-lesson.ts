@@ -4,7 +4,7 @@ import { actionFence, isActions } from '../../lesson/files/action-markdown.ts';
 import { missingIds } from '../../lesson/ids/add-ids.ts';
 import { omittedId } from '../../lesson/ids/id.ts';
 import type { Block, Lesson, Step } from '../../lesson/lesson.ts';
-import type { LessonSource } from '../../lesson/parser/parse.ts';
+import type { ScannedText } from '../../lesson/parser/parse.ts';
 import { readLesson } from '../../lesson/read.ts';
 import { setupBlockCount, stopOutlinesOf } from '../../lesson/stops.ts';
 import { usedDefinitions } from '../write.ts';
@@ -12,7 +12,7 @@ import { OMITTED, stopTexts, taskText } from './shown-text.ts';
 
 export interface ReadLesson {
   readonly lesson: Lesson;
-  readonly source: LessonSource;
+  readonly source: ScannedText;
 }
 
 /** The stops that are shown, as `STEP/STOP`, and the steps that must keep their ids, as `STEP`. */
@@ -63,7 +63,7 @@ function omittedHeading({ introduces }: Step, id: string, more = ''): string {
 }
 
 /** `isLast` if nothing after this step is shown. */
-function shownStep(step: Step, source: LessonSource, shown: ShownPlaces, isLast: boolean): readonly string[] {
+function shownStep(step: Step, source: ScannedText, shown: ShownPlaces, isLast: boolean): readonly string[] {
   const texts = stopTexts(step, source, false);
   const stops = stopOutlinesOf(step, 0);
   const isShown = (i: number): boolean => shown.has(`${step.id}/${step.stops![i]}`);

@@ -23,7 +23,7 @@ import { withDefaultPictures } from '../default-pictures.ts';
 import { countWords } from '../../../engine/segments.ts';
 
 /** The text from which a lesson was read. Its lines have the file's numbers, but no comments and no `=>` actions. */
-export interface LessonSource {
+export interface ScannedText {
   readonly yaml: string;
   readonly lines: readonly string[];
   readonly nodes: readonly RootContent[];
@@ -39,7 +39,7 @@ export type Parsed = {
   /** Text that may have been read differently from what its author intended. */
   readonly notices: readonly Problem[];
 } & (
-  | { readonly ok: true; readonly lesson: Lesson; readonly source?: LessonSource }
+  | { readonly ok: true; readonly lesson: Lesson; readonly source?: ScannedText }
   | {
       readonly ok: false;
       readonly problems: readonly Problem[];
@@ -63,7 +63,7 @@ export function parseLesson(markdown: string, known: ParseOptions = {}): Parsed 
   const notices: Problem[] = [];
   const [report, warn, notice] = [collect(problems), collect(warnings), collect(notices)];
   let draft: Lesson | undefined;
-  let source: LessonSource | undefined;
+  let source: ScannedText | undefined;
   try {
     const text = normalizeText(markdown);
     const long = tooLong(text);
@@ -105,7 +105,7 @@ function read(
   known: ParseOptions,
   { report, notice }: Omit<ScanContext, 'matcher'>,
   warn: Report,
-): readonly [Lesson, LessonSource] {
+): readonly [Lesson, ScannedText] {
   const { text, restore } = extractImages(markdown);
   const { yaml, firstLine, body } = splitFrontMatter(text.split('\n'), report);
   const { hide, ...head } = readFrontMatter(yaml, firstLine, known, report);

@@ -2,12 +2,16 @@
 import { Worker } from 'node:worker_threads';
 import { EXIT } from '../command.ts';
 import { packagePath } from '../package-files.ts';
-import { type Audience, emptyProject, type Project } from './project.ts';
+import { type SiteAudience, emptyProject, type Project } from './project.ts';
 
 const SECONDS_PER_FILE = 60;
 
 /** Never rejects: a failure is among the project's errors. */
-export function compileInWorker(folder: string, audience: Audience, signal?: AbortSignal): Promise<Project> {
+export function compileInWorker(
+  folder: string,
+  audience: SiteAudience,
+  signal?: AbortSignal,
+): Promise<Project> {
   return new Promise((resolve) => {
     const worker = new Worker(packagePath('lib/compile.worker.js'), { workerData: [folder, audience] });
     let file = folder;

@@ -14,7 +14,7 @@ import { EXIT, InputError } from '../command.ts';
 import { openLesson } from '../lesson-file.ts';
 import { outlineOf } from '../../../course/compat/step-outline.ts';
 import { builtInLessonIds, builtInLessons } from '../package-files.ts';
-import { type Audience, emptyProject, type Project } from './project.ts';
+import { type SiteAudience, emptyProject, type Project } from './project.ts';
 import { FREE_LESSON_IDS, FREE_PROTOCOL_IDS, replacementWarning } from './free-ids.ts';
 import { loadProtocols } from './load-protocols.ts';
 import { filesExceptDrafts, isLessonFile, isProtocolFile, SETTINGS_FILE } from './sources.ts';
@@ -170,7 +170,7 @@ async function noteArchive(project: Project, file: string): Promise<void> {
 export async function compileProject(
   folder: string,
   onFile: (file: string) => void,
-  audience?: Audience,
+  audience?: SiteAudience,
 ): Promise<Project> {
   const project = emptyProject(audience);
   const files = filesExceptDrafts(folder);

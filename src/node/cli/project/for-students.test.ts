@@ -15,7 +15,7 @@ import { folderWith } from '../../../../tools/testing/command-line.ts';
 import * as packageFiles from '../package-files.ts';
 import { siteWith } from '../site/assemble.ts';
 import { compileProject } from './compile.ts';
-import type { Audience } from './project.ts';
+import type { SiteAudience } from './project.ts';
 
 // These read the built package. Test files share their modules, so `vi.mock` would miss those that are already loaded.
 beforeEach(() => {
@@ -31,7 +31,7 @@ const PREBUILT = new Map([
   ['offline.js', 'self.parleyFiles=[];'],
 ]);
 
-const compiled = (files: Readonly<Record<string, string | Uint8Array>>, audience?: Audience) =>
+const compiled = (files: Readonly<Record<string, string | Uint8Array>>, audience?: SiteAudience) =>
   compileProject(folderWith({ 'week.md': LECTURE, 'talk.pdf': TALK, ...files }), () => undefined, audience);
 
 it.each([

@@ -17,10 +17,10 @@ type CompiledProtocol = Entry & {
   );
 
 /** Only the author's own server has private notes, and what lectures leave out. */
-export type Audience = 'author' | 'students';
+export type SiteAudience = 'author' | 'students';
 
 export interface Project {
-  readonly audience: Audience;
+  readonly audience: SiteAudience;
   readonly title: string;
   readonly description: string;
   /** Whether the exercises offer their reference solutions. */
@@ -40,7 +40,7 @@ export interface Project {
   readonly warnings: string[];
 }
 
-export const emptyProject = (audience: Audience = 'students'): Project => ({
+export const emptyProject = (audience: SiteAudience = 'students'): Project => ({
   audience,
   title: 'Added lessons',
   description: '',
