@@ -25,11 +25,14 @@ export const countPhones = (attacks: readonly { readonly phones: number }[]): nu
 
 let worker: Worker | undefined;
 
+const pauseWorker = (): void => worker?.postMessage('pause' satisfies JudgeRequest);
+
 function startedWorker(): Worker {
   if (worker) return worker;
   worker = new JudgeWorker({ name: projectUrl() });
   // The next attack that arrives starts another, which is sent them all.
   worker.addEventListener('error', () => (worker = undefined));
+  for (const press of ['keydown', 'pointerdown']) addEventListener(press, pauseWorker, true);
   return worker;
 }
 

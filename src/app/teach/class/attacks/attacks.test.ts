@@ -223,14 +223,22 @@ describe('the tally', () => {
     }
   }
 
-  async function tallyOf(...sent: readonly (readonly [string, number])[]) {
+  const page = new EventTarget();
+
+  async function sentTally(sent: readonly (readonly [string, number])[]) {
     vi.stubGlobal('Worker', JudgeInThisThread);
+    vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
     vi.stubGlobal('document', { querySelector: () => null });
     const tally = createAttackTally(JSON.stringify(sent), published(projectorAt(chosen)).challenge!.trace);
     tally.update(sent.map(([moves, phones]) => ({ moves, phones })));
     await received;
+    return tally.store;
+  }
+
+  async function tallyOf(...sent: readonly (readonly [string, number])[]) {
+    const store = await sentTally(sent);
     time.pass(0);
-    return tally.store.getState();
+    return store.getState();
   }
 
   it('joins attacks that differ only in names or order, and puts the most common first', async () => {
@@ -269,5 +277,14 @@ describe('the tally', () => {
       'settle',
     ];
     expect(countPhones(await tallyOf([win, 1], ...others.map((moves) => [moves, 100] as const)))).toBe(1);
+  });
+
+  it('pauses for the frames after a key, and then counts everything', async () => {
+    const store = await sentTally([[attack('1 3 12 32'), 2]]);
+    page.dispatchEvent(new Event('keydown'));
+    time.pass(100);
+    expect(store.getState()).toEqual([]);
+    time.pass(100);
+    expect(countPhones(store.getState())).toBe(2);
   });
 });

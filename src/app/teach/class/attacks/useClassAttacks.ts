@@ -36,7 +36,8 @@ export function useClassAttacks(lessonPlayer: LessonPlayer): ClassAttacks | unde
     return id ? { id, tally: tallyOf(`${code} ${id}`, lessonPlayer) } : undefined;
   }, [lessonPlayer, open, code, restarts, isByWording]);
   const sent = useStore(sentAttacks, (all) => current && all[current.id]?.attacks);
-  useEffect(() => sent && current?.tally?.update(sent), [current, sent]);
+  // The worker loads before the first attack arrives.
+  useEffect(() => current?.tally?.update(sent ?? []), [current, sent]);
   const wins = useStore(current?.tally?.store ?? NO_WINS);
   return useMemo(() => current && { id: current.id, wins }, [current, wins]);
 }
