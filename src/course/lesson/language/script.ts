@@ -34,6 +34,9 @@ export interface Language {
   readonly claims: readonly ClaimSpec[];
 }
 
+/** A picture's labels read the same claims at every move, and parsing costs more than testing them. */
+const KEPT_CLAIMS = 1000;
+
 const languages = new WeakMap<Protocol, Language>();
 
 /** The language of a protocol's lessons. */
@@ -67,11 +70,19 @@ function createLanguage(protocol: Protocol): Language {
     return word === undefined ? args : { ...args, word };
   };
 
-  const readClaim: Language['claim'] = (text, scope) => {
+  const parseClaim: Language['claim'] = (text, scope) => {
     const found = bestPhrase(claimPhrases, text, scope, 'claim');
     if (!found.ok) return found;
     const args = found.value.pattern.startsWith('{word} messages') ? internal(found.args, false) : found.args;
     return { ok: true, test: (context) => found.value.test(context, args) };
+  };
+
+  const parsed = new Map<string, ParsedClaim | PhraseProblem>();
+  const readClaim: Language['claim'] = (text, scope) => {
+    const key = `${scope.nodes.join()}\n${text}`;
+    if (parsed.size > KEPT_CLAIMS) parsed.clear();
+    if (!parsed.has(key)) parsed.set(key, parseClaim(text, scope));
+    return parsed.get(key)!;
   };
 
   const readAction: Language['action'] = (text, scope) => {
