@@ -1,5 +1,5 @@
 /**
- * Importing a deck of 120 pages into the built site, turning its pages at 4K, the memory that this takes, and its backup.
+ * Importing a deck of 120 pages into the built site, turning its pages at 4K, the memory that this takes, its backup, and its copy for students.
  *
  * PARLEY_DECK      a PDF to use instead
  * PARLEY_BASELINE  the folder of another built site, whose imports alternate with ours
@@ -179,6 +179,20 @@ async function backUp(deck: Buffer): Promise<readonly Figure[]> {
   ];
 }
 
+/** With a page removed, the PDF has to be rewritten. */
+async function exportForStudents(deck: Buffer): Promise<Figure> {
+  const [page] = await importDeck(deck, 1);
+  for (const name of ['Remove', 'Export']) await page.getByRole('button', { name, exact: true }).click();
+  const start = performance.now();
+  await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Lecture file (.zip)' }).click(),
+  ]);
+  const ours = performance.now() - start;
+  await page.close();
+  return { figure: 'export for students', ours, unit: 'ms' };
+}
+
 async function imports(deck: Buffer): Promise<readonly Figure[]> {
   const sites = baseline ? [server, baseline] : [server];
   const times = new Map(sites.map((site): [PreviewServer, ImportTimes[]] => [site, []]));
@@ -214,6 +228,7 @@ try {
       ...(await present(deck, '1080p', 1)),
       ...(await present(deck, '4K', 2)),
       ...(await backUp(deck)),
+      await exportForStudents(deck),
     );
   report(figures);
 } finally {
