@@ -57,6 +57,12 @@ function present(stop = STOPS.asksOne, isOriginal = true): void {
 }
 
 it('sends a challenge only to a server that takes attacks, and offers no vote on a fault there', async () => {
+  vi.stubGlobal(
+    'Worker',
+    class extends EventTarget {
+      postMessage = vi.fn();
+    },
+  );
   const { lesson } = await lessons['five-servers']!.load();
   const props = { lessonPlayer: createLessonPlayer(lesson, raft), presentation: createPresentation() };
   props.lessonPlayer.go(
