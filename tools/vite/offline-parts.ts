@@ -22,7 +22,7 @@ const ENTRIES: Entries = {
     // An update stores them before it takes over, so that a saved lecture finds its edition offline.
     ...EDITION_MODULES,
   ],
-  editor: ['src/app/create/editor/WritePage.tsx'],
+  editor: ['src/app/create/editor/WritePage.tsx', 'src/app/teach/lectures/source/SourcePage.tsx'],
   build: [
     'src/app/create/build/BuildPage.tsx',
     'src/app/create/build/OwnProtocol.tsx',

@@ -20,6 +20,7 @@ export function partsUsedAt(route: Route): readonly OfflinePart[] | undefined {
 
 function partsOfLecture([key, view]: readonly string[]): readonly OfflinePart[] | undefined {
   if (key === undefined || view === 'edit') return PREPARING;
+  if (view === 'source') return [...PREPARING, 'editor'];
   // A student who follows a link to a lecture is spared the export, which is the largest part.
   return key.startsWith(DEMO_PREFIX) ? undefined : READING;
 }
