@@ -5,7 +5,7 @@ import { growing, MOST_MOMENTS, type Replay } from '../../../simulator/drivers/r
 import { latest } from '../../../simulator/drivers/run.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import type { SideRoute } from '../../../playback/links/pages.ts';
-import { createPair, type Pair } from '../../../playback/player/pair.ts';
+import { createPair, type Pair } from '../../../playback/lab/pair.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
 import { writeScenarioActions } from '../../../simulator/drivers/scenario-actions.ts';

@@ -1,10 +1,10 @@
 /** Two labs under one playhead, so that two protocols can be compared under the same faults. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Action } from '../../engine/action.ts';
-import { nextRequest } from '../lab/next-request.ts';
-import { workloadOf } from '../lab/workload.ts';
+import { nextRequest } from './next-request.ts';
+import { workloadOf } from './workload.ts';
 import { latest, type Run } from '../../simulator/drivers/run.ts';
-import { createPlayers, type Player, type PlayerRules } from './player.ts';
+import { createPlayers, type Player, type PlayerRules } from '../player/player.ts';
 
 export interface Pair {
   readonly left: Player;

@@ -4,8 +4,8 @@ import { setupOf } from '../../simulator/drivers/setup.ts';
 import type { Action } from '../../engine/action.ts';
 import { raft } from '../../protocols/raft/raft.ts';
 import { type FakeTime, fakeTime } from '../../../tools/testing/fake-time.ts';
-import { issuedCommands } from '../lab/commands.ts';
-import { mirrored } from './mirror.ts';
+import { issuedCommands } from './commands.ts';
+import { mirrored } from '../player/mirror.ts';
 import { createPair, type Pair } from './pair.ts';
 
 let time: FakeTime;
