@@ -9,7 +9,11 @@ import { currentStopView, wordsOf } from '../../src/playback/player/stop-view.ts
 /** Lessons that ask which property is violated, so that the correct option names it. */
 const NAMED_BY_OPTION = ['raft-why-every-rule'];
 /** Steps whose question is open when the violation occurs. The warning is withheld then, so the name may follow. */
-const NAMED_AFTER_QUESTION = ['paxos-one-acceptor/stuck', 'paxos-one-acceptor/winners'];
+const NAMED_AFTER_QUESTION = [
+  'paxos-one-acceptor/stuck',
+  'paxos-one-acceptor/winners',
+  'raft-why-every-rule/log',
+];
 
 function verdictOf(block: Block, withOption: boolean): readonly string[] {
   if (block.kind !== 'predict') return [];

@@ -51,7 +51,7 @@ it.each([
     'paxos/three?do=0.0.slow.200.P1>A3.A3>P1~1.0.crash.P1~2.0.switch.PSW-PROMISE.off&rev=6',
   ],
   [
-    'Accurate matchIndex would be violated by the next request. Suppose that C1 now makes a new request.',
+    'Durability would be violated by the next request. Suppose that C1 now makes a new request.',
     'raft/five?do=0.0.switch.SW-TRUNC-ALWAYS.off&rev=6',
   ],
 ])('supposes a request that does the harm only if the reader makes it: %s', (opening, link) => {
