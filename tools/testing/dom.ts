@@ -123,6 +123,7 @@ export function withCleanPage(): void {
     stubIndexedDb();
     sessionStorage.clear();
     history.replaceState(null, '', '/');
+    delete document.documentElement.dataset.embed;
     vi.stubEnv('SSR', false);
     vi.spyOn(console, 'error').mockImplementation(() => undefined);
     // framer-motion warns that reduced motion is on.

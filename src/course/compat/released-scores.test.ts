@@ -79,7 +79,7 @@ const workOf = (release: string, rows: readonly ScoredExercise[], item = 'end'):
 const fileOf = (id: string, exercises: readonly ScoredExercise[], work = '') => ({
   file: 'results.json',
   results: {
-    assignment: { id, title: 'Week 3' },
+    assignment: { id, title: 'Quiz' },
     student: newStudent(),
     saved: '2026-03-01T10:00:00.000Z',
     exercises,

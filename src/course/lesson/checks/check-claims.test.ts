@@ -229,7 +229,7 @@ describe('the stops of a step', () => {
     title: 'A',
     line: 1,
     show: [],
-    blocks: kinds.map((kind) => ({ kind }) as Block),
+    blocks: kinds.map((kind) => ({ kind, lines: [], prose: [] }) as unknown as Block),
   });
   const shape = (...kinds: Block['kind'][]) =>
     stopOutlinesOf(step(...kinds), 0).map(({ blocks, asks, answers }) => ({ blocks, asks, answers }));
