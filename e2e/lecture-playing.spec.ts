@@ -24,7 +24,7 @@ test('the position, votes, clock and what-if survive a detour and reloads', asyn
   await page.goto(`${address}/present/nap/4`);
   const presenter = await openPresenter(page);
   for (const key of '22') await presenter.keyboard.press(key);
-  await expect(page.getByText('2 votes counted')).toBeVisible();
+  await expect(page.getByText('2 hands counted')).toBeVisible();
 
   await presenter.keyboard.press('e');
   await expect(field(presenter, 'Search steps')).toBeFocused();
@@ -38,7 +38,7 @@ test('the position, votes, clock and what-if survive a detour and reloads', asyn
   await expect(clock(presenter)).toContainText(/of 14:30.*this step: 2:00 to 3:30.*Stop/);
   await clickTo(presenter, NAP);
   await expect(page).toHaveURL(`${address}/present/nap/4`);
-  await expect(page.getByText('2 votes counted')).toBeVisible();
+  await expect(page.getByText('2 hands counted')).toBeVisible();
 
   await clickTo(page, 'A withdrawn step');
   await expect(page.getByRole('alert')).toContainText('has no step "withdrawn"');

@@ -78,7 +78,7 @@ test('a question is added to a page, asked below it, counted by hand and answere
   await expect(presenter.getByRole('region', { name: 'Notes' })).toContainText(QUESTION.why);
   expect(await faultsOf(page)).toEqual([]);
   for (const key of ['2', '2', '1']) await page.keyboard.press(key);
-  await expect(question).toContainText('3 votes counted');
+  await expect(question).toContainText('3 hands counted');
 
   await button(presenter, 'Reveal').click();
   await expect(question.getByRole('radio', { name: /Correct: Two/ })).toBeVisible();

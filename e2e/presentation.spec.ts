@@ -50,9 +50,9 @@ test('the audience and presenter windows stay in sync through navigation, reload
   // Either window counts votes. The audience sees only the total.
   await speaker.keyboard.press('2');
   await speaker.keyboard.press('2');
-  await expect(page.getByText('2 votes counted')).toBeVisible();
+  await expect(page.getByText('2 hands counted')).toBeVisible();
   await page.keyboard.press('1');
-  await expect(page.getByText('3 votes counted')).toBeVisible();
+  await expect(page.getByText('3 hands counted')).toBeVisible();
   await speaker.getByRole('button', { name: 'Remove a vote for answer 2' }).click();
   const results = page.getByRole('region', { name: 'Results of the vote' });
   await speaker.getByRole('button', { name: /^Results/ }).click();
@@ -60,7 +60,7 @@ test('the audience and presenter windows stay in sync through navigation, reload
   await speaker.getByRole('button', { name: 'Second round' }).click();
   await expect(results).toBeHidden();
   await speaker.getByRole('button', { name: 'Add a vote for answer 2' }).click();
-  await expect(page.getByText('1 vote counted, second round')).toBeVisible();
+  await expect(page.getByText('1 hand counted, second round')).toBeVisible();
   await expect(page.locator('.presentation-counted')).toHaveCount(0);
 
   // Only the presenter sees the answer. The timer is based on wall-clock time.
@@ -582,7 +582,7 @@ test('at a question, the presenter’s notes begin with its answer', async ({ pa
   await expect(notes).toContainText('Students often object');
   await expect(page.getByRole('region', { name: 'Show of hands' })).toHaveCount(0);
   await page.keyboard.press('1');
-  await expect(page.getByRole('region', { name: 'Show of hands' })).toContainText('1 vote counted');
+  await expect(page.getByRole('region', { name: 'Show of hands' })).toContainText('1 hand counted');
   // Faults are suggested only once the question is answered.
   await page.evaluate(() => new Promise((done) => setTimeout(done, 1500)));
   await expect(page.locator('.presenter-faults')).toHaveCount(0);

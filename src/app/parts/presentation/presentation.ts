@@ -5,9 +5,9 @@ import { currentPanelName, pictures } from '../../../course/lesson/picture.ts';
 import { between, short } from '../../../playback/player/validation.ts';
 import { plural } from '../../../engine/words.ts';
 
-/** Summarizes a round of voting. Rounds count from 1. */
+/** Summarizes a show of hands. Rounds count from 1. */
 export const describeVoteCount = (n: number, round: number): string =>
-  `${plural(n, 'vote')} counted${round > 1 ? ', second round' : ''}`;
+  `${plural(n, 'hand')} counted${round > 1 ? ', second round' : ''}`;
 
 /** Shown while the presenter types a step number. */
 export const goToPrompt = (number: string, isLecture: boolean): string =>
