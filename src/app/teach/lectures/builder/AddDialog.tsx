@@ -1,5 +1,5 @@
 /** Finds a passage among the demonstrations, the course and the user's own lessons. It stays open, so that several can be added. */
-import type { ReactElement } from 'react';
+import { type ReactElement, useState } from 'react';
 import type { Demo } from '../../../../course/lesson/course/demo.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { Dialog } from '../../../../views/ui/Dialog.tsx';
@@ -36,6 +36,7 @@ export function AddDialog({
 }: SuggestionsProps & { readonly onClose: () => void }): ReactElement {
   const { suggestions, items, actions } = props;
   const { value: demos = [], error } = useAsync(loadDemos);
+  const [earlierMessage] = useState(actions.message);
   const place = actions.selected ? `, to add after item ${actions.index + 1}` : '';
   const add = async (steps: readonly SearchItem[]): Promise<void> =>
     actions.add([stepsItem(steps)], await lessonsFor(steps[0]!));
@@ -75,7 +76,7 @@ export function AddDialog({
         }}
       />
       <div className="dialog-buttons flow">
-        <p role="status">{actions.message}</p>
+        <p role="status">{actions.message === earlierMessage ? '' : actions.message}</p>
         {suggestions.length > 1 && (
           <Button
             aria-disabled={suggestions.every(({ demo }) => hasDemo(items, demo))}

@@ -34,7 +34,7 @@ import { type LectureDraft, openDraft } from './draft.ts';
 import { ItemForm } from './ItemForm.tsx';
 import { ItemList } from './ItemList.tsx';
 import { OwnLessonUpdates } from './OwnLessonUpdates.tsx';
-import { SuggestedDemos, SuggestionsNotice } from './SuggestedDemos.tsx';
+import { SuggestedDemos, SuggestionsNotice, useIsSuggesting } from './SuggestedDemos.tsx';
 import { useDeckActions } from './useDeckActions.tsx';
 import { useItemActions } from './useItemActions.ts';
 import { useSuggestions } from './useSuggestions.ts';
@@ -93,6 +93,7 @@ function Builder({
   const actions = useItemActions(draft, itemId);
   const { selected, add } = actions;
   const offer = { suggestions, items: lecture.items, actions };
+  const isSuggesting = useIsSuggesting(key, offer);
   const decks = useDeckActions(draft, actions);
   const missing = useMissingDecks(settled, {
     onSupplied(names) {
@@ -182,8 +183,13 @@ function Builder({
           <OwnLessonUpdates draft={draft} lecture={settled} />
           {missing.status}
           {decks.status}
-          <SuggestionsNotice {...offer} onReview={() => setDialog('add')} />
-          <BackupNotice lectureKey={key} offers={status !== 'refused' && lecture.items.length > 0} />
+          {isSuggesting && (
+            <SuggestionsNotice {...offer} lectureKey={key} onReview={() => setDialog('add')} />
+          )}
+          <BackupNotice
+            lectureKey={key}
+            offers={status !== 'refused' && lecture.items.length > 0 && !isSuggesting}
+          />
           {status === 'refused' && isUnsavedLecture(key) && (
             <Notice tone="bad">
               The browser refused to save this lecture. Export a backup before you close the page.

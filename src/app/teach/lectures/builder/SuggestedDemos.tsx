@@ -1,5 +1,6 @@
 /** Offers the suggested demonstrations: all at once above the builder, and each on a card. */
-import { type ReactElement, useState } from 'react';
+import type { ReactElement } from 'react';
+import { createStore, useStore } from 'zustand';
 import { plural } from '../../../../engine/words.ts';
 import { isFromLesson, type LectureItem } from '../../../../course/lecture/lecture.ts';
 import { hasChallenge } from '../../../../course/lesson/course/demo.ts';
@@ -23,20 +24,26 @@ export function accept({ suggestions, items, actions }: SuggestionsProps): void 
   if (open.length > 0) actions.addAfter(open.map(({ demo, after }) => [after, demoItem(demo)]));
 }
 
-/** It goes once the lecturer has begun to choose demonstrations. */
+/** The lectures whose notice has been dismissed since the page was loaded. */
+const dismissed = createStore<Readonly<Record<string, true>>>(() => ({}));
+
+/** The notice goes once the lecturer has begun to choose demonstrations. */
+export function useIsSuggesting(lectureKey: string, { suggestions, items }: SuggestionsProps): boolean {
+  const isDismissed = useStore(dismissed, (all) => lectureKey in all);
+  return !isDismissed && suggestions.length > 0 && !items.some(({ kind }) => kind === 'demo');
+}
+
 export function SuggestionsNotice(
-  props: SuggestionsProps & { readonly onReview: () => void },
-): ReactElement | null {
-  const { suggestions, items, onReview } = props;
-  const [isDismissed, setDismissed] = useState(false);
-  if (isDismissed || suggestions.length === 0 || items.some(({ kind }) => kind === 'demo')) return null;
+  props: SuggestionsProps & { readonly lectureKey: string; readonly onReview: () => void },
+): ReactElement {
+  const { suggestions, lectureKey, onReview } = props;
   const minutes = suggestions.reduce((sum, { demo }) => sum + demo.lesson.minutes, 0);
   const addAll = (): void => {
     accept(props);
     document.querySelector<HTMLElement>('.builder-item[aria-current]')?.focus();
   };
   return (
-    <Notice onDismiss={() => setDismissed(true)}>
+    <Notice onDismiss={() => dismissed.setState({ [lectureKey]: true })}>
       <div className="flow">
         <b>
           {plural(suggestions.length, 'demonstration')} for your slides, {minutes} minutes in all
