@@ -97,6 +97,8 @@ test('the editor changes the passage, with its sentences, and leads back to wher
   await expect(page.locator('.cm-activeLine')).toContainText(/^Mine\./);
   await page.keyboard.type('Also ');
   await expect(page.locator('.write-headline b')).toHaveText('Also Mine.');
+  await page.keyboard.press('ControlOrMeta+Home');
+  await expect(page.locator('.write-headline')).toContainText('Not in this item');
   await button(page, 'Back to the lecture').click();
   await expect(projected(page)).toHaveText('Also Mine.');
   await page.goto(page.url().replace(/present.*/, 'edit'));

@@ -14,7 +14,7 @@ import { useTitle } from '../../parts/workbench/hooks.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { lectureEditing } from '../../parts/own-lessons/edited-for.ts';
 import { Findings } from './Findings.tsx';
-import { Preview } from './Preview.tsx';
+import { Preview, type PreviewProps } from './Preview.tsx';
 import { TextPane } from './TextPane.tsx';
 import { addIdsIn } from './add-ids.ts';
 import type { EditedLesson } from './edited-lesson.ts';
@@ -32,7 +32,11 @@ import './editor.css';
 export interface EditorPageProps {
   readonly edited: EditedLesson;
   /** The lecture that the text is a passage of, with the address of that item in the builder, and the notice about its backup. */
-  readonly lecture?: { readonly title: string; readonly address: string; readonly backup: ReactElement };
+  readonly lecture?: Required<Pick<PreviewProps, 'shownStops'>> & {
+    readonly title: string;
+    readonly address: string;
+    readonly backup: ReactElement;
+  };
   /** The ids of the stop to open at. */
   readonly step?: string | undefined;
   readonly stop?: string | undefined;
@@ -264,6 +268,7 @@ export function EditorPage({
                 loaded={good.loaded}
                 stop={stopAtLine(good.stops, line)}
                 onStop={followPreview}
+                shownStops={lecture?.shownStops}
               />
             </>
           ) : (

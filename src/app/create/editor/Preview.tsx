@@ -1,5 +1,7 @@
 /** The editor's preview: the headline, the figure and the lesson column. */
 import { type ReactElement, useEffect, useState } from 'react';
+import type { StopRange } from '../../../course/lecture/passage.ts';
+import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { createLessonPlayer, type LessonPlayer, pickKey } from '../../../playback/player/lesson-player.ts';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import type { Selection } from '../../../views/shared/input/selection.ts';
@@ -24,9 +26,11 @@ export interface PreviewProps {
   readonly stop: number;
   /** The preview has gone to another stop. */
   readonly onStop: (index: number) => void;
+  /** For a lecture's item, which shows only a passage of its lesson. */
+  readonly shownStops?: ((lesson: Lesson) => StopRange) | undefined;
 }
 
-export function Preview({ loaded, stop, onStop }: PreviewProps): ReactElement {
+export function Preview({ loaded, stop, onStop, shownStops }: PreviewProps): ReactElement {
   const { lesson } = loaded;
   const [lessonPlayer] = useState(() => openAt(loaded, stop));
   const [dialog, setDialog] = useState<'algorithm' | 'rules' | 'overview'>();
@@ -48,11 +52,20 @@ export function Preview({ loaded, stop, onStop }: PreviewProps): ReactElement {
     [lessonPlayer, report],
   );
   const headline = view.step.headlines?.[lessonPlayer.currentStop().stopNumber] ?? [];
+  const [[first, last]] = useState(() => shownStops?.(lesson) ?? [0, Infinity]);
+  const { stopIndex: shown } = lessonPlayer.store.getState();
+  const isLeftOut = shown < first || shown > last;
   // To save space, show only the panels that the step requests.
   const show = view.show.length > 0 ? view.show : NETWORK_ALONE;
   return (
     <section className="write-preview" aria-label="Lesson preview">
-      {lesson.steps.some(({ headlines }) => headlines) && (
+      {isLeftOut && (
+        <p className="write-headline" role="status">
+          <span className="label">Not in this item</span>
+          <b>Changes to this stop’s words are not shown, not even in other items.</b>
+        </p>
+      )}
+      {!isLeftOut && lesson.steps.some(({ headlines }) => headlines) && (
         <p className="write-headline">
           <span className="label">On the projector</span>
           {headline.length > 0 ? (

@@ -13,9 +13,6 @@ export interface SourcePageProps {
   readonly path: readonly string[];
 }
 
-const ORIGIN =
-  'Changes apply to this item only. It still shows just the stops that you chose in the builder.';
-
 export function SourcePage({ lectureKey, path: [item = '', step, stop] }: SourcePageProps): ReactElement {
   async function load(): Promise<ReactElement> {
     const draft = await openDraft(lectureKey);
@@ -23,11 +20,12 @@ export function SourcePage({ lectureKey, path: [item = '', step, stop] }: Source
     const { title } = draft.store.getState().lecture;
     const lecture = {
       title,
+      shownStops: edited.shownStops,
       address: lectureAddress(lectureKey, 'edit', item),
       backup: <BackupNotice lectureKey={lectureKey} offers />,
     };
     const replace = (markdown: string): void => edited.edit(markdown, () => undefined);
-    return <EditorPage {...{ edited, lecture, step, stop }} origin={ORIGIN} onImported={replace} />;
+    return <EditorPage {...{ edited, lecture, step, stop }} onImported={replace} />;
   }
   return <Opening load={load}>{(page) => page}</Opening>;
 }

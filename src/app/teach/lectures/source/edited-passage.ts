@@ -3,9 +3,12 @@ import { createStore } from 'zustand/vanilla';
 import { currentPlace } from '../../../../course/compat/released-steps.ts';
 import { withItemChanged, withItemsAt } from '../../../../course/lecture/edits.ts';
 import { isFromLesson, type Lecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
+import { rangeOf, type StopRange } from '../../../../course/lecture/passage.ts';
 import { sentencesIn, shownWords, withSentence } from '../../../../course/lecture/rewording.ts';
 import { addIds } from '../../../../course/lesson/ids/add-ids.ts';
 import { editionIn } from '../../../../course/lesson/ids/id.ts';
+import type { Lesson } from '../../../../course/lesson/lesson.ts';
+import { passageStopsOf } from '../../../../course/lesson/passage-stops.ts';
 import type { EditedLesson } from '../../../create/editor/edited-lesson.ts';
 import { originalText } from '../../../create/editor/lesson-to-edit.ts';
 import { withHeadlinesReplaced } from '../../../create/editor/stop-lines.ts';
@@ -54,8 +57,13 @@ async function openingText(
   };
 }
 
+interface EditedPassage extends EditedLesson {
+  /** The stops that the item would show of this version of its text. */
+  readonly shownStops: (lesson: Lesson) => StopRange;
+}
+
 /** Rejects with a message for the user. */
-export async function openEditedPassage(draft: LectureDraft, id: string): Promise<EditedLesson> {
+export async function openEditedPassage(draft: LectureDraft, id: string): Promise<EditedPassage> {
   const itemIn = ({ items }: Lecture): LectureItem | undefined => items.find((one) => one.id === id);
   const { lecture, status } = draft.store.getState();
   const opened = itemIn(lecture);
@@ -84,6 +92,12 @@ export async function openEditedPassage(draft: LectureDraft, id: string): Promis
   return {
     store,
     saveNow: draft.saveNow,
+    shownStops: (lesson) =>
+      rangeOf(
+        passageStopsOf(lesson),
+        played,
+        played.kind === 'step' ? played.target.split('/')[1] : undefined,
+      ).range,
     edit(text) {
       if (text === store.getState().text) return;
       store.setState({ text });
