@@ -32,8 +32,12 @@ export type PrintedPart = PrintedBlock | PrintedFigure;
 
 /** A part of one step. A figure has no number yet, and `stop` counts within the step. */
 export type StepPart = (PrintedBlock | Omit<PrintedFigure, 'number'>) & {
-  /** A question cannot be answered without it. */
+  /** It states a challenge, or a question cannot be answered without it. */
   readonly isSetup?: true;
+  /** It gives a challenge away. */
+  readonly solves?: true;
+  /** It is the sentence above a stop. */
+  readonly heads?: true;
 };
 
 /** A figure of `stop` that stands before block `before`. */
@@ -101,11 +105,13 @@ function withQuestionFigures(
   );
 }
 
-/** The stops that ask a question, and those that lead to one since the last answer. */
+const poses = ({ asks, challenge }: StopOutline): boolean => (asks ?? challenge) !== undefined;
+
+/** The stops that pose a question or a challenge, and those that lead to one since the last answer. */
 function setupStops(stops: readonly StopOutline[]): readonly StopOutline[] {
   return stops.filter((stop, i) => {
-    const next = stops.slice(i).find(({ asks, answers }) => asks !== undefined || answers.length > 0);
-    return stop.asks !== undefined || (next?.asks !== undefined && next.answers.length === 0);
+    const next = stops.slice(i).find((one) => poses(one) || one.answers.length > 0);
+    return poses(stop) || next?.answers.length === 0;
   });
 }
 
@@ -132,13 +138,16 @@ function challengeParts(
     prose: paragraphs.filter(({ length }) => length > 0).map((one) => ({ kind: 'paragraph', text: one })),
   });
   const result = rule?.result[0] ? [words(' The same attack then fails. '), ...rule.result] : [];
-  return [
+  const problem: readonly StepPart[] = [
     passage([strong(words('Challenge: '), ...text), words(' '), ...more]),
     { kind: 'printed', stop, caption: 'The challenge starts from this state.' },
+  ];
+  const answer: readonly StepPart[] = [
     passage([words(`${solution} `), ...solved]),
     { kind: 'printed', stop, caption: 'The end of that solution.', isSolution: true },
     passage(why, rule ? [strong(words(`${ruleHeading(rule)} `)), ...rule.text, ...result] : []),
   ];
+  return [...problem, ...answer.map((part) => ({ ...part, solves: true as const }))];
 }
 
 interface StepOptions {
@@ -163,7 +172,14 @@ function sentenceParts(
       .slice(...stop.blocks)
       .some((block) => block.kind === 'prose' && plainProse(block.prose) === plain(text))
     ? []
-    : [{ kind: 'prose', line, prose: [{ kind: 'paragraph', text: [{ kind: 'strong', text }] }] }];
+    : [
+        {
+          kind: 'prose',
+          line,
+          heads: true,
+          prose: [{ kind: 'paragraph', text: [{ kind: 'strong', text }] }],
+        },
+      ];
 }
 
 export function printedStep(
@@ -175,7 +191,9 @@ export function printedStep(
   const placements = endsAtQuestion ? withQuestionFigures(step, stops, inStep) : inStep;
   const setup = endsAtQuestion ? setupStops(stops) : [];
   const of = (stop: StopOutline | undefined, parts: readonly StepPart[]): readonly StepPart[] =>
-    stop && setup.includes(stop) ? parts.map((part) => ({ ...part, isSetup: true })) : parts;
+    stop && setup.includes(stop)
+      ? parts.map((part) => (part.solves ? part : { ...part, isSetup: true }))
+      : parts;
   return [...step.blocks, undefined].flatMap((block, at): readonly StepPart[] => [
     ...stops
       .filter(({ after, challenge }) => after === at && challenge === undefined)
@@ -188,7 +206,9 @@ export function printedStep(
       .flatMap((stop) => of(stop, sentenceParts(step, stop, sentences[stop.stopNumber]))),
     ...stops
       .filter(({ challenge }) => challenge === at)
-      .flatMap((stop) => challengeParts(challengeAt(step, stop)!, stop.stopNumber, moves[stop.stopNumber])),
+      .flatMap((stop) =>
+        of(stop, challengeParts(challengeAt(step, stop)!, stop.stopNumber, moves[stop.stopNumber])),
+      ),
     ...(block?.kind === 'prose'
       ? of(
           stops.find(({ blocks }) => at < blocks[1]),

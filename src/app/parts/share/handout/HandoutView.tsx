@@ -95,8 +95,8 @@ export function HandoutView(props: HandoutViewProps): ReactElement {
         {pending.length === 0 && <p className="handout-nothing">{whenEmpty}</p>}
         {choice?.variant === 'questions' && pending.length > 0 && (
           <p className="handout-withheld">
-            The text and figures after a question would answer it, so this handout leaves them out. Any slides
-            of your own are printed in full.
+            The text and figures after a question or a challenge would answer it, so this handout leaves them
+            out. Any slides of your own are printed in full.
           </p>
         )}
         <div className="scaled-flow">

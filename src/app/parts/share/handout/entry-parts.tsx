@@ -90,7 +90,7 @@ export function entryParts(entries: readonly HandoutEntry[], layout: Layout): re
         return [
           ...parts,
           ...splitTall(entry).map((one) => ({
-            keepTogether,
+            keepTogether: entry.heads ?? keepTogether,
             isPassage: !isTall(one),
             node: <PaperProse prose={one.prose} />,
           })),

@@ -75,7 +75,7 @@ export function handoutParts(handout: Handout, variant: HandoutVariant): readonl
     },
     ...entryParts(section.entries, { numbering, withNotes, question, isWhole: section.isWhole }),
   ]);
-  const title = head(handout, VARIANT_NAMES[variant]);
+  const title = head(handout, VARIANT_NAMES[variant], shown.length < sections.length);
   // An objective says what the reader will be able to explain, which is often an answer.
   if (variant === 'questions') return [title, ...body];
   return [

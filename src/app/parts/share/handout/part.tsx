@@ -23,6 +23,7 @@ export type PendingPart = HandoutPart | (() => Promise<HandoutPart>);
 export function head(
   { title, protocol, minutes, editionNote }: Pick<Handout, 'editionNote' | 'title' | 'protocol' | 'minutes'>,
   kind: string,
+  hasGaps = false,
 ): HandoutPart {
   return {
     first: true,
@@ -38,6 +39,7 @@ export function head(
           {plural(minutes, 'minute')} · {new Date().toLocaleDateString('en', { dateStyle: 'long' })}
         </p>
         {editionNote && <p className="paper-about">{editionNote}</p>}
+        {hasGaps && <p className="paper-about">Sections that would give an answer away are left out.</p>}
       </header>
     ),
   };

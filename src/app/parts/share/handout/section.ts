@@ -17,7 +17,8 @@ export interface PageEntry {
   readonly draw: () => Promise<Prose>;
 }
 
-export type HandoutEntry = (PrintedBlock | FigureEntry | PageEntry) & Pick<StepPart, 'isSetup'>;
+export type HandoutEntry = (PrintedBlock | FigureEntry | PageEntry) &
+  Pick<StepPart, 'isSetup' | 'solves' | 'heads'>;
 
 /** A step of a lesson, or an item of a lecture. */
 export interface Section {
@@ -72,6 +73,7 @@ export const entriesOf = (
           caption: part.caption,
           draw: () => drawStop(part.stop, part.isSolution),
           ...(part.isSetup && { isSetup: true }),
+          ...(part.solves && { solves: true }),
         }
       : { ...part },
   );

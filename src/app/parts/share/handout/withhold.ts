@@ -17,7 +17,7 @@ export const fromFirstQuestion = (section: Section): readonly HandoutEntry[] =>
   section.entries.slice(endOfFirstQuestion(section) - 1).filter(({ isSetup }) => !isSetup);
 
 /**
- * A lesson builds on each answer, so after its first question only the further questions are left, with their setup.
+ * A lesson builds on each answer, so after its first question or challenge only the further ones are left, with their setup.
  * Notes and key points go too, since they anticipate or sum up.
  */
 export function withoutAnswers(sections: readonly Section[]): readonly Section[] {
@@ -25,10 +25,11 @@ export function withoutAnswers(sections: readonly Section[]): readonly Section[]
   return sections.flatMap((section) => {
     const { lesson, standsAlone } = section;
     const followsQuestion = lesson !== undefined && !standsAlone && asked.has(lesson);
-    const entries = section.entries.filter((entry) =>
-      followsQuestion ? isAsked(entry) : entry.kind !== 'note',
+    const solved = section.entries.findIndex(({ solves }) => solves);
+    const entries = section.entries.filter((entry, i) =>
+      followsQuestion || (solved >= 0 && i >= solved) ? isAsked(entry) : entry.kind !== 'note',
     );
-    if (entries.some(hasAnswer)) asked.add(lesson);
+    if (solved >= 0 || entries.some(hasAnswer)) asked.add(lesson);
     return followsQuestion && entries.length === 0
       ? []
       : untilAnswered({ ...section, entries, solution: undefined });

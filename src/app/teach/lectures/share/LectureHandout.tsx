@@ -6,9 +6,9 @@ import { handoutParts } from '../../../parts/share/handout/handout-parts.tsx';
 import { HandoutView } from '../../../parts/share/handout/HandoutView.tsx';
 import { useVariant } from '../../../parts/share/handout/useVariant.ts';
 import { lectureAddress, lectureHandoutAddress } from '../address.ts';
-import { type LoadedLecture, loadLecture } from '../content/load-lecture.ts';
+import { loadLecture } from '../content/load-lecture.ts';
 import { Opening } from '../Opening.tsx';
-import { lectureHandout } from './lecture-handout.ts';
+import { lectureHandout, type PrintableLecture, printableLecture } from './lecture-handout.ts';
 
 export const LectureHandout = ({
   lectureKey,
@@ -17,12 +17,15 @@ export const LectureHandout = ({
   readonly lectureKey: string;
   readonly variant: HandoutVariant;
 }): ReactElement => (
-  <Opening load={() => loadLecture(lectureKey)}>
+  <Opening load={() => loadLecture(lectureKey).then(printableLecture)}>
     {(loaded) => <Handout loaded={loaded} variant={variant} />}
   </Opening>
 );
 
-function Handout(props: { readonly loaded: LoadedLecture; readonly variant: HandoutVariant }): ReactElement {
+function Handout(props: {
+  readonly loaded: PrintableLecture;
+  readonly variant: HandoutVariant;
+}): ReactElement {
   const { loaded } = props;
   const { key, lecture } = loaded;
   const choice = useVariant(props.variant, (other) => lectureHandoutAddress(key, other));

@@ -5,6 +5,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { demos } from 'virtual:demos';
 import { lessons } from 'virtual:lessons';
 import { afterAll, expect, it, vi } from 'vitest';
+import { stubLessonChecks } from '../../../../../tools/testing/sample-lecture.ts';
 import { emptyLecture, type Lecture, newItem } from '../../../../course/lecture/lecture.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
 import {
@@ -15,7 +16,7 @@ import {
   type Step,
   textsIn,
 } from '../../../../course/lesson/lesson.ts';
-import { stopOutlinesOf } from '../../../../course/lesson/stops.ts';
+import { challengeAt, stopOutlinesOf } from '../../../../course/lesson/stops.ts';
 import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
 import { withRuns } from '../../../parts/course/loaded-lesson.ts';
 import type { HandoutVariant } from '../../../parts/share/handout/variant.ts';
@@ -24,7 +25,7 @@ import { lessonHandout } from '../../../parts/share/handout/lesson-handout.ts';
 import type { Handout } from '../../../parts/share/handout/section.ts';
 import { demoItem, demoLecture } from '../content/demo-library.ts';
 import { prepareLecture } from '../content/load-lecture.ts';
-import { lectureHandout } from './lecture-handout.ts';
+import { lectureHandout, printableLecture } from './lecture-handout.ts';
 
 /** In place of a picture, a drawing names its stop. */
 vi.mock('../../../parts/share/handout/figures.ts', () => ({
@@ -70,17 +71,18 @@ async function printed(handout: Handout, variant: HandoutVariant): Promise<Print
   };
 }
 
-const asks = (block: Block): boolean => block.kind === 'predict' && !isPoll(block);
+const asks = (block: Block): boolean =>
+  block.kind === 'challenge' || (block.kind === 'predict' && !isPoll(block));
 
 function wordsIn(block: Block): readonly string[] {
   if (block.kind === 'figure') return [block.caption ?? '', block.article ?? ''];
   return 'prose' in block ? textsIn(block.prose).map(plain) : [];
 }
 
-/** The blocks of a step that lead to a question: from the last answer on, or from the start of the stop that asks. */
+/** The blocks of a step that lead to a question or a challenge: from the last answer on, or from the start of its stop. */
 function setupOf(step: Step): readonly Block[] {
   const stops = stopOutlinesOf(step, 0);
-  return stops.flatMap(({ asks: at }, i) => {
+  return stops.flatMap(({ asks: asked, challenge: at = asked }, i) => {
     const answered = stops.slice(0, i + 1).findLastIndex(({ answers }) => answers.length > 0);
     return at === undefined ? [] : step.blocks.slice(stops[Math.min(answered + 1, i)]!.blocks[0], at);
   });
@@ -91,6 +93,9 @@ function expectWithheld(steps: readonly Step[], { markup, text, figures }: Print
   const blocks = steps.flatMap((step) => step.blocks);
   const end = blocks.findIndex(asks) + 1 || blocks.length;
   const questions = blocks.filter((block) => block.kind === 'predict');
+  const challenges = steps.flatMap((step) =>
+    stopOutlinesOf(step, 0).flatMap((stop) => challengeAt(step, stop) ?? []),
+  );
   const asking = steps.findIndex((step) => step.blocks.some(asks));
   const setup = steps.flatMap(setupOf).filter(({ kind }) => kind !== 'note');
   const seen = lettersOf(
@@ -99,6 +104,7 @@ function expectWithheld(steps: readonly Step[], { markup, text, figures }: Print
       ...questions.flatMap(({ question, options }) =>
         [question, ...options.map((one) => one.text)].map(plain),
       ),
+      ...challenges.flatMap(({ text: goal, more }) => [goal, more].map(plain)),
       ...steps.map(({ title }) => title),
     ].join(),
   );
@@ -107,6 +113,7 @@ function expectWithheld(steps: readonly Step[], { markup, text, figures }: Print
     ...questions.flatMap(({ why, options }) =>
       [why, ...options.map(({ because = [] }) => because)].map(plain),
     ),
+    ...challenges.flatMap(({ why, solved = [], rule }) => [why, solved, rule?.text ?? []].map(plain)),
     ...(asking < 0 ? [] : steps.slice(asking).map(({ fig = '' }) => fig)),
   ].map(lettersOf);
   expect(secrets.filter((one) => one.length > 20 && !seen.includes(one) && text.includes(one))).toEqual([]);
@@ -115,10 +122,12 @@ function expectWithheld(steps: readonly Step[], { markup, text, figures }: Print
   expect(needed.flatMap(wordsIn).filter((words) => !text.includes(lettersOf(words)))).toEqual([]);
   expect(markup).not.toMatch(/paper-(right|answer|why|key|note|objectives)|✓/);
   expect(markup.match(/class="paper-question"/g) ?? []).toHaveLength(questions.length);
+  expect(markup.match(/<strong>(<span[^>]*>)?Challenge: /g) ?? []).toHaveLength(challenges.length);
+  expect(markup).not.toContain('The end of that solution');
   for (const one of asking < 0 ? [] : steps.slice(asking)) {
     const own = figures.filter(({ step }) => step.id === one.id);
     if (one.blocks.some(asks)) expect(own.length, one.id).toBeGreaterThan(0);
-    const last = one.blocks.findLastIndex(({ kind }) => kind === 'predict');
+    const last = one.blocks.findLastIndex(({ kind }) => kind === 'predict' || kind === 'challenge');
     for (const { stop } of own) expect(stop.blocks[0], one.id).toBeLessThanOrEqual(last);
   }
 }
@@ -130,7 +139,7 @@ it.each(Object.keys(lessons))('withholds the answers of the lesson %s', { tags: 
 });
 
 async function variantsOf(lecture: Lecture) {
-  const loaded = await prepareLecture('test', lecture);
+  const loaded = await printableLecture(await prepareLecture('test', lecture));
   return {
     steps: loaded.items.map(({ step }) => step),
     print: (variant: HandoutVariant) => printed(lectureHandout(loaded, variant), variant),
@@ -175,6 +184,36 @@ it.each(['questions', 'answers', 'notes'] as const)(
     ]);
   },
 );
+
+it('prints the headlines that were changed in an edited passage, and no others', async () => {
+  stubLessonChecks();
+  const original = readFileSync('lessons/raft/one-leader.md', 'utf8');
+  const edited = original.replace('[!headline] S3 starts term 1', '[!headline] MINE. S3 starts term 1');
+  const { lesson } = await lessons['raft-one-leader']!.load();
+  const item = {
+    ...newItem('step', `raft-one-leader/${lesson.steps[1]!.id}`),
+    id: 'a',
+    to: lesson.steps[3]!.id,
+  };
+  const [before, after] = await Promise.all(
+    [item, { ...item, edited }].map(
+      async (one) =>
+        (await (await variantsOf({ ...emptyLecture('edited'), items: [one] })).print('notes')).text,
+    ),
+  );
+  const sentence = lettersOf(/MINE.*/.exec(edited)![0]);
+  expect(after).toContain(sentence);
+  expect(after!.replace(sentence, '')).toBe(before);
+});
+
+it('says on paper that sections are left out', async () => {
+  const { lesson } = await lessons['raft-log-repair']!.load();
+  const items = lesson.steps.map(({ id }) => ({ ...newItem('step', `${lesson.id}/${id}`), id }));
+  const { print } = await variantsOf({ ...emptyLecture('steps'), items });
+  const [questions, answers] = [await print('questions'), await print('answers')];
+  expect(numbersIn(questions).length).toBeLessThan(items.length);
+  expect([questions, answers].map(({ markup }) => markup.includes('are left out'))).toEqual([true, false]);
+});
 
 it('gives the later questions of a lesson in a lecture their setup, and prints a note on a demonstration once', async () => {
   const { lesson } = await lessons['raft-log-repair']!.load();

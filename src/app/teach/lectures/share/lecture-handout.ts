@@ -1,7 +1,8 @@
 /** The handout of a lecture, with one section for each item of the builder. */
 import { sentencesIn } from '../../../../course/lecture/rewording.ts';
+import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { plainId } from '../../../../course/lesson/ids/id.ts';
-import type { Prose } from '../../../../course/lesson/lesson.ts';
+import { type Inline, plain, type Prose } from '../../../../course/lesson/lesson.ts';
 import { choosesFigures, printedStep } from '../../../../course/lesson/printed.ts';
 import type { HandoutVariant } from '../../../parts/share/handout/variant.ts';
 import { type Drawing, drawStop } from '../../../parts/share/handout/figures.ts';
@@ -16,6 +17,7 @@ import { narratedMoves } from '../../../parts/stop/narrated-moves.ts';
 import { itemPlayer } from '../content/item-player.ts';
 import { isSlideAt, type LoadedItem, totalSeconds, wholeTitleOf } from '../content/load-items.ts';
 import type { LoadedLecture } from '../content/load-lecture.ts';
+import { loadPassage } from '../content/load-passage.ts';
 import { numberedItems } from '../content/numbering.ts';
 import { answersProse, dataProse, promptsProse, statementProse } from '../content/problem-prose.ts';
 import { printedPage } from './printed-page.ts';
@@ -41,8 +43,28 @@ function slideEntries({
   ];
 }
 
+export interface PrintableLecture extends LoadedLecture {
+  /** The headlines of its edited passages before any edit. Every other headline there is the lecturer's own sentence. */
+  readonly originalHeadlines: ReadonlySet<string>;
+}
+
+async function headlinesBeforeEdits({ items, lessons }: Lecture): Promise<readonly (readonly Inline[])[]> {
+  // An original that is gone has none, so all of that passage's headlines are printed.
+  const originals = await Promise.allSettled(
+    items.flatMap(({ edited, ...item }) => (edited === undefined ? [] : loadPassage(item, lessons))),
+  );
+  return originals
+    .flatMap((one) => (one.status === 'fulfilled' ? one.value.lesson.steps : []))
+    .flatMap(({ headlines = [] }) => headlines);
+}
+
+export const printableLecture = async (loaded: LoadedLecture): Promise<PrintableLecture> => ({
+  ...loaded,
+  originalHeadlines: new Set((await headlinesBeforeEdits(loaded.lecture)).map(plain)),
+});
+
 function figureEntries(
-  { items, lecture }: LoadedLecture,
+  { items, lecture, originalHeadlines }: PrintableLecture,
   index: number,
   variant: HandoutVariant,
 ): readonly HandoutEntry[] {
@@ -58,10 +80,14 @@ function figureEntries(
   // A demonstration is cut out of a lesson, and may lack the figures that its article chose.
   const hasChoice = item.kind === 'step' && choosesFigures([step]);
   const [reworded, ids = []] = [sentencesIn(item.reworded), target.step.stops];
-  // The lecturer's introduction may come before the passage's stops.
-  const sentences = stops.map((_, i) =>
-    reworded.has(`${target.step.id}/${ids[i + ids.length - stops.length]}`) ? step.headlines?.[i] : undefined,
-  );
+  const sentences = stops.map((_, i) => {
+    // The lecturer's introduction may come before the passage's stops.
+    const [id, headline = []] = [ids[i + ids.length - stops.length], step.headlines?.[i]];
+    const isEdited = item.edited !== undefined && id !== undefined && !originalHeadlines.has(plain(headline));
+    return headline.length > 0 && (isEdited || reworded.has(`${target.step.id}/${id}`))
+      ? headline
+      : undefined;
+  });
   const entries = entriesOf(
     printedStep(step, stops, { hasChoice, moves, sentences, endsAtQuestion: variant !== 'notes' }),
     draw,
@@ -75,7 +101,7 @@ function figureEntries(
   );
 }
 
-export function lectureHandout(loaded: LoadedLecture, variant: HandoutVariant): Handout {
+export function lectureHandout(loaded: PrintableLecture, variant: HandoutVariant): Handout {
   const { lecture, items } = loaded;
   const sections = numberedItems(items).map(({ number, index: start, end }): Section => {
     const parts = items.slice(start, end);
