@@ -57,6 +57,19 @@ const SMALL_HELPERS = new RegExp(
   ].join('|'),
 );
 
+/** More of them, apart from those because some figures load those. */
+const PAGE_HELPERS = new RegExp(
+  [
+    '/src/app/shell/(class-password|autosave|backup-reminders|BackupOffer)\\.ts',
+    '/src/app/parts/(course/(learning-path|solved-tasks|own-wins)|explanation/moves|presentation/(session-id|sequence)|share/link/CopyField)\\.ts',
+    '/src/app/parts/(stop/(useFocusOnProblem|still-views|text-window|OptionRunButton)|workbench/(useTeaching|UndoButtons|rule-effects))\\.ts',
+    '/src/app/(learn/(reference/(step-link|article/figure-pictures)|search/pages)|teach/lectures/content/numbering|create/editor/useFileDrop)\\.ts',
+    '/src/course/(compat/(releases|errata)|lesson/(budgets|questions|files/action-markdown|playback/(rename-nodes|option-run)|task/task-keys))\\.ts',
+    '/src/playback/(explanation/failure-timeout|links/embedded-source|player/channels)\\.ts',
+    '/src/views/(narration/role|panels/(rules/trigger-text|properties/display)|figures/network/Losses|ui/(StatusBadge|Segmented|Notice))\\.ts',
+  ].join('|'),
+);
+
 /** Markdown that is loaded as text. Each folder becomes one chunk, because some hosts limit the number of a site's files. */
 const MARKDOWN_SOURCE = /\/(lessons\/[^/]+|lectures)\/[^/]+\.md\?raw$/;
 
@@ -102,6 +115,7 @@ export function chunks(): Plugin {
                 { name: 'flights', test: BESIDE_LOGS },
                 { name: 'logs', test: LOGS },
                 { name: 'helpers', test: SMALL_HELPERS },
+                { name: 'page-helpers', test: PAGE_HELPERS },
                 { name: 'outlines', test: RELEASED_OUTLINE },
                 { debugName: 'markdown', name: (id) => MARKDOWN_SOURCE.exec(id)?.[1], test: MARKDOWN_SOURCE },
               ],
