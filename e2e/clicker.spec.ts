@@ -80,9 +80,10 @@ test.describe('a clicker works', () => {
     await page.keyboard.down('PageUp');
     for (let i = 0; i < 5; i++) await page.keyboard.down('PageUp');
     await page.keyboard.up('PageUp');
-    await expect.poll(() => placeOf(page)).toBe('#/lesson/raft-diverging-logs/memory?beat=1');
-    await page.keyboard.press('PageUp');
+    // Back stops at the question of that step, which has not been seen yet.
     await expect.poll(() => placeOf(page)).toBe('#/lesson/raft-diverging-logs/memory');
+    await page.keyboard.press('PageUp');
+    await expect.poll(() => placeOf(page)).not.toContain('memory');
   });
 
   test('and changes only the step in the URL', async ({ open: page }) => {

@@ -103,11 +103,11 @@ test('clicker keys navigate, black out and toggle full screen, wherever the focu
   await pressUntil(page, 'PageDown', 'button', /^Step 2 of/);
   await pressUntil(page, 'PageUp', 'button', /^Step 1 of/);
 
-  // A clicker button produces different characters in different keyboard layouts.
+  // A clicker button produces different characters in different keyboard layouts. A letter keeps its own shortcut.
   for (const where of ['nothing', 'a node']) {
     if (where === 'a node') await node(page, 'S2').focus();
     const [place, focused] = [placeOf(page), await focus()];
-    for (const key of ['.', ':', ';', 'v', '/']) {
+    for (const key of ['.', ':', ';', 'ю', '/']) {
       const press = () =>
         page.evaluate((sign) => {
           const event = { key: sign, code: 'Period', bubbles: true, cancelable: true };
