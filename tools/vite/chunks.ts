@@ -66,7 +66,7 @@ const PAGE_HELPERS = new RegExp(
     '/src/app/(learn/(reference/(step-link|article/figure-pictures)|search/pages)|teach/lectures/content/numbering|create/editor/useFileDrop)\\.ts',
     '/src/course/(compat/(releases|errata)|lesson/(budgets|questions|files/action-markdown|playback/(rename-nodes|option-run)|task/task-keys))\\.ts',
     '/src/playback/(explanation/failure-timeout|links/embedded-source|player/channels)\\.ts',
-    '/src/views/(narration/role|panels/(rules/trigger-text|properties/display)|figures/network/Losses|ui/(StatusBadge|Segmented|Notice))\\.ts',
+    '/src/views/(narration/role|panels/(rules/trigger-text|properties/display)|figures/network/Losses|ui/(Segmented|Notice))\\.ts',
   ].join('|'),
 );
 
