@@ -202,5 +202,10 @@ test('a lecture goes from the site to parley class with its PDF, lesson and note
   await page.goto(`${pathToFileURL(offlinePage).href}#/lectures/in-this-file/present`);
   await expectDrawn(page, BLUE);
   await page.keyboard.press('u');
-  expect(readFileSync(await download(page, 'Save lecture file')).includes(SLIDES.buffer)).toBe(true);
+  // The students' copy has a PDF of its own, with only the pages that are shown.
+  expect(readFileSync(file).includes(SLIDES.buffer)).toBe(true);
+  const saved = await download(page, 'Save lecture file');
+  const again = await classServer(await unusedPort(), saved);
+  await page.goto(/http\S+#\S+/.exec(again.output)![0]);
+  await expectDrawn(page, BLUE);
 });

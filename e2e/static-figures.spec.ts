@@ -14,8 +14,9 @@ function addStops(): void {
   for (const { style } of document.querySelectorAll<HTMLElement>('section, figure'))
     style.contentVisibility = 'visible';
   addEventListener('keydown', ({ key }) => {
-    history.replaceState(null, '', key === 'End' ? '#narrow' : '#wide');
-    for (const { style } of document.querySelectorAll('figure')) style.width = key === 'End' ? '358px' : '';
+    history.replaceState(null, '', key === 'ArrowDown' ? '#narrow' : '#wide');
+    for (const { style } of document.querySelectorAll('figure'))
+      style.width = key === 'ArrowDown' ? '358px' : '';
   });
 }
 
