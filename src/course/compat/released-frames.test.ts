@@ -80,8 +80,10 @@ describe.each(EARLIER_RELEASES)(
 
     // CI takes all lessons since 1.0.0, and every third of the releases before.
     for (const [i, lesson] of scripts.entries())
-      it(`in ${lesson.id}`, { tags: release.startsWith('0.') && i % 3 > 0 ? ['slow'] : [] }, () =>
-        expectLessonKept(lesson),
+      it(
+        `in ${lesson.id}`,
+        { tags: release !== EARLIER_RELEASES[0]!.release && i % 3 > 0 ? ['slow'] : [] },
+        () => expectLessonKept(lesson),
       );
 
     it(
