@@ -120,7 +120,7 @@ function stopParts(step: Step, stop: StopOutline, source: string): readonly Opti
   const marker = `{${joined([`#${step.stops![stop.stopNumber]!}`, focus && `focus=${focus}`], ' ')}}`;
   const sentence = inlineMarkdown(step.headlines![stop.stopNumber]!);
   const followsMove =
-    passages[0]!.prose.length === 0 &&
+    !passages[0]?.prose.length &&
     blocks.some(
       (block) => block.kind === 'do' && block.lines.some(({ invitation }) => invitation !== undefined),
     );

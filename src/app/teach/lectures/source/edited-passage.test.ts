@@ -175,6 +175,9 @@ describe('an edit starts from what the item plays', () => {
 
   it('in Figure 8 of 1.1.0', () => expectSameAfterEdit('demo=figure-8', '1.1.0'));
 
+  it('in a demonstration of 0.10.0, whose answer has no passage', () =>
+    expectSameAfterEdit('demo=same-order', '0.10.0'));
+
   it.each(Object.keys(releasesWithLectures))(
     'in all of %s',
     { tags: 'slow', timeout: 900_000 },
