@@ -83,7 +83,7 @@ test.describe('a clicker works', () => {
     // Back stops at the question of that step, which has not been seen yet.
     await expect.poll(() => placeOf(page)).toBe('#/lesson/raft-diverging-logs/memory');
     await page.keyboard.press('PageUp');
-    await expect.poll(() => placeOf(page)).not.toContain('memory');
+    await expect.poll(() => placeOf(page)).toBe('#/lesson/raft-diverging-logs/meanwhile');
   });
 
   test('and changes only the step in the URL', async ({ open: page }) => {
