@@ -161,6 +161,7 @@ async function backUp(deck: Buffer): Promise<readonly Figure[]> {
     `void (window.showSaveFilePicker = async () => (await navigator.storage.getDirectory()).getFileHandle('a.zip', { create: true }))`,
   );
   const [done, waiting] = [page.getByText('Backed up ·'), page.getByText('Backing up…')];
+  await page.getByRole('textbox', { name: 'Lecture title' }).fill('Week 3');
   await page.getByRole('button', { name: 'Keep a backup file…' }).click();
   await done.waitFor();
   await page.getByRole('textbox', { name: 'Description', exact: true }).fill('Edited');

@@ -113,6 +113,11 @@ test('all suggestions are added at once, each challenge before the slide that an
   const election = { title: 'Leader election', lines: ['A candidate sends RequestVote'] };
   const overlay = { ...election, lines: [...election.lines, 'and waits'] };
   await importFiles(page, pdfFile('raft.pdf', [WELCOME, election, overlay, REPAIR, HOMEWORK]));
+  // Suggestions that are ignored do not keep the offer of a backup from work that could be lost.
+  await expect(button(page, 'Add all')).toBeVisible();
+  await expect(button(page, 'Keep a backup file…')).toHaveCount(0);
+  await page.getByRole('textbox', { name: 'Description', exact: true }).fill('Mine');
+  await expect(button(page, 'Keep a backup file…')).toBeVisible();
   await button(page, 'Add all').click();
   await expect(itemTitles(page)).toHaveText([
     ...['Week 5', 'Electing a leader', 'Leader election', 'Leader election'],

@@ -188,7 +188,7 @@ function Builder({
           )}
           <BackupNotice
             lectureKey={key}
-            offers={status !== 'refused' && lecture.items.length > 0 && !isSuggesting}
+            offers={status !== 'refused' && lecture.items.length > 0 && (!isSuggesting || undo.length > 0)}
           />
           {status === 'refused' && isUnsavedLecture(key) && (
             <Notice tone="bad">
