@@ -16,7 +16,12 @@ describe.each(EARLIER_RELEASES)('the edition $release', ({ release, name }) => {
       const now = archived(play(lesson));
       const outline = ({ script, steps }: ReleasedLesson) => [
         script,
-        steps.map(({ id, stops, questions }) => [id, stops.length, questions]),
+        steps.map(({ id, stops, questions }, i) => [
+          id,
+          // The stops of 0.6.0 were never given ids.
+          stops.map((stop, n) => then.steps[i]?.stops[n]?.id && stop.id),
+          questions,
+        ]),
       ];
       expect(outline(now), lesson.id).toEqual(outline(then));
       const changed = now.steps.filter(({ stops }, i) =>
