@@ -52,7 +52,7 @@ module.exports = {
     ),
     only(
       'no-particular-protocol',
-      layer('(playback|node|course/(lesson|lecture|compat))'),
+      layer('(playback|node|stored|course/(lesson|lecture))'),
       layer('protocols/[^/]+'),
       layer('protocols/kit'),
     ),

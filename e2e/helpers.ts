@@ -1,7 +1,7 @@
 /** Fixtures, locators and actions shared by the browser tests. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
-import { movedLessons } from '../src/course/compat/moved-lessons.ts';
+import { movedLessons } from '../src/stored/ids/moved-lessons.ts';
 import { packLesson } from '../src/playback/links/short-link.ts';
 import { retiredLessonText } from '../tools/release/retired-lessons.ts';
 

@@ -14,7 +14,7 @@ module.exports = {
   },
   course: {
     uses: ['engine', 'protocols', 'api', 'simulator'],
-    parts: ['encoding', 'lesson', 'compat', 'practice', 'lecture', 'exercise', 'recording'],
+    parts: ['encoding', 'lesson', 'practice', 'lecture', 'exercise', 'recording'],
     packages: [
       ...['mdast*', 'micromark-extension-*', 'image-meta', 'temml', 'yaml', 'fflate', 'valibot'],
       ...['@jitl/quickjs-*', 'quickjs-emscripten-core', 'sucrase', '@cantoo/pdf-lib'],
@@ -25,6 +25,7 @@ module.exports = {
     parts: ['player', 'lab', 'links', 'voting', 'explanation'],
     packages: ['fflate', 'react', 'socket.io-client', 'valibot', 'zustand'],
   },
+  stored: { uses: ['engine', 'protocols', 'simulator', 'course', 'playback'], packages: ['valibot'] },
   node: {
     uses: [
       'engine',
@@ -33,6 +34,7 @@ module.exports = {
       'simulator',
       'course',
       'playback',
+      'stored',
       'views/narration',
       'views/panels/pseudocode',
     ],
@@ -43,7 +45,7 @@ module.exports = {
     ],
   },
   app: {
-    uses: ['engine', 'protocols', 'api', 'simulator', 'views', 'course', 'playback'],
+    uses: ['engine', 'protocols', 'api', 'simulator', 'views', 'course', 'playback', 'stored'],
     parts: [
       'shell',
       ...inside('parts', 'project own-lessons workbench explanation course glossary stop'),

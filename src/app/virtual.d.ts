@@ -47,7 +47,7 @@ declare module 'virtual:tasks' {
 }
 declare module 'virtual:question-changes' {
   // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot import
-  export const questionChanges: readonly import('../course/compat/step-outline.ts').QuestionChange[];
+  export const questionChanges: readonly import('../stored/editions/step-outline.ts').QuestionChange[];
 }
 declare module 'virtual:search-index' {
   export const savedIndex: string;
@@ -61,7 +61,7 @@ declare module 'virtual:character-maps' {
 /** See tools/vite/editions.ts. */
 declare module 'virtual:editions' {
   // eslint-disable-next-line @typescript-eslint/consistent-type-imports -- an ambient module cannot import
-  type Entry = import('../course/compat/edition-entry.ts').EditionEntry;
+  type Entry = import('../stored/editions/edition-entry.ts').EditionEntry;
   /** By the id of a lesson or of a demonstration's lesson, newest first. */
   export const editions: ReadonlyMap<string, readonly Entry[]>;
   /** The compressed `Volume` that has each release. */

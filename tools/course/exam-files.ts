@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { join } from '../../src/node/files/paths.ts';
 import type { ExamQuestion, Exams } from '../../src/app/learn/exam/exam.ts';
 import { stepHref } from '../../src/app/learn/reference/step-link.ts';
-import { currentStop } from '../../src/course/compat/redirects.ts';
+import { currentStop } from '../../src/stored/ids/redirects.ts';
 import { readSlideText } from '../../src/course/lecture/slide-text.ts';
 import type { Lesson, Prose } from '../../src/course/lesson/lesson.ts';
 

@@ -7,7 +7,7 @@ import type { Inline, Lesson } from '../../src/course/lesson/lesson.ts';
 import { playLesson } from '../../src/course/lesson/playback/playback.ts';
 import { fewestMoves, type OpenTask, openLessonTask } from '../../src/course/lesson/task/task.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
-import { EARLIER_RELEASES } from '../../src/course/compat/releases.ts';
+import { EARLIER_RELEASES } from '../../src/stored/editions/releases.ts';
 import { parseLesson } from '../../src/course/lesson/parser/parse.ts';
 import { fixture } from '../release/fixture-files.ts';
 

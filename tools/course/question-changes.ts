@@ -1,11 +1,11 @@
 /** Lists how the questions of each step and demonstration have changed from one edition to a later one. */
-import { currentQuestion } from '../../src/course/compat/redirects.ts';
+import { currentQuestion } from '../../src/stored/ids/redirects.ts';
 import {
   currentPlace,
   releasedOutlines,
   releasesWithLectures,
-} from '../../src/course/compat/released-steps.ts';
-import type { QuestionChange } from '../../src/course/compat/step-outline.ts';
+} from '../../src/stored/editions/released-steps.ts';
+import type { QuestionChange } from '../../src/stored/editions/step-outline.ts';
 import type { Demo } from '../../src/course/lesson/course/demo.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { outlinedDemos, outlinedSteps } from '../release/archive.ts';

@@ -1,5 +1,5 @@
 /** The bundled demonstrations, and what the command line knows of them. */
-import { demoOutline, type LessonOutline, outlineOf } from '../../src/course/compat/step-outline.ts';
+import { demoOutline, type LessonOutline, outlineOf } from '../../src/stored/editions/step-outline.ts';
 import type { Demo } from '../../src/course/lesson/course/demo.ts';
 import { lessonsOnFile } from '../course/lessons-on-file.ts';
 import { readDemos } from './demo-files.ts';

@@ -1,6 +1,6 @@
 /** Reduces a release's lessons to their ids, moments and outlines. */
 import { type ReleasedLesson, type ReleasedStep, trafficHash } from './scripts.ts';
-import { demoOutline, outlineOf, type ReleasedOutline } from '../../src/course/compat/step-outline.ts';
+import { demoOutline, outlineOf, type ReleasedOutline } from '../../src/stored/editions/step-outline.ts';
 import type { Demo } from '../../src/course/lesson/course/demo.ts';
 import { budgets } from '../../src/course/lesson/budgets.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';

@@ -128,7 +128,7 @@ const MODULES = [
   'app/parts/share/link/branches',
   'playback/links/short-link',
   'playback/links/route',
-  'course/compat/revision',
+  'stored/links/revision',
   'simulator/drivers/run',
   'course/lesson/playback/continuation',
   'course/lesson/parser/parse',

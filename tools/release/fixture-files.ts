@@ -1,7 +1,7 @@
 /** Reads the fixtures that the snapshot wrote to `compat/`. */
 import { existsSync, readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
-import { EARLIER_RELEASES } from '../../src/course/compat/releases.ts';
+import { EARLIER_RELEASES } from '../../src/stored/editions/releases.ts';
 
 export const releases = EARLIER_RELEASES.map(({ name }) => name);
 

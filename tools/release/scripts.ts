@@ -1,5 +1,5 @@
 /** What the snapshot records of a release's lessons: their ids, and what each stop showed. */
-import type { PositionalLesson, PositionalStep } from '../../src/course/compat/positional-ids.ts';
+import type { PositionalLesson, PositionalStep } from '../../src/stored/ids/positional-ids.ts';
 import { digest } from '../../src/course/lesson/ids/digest.ts';
 import type { World } from '../../src/engine/world.ts';
 

@@ -62,8 +62,8 @@ writeList(
   join(fixtures, 'scripts.json'),
   lessons.map((lesson) => archived(play(lesson))),
 );
-writeList(`src/course/compat/releases/${name}.steps.json`, outlinedSteps(lessons));
-writeList(`src/course/compat/releases/${name}.demos.json`, outlinedDemos(checkout.demos));
+writeList(`src/stored/editions/outlines/${name}.steps.json`, outlinedSteps(lessons));
+writeList(`src/stored/editions/outlines/${name}.demos.json`, outlinedDemos(checkout.demos));
 writeList(
   join(fixtures, 'lesson-links.json'),
   [...lessons, ...continued].flatMap((lesson) => lessonLinks(checkout, lesson)),

@@ -1,10 +1,10 @@
 /** Shared by the compatibility tests: the fixtures, today's course, and opening a link without a browser. */
-import { translateRoute } from '../../src/app/parts/course/older-link.ts';
+import { translateRoute } from '../../src/stored/links/older-link.ts';
 import { openLesson } from '../../src/app/parts/course/open-lesson.ts';
 import { adoptBranches } from '../../src/app/parts/share/link/branches.ts';
 import { unpack } from '../../src/playback/links/short-link.ts';
 import { readRoute, type Route } from '../../src/playback/links/route.ts';
-import type { LessonSource } from '../../src/course/compat/lesson-source.ts';
+import type { LessonSource } from '../../src/stored/links/lesson-source.ts';
 import { plainId } from '../../src/course/lesson/ids/id.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import { parseLesson } from '../../src/course/lesson/parser/parse.ts';

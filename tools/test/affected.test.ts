@@ -11,7 +11,7 @@ const stagesAfter = (file: string) =>
 
 it.each([
   [fileOf('raft-log-repair'), 'tools/course/main-path.test.ts'],
-  [fileOf('raft-log-repair'), 'src/course/compat/released-steps.test.ts'],
+  [fileOf('raft-log-repair'), 'src/stored/tests/released-steps.test.ts'],
   ['src/protocols/raft/scenes/new.txt', 'src/protocols/scenes.test.ts'],
   ['src/views/ui/tokens.css', 'src/views/ui/tokens.test.ts'],
   ['.github/workflows/test.yml', 'tools/release/workflows.test.ts'],

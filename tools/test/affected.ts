@@ -19,7 +19,7 @@ export const unitTestFiles = (): readonly string[] =>
 const READERS: readonly (readonly [changed: RegExp, reader: RegExp])[] = [
   [/^(lessons|lectures)\//, /^tools\/(course|demos)\/|'virtual:|-on-file\.ts|test-support\.ts/],
   [/\/scenes\/[^/]+\.txt$/, /^src\/protocols\/.*scenes/],
-  [/^compat\/|\/compat\/.*\.(json|txt)$/, /^src\/course\/compat\/|release\/fixture|errata/],
+  [/^compat\/|^src\/stored\/.*\.(json|txt)$/, /^src\/stored\/|release\/fixture|errata/],
   [/^(?!lessons|lectures).*\.md$/, /docs\/|README|CHANGELOG/],
   [/\.css$/, /\.css\b/],
   [/^(examples|\.github|\.ci)\//, /examples\/|\.github\/|\.ci\//],

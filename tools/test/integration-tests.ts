@@ -1,8 +1,7 @@
 /** The files of Vitest's `integration` project, which CI runs and `npm test` does not load. Each takes seconds, or has only slow tests. */
 export const INTEGRATION_TESTS: readonly string[] = [
   // The fixtures of every release
-  'src/course/compat/{released-*,unchanged-steps,link-round-trip}',
-  'src/course/lesson/released-lessons',
+  'src/stored/tests/{released-*,unchanged-steps,link-round-trip}',
   // Searches and random runs
   'src/app/parts/{checker/checker,workbench/{choices,description}}',
   'src/playback/explanation/{analysis/control-run,classic-experiments,effects,explanation,gist,independence,random-what-ifs,unusual-faults,present-tense,outcomes/{limitation,present,succession,violation}}',

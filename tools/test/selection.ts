@@ -26,7 +26,7 @@ export function selectByPath(args: readonly string[]): Selection {
   const unknown = paths.find((path) => !existsSync(path) || !(isLesson(path) || hasTests(path)));
   if (unknown !== undefined)
     throw new Error(
-      `${unknown} is neither a lesson nor a test. Name a file or folder such as lessons/raft, src/course/compat or e2e/lab.spec.ts.`,
+      `${unknown} is neither a lesson nor a test. Name a file or folder such as lessons/raft, src/stored or e2e/lab.spec.ts.`,
     );
   const lessons = paths.filter(isLesson).map((path) => path.slice('lessons/'.length));
   return {

@@ -93,7 +93,7 @@ it('limits the slow tier to some lessons or files, and sets up only what they ne
     browser: ['e2e/layout.spec.ts', 'e2e/lab.spec.ts'],
     unit: [],
   });
-  expect(stagesOf('src/course/compat/')).toEqual(['slow tests']);
+  expect(stagesOf('src/stored/tests/')).toEqual(['slow tests']);
   expect(stagesOf('--searches')).toEqual(['slow tests', 'browser', 'build', 'browser tests']);
   expect(() => stagesOf('--sample', 'src')).toThrow('Usage');
   expect(() => selectByPath(['lessons/rfat'])).toThrow('neither a lesson nor a test');

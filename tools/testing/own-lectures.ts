@@ -15,7 +15,7 @@ import {
   deleteLecture,
   savedLectures,
 } from '../../src/app/teach/lectures/storage/saved-lectures.ts';
-import { CURRENT_RELEASE } from '../../src/course/compat/version.ts';
+import { CURRENT_RELEASE } from '../../src/course/lesson/course/version.ts';
 import { parseLecture } from '../../src/course/lecture/parse.ts';
 import { stubIndexedDb } from './indexed-db.ts';
 import { stubLocalStorage } from './local-storage.ts';

@@ -52,7 +52,7 @@ const RAFT_STATE = /\/src\/protocols\/raft\/(state|facts)\.ts/;
 const SMALL_HELPERS = new RegExp(
   [
     '/src/app/([\\w-]+/)+(report-failure|reveal-picture|magnification|listed-step|duration|challenge-list|pace|is-video|words-only|panel-keys|variant|HiddenPicture|useAsync|FileButton|download)\\.ts',
-    '/src/course/(compat/(run-options|positional-ids)|lesson/teaching-time)\\.ts',
+    '/src/(stored/(editions/run-options|ids/positional-ids)|course/lesson/teaching-time)\\.ts',
     '/src/views/(shared/labels/operation-words|ui/(Settled|RoomFor|Select|Switch))\\.ts',
   ].join('|'),
 );
@@ -64,7 +64,8 @@ const PAGE_HELPERS = new RegExp(
     '/src/app/parts/(course/(learning-path|solved-tasks|own-wins)|explanation/moves|presentation/(session-id|sequence)|share/link/CopyField)\\.ts',
     '/src/app/parts/(stop/(useFocusOnProblem|still-views|text-window|OptionRunButton)|workbench/(useTeaching|UndoButtons|rule-effects))\\.ts',
     '/src/app/(learn/(reference/(step-link|article/figure-pictures)|search/pages)|teach/lectures/content/numbering|create/editor/useFileDrop)\\.ts',
-    '/src/course/(compat/(releases|errata)|lesson/(budgets|questions|files/action-markdown|playback/(rename-nodes|option-run)|task/task-keys))\\.ts',
+    '/src/course/lesson/(budgets|questions|files/action-markdown|playback/(rename-nodes|option-run)|task/task-keys)\\.ts',
+    '/src/stored/editions/(releases|errata)\\.ts',
     '/src/playback/(explanation/failure-timeout|links/embedded-source|player/channels)\\.ts',
     '/src/views/(narration/role|panels/(rules/trigger-text|properties/display)|figures/network/Losses|ui/(Segmented|Notice))\\.ts',
   ].join('|'),
@@ -74,7 +75,7 @@ const PAGE_HELPERS = new RegExp(
 const MARKDOWN_SOURCE = /\/(lessons\/[^/]+|lectures)\/[^/]+\.md\?raw$/;
 
 /** The outlines of all releases become one chunk, for the same reason. */
-const RELEASED_OUTLINE = /\/compat\/releases\/\w+\.(steps|demos)\.json$/;
+const RELEASED_OUTLINE = /\/editions\/outlines\/\w+\.(steps|demos)\.json$/;
 
 const MANIFEST = pathOfUrl(new URL('../../package.json', import.meta.url));
 

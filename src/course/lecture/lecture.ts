@@ -1,5 +1,5 @@
 /** A lecture as plain JSON. Its text stays Markdown, so that an error in one slide cannot damage the others. */
-import { CURRENT_RELEASE } from '../compat/version.ts';
+import { CURRENT_RELEASE } from '../lesson/course/version.ts';
 import { digest } from '../lesson/ids/digest.ts';
 import { idFrom } from '../lesson/ids/id.ts';
 import { questionBlocksIn } from './question-blocks.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CURRENT_RELEASE } from '../compat/version.ts';
+import { CURRENT_RELEASE } from '../lesson/course/version.ts';
 import { withItemsAt } from './edits.ts';
 import { newItem } from './lecture.ts';
 import { parseLecture } from './parse.ts';

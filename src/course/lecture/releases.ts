@@ -7,8 +7,8 @@ import {
   releasesWithLectures,
   currentStepIds,
   UNRECORDED,
-} from '../compat/released-steps.ts';
-import { CURRENT_RELEASE } from '../compat/version.ts';
+} from '../../stored/editions/released-steps.ts';
+import { CURRENT_RELEASE } from '../lesson/course/version.ts';
 import type { Report } from '../lesson/problem.ts';
 import { isFromLesson, type ItemKind, itemVersionOf, type Lecture, type LectureItem } from './lecture.ts';
 

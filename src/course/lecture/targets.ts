@@ -1,5 +1,5 @@
 /** Finds the step or practice problem that an item refers to. Each function throws an error for the author if there is none. */
-import { currentStepIds } from '../compat/released-steps.ts';
+import { currentStepIds } from '../../stored/editions/released-steps.ts';
 import { didYouMean } from '../../engine/spelling.ts';
 import { budgets, type TimedLesson } from '../lesson/budgets.ts';
 import { isKindId, isSeed, type KindId, kindIds, MAX_SEED } from '../practice/catalog.ts';

@@ -1,7 +1,7 @@
 /** Reads and checks the text of a lesson with the protocols that it names. Shared by the editor and the command line. */
 import type { Protocol } from '../../engine/protocol.ts';
 import { protocolCalled, protocols } from '../../protocols/index.ts';
-import { parseAsReleased } from './earlier-reading.ts';
+import { parseAsReleased } from '../../stored/lessons/earlier-reading.ts';
 import type { Lesson } from './lesson.ts';
 import { onBudget, withinBudget } from './limits.ts';
 import type { ParseOptions } from './parser/frontmatter.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { redirects } from '../../course/compat/redirects.ts';
+import { redirects } from '../../stored/ids/redirects.ts';
 import { bundledOutlines } from '../../../tools/demos/demos-on-file.ts';
 import { checkLecture } from './check-lecture.ts';
 import { EXIT } from './command.ts';

@@ -1,9 +1,9 @@
 /** Checks a lecture file: its syntax, its slides and everything that it refers to. */
 import { openLabMoment } from '../../playback/links/lab-moment.ts';
-import { releasedOutline, UNRECORDED } from '../../course/compat/released-steps.ts';
-import { type LessonOutline, outlineOf } from '../../course/compat/step-outline.ts';
-import { CURRENT_RELEASE } from '../../course/compat/version.ts';
-import { changesIn } from '../../course/lecture/changes.ts';
+import { releasedOutline, UNRECORDED } from '../../stored/editions/released-steps.ts';
+import { type LessonOutline, outlineOf } from '../../stored/editions/step-outline.ts';
+import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
+import { changesIn } from '../../stored/lectures/changes.ts';
 import { withInferredReleases } from '../../course/lecture/releases.ts';
 import { messageOf, plural } from '../../engine/words.ts';
 import {

@@ -25,7 +25,7 @@ import { printResult, type Totals } from './totals.ts';
 import { type Arguments, EXIT } from './command.ts';
 import { type DeckFile, type DeckOpener, decksAmong, decksBeside } from './deck-file.ts';
 import { embedImages, fileOnDisk, holdsLesson, openLesson } from './lesson-file.ts';
-import { outlineOf } from '../../course/compat/step-outline.ts';
+import { outlineOf } from '../../stored/editions/step-outline.ts';
 import { builtInLessons } from './package-files.ts';
 import { isLessonFile, projectFilesAround } from './project/sources.ts';
 

@@ -1,7 +1,7 @@
 /** Selects the subcommand of `parley`. */
 import { didYouMean } from '../../engine/spelling.ts';
 import { type Command, EXIT, runCommand } from './command.ts';
-import { VERSION } from '../../course/compat/version.ts';
+import { VERSION } from '../../course/lesson/course/version.ts';
 
 const COMMANDS = new Map<string, () => Promise<Command>>([
   ['serve', async () => (await import('./commands/serve.ts')).serve],

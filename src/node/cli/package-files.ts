@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { brotliDecompressSync } from 'node:zlib';
 import { dirname, filesBelow, join } from '../files/paths.ts';
-import type { LessonOutline } from '../../course/compat/step-outline.ts';
+import type { LessonOutline } from '../../stored/editions/step-outline.ts';
 import { withoutClassServer } from './site/class-page.ts';
 import { withoutHomeText } from './site/pages/documents.ts';
 import { SERVICE_WORKER, withPrecached } from './site/precache.ts';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { demosOnFile } from '../../../tools/demos/demos-on-file.ts';
 import { falseClaims } from '../../../tools/testing/claims/verify.ts';
-import { releasedCourse } from '../../app/parts/course/editions.ts';
+import { releasedCourse } from '../../stored/editions/editions.ts';
 import { partitionLinks } from '../../engine/action.ts';
 import type { NodeId } from '../../engine/world.ts';
 import { allProtocols } from '../../protocols/index.ts';

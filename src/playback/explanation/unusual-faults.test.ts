@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { playLines } from '../../../tools/testing/scenes.ts';
 import { linkedWhatIf } from '../../../tools/testing/what-ifs.ts';
-import { correctionNotice } from '../../course/compat/corrections.ts';
+import { correctionNotice } from '../../stored/links/corrections.ts';
 import { raft } from '../../protocols/raft/raft.ts';
 import { monitored, withLemmas } from '../../simulator/drivers/monitor.ts';
 import { act, advance, latest, startRun } from '../../simulator/drivers/run.ts';

@@ -1,5 +1,5 @@
 /** Builds a run from a URL's scenario, seed, options and user actions. */
-import { correctionNotice, FORMER_SEEDS } from '../../course/compat/corrections.ts';
+import { correctionNotice, FORMER_SEEDS } from '../../stored/links/corrections.ts';
 import { atOnce, growing, MOST_MOMENTS, type Replay, replaying } from '../../simulator/drivers/replay.ts';
 import { latest, type Run } from '../../simulator/drivers/run.ts';
 import { splitScenarioActions } from '../../simulator/drivers/scenario-actions.ts';

@@ -2,7 +2,7 @@
  * The pages, each with the way its address is read and written. `Route` is derived from this table, and the compiler
  * checks that `app/root` has a component for each.
  */
-import { ENGINE_REVISION } from '../../course/compat/revision.ts';
+import { ENGINE_REVISION } from './engine-revision.ts';
 import type { WrittenTrack } from '../player/position.ts';
 
 /** What follows a page's name in an address. All of it is untrusted. */

@@ -1,7 +1,7 @@
 /** Finds the lesson that an address of the editor names. What the user does not own is copied first. */
 import { DEMO_PREFIX, isOwn, plainId } from '../../../course/lesson/ids/id.ts';
 import { EMBEDDED_LESSON_ID } from '../../../playback/links/embedded-source.ts';
-import { editionNamedIn, releasedCourse } from '../../parts/course/editions.ts';
+import { editionNamedIn, releasedCourse } from '../../../stored/editions/editions.ts';
 import { importLesson, newId, type OwnLesson, ownLesson } from '../../parts/own-lessons/own-lessons.ts';
 import { demoMarkdown } from './demo-markdown.ts';
 import { bundledLessons, sourceOf } from './templates.ts';

@@ -1,6 +1,6 @@
 // @vitest-environment dom
 import { afterEach, describe, expect, it } from 'vitest';
-import { CURRENT_RELEASE } from '../../../course/compat/version.ts';
+import { CURRENT_RELEASE } from '../../../course/lesson/course/version.ts';
 import {
   all,
   attributes,

@@ -2,7 +2,7 @@
 import type { Puzzle } from '../../../course/lesson/course/puzzle.ts';
 import type { TaskMoves } from '../../../playback/links/pages.ts';
 import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
-import { editionFor, lessonIn } from '../task/task-edition.ts';
+import { editionFor, lessonIn } from '../../../stored/links/task-edition.ts';
 import { loadPuzzle } from './load-puzzle.ts';
 
 export interface LoadedPuzzle {
@@ -11,7 +11,7 @@ export interface LoadedPuzzle {
 }
 
 async function puzzleIn(id: string, release: string): Promise<LoadedPuzzle | undefined> {
-  const puzzle = await (await import('../../parts/course/editions.ts')).releasedPuzzle(id, release);
+  const puzzle = await (await import('../../../stored/editions/editions.ts')).releasedPuzzle(id, release);
   const found = puzzle && (await lessonIn(puzzle.lesson, release));
   return found && { ...found, puzzle };
 }

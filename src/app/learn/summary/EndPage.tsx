@@ -5,7 +5,7 @@ import type { RouteOf } from '../../../playback/links/route.ts';
 import { LoadFailureNotice, Loading } from '../../../views/ui/lazy.tsx';
 import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
 import { useAsync } from '../../shell/useAsync.ts';
-import { editionFor, fitOf, lessonIn } from '../task/task-edition.ts';
+import { editionFor, fitOf, lessonIn } from '../../../stored/links/task-edition.ts';
 import { SummaryPage } from './SummaryPage.tsx';
 
 export function EndPage({

@@ -1,6 +1,6 @@
 /** Keeps a task's moves in the address of its page, so that a reload or a link has them. */
 import { useEffect } from 'react';
-import { momentCheck } from '../../../course/compat/revision.ts';
+import { momentCheck } from '../../../stored/links/revision.ts';
 import { type OpenTask } from '../../../course/lesson/task/task.ts';
 import { messageOf } from '../../../engine/words.ts';
 import type { TaskMoves } from '../../../playback/links/pages.ts';

@@ -1,6 +1,6 @@
 /** Links to the lab, at the moment that a lesson shows. Two runs get a link each. */
 import { type ComponentType, type ReactElement, type ReactNode, useMemo } from 'react';
-import { ENGINE_REVISION } from '../../../course/compat/revision.ts';
+import { ENGINE_REVISION } from '../../../playback/links/engine-revision.ts';
 import { RECORDED_RUN, writeRecordedRun } from '../../../playback/lab/recorded-run.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';

@@ -1,14 +1,14 @@
 /** The user's answers, saved in this browser for the summary of a lesson and for review. */
 import * as v from 'valibot';
-import { optionIdAt, questionIdAt } from '../../../course/compat/positional-ids.ts';
-import { redirects } from '../../../course/compat/redirects.ts';
+import { optionIdAt, questionIdAt } from '../../../stored/ids/positional-ids.ts';
+import { redirects } from '../../../stored/ids/redirects.ts';
 import {
   hasSameVerdict,
   pickedIn,
   redirected,
   type SavedAnswers,
   withRewordings,
-} from '../../../course/compat/saved-answers.ts';
+} from '../../../stored/progress/saved-answers.ts';
 import { editionIn, isOwn } from '../../../course/lesson/ids/id.ts';
 import { isCorrectAnswer, type Lesson } from '../../../course/lesson/lesson.ts';
 import {

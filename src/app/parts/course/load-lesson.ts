@@ -1,10 +1,10 @@
 /** Loads the lesson that an address names. The code for links from other versions is fetched only for those. */
 import { bareProtocol } from '../../../protocols/index.ts';
 import { lessons } from 'virtual:lessons';
-import type { LessonSource } from '../../../course/compat/lesson-source.ts';
-import { currentLessonId } from '../../../course/compat/moved-lessons.ts';
-import { isCurrent } from '../../../course/compat/revision.ts';
-import { CURRENT_RELEASE } from '../../../course/compat/version.ts';
+import type { LessonSource } from '../../../stored/links/lesson-source.ts';
+import { currentLessonId } from '../../../stored/ids/moved-lessons.ts';
+import { isCurrent } from '../../../stored/links/revision.ts';
+import { CURRENT_RELEASE } from '../../../course/lesson/course/version.ts';
 import type { LessonEntry } from '../../../course/lesson/course/catalog.ts';
 import { DEMO_PREFIX, editionIn, plainId } from '../../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../../course/lesson/lesson.ts';
@@ -32,7 +32,7 @@ export async function currentLesson(id: string): Promise<Lesson | undefined> {
 export async function lessonCalled(id: string): Promise<Lesson | undefined> {
   const current = await currentLesson(id);
   if ((editionIn(id) ?? CURRENT_RELEASE) === CURRENT_RELEASE) return current;
-  const { editionNamedIn, loadEdition } = await import('./editions.ts');
+  const { editionNamedIn, loadEdition } = await import('../../../stored/editions/editions.ts');
   const edition = editionNamedIn(id);
   return edition ? loadEdition(id, edition.release, current) : current;
 }
@@ -56,7 +56,9 @@ export async function loadLesson(
     const hasStep =
       plainId(lesson.id) === plainId(route.lesson) && lesson.steps.some((one) => one.id === step);
     if (!hasStep || route.run || (namesMoment(route) && !isCurrent(rev, lesson)))
-      [lesson, route] = await (await import('./older-link.ts')).openOlderLink(route, source);
+      [lesson, route] = await (
+        await import('../../../stored/links/older-link.ts')
+      ).openOlderLink(route, source);
   }
   const loaded = lesson && (await withRuns(lesson));
   return loaded && { loaded, route };

@@ -1,5 +1,5 @@
 /** Opens a lesson at the position in its URL. */
-import { revisionAt, momentCheck } from '../../../course/compat/revision.ts';
+import { revisionAt, momentCheck } from '../../../stored/links/revision.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { messageOf } from '../../../engine/words.ts';
 import { type Lesson, stepCalled } from '../../../course/lesson/lesson.ts';

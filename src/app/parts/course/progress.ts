@@ -1,5 +1,5 @@
 /** How far the user has come in each lesson. */
-import { movedLessons, renamedLessons } from '../../../course/compat/moved-lessons.ts';
+import { movedLessons, renamedLessons } from '../../../stored/ids/moved-lessons.ts';
 import { plainId } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { requestPersistence } from '../../shell/persistence.ts';

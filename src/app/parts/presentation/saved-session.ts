@@ -1,7 +1,7 @@
 /** Carries a presentation's clock, settings and vote counts across a reload that also updated Parley or the lesson. */
 import * as v from 'valibot';
-import { optionIn } from '../../../course/compat/saved-answers.ts';
-import { currentQuestion } from '../../../course/compat/redirects.ts';
+import { optionIn } from '../../../stored/progress/saved-answers.ts';
+import { currentQuestion } from '../../../stored/ids/redirects.ts';
 import { plainId } from '../../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../../course/lesson/lesson.ts';
 import { type Question, questionsOf } from '../../../course/lesson/questions.ts';
@@ -77,7 +77,7 @@ export function carriedOver({ hall, planned, lesson }: SavedSession, next: strin
 }
 
 async function releasedBallots({ v: version, lesson }: SavedSession): Promise<Ballots | undefined> {
-  const { editionsOf, loadEdition } = await import('../course/editions.ts');
+  const { editionsOf, loadEdition } = await import('../../../stored/editions/editions.ts');
   const release = version === 1 ? '0.6.0' : '0.7.0';
   if (!editionsOf(lesson).some((edition) => edition.release === release)) return undefined;
   return ballotsOf(await loadEdition(plainId(lesson), release));

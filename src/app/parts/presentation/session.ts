@@ -1,6 +1,6 @@
 /** Synchronizes the presentation and the presenter view. */
 import * as v from 'valibot';
-import { formerLessons } from '../../../course/compat/redirects.ts';
+import { formerLessons } from '../../../stored/ids/redirects.ts';
 import { readAs, short } from '../../../playback/player/validation.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { syncWindows, type WindowSync } from '../../../playback/player/window-sync.ts';

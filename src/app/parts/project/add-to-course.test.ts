@@ -2,7 +2,7 @@ import { course } from 'virtual:course';
 import { lessons } from 'virtual:lessons';
 import { beforeEach, expect, it } from 'vitest';
 import { sampleLesson } from '../../../../tools/testing/sample-lesson.ts';
-import { movedLessons } from '../../../course/compat/moved-lessons.ts';
+import { movedLessons } from '../../../stored/ids/moved-lessons.ts';
 import { lessonsOf } from '../../../course/lesson/course/order.ts';
 import { entryOf } from '../course/load-lesson.ts';
 import { addToCourse } from './add-to-course.ts';

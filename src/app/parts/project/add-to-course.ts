@@ -1,7 +1,7 @@
 /** Adds the project's lessons to the course as its first topic. Runs before the first render. */
 import { course } from 'virtual:course';
 import { lessons } from 'virtual:lessons';
-import { movedLessons, projectLessons } from '../../../course/compat/moved-lessons.ts';
+import { movedLessons, projectLessons } from '../../../stored/ids/moved-lessons.ts';
 import type { LessonEntry } from '../../../course/lesson/course/catalog.ts';
 import { loadProject, type ProjectModule } from './project.ts';
 

@@ -1,6 +1,6 @@
 /** What an assignment scores, and a student's work on it. */
-import { copiedNames } from '../../../course/compat/copied-questions.ts';
-import { compareReleases } from '../../../course/compat/released-steps.ts';
+import { copiedNames } from '../../../stored/grades/copied-questions.ts';
+import { compareReleases } from '../../../stored/editions/released-steps.ts';
 import { plural } from '../../../engine/words.ts';
 import { digest } from '../../../course/lesson/ids/digest.ts';
 

@@ -1,6 +1,6 @@
 /** The steps from a presentation without a class server to one with a room. */
 import { type ReactElement, useCallback, useState } from 'react';
-import { VERSION } from '../../../course/compat/version.ts';
+import { VERSION } from '../../../course/lesson/course/version.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { Notice } from '../../../views/ui/Notice.tsx';
 import { deckList } from '../lectures/decks/deck-list.ts';

@@ -11,7 +11,7 @@ import {
   withCleanPage,
 } from '../../../../tools/testing/dom.ts';
 import { openPage } from '../../../../tools/testing/pages.tsx';
-import { VERSION } from '../../../course/compat/version.ts';
+import { VERSION } from '../../../course/lesson/course/version.ts';
 import { writeArchive } from '../../../course/lecture/archive.ts';
 import { parseLecture } from '../../../course/lecture/parse.ts';
 import { addLecture, savedLectures } from '../lectures/storage/saved-lectures.ts';

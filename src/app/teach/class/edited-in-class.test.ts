@@ -3,7 +3,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { editPassage, withEmptyBrowser } from '../../../../tools/testing/own-lectures.ts';
 import type { Lecture } from '../../../course/lecture/lecture.ts';
 import { parseLecture } from '../../../course/lecture/parse.ts';
-import { releasedCourse } from '../../parts/course/editions.ts';
+import { releasedCourse } from '../../../stored/editions/editions.ts';
 import { newSession } from '../../../playback/player/channels.ts';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { vote } from '../../parts/presentation/presentation-keys.ts';

@@ -1,5 +1,5 @@
 /** The part of a stop's view that travels to the phones. A released class server refuses any other field. */
-import { currentPanels } from '../../../course/compat/panels.ts';
+import { currentPanels } from '../../../stored/ids/panels.ts';
 import { currentPanelName, type Picture } from '../../../course/lesson/picture.ts';
 import { runsBeside } from '../../../playback/player/figure-runs.ts';
 import type { Player } from '../../../playback/player/player.ts';

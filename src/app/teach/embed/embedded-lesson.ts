@@ -1,7 +1,7 @@
 /** Adapts a lesson to the embed API: navigation, answers and saved state. */
 import { createStore } from 'zustand/vanilla';
-import { currentStop } from '../../../course/compat/redirects.ts';
-import { CURRENT_RELEASE } from '../../../course/compat/version.ts';
+import { currentStop } from '../../../stored/ids/redirects.ts';
+import { CURRENT_RELEASE } from '../../../course/lesson/course/version.ts';
 import { editionIn, plainId } from '../../../course/lesson/ids/id.ts';
 import { MOST_AT_ONCE } from '../../../simulator/drivers/replay.ts';
 import { isCorrectAnswer, type Lesson } from '../../../course/lesson/lesson.ts';
@@ -22,8 +22,8 @@ import { isOffScript, isUnderWay } from '../../../playback/player/position.ts';
 import { shownQuestion } from '../../../playback/player/question-guard.ts';
 import { addressOf } from '../../parts/course/open-lesson.ts';
 import type { AnsweredQuestion, EmbeddedProgress, EmbeddedView } from './embedded-view.ts';
-import { type Grade, mergedGrades, scoreOf } from './grade.ts';
-import { type LessonRecord, readRecord, versionOf, withGrade } from './lesson-record.ts';
+import { type Grade, mergedGrades, scoreOf } from '../../../stored/grades/grade.ts';
+import { type LessonRecord, readRecord, versionOf, withGrade } from '../../../stored/grades/lesson-record.ts';
 import { hasMoves } from '../../parts/workbench/task-input.ts';
 
 /** The indexes of a step and its stop. An id from another edition leads to the one that has the same place in today's course. */
@@ -206,7 +206,12 @@ export function embeddedLesson(
       const record = readRecord(data);
       // `read` rejects a record of this very version only if it is damaged.
       if (!record || (record.version === version && record.place === place)) return undefined;
-      return (await import('./migrate-record.ts')).migrateRecord(record, lessonPlayer, whole, place);
+      return (await import('../../../stored/grades/migrate-record.ts')).migrateRecord(
+        record,
+        lessonPlayer,
+        whole,
+        place,
+      );
     },
     merge: (saved) => {
       const now = state();

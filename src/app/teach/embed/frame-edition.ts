@@ -1,5 +1,5 @@
 /** Chooses the edition with which a frame opens. docs/reference/embedding.md gives the rule. */
-import { isCurrent } from '../../../course/compat/revision.ts';
+import { isCurrent } from '../../../stored/links/revision.ts';
 import { editionIn } from '../../../course/lesson/ids/id.ts';
 import { currentLesson } from '../../parts/course/load-lesson.ts';
 import type { LessonRoute } from '../../parts/course/open-lesson.ts';
@@ -14,5 +14,5 @@ export async function withFrameEdition(
   if (editionIn(route.lesson)) return route;
   const current = await currentLesson(route.lesson);
   if (current && isCurrent(route.rev, current)) return route;
-  return (await import('./implied-edition.ts')).withImpliedEdition(route, params, current);
+  return (await import('../../../stored/links/frame-edition.ts')).withImpliedEdition(route, params, current);
 }

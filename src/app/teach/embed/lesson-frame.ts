@@ -6,9 +6,9 @@ import { type LessonRoute, openLesson, unknownStepWarning } from '../../parts/co
 import { type EmbedParams, namesEdition } from './address.ts';
 import { embeddedLesson } from './embedded-lesson.ts';
 import type { EmbeddedState, EmbeddedView } from './embedded-view.ts';
-import { mergedGrades } from './grade.ts';
-import { type LessonRecord, readRecord, withGrade } from './lesson-record.ts';
-import type { FramedSteps } from './other-edition.ts';
+import { mergedGrades } from '../../../stored/grades/grade.ts';
+import { type LessonRecord, readRecord, withGrade } from '../../../stored/grades/lesson-record.ts';
+import type { FramedSteps } from '../../../stored/grades/other-edition.ts';
 import { stepRange } from './step-range.ts';
 
 interface FrameContent {
@@ -99,7 +99,7 @@ export function lessonFrame(loaded: LoadedLesson, route: LessonRoute, params: Em
         namesEdition(params) && (params.to !== undefined || view().steps.some(({ id }) => id === step));
       if (isMistake || hasAnswers()) return;
       const steps = await (
-        await import('./other-edition.ts')
+        await import('../../../stored/grades/other-edition.ts')
       ).stepsWithStop(loaded.lesson, params, step, stop);
       const content = steps && (await contentOf(steps, params));
       if (content && !hasAnswers()) shown.setState(content, true);
@@ -107,7 +107,10 @@ export function lessonFrame(loaded: LoadedLesson, route: LessonRoute, params: Em
     async migrate(data) {
       const record = readRecord(data);
       const steps =
-        record && (await (await import('./other-edition.ts')).stepsOfRecord(record, loaded.lesson));
+        record &&
+        (await (
+          await import('../../../stored/grades/other-edition.ts')
+        ).stepsOfRecord(record, loaded.lesson));
       const content = steps ? await contentOf(steps, params) : first;
       const migrated = content.view.read(data) ?? (await content.view.migrate(data));
       if (migrated) contents.set(migrated, content);

@@ -1,6 +1,6 @@
 /** Loads the folder and the lecture that `parley class` is given. */
 import { statSync } from 'node:fs';
-import { outlineOf } from '../../../course/compat/step-outline.ts';
+import { outlineOf } from '../../../stored/editions/step-outline.ts';
 import { type Arguments, InputError, onlyPositional } from '../command.ts';
 import { builtInLessons, type Files, prebuiltSite } from '../package-files.ts';
 import { compileInWorker } from '../project/compile-in-worker.ts';

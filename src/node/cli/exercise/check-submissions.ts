@@ -5,7 +5,7 @@ import { plural } from '../../../engine/words.ts';
 import { exerciseCalled } from '../../../course/exercise/index.ts';
 import { csvText, type Separator, SEPARATORS } from '../../../course/lesson/files/csv.ts';
 import { type Arguments, EXIT, InputError, UsageError } from '../command.ts';
-import { VERSION } from '../../../course/compat/version.ts';
+import { VERSION } from '../../../course/lesson/course/version.ts';
 import { printableJson } from '../printable.ts';
 import { verdictOf } from './verdict.ts';
 import { noSuchExercise } from './exercise-file.ts';

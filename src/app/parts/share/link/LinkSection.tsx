@@ -1,6 +1,6 @@
 /** The Share dialog's link, QR code and embed code. */
 import { type ReactElement, useState } from 'react';
-import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
+import { CURRENT_RELEASE } from '../../../../course/lesson/course/version.ts';
 import { messageOf } from '../../../../engine/words.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { LONGEST_LINK, pack, packLesson } from '../../../../playback/links/short-link.ts';

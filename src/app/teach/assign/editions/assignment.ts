@@ -1,6 +1,6 @@
 /** Gives a student the assignment as it was when they began, whatever has been revised since. */
-import { copiedNames } from '../../../../course/compat/copied-questions.ts';
-import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
+import { copiedNames } from '../../../../stored/grades/copied-questions.ts';
+import { CURRENT_RELEASE } from '../../../../course/lesson/course/version.ts';
 import { createItemLoader } from '../../lectures/content/load-items.ts';
 import { type LoadedLecture, prepareLecture } from '../../lectures/content/load-lecture.ts';
 import { resultsOf } from '../../lectures/play/results.ts';
@@ -13,15 +13,15 @@ import {
   withKeys,
   type WorkEntry,
 } from '../scoring.ts';
-import { bundledExports } from './bundled.ts';
-import { stepKeys, withRecordedSteps } from './recorded-steps.ts';
+import { bundledExports } from '../../../../stored/grades/bundled.ts';
+import { stepKeys, withRecordedSteps } from '../../../../stored/grades/recorded-steps.ts';
 import {
   likeliestExport,
   type LoadedExport,
   selectionExports,
   successorQuestion,
   type WorkEvidence,
-} from './unrecorded-work.ts';
+} from '../../../../stored/grades/unrecorded-work.ts';
 
 export interface Assignment extends LoadedLecture {
   readonly exercises: readonly Exercise[];

@@ -12,8 +12,8 @@ import {
   withEmptyBrowser,
 } from '../../../../../tools/testing/own-lectures.ts';
 import { SAMPLE_LESSON } from '../../../../../tools/testing/sample-lesson.ts';
-import { originalQuestion } from '../../../../course/compat/copied-questions.ts';
-import { releasedCourse } from '../../../parts/course/editions.ts';
+import { originalQuestion } from '../../../../stored/grades/copied-questions.ts';
+import { releasedCourse } from '../../../../stored/editions/editions.ts';
 import { withItemChanged, withItemMoved } from '../../../../course/lecture/edits.ts';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { saveLesson } from '../../../parts/own-lessons/own-lessons.ts';

@@ -1,8 +1,8 @@
 /** Expresses a lesson or a problem set as a lecture, so that one player serves every assignment. */
 import { course } from 'virtual:course';
 import { lessons } from 'virtual:lessons';
-import { releasesWithLectures } from '../../../../course/compat/released-steps.ts';
-import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
+import { releasesWithLectures } from '../../../../stored/editions/released-steps.ts';
+import { CURRENT_RELEASE } from '../../../../course/lesson/course/version.ts';
 import { editionId, editionIn, plainId } from '../../../../course/lesson/ids/id.ts';
 import { derivedId, emptyLecture, type Lecture, newItem } from '../../../../course/lecture/lecture.ts';
 import { titleIn } from '../../../../course/lesson/files/title.ts';
@@ -14,10 +14,10 @@ import { ownLesson, ownLessons } from '../../../parts/own-lessons/own-lessons.ts
 import { libraryOf } from '../../lectures/content/lesson-library.ts';
 import { findLecture, readyMadeLectures } from '../../lectures/storage/find-lecture.ts';
 import { savedLectures } from '../../lectures/storage/saved-lectures.ts';
-import { editionNamedIn, editionsOf } from '../../../parts/course/editions.ts';
+import { editionNamedIn, editionsOf } from '../../../../stored/editions/editions.ts';
 import { lessonCalled } from '../../../parts/course/load-lesson.ts';
 import { readPlace } from '../../../learn/practice/address.ts';
-import { lessonAssignmentId, lessonItems } from '../editions/bundled.ts';
+import { lessonAssignmentId, lessonItems } from '../../../../stored/grades/bundled.ts';
 import { mainSteps } from '../../../../course/lesson/lesson.ts';
 
 /** The id of the edition that `id` names, or else of the newest. Assignments began with the lectures. */

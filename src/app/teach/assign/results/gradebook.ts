@@ -1,5 +1,5 @@
 /** Turns submissions into one table per assignment, with one row per student. */
-import { currentQuestion } from '../../../../course/compat/redirects.ts';
+import { currentQuestion } from '../../../../stored/ids/redirects.ts';
 import { digest } from '../../../../course/lesson/ids/digest.ts';
 import { comparable, studentKey } from '../identity.ts';
 import { type ScoredExercise, type ScoreTotals, totalsOf, updateNote } from '../scoring.ts';

@@ -1,7 +1,7 @@
 /** Starts a student's session on the edition in which their work was begun. */
 import type { LoadedLecture } from '../../lectures/content/load-lecture.ts';
 import { assignmentFor } from '../editions/assignment.ts';
-import { isSuccessorWork, successorAssignments } from '../editions/unrecorded-work.ts';
+import { isSuccessorWork, successorAssignments } from '../../../../stored/grades/unrecorded-work.ts';
 import type { StudentIdentity } from '../identity.ts';
 import type { Submission } from '../results/read-submissions.ts';
 import { askedIn } from '../results/versions.ts';

@@ -1,7 +1,7 @@
 /** One student's visit: resumes the lecture, records first attempts, and saves them. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { hasSameVerdict, pickedIn } from '../../../../course/compat/saved-answers.ts';
-import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
+import { hasSameVerdict, pickedIn } from '../../../../stored/progress/saved-answers.ts';
+import { CURRENT_RELEASE } from '../../../../course/lesson/course/version.ts';
 import { isCorrectAnswer, type Prediction } from '../../../../course/lesson/lesson.ts';
 import { gradedQuestionsOf, optionIds } from '../../../../course/lesson/questions.ts';
 import { pickKey } from '../../../../playback/player/lesson-player.ts';
@@ -9,7 +9,7 @@ import { inSourceLesson } from '../../lectures/content/item-player.ts';
 import type { LoadedItem } from '../../lectures/content/load-items.ts';
 import { createLecturePlayer, type LecturePlayer } from '../../lectures/play/lecture-player.ts';
 import type { Assignment } from '../editions/assignment.ts';
-import { stepKeys } from '../editions/recorded-steps.ts';
+import { stepKeys } from '../../../../stored/grades/recorded-steps.ts';
 import { type Exercise, itemKey, mergedWork, type StudentWork, type WorkEntry } from '../scoring.ts';
 import { createSaver } from './saver.ts';
 import type { WorkStorage } from './storage.ts';

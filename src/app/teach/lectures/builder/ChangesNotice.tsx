@@ -1,8 +1,8 @@
 /** Offers to update the items that play an earlier edition, and asks which release a lecture is from if that is unknown. */
 import { type ReactElement, useCallback } from 'react';
-import { UNRECORDED } from '../../../../course/compat/released-steps.ts';
+import { UNRECORDED } from '../../../../stored/editions/released-steps.ts';
 import { plural } from '../../../../engine/words.ts';
-import { withAccepted } from '../../../../course/lecture/changes.ts';
+import { withAccepted } from '../../../../stored/lectures/changes.ts';
 import type { Lecture } from '../../../../course/lecture/lecture.ts';
 import { withRelease } from '../../../../course/lecture/releases.ts';
 import { Button } from '../../../../views/ui/Button.tsx';

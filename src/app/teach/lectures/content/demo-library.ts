@@ -14,7 +14,7 @@ export const loadDemos = (): Promise<readonly Demo[]> =>
 /** Today's demonstration, or the one whose lesson is this earlier `edition`. Rejects with a message for the author. */
 export async function findDemo(id: string, edition?: Lesson): Promise<Demo> {
   if (edition) {
-    const { releasedCourse } = await import('../../../parts/course/editions.ts');
+    const { releasedCourse } = await import('../../../../stored/editions/editions.ts');
     const released = await releasedCourse(editionIn(edition.id)!);
     // Corrections do not reach the summary.
     return { ...released.demos.find((demo) => demo.id === id)!, summary: '', lesson: edition };

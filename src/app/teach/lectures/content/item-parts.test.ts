@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { fakeTime } from '../../../../../tools/testing/fake-time.ts';
 import { stubLocalStorage } from '../../../../../tools/testing/local-storage.ts';
-import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
+import { CURRENT_RELEASE } from '../../../../course/lesson/course/version.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
 import { writeLecture } from '../../../../course/lecture/write.ts';
 import { plain, plainProse } from '../../../../course/lesson/lesson.ts';

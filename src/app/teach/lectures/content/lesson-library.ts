@@ -4,9 +4,9 @@ import {
   releasedOutline,
   releasesWithLectures,
   UNRECORDED,
-} from '../../../../course/compat/released-steps.ts';
-import { demoOutline, type LessonOutline, outlineOf } from '../../../../course/compat/step-outline.ts';
-import { type StepChange, updatesIn } from '../../../../course/lecture/changes.ts';
+} from '../../../../stored/editions/released-steps.ts';
+import { demoOutline, type LessonOutline, outlineOf } from '../../../../stored/editions/step-outline.ts';
+import { type StepChange, updatesIn } from '../../../../stored/lectures/changes.ts';
 import type { Lecture, LectureItem } from '../../../../course/lecture/lecture.ts';
 import { withInferredReleases } from '../../../../course/lecture/releases.ts';
 import { findStep, type LessonLibrary } from '../../../../course/lecture/targets.ts';

@@ -1,5 +1,5 @@
 /** Finds the lesson or demonstration that an item is taken from, and the item's stops in it. */
-import { withErrata } from '../../../../course/compat/errata.ts';
+import { withErrata } from '../../../../stored/editions/errata.ts';
 import type { Lecture, LectureItem } from '../../../../course/lecture/lecture.ts';
 import { type FoundRange, rangeOf } from '../../../../course/lecture/passage.ts';
 import { type PassageStop, passageStopsOf } from '../../../../course/lesson/passage-stops.ts';
@@ -24,7 +24,7 @@ type Source = Pick<LoadedPassage, 'lesson' | 'demo'> & { readonly index?: number
 async function editedLesson(origin: string, markdown: string): Promise<Lesson> {
   const [lesson, release] = [await checkedLesson(origin, markdown), editionIn(origin)];
   if (release === undefined) return lesson;
-  const { releasedCourse } = await import('../../../parts/course/editions.ts');
+  const { releasedCourse } = await import('../../../../stored/editions/editions.ts');
   return withErrata(lesson, (await releasedCourse(release)).errata);
 }
 

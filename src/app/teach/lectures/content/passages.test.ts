@@ -2,7 +2,7 @@ import { demos } from 'virtual:demos';
 import { describe, expect, it } from 'vitest';
 import { fakeTime } from '../../../../../tools/testing/fake-time.ts';
 import { stubLocalStorage } from '../../../../../tools/testing/local-storage.ts';
-import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
+import { CURRENT_RELEASE } from '../../../../course/lesson/course/version.ts';
 import { emptyLecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
 import { mergeLectures } from '../../../../course/lecture/merge.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';

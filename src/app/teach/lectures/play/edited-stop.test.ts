@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { CURRENT_RELEASE } from '../../../../course/compat/version.ts';
+import { CURRENT_RELEASE } from '../../../../course/lesson/course/version.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
 import { prepareLecture } from '../content/load-lecture.ts';
 import { stopEditorOf } from './edited-stop.ts';

@@ -1,5 +1,5 @@
 /** A student's results in a lecture, read from the answers that lessons and practice problems save. */
-import { copiedNames } from '../../../../course/compat/copied-questions.ts';
+import { copiedNames } from '../../../../stored/grades/copied-questions.ts';
 import { plain } from '../../../../course/lesson/lesson.ts';
 import { gradedQuestionsOf } from '../../../../course/lesson/questions.ts';
 import { allAnswers, answersIn } from '../../../parts/course/answers.ts';

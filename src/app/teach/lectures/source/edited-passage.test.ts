@@ -7,7 +7,7 @@ import {
   withEmptyBrowser,
 } from '../../../../../tools/testing/own-lectures.ts';
 import { SAMPLE_LESSON } from '../../../../../tools/testing/sample-lesson.ts';
-import { releasedOutlines, releasesWithLectures } from '../../../../course/compat/released-steps.ts';
+import { releasedOutlines, releasesWithLectures } from '../../../../stored/editions/released-steps.ts';
 import { withItemChanged } from '../../../../course/lecture/edits.ts';
 import { plain, plainProse } from '../../../../course/lesson/lesson.ts';
 import { fingerprint } from '../../../../engine/fingerprint.ts';

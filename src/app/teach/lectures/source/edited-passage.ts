@@ -1,6 +1,6 @@
 /** A passage in the lesson editor. Every change is an edit of its lecture's draft, and opening it changes nothing. */
 import { createStore } from 'zustand/vanilla';
-import { currentPlace } from '../../../../course/compat/released-steps.ts';
+import { currentPlace } from '../../../../stored/editions/released-steps.ts';
 import { withItemChanged, withItemsAt } from '../../../../course/lecture/edits.ts';
 import { isFromLesson, type Lecture, type LectureItem } from '../../../../course/lecture/lecture.ts';
 import { rangeOf, type StopRange } from '../../../../course/lecture/passage.ts';

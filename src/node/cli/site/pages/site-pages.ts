@@ -1,6 +1,6 @@
 /** Adds the static pages to a built site. */
-import { movedLessons } from '../../../../course/compat/moved-lessons.ts';
-import { redirects } from '../../../../course/compat/redirects.ts';
+import { movedLessons } from '../../../../stored/ids/moved-lessons.ts';
+import { redirects } from '../../../../stored/ids/redirects.ts';
 import { lessonPath, rootOf } from '../../../../playback/links/static-page.ts';
 import type { Files } from '../../package-files.ts';
 import { revisionOf, SERVICE_WORKER, withPrecached } from '../precache.ts';

@@ -1,0 +1,7 @@
+/** The version of this build, which only package.json states. */
+import manifest from '../../../../package.json' with { type: 'json' };
+
+export const VERSION: string = manifest.version;
+
+/** The release that lectures record. Lessons keep their meaning within a minor version. */
+export const CURRENT_RELEASE = `${VERSION.split('.', 2).join('.')}.0`;
