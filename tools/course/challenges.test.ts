@@ -1,7 +1,7 @@
 /** Plays the course's challenges at random, and tests their sentences against claims that are written apart from them. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { addressOf, type LessonRoute, openLesson } from '../../src/app/parts/course/open-lesson.ts';
+import { addressOf, type LessonRoute, openLesson } from '../../src/stored/links/open-lesson.ts';
 import { playMove } from '../../src/app/parts/workbench/task-input.ts';
 import { moveInWords } from '../../src/app/parts/stop/task/move-words.ts';
 import { plainSentences, taskWords } from '../../src/app/parts/stop/task/task-words.ts';

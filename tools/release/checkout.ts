@@ -5,7 +5,7 @@ import { resolve } from '../../src/node/files/paths.ts';
 import type { embeddedLesson } from '../../src/app/teach/embed/embedded-lesson.ts';
 import type { openingPlayer, openRun } from '../../src/playback/lab/open-run.ts';
 import type { writeRecordedRun } from '../../src/playback/lab/recorded-run.ts';
-import type { addressOf } from '../../src/app/parts/course/open-lesson.ts';
+import type { addressOf } from '../../src/stored/links/open-lesson.ts';
 import type { writeBranches } from '../../src/app/parts/share/link/branches.ts';
 import type { pack, packLesson } from '../../src/playback/links/short-link.ts';
 import type { readRoute, writeRoute } from '../../src/playback/links/route.ts';
@@ -13,7 +13,7 @@ import type { advance } from '../../src/simulator/drivers/run.ts';
 import type { Protocol } from '../../src/engine/protocol.ts';
 import type { parseLecture } from '../../src/course/lecture/parse.ts';
 import type { writeLecture } from '../../src/course/lecture/write.ts';
-import type { continuationOf } from '../../src/course/lesson/playback/continuation.ts';
+import type { continuationOf } from '../../src/stored/editions/continuation.ts';
 import type { Lesson } from '../../src/course/lesson/lesson.ts';
 import type { parseLesson } from '../../src/course/lesson/parser/parse.ts';
 import type { createLessonPlayer, LessonPlayer, StepRange } from '../../src/playback/player/lesson-player.ts';
@@ -124,13 +124,13 @@ const MODULES = [
   'app/teach/embed/embedded-lesson',
   'playback/lab/open-run',
   'playback/lab/recorded-run',
-  'app/parts/course/open-lesson',
+  'stored/links/open-lesson',
   'app/parts/share/link/branches',
   'playback/links/short-link',
   'playback/links/route',
   'stored/links/revision',
   'simulator/drivers/run',
-  'course/lesson/playback/continuation',
+  'stored/editions/continuation',
   'course/lesson/parser/parse',
   'playback/player/lesson-player',
   'playback/player/player',

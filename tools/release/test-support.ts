@@ -1,6 +1,6 @@
 /** Shared by the compatibility tests: the fixtures, today's course, and opening a link without a browser. */
 import { translateRoute } from '../../src/stored/links/older-link.ts';
-import { openLesson } from '../../src/app/parts/course/open-lesson.ts';
+import { openLesson } from '../../src/stored/links/open-lesson.ts';
 import { adoptBranches } from '../../src/app/parts/share/link/branches.ts';
 import { unpack } from '../../src/playback/links/short-link.ts';
 import { readRoute, type Route } from '../../src/playback/links/route.ts';

@@ -16,7 +16,7 @@ export const INTEGRATION_TESTS: readonly string[] = [
   'src/app/{learn/{search/{query,relatives,sample-queries},task/task},parts/course/course-index}',
   'src/app/teach/{assign/student/{first-attempts,scorm,session},class/{screen,attacks/attacks},lectures/*/lecture-{handout,player}}',
   'src/app/{create/editor/demo-markdown,teach/lectures/content/item-parts}',
-  'src/app/teach/{assign/editions/edited-lectures,class/edited-in-class,lectures/{source/edited-passage,backup/backup-file}}',
+  'src/app/teach/{assign/student/edited-lectures,class/edited-in-class,lectures/{source/edited-passage,backup/backup-file}}',
   'src/course/{lecture/{file,students/students-lesson},lesson/{checks/check-claims,read},recording/reading/reader}',
   'src/playback/{lab/workload,links/short-link,player/{all-scenarios,live-stops,random-walk}}',
   'src/views/{figures/space-time/sequence/{examples,display},panels/pseudocode/trace}',

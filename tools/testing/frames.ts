@@ -1,7 +1,7 @@
 /** Opens a frame's address as the page does, and works through a lesson as a student does. */
 import { vi } from 'vitest';
 import { loadLesson } from '../../src/app/parts/course/load-lesson.ts';
-import type { LessonRoute } from '../../src/app/parts/course/open-lesson.ts';
+import type { LessonRoute } from '../../src/stored/links/open-lesson.ts';
 import { readEmbedParams } from '../../src/app/teach/embed/address.ts';
 import type { EmbeddedProgress } from '../../src/app/teach/embed/embedded-view.ts';
 import { withFrameEdition } from '../../src/app/teach/embed/frame-edition.ts';

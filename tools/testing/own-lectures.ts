@@ -1,8 +1,8 @@
 /** What a lecturer and a student do with a lecture that is stored in the browser. */
 import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { deleteLesson, newId, ownLessons } from '../../src/app/parts/own-lessons/own-lessons.ts';
-import { assignmentFor } from '../../src/app/teach/assign/editions/assignment.ts';
-import { scored, type ScoredExercise } from '../../src/app/teach/assign/scoring.ts';
+import { assignmentFor } from '../../src/app/teach/assign/student/assignment.ts';
+import { scored, type ScoredExercise } from '../../src/stored/grades/scoring.ts';
 import { startSession } from '../../src/app/teach/assign/student/session.ts';
 import { browserStorage, type WorkStorage } from '../../src/app/teach/assign/student/storage.ts';
 import { openDraft } from '../../src/app/teach/lectures/builder/draft.ts';

@@ -1,5 +1,5 @@
 /** Checks a lecture file: its syntax, its slides and everything that it refers to. */
-import { openLabMoment } from '../../playback/links/lab-moment.ts';
+import { openLabMoment } from '../../stored/links/lab-moment.ts';
 import { releasedOutline, UNRECORDED } from '../../stored/editions/released-steps.ts';
 import { type LessonOutline, outlineOf } from '../../stored/editions/step-outline.ts';
 import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';

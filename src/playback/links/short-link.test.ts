@@ -9,7 +9,7 @@ import { stopOutlinesOf } from '../../course/lesson/stops.ts';
 import { openScenario } from '../player/scenario.ts';
 import { allProtocols, protocolCalled } from '../../protocols/index.ts';
 import { userActionsOf, writeUserActions } from '../../simulator/timeline/user-actions.ts';
-import { addressOf } from '../../app/parts/course/open-lesson.ts';
+import { addressOf } from '../../stored/links/open-lesson.ts';
 import { writeRoute } from './route.ts';
 import { LONGEST_UNPACKED, pack, packLesson, unpack } from './short-link.ts';
 

@@ -1,7 +1,7 @@
 /** By hand there is no clock to see, so it must not decide what a cut does to a waiting message. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { fakeTime } from '../../../tools/testing/fake-time.ts';
-import { addressOf, type LessonRoute, openLesson } from '../../app/parts/course/open-lesson.ts';
+import { addressOf, type LessonRoute, openLesson } from '../../stored/links/open-lesson.ts';
 import { readLesson } from '../../course/lesson/read.ts';
 import { type Action, linksBetween } from '../../engine/action.ts';
 import { raft } from '../../protocols/raft/raft.ts';

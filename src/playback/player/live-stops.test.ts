@@ -1,7 +1,7 @@
 /** The reader's moves, and the runs of a figure, in a lesson player. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
-import { addressOf, type LessonRoute, openLesson } from '../../app/parts/course/open-lesson.ts';
+import { addressOf, type LessonRoute, openLesson } from '../../stored/links/open-lesson.ts';
 import { liveStopView } from '../../app/parts/stop/live-stop-view.ts';
 import { narratedMoves } from '../../app/parts/stop/narrated-moves.ts';
 import { askWhy, closeAnswer } from '../../app/parts/workbench/shown-explanation.ts';

@@ -4,7 +4,7 @@ import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
 import { fakeTime } from '../../../tools/testing/fake-time.ts';
 import { onScreen, playFor } from '../../../tools/testing/players.ts';
 import { diceOf } from '../../../tools/testing/random-faults.ts';
-import { addressOf, type LessonRoute, openLesson } from '../../app/parts/course/open-lesson.ts';
+import { addressOf, type LessonRoute, openLesson } from '../../stored/links/open-lesson.ts';
 import { messageActionsOf } from '../../app/parts/workbench/network-actions.ts';
 import { nodeActionsOf } from '../../app/parts/workbench/node-actions.ts';
 import { askWhy } from '../../app/parts/workbench/shown-explanation.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { fakeTime } from '../../../tools/testing/fake-time.ts';
-import { addressOf, type LessonRoute, openLesson } from '../../app/parts/course/open-lesson.ts';
+import { addressOf, type LessonRoute, openLesson } from '../../stored/links/open-lesson.ts';
 import { liveStopView } from '../../app/parts/stop/live-stop-view.ts';
 import { nextTaskLabel } from '../../app/parts/stop/task/next-label.ts';
 import { plainSentences, taskWords } from '../../app/parts/stop/task/task-words.ts';

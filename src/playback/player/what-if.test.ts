@@ -4,7 +4,7 @@ import { lessonsOnFile } from '../../../tools/course/lessons-on-file.ts';
 import { type FakeTime, fakeTime } from '../../../tools/testing/fake-time.ts';
 import { onScreen, playFor } from '../../../tools/testing/players.ts';
 import { sampleLesson, samplePlayer, STOPS } from '../../../tools/testing/sample-lesson.ts';
-import { addressOf, type LessonRoute, openLesson } from '../../app/parts/course/open-lesson.ts';
+import { addressOf, type LessonRoute, openLesson } from '../../stored/links/open-lesson.ts';
 import { allProtocols } from '../../protocols/index.ts';
 import { readRoute } from '../links/route.ts';
 import type { LessonPlayer } from './lesson-player.ts';

@@ -10,7 +10,7 @@ import { decompressJson } from '../../course/encoding/deflate.ts';
 import type { Puzzle } from '../../course/lesson/course/puzzle.ts';
 import { editionIn, plainId } from '../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../course/lesson/lesson.ts';
-import { continuationOf } from '../../course/lesson/playback/continuation.ts';
+import { continuationOf } from './continuation.ts';
 import { namesMoment, type RouteOf } from '../../playback/links/route.ts';
 import { protocolCalled } from '../../protocols/index.ts';
 

@@ -11,7 +11,7 @@ import type { EmbedParams } from '../../app/teach/embed/address.ts';
 import { editionsInOrder, hasStop } from '../links/frame-edition.ts';
 import { type LessonRecord, versionOf } from './lesson-record.ts';
 import { withReleasedIds } from './positional-record.ts';
-import { stepRange } from '../../app/teach/embed/step-range.ts';
+import { stepRange } from '../links/step-range.ts';
 
 export interface FramedSteps {
   readonly lesson: Lesson;

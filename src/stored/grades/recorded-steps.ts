@@ -14,7 +14,7 @@ import {
   newItem,
 } from '../../course/lecture/lecture.ts';
 import { digest } from '../../course/lesson/ids/digest.ts';
-import { STEP_KEY_LENGTH } from '../../app/teach/assign/scoring.ts';
+import { STEP_KEY_LENGTH } from './scoring.ts';
 
 const keyOf = ({ target, release = '' }: LectureItem): string =>
   digest(`${target} ${release}`, STEP_KEY_LENGTH);

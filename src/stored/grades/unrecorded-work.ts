@@ -5,14 +5,7 @@
 import { compareReleases, releasesWithLectures } from '../editions/released-steps.ts';
 import recorded from './successors.json' with { type: 'json' };
 import { derivedId, isFromLesson, type Lecture, type LectureItem } from '../../course/lecture/lecture.ts';
-import {
-  type Exercise,
-  exerciseKey,
-  itemKey,
-  scored,
-  type StudentWork,
-  totalsOf,
-} from '../../app/teach/assign/scoring.ts';
+import { type Exercise, exerciseKey, itemKey, scored, type StudentWork, totalsOf } from './scoring.ts';
 import { assignedLesson, type EarlierExport, lessonAssignmentId } from './bundled.ts';
 import { predecessorsOf, replacedBy, withSteps } from './recorded-steps.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
 import { readRoute } from '../../playback/links/route.ts';
-import type { LessonRoute } from '../../app/parts/course/open-lesson.ts';
+import type { LessonRoute } from './open-lesson.ts';
 import { frameFor } from '../../app/parts/share/link/LinkSection.tsx';
 import { readEmbedParams } from '../../app/teach/embed/address.ts';
 import { withImpliedEdition } from './frame-edition.ts';

@@ -5,7 +5,7 @@ import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
 import { editionId, plainId } from '../../course/lesson/ids/id.ts';
 import { type Lesson, stepCalled } from '../../course/lesson/lesson.ts';
 import { editionOfLink, editionsOf } from '../editions/editions.ts';
-import type { LessonRoute } from '../../app/parts/course/open-lesson.ts';
+import type { LessonRoute } from './open-lesson.ts';
 import type { EmbedParams } from '../../app/teach/embed/address.ts';
 
 /** The last manual that had no way to name an edition, and the last whose examples named none. */

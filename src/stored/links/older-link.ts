@@ -4,7 +4,7 @@ import { resolveLink } from './resolve-link.ts';
 import { editionIn } from '../../course/lesson/ids/id.ts';
 import type { Lesson } from '../../course/lesson/lesson.ts';
 import { editionOfLink, editionsOfLink, loadEdition } from '../editions/editions.ts';
-import { type LessonRoute, openLesson } from '../../app/parts/course/open-lesson.ts';
+import { type LessonRoute, openLesson } from './open-lesson.ts';
 
 /** The moments of the script that a link's branches start from. Those in `also` count from the branch on screen. */
 function forksOf({ from, run, also = '' }: LessonRoute): readonly number[] {

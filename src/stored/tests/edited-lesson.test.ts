@@ -5,7 +5,7 @@ import { openLink, own, parsed, play, sourceOf } from '../../../tools/release/te
 import { embeddedLesson } from '../../app/teach/embed/embedded-lesson.ts';
 import type { LessonRecord } from '../grades/lesson-record.ts';
 import { answersIn, keepAnswers } from '../../app/parts/course/answers.ts';
-import { addressOf } from '../../app/parts/course/open-lesson.ts';
+import { addressOf } from '../links/open-lesson.ts';
 import { resetProgress } from '../../app/root/home/progress-file.ts';
 import { allProgress, noteProgress } from '../../app/parts/course/progress.ts';
 import { addIds, missingIds } from '../../course/lesson/ids/add-ids.ts';

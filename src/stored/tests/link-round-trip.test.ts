@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { observe } from '../../../tools/release/observe.ts';
 import { course, openLink, play, protocols, routeOf } from '../../../tools/release/test-support.ts';
 import { openingPlayer, openRun } from '../../playback/lab/open-run.ts';
-import { addressOf } from '../../app/parts/course/open-lesson.ts';
+import { addressOf } from '../links/open-lesson.ts';
 import { pack, packLesson, unpack } from '../../playback/links/short-link.ts';
 import { writeRoute } from '../../playback/links/route.ts';
 import { atOnce } from '../../simulator/drivers/replay.ts';

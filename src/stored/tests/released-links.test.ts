@@ -16,7 +16,7 @@ import {
 import type { WhyFixture } from '../../../tools/release/why-links.ts';
 import { answerTo } from '../../playback/explanation/answers/questions.ts';
 import { openingPlayer } from '../../playback/lab/open-run.ts';
-import { addressOf, type LessonRoute } from '../../app/parts/course/open-lesson.ts';
+import { addressOf, type LessonRoute } from '../links/open-lesson.ts';
 import { namesMoment } from '../../playback/links/route.ts';
 import { atOnce } from '../../simulator/drivers/replay.ts';
 import { editionIn, plainId } from '../../course/lesson/ids/id.ts';

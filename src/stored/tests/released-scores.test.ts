@@ -7,7 +7,7 @@ import { course } from '../../../tools/release/test-support.ts';
 import { answerAll } from '../../../tools/testing/frames.ts';
 import { stubLocalStorage } from '../../../tools/testing/local-storage.ts';
 import { reviseCourse } from '../../../tools/testing/revised-course.ts';
-import { assignmentFor } from '../../app/teach/assign/editions/assignment.ts';
+import { assignmentFor } from '../../app/teach/assign/student/assignment.ts';
 import { lessonAssignmentId } from '../grades/bundled.ts';
 import { lectureOf } from '../../app/teach/assign/export/sources.ts';
 import { csvRows, gradebooksOf } from '../../app/teach/assign/results/gradebook.ts';
@@ -18,12 +18,12 @@ import {
   type ScoredExercise,
   type StudentWork,
   totalsOf,
-} from '../../app/teach/assign/scoring.ts';
+} from '../grades/scoring.ts';
 import { resumeFromFile, resumeInBrowser, resumeInLms } from '../../app/teach/assign/student/resume.ts';
 import { lmsStorage } from '../../app/teach/assign/student/scorm.ts';
 import type { AssignmentSession } from '../../app/teach/assign/student/session.ts';
 import { browserStorage } from '../../app/teach/assign/student/storage.ts';
-import { readWork, writeWork } from '../../app/teach/assign/student/suspend-data.ts';
+import { readWork, writeWork } from '../grades/suspend-data.ts';
 import { changesInLecture } from '../../app/teach/lectures/content/lesson-library.ts';
 import { type LoadedLecture, prepareLecture } from '../../app/teach/lectures/content/load-lecture.ts';
 import { findLecture, isReadyMade } from '../../app/teach/lectures/storage/find-lecture.ts';

@@ -15,11 +15,11 @@ import {
 } from '../../../tools/release/teaching-fixtures.ts';
 import type { TeachingFixture } from '../../../tools/release/teaching-storage.ts';
 import { fixture, protocols, releasesWith } from '../../../tools/release/test-support.ts';
-import { readResults } from '../../app/teach/assign/results/results-file.ts';
-import { scored, totalsOf } from '../../app/teach/assign/scoring.ts';
-import { assignmentFor } from '../../app/teach/assign/editions/assignment.ts';
+import { readResults } from '../grades/results-file.ts';
+import { scored, totalsOf } from '../grades/scoring.ts';
+import { assignmentFor } from '../../app/teach/assign/student/assignment.ts';
 import { browserStorage } from '../../app/teach/assign/student/storage.ts';
-import { readWork } from '../../app/teach/assign/student/suspend-data.ts';
+import { readWork } from '../grades/suspend-data.ts';
 import { prepareLecture } from '../../app/teach/lectures/content/load-lecture.ts';
 import { parseLecture } from '../../course/lecture/parse.ts';
 import { withInferredReleases } from '../../course/lecture/releases.ts';

@@ -24,7 +24,7 @@ import {
   endOf,
   type LessonRoute,
   openLesson,
-} from '../../parts/course/open-lesson.ts';
+} from '../../../stored/links/open-lesson.ts';
 import { allProgress, noteProgress } from '../../parts/course/progress.ts';
 import { lessonShortcuts } from '../../parts/controls/shortcuts.ts';
 import { usePage } from '../../parts/controls/usePage.ts';

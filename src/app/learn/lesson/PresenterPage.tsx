@@ -6,7 +6,7 @@ import type { Protocol } from '../../../engine/protocol.ts';
 import { type Route, writeRoute } from '../../../playback/links/route.ts';
 import type { SecondRun } from '../../../playback/player/lesson-player.ts';
 import { usePage } from '../../parts/controls/usePage.ts';
-import { openLesson } from '../../parts/course/open-lesson.ts';
+import { openLesson } from '../../../stored/links/open-lesson.ts';
 import { PageDialogs } from '../../parts/dialogs/PageDialogs.tsx';
 import { PresenterView } from '../../parts/presentation/PresenterView.tsx';
 import { keepAddress } from '../../shell/address.ts';

@@ -6,7 +6,7 @@ import { readRoute } from '../../../playback/links/route.ts';
 import { unpack } from '../../../playback/links/short-link.ts';
 import { currentStopView } from '../../../playback/player/stop-view.ts';
 import { loadLesson } from './load-lesson.ts';
-import { addressOf, type LessonRoute, openLesson } from './open-lesson.ts';
+import { addressOf, type LessonRoute, openLesson } from '../../../stored/links/open-lesson.ts';
 
 beforeEach(() => void vi.stubGlobal('document', { documentElement: { dataset: {} } }));
 

@@ -3,7 +3,7 @@ import { type ReactElement, useEffect, useRef, useState } from 'react';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
-import { addressOf } from '../course/open-lesson.ts';
+import { addressOf } from '../../../stored/links/open-lesson.ts';
 import { isOwn } from '../../../course/lesson/ids/id.ts';
 import { writeBranches } from '../share/link/branches.ts';
 import { runTitle, stopTitle } from '../share/picture-title.ts';

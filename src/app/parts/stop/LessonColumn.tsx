@@ -10,7 +10,7 @@ import { EditionNote } from './EditionNote.tsx';
 import { LinkedTerms } from './LinkedTerms.tsx';
 import { ProseView } from './ProseView.tsx';
 import { Question } from './Question.tsx';
-import { endOf } from '../course/open-lesson.ts';
+import { endOf } from '../../../stored/links/open-lesson.ts';
 import { YourMove } from './YourMove.tsx';
 import { useRevealStop } from './reveal-stop.ts';
 import { MarksContext, NO_MARKS } from '../../../views/shared/subject/marks.ts';

@@ -4,7 +4,7 @@ import { Header } from '../../shell/Header.tsx';
 import { useTitle } from '../../parts/workbench/hooks.ts';
 import { ExportForm } from './export/ExportForm.tsx';
 import { ResultsCollector } from './results/ResultsCollector.tsx';
-import { PRACTICE_ONLY } from './scoring.ts';
+import { PRACTICE_ONLY } from '../../../stored/grades/scoring.ts';
 import '../lectures/lectures.css';
 import './assign.css';
 

@@ -18,7 +18,7 @@ import { next, openPage, option } from '../../../../tools/testing/pages.tsx';
 import { parseLecture } from '../../../course/lecture/parse.ts';
 import { prepareLecture } from '../lectures/content/load-lecture.ts';
 import { resultsOf } from '../lectures/play/results.ts';
-import { withKeys } from './scoring.ts';
+import { withKeys } from '../../../stored/grades/scoring.ts';
 import { AssignmentView } from './student/AssignmentView.tsx';
 import type { AssignmentSession } from './student/session.ts';
 import { StartForm } from './student/StartForm.tsx';

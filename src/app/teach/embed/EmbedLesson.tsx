@@ -16,7 +16,7 @@ import { ViolationBanner } from '../../parts/workbench/ViolationBanner.tsx';
 import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
 import { type Shortcut, useShortcuts } from '../../shell/keyboard.ts';
 import type { LoadedLesson } from '../../parts/course/loaded-lesson.ts';
-import { addressOf, type LessonRoute } from '../../parts/course/open-lesson.ts';
+import { addressOf, type LessonRoute } from '../../../stored/links/open-lesson.ts';
 import { isDeck } from './host-connection.ts';
 import { Figure } from '../../parts/workbench/Figure.tsx';
 import { isPair } from '../../parts/workbench/figure-view.ts';

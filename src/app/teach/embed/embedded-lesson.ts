@@ -20,7 +20,7 @@ import {
 } from '../../../playback/player/lesson-state.ts';
 import { isOffScript, isUnderWay } from '../../../playback/player/position.ts';
 import { shownQuestion } from '../../../playback/player/question-guard.ts';
-import { addressOf } from '../../parts/course/open-lesson.ts';
+import { addressOf } from '../../../stored/links/open-lesson.ts';
 import type { AnsweredQuestion, EmbeddedProgress, EmbeddedView } from './embedded-view.ts';
 import { type Grade, mergedGrades, scoreOf } from '../../../stored/grades/grade.ts';
 import { type LessonRecord, readRecord, versionOf, withGrade } from '../../../stored/grades/lesson-record.ts';
@@ -206,7 +206,7 @@ export function embeddedLesson(
       const record = readRecord(data);
       // `read` rejects a record of this very version only if it is damaged.
       if (!record || (record.version === version && record.place === place)) return undefined;
-      return (await import('../../../stored/grades/migrate-record.ts')).migrateRecord(
+      return (await import('../../../stored/grades/restore-grade.ts')).migrateRecord(
         record,
         lessonPlayer,
         whole,

@@ -2,7 +2,7 @@
 import { isCurrent } from '../../../stored/links/revision.ts';
 import { editionIn } from '../../../course/lesson/ids/id.ts';
 import { currentLesson } from '../../parts/course/load-lesson.ts';
-import type { LessonRoute } from '../../parts/course/open-lesson.ts';
+import type { LessonRoute } from '../../../stored/links/open-lesson.ts';
 import type { EmbedParams } from './address.ts';
 import { embedFrame } from './frame.ts';
 

@@ -2,14 +2,14 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { createLessonPlayer, type LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { type LoadedLesson, withRuns } from '../../parts/course/loaded-lesson.ts';
-import { type LessonRoute, openLesson, unknownStepWarning } from '../../parts/course/open-lesson.ts';
+import { type LessonRoute, openLesson, unknownStepWarning } from '../../../stored/links/open-lesson.ts';
 import { type EmbedParams, namesEdition } from './address.ts';
 import { embeddedLesson } from './embedded-lesson.ts';
 import type { EmbeddedState, EmbeddedView } from './embedded-view.ts';
 import { mergedGrades } from '../../../stored/grades/grade.ts';
 import { type LessonRecord, readRecord, withGrade } from '../../../stored/grades/lesson-record.ts';
 import type { FramedSteps } from '../../../stored/grades/other-edition.ts';
-import { stepRange } from './step-range.ts';
+import { stepRange } from '../../../stored/links/step-range.ts';
 
 interface FrameContent {
   readonly lessonPlayer: LessonPlayer;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parley } from '../../../../tools/testing/command-line.ts';
 import { latest } from '../../../simulator/drivers/run.ts';
-import { openLabMoment } from '../../../playback/links/lab-moment.ts';
+import { openLabMoment } from '../../../stored/links/lab-moment.ts';
 import { protocolCalled } from '../../../protocols/index.ts';
 
 /** The bounds end these searches, long before their time limit. */

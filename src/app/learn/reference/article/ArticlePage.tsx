@@ -6,7 +6,7 @@ import { figuresIn, printedSteps } from '../../../../course/lesson/printed.ts';
 import { EditionNote } from '../../../parts/stop/EditionNote.tsx';
 import { LinkedTerms } from '../../../parts/stop/LinkedTerms.tsx';
 import type { LoadedLesson } from '../../../parts/course/loaded-lesson.ts';
-import { unknownStepWarning } from '../../../parts/course/open-lesson.ts';
+import { unknownStepWarning } from '../../../../stored/links/open-lesson.ts';
 import { chosenPath } from '../../../parts/course/learning-path.ts';
 import { onwardFrom } from '../../../parts/course/path-progress.ts';
 import { type RouteOf, writeRoute } from '../../../../playback/links/route.ts';

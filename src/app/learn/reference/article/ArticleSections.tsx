@@ -6,7 +6,7 @@ import { ArticleBlock } from './ArticleBlock.tsx';
 import type { ArticleFigureProps } from './ArticleFigure.tsx';
 import type { PlayedScript } from '../../../parts/stop/still-views.ts';
 import { mainSteps } from '../../../../course/lesson/lesson.ts';
-import { endOf } from '../../../parts/course/open-lesson.ts';
+import { endOf } from '../../../../stored/links/open-lesson.ts';
 import { InlineText } from '../../../parts/stop/ProseView.tsx';
 
 interface ArticleSectionsProps {

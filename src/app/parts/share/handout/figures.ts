@@ -6,7 +6,7 @@ import { createLessonPlayer, type LessonPlayer } from '../../../../playback/play
 import { eventAt, lastShared } from '../../../../simulator/timeline/timeline.ts';
 import { narrate } from '../../../../views/narration/narration.ts';
 import type { LoadedLesson } from '../../course/loaded-lesson.ts';
-import { openLesson } from '../../course/open-lesson.ts';
+import { openLesson } from '../../../../stored/links/open-lesson.ts';
 import { readRoute } from '../../../../playback/links/route.ts';
 import { type Offscreen, openOffscreen } from '../Offscreen.tsx';
 import { pictureOf } from '../image/image.ts';

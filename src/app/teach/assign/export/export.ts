@@ -8,7 +8,7 @@ import { numberedItemAt } from '../../lectures/content/numbering.ts';
 import { resultsOf } from '../../lectures/play/results.ts';
 import { lectureCopy, lecturePage } from '../../lectures/share/export.ts';
 import { save, savedMessage } from '../../../shell/download.ts';
-import { MAX_EXERCISES } from '../scoring.ts';
+import { MAX_EXERCISES } from '../../../../stored/grades/scoring.ts';
 import { scormPackage } from './scorm-package.ts';
 
 /** Says what will be scored. Rejects with a message for the user if students could not complete it. */

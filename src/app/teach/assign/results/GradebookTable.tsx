@@ -5,7 +5,7 @@ import { fileStemFrom } from '../../../../course/lesson/ids/id.ts';
 import { csvFile } from '../../../../course/lesson/files/csv.ts';
 import { CsvExport } from '../../../parts/share/CsvExport.tsx';
 import { save } from '../../../shell/download.ts';
-import { totalsOf } from '../scoring.ts';
+import { totalsOf } from '../../../../stored/grades/scoring.ts';
 import { csvRows, type Gradebook } from './gradebook.ts';
 
 const TIME = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { idOfTitle } from '../../../../course/lecture/lecture.ts';
 import { csvRows, gradebooksOf } from './gradebook.ts';
 import { readSubmissions, type SubmissionBatch } from './read-submissions.ts';
-import { type StudentResults, writeResults } from './results-file.ts';
+import { type StudentResults, writeResults } from '../../../../stored/grades/results-file.ts';
 
 const results = (
   name: string,

@@ -2,10 +2,15 @@
 import { currentQuestion } from '../../../../stored/ids/redirects.ts';
 import { digest } from '../../../../course/lesson/ids/digest.ts';
 import { comparable, studentKey } from '../identity.ts';
-import { type ScoredExercise, type ScoreTotals, totalsOf, updateNote } from '../scoring.ts';
+import {
+  type ScoredExercise,
+  type ScoreTotals,
+  totalsOf,
+  updateNote,
+} from '../../../../stored/grades/scoring.ts';
 import type { Submission } from './read-submissions.ts';
-import type { StudentResults } from './results-file.ts';
-import { askedIn, isSameAssignment, withCopiesRejoined } from './versions.ts';
+import type { StudentResults } from '../../../../stored/grades/results-file.ts';
+import { askedIn, isSameAssignment, withCopiesRejoined } from '../../../../stored/grades/same-assignment.ts';
 
 export interface GradebookRow extends StudentResults, ScoreTotals {
   readonly file: string;

@@ -2,7 +2,7 @@
 import { isSystemEntry, zipEntries } from '../../../../course/lecture/zip.ts';
 import type { LessonFile } from '../../../../course/lesson/files/file.ts';
 import { megabytes } from '../../../../course/lesson/limits.ts';
-import { notResults, readResults, type StudentResults } from './results-file.ts';
+import { notResults, readResults, type StudentResults } from '../../../../stored/grades/results-file.ts';
 
 const MAX_FILE_BYTES = 2_000_000;
 /** These apply to an archive together with the archives inside it. */

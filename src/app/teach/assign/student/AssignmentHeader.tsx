@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { ThemeButton } from '../../../shell/Header.tsx';
 import { PropertyStatus } from '../../../parts/workbench/lazy-figure-parts.ts';
-import { scored, totalsOf } from '../scoring.ts';
+import { scored, totalsOf } from '../../../../stored/grades/scoring.ts';
 import type { AssignmentSession } from './session.ts';
 
 interface AssignmentHeaderProps {

@@ -7,10 +7,16 @@ import { Button } from '../../../../views/ui/Button.tsx';
 import { titleOf } from '../../lectures/content/load-items.ts';
 import { numberedItems } from '../../lectures/content/numbering.ts';
 import { save, savedMessage } from '../../../shell/download.ts';
-import { writeResults } from '../results/results-file.ts';
-import { PRACTICE_ONLY, scored, type ScoredExercise, totalsOf, updateNote } from '../scoring.ts';
+import { writeResults } from '../../../../stored/grades/results-file.ts';
+import {
+  PRACTICE_ONLY,
+  scored,
+  type ScoredExercise,
+  totalsOf,
+  updateNote,
+} from '../../../../stored/grades/scoring.ts';
 import type { AssignmentSession } from './session.ts';
-import { writeWork } from './suspend-data.ts';
+import { writeWork } from '../../../../stored/grades/suspend-data.ts';
 
 export function ResultsSummary({
   session,

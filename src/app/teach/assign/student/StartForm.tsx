@@ -5,8 +5,8 @@ import { Button } from '../../../../views/ui/Button.tsx';
 import { Notice } from '../../../../views/ui/Notice.tsx';
 import { FileButton } from '../../lectures/FileButton.tsx';
 import { readSubmissions } from '../results/read-submissions.ts';
-import type { Assignment } from '../editions/assignment.ts';
-import { NO_WORK, PRACTICE_ONLY } from '../scoring.ts';
+import type { Assignment } from './assignment.ts';
+import { NO_WORK, PRACTICE_ONLY } from '../../../../stored/grades/scoring.ts';
 import { resumeFromFile, resumeInBrowser, workInBrowser } from './resume.ts';
 import type { AssignmentSession } from './session.ts';
 

@@ -3,8 +3,8 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { stubLocalStorage } from '../../../../../tools/testing/local-storage.ts';
 import { loadSampleLecture } from '../../../../../tools/testing/sample-lecture.ts';
 import { answerAt, optionCalled } from '../../../../../tools/testing/sample-lesson.ts';
-import { NO_WORK, scored } from '../scoring.ts';
-import { type Assignment, assignmentFor } from '../editions/assignment.ts';
+import { NO_WORK, scored } from '../../../../stored/grades/scoring.ts';
+import { type Assignment, assignmentFor } from './assignment.ts';
 import { startSession } from './session.ts';
 
 let assignment: Assignment;

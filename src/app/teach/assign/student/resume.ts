@@ -1,14 +1,14 @@
 /** Starts a student's session on the edition in which their work was begun. */
 import type { LoadedLecture } from '../../lectures/content/load-lecture.ts';
-import { assignmentFor } from '../editions/assignment.ts';
+import { assignmentFor } from './assignment.ts';
 import { isSuccessorWork, successorAssignments } from '../../../../stored/grades/unrecorded-work.ts';
 import type { StudentIdentity } from '../identity.ts';
 import type { Submission } from '../results/read-submissions.ts';
-import { askedIn } from '../results/versions.ts';
-import { mergedWork, type StudentWork } from '../scoring.ts';
+import { askedIn } from '../../../../stored/grades/same-assignment.ts';
+import { mergedWork, type StudentWork } from '../../../../stored/grades/scoring.ts';
 import { type AssignmentSession, startSession } from './session.ts';
 import { browserStorage, type WorkStorage } from './storage.ts';
-import { readWork } from './suspend-data.ts';
+import { readWork } from '../../../../stored/grades/suspend-data.ts';
 
 export const resumeInLms = async (
   exported: LoadedLecture,

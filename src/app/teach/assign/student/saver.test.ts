@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { changedElements, type ScormValues } from '../../../../../tools/testing/moodle.ts';
-import { mergedWork, NO_WORK, withKeys } from '../scoring.ts';
+import { mergedWork, NO_WORK, withKeys } from '../../../../stored/grades/scoring.ts';
 import type { ScormApi } from './lms-record.ts';
 import { createSaver } from './saver.ts';
 import { lmsStorage } from './scorm.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { changedElements, moodleGrade, type ScormValues } from '../../../../../tools/testing/moodle.ts';
-import { type StudentWork, withKeys } from '../scoring.ts';
+import { type StudentWork, withKeys } from '../../../../stored/grades/scoring.ts';
 import type { ScormApi } from './lms-record.ts';
 import { lmsStorage } from './scorm.ts';
 

@@ -1,9 +1,9 @@
 /** Keeps a student's work in an LMS through the SCORM 1.2 API. Nothing stays in the browser for its next user. */
-import { NO_WORK, scored, totalsOf } from '../scoring.ts';
+import { NO_WORK, scored, totalsOf } from '../../../../stored/grades/scoring.ts';
 import { lmsProbe } from './lms-probe.ts';
 import { lmsRecord, type ScormApi, succeeds } from './lms-record.ts';
 import type { WorkStorage } from './storage.ts';
-import { readWork, writeWork } from './suspend-data.ts';
+import { readWork, writeWork } from '../../../../stored/grades/suspend-data.ts';
 
 /** Searches the enclosing frames, and then the windows that opened them. */
 export function findApi(): ScormApi | undefined {

@@ -8,7 +8,7 @@ import { gradedQuestionsOf } from '../../../../course/lesson/questions.ts';
 import { prepareLecture } from '../../lectures/content/load-lecture.ts';
 import { resultsOf } from '../../lectures/play/results.ts';
 import { lectureOf } from '../export/sources.ts';
-import { scored, totalsOf, withKeys } from '../scoring.ts';
+import { scored, totalsOf, withKeys } from '../../../../stored/grades/scoring.ts';
 import { startSession } from './session.ts';
 import { browserStorage } from './storage.ts';
 

@@ -8,9 +8,15 @@ import { pickKey } from '../../../../playback/player/lesson-player.ts';
 import { inSourceLesson } from '../../lectures/content/item-player.ts';
 import type { LoadedItem } from '../../lectures/content/load-items.ts';
 import { createLecturePlayer, type LecturePlayer } from '../../lectures/play/lecture-player.ts';
-import type { Assignment } from '../editions/assignment.ts';
+import type { Assignment } from './assignment.ts';
 import { stepKeys } from '../../../../stored/grades/recorded-steps.ts';
-import { type Exercise, itemKey, mergedWork, type StudentWork, type WorkEntry } from '../scoring.ts';
+import {
+  type Exercise,
+  itemKey,
+  mergedWork,
+  type StudentWork,
+  type WorkEntry,
+} from '../../../../stored/grades/scoring.ts';
 import { createSaver } from './saver.ts';
 import type { WorkStorage } from './storage.ts';
 

@@ -6,7 +6,7 @@ import { ErrorBoundary, Loading } from '../../../../views/ui/lazy.tsx';
 import { IsAssignedContext } from '../../../parts/stop/EditionNote.tsx';
 import { IN_THIS_FILE } from '../../lectures/address.ts';
 import { loadLecture } from '../../lectures/content/load-lecture.ts';
-import { type Assignment, assignmentFor } from '../editions/assignment.ts';
+import { type Assignment, assignmentFor } from './assignment.ts';
 import { AssignmentView } from './AssignmentView.tsx';
 import { findApi, lmsStorage } from './scorm.ts';
 import { resumeInLms } from './resume.ts';

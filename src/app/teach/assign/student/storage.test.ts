@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
 import { inTabsAtOnce, stubLocalStorage } from '../../../../../tools/testing/local-storage.ts';
-import { mergedWork, NO_WORK, scored, withKeys } from '../scoring.ts';
+import { mergedWork, NO_WORK, scored, withKeys } from '../../../../stored/grades/scoring.ts';
 import { browserStorage } from './storage.ts';
-import { writeWork } from './suspend-data.ts';
+import { writeWork } from '../../../../stored/grades/suspend-data.ts';
 
 const exercises = withKeys(['a', 'b', 'c'].map((name, index) => ({ name, index, label: name, outOf: 1 })));
 const storageOf = (name: string) => browserStorage('week', { name, id: '1' });

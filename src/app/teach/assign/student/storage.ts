@@ -2,8 +2,14 @@
 import { recall, remember, saveFailed, storedText } from '../../../shell/local-storage.ts';
 import { isTable, readTable, type StoredTable, updateTable } from '../../../shell/stored-table.ts';
 import { type StudentIdentity, studentKey } from '../identity.ts';
-import { type Exercise, mergedWork, NO_WORK, type StudentWork, type WorkEntry } from '../scoring.ts';
-import { readWork, writeWork } from './suspend-data.ts';
+import {
+  type Exercise,
+  mergedWork,
+  NO_WORK,
+  type StudentWork,
+  type WorkEntry,
+} from '../../../../stored/grades/scoring.ts';
+import { readWork, writeWork } from '../../../../stored/grades/suspend-data.ts';
 
 export interface WorkStorage {
   readonly kind: 'lms' | 'browser';

@@ -5,7 +5,7 @@ import { useStore } from 'zustand';
 import { plural } from '../../../../engine/words.ts';
 import { withItemMoved, withItemsAt, withLessons, withoutItem } from '../../../../course/lecture/edits.ts';
 import { type Lecture, type LectureItem, MAX_ITEMS } from '../../../../course/lecture/lecture.ts';
-import { routeIn } from '../../../../playback/links/lab-moment.ts';
+import { routeIn } from '../../../../stored/links/lab-moment.ts';
 import { writeRoute } from '../../../../playback/links/route.ts';
 import { useStableCallback } from '../../../../views/shared/drawing/memo.ts';
 import { setMomentRequest } from '../../../experiment/lab/lecture-link.ts';

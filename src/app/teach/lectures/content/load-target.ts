@@ -9,7 +9,7 @@ import { type Playback, playLesson } from '../../../../course/lesson/playback/pl
 import type { GeneratedProblem } from '../../../../course/practice/generate.ts';
 import { type LoadedLesson, loadWithFigure, withRuns } from '../../../parts/course/loaded-lesson.ts';
 import { type LoadedProblem, loadProblem } from '../../../learn/practice/load-problem.ts';
-import { openLabMoment } from '../../../../playback/links/lab-moment.ts';
+import { openLabMoment } from '../../../../stored/links/lab-moment.ts';
 import type { ShownPage } from '../decks/draw-page.ts';
 import { findDeck } from '../decks/find-deck.ts';
 import type { Demo } from '../../../../course/lesson/course/demo.ts';

@@ -6,7 +6,7 @@ import { Button } from '../../../../views/ui/Button.tsx';
 import { keepAnswers } from '../../../parts/course/answers.ts';
 import { keepChallenges } from '../../../parts/course/own-wins.ts';
 import { LessonColumn } from '../../../parts/stop/LessonColumn.tsx';
-import { stopCaption } from '../../../parts/course/open-lesson.ts';
+import { stopCaption } from '../../../../stored/links/open-lesson.ts';
 import { attemptAt, saveAttempt } from '../../../learn/practice/attempts.ts';
 import { ProblemForm } from '../../../learn/practice/ProblemForm.tsx';
 import { Header } from '../../../shell/Header.tsx';

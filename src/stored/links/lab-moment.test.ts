@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { protocolCalled } from '../../protocols/index.ts';
 import { openLabMoment } from './lab-moment.ts';
-import { pack } from './short-link.ts';
+import { pack } from '../../playback/links/short-link.ts';
 
 const LINK = '#/lab/raft/three?seed=5&at=12';
 

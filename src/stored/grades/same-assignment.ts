@@ -1,13 +1,13 @@
 /** Decides whether two results files are for the same assignment, although an edit or an update of Parley changed its questions. */
 import { questionChanges } from 'virtual:question-changes';
-import { originalQuestion } from '../../../../stored/grades/copied-questions.ts';
-import { currentQuestion } from '../../../../stored/ids/redirects.ts';
-import { idOfTitle } from '../../../../course/lecture/lecture.ts';
-import { isKindId } from '../../../../course/practice/catalog.ts';
-import { entryOf } from '../../../parts/course/load-lesson.ts';
-import { assignedLesson } from '../../../../stored/grades/bundled.ts';
-import { answersToCopies, exerciseKey, type ScoredExercise } from '../scoring.ts';
-import { readWork } from '../student/suspend-data.ts';
+import { originalQuestion } from './copied-questions.ts';
+import { currentQuestion } from '../ids/redirects.ts';
+import { idOfTitle } from '../../course/lecture/lecture.ts';
+import { isKindId } from '../../course/practice/catalog.ts';
+import { entryOf } from '../../app/parts/course/load-lesson.ts';
+import { assignedLesson } from './bundled.ts';
+import { answersToCopies, exerciseKey, type ScoredExercise } from './scoring.ts';
+import { readWork } from './suspend-data.ts';
 import type { StudentResults } from './results-file.ts';
 
 /** The exercises of the export that saved the file. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { raft } from '../../../protocols/raft/raft.ts';
-import { sampleLesson, STOPS } from '../../../../tools/testing/sample-lesson.ts';
+import { raft } from '../../protocols/raft/raft.ts';
+import { sampleLesson, STOPS } from '../../../tools/testing/sample-lesson.ts';
 import { type LessonRoute, openLesson } from './open-lesson.ts';
 
 function openedAt(place: Partial<LessonRoute>, part?: readonly [number, number]) {

@@ -21,10 +21,10 @@ import { openDraft } from '../../lectures/builder/draft.ts';
 import { ownLessonUpdates, withLessonUpdated } from '../../lectures/content/own-lesson-updates.ts';
 import { findLecture } from '../../lectures/storage/find-lecture.ts';
 import { gradebooksOf } from '../results/gradebook.ts';
-import { readResults, type StudentResults } from '../results/results-file.ts';
-import { type ScoredExercise, totalsOf } from '../scoring.ts';
-import { browserStorage } from '../student/storage.ts';
-import { readWork, writeWork } from '../student/suspend-data.ts';
+import { readResults, type StudentResults } from '../../../../stored/grades/results-file.ts';
+import { type ScoredExercise, totalsOf } from '../../../../stored/grades/scoring.ts';
+import { browserStorage } from './storage.ts';
+import { readWork, writeWork } from '../../../../stored/grades/suspend-data.ts';
 
 withEmptyBrowser();
 

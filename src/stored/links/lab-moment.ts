@@ -2,9 +2,9 @@
 import { atOnce } from '../../simulator/drivers/replay.ts';
 import type { Run } from '../../simulator/drivers/run.ts';
 import type { Protocol } from '../../engine/protocol.ts';
-import { openingPlayer, originNotices, revisionNotices } from '../lab/open-run.ts';
-import { unpack } from './short-link.ts';
-import { readRoute, type Route } from './route.ts';
+import { openingPlayer, originNotices, revisionNotices } from '../../playback/lab/open-run.ts';
+import { unpack } from '../../playback/links/short-link.ts';
+import { readRoute, type Route } from '../../playback/links/route.ts';
 
 export interface LabMoment {
   readonly run: Run;

@@ -2,13 +2,13 @@
  * Replays links such as `five-servers~197`, in which releases up to 0.10.0 continued the home page's run. Only the
  * two leaders keep their roles there, so the figures' labels are left out.
  */
-import { act, forkRun, latest, type Run, tick } from '../../../simulator/drivers/run.ts';
-import { leadersOf } from '../../../engine/facts.ts';
-import type { Protocol } from '../../../engine/protocol.ts';
-import type { NodeId, World } from '../../../engine/world.ts';
-import type { PriorRun, Lesson } from '../lesson.ts';
-import { playLesson } from './playback.ts';
-import { withNodesRenamed } from './rename-nodes.ts';
+import { act, forkRun, latest, type Run, tick } from '../../simulator/drivers/run.ts';
+import { leadersOf } from '../../engine/facts.ts';
+import type { Protocol } from '../../engine/protocol.ts';
+import type { NodeId, World } from '../../engine/world.ts';
+import type { PriorRun, Lesson } from '../../course/lesson/lesson.ts';
+import { playLesson } from '../../course/lesson/playback/playback.ts';
+import { withNodesRenamed } from '../../course/lesson/playback/rename-nodes.ts';
 
 /** The most events to wait for a new leader. */
 const MAX_EVENTS = 400;

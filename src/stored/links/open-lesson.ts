@@ -1,25 +1,20 @@
 /** Opens a lesson at the position in its URL. */
-import { revisionAt, momentCheck } from '../../../stored/links/revision.ts';
-import type { Protocol } from '../../../engine/protocol.ts';
-import { messageOf } from '../../../engine/words.ts';
-import { type Lesson, stepCalled } from '../../../course/lesson/lesson.ts';
+import { revisionAt, momentCheck } from './revision.ts';
+import type { Protocol } from '../../engine/protocol.ts';
+import { messageOf } from '../../engine/words.ts';
+import { type Lesson, stepCalled } from '../../course/lesson/lesson.ts';
 import {
   createLessonPlayer,
   type LessonPlayer,
   type SecondRun,
   type StepRange,
-} from '../../../playback/player/lesson-player.ts';
-import { type Route, writeRoute } from '../../../playback/links/route.ts';
-import {
-  isOffScript,
-  isReplayed,
-  type PlayerPosition,
-  isUnderWay,
-} from '../../../playback/player/position.ts';
-import { invitationAt, nextWait } from '../../../playback/player/script-positions.ts';
-import type { StopView } from '../../../playback/player/stop-view.ts';
-import { writtenRun } from '../../../playback/player/written-stage.ts';
-import { readPosition, runNumbered, writeTracks } from '../../../playback/player/written-position.ts';
+} from '../../playback/player/lesson-player.ts';
+import { type Route, writeRoute } from '../../playback/links/route.ts';
+import { isOffScript, isReplayed, type PlayerPosition, isUnderWay } from '../../playback/player/position.ts';
+import { invitationAt, nextWait } from '../../playback/player/script-positions.ts';
+import type { StopView } from '../../playback/player/stop-view.ts';
+import { writtenRun } from '../../playback/player/written-stage.ts';
+import { readPosition, runNumbered, writeTracks } from '../../playback/player/written-position.ts';
 
 /** The warning for a link to a missing step. */
 export const unknownStepWarning = (step: string): string =>

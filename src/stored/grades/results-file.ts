@@ -1,10 +1,10 @@
 /** The file that a student hands in. Its checksum detects damage and casual edits; anyone can recompute it. */
 import * as v from 'valibot';
-import { decodeText } from '../../../../course/lesson/files/decode.ts';
-import { digest } from '../../../../course/lesson/ids/digest.ts';
-import { readAs, upTo } from '../../../../playback/player/validation.ts';
-import { isTable } from '../../../shell/stored-table.ts';
-import { MAX_EXERCISES } from '../scoring.ts';
+import { decodeText } from '../../course/lesson/files/decode.ts';
+import { digest } from '../../course/lesson/ids/digest.ts';
+import { readAs, upTo } from '../../playback/player/validation.ts';
+import { isTable } from '../../app/shell/stored-table.ts';
+import { MAX_EXERCISES } from './scoring.ts';
 
 const FORMAT = 'parley-results';
 const VERSION = 1;

@@ -12,7 +12,7 @@ import {
   type StudentWork,
   withKeys,
   type WorkEntry,
-} from '../scoring.ts';
+} from '../../../../stored/grades/scoring.ts';
 import { bundledExports } from '../../../../stored/grades/bundled.ts';
 import { stepKeys, withRecordedSteps } from '../../../../stored/grades/recorded-steps.ts';
 import {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { CURRENT_RELEASE } from '../lesson/course/version.ts';
-import { withItemsAt } from './edits.ts';
-import { newItem } from './lecture.ts';
-import { parseLecture } from './parse.ts';
-import { withInferredReleases } from './releases.ts';
-import { writeLecture } from './write.ts';
+import { CURRENT_RELEASE } from '../../course/lesson/course/version.ts';
+import { withItemsAt } from '../../course/lecture/edits.ts';
+import { newItem } from '../../course/lecture/lecture.ts';
+import { parseLecture } from '../../course/lecture/parse.ts';
+import { withInferredReleases } from '../../course/lecture/releases.ts';
+import { writeLecture } from '../../course/lecture/write.ts';
 
 /** Its id has one meaning in 0.8.0, and another in 0.9.0. */
 const REUSED = '## {step=paxos-four-phases/promise}\n';

@@ -1,6 +1,6 @@
 /** The steps that a frame's `from` and `to` name. */
-import { type Lesson, stepCalled } from '../../../course/lesson/lesson.ts';
-import type { StepRange } from '../../../playback/player/lesson-player.ts';
+import { type Lesson, stepCalled } from '../../course/lesson/lesson.ts';
+import type { StepRange } from '../../playback/player/lesson-player.ts';
 
 /** Undefined if `to` names no step. */
 export function stepRange(lesson: Lesson, from: string, to: string): StepRange | undefined {

@@ -4,8 +4,8 @@
  * has the keys of the assigned steps, are optional. Releases that do not know them skip them.
  */
 import * as v from 'valibot';
-import { compressJson, decompressJson, type Format } from '../../../../course/encoding/deflate.ts';
-import { digest } from '../../../../course/lesson/ids/digest.ts';
+import { compressJson, decompressJson, type Format } from '../../course/encoding/deflate.ts';
+import { digest } from '../../course/lesson/ids/digest.ts';
 import {
   type Exercise,
   KEY_LENGTH,
@@ -13,7 +13,7 @@ import {
   NO_WORK,
   STEP_KEY_LENGTH,
   type StudentWork,
-} from '../scoring.ts';
+} from './scoring.ts';
 
 /** `cmi.suspend_data` holds 4,096 characters in SCORM 1.2, and a resend appends one. */
 const SUSPEND_LIMIT = 4095;
