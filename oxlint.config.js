@@ -26,6 +26,11 @@ const without = (names, message) => ['error', ...names.map((name) => ({ name, me
 const noViewModel = { property: 'viewModel', message: 'Logic reads protocol.facts, never the view model.' };
 const noRandom = { object: 'Math', property: 'random', message: 'Use roll() from src/engine/random.ts.' };
 const noClock = { object: 'globalThis', property: 'Date', message: 'Time is virtual here.' };
+const noModuleMocks = ['mock', 'doMock'].map((property) => ({
+  object: 'vi',
+  property,
+  message: 'Test files share their modules, so a mock would depend on which file ran before.',
+}));
 
 const nativePaths = [
   { name: 'node:path' },
@@ -178,6 +183,10 @@ export default defineConfig({
       files: ['src/{engine,simulator,protocols,course/lesson,playback/lab}/**/*.ts'],
       excludeFiles: ['**/*.test.ts', ...presenters],
       rules: { 'no-restricted-properties': ['error', noRandom, noClock, noViewModel] },
+    },
+    {
+      files: ['**/*.test.{ts,tsx}'],
+      rules: { 'no-restricted-properties': ['error', ...noModuleMocks] },
     },
     {
       // Command-line tools print, and config files need default exports.

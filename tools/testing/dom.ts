@@ -52,6 +52,23 @@ export const field = (name: Name) => named('input, select, textarea', name) as H
 
 export const hrefOf = (name: Name): string | null => button(name).getAttribute('href');
 
+interface Fiber {
+  readonly return: Fiber | null;
+  readonly memoizedProps: Record<string, unknown> | null;
+}
+
+/** The first prop with this name among the components on the page, such as the player that a page made for itself. */
+export function renderedProp<T>(name: string): T | undefined {
+  for (const element of all('body *')) {
+    const own = Object.entries(element).find(([key]) => key.startsWith('__reactFiber$'))?.[1] as
+      | Fiber
+      | undefined;
+    for (let fiber = own ?? null; fiber; fiber = fiber.return)
+      if (fiber.memoizedProps?.[name]) return fiber.memoizedProps[name] as T;
+  }
+  return undefined;
+}
+
 function sizeOf({ children }: Element): number {
   let size = 1;
   for (const child of children) size += sizeOf(child);

@@ -2,13 +2,22 @@
 /** No key, list, timeline, message or link shows an answer, or uses up an attempt, before its question has been open. */
 import { act } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { all, click, press, settle, show, text, withCleanPage } from '../../../tools/testing/dom.ts';
+import {
+  all,
+  click,
+  press,
+  renderedProp,
+  settle,
+  show,
+  text,
+  withCleanPage,
+} from '../../../tools/testing/dom.ts';
 import { next, option } from '../../../tools/testing/pages.tsx';
 import { stubCheckWorker } from '../../../tools/testing/sample-lecture.ts';
 import { SAMPLE_LESSON, sampleLesson } from '../../../tools/testing/sample-lesson.ts';
 import { parseLecture } from '../../course/lecture/parse.ts';
 import { readRoute } from '../../playback/links/route.ts';
-import * as players from '../../playback/player/lesson-player.ts';
+import type { LessonPlayer } from '../../playback/player/lesson-player.ts';
 import { LessonPage } from '../learn/lesson/LessonPage.tsx';
 import { allAnswers } from '../parts/course/answers.ts';
 import { withRuns } from '../parts/course/loaded-lesson.ts';
@@ -22,20 +31,13 @@ import { EmbedLesson } from '../teach/embed/EmbedLesson.tsx';
 import { begin } from '../teach/embed/frame.ts';
 import { prepareLecture } from '../teach/lectures/content/load-lecture.ts';
 
-const host = vi.hoisted(() => ({
-  heard: [] as { type?: string }[],
-  send: (_data: unknown): void => undefined,
-}));
-vi.mock('../teach/embed/host-channel.ts', () => ({
-  openHostChannel: () => ({
-    post: (data: object) => host.heard.push(data),
-    listen(send: (data: unknown) => void) {
-      host.send = send;
-      return () => undefined;
-    },
-  }),
-}));
-vi.mock('../../playback/player/lesson-player.ts', { spy: true });
+const heard: { type?: string }[] = [];
+const host = { postMessage: (data: object) => heard.push(data) };
+
+const postToFrame = (message: object): boolean =>
+  dispatchEvent(
+    Object.assign(new Event('message'), { data: { parley: 1, ...message }, origin: 'null', source: parent }),
+  );
 
 withCleanPage();
 
@@ -50,14 +52,15 @@ interface Screen {
 
 async function openFrame(place: string, query = 'host=splice&restore=no'): Promise<() => number> {
   history.replaceState(null, '', `/?embed=1&${query}#/lesson/sample/${place}`);
+  vi.stubGlobal('parent', host);
   begin([]);
-  host.heard.length = 0;
+  heard.length = 0;
   await show(
     <div style={{ overflowY: 'auto' }}>
       <EmbedLesson {...sample} route={readRoute(location.hash) as LessonRoute} />
     </div>,
   );
-  return () => host.heard.filter(({ type }) => type === 'answer').length;
+  return () => heard.filter(({ type }) => type === 'answer').length;
 }
 
 async function openLessonPage(step: string): Promise<() => number> {
@@ -96,17 +99,9 @@ const NEXT_KEYS = ['PageDown', 'ArrowRight', 'Enter', ' ', 'n'];
 const MOVING_KEYS = ['ArrowDown', 'ArrowUp', 'ArrowLeft', 'PageUp', 'Backspace', 'Home', 'End', ']'];
 const OTHER_KEYS = [...'abcdefghijklmopqrstuvwxyz0123456789[-=,./?'.split(''), 'Tab', 'Escape', 'Delete'];
 
-const lessonPlayer = (): players.LessonPlayer =>
-  [players.createLessonPlayer, players.playRecording]
-    .flatMap((create) => {
-      const { results, invocationCallOrder } = vi.mocked(create).mock;
-      return results.map(({ value }, i) => ({
-        value: value as players.LessonPlayer,
-        at: invocationCallOrder[i]!,
-      }));
-    })
-    .toSorted((a, b) => a.at - b.at)
-    .at(-1)!.value;
+let lastPlayer: LessonPlayer;
+/** An assignment's last page has none. */
+const lessonPlayer = (): LessonPlayer => (lastPlayer = renderedProp('lessonPlayer') ?? lastPlayer);
 
 const questionsShown = (selector: string): string[] =>
   all(selector).map((question) => text('.question-text', question));
@@ -199,7 +194,7 @@ it.each(['a lesson', 'an assignment'])('the list of steps in %s leads to open qu
 describe('a graded frame', () => {
   const screen = SCREENS['a graded frame']!;
   const send = (message: object) => async (): Promise<void> => {
-    act(() => host.send({ parley: 1, ...message }));
+    act(() => void postToFrame(message));
     await settle();
   };
 
@@ -225,7 +220,7 @@ it.each(['look=page', 'look=presentation'])(
   'an ungraded frame with %s shows the answer that its owner names, and reports no attempt',
   async (look) => {
     const attempts = await openFrame('crash?beat=1', look);
-    act(() => host.send({ parley: 1, type: 'goto', step: 'survivors', beat: 1 }));
+    act(() => void postToFrame({ type: 'goto', step: 'survivors', beat: 1 }));
     expect([location.hash, attempts()]).toEqual([expect.stringContaining('survivors?beat=1'), 0]);
   },
 );

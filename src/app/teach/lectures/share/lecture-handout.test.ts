@@ -4,21 +4,14 @@ import { createElement, Fragment, type ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { demos } from 'virtual:demos';
 import { lessons } from 'virtual:lessons';
-import { afterAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { stubLessonChecks } from '../../../../../tools/testing/sample-lecture.ts';
 import { emptyLecture, type Lecture, newItem } from '../../../../course/lecture/lecture.ts';
 import { parseLecture } from '../../../../course/lecture/parse.ts';
-import {
-  type Block,
-  isPoll,
-  type Lesson,
-  plain,
-  type Step,
-  textsIn,
-} from '../../../../course/lesson/lesson.ts';
+import { type Block, isPoll, plain, type Step, textsIn } from '../../../../course/lesson/lesson.ts';
 import { challengeAt, stopOutlinesOf } from '../../../../course/lesson/stops.ts';
-import type { LessonPlayer } from '../../../../playback/player/lesson-player.ts';
 import { withRuns } from '../../../parts/course/loaded-lesson.ts';
+import * as figures from '../../../parts/share/handout/figures.ts';
 import type { HandoutVariant } from '../../../parts/share/handout/variant.ts';
 import { handoutParts } from '../../../parts/share/handout/handout-parts.tsx';
 import { lessonHandout } from '../../../parts/share/handout/lesson-handout.ts';
@@ -27,19 +20,20 @@ import { demoItem, demoLecture } from '../content/demo-library.ts';
 import { prepareLecture } from '../content/load-lecture.ts';
 import { lectureHandout, printableLecture } from './lecture-handout.ts';
 
-/** In place of a picture, a drawing names its stop. */
-vi.mock('../../../parts/share/handout/figures.ts', () => ({
-  drawStop: ({ lesson, playback }: LessonPlayer, index: number) =>
-    Promise.resolve({
-      narration: '',
-      step: lesson.steps[playback.stops[index]!.step],
-      stop: playback.stops[index],
-    }),
-  drawLessonStop: ({ lesson }: { lesson: Lesson }, index: number) => {
+const drawn = (drawing: Drawn): Promise<figures.Drawing> =>
+  Promise.resolve({ narration: '', ...drawing } as unknown as figures.Drawing);
+
+// In place of a picture, a drawing names its stop.
+beforeAll(() => {
+  vi.spyOn(figures, 'drawStop').mockImplementation(({ lesson, playback }, index) =>
+    drawn({ step: lesson.steps[playback.stops[index]!.step]!, stop: playback.stops[index]! }),
+  );
+  vi.spyOn(figures, 'drawLessonStop').mockImplementation(({ lesson }, index) => {
     const stop = lesson.steps.flatMap(stopOutlinesOf)[index]!;
-    return Promise.resolve({ narration: '', step: lesson.steps[stop.step], stop });
-  },
-}));
+    return drawn({ step: lesson.steps[stop.step]!, stop });
+  });
+  return () => vi.restoreAllMocks();
+});
 
 interface Drawn {
   readonly step: Step;
