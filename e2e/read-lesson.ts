@@ -32,7 +32,7 @@ export async function readLesson(): Promise<LessonReading> {
     for (let still = 0; still < 3;) {
       const before = layout();
       await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
-      const isLoading = all('.step-notes-waiting, .lesson-prose [aria-busy], .panels:empty').length > 0;
+      const isLoading = all('.lesson-prose [aria-busy], .panels:empty').length > 0;
       still = before === layout() && !isLoading ? still + 1 : 0;
     }
   };

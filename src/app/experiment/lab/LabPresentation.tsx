@@ -8,7 +8,7 @@ import { present, watchFullscreen } from '../../shell/presenting.ts';
 import { useShortcuts } from '../../shell/keyboard.ts';
 import { useFeaturedSpan } from '../../parts/workbench/featured-span.ts';
 import { Figure } from '../../parts/workbench/Figure.tsx';
-import { PictureSwitch } from '../../parts/workbench/lazy-figure-parts.ts';
+import { PictureSwitch } from '../../parts/workbench/lazy-parts.ts';
 import { magnificationOf } from '../../parts/workbench/magnification.ts';
 import { usePictureChoice } from '../../parts/workbench/picture-choice.ts';
 import { NETWORK_ALONE } from '../../parts/workbench/figure-view.ts';

@@ -10,8 +10,8 @@ import { Figure } from '../../parts/workbench/Figure.tsx';
 import type { ChosenView } from '../../parts/workbench/picture-choice.ts';
 import { tallyOf } from './tally.ts';
 import { TEXT_THROTTLE_MS, usePlayer } from '../../parts/workbench/hooks.ts';
-import { PropertyStatus } from '../../parts/workbench/lazy-figure-parts.ts';
 import { SpaceTimeDiagram } from '../../parts/workbench/SpaceTimeDiagram.tsx';
+import { PropertyStatus } from '../../parts/workbench/PropertyStatus.tsx';
 
 /** The accessible name of a side. */
 export const sideName = (title: string, side: string): string => `${title}, ${side}`;

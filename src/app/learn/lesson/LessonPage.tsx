@@ -13,7 +13,6 @@ import { LessonMenuItems } from '../../parts/controls/LessonMenuItems.tsx';
 import { usePlayedFaults } from '../../parts/stop/audience.ts';
 import { Header } from '../../shell/Header.tsx';
 import { LessonColumn } from '../../parts/stop/LessonColumn.tsx';
-import { PropertyStatus } from '../../parts/workbench/lazy-figure-parts.ts';
 import { Workbench } from '../../parts/workbench/Workbench.tsx';
 import { presentingStore, isPresenting, present } from '../../shell/presenting.ts';
 import { usePlayer, useTitle } from '../../parts/workbench/hooks.ts';
@@ -34,6 +33,7 @@ import { keepAddress } from '../../shell/address.ts';
 import { useStopView } from '../../parts/stop/useStopView.ts';
 import { isUnderWay } from '../../../playback/player/position.ts';
 import { isEnding } from '../../../course/lesson/stops.ts';
+import { PropertyStatus } from '../../parts/workbench/PropertyStatus.tsx';
 
 // Presentation mode loads after the lesson.
 const PresentationLayer = lazyPart(

@@ -10,7 +10,7 @@ import type { LiveStopView } from '../stop/live-stop-view.ts';
 import { Figure } from '../workbench/Figure.tsx';
 import { isPair, NETWORK_ALONE, titlesOf, argumentOf } from '../workbench/figure-view.ts';
 import { usePlayer } from '../workbench/hooks.ts';
-import { TableFigure } from '../workbench/lazy-figure-parts.ts';
+import { TableFigure } from '../workbench/lazy-parts.ts';
 import { ProjectedDiagrams } from './ProjectedDiagrams.tsx';
 
 /** Two camps of generals are wide and low, and leave no room for a panel. */

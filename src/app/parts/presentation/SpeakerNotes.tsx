@@ -5,7 +5,6 @@ import { isPoll, isStudyNote, plain, plainProse, type Prediction } from '../../.
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { stopView } from '../../../playback/player/stop-view.ts';
 import { Button, IconButton } from '../../../views/ui/Button.tsx';
-import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { InlineText, ProseView } from '../stop/ProseView.tsx';
 import { recall, remember } from '../../shell/local-storage.ts';
 import { elapsed, type PresentationStore, toggleStopwatch } from './presentation.ts';
@@ -21,8 +20,7 @@ import type { Player } from '../../../playback/player/player.ts';
 import { phoneSeconds } from '../../../course/lesson/teaching-time.ts';
 import { PhoneVotingContext } from './phone-voting.ts';
 import { ChallengeNotes } from './ChallengeNotes.tsx';
-
-const FaultsToTry = lazyPart(async () => (await import('./FaultsToTry.tsx')).FaultsToTry);
+import { FaultsToTry } from './FaultsToTry.tsx';
 
 const SIZES = [16, 19, 22, 26, 30] as const;
 const isSize = (value: unknown): value is number => SIZES.some((size) => size === value);

@@ -25,20 +25,16 @@ import { hasMoves } from '../workbench/task-input.ts';
 import { isEnding } from '../../../course/lesson/stops.ts';
 import { StepMarks } from './StepMarks.tsx';
 import { READ_ON, readOnOr, useHasUnread } from './read-on.ts';
+import { StepNotes } from './StepNotes.tsx';
+import { WordTable } from './WordTable.tsx';
+import { StopAnnouncer } from './StopAnnouncer.tsx';
 
 const RulesView = lazyPart(async () => (await import('../../../views/panels/rules/View.tsx')).RulesView);
 const StopAlgorithm = lazyPart(async () => (await import('./StopAlgorithm.tsx')).StopAlgorithm);
-const StopAnnouncer = lazyPart(async () => (await import('./StopAnnouncer.tsx')).StopAnnouncer);
 const Challenge = lazyPart(async () => (await import('./task/Challenge.tsx')).Challenge, {
   waiting: <span aria-busy="true" />,
 });
 const LessonOffer = lazyPart(async () => (await import('./task/Challenge.tsx')).LessonOffer);
-const WordTable = lazyPart(async () => (await import('./WordTable.tsx')).WordTable, {
-  waiting: <span aria-busy="true" />,
-});
-const StepNotes = lazyPart(async () => (await import('./StepNotes.tsx')).StepNotes, {
-  waiting: <div className="step-notes-waiting" />,
-});
 
 export interface LessonColumnProps {
   readonly lessonPlayer: LessonPlayer;

@@ -2,14 +2,10 @@
 import { Fragment, type ReactElement, type ReactNode, useContext } from 'react';
 import type { Inline, Prose } from '../../../course/lesson/lesson.ts';
 import { splitAtFirstSentence } from '../../../playback/player/stop-cue.ts';
-import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { type Marks, useMarks } from '../../../views/shared/subject/marks.ts';
 import { TermsContext } from './LinkedTerms.tsx';
+import { RichText } from './RichText.tsx';
 import './untold.css';
-
-const RichText = lazyPart(async () => (await import('./RichText.tsx')).RichText, {
-  waiting: <span aria-busy="true" />,
-});
 
 /** A line of prose. */
 export function InlineText({ text }: { readonly text: readonly Inline[] }): ReactElement {

@@ -3,14 +3,12 @@ import { type ReactElement, useState } from 'react';
 import { useStore } from 'zustand';
 import { isPoll, isReasoned, type Prediction, takesMany } from '../../../course/lesson/lesson.ts';
 import { type LessonPlayer } from '../../../playback/player/lesson-player.ts';
-import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { optionListOf, type OptionState, optionStates, questionLabel, verdictOn } from './option-mark.ts';
 import { InlineText } from './ProseView.tsx';
 import { QuestionOptions } from './QuestionOptions.tsx';
 import type { StopQuestion } from '../../../playback/player/stop-view.ts';
 import { Feedback } from './Feedback.tsx';
-
-const OptionRunButton = lazyPart(async () => (await import('./OptionRunButton.tsx')).OptionRunButton);
+import { OptionRunButton } from './OptionRunButton.tsx';
 
 function headingOf(question: Prediction): string {
   if (isPoll(question)) return takesMany(question) ? 'Poll: select all that apply' : 'Poll';

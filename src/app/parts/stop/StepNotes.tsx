@@ -1,5 +1,5 @@
 /** The self-study material of a step: the fuller explanation, common questions and the source. */
-import type { ReactElement } from 'react';
+import { type ReactElement, memo } from 'react';
 import type { NoteBlock } from '../../../course/lesson/lesson.ts';
 import { InlineText, ProseView } from './ProseView.tsx';
 import './step-notes.css';
@@ -13,7 +13,7 @@ export const NOTE_LABELS = {
   key: 'Key point',
 };
 
-export function StepNotes({
+export const StepNotes = memo(function StepNotes({
   notes,
   lang,
 }: {
@@ -48,4 +48,4 @@ export function StepNotes({
       )}
     </div>
   );
-}
+});

@@ -1,5 +1,5 @@
 /** Tells a screen reader each stop's text, its question and the result of an answer. */
-import { type ReactElement, useEffect } from 'react';
+import { type ReactElement, useEffect, memo } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { shownExplanationOf } from '../workbench/shown-explanation.ts';
@@ -14,7 +14,11 @@ interface StopAnnouncerProps extends Pick<LiveLinesProps, 'startsSilent'> {
   readonly caption?: string | undefined;
 }
 
-export function StopAnnouncer({ lessonPlayer, caption, startsSilent }: StopAnnouncerProps): ReactElement {
+export const StopAnnouncer = memo(function StopAnnouncer({
+  lessonPlayer,
+  caption,
+  startsSilent,
+}: StopAnnouncerProps): ReactElement {
   const { lesson, player, beside, playback } = lessonPlayer;
   const { stopIndex, picks } = useStore(lessonPlayer.store);
   const view = useStopView(lessonPlayer);
@@ -49,4 +53,4 @@ export function StopAnnouncer({ lessonPlayer, caption, startsSilent }: StopAnnou
       startsSilent={startsSilent}
     />
   );
-}
+});

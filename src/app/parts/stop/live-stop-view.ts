@@ -5,7 +5,6 @@ import type { Player } from '../../../playback/player/player.ts';
 import { shownBeside } from '../../../playback/player/shown-beside.ts';
 import { isProp } from '../../../playback/player/stop-topic.ts';
 import { currentStopView, type StopScreen, type StopView } from '../../../playback/player/stop-view.ts';
-import { ifLoaded, lazyModule } from '../../../views/shared/drawing/loaded.ts';
 import { type Marks, NO_MARKS } from '../../../views/shared/subject/marks.ts';
 import type { Pickable } from '../../../views/shared/input/network-input.ts';
 import type { FigureContent } from '../workbench/figure-view.ts';
@@ -14,9 +13,7 @@ import { pickableOf } from './pickable.ts';
 import { longestNoteOfStep } from './run-notes.ts';
 import { keptMarks, stopMarks } from './stop-marks.ts';
 import { isGuarded } from '../../../playback/player/position.ts';
-
-// Until it has loaded, only the picture at rest leaves messages out.
-export const loadLeftOut = lazyModule(() => import('../workbench/continuity.ts'));
+import { withLeftOut } from '../workbench/left-out-messages.ts';
 
 /** In a lesson without prerequisites, this many steps say how to cause faults. */
 const OPENING_STEPS = 2;
@@ -83,8 +80,9 @@ export function liveStopView(lessonPlayer: LessonPlayer, screen?: StopScreen): L
   const hasLeft = view.isWhatIf || topic !== undefined;
   const marks = hasLeft
     ? { ...keptMarks(own, lessonPlayer, offered), hidesHints: view.hidden.hints && !view.isWhatIf }
-    : (!view.challenge && runNumber === undefined && ifLoaded(loadLeftOut)?.withLeftOut(own, lessonPlayer)) ||
-      own;
+    : !view.challenge && runNumber === undefined
+      ? withLeftOut(own, lessonPlayer)
+      : own;
   // A flawed fix has the note of a weakened protocol, and the picture of both runs has titles.
   const hasNewRule =
     isGuarded(lessonPlayer.player.task()?.at.stage) &&

@@ -1,13 +1,11 @@
-/** Keeps the current stop's text in sight. The code that measures and scrolls loads after the lesson's first render. */
+/** Keeps the current stop's text in sight. */
 import { type RefObject, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import { isOffScript } from '../../../playback/player/position.ts';
 import { hasMoves } from '../workbench/task-input.ts';
-import type { followStop } from './follow-stop.ts';
+import { followStop } from './follow-stop.ts';
 import type { TextSeen } from './unread-text.ts';
-
-let loaded: typeof followStop | undefined;
 
 /** `prose` holds the step's heading and blocks, of which those of the current stop are marked `data-current`. */
 export function useRevealStop(
@@ -20,21 +18,13 @@ export function useRevealStop(
   const here = lessonPlayer.playback.stops[stopIndex]!;
   const isPlayed = useStore(player.store, () => hasMoves(player));
   const [reading] = useState<TextSeen>(() => new Map());
-  const [follow, setFollow] = useState(() => loaded);
-  useEffect(() => {
-    import('./follow-stop.ts').then(
-      (module) => setFollow(() => (loaded = module.followStop)),
-      // The reader can still scroll.
-      () => undefined,
-    );
-  }, []);
   useEffect(() => {
     if (isReplaced) return undefined;
-    return follow?.(prose.current!, reading, {
+    return followStop(prose.current!, reading, {
       isNewStep: here.stopNumber === 0 && !isPlayed,
       isResting: mode !== 'animating' && !isOffScript({ mode }),
       moment: player.moment(),
       isPlaying: () => player.store.getState().playing,
     });
-  }, [follow, player, here, mode, prose, reading, isReplaced, isPlayed]);
+  }, [player, here, mode, prose, reading, isReplaced, isPlayed]);
 }

@@ -3,11 +3,9 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
 import type { StopScreen } from '../../../playback/player/stop-view.ts';
-import { useLoaded } from '../../../views/shared/drawing/loaded.ts';
 import { useReducedMotion } from '../../../views/ui/reduced-motion.ts';
-import { loadWording } from '../workbench/move-words.ts';
 import { useTaskState } from './task/useTaskState.ts';
-import { explainedTopic, liveStopView, type LiveStopView, loadLeftOut } from './live-stop-view.ts';
+import { explainedTopic, liveStopView, type LiveStopView } from './live-stop-view.ts';
 
 /** The result changes with the stop, not with each event of its animation. */
 export function useStopView(
@@ -23,7 +21,6 @@ export function useStopView(
   const topic = useStore(player.store, () => explainedTopic(lessonPlayer));
   const { taskState, isDrawing } = useTaskState(player);
   const hint = useStore(player.store, (state) => state.hint);
-  const [words, leftOut] = [useLoaded(loadWording), useLoaded(loadLeftOut)];
   return useMemo(
     () => liveStopView(lessonPlayer, { isProjected, hasOnePicture, isStill }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the view reads these values from the stores
@@ -39,8 +36,6 @@ export function useStopView(
       taskState,
       isDrawing,
       hint,
-      words,
-      leftOut,
       isProjected,
       hasOnePicture,
       isStill,

@@ -1,5 +1,5 @@
 /** Screen reader output: announces the last event when paused outside a stop. */
-import { type ReactElement, useEffect, useState } from 'react';
+import { type ReactElement, useEffect, useState, memo } from 'react';
 import { usePlayer } from './hooks.ts';
 import { useNarration } from './useNarration.ts';
 import { useShownExplanation } from './shown-explanation.ts';
@@ -11,7 +11,7 @@ import { SpokenDescription } from './SpokenDescription.tsx';
 const BATCH = 500;
 
 /** A polite live region. Every page that plays a run has one, so it also reports exceptions. */
-export function Announcer({
+export const Announcer = memo(function Announcer({
   player,
   title,
 }: RunFailureProps & {
@@ -58,4 +58,4 @@ export function Announcer({
       </div>
     </>
   );
-}
+});

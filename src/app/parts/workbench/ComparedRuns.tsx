@@ -24,7 +24,7 @@ import { MainPicture, type MainPictureProps } from './MainPicture.tsx';
 import { useEvidence } from './shown-explanation.ts';
 import { useStableCallback } from '../../../views/shared/drawing/memo.ts';
 import type { Action } from '../../../engine/action.ts';
-import { needsRoom, ROOMY, RunSwitch } from './continuity.ts';
+import { needsRoom, ROOMY, RunSwitch } from './RunSwitch.tsx';
 import './compared-runs.css';
 
 /** In px: the least width of a run beside another, the least height of a lifeline, and that of a run's headings and outcome. */

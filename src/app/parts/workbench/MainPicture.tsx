@@ -9,7 +9,7 @@ import type { Selection } from '../../../views/shared/input/selection.ts';
 import { useMarks } from '../../../views/shared/subject/marks.ts';
 import { HidesPointers } from '../../../views/panels/logs/hides-pointers.ts';
 import { usePlayer, useQuorums } from './hooks.ts';
-import { MainPanel, QuorumOverlap, SequenceFigure, ValleyView } from './lazy-figure-parts.ts';
+import { MainPanel, QuorumOverlap, SequenceFigure, ValleyView } from './lazy-parts.ts';
 import { Enlarged } from './Enlarged.tsx';
 import { LogsFigure, NetworkFigure } from './NetworkFigure.tsx';
 import { partitionAction } from './partition.ts';

@@ -5,13 +5,11 @@ import { adversaryOf } from '../../../engine/equivocation.ts';
 import type { Message } from '../../../engine/world.ts';
 import { messageInWords } from '../../../views/shared/labels/spoken.ts';
 import { Button } from '../../../views/ui/Button.tsx';
-import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { isFocusFree } from '../../shell/focus.ts';
 import { InvitedChoice } from './InvitedChoice.tsx';
 import { type MessageScope, offersFor } from './message-offers.ts';
 import { pressedMove } from './task-input.ts';
-
-const TamperForm = lazyPart(async () => (await import('./ByzantineMenu.tsx')).TamperForm);
+import { TamperForm } from './ByzantineMenu.tsx';
 
 interface MessageMenuProps extends MessageScope {
   /** The messages that share the pressed token. Of several, the reader first chooses one. */

@@ -5,7 +5,6 @@ import { adversaryOf } from '../../../engine/equivocation.ts';
 import type { Node, NodeId, World } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
-import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { faultyWord } from '../../../views/narration/action.ts';
 import { describeRole } from '../../../views/narration/role.ts';
 import { clockInWords } from '../../../views/shared/labels/status-line.ts';
@@ -17,11 +16,9 @@ import { isFocusFree } from '../../shell/focus.ts';
 import { LieChoices } from './LieChoices.tsx';
 import { whyNoMoves } from './why-no-moves.ts';
 import { firstLies, liarActions, liarInTask } from './liar.ts';
-
-const NodeFaultsMenu = lazyPart(async () => (await import('./NodeFaultsMenu.tsx')).NodeFaultsMenu);
-const WhyButton = lazyPart(async () => (await import('./WhyMenu.tsx')).WhyButton);
-const WhyMenu = lazyPart(async () => (await import('./WhyMenu.tsx')).WhyMenu);
-const ByzantineMenu = lazyPart(async () => (await import('./ByzantineMenu.tsx')).ByzantineMenu);
+import { ByzantineMenu } from './ByzantineMenu.tsx';
+import { WhyMenu, WhyButton } from './WhyMenu.tsx';
+import { NodeFaultsMenu } from './NodeFaultsMenu.tsx';
 
 /** The most actions between Isolate and More. */
 const MAIN_ACTIONS = 2;

@@ -6,7 +6,6 @@ import { upcoming } from '../../../simulator/drivers/run.ts';
 import { isNetworkPoor } from '../../../playback/explanation/failure-timeout.ts';
 import { type Player, SPEEDS } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
-import { Notice } from './lazy-parts.ts';
 import { FurtherControls } from './FurtherControls.tsx';
 import { NetworkSliders } from './NetworkSliders.tsx';
 import { Select } from '../../../views/ui/Select.tsx';
@@ -14,6 +13,7 @@ import { UndoButtons } from './UndoButtons.tsx';
 import { useHasHistory } from './undo.ts';
 import { HealInBar, useCanHeal } from './heal-in-bar.ts';
 import { Tooltip } from '../../../views/ui/Tooltip.tsx';
+import { Notice } from '../../../views/ui/Notice.tsx';
 import './playback-controls.css';
 
 const MORE = 'Delay, loss and more playback controls';

@@ -14,14 +14,7 @@ import { GlideArea } from '../../../views/shared/motion/GlideArea.tsx';
 import { useEarlierMoment } from './earlier-moment.ts';
 import { useFeaturedSpan } from './featured-span.ts';
 import { usePlayer } from './hooks.ts';
-import {
-  BothRunsFigure,
-  PanelMenu,
-  PictureSwitch,
-  PropertyStatus,
-  TableFigure,
-  ViewpointMenu,
-} from './lazy-figure-parts.ts';
+import { BothRunsFigure, PanelMenu, PictureSwitch, TableFigure } from './lazy-parts.ts';
 import { type ChosenView, usePictureChoice } from './picture-choice.ts';
 import './figure.css';
 import './rewind.css';
@@ -33,6 +26,9 @@ import { closeAnswer, useEvidence, useShownExplanation } from './shown-explanati
 import { weakeningNote } from '../../../views/shared/labels/weakening-note.ts';
 import { type FigureView, NETWORK_ALONE } from './figure-view.ts';
 import { holdWhilePressed } from './hold-time.ts';
+import { Rewind } from './Rewind.tsx';
+import { ViewpointMenu } from './ViewpointMenu.tsx';
+import { PropertyStatus } from './PropertyStatus.tsx';
 
 const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
   waiting: <div className="figure-panels" />,
@@ -41,8 +37,6 @@ const Panels = lazyPart(async () => (await import('./Panels.tsx')).Panels, {
 const Sentence = lazyPart(async () => (await import('./Sentence.tsx')).Sentence, {
   isWanted: ({ isHidden }) => !isHidden,
 });
-
-const Rewind = lazyPart(async () => (await import('./continuity.ts')).Rewind, { isWanted: () => false });
 
 const ComparedRuns = lazyPart(async () => (await import('./ComparedRuns.tsx')).ComparedRuns);
 

@@ -1,5 +1,5 @@
 /** Undo and Redo for any player. */
-import type { ReactElement } from 'react';
+import { type ReactElement, memo } from 'react';
 import { useStore } from 'zustand';
 import type { Player } from '../../../playback/player/player.ts';
 import { Button, type ButtonProps, IconButton } from '../../../views/ui/Button.tsx';
@@ -48,7 +48,9 @@ export function UndoButtons({
 }
 
 /** In a lesson, the buttons appear with the first what-if. A stop looks the same whether or not it is paused, so that is said here. */
-export function LessonUndo({ player }: Pick<UndoButtonsProps, 'player'>): ReactElement {
+export const LessonUndo = memo(function LessonUndo({
+  player,
+}: Pick<UndoButtonsProps, 'player'>): ReactElement {
   const hasExperimented = useHasExperimented(player);
   const isPaused = useStore(player.store, () => player.position().time === 'paused');
   return (
@@ -59,4 +61,4 @@ export function LessonUndo({ player }: Pick<UndoButtonsProps, 'player'>): ReactE
       {hasExperimented && <UndoButtons player={player} size="small" variant="quiet" isCompact />}
     </span>
   );
-}
+});

@@ -3,7 +3,7 @@ import type { CSSProperties, ReactElement } from 'react';
 import { shownViolations } from '../../../engine/view-model.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { usePlayer } from './hooks.ts';
-import { PropertyStatus } from './lazy-figure-parts.ts';
+import { PropertyStatus } from './PropertyStatus.tsx';
 
 export function ViolationBanner({
   player,

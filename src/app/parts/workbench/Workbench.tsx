@@ -10,10 +10,9 @@ import { SpaceTimeDiagram } from './SpaceTimeDiagram.tsx';
 import { ViolationBanner } from './ViolationBanner.tsx';
 import './workbench.css';
 import './phone-lesson.css';
-import { SelectionMenu } from './lazy-parts.ts';
+import { SelectionMenu, PictureSwitch } from './lazy-parts.ts';
 import { useMediaQuery } from '../../../views/ui/useMediaQuery.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
-import { PictureSwitch } from './lazy-figure-parts.ts';
 import { usePictureChoice } from './picture-choice.ts';
 import { LessonHint } from './LessonHint.tsx';
 import { Button } from '../../../views/ui/Button.tsx';
@@ -23,12 +22,12 @@ import { Figure } from './Figure.tsx';
 import { type FigureView, titlesOf } from './figure-view.ts';
 import type { StopView } from '../../../playback/player/stop-view.ts';
 import { HealInBar, useCanHeal } from './heal-in-bar.ts';
+import { PairedDiagram } from './PairedDiagram.tsx';
+import { PairSwitch } from './RunSwitch.tsx';
+import { LessonUndo } from './UndoButtons.tsx';
+import { Announcer } from './Announcer.tsx';
 
-const Announcer = lazyPart(async () => (await import('./Announcer.tsx')).Announcer);
 const PlaybackControls = lazyPart(async () => (await import('./PlaybackControls.tsx')).PlaybackControls);
-const LessonUndo = lazyPart(async () => (await import('./UndoButtons.tsx')).LessonUndo);
-const PairSwitch = lazyPart(async () => (await import('./continuity.ts')).PairSwitch);
-const PairedDiagram = lazyPart(async () => (await import('./PairedDiagram.tsx')).PairedDiagram);
 
 /** As in phone-lesson.css. */
 const PHONE = '(max-width: 820px)';

@@ -1,7 +1,5 @@
-/** Lazily loaded components that several pages share. */
+/** The pictures, panels, menus and dialogs that load when they are first shown. */
 import { lazyPart } from '../../../views/ui/lazy.tsx';
-
-export const Notice = lazyPart(async () => (await import('../../../views/ui/Notice.tsx')).Notice);
 
 export const SelectionMenu = lazyPart(async () => (await import('./SelectionMenu.tsx')).SelectionMenu, {
   isWanted: ({ selection }) => selection !== undefined,
@@ -17,3 +15,25 @@ export const RuleCard = lazyPart(async () => (await import('./RuleCard.tsx')).Ru
 export const SpaceTimeView = lazyPart(
   async () => (await import('../../../views/figures/space-time/View.tsx')).SpaceTimeView,
 );
+
+export const PictureSwitch = lazyPart(async () => (await import('./PictureSwitch.tsx')).PictureSwitch);
+
+export const PanelMenu = lazyPart(async () => (await import('./PanelMenu.tsx')).PanelMenu);
+
+export const SequenceFigure = lazyPart(async () => (await import('./SequenceFigure.tsx')).SequenceFigure);
+
+export const MainPanel = lazyPart(async () => (await import('./Panels.tsx')).MainPanel);
+
+export const QuorumOverlap = lazyPart(
+  async () => (await import('../../../views/figures/quorum-system/Overlap.tsx')).QuorumOverlap,
+);
+
+export const TableFigure = lazyPart(
+  async () => (await import('../../../views/figures/table/View.tsx')).TableFigure,
+);
+
+export const ValleyView = lazyPart(
+  async () => (await import('../../../views/figures/camp/valley/View.tsx')).ValleyView,
+);
+
+export const BothRunsFigure = lazyPart(async () => (await import('./BothRunsFigure.tsx')).BothRunsFigure);

@@ -4,8 +4,8 @@ import { listInWords } from '../../../engine/words.ts';
 import { findInFlight } from '../../../engine/world.ts';
 import { isLie, targetOf } from '../../../playback/player/invited-move.ts';
 import type { Player } from '../../../playback/player/player.ts';
-import { ifLoaded, lazyModule } from '../../../views/shared/drawing/loaded.ts';
 import { pressVerb } from './fault-hints.ts';
+import { jointWords } from '../../../views/narration/action.ts';
 
 export interface MoveWords {
   /** Short enough for a button. */
@@ -15,16 +15,11 @@ export interface MoveWords {
   readonly how: string;
 }
 
-/** The wording of actions loads after the lesson has started. Until then, a move has words that suit any. */
-export const loadWording = lazyModule(
-  async () => (await import('../../../views/narration/action.ts')).jointWords,
-);
-
 export function moveWords(player: Player, invitation: Invitation): MoveWords {
   const { protocol } = player;
   const { moves, from } = invitation;
   const { world } = player.run().branch.moments[from]!;
-  const words = ifLoaded(loadWording)?.(protocol, world, moves);
+  const words = jointWords(protocol, world, moves);
   const { nodes, messages, groups, heals } = targetOf(invitation);
   const message = findInFlight(world, messages[0] ?? -1);
   const carrier = protocol.viewModel.scenery === 'camp' ? 'messenger' : 'message';
@@ -37,8 +32,8 @@ export function moveWords(player: Player, invitation: Invitation): MoveWords {
     ? 'Drag along the dashed line'
     : `${pressVerb()} ${heals ? 'Heal in the picture' : target}`;
   return {
-    command: words?.button ?? 'Do it',
-    sentence: invitation.sentence || `${words?.imperative ?? 'Make the marked move'}.`,
+    command: words.button,
+    sentence: invitation.sentence || `${words.imperative}.`,
     how: `${how}${isLie(moves[0]!) ? ', and choose the lie' : ''}.`,
   };
 }

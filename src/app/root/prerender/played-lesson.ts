@@ -6,8 +6,6 @@ import type { LessonStop } from '../../../course/lesson/stops.ts';
 import { hideMarks } from '../../../playback/player/hide-marks.ts';
 import { preloadLazyParts } from '../../../views/ui/lazy.tsx';
 import { completeViewModel } from '../../../views/shared/drawing/complete-view-model.ts';
-// It registers its lazy parts.
-import '../../../views/figures/network/View.tsx';
 import { withRuns } from '../../parts/course/loaded-lesson.ts';
 import type { PlayedScript } from '../../parts/stop/still-views.ts';
 import { Formula } from '../../parts/stop/RichText.tsx';

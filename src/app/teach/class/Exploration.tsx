@@ -5,10 +5,10 @@ import { createPlayer, type Player } from '../../../playback/player/player.ts';
 import { Button } from '../../../views/ui/Button.tsx';
 import { LabExplanation } from '../../parts/explanation/LabExplanation.tsx';
 import { Header } from '../../shell/Header.tsx';
-import { PropertyStatus } from '../../parts/workbench/lazy-figure-parts.ts';
 import { PageDialogs } from '../../parts/dialogs/PageDialogs.tsx';
 import { usePage } from '../../parts/controls/usePage.ts';
 import { Workbench } from '../../parts/workbench/Workbench.tsx';
+import { PropertyStatus } from '../../parts/workbench/PropertyStatus.tsx';
 
 function playerFrom(run: Run): Player {
   const copy = forkRun(run, latest(run).index, 0);

@@ -43,9 +43,9 @@ import { undoShortcuts, useHasExperimented } from '../../parts/workbench/undo.ts
 import { pauseShortcut } from '../../parts/controls/shortcuts.ts';
 import { givesUp } from '../../parts/stop/task/next-label.ts';
 import { hasMoves } from '../../parts/workbench/task-input.ts';
+import { PairSwitch } from '../../parts/workbench/RunSwitch.tsx';
 
 const EmbedPresentation = lazyPart(async () => (await import('./EmbedPresentation.tsx')).EmbedPresentation);
-const PairSwitch = lazyPart(async () => (await import('../../parts/workbench/continuity.ts')).PairSwitch);
 
 /** Below this width (CSS px), a button's label gives way to the step title. */
 const NARROW = 420;

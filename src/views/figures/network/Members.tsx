@@ -6,8 +6,6 @@ import { hasFlatLabels, type RingMembers } from './configurations.ts';
 import type { NetworkLayout } from './layout.ts';
 import './members.css';
 
-export { memberParts, configurationsOf } from './configurations.ts';
-
 interface Props {
   /** Where the key stands. Undefined if there is none. */
   readonly keyPlace: PartMove | undefined;

@@ -8,10 +8,6 @@ import type { NetworkLayout } from './layout.ts';
 import { loopClasses, type LoopShape } from './loop-shape.ts';
 import { healText, namesInKey, signOf } from './overlay-parts.ts';
 
-export { gatherings } from './gathering.ts';
-export { Losses } from './Losses.tsx';
-export { overlayParts } from './overlay-parts.ts';
-
 interface Props extends Pick<ArrangedFigure, 'moves'> {
   readonly loops: readonly LoopShape[];
   readonly gathered: readonly Gathering[];

@@ -11,7 +11,7 @@ import { useSize } from '../../shared/drawing/size.ts';
 import { annotationsOf } from '../../shared/arrows/annotations.ts';
 import { Messages } from '../../shared/arrows/Messages.tsx';
 import { type PartsOf, useArrangement } from '../../shared/arrows/useArrangement.ts';
-import { lazyModule, useLoaded } from '../../shared/drawing/loaded.ts';
+import { useLoaded } from '../../shared/drawing/loaded.ts';
 import { nodeParts } from './node-parts.ts';
 import { networkFigure } from './flight-shape.ts';
 import { Background } from './Background.tsx';
@@ -20,27 +20,21 @@ import { type RowOfNodes, networkLayout, ringKind } from './layout.ts';
 import { NetworkNode } from './NetworkNode.tsx';
 import { networkDisplay } from './display.ts';
 import '../../shared/node/network.css';
-import { lazyPart } from '../../ui/lazy.tsx';
 import { sendingOf } from '../../../simulator/timeline/messages.ts';
 import { useFontSizes } from '../../shared/drawing/font-sizes.ts';
 import { usePausedTime } from '../../shared/motion/motion.ts';
 import { layoutWithLogs } from './holdings/layout.ts';
-
-/** Pointer handling is optional, so a failed load shows no error. */
-const isWanted = (): boolean => false;
-
-// Pointer handling loads after the figure.
-const FigureStrokes = lazyPart(
-  async () => (await import('../../shared/partition/FigureStrokes.tsx')).FigureStrokes,
-  { isWanted },
-);
-// A run starts without a quorum, a partition or a loss.
-const loadOverlay = lazyModule(() => import('./OverlayLabels.tsx'));
-// Few protocols change who belongs to the cluster.
-const loadSets = lazyModule(() => import('./Members.tsx'));
-
-// A run starts with empty logs.
-const loadHoldings = lazyModule(() => import('./holdings/Holdings.tsx'));
+import { FigureStrokes } from '../../shared/partition/FigureStrokes.tsx';
+import { OverlayLabels } from './OverlayLabels.tsx';
+import { gatherings } from './gathering.ts';
+import { Losses } from './Losses.tsx';
+import { overlayParts } from './overlay-parts.ts';
+import { Members } from './Members.tsx';
+import { Holdings } from './holdings/Holdings.tsx';
+import { rowsLayout } from './rows.ts';
+import { smallNetwork } from './small.ts';
+import { configurationsOf, memberParts } from './configurations.ts';
+import { holdingsDisplay } from './holdings/display.ts';
 
 /** The hit distance for links, in px. */
 const LINK_REACH = 12;
@@ -61,11 +55,6 @@ const cardsAsText = (world: World, viewModel: ViewModel): string =>
     .filter((node) => viewModel.nodeDisplay(node, world).card)
     .map(({ id }) => id)
     .join(' ');
-
-// Most protocols use a ring.
-const loadRows = lazyModule(() => import('./rows.ts'));
-// A lesson starts on its own page, where the figure is not compact.
-const loadSmall = lazyModule(() => import('./small.ts'));
 
 /** In px. A narrower figure, such as one of two on a phone, has no room for captions. */
 const NARROWEST = 300;
@@ -94,8 +83,6 @@ export function NetworkView(props: NetworkProps): ReactElement {
   const cards = cardsAsText(world, viewModel);
   const isFlat = size !== undefined && size.width > size.height;
   const strip = !compact || !namesPair ? 0 : rows === undefined ? KEY_HEIGHT : isFlat ? LABEL_HEIGHT : 0;
-  const layRows = useLoaded(rows === undefined ? undefined : loadRows)?.rowsLayout;
-  const laySmall = useLoaded(loadSmall)?.smallNetwork;
   const areClientsApart = use(ClientsApart);
   const server = cluster.byKind.get(ringKind(cluster))?.[0];
   // A card already says what its node holds, and a compact figure leaves the logs to their panel.
@@ -106,28 +93,26 @@ export function NetworkView(props: NetworkProps): ReactElement {
     server !== undefined &&
     viewModel.log(nodeOf(world, server)) !== undefined;
   // Where the logs do not fit, neither do captions.
-  const layRing = compact || hasLogs ? laySmall : networkLayout;
+  const layRing = compact || hasLogs ? smallNetwork : networkLayout;
   const layout = useMemo(() => {
     if (!size || size.width <= 0 || size.height <= strip) return undefined;
     const withLogs =
       hasLogs && layoutWithLogs(size.width, size.height - strip, cluster, compact, areClientsApart);
     if (withLogs) return withLogs;
     return rows === undefined
-      ? layRing?.(size.width, size.height - strip, cluster, cards.split(' '), areClientsApart)
-      : layRows?.(size.width, size.height - strip, JSON.parse(rows) as readonly RowOfNodes[], compact);
-  }, [size, strip, cluster, compact, rows, cards, layRows, layRing, areClientsApart, hasLogs]);
+      ? layRing(size.width, size.height - strip, cluster, cards.split(' '), areClientsApart)
+      : rowsLayout(size.width, size.height - strip, JSON.parse(rows) as readonly RowOfNodes[], compact);
+  }, [size, strip, cluster, compact, rows, cards, layRing, areClientsApart, hasLogs]);
   const fonts = useFontSizes(root);
-  const sets = useLoaded(viewModel.lazy && loadSets);
   const lazyModel = useLoaded(viewModel.lazy?.load);
   const members = useMemo(
     () =>
-      layout &&
-      sets?.configurationsOf({ ...viewModel, ...lazyModel }.membership?.(world), world, layout, isTask),
-    [sets, viewModel, lazyModel, world, layout, isTask],
+      layout && configurationsOf({ ...viewModel, ...lazyModel }.membership?.(world), world, layout, isTask),
+    [viewModel, lazyModel, world, layout, isTask],
   );
   const ofSets = useMemo(
-    () => layout && members && sets?.memberParts(members, layout, fonts),
-    [sets, members, layout, fonts],
+    () => layout && members && memberParts(members, layout, fonts),
+    [members, layout, fonts],
   );
   const display = useMemo(
     () =>
@@ -143,12 +128,11 @@ export function NetworkView(props: NetworkProps): ReactElement {
       ),
     [world, branch, moment.index, viewModel, layout, quorums, isPaired, ofSets],
   );
-  const holdings = useLoaded(hasLogs ? loadHoldings : undefined);
   const isPlaying = usePausedTime(playhead) === undefined && !props.isManual;
   const held = useMemo(
     () =>
       layout?.cellSize && display
-        ? holdings?.holdingsDisplay(
+        ? holdingsDisplay(
             { moment, branch, facts, viewModel },
             layout,
             display.nodeShapes,
@@ -157,7 +141,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
             isPlaying,
           )
         : undefined,
-    [holdings, moment, branch, facts, viewModel, layout, display, marks, fonts, isPlaying],
+    [moment, branch, facts, viewModel, layout, display, marks, fonts, isPlaying],
   );
   const annotations = useMemo(() => {
     if (!layout || !display) return undefined;
@@ -169,23 +153,22 @@ export function NetworkView(props: NetworkProps): ReactElement {
     );
     return held && !hasLogsPanel ? { ...drawn, notes: [...drawn.notes, ...held.notes] } : drawn;
   }, [marks, moment.index, viewModel, layout, display, held, hasLogsPanel]);
-  const overlay = useLoaded(loadOverlay);
   const gathered = useMemo(() => {
-    if (!overlay || !layout || !display?.loops.length) return [];
+    if (!layout || !display?.loops.length) return [];
     const texts = [nodeParts(display.nodeShapes, layout, fonts).texts, held?.footprints, ofSets?.texts];
-    return overlay.gatherings(
+    return gatherings(
       display.loops,
       layout,
       texts.flatMap((boxes) => boxes ?? []),
     );
-  }, [overlay, layout, display, fonts, held, ofSets]);
+  }, [layout, display, fonts, held, ofSets]);
   const canHeal =
     (!props.compact || marks.invited?.heals === true) && onPartition !== undefined && !props.omitsHeal;
   const partsOf = useCallback<PartsOf>(
     (_, time) => {
       if (!layout || !display) return undefined;
-      const labels = overlay?.overlayParts(display, gathered, layout, fonts, canHeal, isPlaying);
-      const movable = [...(ofSets && !props.compact ? ofSets.movable : []), ...(labels?.movable ?? [])];
+      const labels = overlayParts(display, gathered, layout, fonts, canHeal, isPlaying);
+      const movable = [...(ofSets && !props.compact ? ofSets.movable : []), ...labels.movable];
       if (time === undefined && movable.length === 0) return undefined;
       const { nodes, texts } = nodeParts(display.nodeShapes, layout, fonts);
       const frame = { width: layout.width, height: layout.height + strip };
@@ -200,7 +183,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
         dividers,
       };
     },
-    [layout, strip, display, overlay, ofSets, canHeal, props.compact, held, gathered, fonts, isPlaying],
+    [layout, strip, display, ofSets, canHeal, props.compact, held, gathered, fonts, isPlaying],
   );
   const { resting, em, moves } = useArrangement(root, partsOf, annotations, props);
   const order = layout ? [...layout.ring, ...layout.aside] : [];
@@ -238,7 +221,7 @@ export function NetworkView(props: NetworkProps): ReactElement {
             }
           />
           <FigureStrokes {...{ root, world, onPartition }} figure={layout} onPress={pressGround} />
-          {sets && <sets.Members display={members} keyPlace={moves.members} layout={layout} />}
+          <Members display={members} keyPlace={moves.members} layout={layout} />
           {display.nodeShapes.map((nodeShape) => (
             <NetworkNode
               key={nodeShape.id}
@@ -260,12 +243,10 @@ export function NetworkView(props: NetworkProps): ReactElement {
               onNavigate={walk}
             />
           ))}
-          {holdings && held && <holdings.Holdings display={held} playhead={playhead} />}
-          {overlay && (
-            <overlay.OverlayLabels loops={display.loops} {...{ gathered, moves, layout }} onHeal={heal} />
-          )}
-          {overlay && !resting && (
-            <overlay.Losses
+          {held && <Holdings display={held} playhead={playhead} />}
+          <OverlayLabels loops={display.loops} {...{ gathered, moves, layout }} onHeal={heal} />
+          {!resting && (
+            <Losses
               {...{ branch, moment, playhead }}
               figure={networkFigure(viewModel, layout, display.partitionLines)}
             />

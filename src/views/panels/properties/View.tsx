@@ -13,9 +13,7 @@ import {
   verdict,
 } from './display.ts';
 import './view.css';
-import { lazyPart } from '../../ui/lazy.tsx';
-
-const PropertyList = lazyPart(async () => (await import('./PropertiesPopover.tsx')).PropertiesPopover);
+import { PropertiesPopover } from './PropertiesPopover.tsx';
 
 export interface PropertyBadgesProps {
   readonly protocol: Protocol;
@@ -64,7 +62,7 @@ export function PropertyBadges({ protocol, moment, compact }: PropertyBadgesProp
         {hidesOtherProperties && relevant.length < items.length ? 'All properties' : verdict(items)}
         <Icon name="chevron-down" size={12} />
       </button>
-      {anchor && <PropertyList items={items} anchor={anchor} onClose={close} />}
+      {anchor && <PropertiesPopover items={items} anchor={anchor} onClose={close} />}
     </div>
   );
 }

@@ -3,13 +3,13 @@ import { type ReactElement, useLayoutEffect, useRef } from 'react';
 import { direction } from '../drawing/geometry.ts';
 import { useLanding, usePlaying, useSkipping } from '../motion/motion.ts';
 import type { NetworkInput, NetworkProps } from '../input/network-input.ts';
-import { lazyModule, useLoaded } from '../drawing/loaded.ts';
 import type { Annotations } from './annotations.ts';
 import type { ArrangedFigure } from './arrangement.ts';
 import { MessageToken } from './MessageToken.tsx';
 import { faceOnLink } from './token-face.ts';
 import { passingShift } from './passing.ts';
 import { Trails } from './Trails.tsx';
+import { queueShifts } from './queue.ts';
 import './messages.css';
 
 interface Props
@@ -23,8 +23,6 @@ interface Props
   /** The figure draws an arrow below each token, which then needs no arrowhead of its own. */
   readonly hasArrows?: boolean;
 }
-
-const loadQueue = lazyModule(() => import('./queue.ts'));
 
 export function Messages({
   resting,
@@ -46,11 +44,13 @@ export function Messages({
     earlier.current = tokens;
   });
   const isHeldUp = !resting && tokens.some(({ endsAt }) => endsAt < playhead.t);
-  const queued = useLoaded(isHeldUp ? loadQueue : undefined)?.queueShifts(
-    tokens.filter(({ id }) => !landing?.includes(id)),
-    playhead.t,
-    em,
-  );
+  const queued = isHeldUp
+    ? queueShifts(
+        tokens.filter(({ id }) => !landing?.includes(id)),
+        playhead.t,
+        em,
+      )
+    : undefined;
   const drawn =
     resting?.tokens ??
     tokens.map((token) => ({

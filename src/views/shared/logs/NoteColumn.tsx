@@ -1,15 +1,12 @@
 /** Draws the column after the logs. Lengths are in px. */
 import type { ReactElement } from 'react';
 import type { NodeId } from '../../../engine/world.ts';
-import { lazyModule, useLoaded } from '../drawing/loaded.ts';
 import { memoByShape } from '../drawing/memo.ts';
 import { Cell } from '../value/Cell.tsx';
 import type { RowFrame } from './frame.ts';
 import { heightOf, linesWidth, type RowNote, type Notes, prefixOf } from './notes.ts';
 import { stacked } from './stack.ts';
-
-// A run starts without a quorum, and few have a change of members.
-const loadLines = lazyModule(() => import('./SetLines.tsx'));
+import { SetLines } from './SetLines.tsx';
 
 function NoteText({ note, prefix }: { readonly note: RowNote; readonly prefix: string }): ReactElement {
   const { cells, text, nodes, isQuorum } = note;
@@ -49,7 +46,6 @@ function NotesView({ layout, rails, notes, below, left, fontSize }: Props): Reac
     return row.top + row.height / 2;
   };
   const all = [...notes, ...below.filter(({ isQuorum }) => isQuorum)];
-  const lines = useLoaded(loadLines);
   const textAt = left + linesWidth({ rails, notes: all }) + 8;
   const placed = stacked(
     all.map((note) => {
@@ -69,7 +65,7 @@ function NotesView({ layout, rails, notes, below, left, fontSize }: Props): Reac
   );
   return (
     <>
-      {lines && <lines.SetLines {...{ layout, rails, quorums, left, textAt, levelOf }} />}
+      <SetLines {...{ layout, rails, quorums, left, textAt, levelOf }} />
       {placed.map(
         ({ note, y }) =>
           notes.includes(note) && (

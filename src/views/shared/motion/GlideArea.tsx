@@ -1,9 +1,6 @@
 /** Holds a figure's main picture. When that changes, its nodes glide from their old places to their new ones. */
 import { Component, createRef, type HTMLAttributes, type ReactElement } from 'react';
-import type * as Glide from './glide.ts';
-
-/** Pictures change at once until this has loaded. */
-let glide: typeof Glide | undefined;
+import { arrive, depart, type GlideStart } from './glide.ts';
 
 interface Props extends HTMLAttributes<HTMLDivElement> {
   /** Identifies the kind of picture. Nothing is measured while it stays the same. */
@@ -15,20 +12,19 @@ export class GlideArea extends Component<Props> {
   private readonly root = createRef<HTMLDivElement>();
 
   override componentDidMount(): void {
-    if (glide) glide.arrive(this.root.current!);
-    else import('./glide.ts').then((loaded) => (glide = loaded)).catch(() => undefined);
+    arrive(this.root.current!);
   }
 
-  override getSnapshotBeforeUpdate({ picture }: Props): Glide.GlideStart | null {
-    return picture === this.props.picture ? null : (glide?.depart(this.root.current) ?? null);
+  override getSnapshotBeforeUpdate({ picture }: Props): GlideStart | null {
+    return picture === this.props.picture ? null : (depart(this.root.current) ?? null);
   }
 
-  override componentDidUpdate(_props: Props, _state: unknown, departure: Glide.GlideStart | null): void {
-    if (departure) glide?.arrive(this.root.current!, departure);
+  override componentDidUpdate(_props: Props, _state: unknown, departure: GlideStart | null): void {
+    if (departure) arrive(this.root.current!, departure);
   }
 
   override componentWillUnmount(): void {
-    glide?.depart(this.root.current);
+    depart(this.root.current);
   }
 
   override render(): ReactElement {

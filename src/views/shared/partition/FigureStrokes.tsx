@@ -1,5 +1,5 @@
 /** The drag and its guide in a figure whose nodes may stand anywhere. */
-import { type ReactElement, useMemo } from 'react';
+import { type ReactElement, useMemo, memo } from 'react';
 import { useMarks } from '../subject/marks.ts';
 import { guideLines } from './guide-lines.ts';
 import type { PartitionedFigure } from './partition-line.ts';
@@ -10,11 +10,11 @@ interface Props extends Omit<StrokesProps, 'guide' | 'rows'> {
   readonly figure: PartitionedFigure | undefined;
 }
 
-export function FigureStrokes({ figure, ...props }: Props): ReactElement {
+export const FigureStrokes = memo(function FigureStrokes({ figure, ...props }: Props): ReactElement {
   const groups = useMarks().invited?.groups;
   const guide = useMemo(
     () => groups && figure && { groups, lines: guideLines(groups, figure) },
     [groups, figure],
   );
   return <Strokes {...props} guide={guide} />;
-}
+});

@@ -1,6 +1,7 @@
 /** Restores a link's other branches after the page has mounted. */
 import { useEffect, useState } from 'react';
 import type { Player } from '../../../../playback/player/player.ts';
+import { adoptBranches } from './branches.ts';
 
 const taken = new WeakSet<Player>();
 
@@ -13,6 +14,6 @@ export function useLines(player: Player, also?: string): void {
   useEffect(() => {
     if (!text || taken.has(player)) return;
     taken.add(player);
-    void import('./branches.ts').then(({ adoptBranches }) => adoptBranches(player, text));
+    adoptBranches(player, text);
   }, [player, text]);
 }

@@ -3,9 +3,9 @@ import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../../../views/ui/Button.tsx';
 import { ThemeButton } from '../../../shell/Header.tsx';
-import { PropertyStatus } from '../../../parts/workbench/lazy-figure-parts.ts';
 import { scored, totalsOf } from '../../../../stored/grades/scoring.ts';
 import type { AssignmentSession } from './session.ts';
+import { PropertyStatus } from '../../../parts/workbench/PropertyStatus.tsx';
 
 interface AssignmentHeaderProps {
   readonly session: AssignmentSession;

@@ -11,7 +11,6 @@ import { attemptAt, saveAttempt } from '../../../learn/practice/attempts.ts';
 import { ProblemForm } from '../../../learn/practice/ProblemForm.tsx';
 import { Header } from '../../../shell/Header.tsx';
 import { present } from '../../../shell/presenting.ts';
-import { PropertyStatus } from '../../../parts/workbench/lazy-figure-parts.ts';
 import type { PageState } from '../../../parts/controls/usePage.ts';
 import { LessonMenuItems } from '../../../parts/controls/LessonMenuItems.tsx';
 import { Workbench } from '../../../parts/workbench/Workbench.tsx';
@@ -30,6 +29,7 @@ import { usePlayedFaults } from '../../../parts/stop/audience.ts';
 import { useStopView } from '../../../parts/stop/useStopView.ts';
 import { StopAnnouncer } from '../../../parts/stop/StopAnnouncer.tsx';
 import { spokenSlide } from '../../../parts/presentation/sequence.ts';
+import { PropertyStatus } from '../../../parts/workbench/PropertyStatus.tsx';
 
 interface ReadingViewProps {
   readonly player: LecturePlayer;

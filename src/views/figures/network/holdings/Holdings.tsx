@@ -10,8 +10,6 @@ import type { HoldingsDisplay, HoldingsShape } from './display.ts';
 import type { Status } from './status.ts';
 import './holdings.css';
 
-export { holdingsDisplay } from './display.ts';
-
 function Entry({
   cell,
   arrival,

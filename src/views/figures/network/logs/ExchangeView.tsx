@@ -14,8 +14,6 @@ import { LostMessage } from './LostMessage.tsx';
 import type { RowHeights } from './row-heights.ts';
 import './exchange.css';
 
-export { exchangeAt } from './exchange.ts';
-
 interface Props extends Pick<NetworkProps, 'viewModel' | 'selection' | 'onSelect'> {
   readonly exchange: LogExchange;
   readonly world: World;

@@ -17,9 +17,6 @@ import { type ArcLink, linksOf } from './broken-links.ts';
 import type { LogsDisplay } from './display.ts';
 import { Links } from './Links.tsx';
 
-// A paused picture needs it, and loads it with this file.
-export { footprintsOf } from './footprints.ts';
-
 /**
  * The nodes whose links are on offer: the one that was last pointed at, so that the pointer can go on to one of its links,
  * or none in particular once the pointer has entered the column of messages by another way.

@@ -1,6 +1,5 @@
 /** Draws the columns of the logs' picture, and takes their input. */
 import { type ReactElement, type RefObject, useMemo } from 'react';
-import { lazyModule, useLoaded } from '../../../shared/drawing/loaded.ts';
 import { useStableCallback } from '../../../shared/drawing/memo.ts';
 import { type NetworkProps, useNetworkInput } from '../../../shared/input/network-input.ts';
 import { type LogColumn, unfoldedFrom } from '../../../shared/logs/columns.ts';
@@ -14,9 +13,7 @@ import { NetworkNode } from '../NetworkNode.tsx';
 import { arcFigure } from './arcs.ts';
 import type { LogsDisplay } from './display.ts';
 import { Traffic } from './Traffic.tsx';
-
-// A run starts with a whole network.
-const loadFaults = lazyModule(() => import('./Faults.tsx'));
+import { Faults } from './Faults.tsx';
 
 /** The room that the Heal button takes from the key, in px. */
 const HEAL = 56;
@@ -36,7 +33,6 @@ export function Picture(props: PictureProps): ReactElement {
   const { root, display, moment, viewModel, playhead, selection, pickable, isPlaying, isPlain } = props;
   const { layout, columns, nodes, rows, reading, captions } = display;
   const marks = useMarks();
-  const faults = useLoaded(loadFaults);
   const figure = useMemo(() => arcFigure(layout, viewModel, !isPlain), [layout, viewModel, isPlain]);
   const { stop, press, walk, ...ofMessages } = useNetworkInput(
     root,
@@ -61,7 +57,7 @@ export function Picture(props: PictureProps): ReactElement {
     moment.world.setup.cluster.ids.flatMap((id) => some.find((one) => one.id === id) ?? []);
   return (
     <>
-      {faults && <faults.Faults {...props} figure={figure} />}
+      <Faults {...props} figure={figure} />
       <Region key={layout.groups.join('|')} pieces={display.region} />
       <Indexes
         {...{ columns }}

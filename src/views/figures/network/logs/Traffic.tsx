@@ -8,7 +8,6 @@ import { Messages } from '../../../shared/arrows/Messages.tsx';
 import { LANE } from '../../../shared/arrows/token-shape.ts';
 import { type PartsOf, useArrangement } from '../../../shared/arrows/useArrangement.ts';
 import { pathThrough } from '../../../shared/drawing/geometry.ts';
-import { lazyModule, useLoaded } from '../../../shared/drawing/loaded.ts';
 import { memoByShape } from '../../../shared/drawing/memo.ts';
 import { lengthOf, offsetPath, poseAt, subpath } from '../../../shared/drawing/path.ts';
 import type { NetworkInput, NetworkProps } from '../../../shared/input/network-input.ts';
@@ -17,10 +16,10 @@ import { useMarks } from '../../../shared/subject/marks.ts';
 import { flightsOf } from '../flights.ts';
 import type { ArcFigure } from './arcs.ts';
 import type { LogsDisplay } from './display.ts';
+import { footprintsOf } from './footprints.ts';
+import { invitedTokens, waitingTokens } from './queue.ts';
 
-// A lesson begins by playing.
-const loadQueue = lazyModule(() => import('./queue.ts'));
-const loadFootprints = lazyModule(() => import('./Faults.tsx'));
+const IN_QUEUES = { waitingTokens, invitedTokens };
 
 interface Arrow {
   readonly from: NodeId;
@@ -75,12 +74,11 @@ export function Traffic(props: Props): ReactElement {
     // The notes have a column of their own.
     return { ...annotationsOf(marks, moment.index, tokens, figure), notes: [] };
   }, [marks, moment, branch, figure]);
-  const footprintsOf = useLoaded(loadFootprints)?.footprintsOf;
   const partsOf = useCallback<PartsOf>(
-    (_, time) => (time === undefined ? undefined : footprintsOf?.(display, marks.tags)),
-    [footprintsOf, display, marks.tags],
+    (_, time) => (time === undefined ? undefined : footprintsOf(display, marks.tags)),
+    [display, marks.tags],
   );
-  const { resting, em } = useArrangement(root, partsOf, annotations, props, loadQueue);
+  const { resting, em } = useArrangement(root, partsOf, annotations, props, IN_QUEUES);
   const isSkipping = useSkipping(playhead);
   const onArcs = resting
     ? resting.tokens.flatMap(({ crowd, isWaiting }) => (isWaiting ? [] : crowd))

@@ -1,18 +1,17 @@
 /** The logs as a picture of the whole system: clients, messages, servers, aligned logs and notes, each in its own column. */
 import { type ReactElement, useMemo, useRef, useState } from 'react';
 import { plural } from '../../../../engine/words.ts';
-import { lazyModule, useLoaded } from '../../../shared/drawing/loaded.ts';
+import { useLoaded } from '../../../shared/drawing/loaded.ts';
 import { useSize } from '../../../shared/drawing/size.ts';
 import type { NetworkProps } from '../../../shared/input/network-input.ts';
 import { usePlaying } from '../../../shared/motion/motion.ts';
 import { useMarks } from '../../../shared/subject/marks.ts';
 import { logsDisplay, type LogsRequest } from './display.ts';
 import { Picture } from './Picture.tsx';
+import { Exchange } from './ExchangeView.tsx';
+import { exchangeAt } from './exchange.ts';
 import '../../../shared/node/network.css';
 import '../../../shared/logs/logs.css';
-
-// A run starts without a message that is compared.
-const loadExchange = lazyModule(() => import('./ExchangeView.tsx'));
 
 /** In a narrower picture (px), such as half a phone, no message is enlarged, because the logs need the room. */
 const NARROWEST = 260;
@@ -37,7 +36,6 @@ export function LogsView(props: LogsViewProps): ReactElement {
   const isPlaying = usePlaying(playhead);
   const [from, setFrom] = useState<number>();
   const lazyModel = useLoaded(viewModel.lazy?.load);
-  const exchanges = useLoaded(loadExchange);
   const isWaiting = isManual === true && world.inFlight.length > 0;
   const hasQueues =
     marks.step && !isFreePlay ? isWaiting || Boolean(marks.invited?.messages.length) : isManual;
@@ -46,7 +44,7 @@ export function LogsView(props: LogsViewProps): ReactElement {
     const whole = { ...viewModel, ...lazyModel };
     const compared =
       branch && !hasQueues && !isFreePlay && size.width >= NARROWEST
-        ? exchanges?.exchangeAt(branch, moment.index, whole, { ...marks, isPlaying })
+        ? exchangeAt(branch, moment.index, whole, { ...marks, isPlaying })
         : undefined;
     const shown = logsDisplay({
       ...{ moment, branch, facts, viewModel, marks, size, beside, from, hasQueues, hidesPointers, isPlain },
@@ -65,7 +63,6 @@ export function LogsView(props: LogsViewProps): ReactElement {
     facts,
     viewModel,
     lazyModel,
-    exchanges,
     marks,
     size,
     beside,
@@ -94,8 +91,8 @@ export function LogsView(props: LogsViewProps): ReactElement {
           onUnfold={setFrom}
         />
       )}
-      {display && exchange && exchanges && (
-        <exchanges.Exchange
+      {display && exchange && (
+        <Exchange
           {...{ exchange, world, viewModel }}
           selection={props.selection}
           onSelect={props.onSelect}
