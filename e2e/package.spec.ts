@@ -15,13 +15,13 @@ import { tmpdir } from 'node:os';
 import { expect, type Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { dirname, filesBelow, join } from '../src/node/files/paths.ts';
-import { SITE_MANIFEST } from '../src/node/cli/project/sources.ts';
 import { startServer } from '../src/node/cli/site/server.ts';
 import { paxos } from '../src/course/exercise/paxos/paxos.ts';
 import { raft } from '../src/course/exercise/raft/raft.ts';
 import { tutorial } from '../tools/package/tutorial.ts';
 import { npm, program, script } from '../tools/programs.mjs';
 import { chooseMore, labStatus, mistakesOf, node, offlineStatus, test } from './helpers.ts';
+import { SITE_MANIFEST } from '../src/node/files/folders.ts';
 
 // One worker, so that the package is installed once.
 test.describe.configure({ mode: 'default' });

@@ -18,6 +18,7 @@ import { BackupContext } from '../shell/backup-context.ts';
 import { saveFailed } from '../shell/local-storage.ts';
 import { PhoneVotingContext } from '../parts/presentation/phone-voting.ts';
 import { phoneVoting } from './lazy-voting.ts';
+import { ShareContext } from '../parts/dialogs/share-context.ts';
 
 type LessonPageOf<Of> = Fetched<LoadedLesson & { readonly route: Of }>;
 
@@ -35,6 +36,7 @@ const OwnLesson = fetched(async () => (await import('../create/editor/OwnLesson.
 const DemosPage = fetched(async () => (await import('../teach/demos/DemosPage.tsx')).DemosPage);
 const OtherPages = fetched(async () => (await import('./OtherPages.tsx')).OtherPages);
 const SearchDialog = lazyPart(async () => (await import('../learn/search/SearchDialog.tsx')).SearchDialog);
+const ShareDialog = lazyPart(async () => (await import('../parts/dialogs/ShareDialog.tsx')).ShareDialog);
 const UpdateOffer = lazyPart(async () => (await import('../shell/UpdateOffer.tsx')).UpdateOffer, {
   isWanted: () => false,
 });
@@ -61,7 +63,9 @@ export function App(): ReactElement {
       >
         <PhoneVotingContext value={phoneVoting}>
           <BackupContext value={downloadBackup}>
-            <Page route={route} />
+            <ShareContext value={ShareDialog}>
+              <Page route={route} />
+            </ShareContext>
           </BackupContext>
         </PhoneVotingContext>
       </ErrorBoundary>

@@ -5,7 +5,7 @@ import { protocols } from '../../protocols/index.ts';
 import { fetched, lazyPart, Loading } from '../../views/ui/lazy.tsx';
 import type { AnyLessonRoute } from '../parts/course/load-lesson.ts';
 import { loadWithFigure } from '../parts/course/loaded-lesson.ts';
-import { LectureLinkContext } from '../experiment/lab/lecture-link.ts';
+import { type SideTools, SideToolsContext } from '../experiment/lab/side-tools.ts';
 import type { Protocols } from '../experiment/side-by-side/SideBySidePage.tsx';
 import { isFramed, LoadFailure, useLoaded } from './page-loading.tsx';
 import type { Route, RouteOf } from '../../playback/links/route.ts';
@@ -26,11 +26,14 @@ const OwnProtocol =
 const LabPage = fetched(async () => (await import('../experiment/lab/LabPage.tsx')).LabPage);
 const EmbedLab = fetched(async () => (await import('../teach/embed/EmbedLab.tsx')).EmbedLab);
 
-const lectureLink = {
-  Dialog: lazyPart(
+const LAB_TOOLS: SideTools = {
+  Checker: lazyPart(async () => (await import('../parts/checker/CheckerColumn.tsx')).CheckerColumn),
+  Setup: lazyPart(async () => (await import('../experiment/lab/setup/SetupDialog.tsx')).SetupDialog),
+  Ask: lazyPart(async () => (await import('../experiment/lab/ask/AskPanel.tsx')).AskPanel),
+  AddToLecture: lazyPart(
     async () => (await import('../teach/lectures/from-lab/AddMomentDialog.tsx')).AddMomentDialog,
   ),
-  Request: lazyPart(
+  RequestNotice: lazyPart(
     async () => (await import('../teach/lectures/from-lab/MomentRequestNotice.tsx')).MomentRequestNotice,
   ),
 };
@@ -132,9 +135,9 @@ function LabLoader({ route }: { readonly route: LabRoute }): ReactElement {
 
 function Lab(props: { readonly protocol: Protocol; readonly route: LabRoute }): ReactElement {
   return (
-    <LectureLinkContext value={lectureLink}>
+    <SideToolsContext value={LAB_TOOLS}>
       <ClientsApart value>{isFramed() ? <EmbedLab {...props} /> : <LabPage {...props} />}</ClientsApart>
-    </LectureLinkContext>
+    </SideToolsContext>
   );
 }
 

@@ -9,12 +9,13 @@ import { refuseSubmissions } from './exercise/submission-guard.ts';
 import { addIdsToFile, holdsLesson } from './lesson-file.ts';
 import { RANDOM_RUNS } from './project/diagnose.ts';
 import { loadProtocols } from './project/load-protocols.ts';
-import { filesIn, isLessonFile, isProtocolFile, isScript, protocolFilesAround } from './project/sources.ts';
+import { isLessonFile, isProtocolFile, protocolFilesAround } from './project/sources.ts';
 import { guessScores, questionCounts } from './question-stats.ts';
 import { checkRecordings } from './recording/check.ts';
 import { isRecordingFile } from './recording/file-kind.ts';
 import { checkLectureFile, lecturesAmong } from './lecture-file.ts';
 import { printResult, totalInWords, type Totals } from './totals.ts';
+import { filesIn, isScript } from '../files/folders.ts';
 
 const distinct = (files: readonly string[]): readonly string[] =>
   [...new Set(files.map((file) => relative('.', file)))].sort();

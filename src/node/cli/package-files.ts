@@ -1,19 +1,16 @@
-/** Locates the files of the Parley package, from the sources and from the bundle in lib/. */
+/** Reads the built site and the course's lists from the Parley package. */
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { brotliDecompressSync } from 'node:zlib';
-import { dirname, filesBelow, join } from '../files/paths.ts';
 import type { LessonOutline } from '../../stored/editions/step-outline.ts';
+import { filesBelow, join } from '../files/paths.ts';
 import { withoutClassServer } from './site/class-page.ts';
 import { withoutHomeText } from './site/pages/documents.ts';
 import { SERVICE_WORKER, withPrecached } from './site/precache.ts';
 import { JOIN_PAGE } from '../../playback/links/class-addresses.ts';
+import { packagePath } from '../files/package-path.ts';
 
 /** File contents by relative path, with forward slashes. */
 export type Files = ReadonlyMap<string, string | Buffer>;
-
-export const packagePath = (path: string): string =>
-  join(dirname(createRequire(import.meta.url).resolve('parley/package.json')), path);
 
 const readJson = (path: string): unknown => JSON.parse(readFileSync(packagePath(path), 'utf8'));
 

@@ -2,13 +2,12 @@
 import { useEffect, useReducer, useRef } from 'react';
 import type { Player } from '../../../playback/player/player.ts';
 import { writeScenarioActions } from '../../../simulator/drivers/scenario-actions.ts';
-import type { LabStart } from '../../parts/checker/lab-start.ts';
 import { workloadOf } from '../../../playback/lab/workload.ts';
 import { keepAddress } from '../../shell/address.ts';
 import { writeRoute } from '../../../playback/links/route.ts';
 import { usePlayer } from '../../parts/workbench/hooks.ts';
 import { SETTLING_MS } from '../../../views/ui/Settled.tsx';
-import type { LabRoute } from './open-lab.ts';
+import type { LabRoute, LabStart } from './open-lab.ts';
 import type { LabPanels } from './useLabPanels.ts';
 
 interface LabAddressProps {

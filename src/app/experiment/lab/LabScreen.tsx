@@ -36,7 +36,7 @@ import { LabHeader } from './LabHeader.tsx';
 import { canContinue } from './pacing.ts';
 import { LabPresentation } from './LabPresentation.tsx';
 import { LabTools } from './LabTools.tsx';
-import { LectureLinkContext, momentRequest } from './lecture-link.ts';
+import { momentRequest } from './moment-request.ts';
 import { isCustom, type Lab, needsNoTable, scenarioTitle } from './open-lab.ts';
 import { useSendRequest } from './requests.tsx';
 import { RunPrompt } from './RunPrompt.tsx';
@@ -54,13 +54,9 @@ import { nextRequest } from '../../../playback/lab/next-request.ts';
 import type { Selection } from '../../../views/shared/input/selection.ts';
 import { useResumption } from './useResumption.ts';
 import { HealInBar } from '../../parts/workbench/heal-in-bar.ts';
+import { SideToolsContext } from './side-tools.ts';
 
-const CheckerPane = lazyPart(
-  async () => (await import('../../parts/checker/CheckerColumn.tsx')).CheckerColumn,
-);
-const SetupDialog = lazyPart(async () => (await import('./setup/SetupDialog.tsx')).SetupDialog);
 const Inspector = lazyPart(async () => (await import('./inspector/Inspector.tsx')).Inspector);
-const AskPanel = lazyPart(async () => (await import('./ask/AskPanel.tsx')).AskPanel);
 
 /** The panels that the lab offers as a picture, or among the questions about the state. */
 const IN_PICTURES: readonly Panel[] = ['logs'];
@@ -111,7 +107,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
   };
   const { presenting } = useStore(presentingStore);
   const [arranging, setArranging] = useState(lab.tool === 'setup');
-  const lectures = use(LectureLinkContext)!;
+  const tools = use(SideToolsContext)!;
   const [request] = useState(momentRequest);
   /** The address of the moment that is being added to a lecture. */
   const [adding, setAdding] = useState<string>();
@@ -265,7 +261,7 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
             <LabColumn
               {...{ warning, panel }}
               onBack={panels.onBack}
-              notice={request && <lectures.Request request={request} takeMoment={takeMoment} />}
+              notice={request && <tools.RequestNotice request={request} takeMoment={takeMoment} />}
               explanation={
                 <>
                   <LabExplanation player={player} start={start} onRepaired={pacing.showConsequence} />
@@ -288,9 +284,11 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
                   {!isByHand && <TryThis {...suggestion} />}
                 </>
               }
-              questions={stateModelOf(protocol) && <AskPanel lab={lab} />}
+              questions={stateModelOf(protocol) && <tools.Ask lab={lab} />}
               checker={
-                checker && <CheckerPane player={player} labStart={labStart} {...checker} onMode={onChecker} />
+                checker && (
+                  <tools.Checker player={player} labStart={labStart} {...checker} onMode={onChecker} />
+                )
               }
             />
             <section className="lab-timeline" aria-label="The timeline">
@@ -304,10 +302,10 @@ export function LabScreen({ lab, open }: LabScreenProps): ReactElement {
       <LabAddress {...{ player, labStart, mode, goal, shown }} />
       <Announcer player={player} />
       <PageDialogs page={page} player={player} start={start} />
-      {adding !== undefined && <lectures.Dialog address={adding} onClose={() => setAdding(undefined)} />}
+      {adding !== undefined && <tools.AddToLecture address={adding} onClose={() => setAdding(undefined)} />}
       {arranging && <HoldTime player={player} />}
       {arranging && (
-        <SetupDialog
+        <tools.Setup
           lab={lab}
           onStart={(nextSeed, nextOptions) => {
             setArranging(false);

@@ -7,7 +7,6 @@ import type { Protocol, Scenario } from '../../../engine/protocol.ts';
 import type { NodeId, Options, World } from '../../../engine/world.ts';
 import type { Player } from '../../../playback/player/player.ts';
 import { stateModelOf } from '../../../protocols/kit/states/model.ts';
-import type { CheckerMode } from '../../parts/checker/CheckerColumn.tsx';
 import { goalOf } from '../../parts/checker/goal.ts';
 import type { Route } from '../../../playback/links/route.ts';
 import { openingPlayer } from '../../../playback/lab/open-run.ts';
@@ -101,6 +100,19 @@ export function needsNoTable(lab: Lab): boolean {
 
 export const scenarioTitle = (lab: Lab): string =>
   RECORDED_RUN in lab.options ? 'From a lesson' : isCustom(lab) ? 'Custom setup' : lab.scenario.title;
+
+/** The scenario a lab was opened with. */
+export interface LabStart {
+  readonly scenario: string;
+  readonly seed: number;
+  /** In URL encoding. */
+  readonly options: string;
+  /** Index of the last moment of the scenario's own script. */
+  readonly start: number;
+}
+
+/** Whether the model checker or the student looks for a violation. */
+export type CheckerMode = 'find' | 'adversary';
 
 /** The checker panel's mode and goal. */
 export interface CheckerSettings {

@@ -3,11 +3,17 @@ import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/world.ts';
 import { leaderIn } from '../../../playback/lab/workload.ts';
-import type { CheckerMode } from '../../parts/checker/CheckerColumn.tsx';
 import { endGame } from '../../parts/checker/adversary-game.ts';
 import type { LabPanel } from './LabColumn.tsx';
 import { writeView } from './chosen-view.ts';
-import { BY_HAND, type CheckerSettings, firstPicture, type Lab, type LabRoute } from './open-lab.ts';
+import {
+  BY_HAND,
+  type CheckerSettings,
+  firstPicture,
+  type Lab,
+  type LabRoute,
+  type CheckerMode,
+} from './open-lab.ts';
 import type { Picture } from '../../../course/lesson/picture.ts';
 import type { ChosenView } from '../../parts/workbench/picture-choice.ts';
 

@@ -8,8 +8,8 @@ import { useSize } from '../../../views/shared/drawing/size.ts';
 import { useAsync } from '../../shell/useAsync.ts';
 import { NETWORK_ALONE, type StillView } from '../../parts/workbench/figure-view.ts';
 import { Still } from '../../parts/workbench/Still.tsx';
-import { taskPictures } from '../reference/article/figure-pictures.ts';
 import { loadPuzzle, puzzleHref, solvedIn } from './load-puzzle.ts';
+import { taskStartView } from '../../parts/stop/still-views.ts';
 
 /** The layout size of the picture, which puzzles.css repeats as a ratio. */
 const DRAWN = { width: 560, height: 420 };
@@ -18,7 +18,7 @@ async function startOf(puzzle: Puzzle): Promise<StillView> {
   const { lesson, protocol, beside } = await loadPuzzle(puzzle);
   const { branch, stops, beside: second } = playLesson(lesson, protocol, beside?.protocol);
   const runs = [{ protocol, branch }, ...(second ? [second] : [])];
-  return { ...taskPictures({ lesson, stops, runs })!.pictures[0]!.view, show: NETWORK_ALONE };
+  return { ...taskStartView({ lesson, stops, runs })!, show: NETWORK_ALONE };
 }
 
 export function PuzzleCard({ puzzle }: { readonly puzzle: Puzzle }): ReactElement {

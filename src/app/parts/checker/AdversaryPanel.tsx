@@ -16,13 +16,14 @@ import { ScopeDetails } from './SearchScope.tsx';
 import { describeCoverage } from './NoViolationView.tsx';
 import { describeLostWorkers } from './Searching.tsx';
 import type { PoolOutcome } from './search-pool.ts';
-import { startAtMoment, type LabStart } from './lab-start.ts';
+import { startAtMoment } from './lab-start.ts';
 import { usePreservedFocus } from '../workbench/usePreservedFocus.ts';
 import { useSolution, type Solution } from './useSolution.ts';
 import { watch } from './play-counterexample.ts';
 import { Select } from '../../../views/ui/Select.tsx';
 import { rulesOffInWords, rulesToChoose } from './SearchForm.tsx';
 import { plural } from '../../../engine/words.ts';
+import type { LabStart } from '../../experiment/lab/open-lab.ts';
 import './checker.css';
 
 const hintText = (choice: string, left: number): string =>

@@ -1,22 +1,11 @@
 /** The lab column that switches between the model checker and the adversary game. */
 import { type ReactElement, useLayoutEffect, useRef } from 'react';
-import type { Player } from '../../../playback/player/player.ts';
 import { Segmented } from '../../../views/ui/Segmented.tsx';
 import { AdversaryPanel } from './AdversaryPanel.tsx';
 import { CheckerPanel } from './CheckerPanel.tsx';
-import type { LabStart } from './lab-start.ts';
 import { scrollToIfStacked } from './stacked-layout.ts';
-
-/** Whether the model checker or the student looks for a violation. */
-export type CheckerMode = 'find' | 'adversary';
-
-export interface CheckerColumnProps {
-  readonly player: Player;
-  readonly labStart: LabStart;
-  readonly mode: CheckerMode;
-  readonly goal: string;
-  readonly onMode: (mode: CheckerMode, goal: string) => void;
-}
+import type { CheckerMode } from '../../experiment/lab/open-lab.ts';
+import type { CheckerColumnProps } from '../../experiment/lab/side-tools.ts';
 
 export function CheckerColumn({ player, labStart, mode, goal, onMode }: CheckerColumnProps): ReactElement {
   const root = useRef<HTMLDivElement>(null);

@@ -20,7 +20,7 @@ import {
 import { CounterexampleView, verdictOf } from './CounterexampleView.tsx';
 import { SearchForm, propertyNames, rulesOffInWords } from './SearchForm.tsx';
 import { describeEffort, describeCoverage, NoViolationView, type SearchChange } from './NoViolationView.tsx';
-import { beginningOf, startAtMoment, isSameStart, type LabStart, labStartOf } from './lab-start.ts';
+import { beginningOf, startAtMoment, isSameStart, labStartOf } from './lab-start.ts';
 import type { SharedSearch } from './search-pool.ts';
 import { ScopeDetails } from './SearchScope.tsx';
 import { scrollToIfStacked } from './stacked-layout.ts';
@@ -33,6 +33,7 @@ import {
   defaultSearchOptions,
 } from './search-options.ts';
 import { isFocusFree } from '../../shell/focus.ts';
+import type { LabStart } from '../../experiment/lab/open-lab.ts';
 import './checker.css';
 
 export interface CheckerPanelProps {

@@ -30,9 +30,10 @@ import { asLesson } from './as-lesson.ts';
 import { takeQueuedPlayback, type QueuedShow, queuePlayback } from './search-store.ts';
 import { asLineOf, lineOf, openFound, subjectOfWrongStep, withRuleOn } from './counterexample-run.ts';
 import { propertyNames } from './SearchForm.tsx';
-import { isSameStart, type LabStart } from './lab-start.ts';
+import { isSameStart } from './lab-start.ts';
 import { useWatch } from './useWatch.ts';
 import { plural } from '../../../engine/words.ts';
+import type { LabStart } from '../../experiment/lab/open-lab.ts';
 
 const METHOD_LABELS = {
   random: 'found by random search, then shortened',

@@ -7,16 +7,7 @@ import type { Player } from '../../../playback/player/player.ts';
 import { writeProtocolOptions } from '../../../playback/player/scenario.ts';
 import { writeScenarioActions } from '../../../simulator/drivers/scenario-actions.ts';
 import type { Branch } from '../../../simulator/timeline/timeline.ts';
-
-/** The scenario a lab was opened with. */
-export interface LabStart {
-  readonly scenario: string;
-  readonly seed: number;
-  /** In URL encoding. */
-  readonly options: string;
-  /** Index of the last moment of the scenario's own script. */
-  readonly start: number;
-}
+import type { LabStart } from '../../experiment/lab/open-lab.ts';
 
 /** The start of the scenario, without user actions. */
 export const beginningOf = ({ scenario, seed, options }: LabStart): Start => ({

@@ -1,35 +1,25 @@
 /** The dialogs of a workbench page. */
-import type { ReactElement } from 'react';
-import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
-import type { Player } from '../../../playback/player/player.ts';
+import { type ReactElement, use } from 'react';
 import { shownBeside } from '../../../playback/player/shown-beside.ts';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import { HelpDialog, PartitionDialog, RuleCard } from '../workbench/lazy-parts.ts';
 import type { PageState } from '../controls/usePage.ts';
 import { lazyPart } from '../../../views/ui/lazy.tsx';
 import { Overview } from '../stop/lazy-overview.ts';
+import { ShareContext, type ShownRuns } from './share-context.ts';
 
-const ShareDialog = lazyPart(async () => (await import('./ShareDialog.tsx')).ShareDialog);
 const AlgorithmDialog = lazyPart(async () => (await import('./AlgorithmDialog.tsx')).AlgorithmDialog);
 const PropertiesDialog = lazyPart(async () => (await import('./PropertiesDialog.tsx')).PropertiesDialog);
 
-export interface PageDialogsProps {
+export interface PageDialogsProps extends ShownRuns {
   readonly page: PageState;
-  readonly player: Player;
-  /** The second run, if any. */
-  readonly beside?: Player | undefined;
-  /** The titles of the two figures. */
-  readonly titles?: readonly [left: string, right: string] | undefined;
-  /** The open lesson, if any. */
-  readonly lesson?: LessonPlayer | undefined;
-  /** Outside a lesson, the last moment of the script. */
-  readonly start?: number;
 }
 
 /** The dialog that is open, if one is. */
 export function PageDialogs({ page, ...shown }: PageDialogsProps): ReactElement {
   const { dialog, setDialog } = page;
   const { player, lesson } = shown;
+  const ShareDialog = use(ShareContext);
   const onClose = (): void => setDialog(undefined);
   return (
     <>

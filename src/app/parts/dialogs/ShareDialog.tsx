@@ -1,7 +1,5 @@
 /** The Share dialog: link, QR code, image, video and print. */
 import { type ReactElement, useEffect, useRef, useState } from 'react';
-import type { LessonPlayer } from '../../../playback/player/lesson-player.ts';
-import type { Player } from '../../../playback/player/player.ts';
 import { Dialog } from '../../../views/ui/Dialog.tsx';
 import { addressOf } from '../../../stored/links/open-lesson.ts';
 import { isOwn } from '../../../course/lesson/ids/id.ts';
@@ -13,21 +11,8 @@ import { PrintSection } from '../share/handout/PrintSection.tsx';
 import { ImageSection } from '../share/image/ImageSection.tsx';
 import { nameOf } from '../../shell/download.ts';
 import { liveStopView } from '../stop/live-stop-view.ts';
+import type { ShareDialogProps } from './share-context.ts';
 import '../share/share.css';
-
-export interface ShareDialogProps {
-  /** The player whose current state is shared. */
-  readonly player: Player;
-  /** The second run, if any. */
-  readonly beside?: Player | undefined;
-  /** The titles of the two figures. */
-  readonly titles?: readonly [left: string, right: string] | undefined;
-  /** The open lesson, if any. */
-  readonly lesson?: LessonPlayer | undefined;
-  /** Outside a lesson, the last moment of the script. */
-  readonly start?: number;
-  readonly onClose: () => void;
-}
 
 async function studentsTextOf(id: string): Promise<string> {
   const [{ ownLesson }, { studentsLesson }] = await Promise.all([

@@ -2,14 +2,14 @@
 import { longestRun, numberedRun } from '../../../playback/player/figure-runs.ts';
 import { latest, type Run } from '../../../simulator/drivers/run.ts';
 import { lessonProtocol } from '../../../course/lesson/playback/lesson-protocol.ts';
-import type { Lesson } from '../../../course/lesson/lesson.ts';
+import { type Lesson, mainSteps } from '../../../course/lesson/lesson.ts';
 import type { LessonStop } from '../../../course/lesson/stops.ts';
 import { hideMarks } from '../../../playback/player/hide-marks.ts';
 import { type StopScreen, type StopView, stopView } from '../../../playback/player/stop-view.ts';
 import { besideMarks, type StillView } from '../workbench/figure-view.ts';
 import { pictureMarks } from './stop-marks.ts';
 import { challengeOf } from '../../../playback/player/challenge-runs.ts';
-import { attemptWith } from '../../../course/lesson/task/task.ts';
+import { attemptWith, openLessonTask, taskPicture } from '../../../course/lesson/task/task.ts';
 import { attemptMarks } from './task/task-marks.ts';
 
 export interface PlayedScript {
@@ -49,4 +49,14 @@ export function stillViews(
   return runs[1] && view.focus !== 'argument'
     ? [first, { ...view, run: runs[1], index: stop.beside!.to, marks: besideMarks(marks) }]
     : [first];
+}
+
+/** The state in which the lesson's task begins. Undefined if it has none. */
+export function taskStartView(played: PlayedScript): StillView | undefined {
+  const { lesson } = played;
+  const [first, beside] = labeledRuns(played);
+  const { protocol, branch } = first!;
+  const open = openLessonTask(lesson, protocol, { stops: played.stops, branch, ...(beside && { beside }) });
+  if (!open) return undefined;
+  return { run: open.run, index: open.base, ...taskPicture(open.task, mainSteps(lesson).at(-1)!) };
 }

@@ -1,7 +1,7 @@
 /** Saves an item in one of the user's lectures, from outside the builder. */
 import { withItemChanged, withItemsAt } from '../../../course/lecture/edits.ts';
 import { emptyLecture, type LectureItem, MAX_ITEMS } from '../../../course/lecture/lecture.ts';
-import type { MomentRequest } from '../../experiment/lab/lecture-link.ts';
+import type { MomentRequest } from '../../experiment/lab/moment-request.ts';
 import { newId } from '../../parts/own-lessons/own-lessons.ts';
 import { lectureAddress } from './address.ts';
 import { backUpSoon } from './backup/backup-file.ts';

@@ -11,7 +11,7 @@ import { InputError } from '../command.ts';
 import { type LectureSource, lecturesAmong, withContentNames } from '../lecture-file.ts';
 import { embedImages, fileOnDisk } from '../lesson-file.ts';
 import { printable } from '../printable.ts';
-import { projectRootOf } from '../project/sources.ts';
+import { projectRootOf } from '../../files/folders.ts';
 
 export interface OpenedLecture {
   /** Its title and length. */

@@ -16,8 +16,9 @@ import type { LoadedExercise } from '../exercise/load-exercise.ts';
 import { printableJson } from '../printable.ts';
 import { describeError } from '../project/bundle.ts';
 import { loadProtocols, type UserProtocol } from '../project/load-protocols.ts';
-import { isScript, protocolFilesAround } from '../project/sources.ts';
+import { protocolFilesAround } from '../project/sources.ts';
 import { guidesFor, requireKnown, searchOf } from '../search-request.ts';
+import { isScript } from '../../files/folders.ts';
 
 const USAGE = `PROTOCOL [options]
 

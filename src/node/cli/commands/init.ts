@@ -2,8 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from '../../files/paths.ts';
 import { type Command, EXIT, onlyPositional, UsageError } from '../command.ts';
-import { packagePath, readPackageFolder } from '../package-files.ts';
+import { readPackageFolder } from '../package-files.ts';
 import { writeFiles } from '../site/write.ts';
+import { packagePath } from '../../files/package-path.ts';
 
 /** Not a file in examples/starter, which the repository's own configuration has to type-check. */
 const TSCONFIG = {

@@ -1,7 +1,6 @@
 /** Finds the one file to test among all that a student handed in. */
 import { basename } from '../../files/paths.ts';
 import { isArchiveName } from '../../../course/lecture/archive.ts';
-import { isScript } from '../project/sources.ts';
 import { declaredIn, MOST_BYTES, sourceIn } from './exercise-file.ts';
 import type { Item } from './items.ts';
 import {
@@ -11,6 +10,7 @@ import {
   type SubmittedFile,
   Unusable,
 } from './submitted-files.ts';
+import { isScript } from '../../files/folders.ts';
 
 export type FoundCode = { readonly file?: string } & (
   | { readonly source: string }

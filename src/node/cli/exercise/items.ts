@@ -1,9 +1,9 @@
 /** The files and folders at one level of a class's folder or archive. */
 import { lstatSync, readdirSync } from 'node:fs';
 import { basename, join, native, relative } from '../../files/paths.ts';
-import { filesIn } from '../project/sources.ts';
 import { grouped } from './grouped.ts';
 import { type SubmittedFile, submittedFile, Unusable } from './submitted-files.ts';
+import { filesIn } from '../../files/folders.ts';
 
 export interface Item {
   /** What its row is called: its name, or its path if the command was given several. */

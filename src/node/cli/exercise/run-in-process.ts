@@ -1,6 +1,5 @@
 /** Tests a file in a process of its own, so that nothing it does can affect another file's result. */
 import { fork } from 'node:child_process';
-import { packagePath } from '../package-files.ts';
 import {
   type FileResults,
   type Interruption,
@@ -9,6 +8,7 @@ import {
   type PartialResult,
   type TestResult,
 } from './result.ts';
+import { packagePath } from '../../files/package-path.ts';
 
 /** The limit on the process's JavaScript heap, which holds the simulated runs. */
 const HEAP_MB = 512;

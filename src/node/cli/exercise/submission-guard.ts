@@ -1,8 +1,8 @@
 /** Protocols run with the user's permissions, so `parley check` must not mistake a submission for one. */
 import { statSync } from 'node:fs';
 import { UsageError } from '../command.ts';
-import { projectRootOf } from '../project/sources.ts';
 import { declaredBy, isExercise, isExerciseFile } from './exercise-file.ts';
+import { projectRootOf } from '../../files/folders.ts';
 
 /**
  * Throws if the scripts that were found from the paths seem to be submissions. A protocol may lie beside an exercise's

@@ -1,8 +1,8 @@
 /** Compiles a project in a new thread, which has a fresh protocol registry and can be stopped if a rule never returns. */
 import { Worker } from 'node:worker_threads';
 import { EXIT } from '../command.ts';
-import { packagePath } from '../package-files.ts';
 import { type SiteAudience, emptyProject, type Project } from './project.ts';
+import { packagePath } from '../../files/package-path.ts';
 
 const SECONDS_PER_FILE = 60;
 

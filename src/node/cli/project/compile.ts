@@ -17,13 +17,14 @@ import { builtInLessonIds, builtInLessons } from '../package-files.ts';
 import { type SiteAudience, emptyProject, type Project } from './project.ts';
 import { FREE_LESSON_IDS, FREE_PROTOCOL_IDS, replacementWarning } from './free-ids.ts';
 import { loadProtocols } from './load-protocols.ts';
-import { filesExceptDrafts, isLessonFile, isProtocolFile, SETTINGS_FILE } from './sources.ts';
+import { filesExceptDrafts, isLessonFile, isProtocolFile } from './sources.ts';
 import { isArchiveName } from '../../../course/lecture/archive.ts';
 import { parseLecture } from '../../../course/lecture/parse.ts';
 import { writeLecture } from '../../../course/lecture/write.ts';
 import { checkLecture } from '../check-lecture.ts';
 import { type LectureSource, lecturesAmong, withContentNames } from '../lecture-file.ts';
 import { lectureForStudents, lessonForStudents } from './for-students.ts';
+import { SETTINGS_FILE } from '../../files/folders.ts';
 
 const Settings = v.pipe(
   v.string(),

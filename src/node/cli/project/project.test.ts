@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { join, relative } from '../../files/paths.ts';
 import { folderWith } from '../../../../tools/testing/command-line.ts';
 import { emptyProject, type Project, withLastWorking } from './project.ts';
-import { filesExceptDrafts, isProtocolFile, projectRootOf, SETTINGS_FILE, SITE_MANIFEST } from './sources.ts';
+import { filesExceptDrafts, isProtocolFile } from './sources.ts';
+import { SETTINGS_FILE, SITE_MANIFEST, projectRootOf } from '../../files/folders.ts';
 
 const projectOf = (ids: string[], ...broken: (string | undefined)[]): Project => ({
   ...emptyProject(),

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { join, relative } from '../../files/paths.ts';
 import { folderWith } from '../../../../tools/testing/command-line.ts';
-import { filesIn, isLessonFile, protocolFilesAround, requireFolder, SITE_MANIFEST } from './sources.ts';
+import { isLessonFile, protocolFilesAround, requireFolder } from './sources.ts';
+import { SITE_MANIFEST, filesIn } from '../../files/folders.ts';
 
 it('lists files in natural order, without hidden ones, packages and built sites', () => {
   const folder = folderWith(

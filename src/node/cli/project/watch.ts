@@ -4,7 +4,7 @@ import { resolve } from '../../files/paths.ts';
 import { messageOf } from '../../../engine/words.ts';
 import { compileInWorker } from './compile-in-worker.ts';
 import { emptyProject, type Project, withLastWorking } from './project.ts';
-import { filesIn } from './sources.ts';
+import { filesIn } from '../../files/folders.ts';
 
 /** Polling works on network drives and with editors that replace files, and unlike `fs.watch` it can skip node_modules. */
 const POLL_MS = 300;

@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { basename, join } from '../../files/paths.ts';
 import { InputError } from '../command.ts';
-import { packagePath } from '../package-files.ts';
 import type { GoTool } from './go-tool.ts';
 import type { GoLab } from './layout.ts';
+import { packagePath } from '../../files/package-path.ts';
 
 /** What go/instrument prints. */
 interface Report {

@@ -1,8 +1,9 @@
 /** Adapts a site for `parley serve`: live reload, an error panel, and no offline cache. */
 import { readFileSync } from 'node:fs';
 import { revisionOf, SERVICE_WORKER } from './precache.ts';
-import { type Files, packagePath } from '../package-files.ts';
+import type { Files } from '../package-files.ts';
 import { pageWith } from './assemble.ts';
+import { packagePath } from '../../files/package-path.ts';
 
 export interface LiveStatus {
   readonly version: string;

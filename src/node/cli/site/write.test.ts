@@ -12,8 +12,8 @@ import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { join } from '../../files/paths.ts';
 import { revisionOf } from './precache.ts';
-import { SITE_MANIFEST } from '../project/sources.ts';
 import { writeSite } from './write.ts';
+import { SITE_MANIFEST } from '../../files/folders.ts';
 
 let root = '';
 const path = (name: string): string => join(root, 'site', name);

@@ -5,7 +5,7 @@ import { dirname, join } from '../../files/paths.ts';
 import { revisionOf } from './precache.ts';
 import { InputError } from '../command.ts';
 import type { Files } from '../package-files.ts';
-import { SITE_MANIFEST } from '../project/sources.ts';
+import { SITE_MANIFEST } from '../../files/folders.ts';
 
 /** Content hashes by path. No segment starts with a dot, so a path cannot leave the folder. */
 const Manifest = v.pipe(

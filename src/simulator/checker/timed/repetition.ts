@@ -3,7 +3,7 @@ import { fingerprint } from '../../../engine/fingerprint.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { nodeOf, type World } from '../../../engine/world.ts';
 import { highestEpoch, leaderOf } from './time-scale.ts';
-import type { BareMoment } from './timed-run.ts';
+import type { BareMoment } from './stall.ts';
 
 /** Positions in a list of moments. The steps after `from`, up to `to`, repeat. */
 export interface Repetition {

@@ -4,7 +4,7 @@ import { waitsOf } from '../../../engine/waits.ts';
 import { listInWords } from '../../../engine/words.ts';
 import { type Message, type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { highestEpoch } from './time-scale.ts';
-import type { BareMoment } from './timed-run.ts';
+import type { BareMoment } from './stall.ts';
 
 /** `name` is that of the timer that expired or of the message that arrived. */
 export type RoundEvent = { readonly index: number; readonly node: NodeId; readonly name: string } & (

@@ -4,7 +4,10 @@ import { perform } from '../../../engine/perform.ts';
 import type { Protocol } from '../../../engine/protocol.ts';
 import { type NodeId, nodeOf, type World } from '../../../engine/world.ts';
 import { leaderOf, timeScale } from './time-scale.ts';
-import type { BareMoment } from './timed-run.ts';
+import type { Moment } from '../../timeline/timeline.ts';
+
+/** A moment without the history and the verdicts, which a check of progress does not compute. */
+export type BareMoment = Pick<Moment, 'index' | 'world' | 'action' | 'by' | 'message'>;
 
 /** In units of the longest timeout: how long a leader must last to count as settled, and how long a run may take. */
 const SETTLED = 4;

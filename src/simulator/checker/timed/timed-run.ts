@@ -1,12 +1,9 @@
 /** What the two searches with punctual timers have in common. */
 import type { Action } from '../../../engine/action.ts';
 import type { NodeId } from '../../../engine/world.ts';
-import type { Moment } from '../../timeline/timeline.ts';
 import type { Origin } from '../random/random-search.ts';
 import type { StallReport } from '../search-types.ts';
-
-/** A moment without the history and the verdicts, which a check of progress does not compute. */
-export type BareMoment = Pick<Moment, 'index' | 'world' | 'action' | 'by' | 'message'>;
+import type { BareMoment } from './stall.ts';
 
 /** A counterexample in which the clock causes most events. */
 export interface TimedCounterexample {

@@ -14,13 +14,8 @@ import { openStart } from '../../../../playback/lab/open-setup.ts';
 import { OptionFields } from './OptionFields.tsx';
 import type { StateOrigin } from '../../../../playback/lab/reach-state.ts';
 import { StateFields } from './StateFields.tsx';
+import type { SetupDialogProps } from '../side-tools.ts';
 import './setup.css';
-
-interface SetupDialogProps {
-  readonly lab: Lab;
-  readonly onStart: (seed: number, options: Options) => void;
-  readonly onClose: () => void;
-}
 
 interface Preview {
   readonly world?: World | undefined;

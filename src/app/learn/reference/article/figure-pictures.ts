@@ -1,13 +1,11 @@
 /** What a figure of an article shows. */
 import { stretchesOf } from '../../../../course/lesson/figure/figure.ts';
-import { taskPicture, openLessonTask } from '../../../../course/lesson/task/task.ts';
 import { picturedStop } from '../../../../course/lesson/stops.ts';
 import { runsBeside } from '../../../../playback/player/figure-runs.ts';
 import type { Stretch } from '../../../../simulator/timeline/schedule.ts';
 import type { ArticlePictureProps } from './ArticlePicture.tsx';
-import { labeledRuns, type PlayedScript, stillViews } from '../../../parts/stop/still-views.ts';
+import { type PlayedScript, stillViews, taskStartView } from '../../../parts/stop/still-views.ts';
 import { argumentOf, noteOn, titlesOf } from '../../../parts/workbench/figure-view.ts';
-import { mainSteps } from '../../../../course/lesson/lesson.ts';
 
 export interface FigurePictures {
   /** One for each run. */
@@ -60,12 +58,8 @@ export const TASK_CAPTION = 'The task starts from this state.';
 
 /** The state in which the lesson's task begins. Undefined if it has none. */
 export function taskPictures(played: PlayedScript): FigurePictures | undefined {
-  const { lesson } = played;
-  const [first, beside] = labeledRuns(played);
-  const { protocol, branch } = first!;
-  const open = openLessonTask(lesson, protocol, { stops: played.stops, branch, ...(beside && { beside }) });
-  if (!open) return undefined;
-  const view = { run: open.run, index: open.base, ...taskPicture(open.task, mainSteps(lesson).at(-1)!) };
+  const view = taskStartView(played);
+  if (!view) return undefined;
   return {
     pictures: [{ name: 'The start of the task', view }],
     stretches: [],

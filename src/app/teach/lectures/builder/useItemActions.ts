@@ -8,7 +8,7 @@ import { type Lecture, type LectureItem, MAX_ITEMS } from '../../../../course/le
 import { routeIn } from '../../../../stored/links/lab-moment.ts';
 import { writeRoute } from '../../../../playback/links/route.ts';
 import { useStableCallback } from '../../../../views/shared/drawing/memo.ts';
-import { setMomentRequest } from '../../../experiment/lab/lecture-link.ts';
+import { setMomentRequest } from '../../../experiment/lab/moment-request.ts';
 import { wholeItemId } from '../../../parts/presentation/sequence.ts';
 import type { LectureDraft } from './draft.ts';
 

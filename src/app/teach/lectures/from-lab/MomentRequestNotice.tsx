@@ -2,7 +2,7 @@
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { messageOf } from '../../../../engine/words.ts';
 import { Button } from '../../../../views/ui/Button.tsx';
-import { type MomentRequest, setMomentRequest } from '../../../experiment/lab/lecture-link.ts';
+import { type MomentRequest, setMomentRequest } from '../../../experiment/lab/moment-request.ts';
 import { lectureAddress } from '../address.ts';
 import { addMoment } from './add-moment.ts';
 import '../lectures.css';

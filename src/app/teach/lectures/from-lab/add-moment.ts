@@ -2,7 +2,7 @@
 import { targetOf } from '../../../../course/lecture/heading.ts';
 import { newItem } from '../../../../course/lecture/lecture.ts';
 import { readRoute } from '../../../../playback/links/route.ts';
-import type { MomentRequest } from '../../../experiment/lab/lecture-link.ts';
+import type { MomentRequest } from '../../../experiment/lab/moment-request.ts';
 import { newId } from '../../../parts/own-lessons/own-lessons.ts';
 import { type AddedItem, addItem } from '../add-item.ts';
 

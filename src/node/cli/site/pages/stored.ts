@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 import type { StaticPage } from '../../../../playback/links/static-page.ts';
 import { InputError } from '../../command.ts';
-import { packagePath } from '../../package-files.ts';
+import { packagePath } from '../../../files/package-path.ts';
 
 export const RENDERER_FOLDER = 'dist-renderer';
 

@@ -1,5 +1,4 @@
-/** How lectures plug into the lab, which adds its current moment to one. The root provides the components. */
-import { type ComponentType, createContext } from 'react';
+/** Remembers that the lecture builder is waiting for a moment from the lab. */
 import * as v from 'valibot';
 import { readAs, short } from '../../../playback/player/validation.ts';
 import { keepState, recallState } from '../../shell/session-storage.ts';
@@ -24,12 +23,3 @@ export const momentRequest = (): MomentRequest | undefined =>
 
 export const setMomentRequest = (request: MomentRequest | undefined): void =>
   keepState(REQUEST_KEY, { rev: 0, by: '', state: request ?? null });
-
-interface LectureLink {
-  /** Asks which lecture gets the moment at `address`. */
-  readonly Dialog: ComponentType<{ readonly address: string; readonly onClose: () => void }>;
-  /** Says what the builder is waiting for. `takeMoment` pauses the lab and returns its address. */
-  readonly Request: ComponentType<{ readonly request: MomentRequest; readonly takeMoment: () => string }>;
-}
-
-export const LectureLinkContext = createContext<LectureLink | undefined>(undefined);
