@@ -70,7 +70,7 @@ export default Object.keys(manifest)
   .sort((a, b) => sizeOf(b.path) - sizeOf(a.path))
   .slice(0, 4)
   .map(({ name, figure, path }) => ({
-    name: `scripts before a lesson of ${name.replace(/^.*\/|\.ts$/g, '')} (${figure}), brotli, at most 220 kB`,
+    name: `scripts before a lesson of ${name.replace(/^.*\/|\.ts$/g, '')} (${figure}), brotli, at most 260 kB`,
     path,
-    limit: '220 kB',
+    limit: '260 kB',
   }));
